@@ -1,21 +1,20 @@
 import { Construct } from "constructs";
-import { MachineRole } from "../machine/role";
+import { ConfigurationError } from "../core/errors";
+import { MachineRole } from "../machine/machine-fragment";
+import { registerZkPath } from "../mesos/cluster-checks";
 import { IMesosMasters } from "../mesos/mesos-masters";
-import { checkSameVpc } from "../mesos/same-vpc";
-import { registerZkPath } from "../mesos/unique-zk-path";
-import { ComponentSecurityGroup } from "../network/component-security-group";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections } from "../network/connections";
-import { readableName } from "../network/names";
+import { checkSameVpc } from "../network/network-context";
 import { Port } from "../network/port";
+import { componentConnections, machineOptionsIn, resolveNodes } from "../nodes/component-nodes";
 import { INodes } from "../nodes/nodes";
 import { JavaRuntime } from "../packages/java-runtime";
 import { NativeJavaLibrary } from "../packages/native-java-library";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
-import { registerFramework, libprocessTls, zkConnection } from "./framework-connections";
+import { libprocessTls, registerFramework, zkConnection } from "./framework-connections";
 import { FrameworkCluster, FrameworkModel } from "./framework-model";
-import { frameworkNodes } from "./framework-nodes";
 import { FrameworkProps } from "./framework-props";
 import { FrameworkSoftware } from "./framework-role";
 
@@ -65,13 +64,7 @@ export class FrameworkDeployment {
   /** Creates the framework's security group, with rules for the cluster, its instances, and operators. */
   public connect({ what, model, role = "*", ports }: FrameworkConnectionProps): Connections {
     const { scope, props, masters, nodes } = this;
-    const { connections } = new ComponentSecurityGroup(scope, "SecurityGroup", {
-      site: nodes._networkContext,
-      name: scope.node.id,
-      description: `${what} ${readableName(scope.node.id)}`,
-      securityGroupId: props.securityGroupId,
-      tags: nodes._tags,
-    });
+    const connections = componentConnections(scope, nodes, what, props.securityGroupId);
     registerFramework(scope, {
       what,
       connections,
@@ -111,4 +104,22 @@ export class FrameworkDeployment {
     }
     return installed;
   }
+}
+
+/** Returns the machines of a framework: `nodes`, dedicated machines, or the machines of the masters. */
+export function frameworkNodes(scope: Construct, props: FrameworkProps): INodes {
+  const { masters, nodes, size } = props;
+  const mastersNodes = masters._nodes;
+  if (nodes !== undefined || size !== undefined || mastersNodes === undefined) {
+    return resolveNodes(scope, nodes === undefined ? { ...props, size: size ?? 1 } : props, props.network ?? masters.network);
+  }
+  const given = machineOptionsIn(props);
+  if (given.length > 0) {
+    throw new ConfigurationError(scope.node.path, {
+      what: "options of machines require dedicated machines, and this framework runs on the machines of the masters",
+      got: given.join(", "),
+      fix: "set `size` for dedicated machines, or set the options on the nodes of the masters",
+    });
+  }
+  return mastersNodes;
 }

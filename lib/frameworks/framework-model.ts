@@ -1,9 +1,9 @@
 import { ConfigurationError } from "../core/errors";
 import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
-import { checkSecret } from "../machine/check-secret";
-import { MesosCredential, checkCredential } from "../mesos/security/mesos-credential";
-import { checkZkAuthentication, ZkConnection, ZkAuthentication } from "../mesos/security/zk-authentication";
+import { checkSecret } from "../machine/secret";
+import { checkCredential, MesosCredential } from "../mesos/security/mesos-credential";
+import { checkZkAuthentication, ZkAuthentication, ZkConnection } from "../mesos/security/zk-authentication";
 import { checkValue } from "../settings/check-value";
 import { integer, literal, text } from "../settings/value-types";
 import type { FrameworkProps, KeyAndCertificate } from "./framework-props";

@@ -3,7 +3,7 @@ import { Secret } from "../machine/secret";
 import { IMesosMasters } from "../mesos/mesos-masters";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { IClusterNetwork } from "../network/cluster-network";
-import { ConnectionsAttributes } from "../network/connections-attributes";
+import { ConnectionsAttributes } from "../network/connections";
 import { MachineOptions } from "../nodes/machine-options";
 import { INodes } from "../nodes/nodes";
 import { JavaRuntime } from "../packages/java-runtime";

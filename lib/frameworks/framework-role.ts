@@ -1,11 +1,11 @@
+import { escapeDoubleQuoted, systemdUnit } from "../machine/formats";
 import { SecretFile } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/sandbox";
-import { systemdUnit } from "../machine/systemd-unit";
 import { LibprocessTls, libprocessTlsVariables } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
-import { ZkConnection, masterUrlOrFile } from "../mesos/security/zk-authentication";
+import { masterUrlOrFile, splitAtPassword, ZkAuthentication, ZkConnection } from "../mesos/security/zk-authentication";
 import { InstalledJava } from "../packages/java-runtime";
 import { InstalledLibrary } from "../packages/native-java-library";
 
@@ -88,4 +88,18 @@ export function frameworkUnit(os: OperatingSystem, unit: FrameworkUnit): string 
     },
     Install: { WantedBy: "multi-user.target" },
   });
+}
+
+type Content = SecretFile["content"];
+
+/** Returns the content of a file with the URL of a framework's state, which includes the password. */
+export function stateUrl(zkUrl: string, { username, password }: ZkAuthentication): Content {
+  const [before, after] = splitAtPassword(zkUrl, username);
+  return [before, { secret: password._reference, escape: "marathonZkUrl" }, `${after}\n`];
+}
+
+/** Returns the same URL as a line of a file with variables. */
+export function stateUrlVariable(name: string, zkUrl: string, { username, password }: ZkAuthentication): Content {
+  const [before, after] = splitAtPassword(zkUrl, username).map(escapeDoubleQuoted);
+  return [`${name}="${before}`, { secret: password._reference, escape: "marathonZkVariable" }, `${after}"\n`];
 }

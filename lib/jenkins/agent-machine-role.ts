@@ -1,6 +1,5 @@
 import { GENERATED } from "../machine/formats";
-import { MachineFragment } from "../machine/machine-fragment";
-import { MachineRole } from "../machine/role";
+import { MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { InstalledJava } from "../packages/java-runtime";
 
 /** Returns what Jenkins agents need on a pool's machines: their user, and `java` if they run outside of containers. */

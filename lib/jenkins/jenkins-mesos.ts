@@ -3,16 +3,13 @@ import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
 import { Annotations, ITerraformDependable } from "../core/terraform";
-import { registerFramework, libprocessTls, zkConnection } from "../frameworks/framework-connections";
+import { libprocessTls, registerFramework, zkConnection } from "../frameworks/framework-connections";
 import { IMesosAgentPool } from "../mesos/mesos-agent-pool";
-import { checkSameVpc } from "../mesos/same-vpc";
-import { ComponentSecurityGroup } from "../network/component-security-group";
 import { ConnectionRule } from "../network/connection-rule";
-import { Connections, IConnectable } from "../network/connections";
-import { ConnectionsAttributes } from "../network/connections-attributes";
-import { readableName } from "../network/names";
+import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
+import { checkSameVpc } from "../network/network-context";
 import { Port } from "../network/port";
-import { resolveNodes } from "../nodes/component-nodes";
+import { componentConnections, resolveNodes } from "../nodes/component-nodes";
 import { INamedNodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { NativeJavaLibrary } from "../packages/native-java-library";
@@ -104,13 +101,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
       });
     }
     this.url = model.url;
-    this.connections = new ComponentSecurityGroup(this, "SecurityGroup", {
-      site: this.nodes._networkContext,
-      name: id,
-      description: `Jenkins ${readableName(id)}`,
-      securityGroupId: props.securityGroupId,
-      tags: this.nodes._tags,
-    }).connections;
+    this.connections = componentConnections(this, this.nodes, "Jenkins", props.securityGroupId);
     registerFramework(this, {
       what: "Jenkins",
       connections: this.connections,

@@ -2,7 +2,7 @@ import coerce from "semver/functions/coerce";
 import gte from "semver/functions/gte";
 import { ConfigurationError } from "../core/errors";
 import { DOWNLOADS } from "../core/vendors";
-import { CheckedDownload, checkDownload } from "../packages/checked-download";
+import { checkDownload, CheckedDownload } from "../packages/software";
 import { checkUnique, checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import pluginsForMesos from "./plugins-for-mesos-2.0.json";

@@ -1,8 +1,6 @@
-import { combineFragments } from "../machine/combine-fragments";
 import { httpHealthCheck } from "../machine/health-check";
-import { MachineFile, MachineFragment, SecretFile } from "../machine/machine-fragment";
+import { combineFragments, MachineFile, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { Secret } from "../machine/secret";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { masterUrlOrFile } from "../mesos/security/zk-authentication";

@@ -1,9 +1,8 @@
 import { libprocessVariables } from "../frameworks/framework-role";
-import { GENERATED, shellVariables, shellQuote } from "../machine/formats";
+import { GENERATED, shellQuote, shellVariables, systemdUnit } from "../machine/formats";
 import { DropIn, MachineFile, MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { systemdUnit } from "../machine/systemd-unit";
 import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { InstalledJava } from "../packages/java-runtime";
 import { InstalledLibrary } from "../packages/native-java-library";

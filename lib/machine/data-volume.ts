@@ -1,10 +1,10 @@
 import { program } from "../core/program";
+import { systemdUnit } from "./formats";
 import { DataVolume, DropIn, MachineFile, Unit } from "./machine-fragment";
 import { MachineConfig } from "./merge";
 import { placeholder, volumeIdPlaceholder } from "./placeholders";
 import { DISK_SANDBOX } from "./sandbox";
 import { requiresDropIn } from "./setup-unit";
-import { systemdUnit } from "./systemd-unit";
 
 const SCRIPT = "/usr/local/sbin/mount-data-volume";
 

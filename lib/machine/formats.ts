@@ -74,3 +74,34 @@ const UNSAFE_IN_YAML = /[\u0000-\u0008\u000b-\u001f\u007f-\u009f\u2028\u2029\ud8
 
 // Terraform would combine such a mark with the letter of the escape before it, such as the n of `\n`.
 const LOOSE_MARK = /(^|[\n\t])\p{M}/u;
+
+/** JSON in ASCII, so that readers need no locale. Placeholders stay, and Terraform replaces them with ASCII. */
+export function asciiJson(value: unknown): string {
+  return JSON.stringify(value).replace(
+    /[\u0080-\udfff\ue002-\uffff]/g,
+    (character) => `\\u${character.charCodeAt(0).toString(16).padStart(4, "0")}`,
+  );
+}
+
+/** A setting of a unit. A list becomes one line for each item. */
+export type UnitSetting = string | number | boolean | readonly string[];
+
+/** The sections of a unit file, for example `{ Unit: { After: "network.target" }, Service: { ... } }`. */
+export type UnitSections = Readonly<Record<string, Readonly<Record<string, UnitSetting>>>>;
+
+/** The text of a systemd unit or drop-in. The caller must quote values and escape specifiers (`%`). */
+export function systemdUnit(sections: UnitSections): string {
+  const blocks = Object.entries(sections).map(([section, settings]) => {
+    const lines = Object.entries(settings).flatMap(([key, value]) =>
+      (Array.isArray(value) ? value : [value]).map((item) => `${key}=${text(item)}`),
+    );
+    return [`[${section}]`, ...lines].join("\n");
+  });
+  return `${blocks.join("\n\n")}\n`;
+}
+
+function text(value: string | number | boolean): string {
+  const written = typeof value === "boolean" ? (value ? "yes" : "no") : String(value);
+  // A line break would start a new setting.
+  return written.replace(/\n/g, " ");
+}

@@ -1,5 +1,6 @@
 import { Size } from "../core/size";
 import { HealthCheck } from "./health-check";
+import { MachineFacts } from "./placeholders";
 import { SecretReference } from "./secret";
 
 /**
@@ -191,4 +192,23 @@ export interface MachineFragment {
   readonly heaps?: readonly Heap[];
   /** Health checks of its services. They are not part of the machine. */
   readonly health?: readonly HealthCheck[];
+}
+
+/** The part of a component on one machine. */
+export interface MachineRole {
+  /** Path of the component's construct. Errors about conflicts name it. */
+  readonly name: string;
+  /** What the role adds to a machine. It must depend only on the facts. */
+  configure(machine: MachineFacts): MachineFragment;
+}
+
+/** Combines the declarations of several fragments. */
+export function combineFragments(...fragments: readonly MachineFragment[]): MachineFragment {
+  const combined: Record<string, unknown[]> = {};
+  for (const fragment of fragments) {
+    for (const [noun, items] of Object.entries(fragment)) {
+      combined[noun] = [...(combined[noun] ?? []), ...((items ?? []) as unknown[])];
+    }
+  }
+  return combined;
 }

@@ -1,13 +1,20 @@
 import { ConfigurationError } from "../core/errors";
 import { MAX_PORT } from "../core/ports";
 import { Size } from "../core/size";
-import { combineFragments } from "./combine-fragments";
 import { isYamlSafe } from "./formats";
-import { Heap, ListeningPort, MachineFile, MachineFragment, PortRange, Service } from "./machine-fragment";
+import {
+  combineFragments,
+  Heap,
+  ListeningPort,
+  MachineFile,
+  MachineFragment,
+  MachineRole,
+  PortRange,
+  Service,
+} from "./machine-fragment";
 import { OperatingSystem } from "./operating-system";
 import { hasTerraformReference, MachineFacts } from "./placeholders";
-import { RestartTriggers, restartTriggers } from "./restart-triggers";
-import { MachineRole } from "./role";
+import { restartTriggers, RestartTriggers } from "./restart-triggers";
 
 type Declared = Required<MachineFragment>;
 type SharedNoun = Exclude<keyof MachineFragment, "unwantedPackages" | "services" | "ports" | "portRanges" | "heaps">;

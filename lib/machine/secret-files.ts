@@ -1,12 +1,11 @@
 import { program } from "../core/program";
-import { asciiJson } from "./ascii-json";
 import { dataVolumeUnit } from "./data-volume";
+import { asciiJson, systemdUnit } from "./formats";
 import { Base64Text, MachineFragment, SecretFile, SecretText } from "./machine-fragment";
 import { MachineConfig } from "./merge";
 import { OperatingSystem } from "./operating-system";
 import { sandbox } from "./sandbox";
 import { requiresDropIn } from "./setup-unit";
-import { systemdUnit } from "./systemd-unit";
 
 export const SECRETS_UNIT = "secrets.service";
 

@@ -1,7 +1,7 @@
+import { systemdUnit, UnitSetting } from "./formats";
 import { DropIn, MachineFragment } from "./machine-fragment";
 import { OperatingSystem } from "./operating-system";
 import { sandbox } from "./sandbox";
-import { systemdUnit, UnitSetting } from "./systemd-unit";
 
 /** A drop-in that starts a service only after a unit succeeded. `name` is the drop-in's, without suffix. */
 export function requiresDropIn(service: string, unit: string, name: string): DropIn {

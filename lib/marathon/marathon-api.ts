@@ -1,9 +1,9 @@
-import { FrameworkApi, frameworkApi } from "../frameworks/framework-api";
+import { program } from "../core/program";
+import { frameworkApi, FrameworkApi } from "../frameworks/framework-api";
 import { secretsFile } from "../frameworks/framework-role";
 import { certificateFile } from "../frameworks/java-keystore";
 import { MarathonCapabilities } from "./applications/application-model";
 import { ApplicationRegistry } from "./applications/application-registry";
-import { REMOVAL_PROGRAM } from "./applications/programs";
 import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
 import { MarathonServiceProps } from "./marathon-props";
 import type { MarathonService } from "./marathon-service";
@@ -38,3 +38,7 @@ export function marathonApi(
     }
   );
 }
+
+export const DEPLOY_PROGRAM = program("api-client.py", "marathon-client.py", "comparison.py", "deploy.py");
+
+export const REMOVAL_PROGRAM = program("api-client.py", "marathon-client.py", "remove-application.py");

@@ -12,8 +12,7 @@ import {
   STATSD_PORT,
 } from "../frameworks/framework-model";
 import { KeyAndCertificate } from "../frameworks/framework-props";
-import { checkSecret } from "../machine/check-secret";
-import { Secret } from "../machine/secret";
+import { checkSecret, Secret } from "../machine/secret";
 import { checkZkPath } from "../mesos/checks";
 import { ZkConnection } from "../mesos/security/zk-authentication";
 import { MarathonPackages } from "../packages/marathon-packages";

@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../core/errors";
 import { jsonWithSecrets } from "../machine/json-secrets";
 import { Download, SecretText } from "../machine/machine-fragment";
-import { checkDownload } from "../packages/checked-download";
+import { checkDownload } from "../packages/software";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { MarathonPlugins } from "./marathon-props";

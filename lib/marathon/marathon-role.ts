@@ -5,15 +5,14 @@ import {
   masterUrlFor,
   mesosSecretFile,
   secretVariablesFile,
+  stateUrl,
+  stateUrlVariable,
 } from "../frameworks/framework-role";
 import { javaKeystore } from "../frameworks/java-keystore";
-import { stateUrl, stateUrlVariable } from "../frameworks/state-url";
-import { combineFragments } from "../machine/combine-fragments";
 import { environmentAssignments } from "../machine/formats";
 import { httpHealthCheck } from "../machine/health-check";
-import { MachineFragment, SecretFile } from "../machine/machine-fragment";
+import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { InstalledMarathon } from "../packages/marathon-packages";
 import { apiOf, MarathonModel } from "./marathon-model";

@@ -1,8 +1,8 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ITerraformDependable } from "../core/terraform";
+import { FrameworkMetrics } from "../frameworks/framework-api";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
-import { FrameworkMetrics } from "../frameworks/framework-metrics";
 import { STATSD_PORT } from "../frameworks/framework-model";
 import { FrameworkAttributes } from "../frameworks/framework-props";
 import { ImportedFramework } from "../frameworks/imported-framework";
@@ -16,7 +16,7 @@ import { addOutput } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
-import { MarathonApi, marathonApi } from "./marathon-api";
+import { marathonApi, MarathonApi } from "./marathon-api";
 import { apiOf, GRAPHITE_PORT, resolveMarathon } from "./marathon-model";
 import { LogstashProtocol, MarathonGraphite, MarathonServiceProps } from "./marathon-props";
 import { marathonRole } from "./marathon-role";

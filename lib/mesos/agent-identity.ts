@@ -1,7 +1,7 @@
 import { program } from "../core/program";
+import { systemdUnit } from "../machine/formats";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
-import { systemdUnit } from "../machine/systemd-unit";
 
 const SCRIPT = "/usr/local/sbin/mesos-agent-identity";
 const PROGRAM = program("agent-identity-begin.py", "agent-info.py", "agent-identity.py");

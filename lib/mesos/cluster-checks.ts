@@ -3,7 +3,9 @@ import gt from "semver/functions/gt";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { Annotations } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
+import { registerUnique } from "../network/unique-names";
 import { MesosPackages } from "../packages/mesos-packages";
+import type { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { aclPrincipals, canRegister } from "./acls/registration";
 import { isAtLeast } from "./flags/mesos-build";
 import type { IMesosMasters } from "./mesos-masters";
@@ -88,5 +90,18 @@ export function checkFaultDomain(agents: Construct, masters: IMesosMasters, hasD
     Annotations.of(agents).addWarning(
       "flags.domain is not set, but the masters have one. Frameworks see the agents in the region of the masters, without a zone; set it",
     );
+  }
+}
+
+/** Services that share a path in ZooKeeper would overwrite the state of each other. */
+export function registerZkPath(scope: Construct, { network }: IZooKeeperEnsemble, zkUrl: string, zkPath: string): void {
+  // Ensembles in separate VPCs can have the same host names.
+  const holder = registerUnique(scope, "path in ZooKeeper", network?.zoneId ?? "", zkUrl);
+  if (holder !== undefined) {
+    throw new ConfigurationError(scope.node.path, {
+      what: `zkPath is already used by ${holder} in the same ensemble`,
+      got: zkPath,
+      fix: "set a different zkPath for one of them",
+    });
   }
 }

@@ -1,8 +1,7 @@
 import { Construct } from "constructs";
 import { checkPort } from "../core/ports";
 import { IClusterNetwork } from "../network/cluster-network";
-import { Connections } from "../network/connections";
-import { ConnectionsAttributes } from "../network/connections-attributes";
+import { Connections, ConnectionsAttributes } from "../network/connections";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { AgentPoolRegistry } from "./agent-pool-registry";
 import { checkZkPath } from "./checks";

@@ -6,13 +6,11 @@ import { checkPort } from "../core/ports";
 import { Size } from "../core/size";
 import { Annotations, ITerraformDependable } from "../core/terraform";
 import { IClusterNetwork } from "../network/cluster-network";
-import { ComponentSecurityGroup } from "../network/component-security-group";
 import { ConnectionRule } from "../network/connection-rule";
-import { Connections, IConnectable } from "../network/connections";
-import { ConnectionsAttributes } from "../network/connections-attributes";
-import { readableName } from "../network/names";
+import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
+import { checkSameVpc } from "../network/network-context";
 import { Port } from "../network/port";
-import { machineOptions, requireNetwork, OWN_NODES, checkNoMachineOptions } from "../nodes/component-nodes";
+import { checkNoMachineOptions, componentConnections, machineOptions, OWN_NODES, requireNetwork } from "../nodes/component-nodes";
 import { hostnamePrefixOf } from "../nodes/host-names";
 import { MachineOptions } from "../nodes/machine-options";
 import { NodePool } from "../nodes/node-pool";
@@ -33,7 +31,6 @@ import { Oversubscription } from "./modules/oversubscription";
 import { drainDuringRollout } from "./operator-api/agent-draining";
 import { AgentAttribute } from "./resources/agent-attributes";
 import { MesosResources } from "./resources/mesos-resources";
-import { checkSameVpc } from "./same-vpc";
 
 /** Agents of a Mesos cluster: created by this library, or imported. */
 export interface IMesosAgentPool extends IConstruct, IConnectable {
@@ -267,13 +264,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     this._containerizers = model.containerizers;
     this._attributes = model.attributes;
     this.taskPorts = model.taskPorts.map(({ begin, end }) => Port.tcpRange(begin, end));
-    this.connections = new ComponentSecurityGroup(this, "SecurityGroup", {
-      site,
-      name: id,
-      description: `Mesos agents ${readableName(id)}`,
-      securityGroupId: props.securityGroupId,
-      tags: this.nodes._tags,
-    }).connections;
+    this.connections = componentConnections(this, this.nodes, "Mesos agents", props.securityGroupId);
     const { connections } = this;
     const { zooKeeper } = masters;
     const allow = (from: Connections, to: Connections, port: number, description: string) =>

@@ -1,11 +1,9 @@
-import { combineFragments } from "../machine/combine-fragments";
-import { MachineFragment } from "../machine/machine-fragment";
+import { systemdUnit } from "../machine/formats";
+import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { sandbox } from "../machine/sandbox";
 import { requiresDropIn } from "../machine/setup-unit";
-import { systemdUnit } from "../machine/systemd-unit";
 import { mesosPackage } from "../packages/mesos-packages";
 import { agentIdentity } from "./agent-identity";
 import { USEFUL_CONTROLLERS } from "./daemon/cgroups";

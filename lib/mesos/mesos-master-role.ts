@@ -1,8 +1,6 @@
-import { combineFragments } from "../machine/combine-fragments";
-import { MachineFragment } from "../machine/machine-fragment";
+import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { mesosPackage } from "../packages/mesos-packages";
 import { daemonFiles, logRetention, restartDropIn } from "./daemon/daemon-files";
 import { masterHealth } from "./daemon/daemon-health";

@@ -3,12 +3,11 @@ import { checkProperties } from "../core/check-properties";
 import { Size } from "../core/size";
 import { Annotations, ITerraformDependable } from "../core/terraform";
 import { IClusterNetwork } from "../network/cluster-network";
-import { ComponentSecurityGroup } from "../network/component-security-group";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, IConnectable } from "../network/connections";
-import { readableName } from "../network/names";
+import { checkSameVpc } from "../network/network-context";
 import { Port } from "../network/port";
-import { resolveNodes, OwnMachinesProps } from "../nodes/component-nodes";
+import { componentConnections, OwnMachinesProps, resolveNodes } from "../nodes/component-nodes";
 import { addOutput } from "../nodes/component-outputs";
 import { INamedNodes } from "../nodes/nodes";
 import { QuorumGuard } from "../nodes/quorum-guard";
@@ -19,7 +18,7 @@ import { SettingsCleanup } from "../remote/settings-cleanup";
 import { warnAboutFewVoters } from "../zookeeper/quorum";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { AgentPoolRegistry } from "./agent-pool-registry";
-import { mastersErrors } from "./cluster-checks";
+import { mastersErrors, registerZkPath } from "./cluster-checks";
 import { chooseWorkDir } from "./daemon/work-dir";
 import { MesosMasterFlags } from "./flags/master-flags";
 import { ImportedMasters, MesosMastersAttributes } from "./imported-masters";
@@ -28,12 +27,10 @@ import { MesosDaemonProps } from "./mesos-daemon-props";
 import { MASTER_SERVICE, resolveMasters } from "./mesos-master-model";
 import { mesosMasterRole } from "./mesos-master-role";
 import { REMOVAL_PROGRAM } from "./operator-api/programs";
-import { checkSameVpc } from "./same-vpc";
-import { ClusterSecurity, clusterSecurity } from "./security/cluster-security";
+import { clusterSecurity, ClusterSecurity } from "./security/cluster-security";
 import { MesosAuthentication } from "./security/mesos-authentication";
 import { MesosTls } from "./security/mesos-tls";
 import { ZkAuthentication } from "./security/zk-authentication";
-import { registerZkPath } from "./unique-zk-path";
 
 /** Masters of a Mesos cluster: created by this library, or imported. */
 export interface IMesosMasters extends IConstruct, IConnectable {
@@ -257,13 +254,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this.quorum = model.quorum;
     this._hasDomain = props.flags?.domain !== undefined;
     this._scheme = props.tls !== undefined || props.libprocess?.sslEnabled === true ? "https" : "http";
-    this.connections = new ComponentSecurityGroup(this, "SecurityGroup", {
-      site: this.nodes._networkContext,
-      name: id,
-      description: `Mesos masters ${readableName(id)}`,
-      securityGroupId: props.securityGroupId,
-      tags: this.nodes._tags,
-    }).connections;
+    this.connections = componentConnections(this, this.nodes, "Mesos masters", props.securityGroupId);
     ConnectionRule.withinGroup(this, this.connections, Port.tcp(this.port), "Mesos masters among themselves");
     ConnectionRule.between(this, {
       from: this.connections,

@@ -1,6 +1,6 @@
-import { FrameworkApi, frameworkApi } from "../frameworks/framework-api";
+import { program } from "../core/program";
+import { frameworkApi, FrameworkApi } from "../frameworks/framework-api";
 import { certificateFile } from "../frameworks/java-keystore";
-import { JOB_REMOVAL_PROGRAM } from "./jobs/job-program";
 import { MetronomeModel } from "./metronome-model";
 import type { MetronomeService } from "./metronome-service";
 
@@ -21,3 +21,7 @@ export function metronomeApi(
   const api = frameworkApi(service, service.nodes, client, JOB_REMOVAL_PROGRAM);
   return api && { ...api, version };
 }
+
+export const JOB_PROGRAM = program("api-client.py", "comparison.py", "job.py");
+
+export const JOB_REMOVAL_PROGRAM = program("api-client.py", "remove-job.py");

@@ -14,7 +14,7 @@ import {
 import { KeyAndCertificate } from "../frameworks/framework-props";
 import { checkZkPath } from "../mesos/checks";
 import { ZkConnection } from "../mesos/security/zk-authentication";
-import { CheckedDownload, checkDownload } from "../packages/checked-download";
+import { checkDownload, CheckedDownload } from "../packages/software";
 import { checkValue, checkVersion, ValueType } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { MetronomeLogback, MetronomeLogLevel, MetronomeServiceProps, MetronomeStatsd } from "./metronome-props";

@@ -5,15 +5,13 @@ import {
   masterUrlFor,
   mesosSecretFile,
   secretVariablesFile,
+  stateUrlVariable,
 } from "../frameworks/framework-role";
 import { javaKeystore } from "../frameworks/java-keystore";
-import { stateUrlVariable } from "../frameworks/state-url";
-import { combineFragments } from "../machine/combine-fragments";
 import { environmentAssignments, GENERATED } from "../machine/formats";
 import { httpHealthCheck } from "../machine/health-check";
-import { MachineFragment } from "../machine/machine-fragment";
+import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { escapeXml } from "../machine/xml";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { MetronomeModel, ZK_URL } from "./metronome-model";

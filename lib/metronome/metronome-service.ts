@@ -1,8 +1,8 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ITerraformDependable } from "../core/terraform";
+import { FrameworkMetrics } from "../frameworks/framework-api";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
-import { FrameworkMetrics } from "../frameworks/framework-metrics";
 import { STATSD_PORT } from "../frameworks/framework-model";
 import { FrameworkAttributes } from "../frameworks/framework-props";
 import { ImportedFramework } from "../frameworks/imported-framework";

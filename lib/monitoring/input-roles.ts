@@ -1,9 +1,7 @@
-import { FrameworkMetrics } from "../frameworks/framework-metrics";
-import { combineFragments } from "../machine/combine-fragments";
-import { MachineFile, MachineFragment, SecretFile } from "../machine/machine-fragment";
+import { FrameworkMetrics } from "../frameworks/framework-api";
+import { combineFragments, MachineFile, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { isUnresolved } from "../machine/unresolved";
 import { certificateFiles, serviceHolder } from "../mesos/security/certificate-fragments";
 import { MesosCredential } from "../mesos/security/mesos-credential";

@@ -1,11 +1,9 @@
 import { JsonMap, stringify } from "@iarna/toml";
-import { GENERATED } from "../machine/formats";
-import { MachineFile, MachineFragment } from "../machine/machine-fragment";
+import { GENERATED, systemdUnit } from "../machine/formats";
+import { MachineFile, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { sandbox } from "../machine/sandbox";
-import { systemdUnit } from "../machine/systemd-unit";
 import { InstalledTelegraf } from "../packages/telegraf-packages";
 import { ALARM_METRICS, MetricsModel } from "./mesos-metrics-model";
 

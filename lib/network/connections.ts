@@ -2,7 +2,6 @@ import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { checkSourceBlock } from "./cidr";
 import { ConnectionRule } from "./connection-rule";
-import type { ConnectionsAttributes } from "./connections-attributes";
 import { readableName } from "./names";
 import type { Port } from "./port";
 
@@ -125,4 +124,22 @@ export class Connections {
   public allowToCidr(cidrBlock: string, port: Port, description: string): void {
     ConnectionRule.toCidr(this._scope, { from: this, cidrBlock, port, description });
   }
+}
+
+/** Network location of an external component. Set one of the two properties. */
+export interface ConnectionsAttributes {
+  /**
+   * ID of the component's security group. The library adds rules for inbound connections to it.
+   *
+   * @default - no security group; set `cidrBlocks`
+   */
+  readonly securityGroupId?: string;
+
+  /**
+   * IPv4 networks of the component's machines if they have no security group, such as `10.10.0.92/32` for one host. Security groups of
+   * connected components allow these networks. Every synthesis lists the connections that your firewalls must allow.
+   *
+   * @default - no networks; set `securityGroupId`
+   */
+  readonly cidrBlocks?: string[];
 }

@@ -1,4 +1,3 @@
 export * from "./cluster-network";
 export * from "./connections";
-export * from "./connections-attributes";
 export * from "./port";

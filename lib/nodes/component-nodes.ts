@@ -1,6 +1,9 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { IClusterNetwork } from "../network";
+import { ComponentSecurityGroup } from "../network/component-security-group";
+import { Connections } from "../network/connections";
+import { readableName } from "../network/names";
 import { hostnamePrefixOf } from "./host-names";
 import { MachineOptions } from "./machine-options";
 import { NodeGroup } from "./node-group";
@@ -103,4 +106,20 @@ export function requireNetwork(path: string, network: IClusterNetwork | undefine
     });
   }
   return network;
+}
+
+/**
+ * Creates the security group of a component on its machines, or uses the user's group.
+ *
+ * @param kind begins the description, such as `Mesos masters`. A different description replaces the group
+ */
+export function componentConnections(component: Construct, nodes: INodes, kind: string, securityGroupId?: string): Connections {
+  const { id } = component.node;
+  return new ComponentSecurityGroup(component, "SecurityGroup", {
+    site: nodes._networkContext,
+    name: id,
+    description: `${kind} ${readableName(id)}`,
+    securityGroupId,
+    tags: nodes._tags,
+  }).connections;
 }

@@ -1,10 +1,10 @@
 import { Size } from "../core/size";
 import { initialSetupScript, renderScript } from "../in-place-update/render-script";
 import { rolloutTriggers } from "../machine/machine-contents";
+import { MachineRole } from "../machine/machine-fragment";
 import { MachineConfig, mergeRoles } from "../machine/merge";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { SecretReference } from "../machine/secret";
 import { RemoteScript } from "../remote/remote-script";
 import { renderTemplate } from "../remote/terraform-template";

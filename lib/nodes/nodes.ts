@@ -1,15 +1,15 @@
 import { Construct, IConstruct } from "constructs";
 import { Route53Record } from "../core/aws";
+import { MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { Connections } from "../network";
 import { NetworkContext } from "../network/network-context";
 import { MachineAccess } from "../remote/machine-access";
 import { ManagementHost } from "../remote/management-host";
 import { VolumeRequest } from "./data-volumes";
 import { Permission } from "./permissions";
-import { RolloutHooks, Rollout } from "./rollout";
+import { Rollout, RolloutHooks } from "./rollout";
 
 /** Machines that components can run on: a `NodeGroup` of named machines, a `NodePool` of identical machines, or `ExistingHosts`. */
 export interface INodes extends IConstruct {

@@ -1,8 +1,7 @@
 import { ConfigurationError } from "../core/errors";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
-import { CheckedDownload, checkDownload } from "./checked-download";
-import { distributionPackages, Software, unpackedArchive } from "./software";
+import { checkDownload, CheckedDownload, distributionPackages, Software, unpackedArchive } from "./software";
 
 /** An archive of a JDK or JRE. */
 export interface JavaArchiveProps {

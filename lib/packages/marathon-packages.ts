@@ -2,10 +2,9 @@ import lt from "semver/functions/lt";
 import valid from "semver/functions/valid";
 import { ConfigurationError } from "../core/errors";
 import { OperatingSystem } from "../machine/operating-system";
-import { CheckedDownload, checkDownload } from "./checked-download";
 import { mesosphere } from "./mesos-packages";
 import { PackageRepository } from "./package-repository";
-import { checkPackagesExist, Software, unpackedArchive } from "./software";
+import { checkDownload, CheckedDownload, checkPackagesExist, Software, unpackedArchive } from "./software";
 
 /** Options of Mesosphere's package of Marathon. */
 export interface MesosphereMarathonPackagesProps {

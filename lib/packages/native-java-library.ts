@@ -4,9 +4,8 @@ import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { checkValue } from "../settings/check-value";
 import { literal, SHARED_LIBRARY, text } from "../settings/value-types";
-import { checkDownload } from "./checked-download";
 import { mesosLibraryPackages, MesosPackages } from "./mesos-packages";
-import { unpackedArchive } from "./software";
+import { checkDownload, unpackedArchive } from "./software";
 
 /** An archive with the Mesos library for Java. */
 export interface NativeJavaLibraryArchiveProps {

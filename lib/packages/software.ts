@@ -1,7 +1,9 @@
 import { ConfigurationError } from "../core/errors";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
-import { CheckedDownload } from "./checked-download";
+import { isUnresolved } from "../machine/unresolved";
+import { checkValue } from "../settings/check-value";
+import { HTTP_URL, SHA256 } from "../settings/value-types";
 
 /** What brings a program to a machine: packages with their repositories, or an archive. */
 export type Software = Required<Pick<MachineFragment, "repositories" | "packages" | "downloads">>;
@@ -34,4 +36,21 @@ export function checkPackagesExist(
       fix: `use ${exist.instead}`,
     });
   }
+}
+
+/** A file and its checksum, as users specify them. */
+export interface CheckedDownload {
+  readonly url: string;
+  readonly sha256: string;
+}
+
+/**
+ * Checks a download, and returns its checksum in lower case, as `sha256sum` prints it.
+ *
+ * @param what for errors, such as `the archive of Marathon`
+ */
+export function checkDownload(path: string, what: string, { url = "", sha256 = "" }: Partial<CheckedDownload>): CheckedDownload {
+  checkValue(path, { [`the URL of ${what}`]: url }, HTTP_URL);
+  checkValue(path, { [`the SHA-256 of ${what}`]: sha256 }, SHA256);
+  return { url, sha256: isUnresolved(sha256) ? sha256 : sha256.toLowerCase() };
 }

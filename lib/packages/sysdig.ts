@@ -1,7 +1,6 @@
 import { ConfigurationError } from "../core/errors";
 import { VENDORS } from "../core/vendors";
-import { combineFragments } from "../machine/combine-fragments";
-import { MachineFragment } from "../machine/machine-fragment";
+import { combineFragments, MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { PackageRepository } from "./package-repository";
 import { checkPackagesExist, distributionPackages } from "./software";

@@ -4,9 +4,8 @@ import { ConfigurationError } from "../core/errors";
 import { DOWNLOADS, VENDORS } from "../core/vendors";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
-import { checkDownload } from "./checked-download";
 import { PackageRepository } from "./package-repository";
-import { Software, unpackedArchive } from "./software";
+import { checkDownload, Software, unpackedArchive } from "./software";
 
 /** Options of the vendor's packages of Telegraf. */
 export interface TelegrafRepositoryProps {

@@ -1,8 +1,8 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
-import { asciiJson } from "../machine/ascii-json";
+import { asciiJson } from "../machine/formats";
 import { ManagementHost } from "./management-host";
-import { pythonScript } from "./python-script";
+import { pythonScript } from "./remote-script";
 import { RemoteStep } from "./remote-step";
 import { CleanupEntry, SettingsCleanup } from "./settings-cleanup";
 import { referencesInJson, renderTemplate } from "./terraform-template";

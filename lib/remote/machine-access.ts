@@ -1,9 +1,9 @@
 import { Duration } from "../core/duration";
 import { ConfigurationError, tooLongForSystemsManager } from "../core/errors";
+import { wholeSeconds } from "../settings/value-types";
 import type { AwsCredentials } from "./aws-credentials";
 import { checkSshOptions } from "./ssh-values";
 import { MAX_WAIT } from "./systems-manager-command";
-import { wholeSeconds } from "./whole-seconds";
 
 /** An SSH bastion host in front of the machines. */
 export interface SshBastion {

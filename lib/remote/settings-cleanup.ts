@@ -1,13 +1,13 @@
 import { Construct } from "constructs";
 import { DataResource, Lazy, ref, TerraformIterator, Token } from "../core/terraform";
-import { asciiJson } from "../machine/ascii-json";
+import { asciiJson } from "../machine/formats";
 import { placeholder } from "../machine/placeholders";
 import { isUnresolved } from "../machine/unresolved";
 import { awsCredentials } from "./aws-credentials";
 import { MachineAccess } from "./machine-access";
 import { ManagementHost, RemoteTarget } from "./management-host";
 import { asDestroyProvisioner, provisioner } from "./provisioner";
-import { pythonScript } from "./python-script";
+import { pythonScript } from "./remote-script";
 import { referencesInJson, renderTemplate } from "./terraform-template";
 
 /** A setting that is reset when it is removed from the stack. */

@@ -60,3 +60,13 @@ export function checkVersion(
     throw new ConfigurationError(path, { what: `${name} requires ${program} ${range}`, got: version, fix });
   }
 }
+
+/** The error for a property that has no effect without something else. */
+export function requires(path: string, name: string, needed: string): ConfigurationError {
+  return new ConfigurationError(path, { what: `${name} requires ${needed}`, fix: `add it, or remove ${name}` });
+}
+
+/** The error for two properties that exclude each other. */
+export function conflicts(path: string, name: string, other: string): ConfigurationError {
+  return new ConfigurationError(path, { what: `${name} cannot be combined with ${other}`, fix: "remove one of them" });
+}

@@ -1,5 +1,5 @@
 import { Duration, Size } from "../core";
-import { ValueType } from "./check-value";
+import { checkValue, ValueType } from "./check-value";
 
 interface Range {
   /** 0 if it is omitted. */
@@ -82,3 +82,9 @@ export const SHARED_LIBRARY = text(
   "the absolute path of a shared library",
   "/usr/local/lib/libmesos.so",
 );
+
+/** Returns a timeout in seconds. Throws an error unless it is a whole number of at least 1. */
+export function wholeSeconds(path: string, property: string, duration?: Duration): number | undefined {
+  checkValue(path, { [property]: duration }, seconds(1));
+  return duration?.toSeconds();
+}

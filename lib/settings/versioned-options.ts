@@ -1,6 +1,6 @@
 import satisfies from "semver/functions/satisfies";
 import { ConfigurationError } from "../core/errors";
-import { checkVersion } from "./check-value";
+import { checkVersion, conflicts } from "./check-value";
 import { findFlag, FlagNames } from "./find-flag";
 import { FlagOwner, PublicSetting, settableOf, SettingDefinition } from "./flag-entry";
 import { renderValue } from "./render-value";
@@ -64,9 +64,6 @@ function checkCompanions(
     throw new ConfigurationError(path, { what: `options.${property} requires options.${missing}`, fix: "set it too" });
   }
   if (given[excludes] !== undefined) {
-    throw new ConfigurationError(path, {
-      what: `options.${property} cannot be combined with options.${excludes}`,
-      fix: "remove one of them",
-    });
+    throw conflicts(path, `options.${property}`, `options.${excludes}`);
   }
 }

@@ -1,9 +1,7 @@
-import { GENERATED } from "../machine/formats";
-import { MachineFragment, Unit } from "../machine/machine-fragment";
+import { GENERATED, systemdUnit } from "../machine/formats";
+import { MachineFragment, MachineRole, Unit } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
-import { MachineRole } from "../machine/role";
 import { sandbox } from "../machine/sandbox";
-import { systemdUnit } from "../machine/systemd-unit";
 
 /** A dedicated loopback address, so that other services can use port 53. */
 const ADDRESS = "127.0.53.53";

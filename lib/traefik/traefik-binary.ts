@@ -2,7 +2,7 @@ import { ConfigurationError } from "../core/errors";
 import { DOWNLOADS } from "../core/vendors";
 import { Download } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
-import { checkDownload } from "../packages/checked-download";
+import { checkDownload } from "../packages/software";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { TraefikBinary } from "./traefik-props";

@@ -5,19 +5,16 @@ import { checkPort } from "../core/ports";
 import { ITerraformDependable } from "../core/terraform";
 import { isListToken, isUnresolved } from "../machine/unresolved";
 import { IMarathonService } from "../marathon/marathon-service";
-import { checkSameVpc } from "../mesos/same-vpc";
 import { parseAddress } from "../network/cidr";
 import { IClusterNetwork } from "../network/cluster-network";
-import { ComponentSecurityGroup } from "../network/component-security-group";
 import { ConnectionRule } from "../network/connection-rule";
-import { Connections, IConnectable } from "../network/connections";
-import { ConnectionsAttributes } from "../network/connections-attributes";
-import { readableName } from "../network/names";
+import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
+import { checkSameVpc } from "../network/network-context";
 import { NetworkLoadBalancer } from "../network/network-load-balancer";
 import { Port } from "../network/port";
 import { registerHostname } from "../network/unique-names";
 import { WildcardDnsZone } from "../network/wildcard-zone";
-import { resolveNodes } from "../nodes/component-nodes";
+import { componentConnections, resolveNodes } from "../nodes/component-nodes";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { dnsmasqRole } from "./dnsmasq-role";
@@ -120,13 +117,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     this.domain = model.domain;
     const ports = entryPointPorts(model);
     this.ports = ports.map((port) => Port.tcp(port));
-    this.machineConnections = new ComponentSecurityGroup(this, "SecurityGroup", {
-      site,
-      name: id,
-      description: `Traefik ${readableName(id)}`,
-      securityGroupId: props.securityGroupId,
-      tags,
-    }).connections;
+    this.machineConnections = componentConnections(this, this.nodes, "Traefik", props.securityGroupId);
     const loadBalancer =
       props.loadBalancer === true
         ? new NetworkLoadBalancer(this, "LoadBalancer", {

@@ -1,8 +1,8 @@
 import gte from "semver/functions/gte";
 import { checkPort } from "../core/ports";
-import { checkSecret } from "../machine/check-secret";
 import { Download } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
+import { checkSecret } from "../machine/secret";
 import { checkSince, marathonSection } from "./marathon-options";
 import { resolveBinary } from "./traefik-binary";
 import { checkDomain } from "./traefik-domain";

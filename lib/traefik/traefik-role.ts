@@ -1,14 +1,11 @@
 import { posix } from "path";
 import { JsonMap, stringify } from "@iarna/toml";
 import gte from "semver/functions/gte";
-import { combineFragments } from "../machine/combine-fragments";
-import { GENERATED } from "../machine/formats";
+import { GENERATED, systemdUnit } from "../machine/formats";
 import { documentWithSecrets } from "../machine/json-secrets";
-import { MachineFragment, SecretFile, SecretText } from "../machine/machine-fragment";
+import { combineFragments, MachineFragment, MachineRole, SecretFile, SecretText } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
-import { MachineRole } from "../machine/role";
 import { sandbox } from "../machine/sandbox";
-import { systemdUnit } from "../machine/systemd-unit";
 import { CA_FILE, TEMPLATE_FILE } from "./marathon-options";
 import { TRAEFIK } from "./traefik-binary";
 import { TraefikModel } from "./traefik-model";

@@ -4,13 +4,10 @@ import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
 import { ITerraformDependable, Token } from "../core/terraform";
 import { IClusterNetwork } from "../network/cluster-network";
-import { ComponentSecurityGroup } from "../network/component-security-group";
 import { ConnectionRule } from "../network/connection-rule";
-import { Connections, IConnectable } from "../network/connections";
-import { ConnectionsAttributes } from "../network/connections-attributes";
-import { readableName } from "../network/names";
+import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
 import { Port } from "../network/port";
-import { resolveNodes, OwnMachinesProps } from "../nodes/component-nodes";
+import { componentConnections, OwnMachinesProps, resolveNodes } from "../nodes/component-nodes";
 import { DataVolumeProps } from "../nodes/data-volume-props";
 import { INamedNodes } from "../nodes/nodes";
 import { QuorumGuard } from "../nodes/quorum-guard";
@@ -207,13 +204,7 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     this.clientPort = model.clientPort;
     this._fourLetterWords = model.fourLetterWords;
     this.ids = model.members.map(({ myId }) => myId);
-    this.connections = new ComponentSecurityGroup(this, "SecurityGroup", {
-      site,
-      name: id,
-      description: `ZooKeeper ensemble ${readableName(id)}`,
-      securityGroupId: props.securityGroupId,
-      tags: nodes._tags,
-    }).connections;
+    this.connections = componentConnections(this, this.nodes, "ZooKeeper ensemble", props.securityGroupId);
     ConnectionRule.withinGroup(this, this.connections, Port.tcp(QUORUM_PORT), "ZooKeeper followers to their leader");
     ConnectionRule.withinGroup(this, this.connections, Port.tcp(ELECTION_PORT), "ZooKeeper leader election");
     if (nodes._access !== undefined) {

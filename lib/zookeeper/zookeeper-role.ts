@@ -1,10 +1,8 @@
-import { GENERATED, javaProperties } from "../machine/formats";
-import { MachineFragment } from "../machine/machine-fragment";
+import { GENERATED, javaProperties, systemdUnit } from "../machine/formats";
+import { MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { MachineRole } from "../machine/role";
 import { sandbox } from "../machine/sandbox";
-import { systemdUnit } from "../machine/systemd-unit";
 import { CONFIGURATION_DIRECTORY } from "../packages/zookeeper-packages";
 import { quorumOf } from "./quorum";
 import { JAAS_FILE, jaasFile, quorumAuthenticationSettings } from "./quorum-authentication";

@@ -2,7 +2,7 @@ import { readFileSync, statSync } from "fs";
 import { userInfo } from "os";
 import { join } from "path";
 import { OperatingSystem, Secret, ZkAuthentication } from "../../lib";
-import { stateUrl, stateUrlVariable } from "../../lib/frameworks/state-url";
+import { stateUrl, stateUrlVariable } from "../../lib/frameworks/framework-role";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
 import { archive as marathon, mesosphere, options, variablesOf, withMarathon } from "../marathon/marathons";
 import { archive as metronome, withMetronome } from "../metronome/metronomes";

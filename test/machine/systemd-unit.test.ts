@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { systemdUnit } from "../../lib/machine/systemd-unit";
+import { systemdUnit } from "../../lib/machine/formats";
 import { readUnit } from "../support/unit-file";
 
 test("writes sections and settings in the given order", () => {

@@ -4,7 +4,7 @@ import { dirname, join } from "path";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { agentIdentity } from "../../lib/mesos/agent-identity";
 import { agentsProgram } from "../../lib/mesos/operator-api/programs";
-import { pythonScript } from "../../lib/remote/python-script";
+import { pythonScript } from "../../lib/remote/remote-script";
 import { DrainingMaster } from "../support/mesos/draining-master";
 import { runEachHere } from "../support/mesos/told";
 import { PYTHONS } from "../support/pythons";

@@ -1,4 +1,4 @@
-import { FrameworkMetrics } from "../../lib/frameworks/framework-metrics";
+import { FrameworkMetrics } from "../../lib/frameworks/framework-api";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { ClusterAuthentication, MesosAuthentication } from "../../lib/mesos/security/mesos-authentication";

@@ -1,6 +1,6 @@
 import { Token } from "cdktf";
 import { HttpTokens, MachineAccess, MachineImage, NodeGroup, OperatingSystem, Size } from "../../lib";
-import { MachineRole } from "../../lib/machine/role";
+import { MachineRole } from "../../lib/machine/machine-fragment";
 import { ComponentSecurityGroup } from "../../lib/network/component-security-group";
 import { VolumeName } from "../../lib/nodes/data-volumes";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";

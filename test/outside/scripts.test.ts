@@ -1,10 +1,13 @@
 import { HEALTH_PROGRAM } from "../../lib/in-place-update/health";
 import { renderScript } from "../../lib/in-place-update/render-script";
-import { DEPLOY_PROGRAM } from "../../lib/marathon/applications/programs";
-import { REMOVAL_PROGRAM } from "../../lib/marathon/applications/programs";
-import { REMOVAL_PROGRAM as MESOS_REMOVAL_PROGRAM, SETTING_KINDS, settingProgram } from "../../lib/mesos/operator-api/programs";
-import { agentsProgram } from "../../lib/mesos/operator-api/programs";
-import { JOB_PROGRAM, JOB_REMOVAL_PROGRAM } from "../../lib/metronome/jobs/job-program";
+import { DEPLOY_PROGRAM, REMOVAL_PROGRAM } from "../../lib/marathon/marathon-api";
+import {
+  agentsProgram,
+  REMOVAL_PROGRAM as MESOS_REMOVAL_PROGRAM,
+  SETTING_KINDS,
+  settingProgram,
+} from "../../lib/mesos/operator-api/programs";
+import { JOB_PROGRAM, JOB_REMOVAL_PROGRAM } from "../../lib/metronome/metronome-api";
 import { scriptOverSsh } from "../../lib/remote/remote-script";
 import { RUN_COMMAND } from "../../lib/remote/systems-manager-command";
 import { describeUnless } from "../support/describe-unless";

@@ -1,7 +1,7 @@
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { JavaRuntime } from "../../lib/packages";
-import { checkDownload } from "../../lib/packages/checked-download";
+import { checkDownload } from "../../lib/packages/software";
 import { ALL_SYSTEMS, machineOf } from "../support/one-machine";
 
 const { CENTOS_7, DEBIAN_12, RHEL_7, UBUNTU_16_04, UBUNTU_22_04, UBUNTU_24_04 } = OperatingSystem;

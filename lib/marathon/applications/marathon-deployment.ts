@@ -3,10 +3,9 @@ import satisfies from "semver/functions/satisfies";
 import type { Duration } from "../../core/duration";
 import { JsonObject } from "../../frameworks/definition-catalogue";
 import { ClusterSetting } from "../../remote/cluster-setting";
-import { wholeSeconds } from "../../remote/whole-seconds";
-import type { MarathonApi } from "../marathon-api";
+import { wholeSeconds } from "../../settings/value-types";
+import { DEPLOY_PROGRAM, MarathonApi } from "../marathon-api";
 import { comparison } from "./application-model";
-import { DEPLOY_PROGRAM } from "./programs";
 
 /** Options for deploying an application or a group. */
 export interface MarathonDeploymentOptions {

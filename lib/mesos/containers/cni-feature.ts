@@ -1,10 +1,9 @@
 import { Address4 } from "ip-address/dist/ipv4";
 import { ConfigurationError } from "../../core/errors";
-import { combineFragments } from "../../machine/combine-fragments";
-import { MachineFragment } from "../../machine/machine-fragment";
+import { systemdUnit } from "../../machine/formats";
+import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { sandbox } from "../../machine/sandbox";
-import { systemdUnit } from "../../machine/systemd-unit";
 import { isUnresolved } from "../../machine/unresolved";
 import { overlap, parseCidrBlock } from "../../network/cidr";
 import { checkUnique } from "../../settings/check-value";

@@ -1,7 +1,6 @@
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { checkDownload } from "../../packages/checked-download";
-import { checkPackagesExist, distributionPackages, unpackedArchive } from "../../packages/software";
+import { checkDownload, checkPackagesExist, distributionPackages, unpackedArchive } from "../../packages/software";
 import { checkValue } from "../../settings/check-value";
 import { DIRECTORY } from "../checks";
 

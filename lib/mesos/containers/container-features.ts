@@ -1,8 +1,8 @@
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
+import { systemdUnit } from "../../machine/formats";
 import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
 import { UNITS } from "../../machine/restart-triggers";
-import { systemdUnit } from "../../machine/systemd-unit";
 import { DockerEngine } from "../../packages/docker-engine";
 import { Sysdig } from "../../packages/sysdig";
 import { WORK_DIR } from "../checks";

@@ -1,7 +1,7 @@
 import { ConfigurationError, flagOfProperty } from "../../core/errors";
+import { systemdUnit } from "../../machine/formats";
 import { Base64Text, MachineFragment, SecretFile } from "../../machine/machine-fragment";
 import { Secret } from "../../machine/secret";
-import { systemdUnit } from "../../machine/systemd-unit";
 import { checkUnique, checkValue } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";

@@ -1,8 +1,7 @@
-import { GENERATED, shellVariables } from "../../machine/formats";
+import { GENERATED, shellVariables, systemdUnit } from "../../machine/formats";
 import { DropIn, MachineFile, MachineFragment } from "../../machine/machine-fragment";
-import { systemdUnit } from "../../machine/systemd-unit";
 import { ResolvedFlag } from "../flags/resolve-flags";
-import { ZkConnection, masterUrlOrFile } from "../security/zk-authentication";
+import { masterUrlOrFile, ZkConnection } from "../security/zk-authentication";
 
 /** All packages read the URL of ZooKeeper from this file. */
 const ZK_FILE = "/etc/mesos/zk";

@@ -1,9 +1,9 @@
 import { ConfigurationError } from "../../core/errors";
 import { isUnresolved } from "../../machine/unresolved";
-import { checkUnique, checkValue } from "../../settings/check-value";
+import { checkUnique, checkValue, requires } from "../../settings/check-value";
 import { roleName } from "../role-name";
 import { MesosAgentFlags } from "./agent-flags";
-import { FlagSet, requires } from "./flag-set";
+import { FlagSet } from "./flag-set";
 import { checkIsolation, enabledIsolators } from "./isolation";
 import { isAtLeast, mesosVersion } from "./mesos-build";
 

@@ -1,8 +1,9 @@
 import { ConfigurationError } from "../../core/errors";
 import { isUnresolved } from "../../machine/unresolved";
+import { conflicts, requires } from "../../settings/check-value";
 import { checkAgentFlags } from "./agent-rules";
 import { settable, SettableFlag } from "./flag-catalogue";
-import { amountIn, declaredModules, FlagSet, nameOf, requires, textIn, unknownModule } from "./flag-set";
+import { amountIn, declaredModules, FlagSet, nameOf, textIn, unknownModule } from "./flag-set";
 import { enabledIsolators } from "./isolation";
 import { checkMasterFlags } from "./master-rules";
 import { isAtLeast, mesosVersion } from "./mesos-build";
@@ -80,10 +81,7 @@ function checkCompanions(given: FlagSet, { property, needs = [], excludes }: Set
     throw requires(given.path, nameOf(given, property), nameOf(given, missing));
   }
   if (excludes !== undefined && (given.flags[excludes] ?? false) !== false) {
-    throw new ConfigurationError(given.path, {
-      what: `${nameOf(given, property)} cannot be combined with ${nameOf(given, excludes)}`,
-      fix: "remove one of them",
-    });
+    throw conflicts(given.path, nameOf(given, property), nameOf(given, excludes));
   }
 }
 

@@ -20,11 +20,6 @@ export function nameOf({ scope }: Pick<FlagSet, "scope">, property: string): str
   return `${scope === "libprocess" ? "libprocess" : "flags"}.${property}`;
 }
 
-/** The error for a flag that does not work without another setting. */
-export function requires(path: string, name: string, needed: string): ConfigurationError {
-  return new ConfigurationError(path, { what: `${name} requires ${needed}`, fix: `add it, or remove ${name}` });
-}
-
 /** The error for a name that is neither built in nor a loaded module. */
 export function unknownModule(path: string, what: string, got: string, known: readonly string[]): ConfigurationError {
   const nearest = suggest(got, known);

@@ -1,6 +1,7 @@
 import { ConfigurationError } from "../../core/errors";
 import { isUnresolved } from "../../machine/unresolved";
-import { declaredModules, FlagSet, requires, unknownModule } from "./flag-set";
+import { requires } from "../../settings/check-value";
+import { declaredModules, FlagSet, unknownModule } from "./flag-set";
 import table from "./isolators.json";
 import { checkAvailable, isAtLeast } from "./mesos-build";
 

@@ -1,9 +1,9 @@
 import { Duration } from "../../core";
 import { ConfigurationError } from "../../core/errors";
 import { isUnresolved } from "../../machine/unresolved";
-import { checkUnique, checkValue } from "../../settings/check-value";
+import { checkUnique, checkValue, requires } from "../../settings/check-value";
 import { roleName } from "../role-name";
-import { amountIn, FlagSet, requires, textIn } from "./flag-set";
+import { amountIn, FlagSet, textIn } from "./flag-set";
 import { MesosMasterFlags } from "./master-flags";
 import { isAtLeast, mesosVersion } from "./mesos-build";
 

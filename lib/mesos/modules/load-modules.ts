@@ -1,6 +1,5 @@
-import { GENERATED } from "../../machine/formats";
+import { GENERATED, systemdUnit } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
-import { systemdUnit } from "../../machine/systemd-unit";
 import { checkUnique } from "../../settings/check-value";
 import { DaemonFeature, FeatureContext } from "../daemon/daemon-feature";
 import { LoadedModule, MesosModule } from "./mesos-module";

@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../../core/errors";
 import { Download } from "../../machine/machine-fragment";
-import { checkDownload } from "../../packages/checked-download";
 import { MesosPackages } from "../../packages/mesos-packages";
+import { checkDownload } from "../../packages/software";
 import { checkValue } from "../../settings/check-value";
 import { literal, SHARED_LIBRARY, text } from "../../settings/value-types";
 

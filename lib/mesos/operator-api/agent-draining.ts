@@ -5,7 +5,7 @@ import { Annotations, TerraformStack } from "../../core/terraform";
 import { INodes } from "../../nodes/nodes";
 import { RolloutHooks } from "../../nodes/rollout";
 import { MAX_WAIT } from "../../remote/systems-manager-command";
-import { wholeSeconds } from "../../remote/whole-seconds";
+import { wholeSeconds } from "../../settings/value-types";
 import { isAtLeast } from "../flags/mesos-build";
 import { MesosAgentModel } from "../mesos-agent-model";
 import { IMesosMasters } from "../mesos-masters";

@@ -1,12 +1,12 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { TerraformStack } from "../../core/terraform";
-import { asciiJson } from "../../machine/ascii-json";
+import { asciiJson } from "../../machine/formats";
 import { isUnresolved } from "../../machine/unresolved";
 import { BatchContext } from "../../nodes/rollout";
 import { ClusterSetting } from "../../remote/cluster-setting";
 import { ManagementHost } from "../../remote/management-host";
-import { pythonScript } from "../../remote/python-script";
+import { pythonScript } from "../../remote/remote-script";
 import { RemoteStep } from "../../remote/remote-step";
 import { SettingsCleanup } from "../../remote/settings-cleanup";
 import { checkValue, ValueType } from "../../settings/check-value";
@@ -17,7 +17,7 @@ import { MasterEndpoint } from "../master-endpoint";
 import { IMesosMasters } from "../mesos-masters";
 import { isRoleName } from "../role-name";
 import { OPERATOR_FILE } from "../security/authentication-features";
-import { DrainCommand, agentsProgram, SettingKind, settingProgram } from "./programs";
+import { agentsProgram, DrainCommand, SettingKind, settingProgram } from "./programs";
 
 /** Permission that a setting needs from the masters' ACLs. */
 export interface RequiredAcl {

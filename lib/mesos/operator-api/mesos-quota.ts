@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
-import { asciiJson } from "../../machine/ascii-json";
+import { asciiJson } from "../../machine/formats";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { literal } from "../../settings/value-types";
 import { isAtLeast } from "../flags/mesos-build";

@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
-import { asciiJson } from "../../machine/ascii-json";
+import { asciiJson } from "../../machine/formats";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { IMesosMasters } from "../mesos-masters";
 import { MasterApi } from "./master-api";

@@ -1,5 +1,4 @@
-import { combineFragments } from "../../machine/combine-fragments";
-import { MachineFragment } from "../../machine/machine-fragment";
+import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
 import { AgentFeature, FeatureContext, MasterFeature } from "../daemon/daemon-feature";

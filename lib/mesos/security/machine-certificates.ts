@@ -1,8 +1,7 @@
 import { Duration } from "../../core/duration";
-import { checkSecret } from "../../machine/check-secret";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { MachineFacts } from "../../machine/placeholders";
-import { Secret } from "../../machine/secret";
+import { checkSecret, Secret } from "../../machine/secret";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 import { CertificateSubject, fetchedCertificate, signedCertificate } from "./certificate-fragments";

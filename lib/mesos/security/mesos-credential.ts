@@ -1,5 +1,4 @@
-import { checkSecret } from "../../machine/check-secret";
-import { Secret } from "../../machine/secret";
+import { checkSecret, Secret } from "../../machine/secret";
 import { checkValue } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
 

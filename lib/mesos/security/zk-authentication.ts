@@ -1,8 +1,7 @@
 import lt from "semver/functions/lt";
 import { ConfigurationError } from "../../core/errors";
-import { checkSecret } from "../../machine/check-secret";
 import { SecretFile } from "../../machine/machine-fragment";
-import { Secret } from "../../machine/secret";
+import { checkSecret, Secret } from "../../machine/secret";
 import { MesosPackages } from "../../packages/mesos-packages";
 import { checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";

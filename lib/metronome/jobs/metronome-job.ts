@@ -4,11 +4,11 @@ import type { Duration } from "../../core/duration";
 import { requireApi } from "../../frameworks/framework-api";
 import { requiredAttributes, validatePlacement } from "../../frameworks/placement-checks";
 import { ClusterSetting } from "../../remote/cluster-setting";
-import { wholeSeconds } from "../../remote/whole-seconds";
+import { wholeSeconds } from "../../settings/value-types";
+import { JOB_PROGRAM } from "../metronome-api";
 import type { IMetronomeService } from "../metronome-service";
 import { jobComparison, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
-import { JOB_PROGRAM } from "./job-program";
 
 /** A job of a Metronome service: one of the library's, or an existing one. */
 export interface IMetronomeJob extends IConstruct {
