@@ -67,13 +67,13 @@ export const flagOfProperty = (path: string, flag: string, property: string) =>
     fix: "remove one of them",
   });
 
-export const listOnlyTerraformKnows = (path: string, property: string) =>
+export const unresolvedList = (path: string, property: string) =>
   new ConfigurationError(path, {
     what: `${property} must be a list with a known number of items, not one reference`,
     fix: "use a reference for each item, such as Fn.element(list, 0)",
   });
 
-export const mapOnlyTerraformKnows = (path: string, property: string) =>
+export const unresolvedMap = (path: string, property: string) =>
   new ConfigurationError(path, {
     what: `${property} must be a map with literal keys, not one reference`,
     fix: "write the keys out; each value can be a reference",

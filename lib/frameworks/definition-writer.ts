@@ -1,6 +1,6 @@
 import satisfies from "semver/functions/satisfies";
 import { Duration } from "../core/duration";
-import { ConfigurationError, mapOnlyTerraformKnows } from "../core/errors";
+import { ConfigurationError, unresolvedMap } from "../core/errors";
 import { Size } from "../core/size";
 import { isMapToken } from "../machine/unresolved";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";
@@ -77,7 +77,7 @@ export class DefinitionWriter {
   /** Checks a map of texts. Returns `undefined` for an empty one. */
   public texts(property: string, map: Texts = {}): Texts | undefined {
     if (isMapToken(map)) {
-      throw mapOnlyTerraformKnows(this.path, `${property} of ${this.subject}`);
+      throw unresolvedMap(this.path, `${property} of ${this.subject}`);
     }
     const wrong = Object.entries(map).find(([name, value]) => name === "" || typeof value !== "string");
     if (wrong !== undefined) {
@@ -107,13 +107,13 @@ export class DefinitionWriter {
     return checked && mapValues(checked, (source) => ({ source }));
   }
 
-  public isSince(versions: string): boolean {
+  public supports(versions: string): boolean {
     return satisfies(this.reader.version, versions);
   }
 
   /** Throws an error if the framework's version does not support something. */
   public checkVersion(what: string, versions: string): void {
-    if (!this.isSince(versions)) {
+    if (!this.supports(versions)) {
       throw this.unsupported(what, versions);
     }
   }

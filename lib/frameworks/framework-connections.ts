@@ -60,8 +60,8 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   }
   const port = Port.tcp(libprocessPort);
   ConnectionRule.between(scope, { from: masters.connections, to: connections, port, description: `Mesos masters to ${what}` });
-  masters._pools.forEach(scope, (younger, pool) =>
-    ConnectionRule.between(younger, { from: pool.connections, to: connections, port, description: `Mesos agents to ${what}` }),
+  masters._pools.forEach(scope, (ruleScope, pool) =>
+    ConnectionRule.between(ruleScope, { from: pool.connections, to: connections, port, description: `Mesos agents to ${what}` }),
   );
 }
 

@@ -58,7 +58,7 @@ function variables(machine: MachineConfig): string {
 function declarations(machine: MachineConfig): string {
   const table = (name: string, lines: readonly string[]) =>
     heredoc(`cat > "$NEW/${name}"`, lines.map((line) => `${line}\n`).join(""));
-  const { secretFiles, downloads, serviceInputs } = machine;
+  const { secretFiles, downloads, restartTriggers } = machine;
   const packages = allPackages(machine).map(({ name, version = "*", oldestUpgradable = "" }) => [
     name,
     version,
@@ -80,7 +80,7 @@ function declarations(machine: MachineConfig): string {
     ),
     table(
       "inputs",
-      serviceInputs.flatMap(({ service, inputs }) => inputs.map((input) => `${service} ${input}`)),
+      restartTriggers.flatMap(({ service, inputs }) => inputs.map((input) => `${service} ${input}`)),
     ),
     heredoc('cat > "$NEW/health.json"', healthChecks(machine)),
     heredoc('cat > "$NEW/health.py"', HEALTH_PROGRAM),
@@ -112,7 +112,7 @@ function heredoc(command: string, text: string): string {
 /** The steps, in the order of cloud-init: each needs the previous ones. */
 function work(machine: MachineConfig): string {
   const started = startedServices(machine);
-  const made = new Map(machine.serviceInputs.map(({ service, madeBefore }) => [service, madeBefore]));
+  const unitsOf = new Map(machine.restartTriggers.map(({ service, setupUnits }) => [service, setupUnits]));
   const hasSecrets = machine.secretFiles.length > 0;
   const { operatingSystem } = machine;
   const comparing = [
@@ -150,7 +150,7 @@ function work(machine: MachineConfig): string {
     ...machine.downloads.map(downloadCommand),
     "remove_left_files",
     ...(hasSecrets ? ["write_secrets"] : []),
-    ...started.map((service) => `restart ${[service, ...(made.get(service) ?? [])].join(" ")}`),
+    ...started.map((service) => `restart ${[service, ...(unitsOf.get(service) ?? [])].join(" ")}`),
     ...started.map((service) => `healthy ${service}`),
     "remove_left_archives",
     "finish",

@@ -42,7 +42,7 @@ export interface MachineConfig extends Pick<Declared, SharedNoun | "unwantedPack
   readonly hostname: string;
   readonly fqdn: string;
   /** What restarts the services of a running machine. */
-  readonly serviceInputs: readonly RestartTriggers[];
+  readonly restartTriggers: readonly RestartTriggers[];
 }
 
 /**
@@ -76,7 +76,7 @@ export function mergeRoles(
     fqdn: machine.fqdn,
     unwantedPackages: [...new Set(unwantedPackages)].filter((name) => !wanted.has(name)).sort(),
     services: mergeServices(services),
-    serviceInputs: restartTriggers(fragments),
+    restartTriggers: restartTriggers(fragments),
   };
 }
 

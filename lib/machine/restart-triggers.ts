@@ -9,7 +9,7 @@ export interface RestartTriggers {
   /** Paths of files, `package NAME`, `download PATH`, and `secret PATH`. A trailing slash includes everything below a directory. */
   readonly inputs: readonly string[];
   /** The library's units that run before the service starts. */
-  readonly madeBefore: readonly string[];
+  readonly setupUnits: readonly string[];
 }
 
 /** Files that only package managers and cleaners read. */
@@ -24,7 +24,7 @@ export function restartTriggers(fragments: readonly MachineFragment[]): RestartT
     return {
       service,
       inputs: [...new Set([`/etc/systemd/system/${service}.service.d/`, ...own.flatMap((f) => inputsOf(f, service))])].sort(),
-      madeBefore: [...new Set(units)]
+      setupUnits: [...new Set(units)]
         .filter((unit) => unit.endsWith(".service") && !started.some(({ name }) => unit === `${name}.service`))
         .sort(),
     };

@@ -27,9 +27,9 @@ export interface SetupUnitProps {
 export function setupUnit(
   os: OperatingSystem,
   service: string,
-  made: SetupUnitProps,
+  props: SetupUnitProps,
 ): Required<Pick<MachineFragment, "units" | "dropIns">> {
-  const { unit, dropIn, description, conditions = {}, workingDirectory, execStart, capabilities } = made;
+  const { unit, dropIn, description, conditions = {}, workingDirectory, execStart, capabilities } = props;
   const name = `${unit}.service`;
   const content = systemdUnit({
     Unit: { Description: description, Before: `${service}.service`, ...conditions },

@@ -244,10 +244,10 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     const { masters } = props;
     this.masters = masters;
     this.nodes = this.chooseNodes(props);
-    const { _networkContext: site } = this.nodes;
-    checkSameVpc(path, "agents", site.network, "masters", masters.network);
-    checkSameVpc(path, "agents", site.network, "ensemble", masters.zooKeeper.network);
-    checkClusterSubnets(path, props.cniNetworks, site.cidrBlocks);
+    const { _networkContext: networkContext } = this.nodes;
+    checkSameVpc(path, "agents", networkContext.network, "masters", masters.network);
+    checkSameVpc(path, "agents", networkContext.network, "ensemble", masters.zooKeeper.network);
+    checkClusterSubnets(path, props.cniNetworks, networkContext.cidrBlocks);
     const model = resolveAgents(
       path,
       {
@@ -277,7 +277,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
       role: mesosAgentRole(path, this.nodes.operatingSystem, model),
       connections,
       connectsTo: [masters._nodes, zooKeeper._nodes],
-      around: drainDuringRollout(this, { masters, nodes: this.nodes, model, maxGracePeriod: props.maxGracePeriod }),
+      hooks: drainDuringRollout(this, { masters, nodes: this.nodes, model, maxGracePeriod: props.maxGracePeriod }),
       volumes: [
         {
           name: "mesos-agent",
@@ -313,7 +313,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
         fix: "use it in the app that defines the masters",
       });
     }
-    this.readiness ??= new ReadinessProbe(this, { ...masters.asked, agents: this.nodes });
+    this.readiness ??= new ReadinessProbe(this, { ...masters.component, agents: this.nodes });
     return this.readiness.dependable;
   }
 

@@ -3,7 +3,7 @@ import { combineFragments, MachineFile, MachineFragment, MachineRole, SecretFile
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
 import { isUnresolved } from "../machine/unresolved";
-import { certificateFiles, serviceHolder } from "../mesos/security/certificate-fragments";
+import { certificateFiles, serviceSubject } from "../mesos/security/certificate-fragments";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { MetricsModel } from "./mesos-metrics-model";
 import { CA_FILE, DIRECTORY, SECRETS, SERVICE, tomlFile, USER } from "./telegraf-role";
@@ -67,7 +67,7 @@ function tlsOf(os: OperatingSystem, { ca, tls }: Pick<MetricsModel, "ca" | "tls"
   const { authority, certificate, key } = certificateFiles(SERVICE);
   return {
     options: { tls_ca: authority, tls_cert: certificate, tls_key: key },
-    configure: (machine) => tls._certificates._of(serviceHolder(os, SERVICE, USER), machine),
+    configure: (machine) => tls._certificates._of(serviceSubject(os, SERVICE, USER), machine),
   };
 }
 

@@ -10,7 +10,7 @@ import {
   VpcDhcpOptionsAssociation,
 } from "../core/aws";
 import { checkProperties } from "../core/check-properties";
-import { mapOnlyTerraformKnows } from "../core/errors";
+import { unresolvedMap } from "../core/errors";
 import { isMapToken } from "../machine/unresolved";
 import { hasRulesForEach24, splitCidr } from "./addresses";
 import { createReverseZone, createZone, reverseZonesOf24 } from "./dns-zones";
@@ -202,7 +202,7 @@ export class ClusterNetwork extends Construct implements IClusterNetwork {
     const { cidrBlock, domainName, availabilityZones } = props;
     checkNetwork(path, props, 24);
     if (isMapToken(props.tags)) {
-      throw mapOnlyTerraformKnows(path, "tags");
+      throw unresolvedMap(path, "tags");
     }
     checkNewZones(path, availabilityZones);
     this.cidrBlock = cidrBlock;

@@ -9,20 +9,20 @@ import { Port } from "./port";
 
 export interface ComponentSecurityGroupProps {
   /** Network of the component's machines. Existing hosts have none, and get no group. */
-  readonly site: NetworkContext;
+  readonly networkContext: NetworkContext;
   readonly name: string;
   readonly description: string;
   /** The user's own security group. Connection rules are added to it, and no new group is created. */
   readonly securityGroupId?: string;
   readonly tags?: Record<string, string>;
   /** For a group with inbound rules only. */
-  readonly withoutWaysOut?: boolean;
+  readonly ingressOnly?: boolean;
 }
 
 const ANYWHERE = "0.0.0.0/0";
 
 /** Connections to package repositories, APIs of AWS, and the network's own servers. */
-function waysOut({ domainNameServers = [], ntpServers = [] }: IClusterNetwork) {
+function defaultEgress({ domainNameServers = [], ntpServers = [] }: IClusterNetwork) {
   return [
     { id: "Http", port: Port.tcp(80), cidr: ANYWHERE, description: "package repositories" },
     { id: "Https", port: Port.tcp(443), cidr: ANYWHERE, description: "package repositories and AWS" },
@@ -46,11 +46,11 @@ export class ComponentSecurityGroup extends Construct implements IConnectable {
 
   public constructor(scope: Construct, id: string, props: ComponentSecurityGroupProps) {
     super(scope, id);
-    const { name, site } = props;
-    const securityGroupId = props.securityGroupId ?? (site.network && this.create(props, site.network));
+    const { name, networkContext } = props;
+    const securityGroupId = props.securityGroupId ?? (networkContext.network && this.create(props, networkContext.network));
     this.connections =
       securityGroupId === undefined
-        ? Connections._fromCidrBlocks(this, name, site.cidrBlocks)
+        ? Connections._fromCidrBlocks(this, name, networkContext.cidrBlocks)
         : Connections._fromSecurityGroup(this, name, securityGroupId);
   }
 
@@ -68,14 +68,14 @@ export class ComponentSecurityGroup extends Construct implements IConnectable {
       tags: { ...props.tags, Name: name },
     });
     const { id } = group;
-    for (const way of props.withoutWaysOut === true ? [] : waysOut(network)) {
-      new VpcSecurityGroupEgressRule(this, way.id, {
+    for (const rule of props.ingressOnly === true ? [] : defaultEgress(network)) {
+      new VpcSecurityGroupEgressRule(this, rule.id, {
         securityGroupId: id,
-        cidrIpv4: way.cidr,
-        fromPort: way.port.fromPort,
-        toPort: way.port.toPort,
-        ipProtocol: way.port.protocol,
-        description: way.description,
+        cidrIpv4: rule.cidr,
+        fromPort: rule.port.fromPort,
+        toPort: rule.port.toPort,
+        ipProtocol: rule.port.protocol,
+        description: rule.description,
       });
     }
     return id;

@@ -10,15 +10,15 @@ import { DESCRIPTION } from "./names";
 import type { Port } from "./port";
 import { registerUnique } from "./unique-names";
 
-export interface EdgeProps {
+export interface ConnectionRuleProps {
   readonly from: Connections;
   readonly to: Connections;
   readonly port: Port;
   readonly description: string;
 }
 
-type IngressFromCidrProps = Omit<EdgeProps, "from"> & { readonly cidrBlock: string };
-type EgressToCidrProps = Omit<EdgeProps, "to"> & { readonly cidrBlock: string };
+type IngressFromCidrProps = Omit<ConnectionRuleProps, "from"> & { readonly cidrBlock: string };
+type EgressToCidrProps = Omit<ConnectionRuleProps, "to"> & { readonly cidrBlock: string };
 
 /**
  * An allowed connection between two components: an inbound rule at one end, and an outbound rule at the other. An end without a security group
@@ -28,7 +28,7 @@ type EgressToCidrProps = Omit<EdgeProps, "to"> & { readonly cidrBlock: string };
  * rejects duplicate rules, so the app creates each rule once.
  */
 export class ConnectionRule extends Construct {
-  public static between(scope: Construct, props: EdgeProps): void {
+  public static between(scope: Construct, props: ConnectionRuleProps): void {
     const { from, to, port, description } = props;
     checkValue(scope.node.path, { description }, DESCRIPTION);
     if ("cidrBlocks" in from._peer || "cidrBlocks" in to._peer) {
@@ -101,7 +101,7 @@ export class ConnectionRule extends Construct {
   }
 
   /** If one end has a security group, its rules use the addresses of the other end. */
-  private static withoutGroups(scope: Construct, edge: EdgeProps, from: Peer, to: Peer): void {
+  private static withoutGroups(scope: Construct, edge: ConnectionRuleProps, from: Peer, to: Peer): void {
     if ("cidrBlocks" in from && "securityGroupId" in to) {
       from.cidrBlocks.forEach((cidrBlock) => ConnectionRule.fromCidr(scope, { ...edge, cidrBlock }));
     }
@@ -116,12 +116,12 @@ export class ConnectionRule extends Construct {
   }
 
   /** Lists a connection once. A single machine that connects to itself needs no firewall rule. */
-  private static reportOnce(scope: Construct, passage: FirewallRule): void {
-    const { from, to, port } = passage;
+  private static reportOnce(scope: Construct, rule: FirewallRule): void {
+    const { from, to, port } = rule;
     const [source, target] = [from, to].map((end) => [end].flat().join());
     const isAlone = source === target && from.length === 1;
     if (!isAlone && registerUnique(scope, "firewall", source, target, port.toString()) === undefined) {
-      reportFirewallRule(scope, passage);
+      reportFirewallRule(scope, rule);
     }
   }
 

@@ -1,7 +1,7 @@
 import type { Construct } from "constructs";
 import { Address4 } from "ip-address/dist/ipv4";
 import { DataAwsAvailabilityZones } from "../core/aws";
-import { ConfigurationError, listOnlyTerraformKnows } from "../core/errors";
+import { ConfigurationError, unresolvedList } from "../core/errors";
 import { Fn, Op, ref, Token } from "../core/terraform";
 import { isListToken } from "../machine/unresolved";
 import { checkValue } from "../settings/check-value";
@@ -29,7 +29,7 @@ export function checkNetwork(path: string, props: CommonProps, longestPrefix: nu
   for (const [property, addresses] of Object.entries({ domainNameServers, ntpServers })) {
     // Each address has its own security group rules.
     if (isListToken(addresses)) {
-      throw listOnlyTerraformKnows(path, property);
+      throw unresolvedList(path, property);
     }
     if (addresses !== undefined && (addresses.length < 1 || addresses.length > MAX_SERVERS)) {
       throw new ConfigurationError(path, {

@@ -30,11 +30,11 @@ export class NetworkLoadBalancer extends Construct implements IConnectable {
     super(scope, id);
     const what = `${name} load balancer`;
     this.connections = new ComponentSecurityGroup(this, "SecurityGroup", {
-      site: networkContextOf(network),
+      networkContext: networkContextOf(network),
       name: `${name}-lb`,
       description: `Load balancer of ${readableName(name)}`,
       tags,
-      withoutWaysOut: true,
+      ingressOnly: true,
     }).connections;
     const balancer = new Lb(this, "Resource", {
       internal: true,

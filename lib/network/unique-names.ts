@@ -34,14 +34,14 @@ function registerNumbers(construct: IConstruct, first: number, last: number, ...
 }
 
 /** Checks a machine's host name, and registers it in the zone of its domain. */
-export function registerHostname(construct: Construct, site: NetworkContext, hostname: string): void {
+export function registerHostname(construct: Construct, networkContext: NetworkContext, hostname: string): void {
   const { path } = construct.node;
   checkValue(path, { hostname }, HOST_NAME);
   // Registers a name such as agent-0001 in the same way as a pool.
   const [, series = hostname, digits = "0"] = /^(.+-)(\d{4})$/.exec(hostname) ?? [];
-  const holder = registerNumbers(construct, Number(digits), Number(digits), ...hostKey(site, series));
+  const holder = registerNumbers(construct, Number(digits), Number(digits), ...hostKey(networkContext, series));
   if (holder !== undefined) {
-    throw hostNameTaken(path, holder.path, `${hostname}.${site.domainName}`);
+    throw hostNameTaken(path, holder.path, `${hostname}.${networkContext.domainName}`);
   }
 }
 
@@ -58,11 +58,11 @@ export function registerPrivateIp(construct: Construct, vpcId: string, privateIp
 }
 
 /** Registers all host names of a pool at once, from `<prefix>-0001` to the number `size`. */
-export function registerHostnames(construct: Construct, site: NetworkContext, prefix: string, size: number): void {
-  const holder = registerNumbers(construct, 1, size, ...hostKey(site, `${prefix}-`));
+export function registerHostnames(construct: Construct, networkContext: NetworkContext, prefix: string, size: number): void {
+  const holder = registerNumbers(construct, 1, size, ...hostKey(networkContext, `${prefix}-`));
   if (holder !== undefined) {
     const taken = poolHostname(prefix, Math.max(1, holder.first));
-    throw hostNameTaken(construct.node.path, holder.path, `${taken}.${site.domainName}`);
+    throw hostNameTaken(construct.node.path, holder.path, `${taken}.${networkContext.domainName}`);
   }
 }
 

@@ -116,7 +116,7 @@ export function requireNetwork(path: string, network: IClusterNetwork | undefine
 export function componentConnections(component: Construct, nodes: INodes, kind: string, securityGroupId?: string): Connections {
   const { id } = component.node;
   return new ComponentSecurityGroup(component, "SecurityGroup", {
-    site: nodes._networkContext,
+    networkContext: nodes._networkContext,
     name: id,
     description: `${kind} ${readableName(id)}`,
     securityGroupId,

@@ -66,14 +66,14 @@ export class ExistingHostMachine extends Construct {
   }
 
   /** The machine's part of a rolling update, which starts after all machines of the group are set up. */
-  public turn(setups: readonly string[]): BatchMember {
+  public update(setups: readonly string[]): BatchMember {
     return {
       scope: this,
       id: "rollout",
       fqdns: this.fqdn,
       target: this.target,
       script: () => this.machine.script,
-      triggers: () => ({ ...this.identity, ...this.machine.parts }),
+      triggers: () => ({ ...this.identity, ...this.machine.triggers }),
       dependsOn: setups,
     };
   }

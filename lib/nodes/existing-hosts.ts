@@ -140,7 +140,7 @@ export class ExistingHosts extends Construct implements INamedNodes {
     const setups = this.hosts.map(({ setup }) => setup.address);
     this.batchSize = batchSize;
     for (let first = 0; first < hosts.length; first += batchSize) {
-      this._rollout.addBatch(this.hosts.slice(first, first + batchSize).map((host) => host.turn(setups)));
+      this._rollout.addBatch(this.hosts.slice(first, first + batchSize).map((host) => host.update(setups)));
     }
   }
 

@@ -38,7 +38,7 @@ interface ManagedRole {
 export class InstanceProfile {
   public readonly name: string;
 
-  private readonly made?: ManagedRole;
+  private readonly managedRole?: ManagedRole;
   private secrets: readonly SecretReference[] = [];
   private readonly permissions: Permission[] = [];
   private parameterPrefix?: string;
@@ -73,10 +73,10 @@ export class InstanceProfile {
       tags: options.tags,
       dependsOn: [policy],
     });
-    this.made = { partition, role, profile };
+    this.managedRole = { partition, role, profile };
     this.name = profile.name;
     // Needed even without secrets, because the managed policy lets machines and their tasks read every parameter of the account.
-    this.addPolicy("secrets", () => this.secretsPolicy, this.made);
+    this.addPolicy("secrets", () => this.secretsPolicy, this.managedRole);
     scope.node.addValidation({ validate: () => this.errors });
   }
 
@@ -106,32 +106,32 @@ export class InstanceProfile {
    */
   public allowSecrets(secrets: readonly SecretReference[]): void {
     const fetched = secrets.filter(({ kind }) => kind !== "plainText");
-    if (this.made === undefined) {
+    if (this.managedRole === undefined) {
       this.report(neededPermissions(fetched));
     } else if (fetched.length > 0) {
-      this.grant(fetched, this.made);
+      this.grant(fetched, this.managedRole);
     }
   }
 
   /** Grants additional permissions to the machines. */
   public addPermissions(permissions: readonly Permission[]): void {
-    if (this.made === undefined) {
+    if (this.managedRole === undefined) {
       this.report(permissions.map(permissionText));
     } else if (permissions.length > 0) {
       const isFirst = this.permissions.length === 0;
       this.permissions.push(...permissions);
       if (isFirst) {
-        this.addPolicy("permissions", () => permissionsPolicy(this.permissions), this.made);
+        this.addPolicy("permissions", () => permissionsPolicy(this.permissions), this.managedRole);
       }
     }
   }
 
-  private grant(secrets: readonly SecretReference[], made: ManagedRole): void {
+  private grant(secrets: readonly SecretReference[], managedRole: ManagedRole): void {
     this.secrets = secrets;
     if (this.parameterPrefix === undefined && secrets.some(({ kind }) => kind === "parameter")) {
       const region = regionOf(this.scope);
       const { accountId } = new DataAwsCallerIdentity(this.scope, "account");
-      this.parameterPrefix = `arn:${made.partition}:ssm:${region}:${accountId}:parameter/`;
+      this.parameterPrefix = `arn:${managedRole.partition}:ssm:${region}:${accountId}:parameter/`;
     }
   }
 

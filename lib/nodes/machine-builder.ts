@@ -96,14 +96,16 @@ export class MachineBuilder {
   }
 
   /** Contents of the machine by name. Plans show their differences. */
-  public get parts(): Record<string, string> {
+  public get triggers(): Record<string, string> {
     return this.triggersWith((name) => this.reference(name));
   }
 
   /** The same with different values for placeholders. */
   public triggersWith(references: (fact: string) => string | undefined): Record<string, string> {
-    const parts = Object.entries(rolloutTriggers(this.sum));
-    return Object.fromEntries(parts.map(([name, text]) => [renderTemplate(name, references), renderTemplate(text, references)]));
+    const triggers = Object.entries(rolloutTriggers(this.sum));
+    return Object.fromEntries(
+      triggers.map(([name, text]) => [renderTemplate(name, references), renderTemplate(text, references)]),
+    );
   }
 
   private remote(text: string): RemoteScript {

@@ -1,6 +1,6 @@
 import coerce from "semver/functions/coerce";
 import lt from "semver/functions/lt";
-import { ConfigurationError, mapOnlyTerraformKnows } from "../core/errors";
+import { ConfigurationError, unresolvedMap } from "../core/errors";
 import { Size } from "../core/size";
 import { OperatingSystem } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
@@ -51,7 +51,7 @@ export function machineSpec(path: string, options: MachineOptions): MachineSpec 
   } = options;
   const { rootVolumeSize = Size.gibibytes(20), image = MachineImage._latest(path, operatingSystem) } = options;
   if (isMapToken(options.tags)) {
-    throw mapOnlyTerraformKnows(path, "tags");
+    throw unresolvedMap(path, "tags");
   }
   checkValue(path, { instanceType }, INSTANCE_TYPE);
   checkValue(path, { rootVolumeSize }, WHOLE_GIBIBYTES);

@@ -79,7 +79,7 @@ export class Member extends Construct {
       fqdns: this.fqdn,
       target: this.target,
       script: () => machine.script,
-      triggers: () => ({ instance: instance.id, ...machine.parts }),
+      triggers: () => ({ instance: instance.id, ...machine.triggers }),
       dependsOn: instances,
     });
   }

@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { ConfigurationError, listOnlyTerraformKnows } from "../core/errors";
+import { ConfigurationError, unresolvedList } from "../core/errors";
 import { Annotations } from "../core/terraform";
 import { isListToken } from "../machine/unresolved";
 import { IClusterNetwork } from "../network/cluster-network";
@@ -25,16 +25,16 @@ export class NodeSecurityGroups {
     options: MachineOptions,
   ) {
     if (isListToken(options.securityGroupIds)) {
-      throw listOnlyTerraformKnows(scope.node.path, "securityGroupIds");
+      throw unresolvedList(scope.node.path, "securityGroupIds");
     }
     options.securityGroupIds?.forEach((id) => this.addId(id));
     if ((options.sshCidrs ?? []).length > 0) {
       const ssh = new ComponentSecurityGroup(scope, "Ssh", {
-        site: networkContextOf(network),
+        networkContext: networkContextOf(network),
         name: `${scope.node.id}-ssh`,
         description: `SSH to ${readableName(scope.node.id)}`,
         tags: options.tags,
-        withoutWaysOut: true,
+        ingressOnly: true,
       });
       const port = Port.tcp(options.access?._ssh?.port ?? SSH_PORT);
       options.sshCidrs?.forEach((cidr) => ssh.connections.allowFromCidr(cidr, port, "SSH of operators"));

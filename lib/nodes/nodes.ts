@@ -91,7 +91,7 @@ export interface NodeComponent {
   /** Name of a component with a quorum or a leader, such as `ZooKeeper`, whose machines are updated one at a time. */
   readonly serialUpdates?: string;
   /** Steps on other machines during a rolling update. */
-  readonly around?: RolloutHooks;
+  readonly hooks?: RolloutHooks;
   /** Machines in this app that the component connects to. Their DNS records are created first, and they are updated first. */
   readonly connectsTo: ReadonlyArray<INodes | undefined>;
   /** AWS permissions of the component, in addition to its secrets. */

@@ -29,20 +29,20 @@ const SECONDS = 900;
 
 /** A step that waits until a component is healthy, for resources that depend on it. Created on first use. */
 export class ReadinessProbe {
-  private made?: RemoteStep;
+  private step?: RemoteStep;
 
   public constructor(
     private readonly scope: Construct,
-    public readonly asked: ProbedComponent,
+    public readonly component: ProbedComponent,
   ) {}
 
   public get dependable(): ITerraformDependable {
-    this.made ??= this.make();
-    return this.made.dependable;
+    this.step ??= this.createStep();
+    return this.step.dependable;
   }
 
-  private make(): RemoteStep {
-    const { nodes, role, service, others, agents } = this.asked;
+  private createStep(): RemoteStep {
+    const { nodes, role, service, others, agents } = this.component;
     if (nodes._managementHost === undefined) {
       throw new ConfigurationError(this.scope.node.path, {
         what: `ready needs access to a named machine of ${nodes.node.path}`,

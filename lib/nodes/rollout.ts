@@ -43,8 +43,8 @@ export interface CompletedBatch extends BatchContext {
 export interface RolloutHooks {
   /** The other machines. They are updated first, unless this would be a cycle. */
   readonly at?: INodes;
-  readonly before?: (turn: BatchContext) => string;
-  readonly after?: (turn: CompletedBatch) => string;
+  readonly before?: (update: BatchContext) => string;
+  readonly after?: (update: CompletedBatch) => string;
 }
 
 /** One machine of a batch. */
@@ -77,21 +77,21 @@ export class Rollout {
   public constructor(private readonly access: MachineAccess) {}
 
   /** Adds a batch with one step. */
-  public add(scope: Construct, id: string, turn: MachineUpdate): void {
-    this.addBatch([{ scope, id, ...turn }]);
+  public add(scope: Construct, id: string, update: MachineUpdate): void {
+    this.addBatch([{ scope, id, ...update }]);
   }
 
   /** Adds a batch of machines that are updated at the same time. */
   public addBatch(machines: readonly BatchMember[]): void {
     const { access, lastSteps } = this;
     const { _healthSeconds: seconds } = access;
-    const steps = machines.map(({ scope, id, dependsOn, ...turn }) => {
+    const steps = machines.map(({ scope, id, dependsOn, ...update }) => {
       const script = () => {
-        const made = turn.script();
-        return seconds === undefined ? made : { ...made, text: withHealthTimeout(made.text, seconds) };
+        const script = update.script();
+        return seconds === undefined ? script : { ...script, text: withHealthTimeout(script.text, seconds) };
       };
       return new RemoteStep(scope, id, {
-        ...turn,
+        ...update,
         script,
         access,
         // The script can wait for several services, before and after their restart.
@@ -108,15 +108,15 @@ export class Rollout {
    * Orders the updates of a component after those of the components that it connects to, and adds its hooks. If components share machines, this
    * could result in a cycle. The order that was set first then stays.
    */
-  public order(nodes: INodes, { connectsTo, around = {} }: Pick<NodeComponent, "connectsTo" | "around">): void {
-    const others = [...connectsTo, around.at].filter((other) => other !== undefined && sameStack(other, nodes));
+  public order(nodes: INodes, { connectsTo, hooks = {} }: Pick<NodeComponent, "connectsTo" | "hooks">): void {
+    const others = [...connectsTo, hooks.at].filter((other) => other !== undefined && sameStack(other, nodes));
     for (const rollout of others.flatMap((other) => other?._rollout ?? [])) {
       if (!rollout.isAfter(this)) {
         this.others.add(rollout);
       }
     }
     this.waitFor(this.settledBefore);
-    this.addHooks(around);
+    this.addHooks(hooks);
   }
 
   /** Starts the first batch only after these resources. */
@@ -133,8 +133,8 @@ export class Rollout {
   }
 
   private addHooks({ before, after }: RolloutHooks): void {
-    this.turns.forEach((turn, index) => {
-      const { steps, fqdns, needs } = turn;
+    this.turns.forEach((update, index) => {
+      const { steps, fqdns, needs } = update;
       const [scope] = steps;
       if (before !== undefined) {
         const dependsOn = [...needs, ...this.settledBefore, ...(this.turns[index - 1]?.ends ?? [])];
@@ -144,7 +144,7 @@ export class Rollout {
       if (after !== undefined) {
         const run = steps.map((step) => step.run).join(" ");
         const address = after({ scope, fqdns, run, dependsOn: steps.map((step) => step.address) });
-        turn.ends.push(address);
+        update.ends.push(address);
         this.turns[index + 1]?.steps.forEach((step) => step.waitFor([address]));
       }
     });

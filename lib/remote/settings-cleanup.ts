@@ -58,9 +58,9 @@ export class SettingsCleanup extends Construct {
         asDestroyProvisioner(
           provisioner({
             access,
-            target: asKept(target),
+            target: storedTarget(target),
             // Settings from older versions of the library have no credentials.
-            credentials: () => ({ profile: keptIfThere("profile"), roleArn: keptIfThere("roleArn") }),
+            credentials: () => ({ profile: optionalStoredInput("profile"), roleArn: optionalStoredInput("roleArn") }),
             script: () => script,
             seconds: Token.asNumber(storedInput("seconds")),
             ifFailed: Token.asString(storedInput("ifLeft")),
@@ -112,7 +112,7 @@ function storedInput(name: string) {
   return ref(`jsondecode(self.output.input).${name}`);
 }
 
-function keptIfThere(name: string): string {
+function optionalStoredInput(name: string): string {
   return Token.asString(ref(`lookup(jsondecode(self.output.input), "${name}", "")`));
 }
 
@@ -121,7 +121,7 @@ function ifLeft(key: string, byHand: string): string {
   return `${key} is left, and no later apply takes it back: send ${byHand}, or put it into the stack again, apply, and take it out`;
 }
 
-function asKept(target: RemoteTarget): RemoteTarget {
+function storedTarget(target: RemoteTarget): RemoteTarget {
   return {
     ...target,
     host: selfOutput("host"),

@@ -35,9 +35,9 @@ export function warnAboutUnknownHostKeys(scope: Construct, access: MachineAccess
 }
 
 function isFirst({ node: { root } }: Construct, access: MachineAccess): boolean {
-  const ways = warned.get(root) ?? new WeakSet();
-  warned.set(root, ways);
-  const isNew = !ways.has(access);
-  ways.add(access);
+  const reported = warned.get(root) ?? new WeakSet();
+  warned.set(root, reported);
+  const isNew = !reported.has(access);
+  reported.add(access);
   return isNew;
 }

@@ -31,7 +31,7 @@ export interface EndWithoutGroup {
 }
 
 /** A connection without security groups. The stack lists these connections in a comment. */
-export interface EdgeOfHosts {
+export interface HostConnection {
   readonly from: EndWithoutGroup;
   readonly to: EndWithoutGroup;
   readonly port: string;
@@ -39,7 +39,7 @@ export interface EdgeOfHosts {
 }
 
 interface StackJson {
-  readonly "//"?: { readonly "mesos-constructs"?: { readonly edgesOfHosts?: readonly EdgeOfHosts[] } };
+  readonly "//"?: { readonly "mesos-constructs"?: { readonly edgesOfHosts?: readonly HostConnection[] } };
   readonly resource?: Blocks;
   readonly data?: Blocks;
   readonly output?: Record<string, { readonly value?: unknown }>;
@@ -84,7 +84,7 @@ export class SynthesizedStacks {
   }
 
   /** Connections that have no security group rules. */
-  public get edgesOfHosts(): EdgeOfHosts[] {
+  public get edgesOfHosts(): HostConnection[] {
     return this.stacks.flatMap(({ json }) => json["//"]?.["mesos-constructs"]?.edgesOfHosts ?? []);
   }
 

@@ -110,8 +110,8 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     const size = props.size ?? (props.nodes === undefined ? 2 : undefined);
     const nodes = resolveNodes(this, { ...props, size }, props.network ?? marathon.network);
     this.nodes = nodes;
-    const { operatingSystem, _architecture: architecture, _tags: tags, _networkContext: site } = nodes;
-    const { network, domainName } = site;
+    const { operatingSystem, _architecture: architecture, _tags: tags, _networkContext: networkContext } = nodes;
+    const { network, domainName } = networkContext;
     checkSameVpc(path, "Traefik", network, "Marathon", marathon.network);
     const model = resolveTraefik(path, { architecture, domainName, endpoints: marathon.endpoints }, props);
     this.domain = model.domain;
@@ -140,7 +140,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     const [label, ...parent] = this.domain.split(".");
     if (domainName === parent.join(".")) {
       // The domain would hide a machine with this host name.
-      registerHostname(this, site, label);
+      registerHostname(this, networkContext, label);
     }
     if (props.privateZone ?? network !== undefined) {
       new WildcardDnsZone(this, "Zone", {
@@ -195,9 +195,9 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
       port: marathonPort,
       description: "Traefik to Marathon",
     });
-    marathon.masters._pools.forEach(this, (younger, pool) =>
+    marathon.masters._pools.forEach(this, (ruleScope, pool) =>
       pool.taskPorts.forEach((port) =>
-        ConnectionRule.between(younger, { from: machines, to: pool.connections, port, description: "Traefik to tasks" }),
+        ConnectionRule.between(ruleScope, { from: machines, to: pool.connections, port, description: "Traefik to tasks" }),
       ),
     );
     if (entrance !== machines) {

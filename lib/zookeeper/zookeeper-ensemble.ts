@@ -194,12 +194,12 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     props = checkProperties(this, "ZooKeeperEnsembleProps", props);
     const { path } = this.node;
     const nodes = resolveNodes(this, props, props.network);
-    const { operatingSystem, _networkContext: site } = nodes;
+    const { operatingSystem, _networkContext: networkContext } = nodes;
     const packages = props.packages ?? ZooKeeperPackages._default(operatingSystem);
     const model = resolveZooKeeper(path, nodes, packages._installOn(path, operatingSystem), props);
     const { voters, leaving } = model;
     this.nodes = nodes;
-    this.network = site.network;
+    this.network = networkContext.network;
     this.connectString = model.connectString;
     this.clientPort = model.clientPort;
     this._fourLetterWords = model.fourLetterWords;

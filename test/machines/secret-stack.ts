@@ -121,7 +121,7 @@ export function secretStack(arns: Record<string, string>, { withPython2 }: { rea
     const image = MachineImage.ami("ami-1");
     const nodes = new NodeGroup(stack, id, { network, operatingSystem, image, size: 1, hostnamePrefix });
     const { connections } = new ComponentSecurityGroup(nodes, "Group", {
-      site: networkContextOf(network),
+      networkContext: networkContextOf(network),
       name: hostnamePrefix,
       description: id,
     });

@@ -58,11 +58,11 @@ describe("metrics of a cluster", () => {
       "older-####": ["mesos-agent.conf", "outputs.conf"],
       "younger-####": ["mesos-agent.conf", "outputs.conf"],
     });
-    const younger = SynthesizedCluster.fromStack(stack).machines.find(({ name }) => name.startsWith("younger"));
-    expect(younger?.file("/etc/telegraf/telegraf.d/mesos-agent.conf").content).toContain(
+    const ruleScope = SynthesizedCluster.fromStack(stack).machines.find(({ name }) => name.startsWith("younger"));
+    expect(ruleScope?.file("/etc/telegraf/telegraf.d/mesos-agent.conf").content).toContain(
       'slaves = [ "http://${each.value.private_ip}:5052" ]',
     );
-    expect(younger?.services.telegraf).toBe("started");
+    expect(ruleScope?.services.telegraf).toBe("started");
   });
 
   test("of daemons on the same machine share a collector", () => {

@@ -22,7 +22,7 @@ const networkIn = (stack: TerraformStack): IClusterNetwork =>
 
 const group = (scope: Construct, id: string, network: IClusterNetwork, name = id, securityGroupId?: string) =>
   new ComponentSecurityGroup(scope, id, {
-    site: networkContextOf(network),
+    networkContext: networkContextOf(network),
     name,
     description: `machines of ${name}`,
     securityGroupId,
@@ -41,7 +41,7 @@ describe("the security group of a component", () => {
   test("is new, and only allows connections to package repositories", () => {
     const stack = newStack();
     const created = new ComponentSecurityGroup(stack, "Group", {
-      site: networkContextOf(networkIn(stack)),
+      networkContext: networkContextOf(networkIn(stack)),
       name: "production masters",
       description: "Mesos masters of production",
       tags: { team: "data" },
@@ -87,7 +87,7 @@ describe("the security group of a component", () => {
   ])("has a name that AWS accepts: %s", (name, readable) => {
     const stack = newStack();
     const created = new ComponentSecurityGroup(stack, "Group", {
-      site: networkContextOf(networkIn(stack)),
+      networkContext: networkContextOf(networkIn(stack)),
       name,
       description: "d",
     });
@@ -99,7 +99,12 @@ describe("the security group of a component", () => {
     const stack = newStack();
     const network = networkIn(stack);
     expect(
-      () => new ComponentSecurityGroup(stack, "Group", { site: networkContextOf(network), name: "n", description: "naïve" }),
+      () =>
+        new ComponentSecurityGroup(stack, "Group", {
+          networkContext: networkContextOf(network),
+          name: "n",
+          description: "naïve",
+        }),
     ).toThrow(
       '[stack/Group] description must be 1 to 255 unaccented letters, digits, spaces, and ._-:/()#,@[]+=&;{}!$*, got "naïve"',
     );

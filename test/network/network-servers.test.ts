@@ -16,7 +16,11 @@ test("security groups allow connections to custom name servers and time servers"
     domain_name_servers: ["10.1.0.2", "10.1.0.3"],
     ntp_servers: ["10.1.0.4"],
   });
-  new ComponentSecurityGroup(stack, "Group", { site: networkContextOf(network), name: "component", description: "component" });
+  new ComponentSecurityGroup(stack, "Group", {
+    networkContext: networkContextOf(network),
+    name: "component",
+    description: "component",
+  });
   const rules = list(stack, "aws_vpc_security_group_egress_rule").map(
     (rule) => `${rule.cidr_ipv4} ${rule.ip_protocol} ${rule.from_port}`,
   );

@@ -11,8 +11,8 @@ const CLIENT = Port.tcp(2181);
 
 /** A component on existing hosts. */
 function hosts(stack: TerraformStack, id: string, cidrBlocks: string[], securityGroupId?: string): Connections {
-  const site = { domainName: "example.internal", cidrBlocks };
-  return new ComponentSecurityGroup(stack, id, { site, name: id, description: id, securityGroupId }).connections;
+  const networkContext = { domainName: "example.internal", cidrBlocks };
+  return new ComponentSecurityGroup(stack, id, { networkContext, name: id, description: id, securityGroupId }).connections;
 }
 
 const blocks = (...numbers: number[]) => numbers.map((n) => `10.10.0.${n}/32`);

@@ -6,7 +6,11 @@ import { VolumeName } from "../../lib/nodes/data-volumes";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 
 function component(nodes: NodeGroup, name: string, role: Partial<MachineRole>, volume?: VolumeName) {
-  const { connections } = new ComponentSecurityGroup(nodes, name, { site: nodes._networkContext, name, description: name });
+  const { connections } = new ComponentSecurityGroup(nodes, name, {
+    networkContext: nodes._networkContext,
+    name,
+    description: name,
+  });
   nodes._addComponent({
     connectsTo: [],
     role: { name, configure: () => ({}), ...role },

@@ -8,7 +8,7 @@ function pool(props: object = {}) {
   const stack = newStack();
   const nodes = new NodePool(stack, "Agents", { network: newNetwork(stack), size: 3, ...props });
   const { connections } = new ComponentSecurityGroup(nodes, "Role", {
-    site: nodes._networkContext,
+    networkContext: nodes._networkContext,
     name: "role",
     description: "role",
   });

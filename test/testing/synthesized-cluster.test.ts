@@ -249,7 +249,7 @@ describe("user data that Terraform compresses", () => {
     const network = newNetwork(stack);
     const nodes = new NodePool(stack, "Agents", { network, size: 2, hostnamePrefix: "agent" });
     const group = new ComponentSecurityGroup(nodes, "Group", {
-      site: networkContextOf(network),
+      networkContext: networkContextOf(network),
       name: "group",
       description: "group",
     });

@@ -200,7 +200,7 @@ function unreachableStrategy(writer: DefinitionWriter, { unreachableStrategy: gi
   const isPinned = container?.volumes?.some(({ persistent }) => persistent !== undefined) === true;
   const hasDisabled = ">=1.4.2";
   if (given === undefined) {
-    return isPinned && writer.isSince(hasDisabled) ? "disabled" : undefined;
+    return isPinned && writer.supports(hasDisabled) ? "disabled" : undefined;
   }
   const { _times: times } = given;
   if (times === undefined) {

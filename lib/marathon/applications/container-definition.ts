@@ -26,7 +26,7 @@ export function containerFields(
   checkNetworks(writer, type, networks, portMappings);
   const [network] = networks;
   const isHost = network._mode === "host";
-  const hasNetworks = writer.isSince(NETWORKS);
+  const hasNetworks = writer.supports(NETWORKS);
   const mapped = isHost ? undefined : portMappings.map((port) => portMapping(writer, network, port));
   const dockerNetwork = { host: "HOST", "container/bridge": "BRIDGE", container: "USER" }[network._mode];
   const fields = () =>
@@ -174,7 +174,7 @@ function persistentFields(writer: DefinitionWriter, volume: MarathonPersistentVo
   writer.value("container.volumes.persistent.maxSize", maxSize, mebibytes(size.toMebibytes() + 1));
   return writer.write("container.volumes[].persistent", volume, {
     // Versions with types always report one.
-    type: volume.type !== undefined || writer.isSince(">=1.4.0") ? type : undefined,
+    type: volume.type !== undefined || writer.supports(">=1.4.0") ? type : undefined,
     constraints: pathLike === undefined ? undefined : [["path", "LIKE", pathLike]],
   });
 }

@@ -20,7 +20,7 @@ const ONLY_OF: ReadonlyArray<readonly [keyof MarathonHealthCheck, readonly Marat
 export function healthCheckDefinition(writer: DefinitionWriter, ports: number, check: MarathonHealthCheck): JsonObject {
   const { command, port, portIndex } = check;
   const sinceMesosChecks = ">=1.4.0";
-  const protocol = check.protocol ?? (command !== undefined ? COMMAND : writer.isSince(sinceMesosChecks) ? MESOS_HTTP : HTTP);
+  const protocol = check.protocol ?? (command !== undefined ? COMMAND : writer.supports(sinceMesosChecks) ? MESOS_HTTP : HTTP);
   if (protocol.startsWith("MESOS_")) {
     writer.checkVersion(`the protocol ${protocol} in healthChecks`, sinceMesosChecks);
   }

@@ -1,4 +1,4 @@
-import { ConfigurationError, listOnlyTerraformKnows } from "../../core/errors";
+import { ConfigurationError, unresolvedList } from "../../core/errors";
 import { suggest } from "../../core/suggest";
 import { isListToken } from "../../machine/unresolved";
 import { checkValue, ValueType } from "../../settings/check-value";
@@ -125,7 +125,7 @@ function checkEntity(path: string, where: string, entity: AclEntity, type: Value
     });
   }
   if (isListToken(_values)) {
-    throw listOnlyTerraformKnows(path, where);
+    throw unresolvedList(path, where);
   }
   checkValue(path, { [where]: _values }, type);
 }

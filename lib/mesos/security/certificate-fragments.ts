@@ -20,13 +20,13 @@ export interface CertificateSubject {
 }
 
 /** A service with its own certificate, and a key that only its user can read. */
-export function serviceHolder(os: OperatingSystem, service: string, user: string): CertificateSubject {
+export function serviceSubject(os: OperatingSystem, service: string, user: string): CertificateSubject {
   return { os, name: service, service, user, keyMode: "0400" };
 }
 
 /** Paths of a certificate, its key, and the authority for checking other certificates. */
-export function certificateFiles(holder: string) {
-  const directory = `/etc/mesos/tls/${holder}`;
+export function certificateFiles(subject: string) {
+  const directory = `/etc/mesos/tls/${subject}`;
   return {
     directory,
     authority: `${directory}/authority.pem`,
@@ -44,12 +44,12 @@ export interface SigningAuthority {
 
 /** A certificate for the machine's name and address. The machine creates a new one at every boot. */
 export function signedCertificate(
-  holder: CertificateSubject,
+  subject: CertificateSubject,
   authority: SigningAuthority,
   machine: MachineFacts,
 ): MachineFragment {
-  const { directory } = certificateFiles(holder.name);
-  const unit = `${holder.name}-certificate`;
+  const { directory } = certificateFiles(subject.name);
+  const unit = `${subject.name}-certificate`;
   const pem = (name: string, mode: string, secret: Secret): SecretFile => ({
     path: `${directory}/${name}`,
     mode,
@@ -62,10 +62,10 @@ export function signedCertificate(
     directories: [{ path: directory, mode: "0755", owner: "root" }],
     files: [{ path: `${directory}/openssl.cnf`, content: opensslConfiguration(machine) }],
     secretFiles: [pem("authority.pem", "0444", authority.certificate), pem("authority-key.pem", "0400", authority.privateKey)],
-    ...setupUnit(holder.os, holder.service, {
+    ...setupUnit(subject.os, subject.service, {
       unit,
       dropIn: unit,
-      description: `Certificate of ${holder.name}`,
+      description: `Certificate of ${subject.name}`,
       workingDirectory: directory,
       execStart: [
         // The unit cannot overwrite files from an earlier boot, because they belong to the service's user.
@@ -73,8 +73,8 @@ export function signedCertificate(
         "/usr/bin/openssl req -new -newkey rsa:2048 -nodes -sha256 -config openssl.cnf -keyout key.pem -out request.pem",
         `/usr/bin/openssl x509 -req -in request.pem -CA authority.pem -CAkey authority-key.pem -CAserial serial -CAcreateserial -sha256 -days ${authority.days} -extfile openssl.cnf -extensions machine -out certificate.pem`,
         "/bin/chmod 0444 certificate.pem",
-        `/bin/chmod ${holder.keyMode} key.pem`,
-        `/bin/chown ${holder.user} key.pem`,
+        `/bin/chmod ${subject.keyMode} key.pem`,
+        `/bin/chown ${subject.user} key.pem`,
       ],
       capabilities: ["CAP_CHOWN"],
     }),
@@ -82,17 +82,17 @@ export function signedCertificate(
 }
 
 /** A certificate and key from Systems Manager. */
-export function fetchedCertificate(holder: CertificateSubject, prefix: string, { fqdn }: MachineFacts): MachineFragment {
-  const { authority, certificate, key } = certificateFiles(holder.name);
+export function fetchedCertificate(subject: CertificateSubject, prefix: string, { fqdn }: MachineFacts): MachineFragment {
+  const { authority, certificate, key } = certificateFiles(subject.name);
   const file = (path: string, mode: string, owner: string, parameter: string): SecretFile => {
     const secret = { kind: "parameter", name: `${prefix}/${parameter}` } as const;
-    return { path, mode, owner, content: [{ secret }], before: [holder.service] };
+    return { path, mode, owner, content: [{ secret }], before: [subject.service] };
   };
   return {
     secretFiles: [
       file(authority, "0444", "root", "authority"),
-      file(certificate, "0444", "root", `${fqdn}/${holder.name}/certificate`),
-      file(key, holder.keyMode, holder.user, `${fqdn}/${holder.name}/private-key`),
+      file(certificate, "0444", "root", `${fqdn}/${subject.name}/certificate`),
+      file(key, subject.keyMode, subject.user, `${fqdn}/${subject.name}/private-key`),
     ],
   };
 }

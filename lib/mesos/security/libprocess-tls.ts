@@ -6,7 +6,7 @@ import { MesosAgentFlags } from "../flags/agent-flags";
 import { LibprocessFlags } from "../flags/libprocess-flags";
 import { MesosBuild } from "../flags/mesos-build";
 import { resolveFlags } from "../flags/resolve-flags";
-import { serviceHolder } from "./certificate-fragments";
+import { serviceSubject } from "./certificate-fragments";
 import { MesosTls } from "./mesos-tls";
 
 /** TLS for masters. */
@@ -35,7 +35,7 @@ export function agentTlsFeature(context: FeatureContext, tls: MesosTls | undefin
 
 function daemonTlsFeature(tls: MesosTls, { os, packages, service }: FeatureContext, given: LibprocessFlags = {}) {
   const { sslCiphers, ...libprocess } = tls._flags(service, packages._build);
-  const holder = serviceHolder(os, service, "root");
+  const holder = serviceSubject(os, service, "root");
   return {
     property: "tls",
     libprocess: given.sslCiphers === undefined ? { ...libprocess, sslCiphers } : libprocess,
@@ -92,7 +92,7 @@ export function libprocessCertificate(
   user: string,
   machine: MachineFacts,
 ): MachineFragment {
-  return libprocessTls?.tls._certificates._of(serviceHolder(os, service, user), machine) ?? {};
+  return libprocessTls?.tls._certificates._of(serviceSubject(os, service, user), machine) ?? {};
 }
 
 function tlsVariables(path: string, tls: MesosTls, holder: string, build: MesosBuild): ReadonlyArray<readonly [string, string]> {

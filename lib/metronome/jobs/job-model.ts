@@ -149,7 +149,7 @@ function volumeDefinition(
 function constraintDefinition(writer: DefinitionWriter, { _field, _operator, _value }: MetronomeConstraint): JsonObject {
   writer.value("the attribute in constraints", _field, text(/./, "hostname, or an attribute", "hostname"));
   // Older versions only support EQ.
-  const operator = _operator === "IS" && !writer.isSince(">=0.6.12") ? "EQ" : _operator;
+  const operator = _operator === "IS" && !writer.supports(">=0.6.12") ? "EQ" : _operator;
   return { attribute: _field, operator, value: _value };
 }
 

@@ -19,7 +19,7 @@ export interface IMetronomeJob extends IConstruct {
    * Address of the step that deploys the job, if it is in this app.
    * @internal
    */
-  readonly _told?: string;
+  readonly _step?: string;
 }
 
 /** Attributes of an existing job, for `MetronomeJob.fromMetronomeJobAttributes`. */
@@ -81,7 +81,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
   /**
    * @internal
    */
-  public readonly _told: string;
+  public readonly _step: string;
 
   public constructor(scope: Construct, id: string, props: MetronomeJobProps) {
     super(scope, id);
@@ -96,8 +96,8 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const common = { ...client, id: jobId };
     const { run, ...fields } = definition;
     const shown = { ...fields, ...(run as object), ...(schedule === undefined ? {} : { schedule }) };
-    this._told = new ClusterSetting(this, "Job", {
-      host: { ...host, dependsOn: [...host.dependsOn, ...dependencies.flatMap(({ _told }) => _told ?? [])] },
+    this._step = new ClusterSetting(this, "Job", {
+      host: { ...host, dependsOn: [...host.dependsOn, ...dependencies.flatMap(({ _step }) => _step ?? [])] },
       values: Object.fromEntries(
         Object.entries(shown).map(([name, value]) => [name, typeof value === "string" ? value : JSON.stringify(value)]),
       ),
