@@ -16,6 +16,7 @@ const BUILD_TOOLS = [
   "@iarna/toml",
   "fastest-levenshtein",
   "ip-address",
+  "jsonc-parser",
   "semver",
   "tlds",
   "yaml",

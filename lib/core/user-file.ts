@@ -1,0 +1,99 @@
+import { readFileSync } from "node:fs";
+import { resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { Node, ParseError, parseTree, printParseErrorCode } from "#jsonc-parser";
+import { ConfigurationError } from "./errors";
+// Bundlers cannot follow the package's main file, so `imports` in package.json gives them its ES modules.
+
+const READ_ERRORS: Readonly<Record<string, string>> = { ENOENT: "it does not exist", EISDIR: "it is a directory" };
+
+/**
+ * Reads a user's file.
+ *
+ * @param path construct path or class name, for errors
+ */
+export function readBinaryFile(path: string, file: string): Buffer {
+  // Text with line breaks or JSON is the content of a file, which can be secret.
+  if (typeof file !== "string" || /\n|^\s*[{[]\s*["{]/.test(file)) {
+    throw new ConfigurationError(path, { what: "file must be a path", fix: "pass the name of the file, not its content" });
+  }
+  try {
+    return readFileSync(file);
+  } catch (error) {
+    const { code = "" } = error as NodeJS.ErrnoException;
+    throw new ConfigurationError(path, {
+      what: `cannot read the file ${file}: ${READ_ERRORS[code] ?? code}`,
+      fix: `use the path of a readable file, absolute or relative to ${resolve()}`,
+    });
+  }
+}
+
+/** Reads text in UTF-8 or UTF-16. The result has Unix line ends and no byte-order mark. */
+export function readTextFile(path: string, file: string): string {
+  const bytes = readBinaryFile(path, file);
+  const text = new TextDecoder(encodingOf(bytes))
+    .decode(bytes)
+    .replace(/^\uFEFF+/, "")
+    .replace(/\r+\n|\r/g, "\n");
+  const invalid = text.search(/[\0\uFFFD]/);
+  if (invalid >= 0) {
+    throw new ConfigurationError(path, {
+      what: `${file}, line ${lineAt(text, invalid)}: the text is neither UTF-8 nor UTF-16`,
+      fix: "save the file as UTF-8",
+    });
+  }
+  return text;
+}
+
+/** Configuration files start with a byte-order mark or an ASCII character, which has a zero byte in UTF-16. */
+function encodingOf([first, second]: Buffer): string {
+  return first === 0xff || second === 0 ? "utf-16le" : first === 0xfe || first === 0 ? "utf-16be" : "utf-8";
+}
+
+function lineAt(text: string, offset: number): number {
+  return text.slice(0, offset).split("\n").length;
+}
+
+/** Reads JSON, which can have comments and trailing commas. Errors show no values, because files can contain secrets. */
+export function readJsonFile(path: string, file: string): unknown {
+  return parseJson(path, file, readTextFile(path, file));
+}
+
+const FIXES: Readonly<Record<string, string>> = {
+  InvalidSymbol: "put keys and text in straight double quotes, and replace the placeholders of templates",
+  InvalidEscapeCharacter: "write a backslash as \\\\",
+  InvalidCharacter: "escape control characters, such as \\t for a tab",
+  EndOfFileExpected: "keep one JSON value in the file",
+};
+
+/** Like `readJsonFile()`, for text that is already read. */
+export function parseJson(path: string, file: string, text: string): unknown {
+  const errorAt = (offset: number, cause: string, fix: string) =>
+    new ConfigurationError(path, { what: `${file}, line ${lineAt(text, offset)}: ${cause}`, fix });
+  const errors: ParseError[] = [];
+  const root = parseTree(text, errors, { allowTrailingComma: true });
+  if (root === undefined || errors.length > 0) {
+    const code = printParseErrorCode(errors[0].error);
+    const cause = code.replace(/\B[A-Z]/g, " $&").toLowerCase();
+    throw errorAt(errors[0].offset, `invalid JSON (${cause})`, FIXES[code] ?? "correct this line or the previous one");
+  }
+  const valueOf = ({ type, value, children = [] }: Node): unknown => {
+    if (type !== "object") {
+      return type === "array" ? children.map(valueOf) : value;
+    }
+    const entries = new Map<string, unknown>();
+    for (const [key, node] of children.map((property) => property.children as Node[])) {
+      const entry = valueOf(node);
+      if (entries.has(key.value) && !isDeepStrictEqual(entries.get(key.value), entry)) {
+        throw errorAt(
+          key.offset,
+          `the key ${JSON.stringify(key.value)} is repeated with a different value`,
+          "remove one of them",
+        );
+      }
+      entries.set(key.value, entry);
+    }
+    return Object.fromEntries(entries);
+  };
+  return valueOf(root);
+}

@@ -1,0 +1,34 @@
+import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+
+/** Public files of other people's clusters. They are not part of the project. */
+export const SAMPLES = join(__dirname, "../../../shared/samples");
+
+const directories: string[] = [];
+afterAll(() => directories.forEach((directory) => rmSync(directory, { recursive: true })));
+
+/** A directory with files, which exists until the tests of the file end. */
+export function savedDirectory(files: Readonly<Record<string, string | Buffer>>): string {
+  const directory = mkdtempSync(join(tmpdir(), "user-files-"));
+  directories.push(directory);
+  for (const [name, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(directory, name)), { recursive: true });
+    writeFileSync(join(directory, name), content);
+  }
+  return directory;
+}
+
+export function savedFile(name: string, content: string | Buffer): string {
+  return join(savedDirectory({ [name]: content }), name);
+}
+
+/** How editors and shells save text. */
+export const ENCODINGS: ReadonlyArray<[string, (text: string) => Buffer]> = [
+  ["UTF-8", (text) => Buffer.from(text)],
+  ["UTF-8 with a byte-order mark", (text) => Buffer.from(`\uFEFF${text}`)],
+  ["UTF-16 from PowerShell", (text) => Buffer.from(`\uFEFF${text.replace(/\n/g, "\r\n")}`, "utf16le")],
+  ["UTF-16LE", (text) => Buffer.from(text, "utf16le")],
+  ["UTF-16BE", (text) => Buffer.from(text, "utf16le").swap16()],
+  ["UTF-16BE with a byte-order mark", (text) => Buffer.from(`\uFEFF${text}`, "utf16le").swap16()],
+];
