@@ -3,6 +3,7 @@ import { OperatingSystem } from "../machine/operating-system";
 import { MesosPackages } from "../packages/mesos-packages";
 import { checkValue } from "../settings/check-value";
 import { checkAgentRegistration } from "./acls/registration";
+import { AgentHardware, AgentOffer, agentOffer } from "./agent-offer";
 import { DIRECTORY, MOUNT_POINT, WORK_DIR } from "./checks";
 import { reconcileGpus } from "./containers/nvidia-gpus";
 import { agentFeatures, withContainerizers, withIsolators } from "./daemon/agent-features";
@@ -24,6 +25,8 @@ export interface AgentContext {
   /** URLs of the masters: `http://...`. Empty for imported masters. */
   readonly masterUrls: readonly string[];
   readonly security: ClusterSecurity;
+  /** `undefined` for existing hosts. */
+  readonly hardware?: AgentHardware;
 }
 
 /** Properties of agents with all defaults. */
@@ -43,13 +46,14 @@ export interface MesosAgentModel extends ResolvedDaemon<MesosAgentFlags> {
   /** Ports that tasks can use. */
   readonly taskPorts: ReadonlyArray<{ readonly begin: number; readonly end: number }>;
   readonly containerizers: readonly string[];
+  readonly offer: AgentOffer;
   /** The parent cgroup of all tasks, and the controllers that they require. Only for cgroup version 2. */
   readonly cgroupsV2?: { readonly root: string; readonly needed: readonly string[] };
 }
 
 export function resolveAgents(
   path: string,
-  { os, zkUrl, masterUrls, security }: AgentContext,
+  { os, zkUrl, masterUrls, security, hardware }: AgentContext,
   props: Partial<MesosAgentPoolProps>,
 ): MesosAgentModel {
   const { packages = MesosPackages.clusterd(), port = 5051, logDir = "/var/log/mesos", workDir = WORK_DIR } = props;
@@ -80,6 +84,7 @@ export function resolveAgents(
     taskPorts: resources._portRanges(path),
     containerizers: flags.containerizers ?? ["mesos"],
     ...resolveDaemon(path, "agent", { flags, libprocess: props.libprocess }, features, packages._build),
+    offer: agentOffer(path, hardware ?? {}, resources, flags, props.cniNetworks),
     cgroupsV2: hasCgroupsV2
       ? { root: flags.cgroupsRoot ?? "mesos", needed: neededControllers(flags.isolation ?? []) }
       : undefined,

@@ -17,6 +17,7 @@ import { NodePool } from "../nodes/node-pool";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
+import { AgentOffer } from "./agent-offer";
 import { checkAgentVersion, checkFaultDomain, roleErrors } from "./cluster-checks";
 import { checkClusterSubnets } from "./containers/cni-feature";
 import { MesosContainersProps } from "./containers/mesos-containers-props";
@@ -31,6 +32,8 @@ import { Oversubscription } from "./modules/oversubscription";
 import { drainDuringRollout } from "./operator-api/agent-draining";
 import { AgentAttribute } from "./resources/agent-attributes";
 import { MesosResources } from "./resources/mesos-resources";
+
+const WORK_VOLUME = Size.gibibytes(50);
 
 /** Agents of a Mesos cluster: created by this library, or imported. */
 export interface IMesosAgentPool extends IConstruct, IConnectable {
@@ -56,6 +59,9 @@ export interface IMesosAgentPool extends IConstruct, IConnectable {
 
   /** @internal */
   readonly _attributes?: readonly AgentAttribute[];
+
+  /** @internal */
+  readonly _offer?: AgentOffer;
 }
 
 /** Attributes of imported agents. */
@@ -235,6 +241,9 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
   /** @internal */
   public readonly _attributes: readonly AgentAttribute[];
 
+  /** @internal */
+  public readonly _offer: AgentOffer;
+
   private readiness?: ReadinessProbe;
 
   public constructor(scope: Construct, id: string, props: MesosAgentPoolProps) {
@@ -244,7 +253,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     const { masters } = props;
     this.masters = masters;
     this.nodes = this.chooseNodes(props);
-    const { _networkContext: networkContext } = this.nodes;
+    const { _networkContext: networkContext, _spec: spec } = this.nodes;
     checkSameVpc(path, "agents", networkContext.network, "masters", masters.network);
     checkSameVpc(path, "agents", networkContext.network, "ensemble", masters.zooKeeper.network);
     checkClusterSubnets(path, props.cniNetworks, networkContext.cidrBlocks);
@@ -255,6 +264,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
         zkUrl: masters.zkUrl,
         masterUrls: (masters._nodes?.fqdns ?? []).map((fqdn) => `${masters._scheme}://${fqdn}:${masters.port}`),
         security: masters._security,
+        hardware: spec && { cpus: spec.cpus, memory: spec.memory, workVolume: props.workDirVolume?.size ?? WORK_VOLUME },
       },
       { ...props, workDir: chooseWorkDir(this, this.nodes, "/var/lib/mesos-agent", props.workDir) },
     );
@@ -263,6 +273,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     this._scheme = masters._security.tls !== undefined || props.libprocess?.sslEnabled === true ? "https" : "http";
     this._containerizers = model.containerizers;
     this._attributes = model.attributes;
+    this._offer = model.offer;
     this.taskPorts = model.taskPorts.map(({ begin, end }) => Port.tcpRange(begin, end));
     this.connections = componentConnections(this, this.nodes, "Mesos agents", props.securityGroupId);
     const { connections } = this;
@@ -283,7 +294,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
           name: "mesos-agent",
           roleName: model.packages.agentServiceName,
           props: props.workDirVolume ?? {},
-          defaultSize: Size.gibibytes(50),
+          defaultSize: WORK_VOLUME,
         },
       ],
     });

@@ -8,6 +8,9 @@ const GRAVITON = /^(a1|[a-z]+\d+[a-z]*?g[a-z]*)\./;
 const PROPORTIONAL = /^(?!c5n\.)([cmr])[5-8][abdginz]*(?:-flex)?\.(medium|large|([1-9]\d*)?xlarge)$/;
 const GIBIBYTES_PER_CPU: Readonly<Record<string, number>> = { c: 2, m: 4, r: 8 };
 
+/** Families with four virtual CPUs for each xlarge. */
+const REGULAR_SIZE = /^[cgimrt]\d[a-z-]*\.(nano|micro|small|medium|large|([1-9]\d*)?xlarge)$/;
+
 const BURSTABLE = /^(?:t3|t3a|t4g)\.(\w+)$/;
 const MEBIBYTES_OF_BURSTABLE: ReadonlyMap<string, number> = new Map([
   ["nano", 512],
@@ -35,11 +38,16 @@ export function memoryOf(instanceType: string): Size | undefined {
   if (burstable !== undefined) {
     return Size.mebibytes(burstable);
   }
-  const proportional = PROPORTIONAL.exec(instanceType);
-  if (proportional === null) {
+  const cpus = cpusOf(instanceType);
+  const family = PROPORTIONAL.exec(instanceType)?.[1];
+  return cpus === undefined || family === undefined ? undefined : Size.gibibytes(cpus * GIBIBYTES_PER_CPU[family]);
+}
+
+/** Virtual CPUs of an instance type, if its name implies them. */
+export function cpusOf(instanceType: string): number | undefined {
+  const [, size, multiple] = REGULAR_SIZE.exec(instanceType) ?? [];
+  if (size === undefined) {
     return undefined;
   }
-  const [, family, size, multiple] = proportional;
-  const cpus = size === "medium" ? 1 : size === "large" ? 2 : 4 * Number(multiple ?? 1);
-  return Size.gibibytes(cpus * GIBIBYTES_PER_CPU[family]);
+  return size.endsWith("xlarge") ? 4 * Number(multiple ?? 1) : size === "large" || isBurstable(instanceType) ? 2 : 1;
 }

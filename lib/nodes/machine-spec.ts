@@ -6,7 +6,7 @@ import { OperatingSystem } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
 import { isMapToken, isUnresolved } from "../machine/unresolved";
 import { checkValue, ValueType } from "../settings/check-value";
-import { architectureOf, isBurstable, memoryOf } from "./instance-type";
+import { architectureOf, cpusOf, isBurstable, memoryOf } from "./instance-type";
 import { MachineImage } from "./machine-image";
 import { HttpTokens, MachineOptions } from "./machine-options";
 
@@ -16,6 +16,8 @@ export interface MachineSpec {
   readonly image: MachineImage;
   readonly instanceType: string;
   readonly architecture: Architecture;
+  /** Virtual CPUs of a machine, if the name of the instance type implies them. */
+  readonly cpus?: number;
   /** Memory of a machine, if the name of the instance type implies it. */
   readonly memory?: Size;
   readonly rootVolumeGibibytes: number;
@@ -84,6 +86,7 @@ export function machineSpec(path: string, options: MachineOptions): MachineSpec 
     image,
     instanceType,
     architecture,
+    cpus: cpusOf(instanceType),
     memory: memoryOf(instanceType),
     rootVolumeGibibytes: rootVolumeSize.toGibibytes(),
     httpTokens,

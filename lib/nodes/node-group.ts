@@ -14,7 +14,7 @@ import { integer, literal } from "../settings/value-types";
 import { checkHostNames, hostnamePrefixOf } from "./host-names";
 import { InstanceProfile } from "./instance-profile";
 import { MachineOptions } from "./machine-options";
-import { machineSpec } from "./machine-spec";
+import { MachineSpec, machineSpec } from "./machine-spec";
 import { Member } from "./member";
 import { NodeSecurityGroups } from "./node-security";
 import { NodeComponent, INamedNodes } from "./nodes";
@@ -89,6 +89,9 @@ export class NodeGroup extends Construct implements INamedNodes {
   public readonly _architecture: Architecture;
 
   /** @internal */
+  public readonly _spec: MachineSpec;
+
+  /** @internal */
   public readonly _access?: MachineAccess;
 
   /** @internal */
@@ -117,6 +120,7 @@ export class NodeGroup extends Construct implements INamedNodes {
     this.operatingSystem = spec.operatingSystem;
     this._tags = props.tags;
     this._access = access;
+    this._spec = spec;
     this._architecture = spec.architecture;
     this.security = new NodeSecurityGroups(this, network, props);
     this.instanceProfile = new InstanceProfile(this, props);

@@ -19,7 +19,7 @@ import { hostnamePrefixOf } from "./host-names";
 import { InstanceProfile } from "./instance-profile";
 import { MachineOptions } from "./machine-options";
 import { MachineResources } from "./machine-resources";
-import { machineSpec } from "./machine-spec";
+import { MachineSpec, machineSpec } from "./machine-spec";
 import { NodeSecurityGroups } from "./node-security";
 import { NodeComponent, INodes } from "./nodes";
 import { checkInstanceType, checkSubnets } from "./plan-checks";
@@ -80,6 +80,9 @@ export class NodePool extends Construct implements INodes {
   public readonly _architecture: Architecture;
 
   /** @internal */
+  public readonly _spec: MachineSpec;
+
+  /** @internal */
   public readonly _privateIps: string[];
 
   /** @internal */
@@ -108,6 +111,7 @@ export class NodePool extends Construct implements INodes {
     this.prefix = prefix;
     this.operatingSystem = spec.operatingSystem;
     this._tags = props.tags;
+    this._spec = spec;
     this._architecture = spec.architecture;
     checkInstanceType(this, spec.instanceType, network.availabilityZones.slice(0, size));
     checkValue(path, { hostname: poolHostname(prefix, MAX_POOL_SIZE) }, HOST_NAME);

@@ -8,6 +8,7 @@ import { NetworkContext } from "../network/network-context";
 import { MachineAccess } from "../remote/machine-access";
 import { ManagementHost } from "../remote/management-host";
 import { VolumeRequest } from "./data-volumes";
+import { MachineSpec } from "./machine-spec";
 import { Permission } from "./permissions";
 import { Rollout, RolloutHooks } from "./rollout";
 
@@ -33,6 +34,9 @@ export interface INodes extends IConstruct {
 
   /** Processor architecture of the machines. @internal */
   readonly _architecture: Architecture;
+
+  /** Instance type and image of the machines. `undefined` for existing hosts. @internal */
+  readonly _spec?: MachineSpec;
 
   /** Name of the AWS region of the machines. `undefined` for existing hosts, which can be outside AWS. @internal */
   readonly _region?: string;

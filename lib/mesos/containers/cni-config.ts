@@ -99,3 +99,9 @@ export function subnetsOf(config: CniConfig): string[] {
     .filter((subnet) => typeof subnet === "string")
     .filter((subnet) => !subnet.includes(":") && !isUnresolved(subnet));
 }
+
+/** Whether each machine has its own bridge with the same addresses. */
+export function isHostLocalBridge(config: CniConfig): boolean {
+  const { type, ipam } = delegateOf(config);
+  return type === "bridge" && isPlainObject(ipam) && ipam.type === "host-local";
+}
