@@ -1,3 +1,5 @@
+import { markAsMistake } from "./error-output";
+
 /** The parts of an error message. */
 export interface ErrorDetails {
   /** The property and its constraint, in lower case and without a period: `port must be from 1 to 65535`. */
@@ -25,6 +27,7 @@ export class ConfigurationError extends Error {
     this.name = "ConfigurationError";
     this.path = path;
     this.text = text;
+    markAsMistake(this);
   }
 }
 
