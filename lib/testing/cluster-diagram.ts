@@ -12,15 +12,25 @@ interface Box {
 /** Draws machines and the open ports between them as a Mermaid flowchart. */
 export function clusterDiagram(machines: readonly SynthesizedMachine[], connections: readonly Connection[]): string {
   const boxes = boxesOf(machines, connections);
+  const outside = new Map<string, string>();
+  const idsOf = (end: ConnectionEnd): string[] => {
+    const ids = boxes.filter((box) => box.machines.some((machine) => isAt(machine, end))).map(({ id }) => id);
+    if (ids.length > 0) {
+      return ids;
+    }
+    const id = outside.get(end.name) ?? `x${outside.size + 1}`;
+    outside.set(end.name, id);
+    return [id];
+  };
+  // A single machine has no connections to others of its kind.
+  const single = boxes.filter((box) => hostnamesIn(box).length === 1).map(({ id }) => id);
   const arrows = new Map<string, Set<string>>();
-  for (const { from, to, port } of connections) {
-    for (const source of boxes.filter((box) => box.machines.some((machine) => isAt(machine, from)))) {
-      for (const target of boxes.filter((box) => box.machines.some((machine) => isAt(machine, to)))) {
-        const key = `${source.id} ${target.id}`;
-        // A single machine has no connections to others of its kind.
-        if (source !== target || hostnamesIn(source).length > 1) {
-          arrows.set(key, (arrows.get(key) ?? new Set()).add(port.replace(/\/tcp$/, "")));
-        }
+  // All machines can reach package repositories.
+  for (const { from, to, port } of connections.filter((connection) => connection.to.name !== "0.0.0.0/0")) {
+    for (const source of idsOf(from)) {
+      for (const target of idsOf(to).filter((id) => id !== source || !single.includes(id))) {
+        const key = `${source} ${target}`;
+        arrows.set(key, (arrows.get(key) ?? new Set()).add(port.replace(/\/tcp$/, "")));
       }
     }
   }
@@ -30,6 +40,7 @@ export function clusterDiagram(machines: readonly SynthesizedMachine[], connecti
       const lines = [span(hostnamesIn(box)), functionsOf(box.machines[0]).join(", ")].filter((line) => line !== "");
       return `  ${box.id}["${lines.map(escape).join("<br/>")}"]`;
     }),
+    ...[...outside].map(([name, id]) => `  ${id}(["${escape(name)}"])`),
     ...[...arrows.keys()].sort(naturalCompare).map((key) => {
       const [source, target] = key.split(" ");
       const ports = arrows.get(key) ?? [];

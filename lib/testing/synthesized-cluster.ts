@@ -83,8 +83,8 @@ export class SynthesizedCluster {
   /**
    * [Mermaid](https://mermaid.js.org) flowchart of the machines and the open ports between them. Paste it into a `mermaid` block in Markdown.
    *
-   * Alike machines share a box: `masters-1 to -3`. Ports are TCP unless stated otherwise. `edges` also lists connections with networks and load
-   * balancers. Existing hosts have no arrows if their addresses are known only after apply.
+   * Alike machines share a box: `masters-1 to -3`. Ports are TCP unless stated otherwise. Networks, load balancers, and imported
+   * components have round boxes. Existing hosts have no arrows if their addresses are known only after apply.
    */
   public readonly diagram: string;
 

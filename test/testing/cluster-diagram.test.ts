@@ -31,12 +31,13 @@ test("shows each pool as a box", () => {
     '  m1["agent-0001 to -0050<br/>Mesos agent"]',
     '  m2["centos7070 to 7072<br/>ZooKeeper, Mesos master"]',
     '  m3["ssd-0001<br/>Mesos agent"]',
+'  x1(["10.10.8.0/24"])',
     '  m1 -->|"2181, 5050"| m2',
     '  m2 -->|"5051"| m1',
     '  m2 -->|"2181, 2888, 3888, 5050"| m2',
     '  m2 -->|"5051"| m3',
     '  m3 -->|"2181, 5050"| m2',
-    "",
+'  x1 -->|"22"| m2',    "",
   ]);
 });
 
@@ -76,5 +77,16 @@ test("escapes names and ports", () => {
     '  m2["end"]',
     '  m1 -->|"#36;#123;x#125;#124;"| m2',
     "",
+  ]);
+});
+
+test("shows ports that are open to networks outside the cluster", () => {
+  const stack = newStack();
+  const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), keyName: "key", sshCidrs: ["192.168.0.0/24"] });
+  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper, operatorCidrs: ["192.168.0.0/24"] });
+  expect(diagramOf(stack).filter((line) => line.startsWith("  x"))).toEqual([
+    '  x1(["192.168.0.0/24"])',
+    '  x1 -->|"22, 5050"| m1',
   ]);
 });
