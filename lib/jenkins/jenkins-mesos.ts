@@ -10,6 +10,7 @@ import { Connections, ConnectionsAttributes, IConnectable } from "../network/con
 import { checkSameVpc } from "../network/network-context";
 import { Port } from "../network/port";
 import { componentConnections, resolveNodes } from "../nodes/component-nodes";
+import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INamedNodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { NativeJavaLibrary } from "../packages/native-java-library";
@@ -65,6 +66,9 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
   /** Connections of Jenkins' security group. */
   public readonly connections: Connections;
 
+  /** Commands for a shell and for port forwarding. Undefined on existing hosts, and on machines of a different stack. */
+  public readonly commands?: ConnectCommands;
+
   private readonly pools: IMesosAgentPool[] = [];
   private readonly readiness: ReadinessProbe;
 
@@ -89,6 +93,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
       jenkinsVersion: packages.version,
       fqdn: fqdns[0],
       masters: zkConnection(masters),
+      requiresAuthentication: masters._security.authentication.frameworks,
       agentJavaVersion: (props.agentJava ?? java).version,
     });
     const library = model.cloud.plugin.isHttp
@@ -129,6 +134,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
       volumes: [{ name: "jenkins", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(50) }],
       connectsTo: [masters._nodes, masters.zooKeeper._nodes],
     });
+    this.commands = addOutput(this, { nodes: this.nodes, endpoints: [this.url], port: model.httpPort });
     const configure = (scope: Construct, pool: IMesosAgentPool) => this.configurePool(scope, pool, props, model);
     if (props.pools === undefined) {
       masters._pools.forEach(this, configure);

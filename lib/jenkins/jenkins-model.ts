@@ -20,6 +20,8 @@ export interface JenkinsContext {
   readonly fqdn: string;
   readonly masters: ZkConnection;
   readonly agentJavaVersion: number;
+  /** Whether the masters reject frameworks without credentials. */
+  readonly requiresAuthentication?: boolean;
 }
 
 /** A Jenkins with all defaults. */
@@ -43,7 +45,7 @@ const ROLE = literal(text(/^(\*|(?!\.\.?$)[\w.][\w.-]*)$/, "* or a role of lette
 export function resolveJenkins(
   path: string,
   props: Omit<JenkinsMesosProps, "masters">,
-  { jenkinsVersion, fqdn, masters, agentJavaVersion }: JenkinsContext,
+  { jenkinsVersion, fqdn, masters, agentJavaVersion, requiresAuthentication }: JenkinsContext,
 ): JenkinsModel {
   const { administrator, agentUser = "jenkins", role = "*", heapSize = Size.gibibytes(1), jobs = [] } = props;
   const { user = "admin" } = administrator;
@@ -51,7 +53,14 @@ export function resolveJenkins(
   const plugins = props.plugins ?? defaultPlugins(path, jenkinsVersion);
   const plugin = mesosPlugin(path, plugins, jenkinsVersion);
   const { authentication, libprocessPort, nativeJavaLibrary, onDemandRegistration } = props;
-  const forLibprocess = { authentication, libprocessPort, nativeJavaLibrary, onDemandRegistration };
+  if (plugin.isHttp && (requiresAuthentication === true || authentication !== undefined)) {
+    throw new ConfigurationError(path, {
+      what: "authentication at the masters requires the plugin mesos 0.14.0 to 1.0.0",
+      got: plugin.version,
+      fix: "set `plugins` and `packages` for such a version, or omit `authentication` here and set authentication.frameworks of the masters to false",
+    });
+  }
+  const forLibprocess = { libprocessPort, nativeJavaLibrary, onDemandRegistration };
   checkVersion(path, forLibprocess, "the plugin mesos", plugin.version, "<2.0.0");
   const templates = resolveTemplates(path, plugin, agentJavaVersion, props.agentTemplates);
   const httpPort = checkUnprivilegedPort(path, "httpPort", props.httpPort ?? 8080, "Jenkins");

@@ -12,11 +12,11 @@ import { IClusterNetwork } from "../network/cluster-network";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, IConnectable } from "../network/connections";
 import { Port } from "../network/port";
-import { addOutput } from "../nodes/component-outputs";
+import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
-import { marathonApi, MarathonApi } from "./marathon-api";
+import { MarathonApi, marathonApi } from "./marathon-api";
 import { apiOf, GRAPHITE_PORT, resolveMarathon } from "./marathon-model";
 import { LogstashProtocol, MarathonGraphite, MarathonServiceProps } from "./marathon-props";
 import { marathonRole } from "./marathon-role";
@@ -103,6 +103,9 @@ export class MarathonService extends Construct implements IMarathonService {
   /** Connections of the instances' security group. */
   public readonly connections: Connections;
 
+  /** Commands for a shell and for port forwarding. Undefined on existing hosts, and on machines of a different stack. */
+  public readonly commands?: ConnectCommands;
+
   /** Port in `endpoints`. */
   public readonly port: number;
 
@@ -166,7 +169,7 @@ export class MarathonService extends Construct implements IMarathonService {
     });
     warnAboutDiscontinuedRepository(this, packages);
     this._api = marathonApi(this, model, props);
-    addOutput(this, this);
+    this.commands = addOutput(this, this);
   }
 
   /**

@@ -8,7 +8,7 @@ import { Connections, IConnectable } from "../network/connections";
 import { checkSameVpc } from "../network/network-context";
 import { Port } from "../network/port";
 import { componentConnections, OwnMachinesProps, resolveNodes } from "../nodes/component-nodes";
-import { addOutput } from "../nodes/component-outputs";
+import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INamedNodes } from "../nodes/nodes";
 import { QuorumGuard } from "../nodes/quorum-guard";
 import { ReadinessProbe } from "../nodes/readiness-probe";
@@ -27,7 +27,7 @@ import { MesosDaemonProps } from "./mesos-daemon-props";
 import { MASTER_SERVICE, resolveMasters } from "./mesos-master-model";
 import { mesosMasterRole } from "./mesos-master-role";
 import { REMOVAL_PROGRAM } from "./operator-api/programs";
-import { clusterSecurity, ClusterSecurity } from "./security/cluster-security";
+import { ClusterSecurity, clusterSecurity } from "./security/cluster-security";
 import { MesosAuthentication } from "./security/mesos-authentication";
 import { MesosTls } from "./security/mesos-tls";
 import { ZkAuthentication } from "./security/zk-authentication";
@@ -202,6 +202,9 @@ export class MesosMasters extends Construct implements IMesosMasters {
   /** Security group of the masters. */
   public readonly connections: Connections;
 
+  /** Commands for a shell and for port forwarding. Undefined on existing hosts, and on machines of a different stack. */
+  public readonly commands?: ConnectCommands;
+
   /** @internal */
   public readonly _packages: MesosPackages;
 
@@ -283,7 +286,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     const host = nodes._managementHost;
     this._settings = host && new SettingsCleanup(this, "settings", host, REMOVAL_PROGRAM);
     warnAboutFewVoters(this, "Mesos master", this);
-    addOutput(this, this);
+    this.commands = addOutput(this, this);
     model.features.flatMap(({ warnings = [] }) => warnings).forEach((warning) => Annotations.of(this).addWarning(warning));
     warnAboutDiscontinuedRepository(this, model.packages);
   }

@@ -11,10 +11,10 @@ import { IMesosMasters } from "../mesos/mesos-masters";
 import { IClusterNetwork } from "../network/cluster-network";
 import { Connections, IConnectable } from "../network/connections";
 import { Port } from "../network/port";
-import { addOutput } from "../nodes/component-outputs";
+import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
-import { MetronomeApi, metronomeApi } from "./metronome-api";
+import { metronomeApi, MetronomeApi } from "./metronome-api";
 import { resolveMetronome } from "./metronome-model";
 import { MetronomeServiceProps } from "./metronome-props";
 import { metronomeRole } from "./metronome-role";
@@ -95,6 +95,9 @@ export class MetronomeService extends Construct implements IMetronomeService {
   /** Connections of the instances' security group. */
   public readonly connections: Connections;
 
+  /** Commands for a shell and for port forwarding. Undefined on existing hosts, and on machines of a different stack. */
+  public readonly commands?: ConnectCommands;
+
   /** Port in `endpoints`. */
   public readonly port: number;
 
@@ -146,7 +149,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
       others: this.endpoints.slice(1),
     });
     this._api = metronomeApi(this, model, props.archive.version);
-    addOutput(this, this);
+    this.commands = addOutput(this, this);
   }
 
   /**

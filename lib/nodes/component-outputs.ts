@@ -1,5 +1,5 @@
 import { Construct, IConstruct } from "constructs";
-import { TerraformOutput, TerraformStack } from "../core/terraform";
+import { Fn, ref, TerraformOutput, TerraformStack, Token } from "../core/terraform";
 import { INodes } from "./nodes";
 
 const DISABLED = new WeakSet<IConstruct>();
@@ -25,28 +25,34 @@ export interface ComponentAddress {
   readonly port: number;
 }
 
-/**
- * Returns the command that opens a shell on the first machine through Systems Manager.
- *
- * @returns undefined if the machine is no instance of the same stack
- */
-function shellCommand(scope: IConstruct, nodes: INodes): string | undefined {
-  const { _firstInstance: instance } = nodes;
-  if (instance === undefined || TerraformStack.of(scope) !== TerraformStack.of(nodes)) {
-    return undefined;
-  }
-  // The AWS CLI can have another default region.
-  return `aws ssm start-session --region \${split(":", ${instance}.arn)[3]} --target \${${instance}.id}`;
+/** Commands that connect to the first machine of a component through Systems Manager. */
+export interface ConnectCommands {
+  /** Opens a shell. */
+  readonly shell: string;
+
+  /** Makes the web UI and the API available on localhost, with the same port. */
+  readonly forwardPort: string;
 }
 
-/** Adds the output of a component. */
-export function addOutput(component: Construct, { nodes, endpoints, port }: ComponentAddress): void {
-  const shell = shellCommand(component, nodes);
+function connectCommands(scope: IConstruct, { nodes, port }: ComponentAddress): ConnectCommands | undefined {
+  const { _firstInstance: instance } = nodes;
+  const stack = TerraformStack.of(scope);
+  if (instance === undefined || stack !== TerraformStack.of(nodes)) {
+    return undefined;
+  }
+  const [arn, id] = ["arn", "id"].map((name) => Token.asString(ref(`${instance}.${name}`, stack)));
+  // The AWS CLI can have another default region.
+  const shell = `aws ssm start-session --region ${Fn.element(Fn.split(":", arn), 3)} --target ${id}`;
   // Masters and services listen on the address of their machine only, so a session to the machine itself does not reach them.
   const parameters = `host=${nodes.fqdns[0]},portNumber=${port},localPortNumber=${port}`;
-  const forwarding = `${shell} --document-name AWS-StartPortForwardingSessionToRemoteHost --parameters ${parameters}`;
+  return { shell, forwardPort: `${shell} --document-name AWS-StartPortForwardingSessionToRemoteHost --parameters ${parameters}` };
+}
+
+/** Adds the output of a component. Returns its commands, unless the machines are existing hosts or in a different stack. */
+export function addOutput(component: Construct, address: ComponentAddress): ConnectCommands | undefined {
+  const commands = connectCommands(component, address);
   new ComponentOutput(component, "output", {
-    value: { endpoints, ...(shell === undefined ? {} : { forward_port: forwarding, shell }) },
+    value: { endpoints: address.endpoints, ...(commands && { forward_port: commands.forwardPort, shell: commands.shell }) },
   }).overrideLogicalId(
     component.node.path
       .split("/")
@@ -54,6 +60,7 @@ export function addOutput(component: Construct, { nodes, endpoints, port }: Comp
       .join("_")
       .replace(/[^\w-]/g, "_"),
   );
+  return commands;
 }
 
 class ComponentOutput extends TerraformOutput {

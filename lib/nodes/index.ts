@@ -1,4 +1,4 @@
-export { ComponentOutputs } from "./component-outputs";
+export { ComponentOutputs, ConnectCommands } from "./component-outputs";
 export * from "./data-volume-props";
 export * from "./existing-hosts";
 export * from "./machine-image";

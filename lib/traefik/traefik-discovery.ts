@@ -15,6 +15,7 @@ import { Port } from "../network/port";
 import { registerHostname } from "../network/unique-names";
 import { WildcardDnsZone } from "../network/wildcard-zone";
 import { componentConnections, resolveNodes } from "../nodes/component-nodes";
+import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { dnsmasqRole } from "./dnsmasq-role";
@@ -93,6 +94,9 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
   /** Security group for clients: the group of the load balancer, or of the machines without a load balancer. */
   public readonly connections: Connections;
 
+  /** Commands for a shell and for port forwarding. Undefined on existing hosts, and on machines of a different stack. */
+  public readonly commands?: ConnectCommands;
+
   /** Security group of the machines. */
   public readonly machineConnections: Connections;
 
@@ -137,6 +141,8 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     const role = traefikRole(path, operatingSystem, model);
     this.readiness = new ReadinessProbe(this, { nodes, role, service: "traefik" });
     nodes._addComponent({ role, connections: this.machineConnections, connectsTo: [marathon._nodes], volumes: [] });
+    const endpoints = nodes.fqdns.map((fqdn) => `http://${fqdn}:${model.apiPort}`);
+    this.commands = addOutput(this, { nodes, endpoints, port: model.apiPort });
     const [label, ...parent] = this.domain.split(".");
     if (domainName === parent.join(".")) {
       // The domain would hide a machine with this host name.

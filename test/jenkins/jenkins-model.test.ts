@@ -224,7 +224,7 @@ const BAD: Array<[Partial<JenkinsMesosProps>, string]> = [
   [{ plugins: [...pluginsFor("2.0"), { ...plugin("git", "1"), url: "git.hpi" }] }, "the URL of the plugin git must be"],
   [
     { authentication: { principal: "jenkins", secret: Secret.fromParameter("/x") } },
-    'authentication requires the plugin mesos <2.0.0, got "2.0"',
+    'authentication at the masters requires the plugin mesos 0.14.0 to 1.0.0, got "2.0"',
   ],
   [{ libprocessPort: 9092 }, "libprocessPort requires the plugin mesos <2.0.0"],
   [{ onDemandRegistration: true }, "onDemandRegistration requires the plugin mesos <2.0.0"],

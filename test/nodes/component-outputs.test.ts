@@ -9,6 +9,7 @@ import {
   OperatingSystem,
   ZooKeeperEnsemble,
 } from "../../lib";
+import { EXAMPLES } from "../support/scenarios/examples";
 
 const outputsOf = (stack: TerraformStack) => JSON.parse(Testing.synth(stack)).output;
 
@@ -30,7 +31,7 @@ test("a stack prints the addresses of its masters, and commands that connect to 
   const { endpoints, shell, forward_port: forwarding } = outputsOf(stack).Masters.value;
   expect(endpoints).toEqual(["http://mesos-1.example.internal:5050"]);
   expect(shell).toMatch(
-    /^aws ssm start-session --region \$\{split\(":", (aws_instance\.\S+)\.arn\)\[3\]\} --target \$\{\1\.id\}$/,
+    /^aws ssm start-session --region \$\{element\(split\(":", (aws_instance\.\S+)\.arn\), 3\)\} --target \$\{\1\.id\}$/,
   );
   expect(forwarding).toBe(
     `${shell} --document-name AWS-StartPortForwardingSessionToRemoteHost ` +
@@ -57,4 +58,19 @@ test("existing hosts have no commands of Systems Manager", () => {
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   new MesosMasters(stack, "Masters", { nodes, zooKeeper });
   expect(outputsOf(stack).Masters.value).toEqual({ endpoints: ["http://mesos-1.example.internal:5050"] });
+});
+
+test("the commands are properties, which other stacks can use", () => {
+  const { stack, nodes, zooKeeper } = cluster();
+  const { commands } = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  const other = new TerraformStack(stack.node.root, "Other");
+  new TerraformOutput(other, "shell", { value: commands?.shell });
+  [stack, other].forEach((each) => each.prepareStack());
+  expect(outputsOf(other).shell.value).toMatch(/^aws ssm start-session .* --target \$\{data\.terraform_remote_state\./);
+});
+
+test("every service with a web UI has an output", () => {
+  const outputs: Record<string, { value: { forward_port?: string } }> = outputsOf(EXAMPLES.platform());
+  const ports = Object.values(outputs).flatMap(({ value }) => value.forward_port?.split("=").pop() ?? []);
+  expect(ports.sort()).toEqual(["5050", "8080", "8080", "8088", "9000"]);
 });
