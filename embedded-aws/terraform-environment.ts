@@ -15,8 +15,11 @@ const USUAL_PLACES = [
 
 const REGISTRY = "registry.terraform.io";
 
+/** cdktf reads the same variable, for example to run OpenTofu. */
+export const TERRAFORM = process.env.TERRAFORM_BINARY_NAME ?? "terraform";
+
 export function hasTerraform(): boolean {
-  return spawnSync("terraform", ["version"]).status === 0;
+  return spawnSync(TERRAFORM, ["version"]).status === 0;
 }
 
 /**

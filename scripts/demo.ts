@@ -1,4 +1,4 @@
-import { ChildProcess, spawn } from "child_process";
+import { ChildProcess, execFileSync, spawn } from "child_process";
 import { once } from "events";
 import { createWriteStream, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { join, relative } from "path";
@@ -6,7 +6,7 @@ import { createInterface } from "readline";
 import { EmbeddedAws } from "../embedded-aws/embedded-aws";
 import { PROJECT, WORK } from "../embedded-aws/folders";
 import { findPython, PYTHON } from "../embedded-aws/python";
-import { hasTerraform, terraformEnvironment } from "../embedded-aws/terraform-environment";
+import { hasTerraform, TERRAFORM, terraformEnvironment } from "../embedded-aws/terraform-environment";
 import { SynthesizedCluster, SynthesizedMachine } from "../lib/testing";
 import { clusterTable } from "../lib/testing/cluster-table";
 
@@ -41,19 +41,24 @@ async function main(example: string): Promise<void> {
 }
 
 async function deploy(example: string): Promise<void> {
-  say("Starting an AWS on this machine (the first time its Python packages are installed, which takes half a minute)");
+  say("Starting an emulated AWS (the first start installs Python packages, which takes half a minute)");
   const aws = await EmbeddedAws.start();
   try {
-    say(`Deploying ${example} to ${aws.endpoint}: cdktf deploy (all it says: ${relative(PROJECT, LOG)})`);
+    say(`Deploying ${example} to ${aws.endpoint}: cdktf deploy (log: ${relative(PROJECT, LOG)})`);
     const environment = aws.environment(terraformEnvironment());
     // Locking providers for other platforms needs the public registry; Terraform waits for AWS most of the time, so much can run at once.
-    await cdktf(environment, "deploy", "*", "--auto-approve", "--skip-provider-lock", "--terraform-parallelism=50");
+    const options = ["*", "--auto-approve", "--skip-provider-lock", "--terraform-parallelism=50"];
+    await cdktf(environment, "deploy", ...options);
     const machines = regions()
       .flatMap((region) => aws.machines(region))
       .map(({ userData, privateIp }) => SynthesizedMachine.fromUserData(userData, privateIp));
     machines.forEach((machine) => machine.writeTo(join(MACHINES, machine.name)));
-    say(`The cluster, read back from that AWS:\n\n${clusterTable(machines)}`);
-    sayWhereToLook();
+    say(`The cluster, read back from the emulated AWS:\n\n${clusterTable(machines)}`);
+    say(`Its outputs (the commands need real machines):\n\n${outputs()}`);
+    say("Destroying the cluster: cdktf destroy");
+    await cdktf(environment, "destroy", ...options, "--skip-synth");
+    say(`Machines left: ${regions().flatMap((region) => aws.machines(region)).length}\n`);
+    showFiles(SynthesizedCluster.fromJson(...synthesizedStacks()));
   } finally {
     await aws.stop();
   }
@@ -65,8 +70,15 @@ async function synthesize(example: string, missing: readonly string[]): Promise<
   const cluster = SynthesizedCluster.fromJson(...synthesizedStacks());
   cluster.writeTo(MACHINES);
   say(`The cluster, as it would be deployed:\n\n${cluster.table}`);
-  sayWhereToLook();
-  say(`To deploy it into an AWS on this machine, install: ${missing.join("; ")}`);
+  showFiles(cluster);
+  say(`To deploy it to an emulated AWS, install: ${missing.join("; ")}`);
+}
+
+/** The outputs of all stacks, without the line breaks that cdktf adds. */
+function outputs(): string {
+  const states = readdirSync(DEPLOYMENT).filter((file) => file.endsWith(".tfstate"));
+  const options = { cwd: DEPLOYMENT, env: terraformEnvironment(), encoding: "utf8" } as const;
+  return states.map((state) => execFileSync(TERRAFORM, ["output", "-no-color", `-state=${state}`], options)).join("\n");
 }
 
 function synthesizedStacks(): string[] {
@@ -94,12 +106,12 @@ async function hasTerminals(): Promise<boolean> {
   );
 }
 
-/** Runs cdktf, shows how far it is, and keeps all that it says. */
+/** Runs cdktf, shows its progress, and logs its output. */
 async function cdktf(environment: NodeJS.ProcessEnv, ...args: string[]): Promise<void> {
   if (interrupted) {
     throw new Error("interrupted");
   }
-  const log = createWriteStream(LOG);
+  const log = createWriteStream(LOG, { flags: "a" });
   const child = spawn("npx", ["--no-install", "cdktf", ...args, "--no-color"], {
     cwd: DEPLOYMENT,
     // CI: lines instead of a screen that is painted again and again.
@@ -131,19 +143,20 @@ function tail(text: string): string {
 /** One line that counts on a terminal; elsewhere a line for each tenth. */
 class Progress {
   private total = 0;
-  private created = 0;
+  private completed = 0;
 
   public follow(line: string): void {
-    this.total += Number(/Plan: (\d+) to add/.exec(line)?.[1] ?? 0);
-    const created = /(\S+) \(\S+\)(\S*): Creation complete/.exec(line);
-    if (created === null) {
+    const [, added = 0, destroyed = 0] = /Plan: (\d+) to add, \d+ to change, (\d+) to destroy/.exec(line) ?? [];
+    this.total += Number(added) + Number(destroyed);
+    const resource = /(\S+) \(\S+\)(\S*): (?:Creation|Destruction) complete/.exec(line);
+    if (resource === null) {
       return;
     }
-    this.created++;
-    const text = `  ${this.created} of ${this.total} resources`;
+    this.completed++;
+    const text = `  ${this.completed} of ${this.total} resources`;
     if (process.stdout.isTTY) {
-      process.stdout.write(`\r\x1b[K${text}: ${created[1]}${created[2]}`.slice(0, process.stdout.columns || 80));
-    } else if (Math.floor((this.created * 10) / this.total) > Math.floor(((this.created - 1) * 10) / this.total)) {
+      process.stdout.write(`\r\x1b[K${text}: ${resource[1]}${resource[2]}`.slice(0, process.stdout.columns || 80));
+    } else if (Math.floor((this.completed * 10) / this.total) > Math.floor(((this.completed - 1) * 10) / this.total)) {
       process.stdout.write(`${text}\n`);
     }
   }
@@ -155,10 +168,12 @@ class Progress {
   }
 }
 
-function sayWhereToLook(): void {
-  const [machine] = readdirSync(MACHINES);
+function showFiles({ diagram }: SynthesizedCluster): void {
+  const machine = readdirSync(MACHINES, { withFileTypes: true }).find((entry) => entry.isDirectory())?.name;
   const folder = relative(PROJECT, MACHINES);
-  say(`What each machine gets: ${folder}/<machine>/, its files below rootfs/. For example: ls ${folder}/${machine}/rootfs/etc`);
+  writeFileSync(join(MACHINES, "cluster.mmd"), diagram);
+  say(`A Mermaid diagram of the cluster: ${folder}/cluster.mmd`);
+  say(`The files of each machine: ${folder}/<machine>/rootfs/. For example: ls ${folder}/${machine}/rootfs/etc`);
 }
 
 function say(text: string): void {

@@ -22,10 +22,13 @@ const ROWS = [1, 2, 3].map(
 
 const missing = [...(hasTerraform() ? [] : ["Terraform"]), ...(findPython() === undefined ? [PYTHON] : [])];
 describeUnless(missing, "the README's first command", () => {
-  test("deploys the small cluster and prints it as the emulated AWS describes it", async () => {
+  test("deploys the small cluster, prints its machines and outputs, and destroys it", async () => {
     const { status, output } = await demo(process.env);
     expect({ status, output }).toMatchObject({ status: 0 });
-    expect(output).toContain("read back from that AWS");
+    expect(output).toContain("read back from the emulated AWS");
+    expect(output).toMatch(/"shell" = "aws ssm start-session --region eu-west-1 --target i-[0-9a-f]+"/);
+    expect(output).toContain("Machines left: 0");
+    expect(readFileSync(join(project, ".work/demo/cluster.mmd"), "utf8")).toContain("mesos-1 to -3");
     ROWS.forEach((row) => expect(output).toMatch(row));
     const quorum = join(project, ".work", "demo", "mesos-2", "rootfs", "etc", "mesos-master", "quorum");
     expect(existsSync(quorum)).toBe(true);

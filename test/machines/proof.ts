@@ -1,5 +1,7 @@
+import { readFileSync } from "fs";
+import { join } from "path";
 import { SynthesizedMachine } from "../../lib/testing";
-import { Bench, buildPackagesLayer, describeMachines, Machine, VendorRepository, vendorRepository } from "../support/machine";
+import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../support/machine";
 import { plannedVpc } from "../support/plan/planned-vpc";
 import { Cluster } from "./cluster";
 import { cloudInitSeconds, printFigure } from "./figures";
@@ -161,6 +163,12 @@ function describeCluster(topology: Topology): Observe {
     );
     expect(output).toContain("TASK_FINISHED");
     expect(await sandboxFile(ssd, "first", "result")).toMatch(/^written in .*\/frameworks\/.*\n$/);
+  });
+
+  observe("the task of docs/getting-started.md runs from a master", async () => {
+    const page = readFileSync(join(__dirname, "../../docs/getting-started.md"), "utf8");
+    const [command = "false"] = /^sudo mesos-execute .*/m.exec(page) ?? [];
+    expect(await cluster.masters[0].run(command, { timeoutSeconds: 300 })).toContain("TASK_FINISHED");
   });
 
   observe("only planned connections are let through", async () => {
