@@ -1,15 +1,6 @@
-export * from "./core";
-export * from "./frameworks";
-export * from "./jenkins";
-export * from "./machine";
-export * from "./marathon";
-export * from "./mesos";
-export * from "./metronome";
-export * from "./monitoring";
-export * from "./network";
-export * from "./nodes";
-export * from "./remote";
-export * from "./packages";
-export * from "./testing";
-export * from "./traefik";
-export * from "./zookeeper";
+import * as api from "./api";
+import { checkArgumentsOf } from "./core/check-properties";
+
+export * from "./api";
+
+checkArgumentsOf(api);

@@ -1,5 +1,5 @@
 /**
- * Writes lib/core/properties.json: the properties of all exported interfaces, from the API that jsii describes in .jsii. It is a step of `npm run build`.
+ * Writes lib/core/properties.json: the properties of exported interfaces and the parameters of methods, from .jsii. It is a step of `npm run build`.
  * The library uses them to find misspelled properties and wrong types in programs that nobody type-checks.
  */
 const { existsSync, readFileSync, writeFileSync } = require("node:fs");
@@ -22,23 +22,41 @@ function typeName({ primitive, fqn, collection }) {
   return primitive ?? (fqn === undefined ? "any" : fqn.slice(fqn.lastIndexOf(".") + 1));
 }
 
+/** @typedef {{ name: string, optional?: boolean, variadic?: boolean, type: Type }} Member */
+
+/** @param {Member} member a property or a parameter */
+function entry({ name, optional, variadic, type }) {
+  return variadic ? [`...${name}`, `${typeName(type)}[]`] : [`${name}${optional ? "?" : ""}`, typeName(type)];
+}
+
 /** @param {string} manifest text of .jsii */
 function propertiesJson(manifest) {
-  /** @type {Record<string, { name: string, kind: string, datatype?: boolean, interfaces?: string[], properties?: { name: string, optional?: boolean, type: Type }[] }>} */
+  /** @type {Record<string, { name: string, kind: string, datatype?: boolean, interfaces?: string[], properties?: Member[], methods?: { name: string, parameters?: Member[] }[] }>} */
   const types = JSON.parse(manifest).types;
   const inherited = (fqn) =>
     (types[fqn]?.interfaces ?? []).flatMap((base) => [...inherited(base), ...(types[base]?.properties ?? [])]);
   const lines = Object.entries(types)
     .filter(([, { name, datatype }]) => datatype && !CATALOGUED.includes(name))
     .map(([fqn, { name, properties = [] }]) => {
-      const all = [...inherited(fqn), ...properties].map((each) => [
-        `${each.name}${each.optional ? "?" : ""}`,
-        typeName(each.type),
-      ]);
+      const all = [...inherited(fqn), ...properties].map(entry);
       return `${JSON.stringify(name)}:${JSON.stringify(Object.fromEntries(all.sort(([a], [b]) => (a < b ? -1 : 1))))}`;
     });
   const enums = Object.values(types).flatMap(({ name, kind }) => (kind === "enum" ? [`${JSON.stringify(name)}:"enum"`] : []));
-  return `{\n${[...lines, ...enums].sort().join(",\n")}\n}\n`;
+  // Interfaces of constructs have the names of their required members.
+  const constructs = Object.entries(types)
+    .filter(([, { kind, datatype }]) => kind === "interface" && !datatype)
+    .map(([fqn, { name, properties = [] }]) => {
+      const required = [...inherited(fqn), ...properties].filter(({ optional }) => !optional);
+      return `${JSON.stringify(name)}:${JSON.stringify(required.map((each) => each.name))}`;
+    });
+  const methods = Object.values(types)
+    .filter(({ kind }) => kind === "class")
+    .flatMap((type) =>
+      (type.methods ?? [])
+        .filter(({ parameters }) => parameters !== undefined)
+        .map(({ name, parameters }) => `"${type.name}.${name}":${JSON.stringify(Object.fromEntries(parameters.map(entry)))}`),
+    );
+  return `{\n${[...lines, ...enums, ...constructs, ...methods].sort().join(",\n")}\n}\n`;
 }
 
 const text = propertiesJson(readFileSync(join(ROOT, ".jsii"), "utf8"));

@@ -23,6 +23,8 @@ function prepare() {
   for (const file of ["cdktf/lib/tokens/private/stack-trace", "constructs/lib/private/stack-trace"]) {
     require(join(packages, file)).captureStackTrace = () => [];
   }
+  // It adds the checks of arguments, which must not depend on the test files that ran before.
+  require("../lib");
 }
 
 module.exports = class extends TestEnvironment {

@@ -1,5 +1,5 @@
-import { IConstruct } from "constructs";
-import { ConfigurationError } from "./errors";
+import { Construct, IConstruct } from "constructs";
+import { ConfigurationError, ErrorDetails } from "./errors";
 import { isPlainObject } from "./plain-object";
 import PROPERTIES from "./properties.json";
 import { suggest } from "./suggest";
@@ -7,8 +7,22 @@ import { Annotations } from "./terraform";
 
 type PropertyTypes = Readonly<Record<string, string>>;
 
-/** The properties of an interface by name, with a question mark after optional ones; `enum` for an enum. */
-const INTERFACES: Readonly<Record<string, PropertyTypes | string | undefined>> = PROPERTIES;
+/**
+ * The types of an interface's properties, or of the parameters of `Class.method`, with a question mark after optional names. An interface of
+ * constructs has a list of its members, and an enum has the word `enum`.
+ */
+const INTERFACES: Readonly<Record<string, PropertyTypes | readonly string[] | string | undefined>> = PROPERTIES;
+
+/** The context key that makes unknown properties an error. */
+const STRICT = "mesos-constructs:strictProperties";
+
+type Methods = Record<string, (...values: unknown[]) => unknown>;
+type Class = (new () => object) & Methods & { readonly prototype: Methods };
+
+let exported: Readonly<Record<string, Class | undefined>> = {};
+
+/** Values such as `MachineAccess.ssh()` have no construct yet. The construct that gets the value reports its unknown properties. */
+const UNKNOWN_IN = new WeakMap<object, readonly ErrorDetails[]>();
 
 /**
  * Finds misspelled and missing properties and wrong types, for programs that no compiler checks: plain JavaScript, and TypeScript that runs without a
@@ -17,30 +31,64 @@ const INTERFACES: Readonly<Record<string, PropertyTypes | string | undefined>> =
  * @param type name of the exported interface
  * @returns the properties without those that are `null`, which count as omitted
  */
-export function checkProperties<T extends object>(construct: IConstruct, type: string, properties: T = {} as T): T {
-  const warnings = new Checker(construct.node.path).check("", type, properties);
-  warnings.forEach((warning) => Annotations.of(construct).addWarning(warning));
+export function checkProperties<T extends object>(construct: IConstruct, type: string, properties: T | undefined): T {
+  properties ??= {} as T;
+  report(construct, new Checker(construct.node.path).check("", type, properties));
   const nulls = Object.entries(properties).filter(([, value]) => value === null);
   return nulls.length === 0 ? properties : { ...properties, ...Object.fromEntries(nulls.map(([name]) => [name, undefined])) };
 }
 
+/** Makes all public methods of the library's classes check their arguments, as constructors do with `checkProperties()`. */
+export function checkArgumentsOf(library: object): void {
+  exported = library as typeof exported;
+  for (const key of Object.keys(INTERFACES).filter((name) => name.includes("."))) {
+    const [owner, name] = key.split(".");
+    const methods = [exported[owner], exported[owner]?.prototype].find((each) => each?.[name] !== undefined) ?? {};
+    const method = methods[name];
+    const parameters = Object.keys(INTERFACES[key] as PropertyTypes).map((parameter) => parameter.replace("?", ""));
+    methods[name] = function (this: unknown, ...given) {
+      const values = given.map((value) => value ?? undefined);
+      const named = Object.fromEntries(parameters.map((parameter, index) => [parameter, parameter.startsWith("...") ? values.slice(index) : values[index]]));
+      const unknown = new Checker(`${key}()`).check("", key, named);
+      const result = method.apply(this, values);
+      if (Construct.isConstruct(result)) {
+        report(result, unknown);
+      } else if (unknown.length > 0 && result instanceof Object) {
+        UNKNOWN_IN.set(
+          result,
+          unknown.map(({ what, fix }) => ({ what: `in ${key}(), ${what}`, fix })),
+        );
+      }
+      return result;
+    };
+  }
+}
+
+/** By default, an unknown property is no error, because several constructs can share an object with options. */
+function report(construct: IConstruct, unknown: readonly ErrorDetails[]): void {
+  if (unknown.length > 0 && String(construct.node.tryGetContext(STRICT)) === "true") {
+    throw new ConfigurationError(construct.node.path, unknown[0]);
+  }
+  unknown.forEach(({ what, fix }) => Annotations.of(construct).addWarning(`${what}; ${fix}`));
+}
+
 class Checker {
-  private readonly warnings: string[] = [];
+  private readonly unknown: ErrorDetails[] = [];
 
   public constructor(private readonly path: string) {}
 
-  public check(prefix: string, type: string, properties: object): readonly string[] {
+  /** Throws an error for a missing property or a wrong type. Returns a message for each unknown property. */
+  public check(prefix: string, type: string, properties: object): readonly ErrorDetails[] {
     const types = INTERFACES[type] as PropertyTypes;
     const values = properties as Readonly<Record<string, unknown>>;
     this.checkNames(prefix, types, values);
     for (const [key, expected] of Object.entries(types)) {
       const name = key.replace("?", "");
-      this.checkType(`${prefix}${name}`, expected, values[name]);
+      this.checkType(`${prefix}${name.replace("...", "")}`, expected, values[name]);
     }
-    return this.warnings;
+    return this.unknown;
   }
 
-  /** An unknown property is no error, because several constructs can share an object with options. */
   private checkNames(prefix: string, types: PropertyTypes, values: Readonly<Record<string, unknown>>): void {
     const isSet = (name: string) => values[name] !== undefined && values[name] !== null;
     const known = Object.keys(types).map((key) => key.replace("?", ""));
@@ -53,9 +101,9 @@ class Checker {
       if (meant !== undefined) {
         throw new ConfigurationError(this.path, { what: `there is no property ${prefix}${name}`, fix: `use ${prefix}${meant}` });
       }
-      const similar = suggest(name, unset);
+      const similar = suggest(name, unset) ?? unset.find((each) => each.startsWith(name) || each === SYNONYMS[name]);
       const fix = similar === undefined ? "remove it" : `did you mean ${prefix}${similar}?`;
-      this.warnings.push(`the property ${prefix}${name} does not exist and has no effect; ${fix}`);
+      this.unknown.push({ what: `the property ${prefix}${name} does not exist and has no effect`, fix });
     }
     if (missing.length > 0) {
       throw new ConfigurationError(this.path, { what: `${prefix}${missing[0]} is required`, fix: example(types[missing[0]]) });
@@ -74,21 +122,45 @@ class Checker {
         ? Array.isArray(value)
         : PRIMITIVES.includes(type)
           ? typeof value === type
-          : isObject || isAnything(type);
+          : (isObject && isInstance(value, type)) || isAnything(type);
     if (!isValid) {
       // Where an object belongs, somebody can have written a password.
-      const got = SHOWN.includes(type.replace("[]", "")) ? value : undefined;
+      const isShown = SHOWN.includes(type.replace("[]", "")) ? !isPlainObject(value) : Construct.isConstruct(value);
+      const got = isShown && typeof value !== "function" ? value : undefined;
       throw new ConfigurationError(this.path, { what: `${name} must be ${noun(type)}`, got, fix: example(type) });
     }
     if (item !== undefined) {
-      (value as unknown[]).forEach((each, index) => this.checkType(`${name}[${index}]`, item, each));
+      (value as unknown[]).forEach((each, index) => {
+        if (each === undefined || each === null) {
+          throw new ConfigurationError(this.path, {
+            what: `${name}[${index}] must be ${noun(item)}, not ${each}`,
+            fix: "remove it from the list",
+          });
+        }
+        this.checkType(`${name}[${index}]`, item, each);
+      });
     } else if (entry !== undefined && !PRIMITIVES.includes(entry)) {
       // Terraform converts numbers in maps of text, such as tags.
       Object.entries(value as object).forEach(([key, each]) => this.checkType(`${name}.${key}`, entry, each));
-    } else if (typeof INTERFACES[type] === "object") {
+    } else if (isPlainObject(INTERFACES[type])) {
       this.check(`${name}.`, type, value as object);
+    } else {
+      this.unknown.push(...(UNKNOWN_IN.get(value) ?? []));
+      // Constructs pass values on to their children.
+      UNKNOWN_IN.delete(value);
     }
   }
+}
+
+/** Whether an object is of a class, or has the members of an interface of constructs. Other types accept every object. */
+function isInstance(value: object, type: string): boolean {
+  const [members, expected] = [INTERFACES[type], exported[type]];
+  if (type === "Construct" || type === "TerraformStack") {
+    return Construct.isConstruct(value);
+  }
+  return Array.isArray(members)
+    ? members.every((name) => name in value)
+    : typeof expected !== "function" || value instanceof expected;
 }
 
 /** Whether cdktf resolves a value later. Functions such as `Fn.lookup()` return text for values of every type. */
@@ -97,6 +169,9 @@ function isReference(value: unknown): boolean {
     ? value.includes("{TfToken[")
     : typeof value === "object" && value !== null && "resolve" in value;
 }
+
+/** Names that other tools have for our properties. */
+const SYNONYMS: Readonly<Record<string, string>> = { count: "size", memory: "mem", command: "cmd", ami: "image" };
 
 const PRIMITIVES = ["string", "number", "boolean"];
 const SHOWN = [...PRIMITIVES, "Duration", "Size"];
@@ -110,10 +185,10 @@ function noun(type: string): string {
   if (type.endsWith("[]")) {
     return "a list";
   }
-  if (type.startsWith("{") || typeof INTERFACES[type] === "object") {
+  if (type.startsWith("{") || isPlainObject(INTERFACES[type])) {
     return "an object";
   }
-  return PRIMITIVES.includes(type) ? `a ${type}` : type === "Secret" ? "a reference to a secret" : `a ${className(type)}`;
+  return PRIMITIVES.includes(type) ? `a ${type}` : type === "Secret" ? "a reference to a secret" : classNoun(type);
 }
 
 const EXAMPLES: Readonly<Record<string, string>> = {
@@ -121,7 +196,11 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   number: "a number without quotes, such as 3",
   boolean: "true or false",
   Duration: "Duration.seconds(30), for example",
+  any: "any value",
+  IConnectable: "a construct with `connections`, such as a MesosAgentPool",
   MachineAccess: "MachineAccess.ssh(), for example",
+  MesosResources: 'MesosResources.parse("cpus:2;mem:2048"), for example',
+  OperatingSystem: "OperatingSystem.UBUNTU_24_04, for example",
   Secret: 'Secret.fromParameter("/mesos/secret"), for example',
   Size: "Size.mebibytes(512), for example",
 };
@@ -130,11 +209,27 @@ function example(type: string): string {
   if (type.endsWith("[]")) {
     return "use a list, such as [value]";
   }
-  const other = type.startsWith("{") ? 'an object, such as { name: "value" }' : `a ${className(type)}`;
-  return `use ${EXAMPLES[type] ?? other}`;
+  const members = INTERFACES[type];
+  if (isPlainObject(members)) {
+    const names = Object.keys(members);
+    const required = names.filter((name) => !name.endsWith("?")).join(", ");
+    return `use an object with ${required || `properties such as ${names.slice(0, 3).join(", ").replaceAll("?", "")}`}`;
+  }
+  if (type.startsWith("{")) {
+    return 'use an object, such as { name: "value" }';
+  }
+  return `use ${EXAMPLES[type] ?? (factories(type).join(" or ") || classNoun(type))}`;
+}
+
+/** The first static methods that result in values of a type. */
+function factories(type: string): string[] {
+  const owner = (exported[type] ?? {}) as Methods;
+  const names = Object.getOwnPropertyNames(owner).filter((name) => !/^(_|(length|name|prototype)$)/.test(name));
+  return names.slice(0, 3).map((name) => `${type}.${name}${typeof owner[name] === "function" ? "()" : ""}`);
 }
 
 /** The class that users create for a type. JavaScript has no interfaces. */
-function className(type: string): string {
-  return /^I(Named)?Nodes$/.test(type) ? "NodeGroup" : type.replace(/^I(?=[A-Z][a-z])/, "");
+function classNoun(type: string): string {
+  const name = /^I(Named)?Nodes$/.test(type) ? "NodeGroup" : type.replace(/^I(?=[A-Z][a-z])/, "");
+  return `${/^[AEIO]/.test(name) ? "an" : "a"} ${name}`;
 }

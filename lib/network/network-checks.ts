@@ -17,7 +17,7 @@ export const MAX_ZONES = SUBNETS_PER_VPC / 2;
 /** AWS accepts this number of addresses in one DHCP option. */
 const MAX_SERVERS = 4;
 
-const ZONE = literal(text(/^[a-z0-9-]+$/, "the name of an availability zone", "eu-west-1a"));
+const ZONE = literal(text(/^(?![a-z-]+-\d$)[a-z0-9-]+$/, "the name of an availability zone", "eu-west-1a"));
 
 type CommonProps = Pick<ClusterNetworkProps, "cidrBlock" | "domainName" | "domainNameServers" | "ntpServers">;
 

@@ -1,5 +1,21 @@
+import { readFileSync } from "fs";
+import { join } from "path";
 import { Construct } from "constructs";
-import { ClusterNetwork, NodeGroup, Size, ZooKeeperEnsemble } from "../../lib";
+import * as library from "../../lib";
+import {
+  AclEntity,
+  ClusterNetwork,
+  Duration,
+  JavaRuntime,
+  MachineAccess,
+  MesosMasters,
+  MesosTls,
+  NodeGroup,
+  Secret,
+  Size,
+  ZooKeeperEnsemble,
+} from "../../lib";
+import PROPERTIES from "../../lib/core/properties.json";
 import { Fn, TerraformStack, Testing } from "../../lib/core/terraform";
 
 const NETWORK = { cidrBlock: "10.0.0.0/16", availabilityZones: ["eu-west-1a"], domainName: "example.internal" };
@@ -17,6 +33,7 @@ test.each([
     "there is no property domainname; use domainName",
   ],
   [{ ...NETWORK, domainName: undefined }, 'domainName is required; use text in quotes, such as "name"'],
+  [{ ...NETWORK, availabilityZones: ["eu-west-1"] }, "availabilityZones[0] must be the name of an availability zone"],
   [{ ...NETWORK, cidrBlock: 10 }, "cidrBlock must be a string, got 10; use text in quotes"],
   [{ ...NETWORK, availabilityZones: "eu-west-1a" }, 'availabilityZones must be a list, got "eu-west-1a"; use a list'],
   [{ ...NETWORK, availabilityZones: ["eu-west-1a", 2] }, "availabilityZones[1] must be a string, got 2"],
@@ -78,3 +95,71 @@ function clusterNetwork() {
   const stack = new TerraformStack(Testing.app(), "Stack");
   return { stack, network: new ClusterNetwork(stack, "Network", NETWORK) };
 }
+
+test("rejects unknown properties with the context that the examples set", () => {
+  const { context } = JSON.parse(readFileSync(join(__dirname, "../../cdktf.json"), "utf8"));
+  const stack = new TerraformStack(Testing.app({ context }), "Stack");
+  const network = new ClusterNetwork(stack, "Network", NETWORK);
+  expect(() => new NodeGroup(stack, "A", { network, ...{ count: 5 } })).toThrow(
+    "[Stack/A] the property count does not exist and has no effect; did you mean size?",
+  );
+  expect(() => new NodeGroup(stack, "B", { network, access: MachineAccess.ssh({ usr: "admin" } as never) })).toThrow(
+    "[Stack/B] in MachineAccess.ssh(), the property options.usr does not exist and has no effect; did you mean options.user?",
+  );
+});
+
+test("rejects values of a different class, and gaps in lists", () => {
+  const { stack, network } = clusterNetwork();
+  expect(() => new NodeGroup(stack, "A", { network, rootVolumeSize: Duration.seconds(3) as never })).toThrow(
+    "rootVolumeSize must be a Size, got 3secs",
+  );
+  expect(() => new MesosMasters(stack, "B", { zooKeeper: network as never })).toThrow(
+    "zooKeeper must be a ZooKeeperEnsemble, got Stack/Network",
+  );
+  expect(() => new NodeGroup(stack, "C", { network, members: [undefined as never] })).toThrow(
+    "members[0] must be an object, not undefined",
+  );
+});
+
+test("names the methods that create a missing argument", () => {
+  expect(() => MesosTls.mutual(undefined as never)).toThrow(
+    "[MesosTls.mutual()] certificates is required; use MachineCertificates.fromAuthority() or MachineCertificates.fromParameters()",
+  );
+});
+
+test("no static method throws a TypeError for wrong arguments", () => {
+  const wrong = [undefined, null, "text", 3, {}, [], Size.bytes(1)];
+  const classes = library as unknown as Record<string, Record<string, (...values: unknown[]) => unknown>>;
+  const methods = Object.keys(PROPERTIES)
+    .map((key) => key.split("."))
+    .filter(([owner, name]) => classes[owner]?.[name] !== undefined);
+  const crashes = methods.flatMap(([owner, name]) =>
+    wrong.flatMap((first) =>
+      wrong.flatMap((second) => {
+        try {
+          classes[owner][name](first, second);
+          return [];
+        } catch (error) {
+          return (error as Error).name === "TypeError" ? [`${owner}.${name}: ${String(error)}`] : [];
+        }
+      }),
+    ),
+  );
+  expect(methods.length).toBeGreaterThan(80);
+  expect([...new Set(crashes)]).toEqual([]);
+});
+
+test.each([
+  ["[AclEntity.some()] values[1] must be a string, got 0", () => AclEntity.some("a", 0 as never)],
+  ["[Secret.fromParameter()] name is required", () => Secret.fromParameter(undefined as never)],
+  ["[Secret.fromParameter()] name must be a string, got 7", () => Secret.fromParameter(7 as never)],
+  ["[Secret.unsafePlainText()] text is required", () => Secret.unsafePlainText(undefined as never)],
+  [
+    "[Secret.fromSecretsManager()] props.jsonField must be a string",
+    () => Secret.fromSecretsManager("arn", { jsonField: 7 as never }),
+  ],
+  ['[JavaRuntime.distribution()] version must be a number, got "8"', () => JavaRuntime.distribution("8" as never)],
+  ["[MachineAccess.ssh()] options.bastion.host is required", () => MachineAccess.ssh({ bastion: {} as never })],
+])("reports %s", (message, call) => {
+  expect(call).toThrow(message);
+});

@@ -57,10 +57,8 @@ describe("Secret rejects", () => {
     "arn:aws:ssm:eu-west-1:123456789012:parameter/a",
     "/1/2/3/4/5/6/7/8/9/10/11/12/13/14/15/16",
     `/${"a".repeat(1011)}`,
-    undefined,
-    7,
   ])("the parameter name %j", (name) => {
-    expect(() => Secret.fromParameter(name as string)).toThrow(
+    expect(() => Secret.fromParameter(name)).toThrow(
       /^\[Secret\] name must be the name of a Systems Manager parameter.*; use letters, digits, and \. _ -/,
     );
   });
@@ -80,15 +78,12 @@ describe("Secret rejects", () => {
     `${ARN}:password::`,
     "arn:aws:secretsmanager:eu-west-1:1234:secret:db-AbCdEf",
     "arn:aws:ssm:eu-west-1:123456789012:parameter/db-AbCdEf",
-    undefined,
   ])("the secret ARN %j", (arn) => {
-    expect(() => Secret.fromSecretsManager(arn as string)).toThrow(
-      /^\[Secret\] secretArn must be the complete ARN of a secret.*jsonField/,
-    );
+    expect(() => Secret.fromSecretsManager(arn)).toThrow(/^\[Secret\] secretArn must be the complete ARN of a secret.*jsonField/);
   });
 
-  test.each(["", TOKEN, 7])("the jsonField %j", (jsonField) => {
-    expect(() => Secret.fromSecretsManager(ARN, { jsonField: jsonField as string })).toThrow(
+  test.each(["", TOKEN])("the jsonField %j", (jsonField) => {
+    expect(() => Secret.fromSecretsManager(ARN, { jsonField: jsonField })).toThrow(
       "[Secret] jsonField must be the literal name of a field",
     );
   });
@@ -102,8 +97,8 @@ describe("Secret rejects", () => {
     },
   );
 
-  test.each(["", undefined, `hidden${TOKEN}`])("the text %j, without showing it", (text) => {
-    expect(() => Secret.unsafePlainText(text as string)).toThrow(
+  test.each(["", `hidden${TOKEN}`])("the text %j, without showing it", (text) => {
+    expect(() => Secret.unsafePlainText(text)).toThrow(
       "[Secret] text must be at least one character, without Terraform references, which would not be escaped; " +
         "store the secret in a parameter, and use Secret.fromParameter()",
     );

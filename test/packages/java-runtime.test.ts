@@ -82,8 +82,8 @@ describe("JavaRuntime.archive()", () => {
   });
 });
 
-test.each([1.8, 0, -8, NaN, "8" as unknown as number])("rejects the version %p of Java", (version) => {
-  const message = `[JavaRuntime] version must be a whole number, got ${JSON.stringify(version) === "null" ? "NaN" : JSON.stringify(version)}; use a value such as 17`;
+test.each([1.8, 0, -8, NaN])("rejects the version %p of Java", (version) => {
+  const message = `[JavaRuntime] version must be a whole number, got ${version}; use a value such as 17`;
   expect(() => JavaRuntime.distribution(version)).toThrow(message);
   expect(() => JavaRuntime.archive({ version, url: URL, sha256: SHA256 })).toThrow(message);
 });

@@ -1,5 +1,5 @@
 import { TerraformVariable } from "cdktf";
-import { Duration, MachineAccess, OperatingSystem, SshAccessOptions, SshBastion } from "../../lib";
+import { Duration, MachineAccess, OperatingSystem, SshAccessOptions } from "../../lib";
 import { sshConnection } from "../../lib/remote/ssh-connection";
 import { newStack } from "../support/cluster";
 import { KEY } from "../support/signing-key";
@@ -81,7 +81,6 @@ describe("MachineAccess.ssh()", () => {
 
   test.each<[string, SshAccessOptions, string]>([
     ["the host of the bastion is empty", { bastion: { host: "" } }, 'bastion.host must be a name without spaces, got ""'],
-    ["the host of the bastion is missing", { bastion: {} as SshBastion }, "bastion.host must be a name without spaces"],
     ["the host of the bastion has a space", { bastion: { host: "a b" } }, "bastion.host must be a name without spaces"],
     [
       "the user of the bastion has two lines",

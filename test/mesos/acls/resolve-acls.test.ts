@@ -121,11 +121,6 @@ describe("rejects", () => {
       'acls.runTasks[0].principals[1] must be a name; Mesos has no wildcard here, got ""',
     ],
     [
-      "a number as a name",
-      { runTasks: [{ principals: ANY, users: AclEntity.some(...([0] as never[])) }] },
-      "acls.runTasks[0].users[0] must be a name; Mesos has no wildcard here, got 0",
-    ],
-    [
       "a wildcard for principals",
       { runTasks: [{ principals: some("*"), users: NONE }] },
       'acls.runTasks[0].principals[0] must be a name; Mesos has no wildcard here, got "*"; use a value such as "ops", or AclEntity.ANY',

@@ -194,7 +194,7 @@ test.each<[string, () => unknown, RegExp]>([
   [
     "a private key in plain text",
     () => MachineCertificates.fromAuthority({ ...authority, privateKey: "-----BEGIN" as unknown as Secret }),
-    /^\[MachineCertificates\] privateKey must be a reference to a secret(?!.*BEGIN)/,
+    /^\[MachineCertificates.fromAuthority\(\)\] authority.privateKey must be a reference to a secret(?!.*BEGIN)/,
   ],
   [
     "a validity of 36 hours",
