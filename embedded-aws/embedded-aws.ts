@@ -24,7 +24,7 @@ export class EmbeddedAws {
     const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
     const { value: port, done } = await lines.next();
     if (done === true) {
-      throw new Error("moto's server did not start; its own message stands above");
+      throw new Error("moto's server did not start; see its error above");
     }
     return new EmbeddedAws(python, server, lines, `http://127.0.0.1:${port}`, "123456789012");
   }
@@ -75,7 +75,7 @@ export class EmbeddedAws {
     this.server.stdin?.write(`${namespace}\n`);
     const { done } = await this.lines.next();
     if (done === true) {
-      throw new Error(`moto's server is not in ${namespace}; its own message stands above`);
+      throw new Error(`moto's server cannot listen in ${namespace}; see its error above`);
     }
   }
 

@@ -87,7 +87,7 @@ def answer_once(application: Callable[..., Iterable[bytes]], environ: dict[str, 
     """An SDK sends a request again if it gets no answer. What the first one has done would be an error then."""
     request = environ.get("HTTP_AMZ_SDK_INVOCATION_ID", "")
     if request in recent_answers:
-        print(f"the embedded AWS got a request again: {environ.get('HTTP_AMZ_SDK_REQUEST')}", file=sys.stderr, flush=True)
+        print(f"the embedded AWS received a retried request: {environ.get('HTTP_AMZ_SDK_REQUEST')}", file=sys.stderr, flush=True)
         return recent_answers[request]
     response = Response.from_app(application, environ, buffered=True)
     if request and response.status_code < 500:
@@ -186,7 +186,7 @@ def interface_has_an_address_of_its_subnet(create, self):
     wanted = [ip["PrivateIpAddress"] for ip in self.params.get("PrivateIpAddresses", [])]
     for ip in wanted:
         if ip not in usable:
-            raise EC2ClientError("InvalidParameterValue", f"Address {ip} is not a usable one of {subnet.cidr_block}")
+            raise EC2ClientError("InvalidParameterValue", f"Address {ip} is not a usable address in {subnet.cidr_block}")
         if ip in used:
             raise EC2ClientError("InvalidIPAddress.InUse", f"Address {ip} is in use.")
     if not wanted:

@@ -1,43 +1,43 @@
-# How a script begins and ends, in POSIX sh. The variables that it needs stand before it: HOST, PYTHON, SERVICES, MASKED, EXCLUSIVE.
+# The start and end of an update script, in POSIX sh. Requires the variables HOST, PYTHON, SERVICES, MASKED, and EXCLUSIVE.
 #
-# What changes is noted before anything is changed, and forgotten when it is changed; services that read it are forgotten when they are
-# healthy again. A script that was stopped goes on there when it is run again.
+# The script records pending changes and restarts before it makes them, and clears the records after they succeed. This lets the next run
+# resume an interrupted update.
 
 set -eu
 umask 022
 export LC_ALL=C DEBIAN_FRONTEND=noninteractive
 STATE=/var/lib/mesos-constructs
 NEW=$STATE/new
-# KiB for what is compared and kept; what packages need besides, their manager says.
-ROOM=8192
+# Space for staged files and state. The package manager checks the space for packages.
+MIN_FREE_KIB=8192
 CLOUD_CONFIG=/var/lib/cloud/instance/cloud-config.txt
-# As old as the moment at which cloud-init began with runcmd.
-UNPACKING=/var/lib/cloud/instance/sem/config_scripts_user
-hidden=
+# cloud-init creates this file when it starts runcmd.
+RUNCMD_MARKER=/var/lib/cloud/instance/sem/config_scripts_user
+temporary_masks=
 
-say() {
+log() {
   echo "mesos-constructs: $HOST: $*"
-  # For whoever looks at the machine later, and wonders who restarted what.
+  # Also log to the journal, so that operators can trace restarts later.
   logger -t mesos-constructs -- "$*" 2> /dev/null || true
 }
 
 fail() {
-  say "$*" >&2
+  log "$*" >&2
   exit 1
 }
 
-# Leaves no service hidden from systemd, and says in which step: at last, as nobody may listen any more.
-stopped() {
-  show
+# Removes temporary masks and reports the failed step. The report comes last, because the connection may be closed.
+on_exit() {
+  remove_temporary_masks
   rm -rf "$NEW"
-  [ "$1" -eq 0 ] || say "stopped while $step" >&2
+  [ "$1" -eq 0 ] || log "stopped while $step" >&2
 }
 
 first_boot() {
-  step="waiting for the end of the boot"
+  step="waiting for the boot to finish"
   waited=0
   while [ -e /run/cloud-init/enabled ] && [ ! -e /run/cloud-init/result.json ]; do
-    [ "$waited" -lt 1200 ] || fail "cloud-init has not ended after $waited seconds"
+    [ "$waited" -lt 1200 ] || fail "cloud-init is still running after $waited seconds; see /var/log/cloud-init-output.log"
     sleep 2
     waited=$((waited + 2))
   done
@@ -47,32 +47,32 @@ begin() {
   step="preparing"
   mkdir -p "$STATE"
   exec 9> "$STATE/lock"
-  flock -w 600 9 || fail "another change of this machine has been at work for ten minutes"
-  trap 'stopped $?' EXIT
+  flock -w 600 9 || fail "another update of this machine is still running after ten minutes; apply again when it has finished"
+  trap 'on_exit $?' EXIT
   trap 'exit 143' HUP INT PIPE TERM
   free=$(stat -f -c '%f %S' "$STATE" | awk '{ printf "%d", $1 * $2 / 1024 }')
-  [ "$free" -ge "$ROOM" ] || fail "only $free KiB are free below $STATE, and $ROOM are needed"
+  [ "$free" -ge "$MIN_FREE_KIB" ] || fail "only $free KiB are free in $STATE, and the update needs $MIN_FREE_KIB; free some disk space and apply again"
   rm -rf "$NEW"
   mkdir -p "$STATE/restart" "$STATE/downloads" "$STATE/contents" "$NEW/root"
   chmod 0700 "$NEW"
   : > "$NEW/files"
   touch "$STATE/directories" "$STATE/places" "$STATE/inputs"
   [ -e "$STATE/files" ] || adopt
-  # What an earlier script was stopped at.
+  # Resume the pending changes of an interrupted run.
   CHANGED=$NEW/changed
   cat "$STATE/changed" > "$CHANGED" 2> /dev/null || : > "$CHANGED"
-  # What it was told to fetch is ours too.
+  # Secret files of the previous configuration are managed files too.
   [ ! -e "$SECRETS" ] || sed -n 's/^{"path":"\([^"]*\)".*/\1/p' "$SECRETS" > "$NEW/fetched-before"
-  [ ! -e "$SECRETS" ] || while read -r path; do ours files "$path"; done < "$NEW/fetched-before"
+  [ ! -e "$SECRETS" ] || while read -r path; do track files "$path"; done < "$NEW/fetched-before"
 }
 
-# ours LIST NAME: in files, directories, places (of what was fetched) or services; the next script must know it, even where this one does not
-# get to its end
-ours() {
+# track LIST NAME: marks an item as managed, immediately, in case this run is interrupted. LIST is files, directories, places (download
+# paths), or services.
+track() {
   grep -qxF -e "$2" "$STATE/$1" || echo "$2" >> "$STATE/$1"
 }
 
-# What cloud-init made of this machine when it booted for the first time was ours too, unless somebody else told it what to do.
+# Tracks the files, services, and downloads of the first boot, if this library generated the user data.
 adopt() {
   : > "$NEW/adopted-files"
   : > "$NEW/adopted-services"
@@ -89,18 +89,18 @@ places = [shlex.split(line)[-1] for line in placing]
 for path, lines in zip(sys.argv[2:], (paths, services, places)):
   io.open(path, "w", encoding="utf-8").write(u"".join(u"%s\n" % line for line in lines))
 ADOPT
-  # Who made other directories nobody knows.
+  # Adopt only drop-in directories. The origin of other directories is unknown.
   sed -n 's|^\(/etc/systemd/system/[^/]*\.d\)/[^/]*$|\1|p' "$NEW/adopted-files" | sort -u > "$STATE/directories"
   while read -r path; do
-    [ ! -d "$path" ] || (cd "$path" && find . -mindepth 1 -depth -cnewer "$UNPACKING") > "$(contents_of "$path")" 2> /dev/null || true
+    [ ! -d "$path" ] || (cd "$path" && find . -mindepth 1 -depth -cnewer "$RUNCMD_MARKER") > "$(contents_of "$path")" 2> /dev/null || true
   done < "$NEW/adopted-places"
   mv "$NEW/adopted-places" "$STATE/places"
   mv "$NEW/adopted-services" "$STATE/services"
   mv "$NEW/adopted-files" "$STATE/files"
 }
 
-# note NAME: another one on this machine than in its configuration
-note() {
+# mark_changed NAME: records that an item differs from the configuration
+mark_changed() {
   grep -qxF -e "$1" "$CHANGED" || echo "$1" >> "$CHANGED"
 }
 
@@ -108,15 +108,15 @@ is_changed() {
   grep -qxF -e "$1" "$CHANGED"
 }
 
-# From here on something is changed.
-change() {
-  step="noting what changes"
+# Saves the list of changes. The following steps modify the machine.
+save_changes() {
+  step="recording the pending changes"
   cp "$CHANGED" "$STATE/changed"
   CHANGED=$STATE/changed
 }
 
 finish() {
-  step="noting what was done"
+  step="recording the completed update"
   cp "$NEW/paths" "$STATE/files"
   cp "$NEW/places" "$STATE/places"
   cp "$NEW/inputs" "$STATE/inputs"
@@ -124,10 +124,10 @@ finish() {
     [ ! -d "$path" ] || echo "$path"
   done < "$STATE/directories" > "$NEW/directories"
   mv "$NEW/directories" "$STATE/directories"
-  # shellcheck disable=SC2086 # names without blanks
+  # shellcheck disable=SC2086 # the names contain no spaces
   printf '%s\n' $SERVICES $MASKED > "$STATE/services"
   cp "$NEW/health.json" "$STATE/health.json"
-  if [ -s "$CHANGED" ]; then say "changed"; else say "nothing to change"; fi
+  if [ -s "$CHANGED" ]; then log "changed"; else log "nothing to change"; fi
   : > "$STATE/changed"
   rm -f "$STATE/first"
 }

@@ -1,35 +1,35 @@
-# record_of PATH: where it is noted what was downloaded to a path
+# record_of PATH: prints the name of the file that stores a download's checksum or URL
 record_of() {
   echo "$STATE/downloads/$(echo "$1" | tr / _)"
 }
 
-# contents_of PATH: where it is noted what an archive brought to a directory
+# contents_of PATH: prints the name of the file that lists an unpacked archive's contents
 contents_of() {
   echo "$STATE/contents/$(echo "$1" | tr / _)"
 }
 
-# A line for each download: SHA-256, kind, path, URL.
+# Each input line describes a download: SHA-256, kind, path, URL.
 compare_downloads() {
   step="comparing the downloads"
   while read -r sha256 kind path url; do
     record=$(record_of "$path")
     if [ -e "$path" ] && [ ! -e "$record" ]; then
-      # Of an archive nothing tells it but what cloud-init did when the machine was made.
+      # An unpacked archive has no checksum to compute, so look for it in the user data of the first boot.
       if grep -qs "$sha256" "$CLOUD_CONFIG"; then
         echo "$sha256" > "$record"
       elif [ "$kind" = file ] && echo "$sha256  $path" | sha256sum -c --quiet > /dev/null 2>&1; then
         echo "$sha256" > "$record"
       fi
     fi
-    { [ -e "$path" ] && [ "$(cat "$record" 2> /dev/null)" = "$sha256" ]; } || note "download $path"
+    { [ -e "$path" ] && [ "$(cat "$record" 2> /dev/null)" = "$sha256" ]; } || mark_changed "download $path"
   done < "$NEW/downloads"
   grep -vxF -f "$NEW/paths" -f "$NEW/secret-files" -f "$NEW/places" "$STATE/places" > "$NEW/left-places" || true
   while read -r path; do
-    if [ -e "$path" ] || [ -L "$path" ]; then note "download $path"; fi
+    if [ -e "$path" ] || [ -L "$path" ]; then mark_changed "download $path"; fi
   done < "$NEW/left-places"
 }
 
-# fetch SHA256 URL: to $NEW/fetched
+# fetch SHA256 URL: downloads to $NEW/fetched and verifies the checksum
 fetch() {
   step="downloading $2"
   curl -fsSL --retry 10 --connect-timeout 30 --speed-limit 1 --speed-time 60 -o "$NEW/fetched" "$2"
@@ -42,17 +42,17 @@ fetch() {
 download_file() {
   is_changed "download $2" || return 0
   fetch "$1" "$3"
-  ours places "$2"
+  track places "$2"
   make_parents "$2"
   install -m "$4" -o "$5" -g "$5" "$NEW/fetched" "$2"
   echo "$1" > "$(record_of "$2")"
 }
 
-# download_archive SHA256 PATH URL: what an older version had is gone, what others have put there stays
+# download_archive SHA256 PATH URL: replaces the files of the previous version, and keeps unrelated files
 download_archive() {
   is_changed "download $2" || return 0
   fetch "$1" "$3"
-  ours places "$2"
+  track places "$2"
   make_parents "$2"
   rm -rf "$2.new"
   mkdir "$2.new"
@@ -63,7 +63,7 @@ download_archive() {
   [ -d "$2" ] || rm -f "$2"
   mkdir -p "$2"
   remove_contents "$2"
-  # Links need no room, and what runs from the old files keeps them.
+  # Hard links need no extra space, and running processes keep their old files.
   find "$2.new" -mindepth 1 -maxdepth 1 -exec cp -al --remove-destination -t "$2" {} +
   rm -rf "$2.new"
   mv "$NEW/contents" "$contents"
@@ -72,46 +72,46 @@ download_archive() {
   echo "$1" > "$(record_of "$2")"
 }
 
-# remove_contents PATH: what archives have brought there, but nothing that this machine has there too
+# remove_contents PATH: removes unpacked files, unless the configuration declares them too
 remove_contents() {
   [ -e "$(contents_of "$1")" ] || return 0
   cat "$NEW/paths" "$NEW/secret-files" "$NEW/places" | sed -n "s|^$1/|./|p" > "$NEW/kept"
   grep -vxF -f "$NEW/kept" "$(contents_of "$1")" | tr '\n' '\0' > "$NEW/going"
-  # Directories with something else in them stay.
+  # Keep directories that contain other files.
   (cd "$1" && xargs -0 rm -df < "$NEW/going") 2> /dev/null || true
 }
 
-# remove_download PATH: one that left the configuration
+# remove_download PATH: removes a download that is no longer in the configuration
 remove_download() {
   if [ -d "$1" ]; then
-    say "removing $1"
+    log "removing $1"
     remove_contents "$1"
-    rmdir "$1" 2> /dev/null || say "$1 stays, with what others have put there"
+    rmdir "$1" 2> /dev/null || log "keeping $1, because it contains other files"
   elif [ -e "$1" ] || [ -L "$1" ]; then
-    say "removing $1"
+    log "removing $1"
     rm -f "$1"
   fi
   rm -f "$(record_of "$1")" "$(contents_of "$1")"
   remove_parents "$1"
 }
 
-# Before services start again: some read every file of a directory.
-remove_left_files() {
-  step="removing the downloads that left the configuration"
+# Runs before restarts, because some services read every file in a directory.
+remove_obsolete_downloads() {
+  step="removing obsolete downloads"
   while read -r path; do
     [ -d "$path" ] || remove_download "$path"
   done < "$NEW/left-places"
 }
 
-# When nothing runs from them any more.
-remove_left_archives() {
-  step="removing the archives that left the configuration"
+# Runs after restarts, when no process uses the archives.
+remove_obsolete_archives() {
+  step="removing obsolete archives"
   while read -r path; do
     [ ! -d "$path" ] || remove_download "$path"
   done < "$NEW/left-places"
 }
 
-# signing_key PATH URL COMMAND...: of a repository; the command makes it of what the URL gives
+# signing_key PATH URL COMMAND...: downloads a repository's key, and converts it with the command
 signing_key() {
   path=$1 url=$2
   shift 2
@@ -122,7 +122,7 @@ signing_key() {
     return 0
   fi
   step="fetching the key $url"
-  ours places "$path"
+  track places "$path"
   make_parents "$path"
   /usr/lib/apt/apt-helper -o Acquire::Retries=10 download-file "$url" "$NEW/key"
   "$@" < "$NEW/key" > "$path"
@@ -136,11 +136,11 @@ renew_key() {
     grep -q '^-----BEGIN PGP PUBLIC KEY BLOCK-----' "$NEW/key" && "$@" < "$NEW/key" > "$NEW/renewed"; then
     cat "$NEW/renewed" > "$path"
   else
-    say "the signing key at $url cannot be fetched; using the copy in $path"
+    log "the signing key at $url cannot be fetched; using the copy in $path"
   fi
 }
 
-# A secret is another one where its description is: its lines are files.
+# A secret file counts as changed if its line in the description differs.
 compare_secrets() {
   step="comparing the secrets"
   old=$SECRETS
@@ -151,14 +151,14 @@ compare_secrets() {
   while read -r path; do
     [ -e "$path" ] || echo "$path"
   done < "$NEW/secret-files" >> "$NEW/secrets-to-write"
-  while read -r path; do note "secret $path"; done < "$NEW/secrets-to-write"
+  while read -r path; do mark_changed "secret $path"; done < "$NEW/secrets-to-write"
 }
 
 write_secrets() {
   grep -q -e '^secret ' -e "^$SECRETS\$" -e "^$WRITE_SECRETS\$" "$CHANGED" || return 0
   step="fetching the secrets"
   if systemctl --quiet is-active secrets.service; then
-    # Not by its unit: that would start every service again that needs it.
+    # Run the script directly. Restarting its unit would restart every dependent service.
     "$WRITE_SECRETS" "$SECRETS"
   else
     systemctl start secrets.service

@@ -1,130 +1,128 @@
-# Lets the tasks of agents go that cannot keep their id with the configuration that comes: Mesos 1.9 and later drain them, older masters
-# are told of a maintenance that begins now, which frameworks are asked to leave for. When they are back, whoever is still drained is
-# put to work again, and the maintenance is over.
+# Drains agents that will get new IDs with their next configuration. Mesos 1.9 and later can drain agents. With older masters, an immediate
+# maintenance window asks frameworks to move their tasks. After the update, `undrain` reactivates the agents and removes the window.
 #
-# Masters show port, domain and attributes that agents have registered with. What of the resources was configured, and what detected, only
-# the agents' own flags say. Where those cannot be read, or the agent compares with what it registered with before it added something, it
-# is not known whether it keeps its id: it is drained.
+# Masters report an agent's registered port, domain, and attributes. Only the agent's flags distinguish configured from auto-detected
+# resources. The program also drains an agent if it cannot read these flags, or if earlier additive changes hide the original registration.
 
-# After another master leads, agents register with it again: within a minute or so, if they live.
-BACK = 120
-# Agents that the masters have answer by themselves too, or are too slow.
-ANSWERS = 10
+# After a leader change, running agents reregister within about a minute.
+REREGISTER_SECONDS = 120
+# How long to retry requests to a registered agent.
+AGENT_RETRY_SECONDS = 10
 
-begun = time.time()
+started = time.time()
 
-class Unknown(Exception):
-  """Why it is not known what an agent says of itself."""
+class AgentQueryError(Exception):
+  """A request to an agent failed."""
 
-def itself(agent, path):
-  """What an agent says of itself, on the machine that the stack knows by its name."""
-  def distrust(why): raise Unknown(why)
+def query_agent(agent, path):
+  """Queries an agent at the host name that the stack uses for it."""
+  def on_tls_error(reason): raise AgentQueryError(reason)
   port = address(agent)[1]
-  asked = "GET %s://%s:%s%s" % (scheme, agent["hostname"], port, path)
-  try: answer, text = send(agent["hostname"], port, "GET", path, distrust=distrust)
-  except Again as error:
-    if time.time() < begun + ANSWERS: raise
-    raise Unknown(str(error))
-  if answer.status != 200: raise Unknown("%s: %s %s" % (asked, answer.status, text))
+  request = "GET %s://%s:%s%s" % (scheme, agent["hostname"], port, path)
+  try: response, text = send(agent["hostname"], port, "GET", path, on_tls_error=on_tls_error)
+  except RetryableError as error:
+    if time.time() < started + AGENT_RETRY_SECONDS: raise
+    raise AgentQueryError(str(error))
+  if response.status != 200: raise AgentQueryError("%s: %s %s" % (request, response.status, text))
   try: return json.loads(text)
-  except ValueError: raise Unknown("%s: no JSON" % asked)
+  except ValueError: raise AgentQueryError("%s: the response is not JSON" % request)
 
 def registered(agent):
-  """What masters show of what an agent has registered with."""
-  typed = lambda shown: scalar(shown) if isinstance(shown, (int, float)) else value(shown)
-  attributes = dict((name, typed(shown)) for name, shown in agent["attributes"].items())
-  # Before 1.2 it stands in the address only.
+  """The parts of an agent's registration that masters report."""
+  typed = lambda raw: scalar(raw) if isinstance(raw, (int, float)) else value(raw)
+  attributes = dict((name, typed(raw)) for name, raw in agent["attributes"].items())
+  # Before Mesos 1.2, only the PID contains the port.
   return {"port": str(agent.get("port", address(agent)[1])), "domain": agent.get("domain"), "attributes": attributes}
 
-def unfit(agent):
-  """Why an agent cannot keep its id, or may not, or nothing."""
-  coming, additive = configured(told["identity"]), told["identity"]["additive"]
-  why = differs(dict(coming, **registered(agent)), coming, additive)
-  if why: return why
-  try: own = itself(agent, "/flags")["flags"]
-  except Unknown as error: return "what of its resources it has detected is not known: %s" % error
-  why = differs(dict(coming, resources=resources(own.get("resources"), own.get("default_role") or "*")), coming, additive)
-  if not why and own.get("reconfiguration_policy") == "additive" and not additive: why = "what it has added since it registered is not known"
-  return why
+def drain_reason(agent):
+  """The reason why an agent may get a new ID, or None."""
+  desired, additive = configured(params["identity"]), params["identity"]["additive"]
+  reason = conflict(dict(desired, **registered(agent)), desired, additive)
+  if reason: return reason
+  try: own = query_agent(agent, "/flags")["flags"]
+  except AgentQueryError as error: return "cannot determine which resources it auto-detected: %s" % error
+  reason = conflict(dict(desired, resources=resources(own.get("resources"), own.get("default_role") or "*")), desired, additive)
+  if not reason and own.get("reconfiguration_policy") == "additive" and not additive: reason = "cannot determine its additive changes since it registered"
+  return reason
 
 def agents(deadline=0):
-  """Those that the leading master has. Those that it knows from the one before only have until that time."""
-  known = ask("GET", "/slaves")
-  own = lambda key: [agent for agent in known.get(key, []) if agent["hostname"] in told["agents"].split()]
-  away = [agent["hostname"] for agent in own("recovered_slaves")]
-  if away and time.time() < deadline: raise Again("%s has not registered with the leading master yet" % ", ".join(sorted(away)))
+  """The registered agents of this batch. Waits until the deadline for agents of the previous leader."""
+  known = call_leader("GET", "/slaves")
+  own = lambda key: [agent for agent in known.get(key, []) if agent["hostname"] in params["agents"].split()]
+  missing = [agent["hostname"] for agent in own("recovered_slaves")]
+  if missing and time.time() < deadline: raise RetryableError("%s has not registered with the leading master yet" % ", ".join(sorted(missing)))
   return own("slaves")
 
-def drained(changing):
-  """What there is to do until agents have no tasks any more."""
-  def order(agent):
-    # A google.protobuf.Duration, unlike those of maintenance. Mesos ignores fields that it does not know, and kills tasks at once.
-    grace = {"seconds": told["grace"]}
-    return lambda: ask("POST", "/api/v1", {"type": "DRAIN_AGENT", "drain_agent": {"agent_id": {"value": agent["id"]}, "max_grace_period": grace}})
-  orders = [("draining %s: %s" % (agent["hostname"], why), order(agent)) for agent, why in changing if "drain_info" not in agent]
-  full = sorted(agent["hostname"] for agent, _ in changing if agent.get("drain_info", {}).get("state") != "DRAINED")
-  if full and not orders: raise Again("tasks to get rid of are still on %s" % ", ".join(full))
-  return orders
+def plan_drain(changing):
+  """Returns the remaining changes that drain the agents."""
+  def drain_call(agent):
+    # Unlike maintenance, this call takes a google.protobuf.Duration. With other fields, Mesos would kill tasks immediately.
+    grace = {"seconds": params["grace"]}
+    return lambda: call_leader("POST", "/api/v1", {"type": "DRAIN_AGENT", "drain_agent": {"agent_id": {"value": agent["id"]}, "max_grace_period": grace}})
+  changes = [("draining %s: %s" % (agent["hostname"], reason), drain_call(agent)) for agent, reason in changing if "drain_info" not in agent]
+  pending = sorted(agent["hostname"] for agent, _ in changing if agent.get("drain_info", {}).get("state") != "DRAINED")
+  if pending and not changes: raise RetryableError("tasks are still draining on %s" % ", ".join(pending))
+  return changes
 
-def asked_to_leave(changing, since):
-  """The same for masters that cannot drain. Frameworks that do not answer keep their tasks, which are lost then, once."""
+def plan_maintenance(changing, since):
+  """Like plan_drain, for masters that cannot drain. Tasks that remain after the grace period are lost."""
   windows = schedule()
   begins = dict((each.get("hostname", "").lower(), begin(window)) for window in windows for each in window["machine_ids"])
-  now, grace = time.time(), told["grace"]
-  orders, full, added = [], [], []
-  for agent, why in sorted(changing, key=lambda each: each[0]["hostname"]):
+  now, grace = time.time(), params["grace"]
+  changes, pending, added = [], [], []
+  for agent, reason in sorted(changing, key=lambda each: each[0]["hostname"]):
     name = agent["hostname"]
-    busy = uses(agent)
+    busy = used_resources(agent)
     start = begins.get(name.lower())
     if start is None:
-      orders.append(("maintenance of %s: %s" % (name, why), lambda: None))
+      changes.append(("maintenance of %s: %s" % (name, reason), lambda: None))
       machine = {"hostname": name, "ip": address(agent)[0]}
-      span = {"start": {"nanoseconds": int(now) * 10 ** 9 + CHANGES * 1000}, "duration": {"nanoseconds": (grace + 3600) * 10 ** 9}}
+      span = {"start": {"nanoseconds": int(now) * 10 ** 9 + UPDATE_MARK * 1000}, "duration": {"nanoseconds": (grace + 3600) * 10 ** 9}}
       added.append({"machine_ids": [machine], "unavailability": span})
     elif busy and start > (now + grace) * 10 ** 9:
-      fail("%s cannot keep its id (%s), and is in maintenance from %s on: frameworks do not learn that its tasks must go before, as a machine can be in one window only; take it out of that window until it has changed" % (name, why, moment(start)))
-    elif busy and now < since.setdefault(agent["id"], now) + grace: full.append(name)
-  if orders: orders[-1] = orders[-1][0], lambda: ask("POST", "/maintenance/schedule", {"windows": windows + added})
-  elif full: raise Again("tasks are still on %s" % ", ".join(full))
-  return orders
+      fail("%s needs a new ID (%s), but cannot be drained because it already has a maintenance window from %s; remove it from that window until it is updated" % (name, reason, format_time(start)))
+    elif busy and now < since.setdefault(agent["id"], now) + grace: pending.append(name)
+  if changes: changes[-1] = changes[-1][0], lambda: call_leader("POST", "/maintenance/schedule", {"windows": windows + added})
+  elif pending: raise RetryableError("tasks are still running on %s" % ", ".join(pending))
+  return changes
 
 def drain():
-  whys, since = {}, {}
+  reasons, since = {}, {}
 
-  def look():
-    known = agents(begun + BACK)
+  def plan():
+    known = agents(started + REREGISTER_SECONDS)
     for agent in known:
-      if agent["id"] not in whys and (agent["active"] or "drain_info" in agent): whys[agent["id"]] = unfit(agent)
-    changing = [(agent, whys[agent["id"]]) for agent in known if whys.get(agent["id"])]
-    return drained(changing) if told["drains"] else asked_to_leave(changing, since)
+      if agent["id"] not in reasons and (agent["active"] or "drain_info" in agent): reasons[agent["id"]] = drain_reason(agent)
+    changing = [(agent, reasons[agent["id"]]) for agent in known if reasons.get(agent["id"])]
+    return plan_drain(changing) if params["drains"] else plan_maintenance(changing, since)
 
-  until(look, alone=lock())
+  reconcile(plan, lock_file=lock())
 
-def kept(agent):
-  """Whether an agent runs with the id that a master still has."""
-  try: return itself(agent, "/state").get("id") == agent["id"]
-  except Unknown: return True
+def has_same_id(agent):
+  """Whether an agent still has the ID that the master lists."""
+  try: return query_agent(agent, "/state").get("id") == agent["id"]
+  except AgentQueryError: return True
 
-def reactivated(agent):
+def reactivation(agent):
   call = {"type": "REACTIVATE_AGENT", "reactivate_agent": {"agent_id": {"value": agent["id"]}}}
-  return "reactivating %s" % agent["hostname"], lambda: ask("POST", "/api/v1", call)
+  return "reactivating %s" % agent["hostname"], lambda: call_leader("POST", "/api/v1", call)
 
 def undrain():
-  def look():
-    known, orders, away = agents(), [], []
-    for name in told["agents"].split():
+  def plan():
+    known, changes, missing = agents(), [], []
+    for name in params["agents"].split():
       own = [agent for agent in known if agent["hostname"] == name]
       if any(agent["active"] for agent in own): continue
-      away.append("%s is %s to the leading master" % (name, "not active" if own else "unknown"))
-      orders += [reactivated(agent) for agent in own if agent.get("drain_info", {}).get("state") == "DRAINED" and kept(agent)]
-    if away and not orders: raise Again(", ".join(away))
-    if not orders and not told["drains"]:
+      missing.append("%s is %s the leading master" % (name, "inactive on" if own else "not registered with"))
+      changes += [reactivation(agent) for agent in own if agent.get("drain_info", {}).get("state") == "DRAINED" and has_same_id(agent)]
+    if missing and not changes: raise RetryableError(", ".join(missing))
+    if not changes and not params["drains"]:
       windows = schedule()
-      own = [window for window in windows if mark(window) == CHANGES and all(each.get("hostname") in told["agents"].split() for each in window["machine_ids"])]
-      if own: return [("the maintenance is over", lambda: ask("POST", "/maintenance/schedule", {"windows": [window for window in windows if window not in own]}))]
-    return orders
+      own = [window for window in windows if mark(window) == UPDATE_MARK and all(each.get("hostname") in params["agents"].split() for each in window["machine_ids"])]
+      if own: return [("removing the maintenance window", lambda: call_leader("POST", "/maintenance/schedule", {"windows": [window for window in windows if window not in own]}))]
+    return changes
 
-  until(look, alone=lock())
+  reconcile(plan, lock_file=lock())
 
 def lock():
-  return None if told["drains"] else schedule_lock()
+  return None if params["drains"] else schedule_lock()

@@ -1,11 +1,11 @@
-# put MODE PATH: a file of this machine, from standard input
+# put MODE PATH: stages a file from standard input
 put() {
   mkdir -p "$NEW/root$(dirname "$2")"
   cat > "$NEW/root$2"
   echo "$1 $2" >> "$NEW/files"
 }
 
-# put_end MODE PATH: the same without the line break at the end
+# put_end MODE PATH: like put, without the final line break
 put_end() {
   put "$1" "$2"
   truncate -s -1 "$NEW/root$2"
@@ -15,34 +15,34 @@ put_base64() {
   base64 -d | put "$1" "$2"
 }
 
-# is_as MODE PATH
-is_as() {
+# is_up_to_date MODE PATH
+is_up_to_date() {
   [ ! -L "$2" ] && [ -f "$2" ] && cmp -s "$NEW/root$2" "$2" && [ "$(stat -c 0%a:%u:%g "$2")" = "$1:0:0" ]
 }
 
 compare_files() {
   step="comparing the files"
   while read -r mode path; do
-    is_as "$mode" "$path" || note "$path"
+    is_up_to_date "$mode" "$path" || mark_changed "$path"
   done < "$NEW/files"
   cut -d ' ' -f 2- "$NEW/files" > "$NEW/paths"
-  # Files that left the configuration, and what nobody declared in a directory that is read as a whole.
+  # Find files that are no longer in the configuration, and undeclared files in purged directories.
   grep -vxF -f "$NEW/paths" -f "$NEW/secret-files" -f "$NEW/places" "$STATE/files" > "$NEW/left" || true
   for directory in $EXCLUSIVE; do
     [ -d "$directory" ] || continue
     find "$directory" -mindepth 1 ! -type d | grep -vxF -f "$NEW/paths" -f "$NEW/secret-files" -f "$NEW/places" >> "$NEW/left" || true
   done
   while read -r path; do
-    if [ -e "$path" ] || [ -L "$path" ]; then note "$path"; fi
+    if [ -e "$path" ] || [ -L "$path" ]; then mark_changed "$path"; fi
   done < "$NEW/left"
 }
 
-# mode_of PATH: what a file of this machine gets; nothing for one that leaves
+# mode_of PATH: prints a file's configured mode, or nothing for an obsolete file
 mode_of() {
   awk -v path="$1" '{ mode = $1; sub(/^[^ ]* /, "") } $0 == path { print mode }' "$NEW/files"
 }
 
-# The lines that differ, and what else changes. What not everybody may read, before or after, may be a secret.
+# Lists the changes. Prints a diff only if both versions of a file are world-readable, because other files can contain secrets.
 show_differences() {
   while read -r name; do
     case $name in
@@ -61,37 +61,37 @@ show_differences() {
   done < "$CHANGED"
 }
 
-# make_parents PATH: the directories above it; those that were not there are ours
+# make_parents PATH: creates and tracks missing parent directories
 make_parents() {
-  above=$(dirname "$1")
-  while [ ! -d "$above" ]; do
-    ours directories "$above"
-    above=$(dirname "$above")
+  parent=$(dirname "$1")
+  while [ ! -d "$parent" ]; do
+    track directories "$parent"
+    parent=$(dirname "$parent")
   done
   mkdir -p "$(dirname "$1")"
 }
 
-# remove_parents PATH: the directories above it that are ours and empty. Those of packages and of others mean something without files too.
+# remove_parents PATH: removes empty parent directories that are tracked. Other software may need the untracked ones.
 remove_parents() {
-  above=$(dirname "$1")
-  while grep -qxF -e "$above" "$STATE/directories" && rmdir "$above" 2> /dev/null; do
-    above=$(dirname "$above")
+  parent=$(dirname "$1")
+  while grep -qxF -e "$parent" "$STATE/directories" && rmdir "$parent" 2> /dev/null; do
+    parent=$(dirname "$parent")
   done
 }
 
-# replace PATH: puts the new file in the place of the old one, at once
+# replace PATH: replaces a file atomically with its staged version
 replace() {
-  ours files "$1"
+  track files "$1"
   mode=$(mode_of "$1")
   make_parents "$1"
-  # Not beside the file: there daemons read every file as a setting.
+  # Keep the draft out of the target directory, where daemons read every file as a setting.
   cp "$NEW/root$1" "$NEW/draft"
   chmod "$mode" "$NEW/draft"
   mv -fT "$NEW/draft" "$1"
   ! command -v restorecon > /dev/null || restorecon "$1"
 }
 
-# replace_below PATH: every file whose path begins so, where it is another one
+# replace_below PREFIX: replaces every changed file whose path has the prefix
 replace_below() {
   step="writing the files"
   grep -e "^$1" "$NEW/paths" > "$NEW/below" || true
@@ -100,11 +100,11 @@ replace_below() {
   done < "$NEW/below"
 }
 
-remove_left() {
-  step="removing the files that left the configuration"
+remove_obsolete_files() {
+  step="removing obsolete files"
   while read -r path; do
     case $path in
-      # A unit that is gone cannot be stopped by its name any more.
+      # Stop the unit first. After its file is removed, systemd no longer finds it by name.
       */systemd/system/*.service | */systemd/system/*.timer) systemctl --quiet disable --now "$(basename "$path")" 2> /dev/null || true ;;
     esac
     rm -f "$path"

@@ -1,33 +1,32 @@
-# Lets every daemon log more for a while. Each reverts by itself, so nothing is taken back.
+# Raises the logging level of every daemon temporarily. The level expires, so it needs no removal.
 #
-# One that does not answer keeps no other one from being asked: it is waited for by its share of the time that is left, and asked again after
-# the others.
+# Each daemon gets a share of the remaining time, so an unresponsive daemon cannot block the others. The program retries it afterwards.
 
 def logging_level():
-  level, wrong, silent, end = told["level"], [], [(host, None) for host in told["hosts"]], time.time() + told["seconds"]
+  level, errors, pending, end = params["level"], [], [(host, None) for host in params["hosts"]], time.time() + params["seconds"]
 
-  def tell(host, timeout):
-    where = "%s://%s:%s/logging/toggle" % (scheme, host, told["port"])
-    answer, before = send(host, told["port"], "GET", "/logging/toggle", timeout=timeout)
+  def set_level(host, timeout):
+    url = "%s://%s:%s/logging/toggle" % (scheme, host, params["port"])
+    response, before = send(host, params["port"], "GET", "/logging/toggle", timeout=timeout)
     text = before
-    if answer.status == 200:
-      answer, text = send(host, told["port"], "POST", "/logging/toggle?level=%s&duration=%s" % (level, told["duration"]), timeout=timeout)
-    if answer.status == 200: say("verbosity of %s: %s -> %s for %s" % (where, before, level, told["duration"]))
-    elif answer.status == 401: wrong.append("%s does not know %s" % (where, principal))
-    elif answer.status == 403: wrong.append("%s forbids it to %s: the ACLs there must allow %s" % (where, principal, " and ".join(told["acls"])))
-    else: wrong.append("%s answers %s: %s" % (where, answer.status, text))
+    if response.status == 200:
+      response, text = send(host, params["port"], "POST", "/logging/toggle?level=%s&duration=%s" % (level, params["duration"]), timeout=timeout)
+    if response.status == 200: log("verbosity of %s: %s -> %s for %s" % (url, before, level, params["duration"]))
+    elif response.status == 401: errors.append("%s rejected %s" % (url, principal))
+    elif response.status == 403: errors.append("%s denied access to %s: its ACLs must allow %s" % (url, principal, " and ".join(params["acls"])))
+    else: errors.append("%s returned %s: %s" % (url, response.status, text))
 
   for last in (False, False, True):
-    asked, silent = silent, []
-    for index, (host, why) in enumerate(asked):
-      left = end - time.time()
-      if left <= 0:
-        silent.append((host, why or "%s was not asked" % host))
+    batch, pending = pending, []
+    for index, (host, reason) in enumerate(batch):
+      remaining = end - time.time()
+      if remaining <= 0:
+        pending.append((host, reason or "timed out before contacting %s" % host))
         continue
-      # A daemon is sent two requests.
-      try: tell(host, min(10, left / 2 / (len(asked) - index)))
-      except Again as error: silent.append((host, str(error)))
-    if silent and not last: time.sleep(max(0, min(2, end - time.time())))
+      # Each daemon gets two requests.
+      try: set_level(host, min(10, remaining / 2 / (len(batch) - index)))
+      except RetryableError as error: pending.append((host, str(error)))
+    if pending and not last: time.sleep(max(0, min(2, end - time.time())))
 
-  wrong += [why for _, why in silent]
-  if wrong: fail("%s of %s daemons log as before; the next apply tries all of them again: %s" % (len(wrong), len(told["hosts"]), "; ".join(wrong)))
+  errors += [reason for _, reason in pending]
+  if errors: fail("%s of %s daemons kept their logging level; apply again to retry all daemons: %s" % (len(errors), len(params["hosts"]), "; ".join(errors)))

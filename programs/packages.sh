@@ -8,7 +8,7 @@ is_installed() {
   esac
 }
 
-# A line for each package: name, version as a pattern, and the oldest version that it can take the place of.
+# Each input line describes a package: name, version pattern, and the oldest version that can upgrade to it.
 compare_packages() {
   step="comparing the packages"
   while read -r name version oldest; do
@@ -16,26 +16,26 @@ compare_packages() {
     have=$(installed "$name")
     wanted="${version%\*}"
     [ -z "$have" ] || [ -z "$oldest" ] || [ "$(printf '%s\n' "$have" "$oldest" | sort -V | head -n 1)" = "$oldest" ] ||
-      fail "$name $have cannot be upgraded to ${wanted%-}: go to $oldest first; nothing was changed"
-    note "package $name"
+      fail "$name $have cannot be upgraded to ${wanted%-}: upgrade to $oldest first; nothing was changed"
+    mark_changed "package $name"
   done < "$NEW/packages"
 }
 
-# Nobody may start a service while its packages are changed; those that run go on.
-hide() {
-  hidden=$SERVICES
-  # shellcheck disable=SC2086 # names without blanks
-  [ -z "$hidden" ] || systemctl --quiet mask --runtime $hidden
+# Prevents packages from starting services during the installation. Running services continue.
+mask_temporarily() {
+  temporary_masks=$SERVICES
+  # shellcheck disable=SC2086 # the names contain no spaces
+  [ -z "$temporary_masks" ] || systemctl --quiet mask --runtime $temporary_masks
 }
 
-show() {
+remove_temporary_masks() {
   # shellcheck disable=SC2086
-  [ -z "$hidden" ] || systemctl --quiet unmask --runtime $hidden
-  hidden=
+  [ -z "$temporary_masks" ] || systemctl --quiet unmask --runtime $temporary_masks
+  temporary_masks=
 }
 
-# patiently COMMAND...: again as long as another program has the lock that it needs, for five minutes; what it said last is in $NEW/log
-patiently() {
+# retry_while_locked COMMAND...: retries for five minutes while another program holds the lock. The last output is in $NEW/log.
+retry_while_locked() {
   tries=60
   until "$@" > "$NEW/log" 2>&1; do
     tries=$((tries - 1))
@@ -44,33 +44,33 @@ patiently() {
   done
 }
 
-# Vendors remove old versions: which ones there are instead.
-say_versions() {
+# Vendors remove old versions, so list the available ones.
+log_versions() {
   while read -r name version oldest; do
     [ "$version" = '*' ] || is_installed "$name" "$version" ||
-      say "$name $version is not installed; available: $(versions_of "$name" | head -n 5 | tr '\n' ' ')" >&2
+      log "$name $version is not installed; available: $(versions_of "$name" | head -n 5 | tr '\n' ' ')" >&2
   done < "$NEW/packages"
 }
 
 install_packages() {
   wanted=
   while read -r name version oldest; do
-    ! is_changed "package $name" || wanted="$wanted $(named "$name" "$version")"
+    ! is_changed "package $name" || wanted="$wanted $(package_spec "$name" "$version")"
   done < "$NEW/packages"
   [ -n "$wanted" ] || return 0
   step="installing the packages$wanted"
-  hide
+  mask_temporarily
   # shellcheck disable=SC2086
   install_wanted $wanted || {
-    say_versions
+    log_versions
     exit 1
   }
-  show
+  remove_temporary_masks
   while read -r name version oldest; do
-    is_installed "$name" "$version" || install_older "$(named "$name" "$version")"
+    is_installed "$name" "$version" || downgrade "$(package_spec "$name" "$version")"
     is_installed "$name" "$version" || {
-      say_versions
-      fail "$name is $(installed "$name") after the installation, and not $version"
+      log_versions
+      fail "$name is $(installed "$name") after the installation, expected $version; use an available version"
     }
   done < "$NEW/packages"
 }

@@ -1,19 +1,19 @@
-# The first script of a machine is not for one that has a place in a cluster: not where a service runs that others ask for its health, unless
-# it was this script, stopped before its end, that started it.
-leave_running() {
+# Skips the initial setup if a service with a health check is running, because the machine may belong to a cluster. An interrupted setup
+# resumes anyway.
+skip_setup_if_running() {
   if [ -z "$FIRST" ] || [ -e "$STATE/first" ]; then return 0; fi
   for service in $SERVICES; do
     if grep -qF "\"service\":\"$service\"" "$NEW/health.json" && systemctl --quiet is-active "$service.service"; then
-      say "$service runs already: nothing is set up"
+      log "$service is already running; skipping the initial setup"
       exit 0
     fi
   done
   : > "$STATE/first"
 }
 
-# Those of which an input changed or left, those that do not run, and those that an earlier script was stopped at. A line of inputs: service, name.
-affect() {
-  step="looking which services are concerned"
+# Finds services with a changed or removed input, stopped services, and pending restarts. Each line of `inputs` has a service and one input.
+find_affected() {
+  step="finding the affected services"
   cat "$STATE/inputs" "$NEW/inputs" | awk 'NR == FNR { changed[$0]; next }
     { service = $1; input = substr($0, length($1) + 2) }
     input in changed { print service; next }
@@ -26,36 +26,36 @@ affect() {
   done
 }
 
-# members_may_change SERVICE: before anything is changed, whether its cluster may become what it should be at once
-members_may_change() {
+# check_membership SERVICE: checks that the cluster can safely change to the new members in one step
+check_membership() {
   [ -z "$FIRST" ] || return 0
-  step="asking whether the members of $1 may change"
+  step="checking whether the members of $1 can change"
   "$PYTHON" "$NEW/health.py" change "$1" 300 "$STATE/health.json" < "$NEW/health.json"
 }
 
-# Before anything is changed: may all of them be started again?
-spare_all() {
+# Checks that all affected services can restart, before anything changes.
+check_restarts() {
   for service in $SERVICES; do
-    ! grep -qxF "$service" "$NEW/affected" || spare "$service"
+    ! grep -qxF "$service" "$NEW/affected" || check_can_restart "$service"
   done
 }
 
-mark_all() {
+schedule_restarts() {
   for service in $SERVICES; do
     ! grep -qxF "$service" "$NEW/affected" || : > "$STATE/restart/$service"
   done
 }
 
-# spare SERVICE: whether the others can do without it now
-spare() {
+# check_can_restart SERVICE: waits until the cluster has a quorum without this service
+check_can_restart() {
   [ -z "$FIRST" ] || return 0
-  step="asking whether $1 may be restarted"
-  "$PYTHON" "$NEW/health.py" spare "$1" "$HEALTH_SECONDS" < "$NEW/health.json"
+  step="checking whether $1 can restart"
+  "$PYTHON" "$NEW/health.py" can-restart "$1" "$HEALTH_SECONDS" < "$NEW/health.json"
 }
 
-# Services of an older configuration.
-stop_left() {
-  step="stopping the services that left the configuration"
+# Stops services that are no longer in the configuration.
+stop_obsolete_services() {
+  step="stopping obsolete services"
   while read -r service; do
     case " $SERVICES $MASKED " in
       *" $service "*) ;;
@@ -78,17 +78,17 @@ mask_services() {
   done
 }
 
-# restart SERVICE UNIT...: the units make something for it before it starts
+# restart SERVICE UNIT...: restarts an affected service, and reruns its setup units
 restart() {
   service=$1
   shift
   [ -e "$STATE/restart/$service" ] || return 0
-  spare "$service"
+  check_can_restart "$service"
   step="restarting $service"
-  say "restarting $service"
-  # Perhaps by somebody who wanted it to stay so.
-  ! is_masked "$service" || say "$service was masked, and its configuration starts it: the mask is taken away"
-  ours services "$service"
+  log "restarting $service"
+  # An operator may have masked the service on purpose, so report it.
+  ! is_masked "$service" || log "$service was masked; unmasking it, because the configuration starts it"
+  track services "$service"
   date +%s > "$NEW/restarted-$service"
   for unit in "$@"; do systemctl stop "$unit"; done
   systemctl --quiet unmask "$service.service"
@@ -110,7 +110,7 @@ healthy() {
   : > "$NEW/healthy-$1"
 }
 
-# What a service has logged since it was started again; through a pipe, as terminals get colours, and Terraform's is one.
+# Prints the service's log since its restart. The pipe disables colors, because Terraform allocates a terminal.
 unhealthy() {
   since=$(cat "$NEW/restarted-$1" 2> /dev/null || echo 0)
   journalctl --no-pager --since "@$since" -n 20 -u "$1.service" 2>&1 | cat >&2

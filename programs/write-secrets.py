@@ -1,26 +1,26 @@
-# write-secrets FILE: writes the files that FILE describes, with their secrets in them. Runs with Python 2.7 and 3.
+# write-secrets FILE: fetches secrets and writes the files that FILE describes. Runs with Python 2.7 and 3.
 import base64, hashlib, hmac, json, os, pwd, random, re, ssl, sys, time
 try:
   from urllib.request import Request, urlopen
 except ImportError:
   from urllib2 import Request, urlopen
 
-# What cannot stand in a format, what it escapes, and how.
+# For each format: forbidden characters, special characters, escape function.
 FORMATS = {
   None: ("(?!)", "(?!)", None),
   # formats
 }
 env, tls, secrets = os.environ.get, ssl.create_default_context(), {}
 
-def ask(url, headers, body=None, method=None):
+def http(url, headers, body=None, method=None):
   request = Request(url, body, headers)
   if method: request.get_method = lambda: method
   return urlopen(request, timeout=10, context=tls).read().decode("utf-8")
 
 def fetch(name):
   imds = env("AWS_EC2_METADATA_SERVICE_ENDPOINT", "http://169.254.169.254") + "/latest/"
-  token = ask(imds + "api/token", {"X-aws-ec2-metadata-token-ttl-seconds": "60"}, method="PUT")
-  get = lambda path: ask(imds + "meta-data/" + path, {"X-aws-ec2-metadata-token": token})
+  token = http(imds + "api/token", {"X-aws-ec2-metadata-token-ttl-seconds": "60"}, method="PUT")
+  get = lambda path: http(imds + "meta-data/" + path, {"X-aws-ec2-metadata-token": token})
   roles = "iam/security-credentials/"
   role = json.loads(get(roles + get(roles)))
   if name[:4] == "arn:":
@@ -45,39 +45,39 @@ def fetch(name):
     key = mac.digest()
   headers["authorization"] = "AWS4-HMAC-SHA256 Credential=%s/%s,SignedHeaders=%s,Signature=%s" % (
     role["AccessKeyId"], scope, signed, mac.hexdigest())
-  answer = json.loads(ask(url, headers, body))
+  answer = json.loads(http(url, headers, body))
   answer = answer.get("Parameter", answer)
   binary = answer.get("SecretBinary")
   return base64.b64decode(binary) if binary else answer.get("Value", answer.get("SecretString")).encode("utf-8")
 
-def patiently(name):
-  for _ in range(5 if kept else 30):
+def fetch_with_retries(name):
+  for _ in range(5 if cached else 30):
     try: return fetch(name)
     except Exception as error:
-      why = "%s: %s %s" % (name, error, getattr(error, "read", bytes)().decode("ascii", "ignore"))
+      reason = "%s: %s %s" % (name, error, getattr(error, "read", bytes)().decode("ascii", "ignore"))
     time.sleep(random.uniform(1, 9))
-  raise RuntimeError(why)
+  raise RuntimeError(reason)
 
 def content(piece):
   # base64
   name = piece.get("secret")
-  if name and name not in secrets: secrets[name] = patiently(name)
+  if name and name not in secrets: secrets[name] = fetch_with_retries(name)
   data = secrets[name] if name else piece["text"].encode("utf-8")
   if len(piece) == 1: return data
   try:
     text = data.decode("utf-8")
     if "field" in piece: text = json.loads(text)[piece["field"]] + ""
-  except Exception: raise ValueError("%s: no text there" % name)
+  except Exception: raise ValueError("%s: must be UTF-8 text, and a jsonField must name a string in it" % name)
   bad, special, escape = FORMATS[piece.get("escape")]
-  if re.search(bad, text): raise ValueError("%s: has a character that cannot stand there" % name)
+  if re.search(bad, text): raise ValueError("%s: contains a character that this file cannot store; change the secret" % name)
   return re.sub(special, lambda c: escape(c.group()), text).encode("utf-8")
 
-path, files, kept = sys.argv[1], [], 0
+path, files, cached = sys.argv[1], [], 0
 written = lambda path: os.path.isfile(path) and os.path.getmtime(path)
 try:
   described = json.load(open(path))
-  # All are there from an earlier boot.
-  kept = all(written(file["path"]) > written(path) for file in described)
+  # Whether an earlier boot wrote all files.
+  cached = all(written(file["path"]) > written(path) for file in described)
   for file in described:
     path = file["path"]
     files += [(path, file, b"".join([content(piece) for piece in file["content"]]))]
@@ -97,5 +97,5 @@ try:
     os.rename(draft, path)
 except Exception as error:
   line = "write-secrets: %s: %s" % (path, " ".join(str(error).split()))
-  if not kept or type(error) != RuntimeError: sys.exit(line)
-  sys.stderr.write("<4>%s; files stay as they are\n" % line)
+  if not cached or type(error) != RuntimeError: sys.exit(line)
+  sys.stderr.write("<4>%s; keeping the existing files\n" % line)

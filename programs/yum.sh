@@ -2,13 +2,13 @@ installed() {
   ! rpm -q --quiet "$1" || rpm -q --queryformat '%{VERSION}-%{RELEASE}\n' "$1" | tail -n 1
 }
 
-named() {
+package_spec() {
   [ "$2" = '*' ] && echo "$1" || echo "$1-$2"
 }
 
-# By itself yum waits for its lock for ever, and says who has it by a number only.
+# By default, yum waits for its lock forever, and prints only the holder's process ID.
 yum_get() {
-  patiently yum -q -y --setopt=exit_on_lock=1 "$@" || {
+  retry_while_locked yum -q -y --setopt=exit_on_lock=1 "$@" || {
     tail -n 10 "$NEW/log" >&2
     holder=$(sed -n 's/.*another copy is running as pid \([0-9]*\).*/\1/p' "$NEW/log")
     [ -z "$holder" ] || ps -o pid= -o args= -p "$holder" >&2 || true
@@ -20,12 +20,12 @@ install_wanted() {
   yum_get install "$@"
 }
 
-# The repository of a package hides its other versions.
+# Resets includepkgs, because it hides the package's other versions.
 versions_of() {
   yum -q "--setopt=$1.includepkgs=" --showduplicates list available "$1" 2> /dev/null | awk -v name="$1." 'index($1, name) == 1 { print $2 }' | sort -rV
 }
 
-# yum does not install a version that is older than the one that is there
-install_older() {
+# `yum install` does not downgrade packages.
+downgrade() {
   yum_get downgrade "$1" || true
 }

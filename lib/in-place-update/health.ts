@@ -13,11 +13,11 @@ export function healthChecks({ hostname, health }: Pick<MachineConfig, "hostname
  * Checks services of a machine and the other members of their clusters, with the checks on its standard input. Each command waits until:
  *
  * - `wait SERVICE [SECONDS]`: the service is healthy, or the time is over and too few other members run for a quorum
- * - `spare SERVICE [SECONDS]`: the cluster has a quorum without the service, or the service does not contribute to the cluster
+ * - `can-restart SERVICE [SECONDS]`: the cluster has a quorum without the service, or the service does not contribute to the cluster
  * - `ready SERVICE [SECONDS]`: all members of the cluster are healthy
  * - `agents mesos-master [SECONDS]`: the leading master has all agents that the input names
  * - `change SERVICE SECONDS FILE`: the members of the cluster can change from those in the file to those in the input
  *
- * Otherwise, the commands fail after the seconds (by default 300), and print the question and the last answer.
+ * Otherwise, the commands fail after the seconds (by default 300), and print the last request and its response.
  */
 export const HEALTH_PROGRAM = program("health.py");

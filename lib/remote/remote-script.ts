@@ -16,7 +16,7 @@ const AS_ROOT = `#!/bin/sh
 if [ "$(id -u)" -ne 0 ]; then
   why=$(sudo -n /bin/sh -c : 2>&1) || {
     rm -f "$0"
-    echo "mesos-constructs: $(id -un) cannot become root on $(uname -n), which needs sudo without a password: $why" >&2
+    echo "mesos-constructs: $(id -un) cannot become root on $(uname -n); allow passwordless sudo for this user: $why" >&2
     exit 1
   }
   exec sudo -n /bin/sh "$0"

@@ -53,8 +53,8 @@ function domainConfiguration(domain: string, addresses: readonly string[]): stri
 
 const START = `#!/bin/sh
 # ${GENERATED}
-# What it does not know it refuses, and the C library asks the next name server. systemd-resolved asks this and the others at the same
-# time and waits for all: there it denies, so that what nobody knows is not taken for an error.
+# dnsmasq refuses unknown names, so the C library tries the next name server. systemd-resolved queries all servers in parallel and would
+# report a refusal as an error, so it gets NXDOMAIN instead.
 if grep -qx 'nameserver 127\\.0\\.0\\.53' /etc/resolv.conf; then
   set -- "$@" --address=/#/
 fi
@@ -63,19 +63,19 @@ exec /usr/sbin/dnsmasq --keep-in-foreground --conf-file=${DIRECTORY}/dnsmasq.con
 
 const PREPEND_NAME_SERVER = `#!/bin/sh
 # ${GENERATED}
-# Lets the machine ask its own dnsmasq first; the name servers that it was given stay, for everything else.
+# Makes the local dnsmasq the first name server. The existing name servers resolve all other names.
 set -eu
 line='nameserver ${ADDRESS}'
 file=$(readlink -f /etc/resolv.conf)
 case $file in
   */systemd/resolve/*)
-    # it has read its drop-in when its own list has the address
+    # If systemd-resolved lists the address, it has already loaded the drop-in.
     grep -qx "$line" "\${file%/*}/resolv.conf" || systemctl restart systemd-resolved
     ;;
   *)
     [ "$(grep -m 1 '^nameserver' "$file")" != "$line" ] || exit 0
-    given=$(grep -vx "$line" "$file" || true)
-    printf '%s\\n%s\\n' "$line" "$given" >"$file"
+    others=$(grep -vx "$line" "$file" || true)
+    printf '%s\\n%s\\n' "$line" "$others" >"$file"
     ;;
 esac
 `;
@@ -84,7 +84,7 @@ const units = (os: OperatingSystem): readonly Unit[] => [
   {
     name: `${SERVICE}.service`,
     content: systemdUnit({
-      Unit: { Description: "Names of applications behind Traefik (dnsmasq)", After: "network.target" },
+      Unit: { Description: "DNS for applications behind Traefik (dnsmasq)", After: "network.target" },
       Service: {
         ExecStart: START_SCRIPT,
         Restart: "always",
@@ -99,7 +99,7 @@ const units = (os: OperatingSystem): readonly Unit[] => [
     name: `${SETUP}.service`,
     content: systemdUnit({
       Unit: {
-        Description: "Name server of applications before those of the network",
+        Description: "Make dnsmasq the first name server",
         Wants: `${SETUP}.path`,
         After: `${SERVICE}.service`,
       },
@@ -116,7 +116,7 @@ const units = (os: OperatingSystem): readonly Unit[] => [
   {
     name: `${SETUP}.path`,
     content: systemdUnit({
-      Unit: { Description: "Changes of the machine's name servers, such as DHCP makes them" },
+      Unit: { Description: "Watch resolv.conf for changes" },
       // resolv.conf can be a link to the other files.
       Path: { PathChanged: ["/etc/resolv.conf", "/run/resolvconf/resolv.conf", "/run/systemd/resolve/resolv.conf"] },
     }),

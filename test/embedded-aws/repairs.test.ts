@@ -45,8 +45,8 @@ describeWithAws("an AWS on this machine", (aws) => {
   test("refuses what AWS refuses", async () => {
     const { errors: refusal } = await terraform.try("apply", "-auto-approve", "-refresh=false", "-var=refused=true");
     expect(refusal).toContain("InvalidPermission.Duplicate");
-    expect(refusal).toContain("Address 10.20.1.3 is not a usable one");
-    expect(refusal).toContain("Address 10.20.2.70 is not a usable one");
+    expect(refusal).toContain("Address 10.20.1.3 is not a usable address");
+    expect(refusal).toContain("Address 10.20.2.70 is not a usable address");
     expect(refusal).toContain("Address 10.20.1.70 is in use");
     expect(refusal).toContain("User data is limited to 16384 bytes");
     expect(refusal).toContain("InvalidVolume.ZoneMismatch");

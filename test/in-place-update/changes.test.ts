@@ -52,8 +52,12 @@ describeUnless(missingForSandbox, "an update of a running machine", () => {
       return lines.filter((line) => line.includes("mesos-master"));
     };
     const script = scriptOf({ ...MASTER, files }, MARATHON);
-    expect(asked(script)).toEqual(["spare mesos-master 300", "spare mesos-master 300", "wait mesos-master 300"]);
-    expect(asked(withHealthTimeout(script, 7))).toEqual(["spare mesos-master 7", "spare mesos-master 7", "wait mesos-master 7"]);
+    expect(asked(script)).toEqual(["can-restart mesos-master 300", "can-restart mesos-master 300", "wait mesos-master 300"]);
+    expect(asked(withHealthTimeout(script, 7))).toEqual([
+      "can-restart mesos-master 7",
+      "can-restart mesos-master 7",
+      "wait mesos-master 7",
+    ]);
   });
 
   test.each<[string, string, string, boolean]>([
@@ -180,7 +184,7 @@ describeUnless(missingForSandbox, "an update of a running machine", () => {
     });
     expect(restarted).toEqual(["restart marathon.service"]);
     expect(run.stdout).toContain(
-      "mesos-constructs: zk-1: marathon was masked, and its configuration starts it: the mask is taken away\n",
+      "mesos-constructs: zk-1: marathon was masked; unmasking it, because the configuration starts it\n",
     );
   });
 
@@ -204,7 +208,7 @@ describeUnless(missingForSandbox, "an update of a running machine", () => {
       expect(text(machine, "/etc/mesos-master/quorum")).toBe("2\n"),
     );
     expect(run.status).toBe(1);
-    expect(run.stderr).toContain("mesos 1.10.0- cannot be upgraded to 1.11.0: go to 1.10.5 first; nothing was changed");
+    expect(run.stderr).toContain("mesos 1.10.0- cannot be upgraded to 1.11.0: upgrade to 1.10.5 first; nothing was changed");
     expect(log).toEqual([]);
   });
 

@@ -45,7 +45,9 @@ describe.each(PYTHONS)("with %s, the members of a cluster", (python) => {
   test.each(MEMBERS_CHANGES)("can change as in plans: $name", async ({ before, after, isSafe }) => {
     // Waiting does not make the change safe, so the check must fail immediately.
     const line = await change(checkOf(after), { python, before: [checkOf(before)], seconds: 86_400, realTime: true });
-    expect(line).toMatch(isSafe ? /^$/ : new RegExp(`^${must}(its members change one at a time|with a quorum of \\d at most)`));
+    expect(line).toMatch(
+      isSafe ? /^$/ : new RegExp(`^${must}(cannot change members from .* in one apply|a quorum of \\d allows at most)`),
+    );
   });
 });
 
@@ -57,10 +59,11 @@ test("accepts the members of a machine without a previous update", async () => {
 test("explains a rejected change", async () => {
   const five = [...MASTER.members, "master-4", "master-5"];
   expect(await change({ ...MASTER, members: five }, { before: [{ ...MASTER, quorum: 2 }] })).toBe(
-    `${must}with a quorum of 2 at most 3 masters may take part, and there would be 5: master-1, master-2, master-3, master-4, master-5`,
+    `${must}a quorum of 2 allows at most 3 old and new masters together, got 5: master-1, master-2, master-3, master-4, master-5; ` +
+      "change `quorum` and the masters in separate applies",
   );
   expect(await change({ ...ZOOKEEPER, members: ["zk-1 1"] }, { before: [ZOOKEEPER] })).toBe(
-    `${must}its members change one at a time, and would at once from zk-1 1, zk-2 2, zk-3 3 to zk-1 1`,
+    `${must}cannot change members from zk-1 1, zk-2 2, zk-3 3 to zk-1 1 in one apply; add or remove one member at a time`,
   );
 });
 
@@ -69,7 +72,7 @@ test("removes a member only if it does not vote or does not run", async () => {
   const leaving = { ...ZOOKEEPER, members: ["zk-1 1", "zk-2 2"], leaving: fake.hosts.slice(2) };
   await fake.start([undefined, undefined, member("leader", 2)]);
   expect(await change(without, { before: [ZOOKEEPER] })).toBe(
-    `${must}127.78.4.3 runs with a vote and would be no member any more: name it in leaving for one change before`,
+    `${must}127.78.4.3 is still a voting member; add it to \`leaving\` and apply before you remove it`,
   );
   expect(await change(leaving, { before: [ZOOKEEPER] })).toBe("");
   expect(await change(without, { before: [leaving] })).toBe("");
@@ -81,7 +84,7 @@ test("removes a master only after it stopped", async () => {
   const left = { ...MASTER, others: urls.slice(1, 2), members: ["master-1", "master-2"] };
   servers.push(await startMaster(fake.hosts[2], PORT, { leader: `${fake.hosts[1]}:${PORT}` }, []));
   expect(await change(left, { before: [MASTER] })).toBe(
-    `${must}${urls[2]} answers and is no master any more: stop its Mesos master`,
+    `${must}${urls[2]} was removed from the masters but is still running; stop its Mesos master`,
   );
   await servers.pop()?.stop();
   expect(await change(left, { before: [MASTER] })).toBe("");
@@ -92,14 +95,14 @@ test("restarts a master if all others are healthy and form a quorum", async () =
   for (const host of fake.hosts) {
     servers.push(await startMaster(host, PORT, { leader }, []));
   }
-  expect(await health("spare", [MASTER], "voter")).toBe("");
+  expect(await health("can-restart", [MASTER], "voter")).toBe("");
   await servers.pop()?.stop();
-  expect(await health("spare", [MASTER], "voter")).toMatch(/must not be restarted now: .*, and a quorum is 2$/);
+  expect(await health("can-restart", [MASTER], "voter")).toMatch(/must not be restarted now: .*, but the quorum is 2$/);
 });
 
 describe("a member without enough other members for a quorum", () => {
   const looking = () => "This ZooKeeper instance is not currently serving requests\n";
-  const goesOn = "; it goes on alone, as too few of the others run for a quorum\n";
+  const goesOn = "; continuing, because too few other members are running for a quorum\n";
 
   test("does not stop the update", async () => {
     await fake.start([looking]);
@@ -129,8 +132,8 @@ describe("a member without enough other members for a quorum", () => {
 test("restarts one of two ZooKeeper members while the other one serves", async () => {
   const two = { ...ZOOKEEPER, others: fake.hosts.slice(1, 2) };
   await fake.start([member("leader", 1), member("follower")]);
-  expect(await health("spare", [two], "voter")).toBe("");
+  expect(await health("can-restart", [two], "voter")).toBe("");
   await fake.stop();
   await fake.start([member("leader", 1)]);
-  expect(await health("spare", [two], "voter")).toMatch(/must not be restarted now: of the other members none serves/);
+  expect(await health("can-restart", [two], "voter")).toMatch(/must not be restarted now: of the other members, none is serving/);
 });

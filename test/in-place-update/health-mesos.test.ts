@@ -76,14 +76,14 @@ describe.each(PYTHONS)("with %s, a master", (python) => {
 
   test("can restart if the others have a quorum and a leader", async () => {
     await masters({}, {}, {});
-    expect(await ask("spare", { python })).toBe("");
+    expect(await ask("can-restart", { python })).toBe("");
   });
 
   test("cannot restart if the others have no quorum", async () => {
     await masters({}, {}, { recovered: 0 });
-    expect(await ask("spare", { python })).toBe(
-      `${mustNot}of the other masters only 127.78.1.2 is recovered ` +
-        `(GET ${urls[2]}/metrics/snapshot: registrar/log/recovered is 0), and a quorum is 2`,
+    expect(await ask("can-restart", { python })).toBe(
+      `${mustNot}of the other masters, only 127.78.1.2 has recovered ` +
+        `(GET ${urls[2]}/metrics/snapshot: registrar/log/recovered is 0), but the quorum is 2`,
     );
   });
 
@@ -95,7 +95,7 @@ describe.each(PYTHONS)("with %s, a master", (python) => {
     expect(await ask("ready", { python }, { credential })).toBe("");
     expect(await ask("wait", { python })).toBe(`${is}GET ${urls[0]}/metrics/snapshot: 401 Unauthorized`);
     // A master that rejects the credentials is not down.
-    expect(await ask("spare", { python, seconds: 4 })).toBe(`${mustNot}GET ${urls[0]}/metrics/snapshot: 401 Unauthorized`);
+    expect(await ask("can-restart", { python, seconds: 4 })).toBe(`${mustNot}GET ${urls[0]}/metrics/snapshot: 401 Unauthorized`);
   });
 });
 
@@ -106,7 +106,7 @@ describe("a master", () => {
     [
       "the leader is on a machine that nobody knows",
       { leader: "169.254.169.254:80" },
-      `GET ${urls[2]}/redirect: 307 Temporary Redirect to 169.254.169.254, which is none of the masters`,
+      `GET ${urls[2]}/redirect: 307 Temporary Redirect to 169.254.169.254, which is not a configured master`,
     ],
     ["the leader is gone", { leader: `${HOSTS[1]}:9` }, `POST http://${HOSTS[1]}:9/api/v1: connection refused`],
   ])("is unhealthy if %s", async (_, master, reason) => {
@@ -117,26 +117,26 @@ describe("a master", () => {
   test("is unhealthy if the leader has no registry", async () => {
     await masters({}, { health: 503 }, {});
     expect(await ask("wait")).toBe(`${is}POST ${urls[1]}/api/v1: 503 Service Unavailable`);
-    expect(await ask("spare")).toBe(`${mustNot}POST ${urls[1]}/api/v1: 503 Service Unavailable`);
+    expect(await ask("can-restart")).toBe(`${mustNot}POST ${urls[1]}/api/v1: 503 Service Unavailable`);
   });
 
   test("can restart if it does not contribute to the cluster", async () => {
     await masters({ recovered: 0 }, {}, undefined);
-    expect(await ask("spare", { seconds: 20 })).toBe("");
+    expect(await ask("can-restart", { seconds: 20 })).toBe("");
   });
 
   test("can always restart if it is the only one", async () => {
     await masters({ leader: `${HOSTS[0]}:${PORT}` });
     const alone = { others: [], names: HOSTS.slice(0, 1), quorum: 1 };
     expect(await ask("wait", {}, alone)).toBe("");
-    expect(await ask("spare", {}, alone)).toBe("");
+    expect(await ask("can-restart", {}, alone)).toBe("");
   });
 
   test.each([
-    ["garbage", "\u0000\u0001\u0002", "no HTTP but ???"],
-    ["an empty answer", "", "no HTTP but an empty answer"],
-    ["no JSON", "HTTP/1.1 200 OK\r\n\r\n<html>", "200 OK, but no JSON: <html>"],
-    ["JSON that is no object", "HTTP/1.1 200 OK\r\n\r\n[1]", "200 OK, but no JSON: [1]"],
+    ["garbage", "\u0000\u0001\u0002", "expected HTTP, got ???"],
+    ["an empty answer", "", "expected HTTP, got an empty answer"],
+    ["no JSON", "HTTP/1.1 200 OK\r\n\r\n<html>", "200 OK, expected JSON, got <html>"],
+    ["JSON that is no object", "HTTP/1.1 200 OK\r\n\r\n[1]", "200 OK, expected JSON, got [1]"],
     ["other metrics", 'HTTP/1.0 200 OK\r\nX: y\r\n\r\n{"x":1}', "registrar/log/recovered is null"],
   ])("is unhealthy if its answer is %s", async (_, answer, shown) => {
     servers.push(await FakeServer.words(() => answer, { host: HOSTS[0], port: PORT }));
@@ -160,8 +160,8 @@ describe("a master", () => {
     await masters({}, { slaves }, {});
     expect(await ask("agents", { agents: "agent-0001.a agent-0003.a" })).toBe("");
     expect(await ask("agents", { agents: "agent-0001.a agent-0002.a agent-0003.a agent-0004.a" })).toBe(
-      "mesos-master on machine-1 does not have all agents after 0 seconds: 2 of 4 agents: " +
-        `agent-0002.a is not active to ${urls[1]}; agent-0004.a is unknown to ${urls[1]}`,
+      "mesos-master on machine-1 is still missing agents after 0 seconds: 2 of 4 agents: " +
+        `agent-0002.a is inactive on ${urls[1]}; agent-0004.a is not registered with ${urls[1]}`,
     );
   });
 
@@ -187,7 +187,7 @@ describe.each(PYTHONS)("with %s, an agent", (python) => {
   test("is unhealthy if it is not registered with the leading master", async () => {
     await agent();
     await masters({}, known(false), {});
-    expect(await askAgent({ python })).toBe(`${agentIs}${AGENT.hostname} is not active to ${urls[1]}`);
+    expect(await askAgent({ python })).toBe(`${agentIs}${AGENT.hostname} is inactive on ${urls[1]}`);
   });
 
   test("is unhealthy if it does not answer", async () => {

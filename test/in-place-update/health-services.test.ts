@@ -47,7 +47,7 @@ describe.each(PYTHONS)("with %s, a service with an API", (python) => {
   });
 
   test("can always restart", async () => {
-    expect(await health("spare", [API], "marathon", { python })).toBe("");
+    expect(await health("can-restart", [API], "marathon", { python })).toBe("");
   });
 });
 
@@ -74,6 +74,6 @@ describe.each(PYTHONS)("with %s, any other service", (python) => {
     expect(await health("wait", [], "telegraf", { python, unit: { ActiveState: "failed", SubState: "failed" } })).toBe(
       "telegraf on machine-1 is not healthy after 0 seconds: its unit is failed (failed)",
     );
-    expect(await health("spare", [], "telegraf", { python })).toBe("");
+    expect(await health("can-restart", [], "telegraf", { python })).toBe("");
   });
 });

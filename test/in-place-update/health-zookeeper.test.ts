@@ -52,20 +52,20 @@ describe.each(PYTHONS)("with %s, a ZooKeeper member", (python) => {
 
   test("can restart if the others have a quorum", async () => {
     await fake.start([leader, follower, follower]);
-    expect(await ask("spare", { python })).toBe("");
-    expect(await ask("spare", { python }, { host: fake.hosts[2], others: fake.hosts.slice(0, 2) })).toBe("");
+    expect(await ask("can-restart", { python })).toBe("");
+    expect(await ask("can-restart", { python }, { host: fake.hosts[2], others: fake.hosts.slice(0, 2) })).toBe("");
   });
 
   test("cannot restart if the others have no quorum, and the error names the missing members", async () => {
     await fake.start([member("leader", 1), follower, down]);
-    expect(await ask("spare", { python }, { others: ["127.78.0.2", "localhost"] })).toBe(
-      `${mustNot}of the other members only 127.78.0.2 serves (srvr at localhost:${PORT}: connection refused), and a quorum is 2`,
+    expect(await ask("can-restart", { python }, { others: ["127.78.0.2", "localhost"] })).toBe(
+      `${mustNot}of the other members, only 127.78.0.2 is serving (srvr at localhost:${PORT}: connection refused), but the quorum is 2`,
     );
   });
 
   test("can restart if it does not serve", async () => {
     await fake.start([() => "This ZooKeeper instance is not currently serving requests\n", leader, down]);
-    expect(await ask("spare", { python, seconds: 20 })).toBe("");
+    expect(await ask("can-restart", { python, seconds: 20 })).toBe("");
   });
 });
 
@@ -78,7 +78,7 @@ describe("a ZooKeeper member", () => {
   });
 
   test("can restart if its unit is inactive", async () => {
-    expect(await ask("spare", { unit: { ActiveState: "failed", SubState: "failed" } })).toBe("");
+    expect(await ask("can-restart", { unit: { ActiveState: "failed", SubState: "failed" } })).toBe("");
   });
 
   test("is unhealthy as leader without a synchronized quorum", async () => {
@@ -89,29 +89,29 @@ describe("a ZooKeeper member", () => {
 
   test("cannot restart while too few members are synchronized, or without a leader", async () => {
     await fake.start([follower, member("leader", 1), follower]);
-    expect(await ask("spare")).toBe(`${mustNot}mntr at 127.78.0.2:${PORT}: zk_synced_followers is 1 and must be 2`);
-    expect(await ask("spare", {}, { words: ["srvr"] })).toBe("");
+    expect(await ask("can-restart")).toBe(`${mustNot}mntr at 127.78.0.2:${PORT}: zk_synced_followers is 1 and must be 2`);
+    expect(await ask("can-restart", {}, { words: ["srvr"] })).toBe("");
     await fake.stop();
     await fake.start([follower, follower, follower]);
-    expect(await ask("spare")).toBe(`${mustNot}no member leads`);
+    expect(await ask("can-restart")).toBe(`${mustNot}no member leads`);
   });
 
   test("cannot restart if it serves some of the time", async () => {
     let asked = 0;
     await fake.start([(word) => (asked++ % 3 === 2 ? member("follower")(word) : "not now"), member("leader", 1), down]);
-    expect(await ask("spare", { seconds: 8 })).toContain(mustNot);
+    expect(await ask("can-restart", { seconds: 8 })).toContain(mustNot);
     expect(asked).toBe(10);
   });
 
   test("can restart in an ensemble of five if at most one other member is down", async () => {
     const five = { others: fake.hosts.slice(1), quorum: 3 };
     await fake.start([follower, member("leader", 3), follower, follower, down]);
-    expect(await ask("spare", {}, five)).toBe("");
+    expect(await ask("can-restart", {}, five)).toBe("");
     await fake.stop();
     await fake.start([follower, member("leader", 2), follower, down, down]);
-    expect(await ask("spare", {}, five)).toBe(
-      `${mustNot}of the other members only 127.78.0.2 and 127.78.0.3 serve (srvr at 127.78.0.4:${PORT}: connection refused; ` +
-        `srvr at 127.78.0.5:${PORT}: connection refused), and a quorum is 3`,
+    expect(await ask("can-restart", {}, five)).toBe(
+      `${mustNot}of the other members, only 127.78.0.2 and 127.78.0.3 are serving (srvr at 127.78.0.4:${PORT}: connection refused; ` +
+        `srvr at 127.78.0.5:${PORT}: connection refused), but the quorum is 3`,
     );
   });
 
@@ -119,7 +119,7 @@ describe("a ZooKeeper member", () => {
     const alone = { others: [], quorum: 1 };
     await fake.start([member("standalone")]);
     expect(await ask("wait", {}, alone)).toBe("");
-    expect(await ask("spare", {}, alone)).toBe("");
+    expect(await ask("can-restart", {}, alone)).toBe("");
     expect(await ask("ready", {}, alone)).toBe("");
   });
 

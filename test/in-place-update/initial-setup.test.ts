@@ -28,7 +28,7 @@ describeUnless(missingForSandbox, "the first setup of an existing host", () => {
       expect(machine.state.filter((line) => line.startsWith("active "))).not.toContain("active marathon.service");
       expect(machine.apply(alone)).toMatchObject({ status: 0 });
       expect(machine.state).toContain("active marathon.service");
-      expect(machine.apply(alone).stdout).toContain("mesos-master runs already");
+      expect(machine.apply(alone).stdout).toContain("mesos-master is already running");
     });
   });
 
@@ -40,7 +40,7 @@ describeUnless(missingForSandbox, "the first setup of an existing host", () => {
       expect(machine.state).toEqual(expect.arrayContaining(["active mesos-master.service", "active marathon.service"]));
       machine.write("/etc/mesos/zk", "another\n");
       const again = machine.apply(alone);
-      expect(again).toMatchObject({ status: 0, stdout: expect.stringContaining("mesos-master runs already") });
+      expect(again).toMatchObject({ status: 0, stdout: expect.stringContaining("mesos-master is already running") });
       expect(text(machine, "/etc/mesos/zk")).toBe("another\n");
     });
   });

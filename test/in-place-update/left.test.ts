@@ -112,7 +112,7 @@ describeUnless(missingForSandbox, "what the configuration no longer contains", (
           "restarting own",
           "removing /opt/own-1",
           "removing /opt/shared",
-          "/opt/shared stays, with what others have put there",
+          "keeping /opt/shared, because it contains other files",
           "changed",
         ]);
         expect(machine.apply(scriptOf(without)).stdout).toContain("nothing to change");

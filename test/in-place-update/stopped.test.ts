@@ -51,7 +51,10 @@ describeUnless(missingForSandbox, "an interrupted update", () => {
 
   test("changes nothing if a service cannot restart now", () => {
     const files = [file("/etc/mesos-master/quorum", "3\n"), file("/etc/mesos/zk"), file("/etc/tmpfiles.d/logs.conf")];
-    const refusing = scriptOf({ ...MASTER, files }, MARATHON).replace(/^spare\(\) \{$/m, "spare() {\n  fail no quorum");
+    const refusing = scriptOf({ ...MASTER, files }, MARATHON).replace(
+      /^check_can_restart\(\) \{$/m,
+      "check_can_restart() {\n  fail no quorum",
+    );
     const { run, log } = changed(refusing, undefined, (machine) => expect(text(machine, "/etc/mesos-master/quorum")).toBe("2\n"));
     expect(run.stderr).toContain("no quorum");
     expect(log).toEqual([]);
@@ -81,8 +84,9 @@ describeUnless(missingForSandbox, "an interrupted update", () => {
       const refused = machine.apply(scriptOf(ensemble(1, 2, 3, 4, 5), MARATHON));
       expect(refused.status).toBe(1);
       expect(refused.stderr).toContain(
-        "mesos-master on zk-1 must not be changed: its members change one at a time, and would at once from zk-1 1, zk-2 2, zk-3 3 to " +
-          "zk-1 1, zk-2 2, zk-3 3, zk-4 4, zk-5 5\nmesos-constructs: zk-1: stopped while asking whether the members of mesos-master may change\n",
+        "mesos-master on zk-1 must not be changed: cannot change members from zk-1 1, zk-2 2, zk-3 3 to " +
+          "zk-1 1, zk-2 2, zk-3 3, zk-4 4, zk-5 5 in one apply; add or remove one member at a time\n" +
+          "mesos-constructs: zk-1: stopped while checking whether the members of mesos-master can change\n",
       );
       expect(text(machine, "/etc/zoo.cfg")).toBe("1 2 3\n");
       expect(machine.takeLog()).toEqual([]);
@@ -99,7 +103,7 @@ describeUnless(missingForSandbox, "an interrupted update", () => {
     const full = scriptOf({ ...MASTER, files }, MARATHON).replace("stat -f -c '%f %S' \"$STATE\"", "echo 25 4096");
     const { run, log } = changed(full, undefined, (machine) => expect(text(machine, "/etc/mesos-master/quorum")).toBe("2\n"));
     expect(run.stderr).toContain(
-      "mesos-constructs: zk-1: only 100 KiB are free below /var/lib/mesos-constructs, and 8192 are needed\n",
+      "mesos-constructs: zk-1: only 100 KiB are free in /var/lib/mesos-constructs, and the update needs 8192; free some disk space and apply again\n",
     );
     expect(run.status).toBe(1);
     expect(log).toEqual([]);

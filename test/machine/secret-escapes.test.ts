@@ -160,7 +160,9 @@ describe.each(PYTHONS)("write-secrets, run by %s, escapes", (command) => {
           { path, mode: "0600", owner: userInfo().username, content, before: [] },
         ]);
         expect(result.status).toBe(1);
-        expect(result.output).toMatch(/^write-secrets: \/[^\n]*\/a: .*has a character that cannot stand there\n$/);
+        expect(result.output).toMatch(
+          /^write-secrets: \/[^\n]*\/a: .*contains a character that this file cannot store; change the secret\n$/,
+        );
         expect(result.output).not.toContain(text);
         expect(existsSync(path)).toBe(false);
       });

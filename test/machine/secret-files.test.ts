@@ -317,7 +317,7 @@ describeUnless(missingFakeAws, "write-secrets, in front of AWS,", () => {
       ["a NUL", "a\0b", "xml"],
     ] as const)("rejects %s (%j) in the format %s without printing the secret", async (_, text, escape) => {
       expect((await refused(parameter("x", escape), { parameters: { x: `hidden${text}` } })).said).toBe(
-        "x: has a character that cannot stand there",
+        "x: contains a character that this file cannot store; change the secret",
       );
     });
 
@@ -331,7 +331,10 @@ describeUnless(missingFakeAws, "write-secrets, in front of AWS,", () => {
       inFolder((folder) => {
         const secret = Secret.fromSecretsManager(db, { jsonField: "password" })._reference;
         const { status, output: said } = run(folder, file(join(folder, "a"), { secret }));
-        expect([status, said]).toEqual([1, `write-secrets: ${folder}/a: ${db}: no text there\n`]);
+        expect([status, said]).toEqual([
+          1,
+          `write-secrets: ${folder}/a: ${db}: must be UTF-8 text, and a jsonField must name a string in it\n`,
+        ]);
       });
     });
 
@@ -340,7 +343,10 @@ describeUnless(missingFakeAws, "write-secrets, in front of AWS,", () => {
       inFolder((folder) => {
         const secret = Secret.fromSecretsManager(raw)._reference;
         const { status, output: said } = run(folder, file(join(folder, "a"), { secret, escape: "json" }));
-        expect([status, said]).toEqual([1, `write-secrets: ${folder}/a: ${raw}: no text there\n`]);
+        expect([status, said]).toEqual([
+          1,
+          `write-secrets: ${folder}/a: ${raw}: must be UTF-8 text, and a jsonField must name a string in it\n`,
+        ]);
       });
     });
 

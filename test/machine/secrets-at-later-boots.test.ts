@@ -58,7 +58,7 @@ describeUnless(missingFakeAws, "write-secrets at a later boot, in front of AWS,"
     test("changes no file if AWS does not answer, and writes a warning to the journal", async () => {
       expect(await secondBoot(() => undefined, { environment: NOBODY })).toEqual({
         status: 0,
-        said: expect.stringMatching(/^<4>write-secrets: \/a: a: .*Connection refused.*; files stay as they are\n$/),
+        said: expect.stringMatching(/^<4>write-secrets: \/a: a: .*Connection refused.*; keeping the existing files\n$/),
         tries: 5,
         contents: ["old a", "old b"],
       });
@@ -68,7 +68,7 @@ describeUnless(missingFakeAws, "write-secrets at a later boot, in front of AWS,"
       const role = { name: "Nodes", policies: [ONLY_PARAMETERS], managedPolicies: [] };
       expect(await secondBoot(() => aws.setUp({ ...ROTATED, instances: { "127.0.0.1": role } }))).toEqual({
         status: 0,
-        said: expect.stringMatching(/^<4>write-secrets: \/b: B: .*AccessDeniedException.*; files stay as they are\n$/),
+        said: expect.stringMatching(/^<4>write-secrets: \/b: B: .*AccessDeniedException.*; keeping the existing files\n$/),
         tries: 5,
         contents: ["old a", "old b"],
       });
@@ -89,7 +89,7 @@ describeUnless(missingFakeAws, "write-secrets at a later boot, in front of AWS,"
     test("writes no secret if one changed value is invalid", async () => {
       expect(await secondBoot(() => aws.setUp({ ...ROTATED, secrets: { b: '{"other":"new b"}' } }))).toEqual({
         status: 1,
-        said: "write-secrets: /b: B: no text there\n",
+        said: "write-secrets: /b: B: must be UTF-8 text, and a jsonField must name a string in it\n",
         tries: 0,
         contents: ["old a", "old b"],
       });

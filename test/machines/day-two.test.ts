@@ -129,7 +129,7 @@ describeMachines(
       await second.run("dd if=/dev/zero of=/filler bs=1M 2> /dev/null || truncate --size=-1M /filler");
       const applied = await change(FLAGS).finally(() => second.run("rm /filler"));
       expect(applied.status).toBe(1);
-      expect(applied.output).toMatch(/mesos-constructs: node-2: only \d+ KiB are free below \S+, and 8192 are needed/);
+      expect(applied.output).toMatch(/mesos-constructs: node-2: only \d+ KiB are free in \S+, and the update needs 8192/);
       expect(await second.run(configuration)).toBe(before);
       expect(reasons(applied, first.hostname)).toEqual([
         "/etc/mesos-master/acls",

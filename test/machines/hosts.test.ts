@@ -238,7 +238,7 @@ describeMachines(
       expect(await addresses()).not.toContain("null_resource.AfterMasters");
       // Nor is Mesos taken from a version to one that does not go with it: the agent is what it was.
       expect(output).toContain(
-        `mesos-constructs: ${agent.hostname}: aventer-mesos ${OLD_VERSION} cannot be upgraded to 1.11.0-0.9.0: go to 1.0 first; nothing was changed`,
+        `mesos-constructs: ${agent.hostname}: aventer-mesos ${OLD_VERSION} cannot be upgraded to 1.11.0-0.9.0: upgrade to 1.0 first; nothing was changed`,
       );
       expect(await agent.run(version)).toBe(OLD_VERSION);
       expect(await agent.try("cat /etc/mesos-agent/executor_shutdown_grace_period")).toMatchObject({ status: 1 });
@@ -308,7 +308,7 @@ describeMachines(
       const { status, output } = await tryApply({ ...change, ...FOUR });
       expect(status).toBe(1);
       expect(output).toContain(
-        "mesos-master on plain-11 must not be changed: with a quorum of 2 at most 3 masters may take part, and there would be 4",
+        "mesos-master on plain-11 must not be changed: a quorum of 2 allows at most 3 old and new masters together, got 4",
       );
       expect(await bench.machine("plain-15").run("ls -d /etc/zoo* /etc/mesos* 2> /dev/null || true")).toBe("");
       await cluster.formed(300);
@@ -331,10 +331,12 @@ describeMachines(
       const { status, output, restarted } = await tryApply({ ...change, quorum: 3 });
       expect([status, restarted]).toEqual([1, []]);
       expect(output).toContain(
-        "zookeeper on plain-11 must not be changed: plain-15.example.internal runs with a vote and would be no member any more: " +
-          "name it in leaving for one change before",
+        "zookeeper on plain-11 must not be changed: plain-15.example.internal is still a voting member; " +
+          "add it to `leaving` and apply before you remove it",
       );
-      expect(output).toContain("mesos-master on plain-11 must not be changed: http://plain-15.example.internal:5050 answers");
+      expect(output).toContain(
+        "mesos-master on plain-11 must not be changed: http://plain-15.example.internal:5050 was removed from the masters but is still running",
+      );
     });
 
     observe("shrink when one has lost its vote and was stopped, and no write is lost", async () => {

@@ -186,7 +186,7 @@ describeMachines(
       expect(await ask("/logging/toggle", { host: "agents-0002", port: 5051 })).toBe(2);
     });
 
-    observe("resources and a volume are reserved, again, changed, kept, destroyed and given back", async () => {
+    observe("resources and a volume are reserved, again, changed, kept, destroyed and released", async () => {
       const what = `reservation for role db at agents-0001.${DOMAIN}`;
       const say = async (script: string) => (await run(script)).map((line) => line.replace(`${what}: `, ""));
       const volumes = [{ id: "data", containerPath: "data", size: Size.mebibytes(256) }];
@@ -211,23 +211,23 @@ describeMachines(
       expect(owner).toMatchObject({ principal: "operator", labels: { labels: [{ key: "mesos-constructs", value: "test" }] } });
       expect(await set({})).toEqual(["nothing to change"]);
       const other = { resources: MesosResources.parse("cpus:0.25;mem:192"), volumes };
-      expect(await set(other)).toEqual(["cpus 0.25 given back", "disk 256, mem 64 reserved", "volume data: none -> 256"]);
+      expect(await set(other)).toEqual(["cpus 0.25 released", "disk 256, mem 64 reserved", "volume data: none -> 256"]);
       expect(await set(other)).toEqual(["nothing to change"]);
       expect(await reserved()).toEqual(["cpus 0.25 ", "disk 256 data", "mem 192 "]);
       expect(await say(Object.values(scripts().removals).find((script) => script.includes(what)) ?? "")).toEqual([
-        "cpus 0.25, mem 192 given back",
-        expect.stringMatching(/^volume data stays, with everything on it and the disk 256 that is reserved for it/),
+        "cpus 0.25, mem 192 released",
+        expect.stringMatching(/^keeping volume data, its data, and its 256 MiB of reserved disk/),
       ]);
       expect(await reserved()).toEqual(["disk 256 data"]);
       const destroy = scripts({ reservation: { volumes, volumesOnRemoval: MesosVolumesOnRemoval.DESTROY } }).removals;
-      expect(await say(destroy[what])).toEqual(["volume data destroyed, with everything on it", "disk 256 given back"]);
+      expect(await say(destroy[what])).toEqual(["volume data destroyed, including all data", "disk 256 released"]);
       expect(await reserved()).toEqual([]);
       const { status, output } = await master.try(
         scripts({ reservation: { resources: MesosResources.parse("cpus:3") } }).values.Reservation,
       );
       expect([status, output]).toEqual([
         1,
-        expect.stringMatching(/\/reserve slaveId=.*: Mesos answers 409: .*; unreserved on the agent are \{"cpus": 2/),
+        expect.stringMatching(/\/reserve slaveId=.*: Mesos returned 409: .*; the agent's unreserved resources are \{"cpus": 2/),
       ]);
     });
 
@@ -249,7 +249,7 @@ describeMachines(
       );
       expect(draining.map(({ id }) => id)).toEqual([{ hostname: name, ip: bench.machine("agents-0001").privateIp }]);
       expect(await run(step("drain", other))).toEqual(["agents: nothing to change"]);
-      expect(await run(step("active", other))).toEqual(["the maintenance is over"]);
+      expect(await run(step("active", other))).toEqual(["removing the maintenance window"]);
       expect(await ask("/maintenance/status")).toEqual({});
     });
 
@@ -303,7 +303,7 @@ describeMachines(
       await master.run(`mv /root/operator.json ${file}`);
       expect([status, output]).toEqual([
         1,
-        expect.stringMatching(/^mesos-constructs: POST https:\/\/node-1\..*: Mesos does not know the principal operator;/),
+        expect.stringMatching(/^mesos-constructs: POST https:\/\/node-1\..*: Mesos rejected the principal operator;/),
       ]);
       expect(await run(scripts().values.Weight)).toEqual(["weight of role services: 1 -> 5"]);
     });

@@ -22,10 +22,10 @@ export function survivesOutages(topology: Topology, observe: Observe): void {
     // What the others do without the one that is gone they may do a moment after somebody else leads.
     const waited = await Promise.all(others.map(([member, service]) => health.ask(member, "wait", service, 120)));
     expect(waited).toEqual(others.map(() => ""));
-    for (const line of await Promise.all(others.map(([member, service]) => health.ask(member, "spare", service, 0)))) {
+    for (const line of await Promise.all(others.map(([member, service]) => health.ask(member, "can-restart", service, 0)))) {
       expect(line).toContain(`${gone.hostname}.mesos.example.internal:`);
       expect(line).toMatch(
-        /must not be restarted now: of the other (members|masters) only \S+ (serves|is recovered) \(.*\), and a quorum is 2$/,
+        /must not be restarted now: of the other (members|masters), only \S+ (is serving|has recovered) \(.*\), but the quorum is 2$/,
       );
     }
   };

@@ -211,14 +211,14 @@ function describeCluster(topology: Topology): Observe {
     const named = [...new Set([...cluster.ensemble, ...cluster.masters])];
     const asked = named.flatMap((machine) => health.services(machine).map((service) => [machine, service] as const));
     expect(asked).toHaveLength(6);
-    for (const command of ["wait", "spare", "ready"]) {
+    for (const command of ["wait", "can-restart", "ready"]) {
       const answers = await Promise.all(asked.map(([machine, service]) => health.ask(machine, command, service, 120)));
       expect({ command, answers }).toEqual({ command, answers: asked.map(() => "") });
     }
     const [master] = cluster.masters;
     expect(await health.ask(master, "agents", "mesos-master", 120, agentNames())).toBe("");
     expect(await health.ask(master, "agents", "mesos-master", 0, [...agentNames(), "agent-9.mesos.example.internal"])).toMatch(
-      /^mesos-master on \S+ does not have all agents after 0 seconds: 1 of 3 agents: agent-9\S+ is unknown to http:\S+$/,
+      /^mesos-master on \S+ is still missing agents after 0 seconds: 1 of 3 agents: agent-9\S+ is not registered with http:\S+$/,
     );
   });
   return observe;

@@ -177,7 +177,7 @@ function describeSecrets(): void {
     for (const machine of holders()) {
       await hasSecrets(machine, ROTATED);
       expect(await journal(machine, "-p warning")).toMatch(
-        /^write-secrets: \/etc\/web\/config\.json: \/web\/password: .*Connection refused.*; files stay as they are\n$/,
+        /^write-secrets: \/etc\/web\/config\.json: \/web\/password: .*Connection refused.*; keeping the existing files\n$/,
       );
     }
     expect(await lineOfFailure(other)).toMatch(

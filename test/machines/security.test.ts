@@ -117,13 +117,13 @@ describeMachines(
 
     observe("tells its operator, with the certificate of the machine, that it is healthy and which agents it has", async () => {
       const master = bench.machine("node-1");
-      for (const command of ["wait", "spare", "ready"]) {
+      for (const command of ["wait", "can-restart", "ready"]) {
         expect(await health.ask(master, command, "mesos-master", 300)).toBe("");
       }
       expect(await health.ask(master, "agents", "mesos-master", 300, ["known-0001.mesos.example.internal"])).toBe("");
       expect(await health.ask(master, "agents", "mesos-master", 0, ["liar-0001.mesos.example.internal"])).toBe(
-        "mesos-master on node-1 does not have all agents after 0 seconds: 1 of 1 agents: " +
-          `liar-0001.mesos.example.internal is unknown to ${MASTER}`,
+        "mesos-master on node-1 is still missing agents after 0 seconds: 1 of 1 agents: " +
+          `liar-0001.mesos.example.internal is not registered with ${MASTER}`,
       );
     });
 

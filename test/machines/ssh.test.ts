@@ -154,7 +154,7 @@ describeMachines(
         stranger: expect.stringContaining("SSH authentication failed (nobody@"),
         keyless: expect.stringContaining("SSH authentication failed (admin@"),
         guest: expect.stringMatching(
-          /^mesos-constructs: guest cannot become root on [^]*, which needs sudo without a password: [^]*password is required/,
+          /^mesos-constructs: guest cannot become root on [^]*; allow passwordless sudo for this user: [^]*password is required/,
         ),
         full: expect.stringContaining("Failed to upload script"),
       });

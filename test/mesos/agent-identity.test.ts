@@ -46,7 +46,7 @@ describe.each(PYTHONS)("the agent identity program with %s", (command) => {
     const KEPT = { kept: true, said: "" };
     const lost = (what: string) => ({
       kept: false,
-      said: `another configuration than this agent has registered with (${what}): it gets a new id, and its old tasks are lost\n`,
+      said: `the agent's configuration changed (${what}); it registers with a new ID and loses its tasks\n`,
     });
 
     test("keeps the ID without a change of the registered configuration", () => {

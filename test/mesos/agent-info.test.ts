@@ -53,10 +53,10 @@ const EQUAL: ReadonlyArray<readonly [before: Flags, after: Flags, why?: string]>
   [resources(TOLD), { ...resources(TOLD), default_role: "prod" }, "resource cpus: 2 -> none"],
   [resources(TOLD), resources(TOLD.replace("cpus", "cpus(prod)").replace("mem", "mem(prod)")), "resource cpus: 2 -> none"],
   [resources(TOLD), resources(TOLD.replace("cpus:2", "cpus:1")), "resource cpus: 2 -> 1"],
-  [resources(TOLD), {}, "resource cpus: 2 -> what the agent detects"],
-  [{}, resources(TOLD), "resource cpus: what the agent detects -> 2"],
+  [resources(TOLD), {}, "resource cpus: 2 -> auto-detected"],
+  [{}, resources(TOLD), "resource cpus: auto-detected -> 2"],
   [resources(TOLD), resources("cpus:2;mem:1024;disk:2048"), "resource ports: [31000-31099] -> [31000-32000]"],
-  [resources("cpus:0"), {}, "resource cpus: none -> what the agent detects"],
+  [resources("cpus:0"), {}, "resource cpus: none -> auto-detected"],
   [resources("bandwidth:1"), {}, "resource bandwidth: 1 -> none"],
   [disk(10, "/a"), disk(10, "/b"), 'resource disk(a){"path": {"root": "/a"}, "type": "PATH"}: 10 -> none'],
 ];
@@ -77,8 +77,8 @@ const ADDITIVE: typeof EQUAL = [
   [resources("cpus(web):1;cpus:2"), resources("cpus:2; cpus(web):1.5")],
   [disk(10, "/a"), disk(11, "/a")],
   [resources("cpus:2"), resources("cpus:1"), "resource cpus: 2 -> 1"],
-  [resources("cpus:2;mem:100"), resources("cpus:2"), "resource mem: 100 -> what the agent detects"],
-  [resources("cpus:2"), resources("cpus:2;mem:100"), "resource mem: what the agent detects -> 100"],
+  [resources("cpus:2;mem:100"), resources("cpus:2"), "resource mem: 100 -> auto-detected"],
+  [resources("cpus:2"), resources("cpus:2;mem:100"), "resource mem: auto-detected -> 100"],
   [resources("ports:[31000-32000]"), resources("ports:[31001-32000]"), "resource ports: [31000-32000] -> [31001-32000]"],
   [resources("racks:{a,b}"), resources("racks:{a,c}"), "resource racks: {a,b} -> {a,c}"],
   [resources("cpus(web):1;cpus:2"), resources("cpus:3"), "resource cpus(web): 1 -> none"],
@@ -172,7 +172,7 @@ async function renamed(python: string, folder: string): Promise<unknown[]> {
   const results = await runEach(python, PROGRAM, runs);
   expect(results.filter(({ stderr }) => stderr !== "")).toEqual([]);
   return CASES.map(([before, after], index) => {
-    const why = /registered with \((.*)\): it gets a new id/.exec(results[2 * index + 1].stdout)?.[1];
+    const why = /configuration changed \((.*)\); it registers with a new ID/.exec(results[2 * index + 1].stdout)?.[1];
     expect(lstatSync(latestOf(index), { throwIfNoEntry: false }) === undefined).toBe(why !== undefined);
     return { before, after, why };
   });

@@ -159,7 +159,7 @@ describeUnless(missingTerraform, "Terraform", () => {
     write({});
     writeFileSync(join(folder, "aws"), "#!/bin/sh\necho 'An error occurred (AccessDeniedException)' >&2\nexit 254\n");
     const said = terraform("apply", "-auto-approve", "-no-color");
-    expect(said).toMatch(/AccessDeniedException[^]*Systems Manager takes no command for i-1/);
+    expect(said).toMatch(/AccessDeniedException[^]*Systems Manager did not accept the command for i-1; see the error above/);
     expect(said).toContain(`mesos-constructs: ${IF_LEFT}\n`);
     expect(said).toContain("Apply complete! Resources: 0 added, 0 changed, 2 destroyed.");
   });

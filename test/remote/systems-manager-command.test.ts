@@ -56,7 +56,7 @@ describe("a command of Systems Manager", () => {
   test("fails if a temporary error does not end in time", () => {
     const { status, stderr } = run(refusing(1000, IN_STATE));
     expect({ status, lines: stderr.split("\n").length }).toEqual({ status: 1, lines: 62 });
-    expect(stderr).toMatch(/\nmesos-constructs: Systems Manager takes no command for i-1\n$/);
+    expect(stderr).toMatch(/\nmesos-constructs: Systems Manager did not accept the command for i-1; see the error above\n$/);
   });
 
   test.each([
@@ -67,12 +67,12 @@ describe("a command of Systems Manager", () => {
     const { status, stderr } = run(refusing(1, text));
     expect({ status, stderr }).toEqual({
       status: 1,
-      stderr: `${text}\nmesos-constructs: Systems Manager takes no command for i-1\n`,
+      stderr: `${text}\nmesos-constructs: Systems Manager did not accept the command for i-1; see the error above\n`,
     });
   });
 
   test.each([
-    ["is rejected", "exit 254", "Systems Manager takes no command for i-1", true],
+    ["is rejected", "exit 254", "Systems Manager did not accept the command for i-1; see the error above", true],
     ["times out", "echo TimedOut", "the command TimedOut on i-1 ended with TimedOut", true],
     ["fails on the machine, whose output is enough, never", "echo Failed", "the command Failed on i-1 ended with Failed", false],
   ])("that %s prints the additional error message", (_, aws, why, isSaid) => {
@@ -89,7 +89,7 @@ case $2 in send-command) echo command-1 ;; *) echo "An error occurred (AccessDen
     expect(status).toBe(1);
     expect(stderr).toBe(
       "An error occurred (AccessDeniedException): not authorized\n" +
-        "mesos-constructs: Systems Manager does not tell what became of the command command-1 on i-1\n",
+        "mesos-constructs: Systems Manager did not return the status of the command command-1 on i-1\n",
     );
   });
 
@@ -161,7 +161,7 @@ esac`;
     const { status, stderr } = run("echo AccessDenied >&2; exit 254", "", { ROLE_ARN });
     expect({ status, stderr }).toEqual({
       status: 1,
-      stderr: `AccessDenied\nmesos-constructs: the role ${ROLE_ARN} cannot be assumed\n`,
+      stderr: `AccessDenied\nmesos-constructs: cannot assume the role ${ROLE_ARN}; check your credentials and the role's trust policy\n`,
     });
   });
 });

@@ -31,7 +31,7 @@ describeUnless(missingServer, "health checks of real ZooKeeper members", () => {
     const members = start();
     expect(await Promise.all(members.map((member) => ask("wait", member)))).toEqual(["", "", ""]);
     expect(await ask("ready", members[0])).toBe("");
-    expect(await Promise.all(members.map((member) => ask("spare", member)))).toEqual(["", "", ""]);
+    expect(await Promise.all(members.map((member) => ask("can-restart", member)))).toEqual(["", "", ""]);
 
     await become(["follower", "follower", "leader"], members);
     const were = await Promise.all(members.map((member) => member.mode()));
@@ -42,9 +42,9 @@ describeUnless(missingServer, "health checks of real ZooKeeper members", () => {
     await become(["follower", "leader"], left);
     for (const member of left) {
       expect(await ask("wait", member)).toBe("");
-      expect(await ask("spare", member, 0)).toMatch(
+      expect(await ask("can-restart", member, 0)).toMatch(
         new RegExp(
-          `^zookeeper on machine-1 must not be restarted now: of the other members only \\S+ serves \\(srvr at ${gone}\\), and a quorum is 2$`,
+          `^zookeeper on machine-1 must not be restarted now: of the other members, only \\S+ is serving \\(srvr at ${gone}\\), but the quorum is 2$`,
         ),
       );
     }
@@ -52,15 +52,15 @@ describeUnless(missingServer, "health checks of real ZooKeeper members", () => {
       `zookeeper on machine-1 is not healthy on every machine after 0 seconds: srvr at ${gone}`,
     );
     // Restarting the stopped member loses nothing.
-    expect(await ask("spare", members[follower])).toBe("");
+    expect(await ask("can-restart", members[follower])).toBe("");
 
     // A single member has no quorum.
     await left[0].stop();
     await become([undefined], [left[1]]);
     expect(await ask("wait", left[1], 5)).toMatch(
-      /: srvr at \S+: This ZooKeeper instance is not currently serving requests; it goes on alone, as too few of the others run for a quorum\n$/,
+      /: srvr at \S+: This ZooKeeper instance is not currently serving requests; continuing, because too few other members are running for a quorum\n$/,
     );
-    expect(await ask("spare", left[1])).toBe("");
+    expect(await ask("can-restart", left[1])).toBe("");
   });
 
   test("treat leaving members as followers that do not count for the quorum", async () => {
@@ -71,7 +71,9 @@ describeUnless(missingServer, "health checks of real ZooKeeper members", () => {
 
     // Some members can still count its vote, so no member can restart. The voters still serve.
     await leaving.stop();
-    expect(await ask("spare", first, 0)).toMatch(/must not be restarted now: of the other members only \S+ and \S+ serve /);
+    expect(await ask("can-restart", first, 0)).toMatch(
+      /must not be restarted now: of the other members, only \S+ and \S+ are serving /,
+    );
     await third.stop();
     await become(["follower", "leader"], [first, second]);
   });
@@ -87,13 +89,13 @@ describeUnless(missingServer, "health checks of real ZooKeeper members", () => {
   test("work with srvr as the only command", async () => {
     const members = start({ fourLetterWordWhitelist: ["srvr"] });
     expect(await Promise.all(members.map((member) => ask("wait", member)))).toEqual(["", "", ""]);
-    expect(await ask("spare", members[2])).toBe("");
+    expect(await ask("can-restart", members[2])).toBe("");
     expect(await ask("ready", members[1])).toBe("");
   });
 
   test("work with a single member", async () => {
     const [member] = start({}, 1);
     expect(await ask("wait", member)).toBe("");
-    expect(await ask("spare", member)).toBe("");
+    expect(await ask("can-restart", member)).toBe("");
   });
 });

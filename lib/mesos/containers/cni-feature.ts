@@ -121,7 +121,7 @@ const ipForwardingBeforeDocker = (os: OperatingSystem): MachineFragment => ({
     {
       name: FORWARDING,
       content: systemdUnit({
-        Unit: { Description: "Forwarding for CNI networks, switched on before Docker does it", Before: DOCKER },
+        Unit: { Description: "Enable IP forwarding for CNI networks before Docker starts", Before: DOCKER },
         Service: {
           Type: "oneshot",
           RemainAfterExit: true,

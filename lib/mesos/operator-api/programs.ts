@@ -29,5 +29,5 @@ export function agentsProgram(command: DrainCommand): string {
 
 /** The program that removes settings of all kinds except logging levels, which expire. */
 export const REMOVAL_PROGRAM = `${program(CLIENT, ...PARTS.weight, ...PARTS.quota, ...PARTS.reservation, ...PARTS.maintenance)}
-{"weight": weight, "quota": quota, "reservation": reservation, "maintenance": maintenance}[told["kind"]]()
+{"weight": weight, "quota": quota, "reservation": reservation, "maintenance": maintenance}[params["kind"]]()
 `;

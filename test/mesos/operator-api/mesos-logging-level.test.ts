@@ -46,7 +46,7 @@ test("names the failed daemons after it has set all others", async () => {
   expect(lines).toEqual([
     expect.stringMatching(/localhost.*0 -> 2 for 15mins$/),
     expect.stringMatching(
-      /^2 of 3 daemons log as before; the next apply tries all of them again: http:\/\/127\.0\.0\.1:\d+\/logging\/toggle answers 400: '2' < original level\.; GET http:\/\/127\.0\.0\.2.*$/,
+      /^2 of 3 daemons kept their logging level; apply again to retry all daemons: http:\/\/127\.0\.0\.1:\d+\/logging\/toggle returned 400: '2' < original level\.; GET http:\/\/127\.0\.0\.2.*$/,
     ),
   ]);
 });
@@ -70,7 +70,7 @@ test("ends in time if some daemons never answer", async () => {
       1,
       [
         expect.stringMatching(/127\.0\.0\.1.*0 -> 2 for 15mins$/),
-        expect.stringMatching(/^3 of 4 daemons log as before; .*127\.0\.0\.2.*; .*127\.0\.0\.3.*; .*127\.0\.0\.4/),
+        expect.stringMatching(/^3 of 4 daemons kept their logging level; .*127\.0\.0\.2.*; .*127\.0\.0\.3.*; .*127\.0\.0\.4/),
       ],
     ]);
   } finally {

@@ -80,7 +80,7 @@ test.each(PYTHONS)("brings machines down and up (%s)", async (python) => {
     status: 0,
     lines: [
       `maintenance of ${AGENT}: none -> from ${START} on`,
-      `${AGENT}: down; its tasks are lost, which use cpus 0.5, ports [31000-31001]`,
+      `${AGENT}: down; this kills its tasks, which use cpus 0.5, ports [31000-31001]`,
     ],
   });
   expect([...mesos.down]).toEqual([key]);
@@ -100,7 +100,11 @@ test("does not remove a machine from a window of another tool", async () => {
   const { status, lines } = await tell([window({}, OTHER)]);
   expect([status, lines]).toEqual([
     1,
-    [expect.stringMatching(/^127\.0\.0\.2 is in a window of somebody else, from 2015-10-03T00:00:00Z on: .*leave it out here$/)],
+    [
+      expect.stringMatching(
+        /^127\.0\.0\.2 already has a maintenance window outside this stack, from 2015-10-03T00:00:00Z on; remove .* two windows$/,
+      ),
+    ],
   ]);
   expect(mesos.changes).toEqual([]);
 });
@@ -111,7 +115,7 @@ test("waits for the rolling update of an agent", async () => {
   const { status, lines } = await tell([window()]);
   expect([status, lines]).toEqual([
     1,
-    [expect.stringMatching(`^${AGENT} is in maintenance until its agent has taken over a change; given up`)],
+    [expect.stringMatching(`^${AGENT} is in maintenance until its agent is updated; timed out`)],
   ]);
   expect(mesos.changes).toEqual([]);
 });

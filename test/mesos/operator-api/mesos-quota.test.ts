@@ -49,7 +49,7 @@ test("sets a limit that the role exceeds only with force", async () => {
   expect([status, lines[1]]).toEqual([
     1,
     expect.stringMatching(
-      /api\/v1 \{"type": "UPDATE_QUOTA".*: Mesos answers 400: Invalid QuotaConfig: Role is already consuming 'cpus:1' \(use 'force' flag to bypass this check\); give the quota less, or force: true, which/,
+      /api\/v1 \{"type": "UPDATE_QUOTA".*: Mesos returned 400: Invalid QuotaConfig: Role is already consuming 'cpus:1' \(use 'force' flag to bypass this check\); adjust the quota, or set force: true to apply/,
     ),
   ]);
   // Another request would fail too.
@@ -84,7 +84,7 @@ describe("before Mesos 1.9", () => {
     const { status, lines } = await set(1000);
     expect(status).toBe(1);
     expect(lines.at(-1)).toMatch(
-      /Mesos answers 409: Not enough available cluster capacity .*; give the quota less, or force: true/,
+      /Mesos returned 409: Not enough available cluster capacity .*; adjust the quota, or set force: true/,
     );
     expect(mesos.quotas).toEqual([{ role: "dev", guarantees: { cpus: { value: 10 } } }]);
     expect(await set(1000, { force: true })).toMatchObject({ status: 0 });

@@ -74,7 +74,7 @@ describe.each(PYTHONS)("with %s", (python) => {
     expect(await said({ resources: of("cpus:1.5;mem:512;ports:[31000-31009]") }, python)).toEqual(["nothing to change"]);
     expect(mesos.changes).toHaveLength(1);
     expect(await said({ resources: of("cpus:2;mem:128;ports:[31005-31011];zones:{a,c}") }, python)).toEqual([
-      "mem 384, ports [31000-31004] given back",
+      "mem 384, ports [31000-31004] released",
       "cpus 0.5, ports [31010-31011], zones {a,c} reserved",
     ]);
     expect(reserved()).toEqual(["cpus 0.5", "cpus 2", "mem 128", "ports 31005-31011", "zones a,c"]);
@@ -99,12 +99,12 @@ describe.each(PYTHONS)("with %s", (python) => {
       "nothing to change",
     ]);
     expect(await said({ resources: disk, volumes: [volume("data", 2), volume("log", 1)] }, python)).toEqual([
-      "volume log 2048 -> 1024, whatever is on it",
+      "volume log 2048 -> 1024, regardless of its contents",
       "volume data 1024 -> 2048",
     ]);
     expect(reserved()).toEqual(["disk 100", "disk 1024 log", "disk 2048 data"]);
     const stays = (id: string, size: number) =>
-      `volume ${id} stays, with everything on it and the disk ${size} that is reserved for it: it is destroyed only where volumesOnRemoval says so`;
+      `keeping volume ${id}, its data, and its ${size} MiB of reserved disk; volumesOnRemoval controls whether volumes are destroyed`;
     expect(await said({ resources: disk, volumes: [volume("data", 2)] }, python)).toEqual([
       "nothing to change",
       stays("log", 1024),
@@ -112,7 +112,7 @@ describe.each(PYTHONS)("with %s", (python) => {
     const { lines, status } = await run(scripts({ volumes: [volume("data", 2)] }).remove, python);
     expect(status).toBe(0);
     expect(lines.map((line) => line.replace(`${WHAT}: `, ""))).toEqual([
-      "disk 100 given back",
+      "disk 100 released",
       stays("data", 2048),
       stays("log", 1024),
     ]);
@@ -123,8 +123,8 @@ describe.each(PYTHONS)("with %s", (python) => {
     const props = { volumes: [volume("data", 1), volume("log", 1)], volumesOnRemoval: MesosVolumesOnRemoval.DESTROY };
     await set(props, python);
     expect(await said({ ...props, volumes: [volume("data", 1)] }, python)).toEqual([
-      "volume log destroyed, with everything on it",
-      "disk 1024 given back",
+      "volume log destroyed, including all data",
+      "disk 1024 released",
     ]);
     expect((await run(scripts(props).remove, python)).lines).toHaveLength(2);
     expect(mesos.agent.reserved).toEqual([]);
@@ -146,7 +146,7 @@ describe.each(PYTHONS)("with %s", (python) => {
 test("reserves everything again for a different principal", async () => {
   await set({ resources: of("cpus:1"), principal: "one" });
   expect(await said({ resources: of("cpus:1"), principal: "other" })).toEqual([
-    "cpus 1 given back, which one has reserved",
+    "cpus 1 released (reserved by one)",
     "cpus 1 reserved",
   ]);
   expect(mesos.agent.reserved.map(({ reservation }) => reservation?.principal)).toEqual(["other"]);
@@ -183,7 +183,7 @@ test("reports the available resources if there are too few", async () => {
   const { status, lines } = await run(scripts({ resources: of("cpus:5") }).set, "python3", { seconds: 60 });
   expect([status, lines.length]).toEqual([1, 2]);
   expect(lines[1]).toMatch(
-    /\/reserve slaveId=agent-1 resources=.*: Mesos answers 409: .* does not contain .*; unreserved on the agent are \{"cpus": 1\}, of which tasks use \{"cpus": 3\}/,
+    /\/reserve slaveId=agent-1 resources=.*: Mesos returned 409: .* does not contain .*; the agent's unreserved resources are \{"cpus": 1\}, and tasks use \{"cpus": 3\}/,
   );
   expect(mesos.changes).toHaveLength(5);
 });
@@ -194,7 +194,9 @@ test("waits until the agent shows the reservation", async () => {
   const { status, lines } = await run(scripts({ resources }).set, "python3", { seconds: 3 });
   expect([status, lines.at(-1)]).toEqual([
     1,
-    expect.stringMatching(/^the agent 127\.0\.0\.1 does not show what is reserved: nothing; given up after 3 seconds/),
+    expect.stringMatching(
+      /^the agent 127\.0\.0\.1 has not confirmed the reservation; it reports nothing; timed out after 3 seconds/,
+    ),
   ]);
   mesos.agent.shown = undefined;
   expect(await said({ resources })).toEqual(["nothing to change"]);
@@ -215,7 +217,7 @@ test("waits for a missing agent, and lists the registered ones", async () => {
   });
   expect([status, lines]).toEqual([
     1,
-    [expect.stringMatching(/^no agent db\.example\.com is registered; there are 127\.0\.0\.1; given up/)],
+    [expect.stringMatching(/^no agent db\.example\.com is registered; registered agents: 127\.0\.0\.1; timed out/)],
   ]);
 });
 
@@ -224,7 +226,7 @@ test("cannot change the container path of a volume", async () => {
   const { status, lines } = await set({ volumes: [{ ...volume("data", 1), containerPath: "other" }] });
   expect([status, lines]).toEqual([
     1,
-    [expect.stringMatching(/the container path of volume data is data-path, and no volume can get another one/)],
+    [expect.stringMatching(/the container path of volume data is data-path and cannot change/)],
   ]);
 });
 
@@ -232,10 +234,7 @@ test("cannot resize a volume before Mesos 1.6", async () => {
   await set({ volumes: [volume("data", 1)] });
   const old = { operatingSystem: OperatingSystem.UBUNTU_16_04, packages: MesosPackages.mesosphere({ version: "1.5.3" }) };
   const { status, lines } = await run(scripts({ volumes: [volume("data", 2)] }, old).set);
-  expect([status, lines]).toEqual([
-    1,
-    [expect.stringMatching(/volume data has 1024, and no volume can get another size before Mesos 1\.6\.0/)],
-  ]);
+  expect([status, lines]).toEqual([1, [expect.stringMatching(/volume data has 1024 MiB, and resizing requires Mesos 1\.6\.0/)]]);
 });
 
 test("shows resources and volumes in plans", () => {

@@ -60,7 +60,7 @@ export class FakeAws {
     for await (const port of createInterface(server.stdout)) {
       return new FakeAws(server, `http://127.0.0.1:${port}`);
     }
-    throw new Error("the server did not start; its own message stands above");
+    throw new Error("the server did not start; see its error above");
   }
 
   private constructor(

@@ -46,7 +46,7 @@ describe("programs", () => {
     const { status, lines } = await run({ told: { seconds: 3 } });
     expect([status, lines]).toEqual([
       1,
-      ["no master leads: 127.0.0.1 knows no leading master; given up after 3 seconds, the next apply tries again"],
+      ["found no leading master: 127.0.0.1 reports no leader; timed out after 3 seconds; apply again to retry"],
     ]);
   });
 
@@ -59,12 +59,12 @@ describe("programs", () => {
       'send PUT /weights [{"role":"services","weight":1}] to the leading master, or put it into the stack again, apply, and take it out';
     expect(await remove({ seconds: 1 })).toEqual({
       status: 1,
-      lines: ["no master leads: 127.0.0.1 knows no leading master; given up after 1 seconds", left],
+      lines: ["found no leading master: 127.0.0.1 reports no leader; timed out after 1 seconds", left],
     });
     mesos.instead["GET /redirect"] = [];
     mesos.instead["PUT /weights"] = [[403, ""]];
     const { status, lines } = await remove({});
-    expect([status, lines.slice(1)]).toEqual([1, [expect.stringMatching(/Mesos forbids it to/), left]]);
+    expect([status, lines.slice(1)]).toEqual([1, [expect.stringMatching(/Mesos denied access to/), left]]);
     // Runs the printed command.
     await fetch(`http://127.0.0.1:${mesos.port}/weights`, { method: "PUT", body: '[{"role":"services","weight":1}]' });
     expect(mesos.weights).toEqual({ services: 1 });
@@ -81,7 +81,7 @@ describe("programs", () => {
     const { status, lines } = await run({ told: { seconds: 3 } });
     expect(status).toBe(1);
     expect(lines.at(-1)).toMatch(
-      /^Mesos has taken it, and does not show it to somebody who does not log in: weight of role services: 1 -> 2; given up/,
+      /^Mesos accepted the change, but it is not visible to an unauthenticated client: weight of role services: 1 -> 2; timed out/,
     );
     expect(mesos.changes).toHaveLength(1);
   });
@@ -89,10 +89,10 @@ describe("programs", () => {
   test.each([
     [
       "//evil.example.com:5050",
-      /127\.0\.0\.1 says that \/\/evil\.example\.com:5050 leads: that is none of the masters that are known here, 127\.0\.0\.1/,
+      /127\.0\.0\.1 redirects to \/\/evil\.example\.com:5050, which is not a configured master; expected one of 127\.0\.0\.1/,
     ],
-    ["https://127.0.0.1:5050", /says that https:\/\/127\.0\.0\.1:5050 leads: that is none/],
-    ["//127.0.0.1:5050/master/state", /says that .* leads: that is none/],
+    ["https://127.0.0.1:5050", /redirects to https:\/\/127\.0\.0\.1:5050, which is not a configured master/],
+    ["//127.0.0.1:5050/master/state", /redirects to .*, which is not a configured master/],
   ])("do not follow a redirect to %s", async (location, message) => {
     mesos.location = location;
     const { status, lines } = await run();
@@ -104,11 +104,11 @@ describe("programs", () => {
     const { status, lines } = await run();
     expect([status, lines[1]]).toEqual([
       1,
-      `PUT http://127.0.0.1:${mesos.port}/weights [{"role": "services", "weight": 2.0}]: Mesos answers 400: Failed to validate: Unknown role 'services'; see the log of the leading master`,
+      `PUT http://127.0.0.1:${mesos.port}/weights [{"role": "services", "weight": 2.0}]: Mesos returned 400: Failed to validate: Unknown role 'services'; see the log of the leading master`,
     ]);
     mesos.instead["PUT /weights"] = [[403, ""]];
     expect((await run()).lines[1]).toMatch(
-      /\/weights .*: Mesos forbids it to somebody who does not log in; the ACLs of the masters must allow updateWeights and viewRoles$/,
+      /\/weights .*: Mesos denied access to an unauthenticated client; the masters' ACLs must allow updateWeights and viewRoles$/,
     );
   });
 
@@ -126,7 +126,7 @@ describe("programs", () => {
       const { status, lines } = await as("wrong");
       expect([status, lines]).toEqual([
         1,
-        [expect.stringMatching(/Mesos does not know the principal operator; the authentication\.operator of the masters/)],
+        [expect.stringMatching(/Mesos rejected the principal operator; set authentication\.operator to a credential/)],
       ]);
     } finally {
       rmSync(operator);
@@ -134,7 +134,7 @@ describe("programs", () => {
     const without = await runHere(set, mesos.port, { masters: { operator } });
     expect([without.status, without.lines]).toEqual([
       1,
-      [expect.stringMatching(/^cannot read who the operator is: .*operator-.*; see systemctl status secrets\.service/)],
+      [expect.stringMatching(/^cannot read the operator's credential: .*operator-.*; see systemctl status secrets\.service/)],
     ]);
   });
 });
@@ -175,7 +175,7 @@ describe("with TLS", () => {
       expect([status, lines]).toEqual([
         1,
         // There is no retry, because the certificate will not change.
-        [expect.stringMatching(/its certificate must be for that name, and of the authority in \S+-ca\.pem$/)],
+        [expect.stringMatching(/its certificate must match that host name and be signed by the CA in \S+-ca\.pem$/)],
       ]);
     }
   });

@@ -90,7 +90,7 @@ describe.each(PYTHONS)("with %s", (python) => {
     expect([status, ...lines]).toEqual([
       1,
       `reactivating ${FIRST}`,
-      expect.stringContaining(`${SECOND} is not active to the leading master; given up after 3 seconds`),
+      expect.stringContaining(`${SECOND} is inactive on the leading master; timed out after 3 seconds`),
     ]);
     expect(master.agents.map(({ active }) => active)).toEqual([true, false]);
   });
@@ -107,7 +107,7 @@ describe("masters that can drain", () => {
     await master.stop();
     await start({ [FIRST]: AGENT });
     master.asksUntilBack = 99;
-    expect(await run(drain.replace(/^BACK = 120$/m, "BACK = 1"))).toMatchObject({ status: 0 });
+    expect(await run(drain.replace(/^REREGISTER_SECONDS = 120$/m, "REREGISTER_SECONDS = 1"))).toMatchObject({ status: 0 });
     expect(master.calls).toEqual([]);
   });
 
@@ -117,7 +117,7 @@ describe("masters that can drain", () => {
     const { status, lines } = await run(drain, { seconds: 3 });
     expect([status, lines.at(-1)]).toEqual([
       1,
-      expect.stringContaining(`tasks to get rid of are still on ${FIRST}, ${SECOND}; given up after 3 seconds`),
+      expect.stringContaining(`tasks are still draining on ${FIRST}, ${SECOND}; timed out after 3 seconds`),
     ]);
   });
 
@@ -126,10 +126,10 @@ describe("masters that can drain", () => {
     ["does not respond", undefined, / GET http:\/\/127\.0\.0\.1:1\/flags: .*refused/],
   ])("drain an agent that %s, because it can get a new ID", async (_, own, why) => {
     await start({ [FIRST]: { ...AGENT, own } });
-    const { status, lines } = await run(stepsOf({}).drain.replace(/^ANSWERS = 10$/m, "ANSWERS = 1"));
+    const { status, lines } = await run(stepsOf({}).drain.replace(/^AGENT_RETRY_SECONDS = 10$/m, "AGENT_RETRY_SECONDS = 1"));
     expect([status, lines]).toEqual([
       0,
-      [expect.stringMatching(`^draining ${FIRST}: what of its resources it has detected is not known:${why.source}`)],
+      [expect.stringMatching(`^draining ${FIRST}: cannot determine which resources it auto-detected:${why.source}`)],
     ]);
   });
 
@@ -137,7 +137,7 @@ describe("masters that can drain", () => {
     await start({ [FIRST]: { ...AGENT, own: { flags: { ...FLAGS, reconfiguration_policy: "additive" } } } });
     expect(await run(stepsOf({}).drain)).toEqual({
       status: 0,
-      lines: [`draining ${FIRST}: what it has added since it registered is not known`],
+      lines: [`draining ${FIRST}: cannot determine its additive changes since it registered`],
     });
     await master.stop();
     await start({ [FIRST]: { ...AGENT, own: { flags: { ...FLAGS, reconfiguration_policy: "additive" } } } });
@@ -148,7 +148,7 @@ describe("masters that can drain", () => {
   test("report an agent that does not return", async () => {
     await start({ [FIRST]: { active: false } });
     const { status, lines } = await run(stepsOf({}).undrain, { seconds: 3 });
-    expect([status, lines.at(-1)]).toEqual([1, expect.stringContaining(`${FIRST} is not active to the leading master`)]);
+    expect([status, lines.at(-1)]).toEqual([1, expect.stringContaining(`${FIRST} is inactive on the leading master`)]);
   });
 });
 
@@ -172,7 +172,7 @@ describe("masters that cannot drain", () => {
       ...[FIRST, SECOND].map((hostname) => expect.objectContaining({ machine_ids: [{ hostname, ip: "10.20.0.5" }] }) as unknown),
     ]);
     master.agents.forEach((agent) => (agent.port = 5052));
-    expect(await run(undrain)).toEqual({ status: 0, lines: ["the maintenance is over"] });
+    expect(await run(undrain)).toEqual({ status: 0, lines: ["removing the maintenance window"] });
     expect(master.windows).toEqual([OTHERS]);
   });
 
@@ -206,7 +206,7 @@ describe("masters that cannot drain", () => {
       1,
       [
         expect.stringMatching(
-          /^127\.0\.0\.1 cannot keep its id \(port.*\), and is in maintenance from 2096-10-02T07:06:40Z on: .*take it out/,
+          /^127\.0\.0\.1 needs a new ID \(port.*\), .* already has a maintenance window from 2096-10-02T07:06:40Z; remove it/,
         ),
       ],
     ]);
