@@ -29,14 +29,14 @@ test("processes that need the same folder wait for the first one", async () => {
   expect(readdirSync(work)).toEqual(["shared", "shared.log"]);
 });
 
-test("a process that was killed keeps nobody waiting", async () => {
+test("does not wait for a killed process", async () => {
   const folder = join(work, "abandoned");
   writeFileSync(`${folder}.lock`, String(spawnSync("true").pid));
   expect(await start(folder)).toBe(0);
   expect(readFileSync(`${folder}.log`, "utf8")).toBe("made\n");
 });
 
-test("a folder that another process has made in the meantime stays", () => {
+test("keeps a folder that another process created in the meantime", () => {
   const folder = join(work, "raced");
   makeOnce(folder, (draft) => {
     fill(draft, "mine");
@@ -45,7 +45,7 @@ test("a folder that another process has made in the meantime stays", () => {
   expect(readFileSync(join(folder, "file"), "utf8")).toBe("of another process");
 });
 
-test("nothing is left of a folder that cannot be made", () => {
+test("removes a partial folder after a failure", () => {
   const before = readdirSync(work);
   const fail = (draft: string) => {
     fill(draft, "half");

@@ -16,7 +16,7 @@ describe("mirrors of Terraform providers", () => {
     mkdirSync(join(place, mirror, "registry.terraform.io", "hashicorp", type, version), { recursive: true });
   }
 
-  test("every mirror is used for what it has, the registry for the rest", () => {
+  test("supply the providers that they contain, and the registry supplies the rest", () => {
     provider("a/plugins", "aws", "5.100.0");
     provider("b", "null", "3.2.4");
     expect(mirrorConfiguration([place, "/no/such/place"], "5.100.0")).toBe(`provider_installation {
@@ -35,13 +35,13 @@ describe("mirrors of Terraform providers", () => {
 `);
   });
 
-  test("fails to help, and so says nothing, without the AWS provider in the wanted version", () => {
+  test("are not configured if they lack the required version of the AWS provider", () => {
     provider("a", "aws", "5.99.0");
     provider("b", "null", "3.2.4");
     expect(mirrorConfiguration([place], "5.100.0")).toBeUndefined();
   });
 
-  test("a place may be a mirror itself, but not lie deeper than three folders", () => {
+  test("are found in a search folder itself, and up to three levels deep", () => {
     provider(".", "aws", "5.100.0");
     expect(mirrorConfiguration([place], "5.100.0")).toContain(`path    = "${place}"`);
     rmSync(join(place, "registry.terraform.io"), { recursive: true });

@@ -4,7 +4,7 @@ import { join } from "path";
 import { describeWithAws } from "../support/embedded-aws";
 import { Terraform } from "../support/terraform";
 
-describeWithAws("an AWS on this machine", (aws) => {
+describeWithAws("the embedded AWS", (aws) => {
   let directory: string;
   let terraform: Terraform;
 
@@ -21,7 +21,7 @@ describeWithAws("an AWS on this machine", (aws) => {
 
   const output = async (name: string) => JSON.parse(await terraform.run("output", "-json", name)) as unknown;
 
-  test("keeps what it was told, so that a second plan is empty", async () => {
+  test("stores all attributes, so that a second plan is empty", async () => {
     expect(await terraform.plannedChanges()).toEqual([]);
   });
 
@@ -29,7 +29,7 @@ describeWithAws("an AWS on this machine", (aws) => {
     expect(await output("zone")).toBe("eu-west-1b");
   });
 
-  test("chooses addresses that are free and not AWS's own", async () => {
+  test("assigns addresses that are neither used nor reserved", async () => {
     const addresses = (await output("addresses")) as string[];
     expect(new Set(addresses).size).toBe(20);
     expect(
@@ -38,11 +38,11 @@ describeWithAws("an AWS on this machine", (aws) => {
     expect(addresses).not.toContain("10.20.1.70");
   });
 
-  test("tells its machines with their user data as it is", () => {
+  test("lists its machines with their unchanged user data", () => {
     expect(aws().machines()).toEqual([{ privateIp: "10.20.1.70", userData: "#cloud-config\nhostname: ${not a reference}\n" }]);
   });
 
-  test("refuses what AWS refuses", async () => {
+  test("rejects requests that AWS rejects", async () => {
     const { errors: refusal } = await terraform.try("apply", "-auto-approve", "-refresh=false", "-var=refused=true");
     expect(refusal).toContain("InvalidPermission.Duplicate");
     expect(refusal).toContain("Address 10.20.1.3 is not a usable address");
@@ -59,7 +59,7 @@ describeWithAws("an AWS on this machine", (aws) => {
     expect(refusal).toContain("Volume iops of 3000 does not fit a io1 volume");
   });
 
-  test("gives everything back, also an instance's own interface", async () => {
+  test("destroys all resources, including an instance's network interface", async () => {
     expect(await terraform.run("destroy", "-auto-approve", "-refresh=false")).toMatch(
       /Destroy complete! Resources: \d+ destroyed/,
     );

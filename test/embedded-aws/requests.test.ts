@@ -38,7 +38,7 @@ describeWithAws("requests", (aws) => {
     expect(new Set(addresses).size).toBe(20);
   }, 120_000);
 
-  test("have the same answer when an SDK sends them again", async () => {
+  test("get the same response when an SDK retries them", async () => {
     const create = (id: string) => ec2(aws(), "CreateVpc", { CidrBlock: "10.1.0.0/16" }, { "amz-sdk-invocation-id": id });
     const answer = await create("first");
     expect(await create("first")).toBe(answer);

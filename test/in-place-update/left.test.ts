@@ -45,7 +45,7 @@ describeUnless(missingForSandbox, "what the configuration no longer contains", (
       });
     });
 
-    test("that cloud-init possibly found, except for drop-ins", () => {
+    test("that may have existed before the first boot, except for drop-ins", () => {
       inFolder((folder) => {
         const machine = new Sandbox(`${folder}/machine`);
         made("cloud-init", machine, withFiles);

@@ -28,7 +28,7 @@ test("writes properties in the given order", () => {
 /** Text that fits on a command line and into a shell variable. */
 const shellText = anyText.filter((text) => !text.includes("\0"));
 
-test("a shell reads back every word and every assignment", () => {
+test("quotes words and assignments so that a shell reads them unchanged", () => {
   const words = fc.sample(shellText, 200);
   const script = `for word in ${words.map(shellQuote).join(" ")}; do printf '%s\\000' "$word"; done`;
   expect(execFileSync("sh", ["-c", script], { encoding: "utf8" }).split("\0").slice(0, -1)).toEqual(words);
@@ -76,7 +76,7 @@ describeUnless(missingSystemdReader, "files of variables", () => {
   });
 
   test.each(["\n", "\r", "\0", "\u001b", "\u007f", "\ud800", "\udc00", "\ufdd0", "\ufffe", "\uffff", "\u{1ffff}"])(
-    "%j is refused",
+    "rejects %j",
     (character) => {
       expect(() => environmentAssignments("Stack/X", [["X", `a${character}b`]])).toThrow(
         "[Stack/X] the variable X must not contain line breaks and other characters that systemd rejects, got ",

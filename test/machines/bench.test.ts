@@ -38,7 +38,7 @@ function traces(names: readonly string[]): string[] {
   return [...found(everything, [...names, "vol0trace", "trace-1"].join("|")), ...found("ip -brief link", "wire\\d")];
 }
 
-describeMachines("a machine of the bench", () => {
+describeMachines("a bench machine", () => {
   const service =
     "[Service]\nExecStartPre=sleep 3\nExecStart=/bin/sh -c 'echo hello from %H; exec sleep infinity'\n[Install]\nWantedBy=multi-user.target\n";
   const userData = cloudConfig({
@@ -81,7 +81,7 @@ describeMachines("a machine of the bench", () => {
     expect((await one.try("sleep 60", { timeoutSeconds: 1 })).status).toBe(124);
   });
 
-  test("has new volumes that begin and end with noise, and can limit tasks in control groups of its own", async () => {
+  test("has new volumes with random data at both ends, and separate control groups for tasks", async () => {
     const one = bench().machine("one");
     const disks = "/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_vol";
     const compressed = (part: string) => one.run(`${part} ${disks}0a | gzip | wc -c`);
@@ -94,7 +94,7 @@ describeMachines("a machine of the bench", () => {
     expect((await one.try(`bash -c '${hungry}'`)).status).toBe(137);
   });
 
-  test("keeps its disks over a power cut and a reboot, its volumes over a replacement, and has an instance id of its own then", async () => {
+  test("keeps its disks after a power failure and a reboot, and keeps its volumes in a replacement with a new instance ID", async () => {
     const one = bench().machine("one");
     const disk = "/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_vol0a";
     await one.run(
@@ -117,7 +117,7 @@ describeMachines("a machine of the bench", () => {
     expect(await one.run(instance)).not.toBe(first);
   });
 
-  test("ends a daemon of Mesos' stand-in as a whole when one of its threads dies", async () => {
+  test("stops a simulated Mesos daemon if one of its threads dies", async () => {
     const one = bench().machine("one");
     const program = "import threading\nthread = threading.Thread(target=lambda: None[0])\nthread.start()\nthread.join()\n";
     const ended = async (name: string) => one.try(`printf '${program}' > ${name} && python3 -I ${name}`);
@@ -125,7 +125,7 @@ describeMachines("a machine of the bench", () => {
     expect(await ended("/tmp/other")).toMatchObject({ status: 0 });
   });
 
-  test("that fails leaves its logs where the message says", async () => {
+  test("saves its logs in the folder that the error names", async () => {
     const failure = bench().keepingLogs("on purpose", () => Promise.reject(new Error("as expected")));
     await expect(failure).rejects.toThrow(/^as expected\nlogs of the machines: .*on-purpose$/);
     const folder = await failure.catch((error: Error) => error.message.split(": ").pop() ?? "");
@@ -135,7 +135,7 @@ describeMachines("a machine of the bench", () => {
     expect(existsSync(join(folder, "router"))).toBe(true);
   });
 
-  test("reports what cloud-init failed at", async () => {
+  test("reports cloud-init's errors", async () => {
     const one = bench().machine("one");
     const write_files = [{ path: "/etc/before", content: "x" }];
     await one.replace(
@@ -147,14 +147,14 @@ describeMachines("a machine of the bench", () => {
     expect(await one.run("cd /etc; echo before* after*")).toBe("before after*\n");
   });
 
-  test("that never gets ready is an error in the time that it was given", async () => {
+  test("times out if it never becomes ready", async () => {
     const one = bench().machine("one");
     await one.replace(cloudConfig({ bootcmd: ["sleep 600"] }));
     await expect(one.cloudInit(5)).rejects.toThrow("exit status 124");
   });
 });
 
-describeMachines("the network of the bench", () => {
+describeMachines("the bench network", () => {
   const rule = (
     direction: SecurityGroupRule["direction"],
     securityGroup: string,
@@ -193,7 +193,7 @@ describeMachines("the network of the bench", () => {
   const bench = benchOf(vpc);
   const machines = (): Machine[] => ["one", "two", "three"].map((name) => bench().machine(name));
 
-  test("lets a connection through with a rule on both ends only", async () => {
+  test("allows a connection only if both ends have a rule", async () => {
     const [one, two, three] = machines();
     const ports = [7001, 7002, 7003, 7004];
     await Promise.all(machines().flatMap((machine) => ports.map((port) => listen(machine, port))));
@@ -211,7 +211,7 @@ describeMachines("the network of the bench", () => {
     expect([(await router(53)).status, (await router(22)).status]).toEqual([0, 124]);
   });
 
-  test("reaches the internet by the rules too", async () => {
+  test("applies the rules to internet traffic", async () => {
     const [one, two] = machines();
     const get = (seconds: number) =>
       `curl -s --max-time ${seconds} -o /dev/null -w '%{http_code}' http://packages.example.com/debian/Release`;
@@ -219,7 +219,7 @@ describeMachines("the network of the bench", () => {
     expect(await two.try(get(5))).toEqual({ status: 28, output: "000" });
   });
 
-  test("knows the records that it was given, and derives none", async () => {
+  test("resolves only the configured records", async () => {
     const [one] = machines();
     const lookup = async (name: string) =>
       (await one.try(`getent ahostsv4 ${name} | awk '{print $1}' | sort -u; getent hosts ${name}`)).output;
@@ -230,7 +230,7 @@ describeMachines("the network of the bench", () => {
     expect((await one.try("getent hosts www.example.org")).status).toBe(2);
   });
 
-  test("loses what is sent to a machine without power, and its peers hear no end of their connections", async () => {
+  test("drops packets to a powered-off machine without closing its peers' connections", async () => {
     const [one, two] = machines();
     await one.run(
       "systemd-run --quiet --unit=client bash -c 'exec 3<> /dev/tcp/10.20.0.12/7001; read -u 3 line; echo heard the end > /tmp/end'",
@@ -247,7 +247,7 @@ describeMachines("the network of the bench", () => {
   });
 });
 
-describeMachines("what a bench leaves", () => {
+describeMachines("the bench", () => {
   const script = `
     const { Bench, openVpc } = require("./test/support/machine");
     (async () => {
@@ -261,7 +261,7 @@ describeMachines("what a bench leaves", () => {
   afterAll(() => rmSync(folder, { recursive: true }));
   const jobs = () => readdirSync(folder).filter((name) => name.startsWith("bench-"));
 
-  test.each(["SIGINT", "SIGTERM", "SIGKILL"] as const)("is nothing, also when its process ends with %s", async (signal) => {
+  test.each(["SIGINT", "SIGTERM", "SIGKILL"] as const)("cleans up if its process ends with %s", async (signal) => {
     const before = traces([]);
     const child = spawn("npx", ["--no-install", "tsx", "--eval", script], {
       stdio: ["ignore", "pipe", "inherit"],

@@ -109,7 +109,7 @@ describeMachines(
       return Object.keys(current).filter((key) => current[key] !== old[key]);
     };
 
-    observe("gets a way in: its members run the steps of their rollout one after the other, and nothing restarts", async () => {
+    observe("updates members one at a time without restarts when access is added", async () => {
       const applied = await change(BEFORE);
       const { status, output, restarted } = applied;
       expect({ status, output }).toEqual({ status: 0, output: expect.stringContaining("Apply complete!") });
@@ -121,7 +121,7 @@ describeMachines(
       expect(restarted).toEqual([]);
     });
 
-    observe("changes nothing on a machine whose disk is full, nor on those after it, and says so", async () => {
+    observe("reports a full disk, and leaves that machine and the following machines unchanged", async () => {
       const [first, second] = running.cluster.masters;
       const configuration = "find /etc /var/lib/mesos-constructs -type f | sort | xargs sha256sum";
       const before = await second.run(configuration);
@@ -142,7 +142,7 @@ describeMachines(
       await running.cluster.formed(300);
     });
 
-    observe("goes on where it stopped: flags, ACLs, heap and settings of ZooKeeper are new on every member", async () => {
+    observe("resumes the update, and changes flags, ACLs, heap, and ZooKeeper settings on every member", async () => {
       const { cluster } = running;
       const applied = await change(FLAGS);
       expect(applied.status).toBe(0);
@@ -161,14 +161,14 @@ describeMachines(
       expect(await cluster.missing()).toEqual([]);
     });
 
-    observe("has nothing to change when the same is applied again", async () => {
+    observe("changes nothing in a second apply", async () => {
       const { status, changes, restarted } = await change(FLAGS);
       expect({ status, changes, restarted }).toEqual({ status: 0, changes: [], restarted: [] });
     });
 
     const version = "dpkg-query --show --showformat='${Version}' aventer-mesos";
 
-    observe("stops at a member that does not get healthy, and leaves two that are", async () => {
+    observe("stops at an unhealthy member, and keeps the other two healthy", async () => {
       const { cluster } = running;
       const [, second, third] = cluster.masters;
       await second.run(`mkdir /etc/systemd/system/mesos-master.service.d
@@ -184,39 +184,36 @@ describeMachines(
       );
     });
 
-    observe(
-      "is upgraded when that member is repaired: masters before agents, of which those are drained that become others",
-      async () => {
-        const { cluster, bench } = running;
-        const [, second] = cluster.masters;
-        // What was never the library's is where it was.
-        await second.run("rm /etc/systemd/system/mesos-master.service.d/broken.conf && systemctl daemon-reload");
-        const agents = ["agents-0001", "agents-0002"];
-        await drained.stillRuns();
-        expect([task.worker, agents.includes(drained.worker)]).toEqual(["steady-0001", true]);
-        const applied = await change(UPGRADED, agents);
-        expect(applied.status).toBe(0);
-        const own = ["node-2 mesos-master", "steady-0001 mesos-agent"];
-        expect(applied.restarted.filter((name) => !own.includes(name))).toEqual([
-          "node-3 mesos-master",
-          ...agents.map((name) => `${name} mesos-agent`),
-        ]);
-        expect(applied.restarted).toContain("steady-0001 mesos-agent");
-        // Agents that cannot keep their ids lose their tasks, which were asked to end before; one that may add something keeps both.
-        const drains = [...applied.output.matchAll(/mesos-constructs: (draining .*)/g)].map(([, said]) => said);
-        expect(drains).toEqual(agents.map((name) => `draining ${name}.${DOMAIN}: attribute rack: a -> b`));
-        expect((await cluster.task("drained"))?.state).toBe("TASK_KILLED");
-        const registered = (await cluster.registeredAgents()).filter(({ active }) => active);
-        expect(registered.map(({ attributes, resources }) => [attributes.rack ?? attributes.zone, resources.cpus])).toEqual([
-          ["b", 2],
-          ["b", 2],
-          ["z", 4],
-        ]);
-        expect(await onAll(bench.machines, version)).toEqual(bench.machines.map(() => NEW_VERSION));
-        expect(await cluster.missing()).toEqual([]);
-        await task.finish();
-      },
-    );
+    observe("upgrades masters before agents after a repair, and drains agents that get new IDs", async () => {
+      const { cluster, bench } = running;
+      const [, second] = cluster.masters;
+      // What was never the library's is where it was.
+      await second.run("rm /etc/systemd/system/mesos-master.service.d/broken.conf && systemctl daemon-reload");
+      const agents = ["agents-0001", "agents-0002"];
+      await drained.stillRuns();
+      expect([task.worker, agents.includes(drained.worker)]).toEqual(["steady-0001", true]);
+      const applied = await change(UPGRADED, agents);
+      expect(applied.status).toBe(0);
+      const own = ["node-2 mesos-master", "steady-0001 mesos-agent"];
+      expect(applied.restarted.filter((name) => !own.includes(name))).toEqual([
+        "node-3 mesos-master",
+        ...agents.map((name) => `${name} mesos-agent`),
+      ]);
+      expect(applied.restarted).toContain("steady-0001 mesos-agent");
+      // Agents that cannot keep their ids lose their tasks, which were asked to end before; one that may add something keeps both.
+      const drains = [...applied.output.matchAll(/mesos-constructs: (draining .*)/g)].map(([, said]) => said);
+      expect(drains).toEqual(agents.map((name) => `draining ${name}.${DOMAIN}: attribute rack: a -> b`));
+      expect((await cluster.task("drained"))?.state).toBe("TASK_KILLED");
+      const registered = (await cluster.registeredAgents()).filter(({ active }) => active);
+      expect(registered.map(({ attributes, resources }) => [attributes.rack ?? attributes.zone, resources.cpus])).toEqual([
+        ["b", 2],
+        ["b", 2],
+        ["z", 4],
+      ]);
+      expect(await onAll(bench.machines, version)).toEqual(bench.machines.map(() => NEW_VERSION));
+      expect(await cluster.missing()).toEqual([]);
+      await task.finish();
+    });
   },
   { mesosDebs: true, terraform: true },
 );

@@ -111,7 +111,7 @@ describeMachines("discovery and Jenkins on booted machines", () => {
   };
   const traefiks = () => [bench.machine("traefik-1"), bench.machine("traefik-2")].map(({ privateIp }) => privateIp).sort();
 
-  test("Traefik is started as asked for", async () => {
+  test("Traefik starts with the configured settings", async () => {
     const traefik = await started(bench.machine("traefik-1"), "traefik");
     expect(traefik).toMatchObject({
       arguments: ["--configFile=/etc/traefik/traefik.toml"],
@@ -141,22 +141,21 @@ describeMachines("discovery and Jenkins on booted machines", () => {
     expect(await addresses(machine, "nothing.mesos.example.internal")).toEqual([]);
   }
 
-  test("a machine that was asked for it resolves *.marathon by dnsmasq, and everything else as before", () =>
-    resolves(bench.machine("asking-1")));
+  test("a machine with dnsmasq resolves *.marathon and all other names", () => resolves(bench.machine("asking-1")));
 
-  test("no other machine knows the names", async () => {
+  test("other machines do not resolve application names", async () => {
     const machine = bench.machine("jenkins-1");
     expect(await addresses(machine, "server.web.marathon")).toEqual([]);
     expect(await addresses(machine, "packages.example.com")).toEqual(["198.51.100.10"]);
   });
 
-  test("DHCP may write the list of name servers anew", async () => {
+  test("dnsmasq stays the first name server after DHCP rewrites the list", async () => {
     const machine = bench.machine("asking-1");
     await machine.run("sed -i /127.0.53.53/d /etc/resolv.conf");
     await resolves(machine);
   });
 
-  test("without dnsmasq everything else still resolves", async () => {
+  test("other names resolve while dnsmasq is down", async () => {
     const machine = bench.machine("asking-1");
     await machine.run("systemctl stop traefik-dnsmasq");
     expect(await addresses(machine, "packages.example.com")).toEqual(["198.51.100.10"]);
@@ -164,7 +163,7 @@ describeMachines("discovery and Jenkins on booted machines", () => {
     await resolves(machine);
   });
 
-  test("Jenkins is started as asked for, with its data on the volume", async () => {
+  test("Jenkins starts with the configured settings, and stores its data on the volume", async () => {
     const machine = bench.machine("jenkins-1");
     const jenkins = await started(machine, "jenkins");
     expect(jenkins).toMatchObject({ arguments: [], user: "jenkins", directory: "/var/lib/jenkins" });

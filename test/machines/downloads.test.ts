@@ -12,7 +12,7 @@ import { machineOf } from "../support/one-machine";
 
 const UNIT = "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n";
 
-describeMachines("a machine that downloads", () => {
+describeMachines("a machine with downloads", () => {
   let folder: string;
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), "downloads-"));
@@ -63,7 +63,7 @@ describeMachines("a machine that downloads", () => {
     }
   }
 
-  test.concurrent("has files and unpacked archives before its services start, and loses them when they leave", () =>
+  test.concurrent("installs files and archives before services start, and removes obsolete downloads", () =>
     booted(
       [
         download("plugin.jar", "/opt/plugins/plugin.jar", "file", { owner: "marathon", mode: "0640" }),
@@ -95,7 +95,7 @@ describeMachines("a machine that downloads", () => {
       { url: "http://packages.example.com/vendor/none.jar" },
       "downloading http://packages.example.com/vendor/none.jar; no service was started. curl: .*404",
     ],
-  ])("starts nothing and says why: %j", (wrong, line) =>
+  ])("starts no services and prints the reason: %j", (wrong, line) =>
     booted([download("plugin.jar", "/opt/plugin.jar", "file", wrong)], async (machine) => {
       expect(await machine.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).toMatch(
         new RegExp(`^mesos-constructs: stopped while ${line}`, "m"),

@@ -114,37 +114,40 @@ async function daemons(machine: Machine): Promise<string[]> {
 }
 
 describeMachines(
-  "a machine whose user data cannot be carried out",
+  "a machine whose first boot fails",
   () => {
     // They mostly wait.
-    test.concurrent.each(Object.entries(MISTAKES))("starts nothing and says why in one line: %s", async (name, mistake) => {
-      const vendor = await vendorRepository({ format: mistake.format, expired: mistake.expired });
-      const { format, rootSizeMiB, userData: changed = (text: string) => text } = mistake;
-      const vpc = plannedVpc(cluster(vendor, mistake));
-      const machines = vpc.machines.map((machine) => ({ ...machine, userData: changed(machine.userData) }));
-      const bench = await Bench.start({ ...vpc, machines }, { vendor, format, rootSizeMiB });
-      try {
-        await bench.keepingLogs(name, async () => {
-          const [node] = bench.machines;
-          await bench.powerOn();
-          await node.cloudInitEnded();
-          const lines = (await node.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).trim();
-          expect(lines).toMatch(mistake.line);
-          expect(lines.split("\n")).toHaveLength(1);
-          expect(await daemons(node)).toEqual(["zookeeper", "mesos-master", "mesos-slave"]);
-          if (mistake.reboots) {
-            // Nor does a later boot start what is half configured.
-            await node.reboot();
-            await node.settled();
+    test.concurrent.each(Object.entries(MISTAKES))(
+      "starts no services and prints the reason on one line: %s",
+      async (name, mistake) => {
+        const vendor = await vendorRepository({ format: mistake.format, expired: mistake.expired });
+        const { format, rootSizeMiB, userData: changed = (text: string) => text } = mistake;
+        const vpc = plannedVpc(cluster(vendor, mistake));
+        const machines = vpc.machines.map((machine) => ({ ...machine, userData: changed(machine.userData) }));
+        const bench = await Bench.start({ ...vpc, machines }, { vendor, format, rootSizeMiB });
+        try {
+          await bench.keepingLogs(name, async () => {
+            const [node] = bench.machines;
+            await bench.powerOn();
+            await node.cloudInitEnded();
+            const lines = (await node.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).trim();
+            expect(lines).toMatch(mistake.line);
+            expect(lines.split("\n")).toHaveLength(1);
             expect(await daemons(node)).toEqual(["zookeeper", "mesos-master", "mesos-slave"]);
-          }
-        });
-      } finally {
-        await bench.stop();
-      }
-    });
+            if (mistake.reboots) {
+              // Nor does a later boot start what is half configured.
+              await node.reboot();
+              await node.settled();
+              expect(await daemons(node)).toEqual(["zookeeper", "mesos-master", "mesos-slave"]);
+            }
+          });
+        } finally {
+          await bench.stop();
+        }
+      },
+    );
 
-    test("names a service whose program cannot run, and why", async () => {
+    test("names a service whose program cannot run, and prints the reason", async () => {
       const unit = (command: string) =>
         `[Service]\nExecStart=${command}\nRestart=always\nRestartSec=5\n[Install]\nWantedBy=multi-user.target\n`;
       const machine = machineOf(OperatingSystem.DEBIAN_12, {

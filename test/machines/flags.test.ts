@@ -50,19 +50,16 @@ const LAYOUTS: Record<string, Layout> = {
 };
 
 describe.each(Object.entries(LAYOUTS))("the batches for %s", (_, target) => {
-  test.each(["agent", "master", "libprocess"] as const)(
-    "have every flag of %s that has another value than its default",
-    (scope) => {
-      const packed = batches(scope, target);
-      const given = existing(scope, target).filter((flag) => packed.some((batch) => tells(flag, batch[flag.property])));
-      const listed = exceptions(scope, target).map(({ property }) => property);
-      expect([...given.map(({ property }) => property), ...listed].sort()).toEqual(
-        existing(scope, target)
-          .map(({ property }) => property)
-          .sort(),
-      );
-    },
-  );
+  test.each(["agent", "master", "libprocess"] as const)("contain every flag of %s that can have a non-default value", (scope) => {
+    const packed = batches(scope, target);
+    const given = existing(scope, target).filter((flag) => packed.some((batch) => tells(flag, batch[flag.property])));
+    const listed = exceptions(scope, target).map(({ property }) => property);
+    expect([...given.map(({ property }) => property), ...listed].sort()).toEqual(
+      existing(scope, target)
+        .map(({ property }) => property)
+        .sort(),
+    );
+  });
 });
 
 test.each(EXCEPTIONS)("$scope $property is a flag", ({ scope, property }) => {

@@ -89,7 +89,7 @@ const FOUR = { voters: [...MASTERS, ...FOURTH], quorum: 3 };
 const LONGEST_PAUSE = 30;
 
 describeMachines(
-  "plain machines, set up over SSH",
+  "existing hosts with SSH access",
   () => {
     const folder = temporaryFolder();
     let vendor: VendorRepository;
@@ -171,7 +171,7 @@ describeMachines(
       expect(since.filter((step) => asked.includes(step))).toEqual(asked);
     }
 
-    observe("are a cluster after one apply, through a firewall that lets through what was listed", async () => {
+    observe("form a cluster in one apply, with a firewall that allows the listed connections", async () => {
       written();
       await terraform.run("init");
       const { steps } = await apply();
@@ -192,7 +192,7 @@ describeMachines(
       expect([await connects(2181), await connects(3888)]).toEqual([true, false]);
     });
 
-    observe("keep what is not the library's, and have data on their own disks", async () => {
+    observe("keep unmanaged files, and store data on their local disks", async () => {
       for (const machine of bench.machines) {
         expect(await machine.run("cat /etc/theirs")).toBe("theirs");
       }
@@ -203,7 +203,7 @@ describeMachines(
       expect(await master.run("ls /usr/local/lib/systemd/system")).toBe("zookeeper.service\n");
     });
 
-    observe("have nothing to change when the same is applied again", async () => {
+    observe("change nothing in a second apply", async () => {
       const starts = await startsOf(bench.machines);
       expect(await terraform.changes()).toEqual([]);
       await terraform.run("apply", "-auto-approve", `-replace=${await addressOf(/plain-12_setup/)}`);
@@ -216,7 +216,7 @@ describeMachines(
     const grace = { gracePeriod: Duration.seconds(7) };
     const change = { ...grace, offerTimeout: Duration.minutes(5) };
 
-    observe("are not ready while a master is silent: the apply says which, and makes nothing that needs them", async () => {
+    observe("report an unresponsive master, and block dependent resources", async () => {
       const [first, ...others] = cluster.masters;
       const leader = await cluster.leadingMaster();
       const silent = others.find((master) => master !== leader) as Machine;
@@ -247,7 +247,7 @@ describeMachines(
       await cluster.formed(300);
     });
 
-    observe("stop at a member that stays up and does not answer, when the time for it is over", async () => {
+    observe("time out at a member that runs but does not respond", async () => {
       const [, second] = cluster.masters;
       await second.run(`mkdir -p /etc/systemd/system/mesos-master.service.d
         printf '[Service]\\nExecStart=\\nExecStart=/bin/sleep infinity\\n' > /etc/systemd/system/mesos-master.service.d/zz-silent.conf
@@ -274,24 +274,21 @@ describeMachines(
       );
     });
 
-    observe(
-      "take over what is left of the change when it is repaired, one after the other, and come back after a reboot",
-      async () => {
-        const [, second] = cluster.masters;
-        await second.run("rm /etc/systemd/system/mesos-master.service.d/zz-silent.conf && systemctl daemon-reload");
-        const { steps, restarted } = await apply(change);
-        expect(steps.filter((step) => step.startsWith("rollout"))).toEqual(
-          ["plain-12", "plain-13", "plain-14"].flatMap((name) => [
-            `rollout ${name}: Creating...`,
-            `rollout ${name}: Creation complete`,
-          ]),
-        );
-        expectReadiness(steps, "Masters");
-        expect(restarted).toEqual(["plain-12 mesos-master", "plain-13 mesos-master", "plain-14 mesos-agent"]);
-        await bench.machine("plain-13").reboot();
-        await cluster.formed(600);
-      },
-    );
+    observe("finish the update one at a time after a repair, and recover from a reboot", async () => {
+      const [, second] = cluster.masters;
+      await second.run("rm /etc/systemd/system/mesos-master.service.d/zz-silent.conf && systemctl daemon-reload");
+      const { steps, restarted } = await apply(change);
+      expect(steps.filter((step) => step.startsWith("rollout"))).toEqual(
+        ["plain-12", "plain-13", "plain-14"].flatMap((name) => [
+          `rollout ${name}: Creating...`,
+          `rollout ${name}: Creation complete`,
+        ]),
+      );
+      expectReadiness(steps, "Masters");
+      expect(restarted).toEqual(["plain-12 mesos-master", "plain-13 mesos-master", "plain-14 mesos-agent"]);
+      await bench.machine("plain-13").reboot();
+      await cluster.formed(600);
+    });
 
     /** Applies while a client writes to the three that stay; nothing is lost. */
     async function applyWhileWriting(what: string, trial: Trial): Promise<Applied & { longestPause: number }> {
@@ -304,7 +301,7 @@ describeMachines(
       return { ...applied, longestPause };
     }
 
-    observe("do not grow at once by what could lose the registry: the host that would join is not touched", async () => {
+    observe("reject an added master that could lose the registry, and leave its host unchanged", async () => {
       const { status, output } = await tryApply({ ...change, ...FOUR });
       expect(status).toBe(1);
       expect(output).toContain(
@@ -314,7 +311,7 @@ describeMachines(
       await cluster.formed(300);
     });
 
-    observe("grow when the quorum has grown before, and no write is lost", async () => {
+    observe("add a member after a quorum increase without losing writes", async () => {
       await apply({ ...change, quorum: 3 });
       const { steps } = await applyWhileWriting("one more voter", { ...change, ...FOUR });
       expect(steps.filter((step) => /^(setup|rollout) .*Creating/.test(step))).toEqual([
@@ -327,7 +324,7 @@ describeMachines(
       expect(await Promise.all(grown.masters.map((master) => master.run(numbers)))).toEqual(FOUR.voters.map(() => "3\n4\n"));
     });
 
-    observe("do not shrink by a member that votes: nothing is touched", async () => {
+    observe("reject the removal of a voting member, and change nothing", async () => {
       const { status, output, restarted } = await tryApply({ ...change, quorum: 3 });
       expect([status, restarted]).toEqual([1, []]);
       expect(output).toContain(
@@ -339,7 +336,7 @@ describeMachines(
       );
     });
 
-    observe("shrink when one has lost its vote and was stopped, and no write is lost", async () => {
+    observe("remove a stopped non-voting member without losing writes", async () => {
       const { longestPause } = await applyWhileWriting("one vote less", { ...change, ...FOUR, leaving: names(FOURTH) });
       expect(longestPause).toBeLessThan(LONGEST_PAUSE);
       const leaving = bench.machine("plain-15");

@@ -210,9 +210,9 @@ describeMachines(
 );
 
 describeMachines(
-  "what the packages do by themselves",
+  "the Mesos packages without the library",
   () => {
-    test("is what the library holds back: they bring a ZooKeeper and start an agent", async () => {
+    test("install ZooKeeper and start an agent, which the library prevents", async () => {
       const vendor = await vendorRepository({ startOnInstall: true });
       const source = "deb [signed-by=/etc/apt/keyrings/mesos.asc] http://packages.example.com/vendor ./\n";
       const write_files = [

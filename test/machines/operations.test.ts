@@ -143,7 +143,7 @@ describeMachines(
     }
     const agents = async () => (await ask<{ slaves: Agent[] }>("/slaves")).slaves;
 
-    observe("a weight is set, again, changed, and set back", async () => {
+    observe("sets, reapplies, changes, and resets a weight", async () => {
       await eventually(300, async () => expect(await agents()).toHaveLength(2));
       const { values, removals } = scripts();
       expect(await run(values.Weight)).toEqual(["weight of role services: 1 -> 5"]);
@@ -154,7 +154,7 @@ describeMachines(
       expect(await ask("/weights")).toEqual([{ role: "services", weight: 1 }]);
     });
 
-    observe("a quota is set, again, changed, and removed", async () => {
+    observe("sets, reapplies, changes, and removes a quota", async () => {
       const { values, removals } = scripts();
       interface Quota {
         readonly get_quota: { readonly status: { readonly configs?: ReadonlyArray<{ readonly limits?: object }> } };
@@ -174,7 +174,7 @@ describeMachines(
       expect(await limits()).toEqual([]);
     });
 
-    observe("a level of logging is set on masters and agents", async () => {
+    observe("sets the logging level of masters and agents", async () => {
       const { values } = scripts();
       await run(values.MastersLog);
       expect(await run(values.AgentsLog)).toEqual(
@@ -186,7 +186,7 @@ describeMachines(
       expect(await ask("/logging/toggle", { host: "agents-0002", port: 5051 })).toBe(2);
     });
 
-    observe("resources and a volume are reserved, again, changed, kept, destroyed and released", async () => {
+    observe("reserves, reapplies, changes, and releases resources, and keeps or destroys a volume", async () => {
       const what = `reservation for role db at agents-0001.${DOMAIN}`;
       const say = async (script: string) => (await run(script)).map((line) => line.replace(`${what}: `, ""));
       const volumes = [{ id: "data", containerPath: "data", size: Size.mebibytes(256) }];
@@ -231,7 +231,7 @@ describeMachines(
       ]);
     });
 
-    observe("agents that cannot keep their ids are in maintenance for masters that cannot drain them", async () => {
+    observe("schedules maintenance for agents that get new IDs if masters cannot drain them", async () => {
       const name = `agents-0001.${DOMAIN}`;
       const step = (which: string, attributes?: Record<string, string>) => {
         const steps = Synthesized.of(cluster(vendor, authority, { isOld: true, attributes }));
@@ -253,7 +253,7 @@ describeMachines(
       expect(await ask("/maintenance/status")).toEqual({});
     });
 
-    observe("maintenance is planned beside that of others, brings a machine down and up, and is taken away", async () => {
+    observe("adds and removes a maintenance window, keeps other windows, and brings a machine down and up", async () => {
       const foreign = { hostname: `agents-0001.${DOMAIN}`, ip: bench.machine("agents-0001").privateIp };
       const unavailability = { start: { nanoseconds: 1443830400000000000 } };
       await ask("/maintenance/schedule", { data: JSON.stringify({ windows: [{ machine_ids: [foreign], unavailability }] }) });
@@ -295,7 +295,7 @@ describeMachines(
       await eventually(300, async () => expect(await registered()).toEqual(["agents-0001", "agents-0002"]));
     });
 
-    observe("who is not the operator is told so", async () => {
+    observe("reports a wrong operator credential", async () => {
       const file = "/etc/mesos-constructs/operator.json";
       expect(await master.run(`stat -c '%a %U' ${file}`)).toBe("600 root\n");
       await master.run(`cp -p ${file} /root/operator.json; echo '{"principal": "operator", "secret": "wrong"}' > ${file}`);

@@ -71,7 +71,7 @@ export function survivesOutages(topology: Topology, observe: Observe): void {
     survives("Mesos", (cluster) => cluster.leadingMaster()),
   );
 
-  observe("returns with its state when every machine reboots at once", async ({ cluster }) => {
+  observe("recovers its state after all machines reboot at once", async ({ cluster }) => {
     const before = await cluster.registeredAgents();
     const [ssd] = cluster.agents;
     const path = await sandboxPath(ssd, "first", "result");
@@ -98,7 +98,7 @@ export function survivesOutages(topology: Topology, observe: Observe): void {
     expect(restarted.flatMap(({ errors }) => errors)).toEqual([]);
   });
 
-  observe("takes a replaced voter back as the same member, with the current configuration", async ({ cluster, vendor }) => {
+  observe("accepts a replaced voter as the same member, with the current configuration", async ({ cluster, vendor }) => {
     const agents = (await cluster.registeredAgents()).map(({ id }) => id);
     const voter = (await cluster.memberThatIs("follower")) as Machine;
     const myid = await voter.run("cat /var/lib/zookeeper/myid");

@@ -52,7 +52,7 @@ function describeCluster(topology: Topology): Observe {
   const flagsOf = async (machine: Machine) =>
     (await cluster.get<{ flags: Record<string, string> }>(machine, "/flags"))?.flags ?? {};
 
-  observe("forms by itself", async () => {
+  observe("forms without manual steps", async () => {
     const start = Date.now();
     await cluster.bench.powerOn();
     await cluster.formed(600);
@@ -78,7 +78,7 @@ function describeCluster(topology: Topology): Observe {
     }
   });
 
-  observe("agents have the attributes and resources that were asked for", async () => {
+  observe("agents have the configured attributes and resources", async () => {
     const agents = await cluster.registeredAgents();
     expect(agents).toEqual(
       Object.entries(topology.agents)
@@ -138,7 +138,7 @@ function describeCluster(topology: Topology): Observe {
     }
   });
 
-  observe("planned services run, and no others of the packages", async () => {
+  observe("only the planned services of the packages run", async () => {
     for (const machine of all()) {
       expect(await machine.services()).toMatchObject(plannedServices(plan(machine)));
       const planned = [
@@ -154,7 +154,7 @@ function describeCluster(topology: Topology): Observe {
     }
   });
 
-  observe("a task runs to its end on the agent that has room for it", async () => {
+  observe("a task finishes on the agent that has enough resources", async () => {
     const [ssd] = cluster.agents;
     const zk = (await ssd.run("cat /etc/mesos/zk")).trim();
     const output = await ssd.run(
@@ -171,7 +171,7 @@ function describeCluster(topology: Topology): Observe {
     expect(await cluster.masters[0].run(command, { timeoutSeconds: 300 })).toContain("TASK_FINISHED");
   });
 
-  observe("only planned connections are let through", async () => {
+  observe("allows only planned connections", async () => {
     const { ensemble, masters, agents } = cluster;
     const leader = await cluster.memberThatIs("leader");
     /** Who may connect to what listens on a machine. */
@@ -207,7 +207,7 @@ function describeCluster(topology: Topology): Observe {
 
   const agentNames = () => cluster.agents.map(({ hostname }) => `${hostname}.mesos.example.internal`);
 
-  observe("members are healthy, may be restarted one at a time, and are ready together", async () => {
+  observe("members pass the health, restart, and readiness checks", async () => {
     const named = [...new Set([...cluster.ensemble, ...cluster.masters])];
     const asked = named.flatMap((machine) => health.services(machine).map((service) => [machine, service] as const));
     expect(asked).toHaveLength(6);

@@ -36,7 +36,7 @@ while time.time() < end and not os.path.exists("/run/web/seen"):
 print(json.dumps(sorted(seen)))
 P`;
 
-describeUnless(missingFakeAws, "in front of AWS", () => describeMachines("machines whose secrets AWS keeps", describeSecrets));
+describeUnless(missingFakeAws, "in front of AWS", () => describeMachines("machines with secrets in AWS", describeSecrets));
 
 function describeSecrets(): void {
   const folder = mkdtempSync(join(tmpdir(), "secrets-"));
@@ -107,7 +107,7 @@ function describeSecrets(): void {
   const journal = (machine: Machine, options: string) =>
     machine.run(`journalctl -b -u secrets -o cat ${options} | grep write-secrets: || true`);
 
-  observe("get every file byte for byte, its owner's alone, before the service that needs it starts", async () => {
+  observe("write exact files that only their owners can read, before dependent services start", async () => {
     for (const machine of holders()) {
       const { errors, log } = await machine.cloudInit();
       expect([errors, log.match(/.*(WARNING|Traceback).*/g)]).toEqual([[], null]);
@@ -115,7 +115,7 @@ function describeSecrets(): void {
     }
   });
 
-  observe("ask for each secret once, by the names of AWS in its region, and sign it with their roles", async () => {
+  observe("fetch each secret once from the regional endpoint, and sign requests with their roles", async () => {
     const asked = (await aws.asked()).filter(({ role }) => !role?.startsWith("Other"));
     const shown = asked.map(({ role = "", body, wrong }) => {
       const secret =
@@ -129,7 +129,7 @@ function describeSecrets(): void {
     expect(shown.sort()).toEqual(expected.sort());
   });
 
-  observe("show no secret to other processes, and leave none anywhere but in its file", async () => {
+  observe("hide secrets from other processes, and store them only in their files", async () => {
     const needles = [MARK, "fake/Web", "fake/Book", keystoreAsBase64()];
     for (const machine of holders()) {
       const shown = samples[machine.hostname];
@@ -151,7 +151,7 @@ function describeSecrets(): void {
     }
   });
 
-  observe("stop with one clear line where a secret is another machine's", async () => {
+  observe("stop with a one-line error if a secret belongs to a different machine", async () => {
     const other = bench.machine("other-1");
     expect(await lineOfFailure(other)).toMatch(
       /^mesos-constructs: stopped while fetching the secrets; no service was started\. write-secrets: \/etc\/other: \/web\/password: HTTP Error 400: BAD REQUEST .*AccessDeniedException.* is not authorized to perform: ssm:GetParameter on resource: arn:aws:ssm:eu-west-1:123456789012:parameter\/web\/password"}$/,
@@ -160,7 +160,7 @@ function describeSecrets(): void {
     expect((await other.try("ls /etc/other")).status).toBe(2);
   });
 
-  observe("take a value that was rotated at their next boot", async () => {
+  observe("fetch a rotated value at the next boot", async () => {
     await setUp(ROTATED);
     await Promise.all(holders().map((machine) => machine.reboot()));
     for (const machine of holders()) {
@@ -169,7 +169,7 @@ function describeSecrets(): void {
     }
   });
 
-  observe("keep what they know when AWS does not answer at a later boot, and warn; at a first boot they stop", async () => {
+  observe("keep their files and warn if AWS is unreachable at a reboot, but stop at a first boot", async () => {
     await setUp("Mark-that-nobody-sees");
     await aws.listenAt([]);
     const other = bench.machine("other-1");

@@ -115,7 +115,7 @@ describeMachines(
       return (await client.try(command, { timeoutSeconds: seconds + 60 })).status === 0;
     };
 
-    observe("tells its operator, with the certificate of the machine, that it is healthy and which agents it has", async () => {
+    observe("reports its health and agents to the operator, who uses the machine's certificate", async () => {
       const master = bench.machine("node-1");
       for (const command of ["wait", "can-restart", "ready"]) {
         expect(await health.ask(master, command, "mesos-master", 300)).toBe("");
@@ -127,7 +127,7 @@ describeMachines(
       );
     });
 
-    observe("takes the agent with the certificate and the secret, and no other", async () => {
+    observe("accepts only the agent that has the certificate and the secret", async () => {
       await eventually(300, async () => expect(await registered()).toContain("known-0001"));
       const others = ["liar-0001", "nameless-0001", "plain-0001"].map((name) => bench.machine(name));
       // Each has tried more than once, and was turned away.
@@ -138,7 +138,7 @@ describeMachines(
       expect(await registered()).toEqual(["known-0001"]);
     });
 
-    observe("takes an agent as soon as it has the secret", async () => {
+    observe("accepts an agent as soon as it has the secret", async () => {
       const right = await client.run("cat /etc/mesos/credential");
       const give = `cat > /etc/mesos/credential <<'E'\n${right}E\nchmod 0400 /etc/mesos/credential`;
       await bench.machine("liar-0001").run(`${give}\nsystemctl restart mesos-agent`);
@@ -148,7 +148,7 @@ describeMachines(
       await eventually(300, async () => expect(await registered()).toEqual(["known-0001", "liar-0001", "nameless-0001"]));
     });
 
-    observe("answers clients with a certificate and a password only", async () => {
+    observe("requires a certificate and a password from clients", async () => {
       for (const url of [`${MASTER}/state`, `${AGENT}/state`, `${MASTER}/metrics/snapshot`, `${AGENT}/flags`]) {
         const answers = {
           right: await ask(url, ...CERTIFICATE, ...login("operator")),
@@ -169,7 +169,7 @@ describeMachines(
       ).toBe(200);
     });
 
-    observe("runs the tasks of the framework with the principal, and of no other", async () => {
+    observe("runs tasks only for the framework that has the principal", async () => {
       const principal = (secret: string) => `--principal=batch --secret=${quoted(secret)}`;
       expect(await execute("right", principal(TEXTS.batch), { seconds: 300 })).toBe(true);
       // Those that are refused try again until their time is over.
@@ -183,7 +183,7 @@ describeMachines(
       expect(await Promise.all(refused)).toEqual(refused.map(() => false));
     });
 
-    observe("shows its secrets to root alone", async () => {
+    observe("lets only root read its secrets", async () => {
       const files = "find /etc/mesos /etc/mesos-constructs -type f -printf '%m %u %p\\n' | sort -k 3";
       const modes = await bench.machine("node-1").run(files);
       expect(modes).toContain("400 root /etc/mesos/credentials\n");

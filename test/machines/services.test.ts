@@ -165,7 +165,7 @@ describeMachines("services on a booted machine", () => {
   });
   const node = (name: string): Machine => benches[name].machine(HOSTNAME);
 
-  test("Marathon of today is started as asked for", async () => {
+  test("the current Marathon starts with the configured settings", async () => {
     const marathon = await started(node("today"), "marathon");
     expect(options(marathon.arguments)).toEqual({
       "--disable_ha": true,
@@ -210,7 +210,7 @@ describeMachines("services on a booted machine", () => {
     });
   });
 
-  test("a second Marathon runs beside it", async () => {
+  test("a second Marathon runs on the same machine", async () => {
     const batch = await started(node("today"), "marathon-batch");
     expect(options(batch.arguments)).toEqual({
       "--framework_name": "batch",
@@ -225,7 +225,7 @@ describeMachines("services on a booted machine", () => {
     expect(Object.keys(batch.environment).filter((name) => name.startsWith("MESOSPHERE_"))).toEqual([]);
   });
 
-  test("Metronome is started as asked for", async () => {
+  test("Metronome starts with the configured settings", async () => {
     const metronome = await started(node("today"), "metronome");
     expect(metronome).toMatchObject({ arguments: [], user: "metronome", directory: "/opt/mesosphere/metronome", noFile: 16_384 });
     expect(metronome.environment).toMatchObject({
@@ -259,7 +259,7 @@ describeMachines("services on a booted machine", () => {
     },
   );
 
-  test("Marathon of the book's time gets each option once, whatever blanks are in it", async () => {
+  test("the book's Marathon version gets each option once, even if it contains spaces", async () => {
     const marathon = await started(node("package"), "marathon");
     expect(options(marathon.arguments)).toEqual({
       "--disable_ha": true,
@@ -289,7 +289,7 @@ describeMachines("services on a booted machine", () => {
   test.each([
     ["today", ["/etc/marathon/secrets", "/etc/metronome/secrets"], "400 root"],
     ["package", ["/etc/marathon/conf/zk"], "400 marathon"],
-  ])("nobody else reads the password of the state: %s", async (name, files, owner) => {
+  ])("other users cannot read the ZooKeeper password: %s", async (name, files, owner) => {
     expect(await node(name).run(`stat -c '%a %U' ${files.join(" ")}`)).toBe(`${owner}\n`.repeat(files.length));
     for (const file of files) {
       expect(await node(name).run(`cat ${file}`)).toContain("zk://state:");
@@ -299,7 +299,7 @@ describeMachines("services on a booted machine", () => {
     }
   });
 
-  test("Marathon of the book's time from an archive reads the file that its script sources", async () => {
+  test("the book's Marathon version, installed from an archive, reads the file that its script sources", async () => {
     const marathon = await started(node("archive"), "marathon");
     expect(options(marathon.arguments)).toMatchObject({
       "--disable_ha": true,

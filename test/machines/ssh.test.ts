@@ -38,7 +38,7 @@ function hostKeys(machine: Machine): Promise<string> {
 }
 
 describeMachines(
-  "the way into machines with SSH",
+  "SSH access",
   () => {
     const folder = temporaryFolder();
     const timeout = Duration.seconds(60);
@@ -84,7 +84,7 @@ describeMachines(
 
     const bastion = async () => ({ host: open.privateIp, hostKey: await hostKeys(open) });
 
-    observe("runs scripts as root, also behind a bastion, and leaves nothing of them", async () => {
+    observe("runs scripts as root and deletes them, with or without a bastion", async () => {
       const script = `set -eu; user=$(id -un); echo "\${user} in \${0%/*} with %{x}"\n`;
       const known = { hostKeys: { [open.hostname]: await hostKeys(open), [behind.hostname]: await hostKeys(behind) } };
       const said = await apply({
@@ -110,7 +110,7 @@ describeMachines(
       expect(await open.run("ls ~admin/.ssh | wc -l")).toBe("2\n");
     });
 
-    observe("needs the private key when it connects, and neither to validate nor to plan", async () => {
+    observe("needs the private key to connect, but not to validate or plan", async () => {
       const [missing, atHome] = [join(folder, "missing"), "~/missing-key"];
       const steps = {
         missing: { host: open, ssh: { privateKeyPath: missing } },
@@ -126,7 +126,7 @@ describeMachines(
       });
     });
 
-    observe("says what keeps a step from running", async () => {
+    observe("reports why a step cannot run", async () => {
       await open.run("useradd --create-home guest && cp -r ~admin/.ssh ~guest && chown -R guest: ~guest/.ssh");
       await behind.run("dd if=/dev/zero of=/filler bs=1M 2> /dev/null || true");
       const script = "touch /root/changed\n";
@@ -164,7 +164,7 @@ describeMachines(
       }
     });
 
-    observe("logs in with what an SSH agent has, at another port, and behind a bastion", async () => {
+    observe("logs in with an SSH agent, on a custom port, and through a bastion", async () => {
       const port = "/etc/ssh/sshd_config.d/port.conf";
       await behind.run(`rm /filler; echo Port 2222 > ${port} && systemctl restart ssh`);
       const agent = await SshAgent.start(folder, key.privateKeyPath ?? "");
@@ -187,7 +187,7 @@ describeMachines(
       }
     });
 
-    observe("knows machines by the authority that signed their keys", async () => {
+    observe("verifies host keys with a certificate authority", async () => {
       const { privateKeyPath: authority, publicKey: hostCertificateAuthority } = newKeyPair(folder, "authority");
       for (const machine of bench.machines) {
         const certificate = await signed(machine, authority);

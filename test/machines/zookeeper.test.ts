@@ -97,7 +97,7 @@ describeMachines(
     const observe = (name: string, look: () => Promise<void>) => test(name, () => bench.keepingLogs(name, look));
     const seen = async (login: string, ...acts: string[]) => JSON.parse(await node.run(client(login, acts))) as Seen;
 
-    observe("lets everybody read what masters have in ZooKeeper, and nobody else change it", async () => {
+    observe("lets all clients read the masters' znodes, and only masters change them", async () => {
       const all = ["create", "set", "chmod", "delete"];
       const refused = Object.fromEntries(all.map((act) => [act, "NoAuthError"]));
       // The path itself, the replicas of the log and the candidates, of whom the last may still be on its way, or twice for a while.
@@ -118,7 +118,7 @@ describeMachines(
       expect((await seen(`mesos:${MESOS}`, "set", "chmod")).answers).toEqual({ set: "allowed", chmod: "allowed" });
     });
 
-    observe("shows its passwords to nobody but their owners", async () => {
+    observe("lets only their owners read passwords", async () => {
       for (const machine of [node, bench.machine("agents-0001")]) {
         const [daemon, flag] = machine === node ? ["mesos-master", "zk"] : ["mesos-agent", "master"];
         expect(await machine.run("stat -c '%a %U' /etc/mesos/zk")).toBe("400 root\n");
@@ -134,7 +134,7 @@ describeMachines(
       expect(await node.run("stat -c '%a %U' /etc/zookeeper/conf/jaas.conf")).toBe("400 zookeeper\n");
     });
 
-    observe("takes a member with another password only once it has the right one", async () => {
+    observe("rejects a member until it has the correct password", async () => {
       const follower = (await cluster.memberThatIs("follower")) as Machine;
       const file = "/etc/zookeeper/conf/jaas.conf";
       await follower.run(`cp -p ${file} /root && sed -i "s/um\\"/UM\\"/" ${file} && ! cmp -s ${file} /root/jaas.conf`);

@@ -24,7 +24,7 @@ import { ACCEPTED_IN_SCRIPTS } from "./accepted-findings";
 describeUnless(missingShellcheck, "shellcheck", () => {
   const scripts = once(goldenMachines().flatMap(([name, machine]) => shellScripts(name, machine)));
 
-  test("sees every kind of script", () => {
+  test("checks every kind of script", () => {
     const places = scripts.map(({ place }) => place).join("\n");
     for (const kind of [
       ": runcmd",
@@ -37,11 +37,11 @@ describeUnless(missingShellcheck, "shellcheck", () => {
     }
   });
 
-  test("finds nothing in the scripts of any machine that is not accepted", () => {
+  test("reports only accepted findings in the machines' scripts", () => {
     expect(unexpected(shellcheck(scripts), ACCEPTED_IN_SCRIPTS)).toEqual([]);
   });
 
-  test("finds nothing in the scripts that change machines which run, nor in what runs them", () => {
+  test("reports no findings in update scripts and their wrappers", () => {
     // One with secrets, one with downloads, and one with the other package manager: of the rest the scripts are the same.
     const running = ["security", "marathon/1.4-archive", "book-cluster-a"].flatMap((scenario) =>
       [...machineConfigs(SCENARIOS[scenario]())].slice(0, 2).map(([path, machine]) => ({
@@ -53,7 +53,7 @@ describeUnless(missingShellcheck, "shellcheck", () => {
     expect(unexpected(shellcheck(once(all)), [])).toEqual([]);
   });
 
-  test("finds what is wrong with a script", () => {
+  test("detects a faulty script", () => {
     const found = shellcheck([{ place: "master-1: runcmd", text: "#!/bin/sh\nset -e\nrm -r $1\n" }]);
     expect(unexpected(found, [])).toEqual([
       "SC2086 at master-1: runcmd: Double quote to prevent globbing and word splitting. rm -r $1",
@@ -65,21 +65,21 @@ describeUnless(missingPython, "pyflakes", () => {
   // Its environment is made at the first start.
   const scripts = once(goldenMachines().flatMap(([name, machine]) => pythonScripts(name, machine)));
 
-  test("finds nothing in the Python scripts of any machine", () => {
+  test("reports no findings in the machines' Python scripts", () => {
     expect(scripts).not.toEqual([]);
     expect(pyflakes(scripts)).toEqual([]);
   });
 
   test.each<[string, string]>([
-    ["health is asked", HEALTH_PROGRAM],
-    ["applications are deployed", DEPLOY_PROGRAM],
-    ["applications are removed", REMOVAL_PROGRAM],
-    ["jobs are told", JOB_PROGRAM],
-    ["jobs are removed", JOB_REMOVAL_PROGRAM],
-    ["agents are drained", agentsProgram("drain")],
-    ["settings of Mesos are taken back", MESOS_REMOVAL_PROGRAM],
-    ...SETTING_KINDS.map((kind): [string, string] => [`Mesos is told its ${kind}`, settingProgram(kind)]),
-  ])("finds nothing in the program by which %s", (place, text) => {
+    ["checks health", HEALTH_PROGRAM],
+    ["deploys applications", DEPLOY_PROGRAM],
+    ["removes applications", REMOVAL_PROGRAM],
+    ["deploys jobs", JOB_PROGRAM],
+    ["removes jobs", JOB_REMOVAL_PROGRAM],
+    ["drains agents", agentsProgram("drain")],
+    ["resets Mesos settings", MESOS_REMOVAL_PROGRAM],
+    ...SETTING_KINDS.map((kind): [string, string] => [`sets the ${kind}`, settingProgram(kind)]),
+  ])("reports no findings in the program that %s", (place, text) => {
     expect(pyflakes([{ place, text }])).toEqual([]);
   });
 
@@ -87,7 +87,7 @@ describeUnless(missingPython, "pyflakes", () => {
     ["import os, sys\nprint(os.getcwd())\n", "1:1: 'sys' imported but unused"],
     ["def f():\n  return size\n", "2:10: undefined name 'size'"],
     ["if True\n", "1:8: expected ':'"],
-  ])("finds what is wrong with %j", (text, finding) => {
+  ])("detects the error in %j", (text, finding) => {
     expect(pyflakes([{ place: "master-1: /script", text }])).toEqual([`master-1: /script:${finding}`]);
   });
 });

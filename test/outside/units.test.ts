@@ -88,16 +88,19 @@ describeUnless(missingSystemdAnalyze, "systemd-analyze", () => {
     ).values(),
   ];
 
-  test.each(kinds.map((kind) => [kind.name, kind] as const))("finds nothing wrong with the units of %s", (_, { files }) => {
+  test.each(kinds.map((kind) => [kind.name, kind] as const))("accepts the units of %s", (_, { files }) => {
     expect(unitComplaints(files)).toBe("");
   });
 
-  test.each(kinds.map((kind) => [kind.name, kind] as const))("understands all units of %s", (_, { files, systemd }) => {
-    const later = CAME_WITH.filter(([, version]) => version > systemd);
-    expect(files.flatMap(({ content }) => later.flatMap(([setting]) => setting.exec(content)?.[0] ?? []))).toEqual([]);
-  });
+  test.each(kinds.map((kind) => [kind.name, kind] as const))(
+    "the units of %s use only settings that its systemd version supports",
+    (_, { files, systemd }) => {
+      const later = CAME_WITH.filter(([, version]) => version > systemd);
+      expect(files.flatMap(({ content }) => later.flatMap(([setting]) => setting.exec(content)?.[0] ?? []))).toEqual([]);
+    },
+  );
 
-  test("leaves SELinux of CentOS 7 and RHEL 7 the domains of services, which go with new privileges", () => {
+  test("units on CentOS 7 and RHEL 7 allow new privileges, which SELinux needs for domain transitions", () => {
     const denying = /^(NoNewPrivileges|RestrictAddressFamilies|SystemCallFilter|SystemCallArchitectures)=/m;
     const old = kinds.filter(({ systemd }) => systemd === 219);
     expect(old).not.toEqual([]);
@@ -110,7 +113,7 @@ describeUnless(missingSystemdAnalyze, "systemd-analyze", () => {
   const limitOf = ({ service, systemd }: { service: string; systemd: number }) =>
     LIMITS.find(({ services, under }) => services.test(service) && under.includes(systemd));
 
-  test("every service of ours is exposed to no more than what it does needs", () => {
+  test("every service of the library stays within its exposure limit", () => {
     expect(levels.filter((level) => level.level > (limitOf(level)?.atMost ?? 0))).toEqual([]);
   });
 
@@ -124,7 +127,7 @@ describeUnless(missingSystemdAnalyze, "systemd-analyze", () => {
     expect(level).toBeGreaterThan(limitOf({ service: "zookeeper.service", systemd: 249 })?.atMost ?? 10);
   });
 
-  test("every limit is for something, and no higher than that", () => {
+  test("every exposure limit equals the highest level of its services", () => {
     const highest = LIMITS.map((limit) =>
       Math.max(...levels.filter((level) => limitOf(level) === limit).map(({ level }) => level)),
     );

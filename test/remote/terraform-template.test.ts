@@ -82,7 +82,7 @@ describeUnless(missingTerraform, "Terraform", () => {
     ["as text", "plain", (output: string) => output],
     ["as an argument of a function", "quoted", (output: string) => output],
     ["compressed", "gzip", (output: string) => gunzipSync(Buffer.from(output, "base64")).toString("utf8")],
-  ])("gives any text unchanged, with the values of its references, %s", (_, form, read) => {
+  ])("passes any text unchanged, with the values of its references, %s", (_, form, read) => {
     for (const [index, { text, expected }] of samples.entries()) {
       expect({ text, got: read(applied[form][index]) }).toEqual({ text, got: expected });
     }

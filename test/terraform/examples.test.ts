@@ -63,7 +63,7 @@ describeWithAws("the example", (aws) => {
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test("book-cluster-a is planned, applied and then complete", async () => {
+  test("book-cluster-a has an empty plan after an apply", async () => {
     const { terraform, machines } = await example("book-cluster-a");
     expect(await terraform.plannedChanges()).toEqual([]);
     const sorted = machines.sort((a, b) => (a.privateIp < b.privateIp ? -1 : 1));
@@ -77,7 +77,7 @@ describeWithAws("the example", (aws) => {
     expect(second.file("/etc/zookeeper/conf/myid").content).toBe("71\n");
   });
 
-  test("book-cluster-b is planned without a provider of AWS: its hosts are not there", async () => {
+  test("book-cluster-b plans without an AWS provider", async () => {
     const plan = JSON.parse((await example("book-cluster-b")).plan) as PlanOfHosts;
     // The second one is built into Terraform.
     expect(Object.values(plan.configuration.provider_config).map(({ name }) => name)).toEqual(["null", "terraform"]);
@@ -96,7 +96,7 @@ describeWithAws("the example", (aws) => {
     });
   });
 
-  test("production is planned, applied and then complete", async () => {
+  test("production has an empty plan after an apply", async () => {
     const { terraform, machines } = await example("production");
     expect(await terraform.plannedChanges()).toEqual([]);
     expect(names(machines)).toEqual([
@@ -112,13 +112,13 @@ describeWithAws("the example", (aws) => {
     expect(JSON.stringify(agent?.files)).toMatch(/nvme-Amazon_Elastic_Block_Store_vol[0-9a-f]+ /);
   });
 
-  test("company is planned, applied into what the company has, and then complete", async () => {
+  test("company has an empty plan after an apply into existing infrastructure", async () => {
     const { terraform, machines } = await example("company");
     expect(await terraform.plannedChanges()).toEqual([]);
     expect(machines).toHaveLength(7);
   });
 
-  test("platform is planned, applied and then complete, and knows no secret that AWS keeps", async () => {
+  test("platform has an empty plan after an apply, and contains no secret values from AWS", async () => {
     const { terraform, machines, plan, state, userData } = await example("platform");
     expect(await terraform.plannedChanges()).toEqual([]);
     for (const [where, text] of Object.entries({ plan, state, userData: userData.join("") })) {
@@ -141,7 +141,7 @@ describeWithAws("the example", (aws) => {
     }
   });
 
-  test("platform sets machines up one master after the other, and then agents two at a time", async () => {
+  test("platform sets up masters one at a time, and then agents two at a time", async () => {
     const { terraform, toldMachines } = await example("platform");
     const instances = (await terraform.resources()).filter(({ type }) => type === "aws_instance").map(({ values }) => values);
     const hostnames = Object.fromEntries(
@@ -161,7 +161,7 @@ describeWithAws("the example", (aws) => {
   });
 
   // Its steps need machines that run, which an AWS on this machine does not have: it is not applied.
-  test("applications is planned: each application and job is a step that shows what it is, and a resource that removes it", async () => {
+  test("applications plans a deployment step and a cleanup resource for each application and job", async () => {
     const { plan } = await example("applications");
     const { resource_changes: changes } = JSON.parse(plan) as { resource_changes: PlannedChange[] };
     const steps = changes
@@ -188,14 +188,14 @@ describeWithAws("the example", (aws) => {
       expect(all.map(({ name }) => name).sort()).toEqual(Object.keys(EXAMPLES).sort());
     });
 
-    test("have no finding of checkov that is not accepted", () => {
+    test("have only accepted checkov findings", () => {
       // Of hosts there is nothing that checkov knows.
       const known = all.filter(({ name }) => name !== "book-cluster-b");
       const findings = checkov(Object.fromEntries(known.map(({ name, planFile }) => [name, planFile])));
       expect(unexpected(findings, ACCEPTED_IN_PLANS)).toEqual([]);
     });
 
-    test("have no wildcard in a policy that is not accepted", () => {
+    test("have only accepted wildcards in policies", () => {
       expect(all.flatMap(({ plan }) => unknownPoliciesOf(plan))).toEqual([]);
       const own = all.flatMap(({ name, plan }) =>
         policiesOf(plan).map(({ at, document }) => ({ at: `${name}: ${at}`, document })),

@@ -74,11 +74,11 @@ describeWithAws("an applied stack with metrics and Traefik", (aws) => {
     });
   });
 
-  test("has no reverse zones of Amazon beside its own", () => {
+  test("disables Amazon's autodefined reverse zones", () => {
     expect(valuesOf("aws_route53_resolver_config")).toEqual([expect.objectContaining({ autodefined_reverse_flag: "DISABLE" })]);
   });
 
-  test("finds Traefik by the addresses of its machines or by a load balancer", () => {
+  test("resolves Traefik to its machines' addresses or to a load balancer", () => {
     const addresses = (prefix: string) =>
       machines
         .filter(({ machine }) => machine.name.startsWith(prefix))

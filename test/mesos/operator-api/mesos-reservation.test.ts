@@ -119,7 +119,7 @@ describe.each(PYTHONS)("with %s", (python) => {
     expect(reserved()).toEqual(["disk 1024 log", "disk 2048 data"]);
   });
 
-  test("volumes are destroyed where that is said", async () => {
+  test("destroys volumes if volumesOnRemoval requires it", async () => {
     const props = { volumes: [volume("data", 1), volume("log", 1)], volumesOnRemoval: MesosVolumesOnRemoval.DESTROY };
     await set(props, python);
     expect(await said({ ...props, volumes: [volume("data", 1)] }, python)).toEqual([
