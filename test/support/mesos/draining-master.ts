@@ -2,6 +2,8 @@ import { once } from "events";
 import { createServer, IncomingMessage, Server, ServerResponse } from "http";
 import { AddressInfo } from "net";
 import { text } from "stream/consumers";
+import { decode, decodeCall } from "./decode";
+import { Refusal } from "./fake-agent";
 
 /** An agent as a master shows it. */
 export interface ShownAgent {
@@ -31,8 +33,6 @@ interface Window {
 /** A call of the v1 API that names an agent. */
 interface AgentCall {
   agent_id: { value: string };
-  /** A google.protobuf.Duration. */
-  max_grace_period?: { seconds?: number; nanos?: number };
 }
 
 type Answer = [number, string, Record<string, string>?];
@@ -93,7 +93,9 @@ export class DrainingMaster {
 
   private async listen(host: string, answer: (request: IncomingMessage) => Promise<Answer>): Promise<number> {
     const server = createServer((request: IncomingMessage, response: ServerResponse) => {
-      void answer(request).then(([status, body, headers = {}]) => response.writeHead(status, headers).end(body));
+      void answer(request)
+        .catch((error): Answer => [error instanceof Refusal ? error.status : 500, String(error)])
+        .then(([status, body, headers = {}]) => response.writeHead(status, headers).end(body));
     });
     server.listen(0, host);
     await once(server, "listening");
@@ -104,7 +106,7 @@ export class DrainingMaster {
   private async answer(request: IncomingMessage): Promise<Answer> {
     const what = `${request.method} ${request.url}`;
     const body = await text(request);
-    const call = what === "POST /api/v1" ? (JSON.parse(body) as Record<string, AgentCall>) : {};
+    const call = what === "POST /api/v1" ? (decodeCall(body) as Record<string, AgentCall>) : {};
     const type = String(call.type ?? what);
     const argument: AgentCall | undefined = call[type.toLowerCase()];
     const agent = this.agents.find(({ id }) => id === argument?.agent_id.value) as ShownAgent;
@@ -118,16 +120,13 @@ export class DrainingMaster {
       case "GET /maintenance/schedule":
         return [200, this.schedule];
       case "POST /maintenance/schedule":
+        decode("Schedule", body);
         if (--this.lost < 0) {
           this.schedule = body;
           this.askToLeave(...this.windows.flatMap(({ machine_ids: ids }) => ids.map(({ hostname }) => hostname)));
         }
         break;
       case "DRAIN_AGENT":
-        // Mesos ignores unknown fields and then kills tasks without a grace period.
-        if (Object.keys(argument?.max_grace_period ?? {}).some((field) => !["seconds", "nanos"].includes(field))) {
-          return [400, `max_grace_period must be a google.protobuf.Duration, got ${body}`];
-        }
         agent.drain_info = { state: "DRAINING" };
         agent.active = false;
         this.askToLeave(agent.hostname);

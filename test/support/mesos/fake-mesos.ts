@@ -3,6 +3,7 @@ import { createServer, IncomingMessage, RequestListener, Server } from "http";
 import { createServer as createTlsServer, ServerOptions } from "https";
 import { AddressInfo } from "net";
 import { text } from "stream/consumers";
+import { decode, decodeCall, decodeForm, decodeList } from "./decode";
 import { FakeAgent, Refusal, Resource } from "./fake-agent";
 
 interface MachineId {
@@ -129,7 +130,7 @@ export class FakeMesos {
       case "GET /weights":
         return json(Object.entries(this.weights).map(([role, weight]) => ({ role, weight })));
       case "PUT /weights":
-        for (const { role, weight } of JSON.parse(body) as Array<{ role: string; weight: number }>) {
+        for (const { role, weight } of decodeList("WeightInfo", body) as Array<{ role: string; weight: number }>) {
           if (weight <= 0) {
             throw new Refusal(400, "Weights must be positive");
           }
@@ -139,7 +140,7 @@ export class FakeMesos {
       case "GET /quota":
         return json({ infos: this.quotas.map(({ role, guarantees }) => ({ role, guarantee: scalars(guarantees) })) });
       case "POST /quota":
-        return this.setQuota(JSON.parse(body) as { role: string; guarantee: Resource[]; force?: boolean });
+        return this.setQuota(decode("QuotaRequest", body) as { role: string; guarantee: Resource[]; force?: boolean });
       case "DELETE /quota/ROLE":
         return this.removeQuota(decodeURIComponent(path.slice("/quota/".length)));
       case "GET /maintenance/schedule":
@@ -150,7 +151,7 @@ export class FakeMesos {
         return json({ down_machines: [...this.down].map(machineOf) });
       case "POST /machine/down":
       case "POST /machine/up":
-        return this.switchMachines(path, JSON.parse(body) as MachineId[]);
+        return this.switchMachines(path, decodeList("MachineID", body) as MachineId[]);
       case "GET /slaves":
         return json({ slaves: [this.slave()] });
       case "GET /state":
@@ -158,12 +159,12 @@ export class FakeMesos {
       case "GET /logging/toggle":
         return [200, `${this.verbosity}\n`];
       case "POST /logging/toggle":
-        this.verbosity = Number(new URLSearchParams(query).get("level"));
+        this.verbosity = Number(decodeForm(query, "level", "duration").get("level"));
         return [200, ""];
       case "POST /api/v1":
-        return this.call(JSON.parse(body) as Body);
+        return this.call(decodeCall(body));
     }
-    return this.operate(path, new URLSearchParams(body));
+    return this.operate(path, decodeForm(body, "slaveId", path.endsWith("volumes") ? "volumes" : "resources"));
   }
 
   private slave(): object {
@@ -203,7 +204,7 @@ export class FakeMesos {
   }
 
   private setSchedule(body: string): [number, string] {
-    const { windows } = JSON.parse(body) as { windows: Window[] };
+    const { windows = [] } = decode("Schedule", body) as { windows?: Window[] };
     const keys = windows.flatMap(({ machine_ids: machines }) => machines.map(keyOf));
     const missing = [...this.down].find((key) => !keys.includes(key));
     if (new Set(keys).size < keys.length || missing !== undefined) {
@@ -270,7 +271,7 @@ export class FakeMesos {
     if (form.get("slaveId") !== this.agent.id) {
       throw new Refusal(400, "No agent found with specified ID");
     }
-    const items = JSON.parse(form.get(path.endsWith("volumes") ? "volumes" : "resources") ?? "") as Resource[];
+    const items = decodeList("Resource", form.get(path.endsWith("volumes") ? "volumes" : "resources") ?? "") as Resource[];
     const [principal] = this.login?.split(":") ?? [];
     const claimed = items.map(({ disk, reservation }) =>
       path === "/create-volumes" ? disk?.persistence?.principal : reservation?.principal,
