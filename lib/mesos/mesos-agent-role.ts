@@ -1,6 +1,6 @@
 import { systemdUnit } from "../machine/formats";
 import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
-import { OperatingSystem } from "../machine/operating-system";
+import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/sandbox";
 import { requiresDropIn } from "../machine/setup-unit";
@@ -39,6 +39,8 @@ function configure(name: string, os: OperatingSystem, model: MesosAgentModel, ma
     libprocess: model.libprocess,
   });
   return combineFragments(mesosPackage(name, os, model.packages), files, agentIdentity(os, service, model.workDir), ...features, {
+    // HTTP health checks of tasks run curl. Systems with rpm always have it.
+    packages: os.packageFormat === PackageFormat.APT ? [{ name: "curl" }] : [],
     directories: [
       { path: `/etc/${service}`, mode: "0755", owner: "root", purge: true },
       { path: model.logDir, mode: logMode, owner: "root" },

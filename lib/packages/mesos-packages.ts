@@ -126,16 +126,19 @@ export function mesosphere(os: OperatingSystem): PackageRepository {
     : PackageRepository._vendorYum(VENDORS.mesosphere, "/el/7/$basearch");
 }
 
+/** The package with Mesos' authentication mechanism, CRAM-MD5. Neither clusterd's package nor an archive installs it. */
+export function saslPackage(os: OperatingSystem): string {
+  return os.packageFormat === PackageFormat.APT ? "libsasl2-modules" : "cyrus-sasl-md5";
+}
+
 /** The package of Mesos, without the ZooKeeper server that it recommends. */
 export function mesosPackage(path: string, os: OperatingSystem, packages: MesosPackages): MachineFragment {
   const mesos = packages._installOn(path, os);
-  // The authentication mechanism (CRAM-MD5) is in a package that clusterd's package does not depend on.
-  const sasl = os.packageFormat === PackageFormat.APT ? "libsasl2-modules" : "cyrus-sasl-md5";
   // clusterd's daemons need these libraries (libcurl comes with curl), but its package does not depend on them.
   const libraries = packages._distribution === "clusterd" ? ["curl", "libunwind8"] : [];
   return {
     ...mesos,
-    packages: [...mesos.packages, ...[sasl, ...libraries].map((name) => ({ name }))],
+    packages: [...mesos.packages, ...[saslPackage(os), ...libraries].map((name) => ({ name }))],
     unwantedPackages: ["zookeeper", "zookeeper-bin", "zookeeperd"],
   };
 }

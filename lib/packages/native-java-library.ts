@@ -1,10 +1,10 @@
 import { posix } from "node:path";
 import { ConfigurationError } from "../core/errors";
-import { MachineFragment } from "../machine/machine-fragment";
+import { combineFragments, MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { checkValue } from "../settings/check-value";
 import { literal, SHARED_LIBRARY, text } from "../settings/value-types";
-import { mesosLibraryPackages, MesosPackages } from "./mesos-packages";
+import { mesosLibraryPackages, MesosPackages, saslPackage } from "./mesos-packages";
 import { checkDownload, unpackedArchive } from "./software";
 
 /** An archive with the Mesos library for Java. */
@@ -65,11 +65,15 @@ export class NativeJavaLibrary {
     const archive = checkDownload("NativeJavaLibrary", "the archive of libmesos", props);
     const path = `/opt/libmesos/${file}`;
     const fragment = unpackedArchive(archive, "/opt/libmesos");
-    return new NativeJavaLibrary(() => ({ path, libraryPath: posix.dirname(path), fragment }));
+    return new NativeJavaLibrary((_, os) => ({
+      path,
+      libraryPath: posix.dirname(path),
+      fragment: combineFragments(fragment, { packages: [{ name: saslPackage(os) }] }),
+    }));
   }
 
   /**
-   * A library in the machines' image.
+   * A library in the machines' image. For authentication, the image also needs the package `libsasl2-modules` or `cyrus-sasl-md5`.
    *
    * @param path absolute path of the library, such as `/usr/local/lib/libmesos.so`
    */
