@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { checkFrameworkRegistration } from "../mesos/acls/registration";
+import { checkFrameworkRole, warnAboutOneSidedTls } from "../mesos/cluster-checks";
 import { IMesosMasters } from "../mesos/mesos-masters";
 import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
@@ -39,6 +40,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
       fix: "rename one of them",
     });
   }
+  checkFrameworkRole(scope.node.path, masters, role);
   const { acls, authentication: ofMasters } = masters._security;
   ofMasters.addFramework(scope.node.path, authentication);
   if (acls !== undefined) {
@@ -58,6 +60,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   if (libprocessPort === undefined) {
     return;
   }
+  warnAboutOneSidedTls(scope, masters);
   const port = Port.tcp(libprocessPort);
   ConnectionRule.between(scope, { from: masters.connections, to: connections, port, description: `Mesos masters to ${what}` });
   masters._pools.forEach(scope, (ruleScope, pool) =>

@@ -36,6 +36,8 @@ export interface AgentHardware {
   readonly cpus?: number;
   readonly memory?: Size;
   readonly workVolume?: Size;
+  /** Whether the machine has only the software and mounts of its distribution. */
+  readonly hasDefaultImage?: boolean;
 }
 
 /** @param flags all flags, including those that other properties set */

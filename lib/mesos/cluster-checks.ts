@@ -7,6 +7,7 @@ import { registerUnique } from "../network/unique-names";
 import { MesosPackages } from "../packages/mesos-packages";
 import type { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { aclPrincipals, canRegister } from "./acls/registration";
+import { LibprocessFlags } from "./flags/libprocess-flags";
 import { isAtLeast } from "./flags/mesos-build";
 import type { IMesosMasters } from "./mesos-masters";
 import { ClusterSecurity } from "./security/cluster-security";
@@ -90,6 +91,29 @@ export function checkFaultDomain(agents: Construct, masters: IMesosMasters, hasD
     Annotations.of(agents).addWarning(
       "flags.domain is not set, but the masters have one. Frameworks see the agents in the region of the masters, without a zone; set it",
     );
+  }
+}
+
+/** Unlike `tls`, the property `libprocess` applies to one construct only. */
+export function warnAboutOneSidedTls(scope: Construct, masters: IMesosMasters, own: LibprocessFlags = {}): void {
+  const withTls = [masters._libprocess, own].filter((flags) => flags?.sslEnabled === true);
+  if (masters._libprocess !== undefined && withTls.length === 1 && withTls[0]?.sslSupportDowngrade !== true) {
+    Annotations.of(scope).addWarning(
+      `cannot register with ${masters.node.path}, because only the ${withTls[0] === own ? "agents" : "masters"} have libprocess.sslEnabled; ` +
+        "set `tls` on the masters instead, which applies to the whole cluster",
+    );
+  }
+}
+
+/** Masters with a list of roles refuse frameworks with other roles. */
+export function checkFrameworkRole(path: string, masters: IMesosMasters, role: string): void {
+  const roles = masters._api?.roles;
+  if (roles !== undefined && !["*", ...roles].includes(role) && ![role, ...roles].some(isUnresolved)) {
+    throw new ConfigurationError(path, {
+      what: "the framework's role must be listed in the masters' flags.roles",
+      got: role,
+      fix: `add it there, or use one of ${[...roles, "*"].join(", ")}`,
+    });
   }
 }
 

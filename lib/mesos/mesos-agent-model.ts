@@ -4,11 +4,12 @@ import { MesosPackages } from "../packages/mesos-packages";
 import { checkValue } from "../settings/check-value";
 import { checkAgentRegistration } from "./acls/registration";
 import { AgentHardware, AgentOffer, agentOffer } from "./agent-offer";
+import { agentWarnings } from "./agent-warnings";
 import { DIRECTORY, MOUNT_POINT, WORK_DIR } from "./checks";
 import { reconcileGpus } from "./containers/nvidia-gpus";
 import { agentFeatures, withContainerizers, withIsolators } from "./daemon/agent-features";
 import { checkCgroups, neededControllers } from "./daemon/cgroups";
-import { AgentFeature, mergeFeatureFlags, ResolvedDaemon, resolveDaemon } from "./daemon/daemon-feature";
+import { AgentFeature, mergeFeatureFlags, resolveDaemon, ResolvedDaemon } from "./daemon/daemon-feature";
 import { MesosAgentFlags } from "./flags/agent-flags";
 import { Launcher } from "./flags/flag-enums";
 import type { MesosAgentPoolProps } from "./mesos-agent-pool";
@@ -47,6 +48,7 @@ export interface MesosAgentModel extends ResolvedDaemon<MesosAgentFlags> {
   readonly taskPorts: ReadonlyArray<{ readonly begin: number; readonly end: number }>;
   readonly containerizers: readonly string[];
   readonly offer: AgentOffer;
+  readonly warnings: readonly string[];
   /** The parent cgroup of all tasks, and the controllers that they require. Only for cgroup version 2. */
   readonly cgroupsV2?: { readonly root: string; readonly needed: readonly string[] };
 }
@@ -85,6 +87,10 @@ export function resolveAgents(
     containerizers: flags.containerizers ?? ["mesos"],
     ...resolveDaemon(path, "agent", { flags, libprocess: props.libprocess }, features, packages._build),
     offer: agentOffer(path, hardware ?? {}, resources, flags, props.cniNetworks),
+    warnings: [
+      ...features.flatMap(({ warnings = [] }) => warnings),
+      ...agentWarnings({ resources: resources._checked(path), flags, hasDocker: props.docker !== undefined }, hardware),
+    ],
     cgroupsV2: hasCgroupsV2
       ? { root: flags.cgroupsRoot ?? "mesos", needed: neededControllers(flags.isolation ?? []) }
       : undefined,

@@ -18,7 +18,7 @@ import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { AgentOffer } from "./agent-offer";
-import { checkAgentVersion, checkFaultDomain, roleErrors } from "./cluster-checks";
+import { checkAgentVersion, checkFaultDomain, roleErrors, warnAboutOneSidedTls } from "./cluster-checks";
 import { checkClusterSubnets } from "./containers/cni-feature";
 import { MesosContainersProps } from "./containers/mesos-containers-props";
 import { chooseWorkDir } from "./daemon/work-dir";
@@ -264,7 +264,12 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
         zkUrl: masters.zkUrl,
         masterUrls: (masters._nodes?.fqdns ?? []).map((fqdn) => `${masters._scheme}://${fqdn}:${masters.port}`),
         security: masters._security,
-        hardware: spec && { cpus: spec.cpus, memory: spec.memory, workVolume: props.workDirVolume?.size ?? WORK_VOLUME },
+        hardware: spec && {
+          cpus: spec.cpus,
+          memory: spec.memory,
+          workVolume: props.workDirVolume?.size ?? WORK_VOLUME,
+          hasDefaultImage: spec.options.image === undefined,
+        },
       },
       { ...props, workDir: chooseWorkDir(this, this.nodes, "/var/lib/mesos-agent", props.workDir) },
     );
@@ -298,10 +303,11 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
         },
       ],
     });
-    model.features.flatMap(({ warnings = [] }) => warnings).forEach((warning) => Annotations.of(this).addWarning(warning));
+    model.warnings.forEach((warning) => Annotations.of(this).addWarning(warning));
     warnAboutDiscontinuedRepository(this, model.packages);
     this.node.addValidation({ validate: () => roleErrors(path, model.roles, masters._security) });
     checkFaultDomain(this, masters, props.flags?.domain !== undefined);
+    warnAboutOneSidedTls(this, masters, props.libprocess);
     masters._pools.add(this, this);
   }
 

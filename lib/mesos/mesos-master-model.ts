@@ -1,3 +1,4 @@
+import { ConfigurationError } from "../core/errors";
 import { checkPort } from "../core/ports";
 import { OperatingSystem } from "../machine/operating-system";
 import { MesosPackages } from "../packages/mesos-packages";
@@ -6,7 +7,7 @@ import { integer, literal, text } from "../settings/value-types";
 import { checkVoters, quorumOf } from "../zookeeper/quorum";
 import { masterAclsFeature } from "./acls/acls-feature";
 import { checkZkPath, DIRECTORY, MOUNT_POINT, WORK_DIR } from "./checks";
-import { mergeFeatureFlags, ResolvedDaemon, resolveDaemon } from "./daemon/daemon-feature";
+import { mergeFeatureFlags, resolveDaemon, ResolvedDaemon } from "./daemon/daemon-feature";
 import { MesosMasterFlags } from "./flags/master-flags";
 import type { MesosMastersProps } from "./mesos-masters";
 import { addModulesFlag, modulesFeature } from "./modules/load-modules";
@@ -54,6 +55,13 @@ export function resolveMasters(
   // A smaller quorum can lose the registry.
   const majority = quorumOf(fqdns.length);
   const { quorum = majority } = props;
+  if (fqdns.length === 2 && quorum !== majority) {
+    throw new ConfigurationError(path, {
+      what: "quorum must be 2 for two masters, so they tolerate no failure",
+      got: quorum,
+      fix: "remove quorum, and use 3 masters (1 for trials)",
+    });
+  }
   const quorums = integer({ min: majority, max: fqdns.length, example: majority });
   checkValue(path, { quorum }, literal({ ...quorums, description: `a majority of the masters, ${quorums.description}` }));
   checkValue(path, { cluster }, CLUSTER_NAME);

@@ -20,6 +20,7 @@ import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { AgentPoolRegistry } from "./agent-pool-registry";
 import { mastersErrors, registerZkPath } from "./cluster-checks";
 import { chooseWorkDir } from "./daemon/work-dir";
+import { LibprocessFlags } from "./flags/libprocess-flags";
 import { MesosMasterFlags } from "./flags/master-flags";
 import { ImportedMasters, MesosMastersAttributes } from "./imported-masters";
 import { MasterEndpoint, mastersApi } from "./master-endpoint";
@@ -71,6 +72,9 @@ export interface IMesosMasters extends IConstruct, IConnectable {
    * @internal
    */
   readonly _hasDomain?: boolean;
+
+  /** @internal */
+  readonly _libprocess?: LibprocessFlags;
 
   /** @internal */
   readonly _readiness?: ReadinessProbe;
@@ -218,6 +222,9 @@ export class MesosMasters extends Construct implements IMesosMasters {
   public readonly _hasDomain: boolean;
 
   /** @internal */
+  public readonly _libprocess: LibprocessFlags;
+
+  /** @internal */
   public readonly _scheme: string;
 
   /** @internal */
@@ -255,6 +262,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this.zkUrl = model.zkUrl;
     this.port = model.port;
     this.quorum = model.quorum;
+    this._libprocess = props.libprocess ?? {};
     this._hasDomain = props.flags?.domain !== undefined;
     this._scheme = props.tls !== undefined || props.libprocess?.sslEnabled === true ? "https" : "http";
     this.connections = componentConnections(this, this.nodes, "Mesos masters", props.securityGroupId);

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
+import { Annotations } from "../../core/terraform";
 import { registerUnique } from "../../network/unique-names";
 import { INodes } from "../../nodes/nodes";
 import { WORK_DIR } from "../checks";
@@ -21,6 +22,11 @@ export function chooseWorkDir(scope: Construct, nodes: INodes, alternative: stri
       got: given,
       fix: "remove it, or set a different directory",
     });
+  }
+  if (/^(\/var)?\/tmp\//.test(given)) {
+    Annotations.of(scope).addWarning(
+      `workDir ${given} is in a temporary directory, whose cleanup can delete the state of Mesos; use a directory such as ${WORK_DIR}`,
+    );
   }
   return given;
 }

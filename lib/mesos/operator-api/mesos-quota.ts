@@ -2,11 +2,13 @@ import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
+import { Annotations } from "../../core/terraform";
 import { asciiJson } from "../../machine/formats";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { literal } from "../../settings/value-types";
 import { isAtLeast } from "../flags/mesos-build";
 import { IMesosMasters } from "../mesos-masters";
+import { misspelledResources } from "../resources/resource-warnings";
 import { MasterApi } from "./master-api";
 
 /** Amounts of scalar resources, with up to three decimals. */
@@ -127,6 +129,9 @@ export class MesosQuota extends Construct {
         fix: "raise the limit, or lower the guarantee",
       });
     }
+    (["limits", "guarantees"] as const)
+      .flatMap((name) => misspelledResources(`${name}.others`, Object.keys(props[name]?.others ?? {})))
+      .forEach((warning) => Annotations.of(this).addWarning(warning));
     api.apply({
       kind: "quota",
       what: `quota of role ${role}`,

@@ -2,14 +2,15 @@ import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
-import { TerraformStack } from "../../core/terraform";
+import { Annotations, TerraformStack } from "../../core/terraform";
 import { checkUnique, checkValue, ValueType } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 import { isAtLeast } from "../flags/mesos-build";
 import { IMesosMasters } from "../mesos-masters";
-import { MesosResources } from "../resources/mesos-resources";
-import { label } from "../resources/resource-model";
+import { MesosResource, MesosResources } from "../resources/mesos-resources";
+import { label, Resource } from "../resources/resource-model";
 import { resourceJson } from "../resources/resource-parser";
+import { excessAmounts, misspelledResources } from "../resources/resource-warnings";
 import { agentNames } from "./agent-names";
 import { MasterApi } from "./master-api";
 
@@ -130,6 +131,8 @@ export class MesosReservation extends Construct {
       "IDs of volumes",
       volumes.map((volume) => volume.id),
     );
+    const disks = volumes.map(({ size }) => MesosResource.disk(size)._resource);
+    this.warnAboutResources(masters, agent, [...resources, ...disks]);
     const destroys = volumesOnRemoval === MesosVolumesOnRemoval.DESTROY;
     const common = { role, agent, principal, label: TerraformStack.of(this).node.id, destroys };
     api.apply({
@@ -160,6 +163,24 @@ export class MesosReservation extends Construct {
         ...(volumes.length > 0 ? [{ action: "create_volumes", name: role }] : []),
         ...(destroys ? [{ action: "destroy_volumes", name: principal }] : []),
       ],
+    });
+  }
+
+  /** A running agent can have more than its pool says, because it keeps its instance type until it is replaced. */
+  private warnAboutResources(masters: IMesosMasters, agent: string, resources: readonly Resource[]): void {
+    const warn = (warning: string) => Annotations.of(this).addWarning(warning);
+    misspelledResources(
+      "resources",
+      resources.map(({ name }) => name),
+    ).forEach(warn);
+    masters._pools.forEach(this, (_, { node, _nodes, _offer = {} }) => {
+      if (_nodes?.fqdns.includes(agent) === true) {
+        excessAmounts(resources, _offer).forEach(({ name, amount, limit }) =>
+          warn(
+            `the reservation needs ${name}:${amount}, but agents of ${node.path} offer at most ${name}:${limit}; reserve less, or use larger agents`,
+          ),
+        );
+      }
     });
   }
 }

@@ -150,7 +150,7 @@ export class MesosResource {
  *   MesosResource.ports([{ begin: 31000, end: 32000 }], { role: "develop" }),
  *   MesosResource.mountDisk("/mnt/ssd", Size.gibibytes(100), { role: "test" }),
  * ]);
- * MesosResources.parse("ports(develop):[31000-32000];ports(test):[41000-42000]");
+ * MesosResources.parse("ports(develop):[31000-32000];ports(test):[21000-22000]");
  * ```
  *
  * The agent detects the resources that you omit. `cpus` is the number of cores. `mem` is the memory minus 1 GB, or half of it below 2 GB.
