@@ -1,7 +1,9 @@
-import { readFileSync } from "fs";
+import { ConfigurationError } from "../core/errors";
+import { readBinaryFile, readTextFile } from "../core/user-file";
 import { SigningKey } from "../machine/machine-fragment";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
+import { armor, isBinaryPublicKey } from "./binary-key";
 
 const ARMORED_KEY = literal(
   text(
@@ -21,6 +23,7 @@ export class RepositoryKey {
    * @param armored the public key as ASCII-armored text, starting with `-----BEGIN PGP PUBLIC KEY BLOCK-----`
    */
   public static fromText(armored: string): RepositoryKey {
+    armored = armored.replace(/^\uFEFF/, "");
     checkValue("RepositoryKey", { key: armored }, ARMORED_KEY);
     // apt does not find the key in text with Windows line breaks.
     const lines = armored.replace(/\r\n/g, "\n");
@@ -30,10 +33,25 @@ export class RepositoryKey {
   /**
    * A key in a file on the computer that synthesizes the stack.
    *
-   * @param path path of a file with the public key as ASCII-armored text
+   * @param path path of a file with the public key: binary (.gpg), or ASCII-armored in UTF-8 or UTF-16
    */
   public static fromFile(path: string): RepositoryKey {
-    return RepositoryKey.fromText(readFileSync(path, "utf8"));
+    const bytes = readBinaryFile("RepositoryKey", path);
+    // Text around the key can have any encoding, so only UTF-16 is decoded strictly.
+    const isUtf16 = bytes.includes(Buffer.from("BEGIN PGP", "utf16le"));
+    const content = isBinaryPublicKey(bytes)
+      ? armor(bytes)
+      : isUtf16
+        ? readTextFile("RepositoryKey", path)
+        : new TextDecoder().decode(bytes);
+    if (!ARMORED_KEY.accepts(content)) {
+      // The file can be a secret key, so the error does not show it.
+      throw new ConfigurationError("RepositoryKey", {
+        what: `key must be a complete public OpenPGP key, armored or binary, but ${path} is something else`,
+        fix: "use the output of `gpg --export`",
+      });
+    }
+    return RepositoryKey.fromText(content);
   }
 
   /**

@@ -1,8 +1,9 @@
 import { writeFileSync } from "fs";
 import { join } from "path";
 import { RepositoryKey } from "../../lib/packages";
-import { KEY } from "../support/signing-key";
+import { armored, KEY } from "../support/signing-key";
 import { inFolder } from "../support/tools";
+import { ENCODINGS, savedFile } from "../support/user-files";
 
 test("ends the text of a key with a line break", () => {
   expect(RepositoryKey.fromText(KEY)._key).toEqual({ kind: "text", armored: KEY });
@@ -61,4 +62,28 @@ test.each([
   "",
 ])("rejects the URL %j", (url) => {
   expect(() => RepositoryKey.fromUrl(url)).toThrow(`[RepositoryKey] url must be an https URL, got ${JSON.stringify(url)}`);
+});
+
+const BINARY = Buffer.from(KEY.split("\n").slice(2, -3).join(""), "base64");
+const fromFile = (content: string | Buffer) => RepositoryKey.fromFile(savedFile("key", content))._key;
+
+test.each([...ENCODINGS, ["binary form", () => BINARY] as (typeof ENCODINGS)[0]])("reads a key in %s", (_, encode) => {
+  expect(fromFile(encode(KEY))).toEqual({ kind: "text", armored: KEY });
+});
+
+test("reads binary packets with all lengths of the new format", () => {
+  const bytes = Buffer.from([0xc6, 192, 8, ...Buffer.alloc(200), 0xcd, 1, 0, 0xc2, 255, 0, 0, 0, 1, 0]);
+  expect(fromFile(bytes)).toEqual({ kind: "text", armored: armored(bytes) });
+});
+
+test("reads a key after text in Latin-1", () => {
+  expect(fromFile(Buffer.from(`Müller\n${KEY}`, "latin1"))).toMatchObject({ armored: expect.stringContaining(KEY) });
+});
+
+test.each([
+  ["a truncated key", BINARY.subarray(0, -1)],
+  ["a binary secret key", Buffer.from([...BINARY, 0x94, 1, 0])],
+  ["an armored secret key", KEY.replace(/PUBLIC/g, "PRIVATE")],
+])("rejects a file with %s without showing it", (_, content) => {
+  expect(() => fromFile(content)).toThrow("is something else; use the output of `gpg --export`");
 });
