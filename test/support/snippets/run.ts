@@ -16,6 +16,7 @@ import {
 } from "../../../lib";
 import * as library from "../../../lib";
 import { newNetwork, newStack, Synthesized, warnings } from "../cluster";
+import { savedDirectory } from "../user-files";
 import { GIVEN, runnable } from "./compile";
 import { Snippet, takes } from "./snippets";
 
@@ -87,6 +88,8 @@ export function run(snippet: Snippet): string[] {
   const values = names.map((name) => given[name]);
   const outputs = mkdtempSync(join(tmpdir(), "snippet-"));
   process.env.CDKTF_OUTDIR = outputs;
+  const directory = process.cwd();
+  process.chdir(savedDirectory(snippet.files ?? {}));
   try {
     const exported: { run?: () => void } = {};
     new Function("require", "exports", "test", "expect", ...names, runnable(snippet))(
@@ -100,6 +103,7 @@ export function run(snippet: Snippet): string[] {
     Synthesized.of(given.stack);
     return warnings(given.stack);
   } finally {
+    process.chdir(directory);
     delete process.env.CDKTF_OUTDIR;
     rmSync(outputs, { recursive: true });
   }

@@ -9,6 +9,8 @@ export interface Snippet {
   readonly name: string;
   /** What stands there, with what the reader is to fill in filled in. */
   readonly code: string;
+  /** Files that it can read, by relative path: the code blocks of its page that have a `title="path"`. */
+  readonly files?: Readonly<Record<string, string>>;
 }
 
 /** The TypeScript of the README and of all pages in docs. */
@@ -19,9 +21,11 @@ export function snippets(): Snippet[] {
 
 function snippetsOf(file: string): Snippet[] {
   const text = readFileSync(join(ROOT, file), "utf8");
+  const titled = [...text.matchAll(/^```\w+ title="(.+)"\n([^]*?)^```$/gm)];
+  const files = Object.fromEntries(titled.map(([, path, content]) => [path, content]));
   return [...text.matchAll(/^```ts\n([^]*?)^```$/gm)].map(({ 1: code, index }) => {
     const heading = [...text.slice(0, index).matchAll(/^#+ (.*)$/gm)].at(-1)?.[1];
-    return { name: `${file}, ${heading}`, code: filledIn(code) };
+    return { name: `${file}, ${heading}`, code: filledIn(code), files };
   });
 }
 
