@@ -22,6 +22,7 @@ import { checkAgentVersion, checkFaultDomain, roleErrors, warnAboutOneSidedTls }
 import { checkClusterSubnets } from "./containers/cni-feature";
 import { MesosContainersProps } from "./containers/mesos-containers-props";
 import { chooseWorkDir } from "./daemon/work-dir";
+import { withFiles } from "./files/with-files";
 import { MesosAgentFlags } from "./flags/agent-flags";
 import { resolveAgents } from "./mesos-agent-model";
 import { mesosAgentRole } from "./mesos-agent-role";
@@ -248,7 +249,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
 
   public constructor(scope: Construct, id: string, props: MesosAgentPoolProps) {
     super(scope, id);
-    props = checkProperties(this, "MesosAgentPoolProps", props);
+    props = withFiles(this, "agent", checkProperties(this, "MesosAgentPoolProps", props));
     const { path } = this.node;
     const { masters } = props;
     this.masters = masters;

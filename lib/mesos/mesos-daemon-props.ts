@@ -31,12 +31,36 @@ export interface MesosDaemonProps {
   readonly acls?: MesosAcls;
 
   /**
+   * Path of a JSON file with ACLs in Mesos' format, on the computer that synthesizes the stack. An alternative to `acls`, with the same checks.
+   *
+   * @default - `acls`
+   */
+  readonly aclsFile?: string;
+
+  /**
    * Modules to load (flag `modules`). To use a module, name it in a flag such as `isolation`, `hooks`, or `authenticators`. Anonymous modules
    * run without a flag. Cannot be combined with the flag `modulesDir`.
    *
    * @default - only modules that other properties require
    */
   readonly modules?: MesosModule[];
+
+  /**
+   * Path of a JSON file with further modules in Mesos' format, on the computer that synthesizes the stack. The libraries must be on the machines.
+   *
+   * @default - only `modules`
+   */
+  readonly modulesFile?: string;
+
+  /**
+   * Paths of existing flags on the computer that synthesizes the stack: directories with one file for each flag, like /etc/mesos-master, or
+   * files of variables, like /etc/default/mesos-master.
+   *
+   * The flags apply unless you set their properties. Synthesis warns about each flag that it does not use, such as `ip` and `zk`.
+   *
+   * @default - only properties set flags
+   */
+  readonly flagFiles?: string[];
 
   /**
    * Directory of log files (`log_dir`, set by LOGS in /etc/default/mesos). Machines delete files after 30 days.

@@ -20,6 +20,7 @@ import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { AgentPoolRegistry } from "./agent-pool-registry";
 import { mastersErrors, registerZkPath } from "./cluster-checks";
 import { chooseWorkDir } from "./daemon/work-dir";
+import { withFiles } from "./files/with-files";
 import { LibprocessFlags } from "./flags/libprocess-flags";
 import { MesosMasterFlags } from "./flags/master-flags";
 import { ImportedMasters, MesosMastersAttributes } from "./imported-masters";
@@ -238,7 +239,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
 
   public constructor(scope: Construct, id: string, props: MesosMastersProps) {
     super(scope, id);
-    props = checkProperties(this, "MesosMastersProps", props);
+    props = withFiles(this, "master", checkProperties(this, "MesosMastersProps", props));
     const { path } = this.node;
     this.zooKeeper = props.zooKeeper;
     this.nodes = resolveNodes(this, props, props.network ?? props.zooKeeper.network);

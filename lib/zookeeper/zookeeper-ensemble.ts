@@ -16,6 +16,7 @@ import { warnAboutDiscontinuedRepository } from "../packages/package-repository"
 import { ZooKeeperPackages } from "../packages/zookeeper-packages";
 import { checkValue } from "../settings/check-value";
 import { text } from "../settings/value-types";
+import { withConfigFile } from "./config-file";
 import { quorumOf, warnAboutFewVoters } from "./quorum";
 import { QuorumAuthentication } from "./quorum-authentication";
 import { ServerSettings } from "./server-settings";
@@ -67,6 +68,14 @@ export interface ZooKeeperEnsembleProps extends OwnMachinesProps, ServerSettings
    * @default - the network of `nodes`
    */
   readonly network?: IClusterNetwork;
+
+  /**
+   * Path of an existing `zoo.cfg` on the computer that synthesizes the stack. Its settings apply unless you set their properties. Synthesis
+   * warns about each line that it does not use, such as `server.1` and `dataDir`.
+   *
+   * @default - only properties configure the members
+   */
+  readonly configFile?: string;
 
   /**
    * `myid` of each member, from 1 to 255, in the order of the members. Never change the ID of a member.
@@ -191,7 +200,7 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
 
   public constructor(scope: Construct, id: string, props: ZooKeeperEnsembleProps) {
     super(scope, id);
-    props = checkProperties(this, "ZooKeeperEnsembleProps", props);
+    props = withConfigFile(this, checkProperties(this, "ZooKeeperEnsembleProps", props));
     const { path } = this.node;
     const nodes = resolveNodes(this, props, props.network);
     const { operatingSystem, _networkContext: networkContext } = nodes;

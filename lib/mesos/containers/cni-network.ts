@@ -1,6 +1,9 @@
 import { ConfigurationError } from "../../core/errors";
+import { readJsonFile } from "../../core/user-file";
 import { checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
+import { cniConfigFromJson } from "../files/cni-file";
+import { listOf, withKnownKeys } from "../files/file-source";
 import { bridgeConfig, CniBridgeProps } from "./cni-bridge";
 import { bridgeOf, checkCniConfig, CniConfig, PORT_MAPPER } from "./cni-config";
 
@@ -86,6 +89,26 @@ export class CniNetwork {
   // eslint-disable-next-line @typescript-eslint/no-explicit-any
   public static of(name: string, config: Record<string, any>): CniNetwork {
     return new CniNetwork(name, checkCniConfig(`CniNetwork ${name}`, config));
+  }
+
+  /**
+   * A network from an existing configuration file, with the checks of `CniNetwork.of` and `CniNetwork.portMapper`.
+   *
+   * @param file path of a JSON file on the computer that synthesizes the stack
+   */
+  public static fromFile(file: string): CniNetwork {
+    const path = `CniNetwork: ${file}`;
+    const { name, ...config } = cniConfigFromJson(path, readJsonFile("CniNetwork", file));
+    if (config.type !== PORT_MAPPER) {
+      return new CniNetwork(name as string, checkCniConfig(path, config));
+    }
+    const { delegate, chain, excludeDevices, type: _type, ...others } = config;
+    // The port mapper gives its delegate the network's name.
+    const { name: _name, ...inner } = withKnownKeys(path, "delegate", delegate, ["type"]);
+    const network = new CniNetwork(name as string, checkCniConfig(path, inner));
+    checkCniConfig(path, { ...others, type: inner.type });
+    const mapper = CniNetwork.portMapper(network, { chain, excludeDevices: listOf(excludeDevices) } as CniPortMapperProps);
+    return new CniNetwork(network.name, { ...mapper._config, ...others });
   }
 
   /** Name of the network, which tasks select it by. */

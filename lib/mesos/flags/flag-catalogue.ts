@@ -70,6 +70,12 @@ export function findFlag(path: string, scope: FlagScope, property: string): Sett
   return generic.findFlag(mesosFlags(path), namesIn(path, scope), property);
 }
 
+/** The flag with a name in any spelling, including former names. */
+export function flagNamed(scope: FlagScope, name: string): MesosFlag | undefined {
+  const names = namesIn("", scope);
+  return names.flags.find((flag) => generic.isNamed(names, flag, name));
+}
+
 function namesIn(path: string, scope: FlagScope): generic.FlagNames<MesosFlag> {
   return {
     flags: flagsOf(scope),

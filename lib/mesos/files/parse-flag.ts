@@ -1,0 +1,93 @@
+import { Duration } from "../../core/duration";
+import { ConfigurationError } from "../../core/errors";
+import { Size } from "../../core/size";
+import { parseJson } from "../../core/user-file";
+import { checkUnique } from "../../settings/check-value";
+import { MesosFlag } from "../flags/flag-catalogue";
+import { MesosResources } from "../resources/mesos-resources";
+import { FileSource, unquoted } from "./file-source";
+import { aclsFromJson, modulesFromJson, resourcesFromJson } from "./json-messages";
+
+const MILLISECONDS = {
+  ns: 1e-6,
+  us: 1e-3,
+  ms: 1,
+  secs: 1000,
+  mins: 60_000,
+  hrs: 3_600_000,
+  days: 86_400_000,
+  weeks: 604_800_000,
+};
+const BYTES = { B: 1, KB: 1024, MB: 1024 ** 2, GB: 1024 ** 3, TB: 1024 ** 4 };
+
+/** Converts the text of a flag to the type of its property. */
+export function parseFlag(source: FileSource, { name, type, separator = "," }: MesosFlag, text: string): unknown {
+  const { path } = source;
+  const isText = (type === "string" || type === "path") && name !== "resources" && name !== "attributes";
+  if ((!isText && text.startsWith("file://")) || (type === "json" && text.startsWith("/"))) {
+    const other = name === "acls" || name === "modules" ? `, or remove the flag and set ${name}File` : "";
+    throw new ConfigurationError(path, {
+      what: `${name} must not refer to a file on the machines`,
+      got: text,
+      fix: `replace it with the file's content${other}`,
+    });
+  }
+  const json = () => parseJson(path, name, text);
+  switch (name) {
+    case "acls":
+      return aclsFromJson(source, json());
+    case "modules":
+      return modulesFromJson(source, json());
+    case "resources":
+      return text.startsWith("[") ? resourcesFromJson(source, json()) : MesosResources.parse(text);
+    case "attributes":
+      return parseAttributes(path, text);
+  }
+  switch (type) {
+    case "bool":
+      return ["", "0", "1"].includes(text) ? text !== "0" : unquoted(text);
+    case "int":
+    case "double":
+      return unquoted(text);
+    case "duration":
+      return Duration.milliseconds(parseAmount(path, name, text, MILLISECONDS));
+    case "bytes":
+      return Size.bytes(parseAmount(path, name, text, BYTES));
+    case "list":
+      return split(text, separator);
+    case "json":
+      return json();
+    default:
+      return text;
+  }
+}
+
+function parseAmount(path: string, name: string, text: string, units: Readonly<Record<string, number>>): number {
+  const [, amount, given] = /^(\d*\.?\d+) *([a-z]+)$/.exec(text.toLowerCase()) ?? [];
+  const unit = Object.keys(units).find((each) => each.toLowerCase() === given);
+  if (unit === undefined) {
+    throw new ConfigurationError(path, {
+      what: `${name} must be a number with a unit`,
+      got: text,
+      fix: `use one of ${Object.keys(units).join(", ")}`,
+    });
+  }
+  return Number(amount) * units[unit];
+}
+
+function parseAttributes(path: string, text: string): Record<string, string> {
+  const pairs = split(text, /[;\n]/).map((item) => item.split(/\s*:\s*(.*)/));
+  checkUnique(
+    path,
+    "names of attributes",
+    pairs.map(([name]) => name),
+  );
+  return Object.fromEntries(pairs.map(([name, value = ""]) => [name, value]));
+}
+
+function split(text: string, separator: string | RegExp): string[] {
+  return text
+    .split(separator)
+    .map((item) => item.trim())
+    .filter((item) => item !== "");
+}

@@ -1,0 +1,74 @@
+import { Construct } from "constructs";
+import { Duration } from "../core/duration";
+import { ConfigurationError } from "../core/errors";
+import { Annotations } from "../core/terraform";
+import { readTextFile } from "../core/user-file";
+import { toBaseUnit } from "../settings/amounts";
+import { checkValue } from "../settings/check-value";
+import { text } from "../settings/value-types";
+import catalogue from "./catalogue.json";
+import type { ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
+
+interface Setting {
+  readonly name: string;
+  readonly property: string;
+  readonly type: string;
+  readonly unit?: string;
+}
+
+const SETTINGS: readonly Setting[] = [
+  ...catalogue,
+  { name: "clientPort", property: "clientPort", type: "int" },
+  { name: "4lw.commands.whitelist", property: "fourLetterWordWhitelist", type: "list" },
+];
+
+/** Why other keys are not used. */
+const REASONS: ReadonlyArray<readonly [RegExp, string]> = [
+  [/^(server\.|group\.|weight\.|dynamicConfigFile$)/i, "`size` or `nodes`, and `myIds` define the members"],
+  [/^data(Log)?Dir$/i, "the data is on `dataVolume`"],
+  [/^quorum\.auth\./i, "`quorumAuthentication` configures authentication"],
+];
+
+/** A line of Java properties that is not a comment, with its continuation lines. */
+const ENTRY = /^[^\S\n]*([^\s#!][^\s=:]*)[ \t]*[=:]?((?:\\[^]|.)*)/gm;
+
+/** Converts `configFile` to typed properties, so its values go through the same checks. */
+export function withConfigFile(scope: Construct, props: ZooKeeperEnsembleProps): ZooKeeperEnsembleProps {
+  const { configFile } = props;
+  if (configFile === undefined) {
+    return props;
+  }
+  const content = readTextFile(scope.node.path, configFile);
+  const values: Record<string, unknown> = {};
+  for (const { 1: key, 2: given, index } of content.matchAll(ENTRY)) {
+    const where = `${configFile}, line ${content.slice(0, index).split("\n").length}`;
+    const path = `${scope.node.path}: ${where}`;
+    const warn = (reason: string) =>
+      Annotations.of(scope).addWarning(`${where}: ${key} is not used, because ${reason}; remove the line`);
+    const setting = SETTINGS.find(({ name }) => name.toLowerCase() === key.toLowerCase());
+    if (setting === undefined) {
+      warn(REASONS.find(([keys]) => keys.test(key))?.[1] ?? "the library has no such setting");
+    } else if (props[setting.property as keyof typeof props] !== undefined) {
+      warn(`the property ${setting.property} is set`);
+    } else {
+      const value = parseValue(path, setting, given);
+      if (String(values[setting.property] ?? value) !== String(value)) {
+        throw new ConfigurationError(path, { what: `${key} is repeated with a different value`, fix: "remove one of the lines" });
+      }
+      values[setting.property] = value;
+    }
+  }
+  return { ...props, ...values };
+}
+
+function parseValue(path: string, { name, type, unit }: Setting, given: string): unknown {
+  const value = given
+    .replace(/\\\n[ \t]*|\s#.*/g, "")
+    .trim()
+    .replace(/^(["'])(.*)\1$/, "$2");
+  if (type === "list") {
+    return value.match(/[^\s,]+/g) ?? [];
+  }
+  checkValue(path, { [name]: value }, text(/^\d+$/, "a whole number without a unit", "2000"));
+  return unit === undefined ? Number(value) : Duration.milliseconds(toBaseUnit(`${value}${unit}`));
+}
