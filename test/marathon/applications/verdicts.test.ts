@@ -1,78 +1,30 @@
-import { existsSync, readFileSync } from "node:fs";
-import { join } from "node:path";
-import Ajv2020 from "ajv/dist/2020";
 import { describeUnless } from "../../support/describe-unless";
 import { MarathonSettings } from "../../support/marathon/app-definition";
-import { brokenRules } from "../../support/marathon/app-rules";
-import { appSchema } from "../../support/marathon/app-schema";
-import { Definition } from "../../support/marathon/normalized-app";
+import { StubMarathon } from "../../support/marathon/stub-marathon";
+import { MISSING_VERDICTS, readVerdicts, RecordedRequest } from "../../support/verdicts";
 
-/** Requests that a real Marathon 1.11 got, with its answers. */
-const VERDICTS = join(__dirname, "../../../../shared/facts/verdicts/marathon-verdicts.json");
-
-interface Verdict {
-  readonly id: string;
-  readonly request: { readonly method: string; readonly path: string; readonly body: unknown };
-  readonly options?: readonly string[];
-  readonly status: number;
-  readonly message: string;
-}
-
-const app = { cmd: "sleep 1000", cpus: 0.1, mem: 32 };
-const volume = { containerPath: "data", mode: "RW", persistent: { size: 100 } };
-const external = { containerPath: "/data", mode: "RW", external: { name: "v8", provider: "dvdi", options: {} } };
-
-/** Applications that Marathon already had, by the request that it refused for them. */
-const EXISTING: Readonly<Record<string, Definition>> = {
-  "id-at-path-of-group": { ...app, id: "/idg/web" },
-  "id-below-an-app": { ...app, id: "/idb" },
-  "dep-circle": { ...app, id: "/depc/b", dependencies: ["/depc/a"] },
-  "vol-external-name-used-twice": { ...app, id: "/vol-first", container: { type: "MESOS", volumes: [external] } },
-  ...Object.fromEntries(
-    ["cpus", "size", "removed", "ports"].map((change) => [
-      `vol-change-${change}`,
-      { ...app, id: `/vol-ch-${change}`, container: { type: "MESOS", volumes: [volume] } },
-    ]),
-  ),
-};
-
-/** Conflicts with what is there are answers of the API, and no errors of a definition. */
-const CONFLICT = 409;
-
-describeUnless(existsSync(VERDICTS) ? [] : [VERDICTS], "the rules of the test's Marathon", () => {
-  const verdicts = (JSON.parse(readFileSync(VERDICTS, "utf8")) as Verdict[]).filter(
-    ({ request: { path, body }, status }) => path.startsWith("/v2/apps") && isDefinition(body) && status !== CONFLICT,
-  );
-  const fitsSchema = new Ajv2020({ strict: false }).compile(appSchema("1.11.24"));
-
-  const definitionOf = ({ request: { path, body } }: Verdict): Definition => {
-    const id = path.replace(/^\/v2\/apps/, "");
-    return { ...(body as Definition), ...(id === "" ? {} : { id }) };
-  };
-  const brokenBy = (verdict: Verdict) => {
-    const existing = verdict.id in EXISTING ? [EXISTING[verdict.id]] : [];
-    return brokenRules(definitionOf(verdict), settingsOf(verdict.options ?? []), existing);
-  };
-  const accepted = verdicts.filter(({ status }) => status < 400);
-  const refused = verdicts.filter((verdict) => !accepted.includes(verdict));
-
-  test("know hundreds of requests", () => {
-    expect(Math.min(accepted.length, refused.length)).toBeGreaterThan(200);
-  });
-
-  test("refuse every application that Marathon refuses", () => {
-    const missed = refused.filter((verdict) => fitsSchema(definitionOf(verdict)) && brokenBy(verdict).length === 0);
-    expect(missed.map(({ id, message }) => `${id}: ${message}`)).toEqual([]);
-  });
-
-  test("accept every application that Marathon accepts", () => {
-    const wrong = accepted.flatMap((verdict) => brokenBy(verdict).map((rule) => `${verdict.id}: ${rule}`));
-    expect(wrong).toEqual([]);
+describeUnless(MISSING_VERDICTS, "the stand-in for Marathon", () => {
+  test("returns the status of the real Marathon for every recorded request", () => {
+    const verdicts = readVerdicts("marathon-verdicts", "library-lets-through");
+    const mismatches = verdicts.flatMap(({ id, options = [], given = [], request, status, message }) => {
+      const marathon = new StubMarathon("1.11.24", undefined, settingsOf(options));
+      given.forEach((earlier) => send(marathon, earlier));
+      const reply = send(marathon, request);
+      return reply[0] === status ? [] : [`${id}: expected ${status} ${message}, got ${JSON.stringify(reply)}`];
+    });
+    expect(mismatches).toEqual([]);
+    expect(verdicts.length).toBeGreaterThanOrEqual(567);
   });
 });
 
-function isDefinition(body: unknown): boolean {
-  return typeof body === "object" && body !== null && !Array.isArray(body);
+test.each(["/web/restart", "/web/tasks", "/web/versions", "/web/tasks/a"])("the stand-in has no route to create %s", (id) => {
+  const [status] = send(new StubMarathon("1.11.24"), { method: "PUT", path: `/v2/apps${id}`, body: { cmd: "serve" } });
+  expect(status).toBe(405);
+});
+
+/** Uses force, because deployments of the stand-in finish only while a client polls. */
+function send(marathon: StubMarathon, request: RecordedRequest) {
+  return marathon.reply({ ...request, path: request.path.split("?")[0], query: new URLSearchParams("force=true") });
 }
 
 function settingsOf(options: readonly string[]): MarathonSettings {

@@ -28,9 +28,9 @@ export function brokenRules(definition: Definition, marathon: MarathonSettings, 
   return rules.filter(([, isBroken]) => isBroken).map(([message]) => message);
 }
 
-const isIn = (id: string, group: string) => id === group || id.startsWith(`${group}/`);
+export const isIn = (id: string, group: string) => id === group || id.startsWith(`${group}/`);
 
-function idRules({ id, dependencies = [] }: App, others: readonly App[]): Rule[] {
+export function idRules({ id, dependencies = [] }: App, others: readonly App[]): Rule[] {
   const part = /^(([a-z0-9]|[a-z0-9][a-z0-9-]*[a-z0-9])\.)*([a-z0-9]|[a-z0-9][a-z0-9-]*[a-z0-9]|\.|\.\.)$/;
   const fits = (path: string) => path.split("/").every((name) => name === "" || part.test(name));
   const graph = new Map(others.map((other) => [other.id, other.dependencies ?? []])).set(id, dependencies);

@@ -215,10 +215,10 @@ function choice(...values: readonly string[]): object {
   return { enum: values };
 }
 
-function list(items: object): object {
+export function list(items: object): object {
   return { type: "array", items };
 }
 
-function record(required: readonly string[], properties: object): object {
+export function record(required: readonly string[], properties: object): object {
   return { type: "object", required, properties, additionalProperties: false };
 }

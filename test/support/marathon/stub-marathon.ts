@@ -1,14 +1,16 @@
 import { createServer, IncomingMessage, Server, ServerResponse } from "http";
 import { createServer as createTlsServer } from "https";
 import { AddressInfo } from "net";
-import Ajv2020, { ValidateFunction } from "ajv/dist/2020";
 import lt from "semver/functions/lt";
 import satisfies from "semver/functions/satisfies";
 import { Certificate } from "../certificate";
+import { isObject, refusal, Reply, schemaErrors } from "../tolerant-json";
 import { MarathonSettings } from "./app-definition";
-import { brokenRules } from "./app-rules";
+import { isIn } from "./app-rules";
 import { appSchema, groupSchema } from "./app-schema";
 import { Definition, normalized } from "./normalized-app";
+import { normalizedPod, podInstance, podSchema } from "./pods";
+import { Content, contentErrors, Kind, readRequest } from "./read-request";
 
 /** A request that Marathon got. */
 export interface Asked {
@@ -38,17 +40,7 @@ interface StubApp {
 /** What a stub answers before anything else is looked at; nothing lets it go on. */
 export type Hook = (asked: Asked, request: IncomingMessage, response: ServerResponse) => boolean | undefined;
 
-type Validators = Readonly<Record<"app" | "group", ValidateFunction>>;
-
-const validators = new Map<string, Validators>();
-
-/** Compiled once for each version, because this takes longer than most tests. */
-function validatorsOf(version: string): Validators {
-  const compile = (schema: object) => new Ajv2020({ strict: false, allErrors: true }).compile(schema);
-  const found = validators.get(version) ?? { app: compile(appSchema(version)), group: compile(groupSchema(version)) };
-  validators.set(version, found);
-  return found;
-}
+const SCHEMAS = { apps: appSchema, groups: groupSchema, pods: podSchema };
 
 const DEFAULT_SETTINGS: MarathonSettings = { features: ["external_volumes", "gpu_resources", "secrets"], role: "*" };
 
@@ -56,11 +48,12 @@ const DEFAULT_SETTINGS: MarathonSettings = { features: ["external_volumes", "gpu
 const HAS_RULES = ">=1.9.0";
 
 /**
- * A Marathon as far as its API goes: applications with the defaults that it fills in, deployments that take some looks, locks, and errors.
- * Every request must fit the documentation of its version.
+ * Simulates the API of Marathon: applications, groups, and pods with their defaults, deployments that take several polls, locks, and errors.
+ * It responds as the real service does, and records undocumented requests in `violations`.
  */
 export class StubMarathon {
   public readonly apps = new Map<string, StubApp>();
+  public readonly pods = new Map<string, StubApp>();
   public readonly asked: Asked[] = [];
   /** What does not fit the documentation. */
   public readonly violations: string[] = [];
@@ -77,7 +70,6 @@ export class StubMarathon {
   });
   /** What each group depends on. */
   public readonly groups = new Map<string, readonly string[]>();
-  private readonly validate: Validators;
   private readonly server: Server;
   private count = 0;
 
@@ -86,7 +78,6 @@ export class StubMarathon {
     tls?: Certificate,
     private readonly settings: MarathonSettings = DEFAULT_SETTINGS,
   ) {
-    this.validate = validatorsOf(version);
     const answer = (request: IncomingMessage, response: ServerResponse) => this.answer(request, response);
     this.server =
       tls === undefined ? createServer(answer) : createTlsServer({ cert: tls.certificate, key: tls.privateKey }, answer);
@@ -129,42 +120,90 @@ export class StubMarathon {
       if (this.hook?.(asked, request, response) === true) {
         return;
       }
-      const [status, body] = this.reply(asked);
-      response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(body));
+      const [status, body, headers] = this.reply(asked);
+      response.writeHead(status, { "content-type": "application/json", ...headers }).end(JSON.stringify(body));
     });
   }
 
-  private reply(asked: Asked): readonly [number, unknown] {
-    const { method, path } = asked;
-    const [, kind, id] = /^\/v2\/(apps|groups)(\/.+)$/.exec(path) ?? [];
+  /** Handles a request without HTTP. */
+  public reply(asked: Asked): Reply {
+    const { method, path, query } = asked;
+    const [, name, id = "", status] = /^\/v2\/(apps|groups|pods)(\/.+?)?(::status)?$/.exec(path) ?? [];
+    const kind = name as Kind | undefined;
     if (method === "GET" && path === "/v2/deployments") {
       return [200, this.running()];
     }
     if (method === "GET" && path === "/v2/queue") {
       return [200, { queue: this.queue }];
     }
-    if (id === undefined || !["GET", "PUT", "DELETE"].includes(method)) {
+    if (kind === undefined || (kind === "pods" && lt(this.version, "1.4.0"))) {
       this.violations.push(`${method} ${path} is no endpoint`);
       return [404, { message: `no ${path}` }];
     }
-    const isThere = kind === "apps" ? this.apps.has(id) : this.groups.has(id);
-    if (method !== "PUT" && !isThere) {
+    const reserved = this.reservedRoute(kind, id, method);
+    if (reserved !== undefined) {
+      return reserved;
+    }
+    if (["GET", "DELETE"].includes(method) && !this[kind].has(id)) {
       return [404, { message: `${kind} '${id}' does not exist` }];
     }
-    if (method === "GET") {
-      return [200, kind === "apps" ? { app: this.shown(id) } : this.shownGroup(id)];
+    if (method !== "GET") {
+      return this.change(kind, id, asked);
     }
-    return this.change(kind as "apps" | "groups", id, asked);
+    if (kind === "pods") {
+      return [200, status === undefined ? this.podStatus(id).spec : this.podStatus(id)];
+    }
+    const embed = query.getAll("embed");
+    return [
+      200,
+      kind === "apps"
+        ? { app: this.shown(id, embed.includes("app.tasks")) }
+        : this.shownGroup(id, embed.includes("group.apps.tasks")),
+    ];
   }
 
-  private shown(id: string): Definition {
-    const app = this.apps.get(id) as StubApp;
-    const full = normalized(app.definition, this.version);
-    app.looks += 1;
-    const { running, healthy, done, isListed = true } = this.progress(full, app.looks);
-    if (done) {
+  /** Handles paths that Marathon routes to a part of the parent, such as its tasks. */
+  private reservedRoute(kind: Kind, id: string, method: string): Reply | undefined {
+    const routes = kind === "apps" ? /^(.+)\/(restart$|(?:tasks|versions)(?=\/|$))/ : /^(.*)\/(apps$|versions(?=\/|$))/;
+    const [, parent, part] = routes.exec(id) ?? [];
+    if (part === undefined || kind === "pods" || (kind === "groups" && method !== "GET")) {
+      return undefined;
+    }
+    if (method === "PUT" || (method === "GET" && part === "restart")) {
+      return [405, { message: "Method Not Allowed" }];
+    }
+    return part === "apps" || parent === "" || this[kind].has(parent)
+      ? [200, kind === "apps" ? { [part]: [] } : []]
+      : [404, { message: `'${parent}' does not exist` }];
+  }
+
+  /** Advances a deployment by one poll. */
+  private advance(app: StubApp, definition: Definition): Progress & { readonly hosts: string[] } {
+    const progress = this.progress(definition, ++app.looks);
+    if (progress.done) {
       app.deployment = undefined;
     }
+    return {
+      ...progress,
+      hosts: Array.from({ length: progress.running }, (_, index) => `agent-${String(index + 1).padStart(4, "0")}`),
+    };
+  }
+
+  private podStatus(id: string): Definition {
+    const pod = this.pods.get(id) as StubApp;
+    const spec = normalizedPod(pod.definition, this.version);
+    const { hosts, healthy } = this.advance(pod, { ...spec, instances: (spec.scaling as Definition).instances });
+    const instances = hosts.map((host, index) => podInstance(spec, host, index < healthy));
+    return { id, spec, instances, terminationHistory: this.lastTaskFailure === undefined ? [] : [this.lastTaskFailure] };
+  }
+
+  private shown(id: string, withTasks: boolean): Definition {
+    const app = this.apps.get(id) as StubApp;
+    const full = normalized(app.definition, this.version);
+    const { running, healthy, hosts, isListed = true } = this.advance(app, full);
+    const ports = ((full.portDefinitions ?? (full.container as Definition | undefined)?.portMappings ?? []) as unknown[]).map(
+      (_, index) => 31_000 + index,
+    );
     return {
       ...full,
       version: `2020-01-01T00:00:00.${String(app.version).padStart(3, "0")}Z`,
@@ -172,89 +211,76 @@ export class StubMarathon {
       tasksRunning: running,
       tasksHealthy: (full.healthChecks as unknown[] | undefined)?.length ? healthy : 0,
       tasksUnhealthy: 0,
+      tasks: withTasks ? hosts.map((host) => ({ host, ports, state: "TASK_RUNNING" })) : undefined,
       deployments: app.deployment === undefined || !isListed ? [] : [{ id: app.deployment }],
-      ...(this.lastTaskFailure === undefined ? {} : { lastTaskFailure: this.lastTaskFailure }),
+      lastTaskFailure: this.lastTaskFailure,
     };
   }
 
-  private shownGroup(id: string): Definition {
-    const in_ = (ids: Iterable<string>) => [...ids].filter((one) => one.slice(0, one.lastIndexOf("/")) === id).reverse();
+  private shownGroup(id: string, withTasks: boolean): Definition {
+    const children = (ids: Iterable<string>) => [...ids].filter((one) => one.slice(0, one.lastIndexOf("/")) === id).reverse();
     return {
       id,
       version: "2020-01-01T00:00:00.000Z",
       dependencies: [...(this.groups.get(id) ?? [])].reverse(),
-      apps: in_(this.apps.keys()).map((one) => this.shown(one)),
-      groups: in_(this.groups.keys()).map((one) => this.shownGroup(one)),
+      apps: children(this.apps.keys()).map((one) => this.shown(one, withTasks)),
+      groups: children(this.groups.keys()).map((one) => this.shownGroup(one, withTasks)),
     };
   }
 
-  private change(kind: "apps" | "groups", id: string, { method, query, body = {} }: Asked): readonly [number, unknown] {
+  private change(kind: Kind, pathId: string, asked: Asked): Reply {
+    const { method, query, body = {} } = asked;
     const merges = lt(this.version, "1.4.0");
-    this.checkQuery(query, method === "PUT" && kind === "apps" && !merges ? ["force", "partialUpdate"] : ["force"]);
-    const validate = this.validate[kind === "apps" ? "app" : "group"];
-    if (method === "PUT" && !validate({ ...body, id })) {
-      const errors = (validate.errors ?? []).map(({ instancePath, message, params }) =>
-        [instancePath, message, JSON.stringify(params)].join(" "),
-      );
-      this.violations.push(...errors);
-      return [422, { message: "Object is not valid", details: errors }];
+    const updatesApp = method === "PUT" && kind === "apps";
+    this.checkQuery(query, updatesApp && !merges ? ["force", "partialUpdate"] : ["force"]);
+    if (method === "DELETE") {
+      return this.deploy(kind, pathId, asked, { apps: [], groups: [], pods: [], errors: [] });
     }
-    const broken = method === "PUT" ? this.brokenRules(kind === "apps" ? [{ ...body, id }] : appsOf(body)) : [];
-    if (broken.length > 0) {
-      return [422, { message: "Object is not valid", details: broken }];
+    if (updatesApp && Array.isArray(body)) {
+      return body.map((app) => this.change(kind, "", { ...asked, body: app })).find(([status]) => status >= 400) ?? [200, {}];
     }
+    if (!isObject(body)) {
+      return [typeof body === "string" ? 400 : 422, { message: "Invalid JSON" }];
+    }
+    const sent = { ...body, id: pathId || body.id };
+    this.violations.push(...schemaErrors(sent, SCHEMAS[kind](this.version)));
+    const isPartial = updatesApp && (merges || query.get("partialUpdate") !== "false");
+    const content = readRequest(kind, { ...(isPartial ? this.apps.get(pathId)?.definition : {}), ...sent }, this.version);
+    if (content.errors.length > 0) {
+      return refusal(content.errors);
+    }
+    const id = content[kind][0].id as string;
+    if (method === "POST" && (this[kind].has(id) || this.apps.has(id))) {
+      return [409, { message: `${id} already exists.` }];
+    }
+    const existing = [...this.apps.values()].map(({ definition }) => definition);
+    const errors = satisfies(this.version, HAS_RULES) ? contentErrors(content, this.settings, existing) : [];
+    return errors.length > 0 ? refusal(errors) : this.deploy(kind, id, asked, content);
+  }
+
+  /** Replaces an application, a group, or a pod. Unchanged applications of a group keep running. */
+  private deploy(kind: Kind, id: string, { method, query }: Asked, content: Content): Reply {
     const lock = this.lockOf(id);
     if (lock !== undefined && query.get("force") !== "true") {
       return [409, { message: "App is locked by one or more deployments.", deployments: [{ id: lock }] }];
     }
     const deployment = `deployment-${++this.count}`;
-    const isNew = kind === "apps" && !this.apps.has(id);
+    const status = method === "POST" || (kind === "apps" && !this.apps.has(id)) ? 201 : 200;
     if (method === "DELETE") {
       this.deployments.push({ id: deployment, affectedApps: [id], looks: 3 });
     }
-    if (kind === "groups") {
-      this.replaceGroup(id, method === "DELETE" ? undefined : body, deployment);
-    } else if (method === "DELETE") {
-      this.apps.delete(id);
-    } else {
-      const isPartial = merges || query.get("partialUpdate") !== "false";
-      this.start({ ...(isPartial ? this.apps.get(id)?.definition : {}), ...body, id }, deployment);
+    const services = kind === "pods" ? this.pods : this.apps;
+    const before = new Map(services);
+    [services, this.groups].forEach((all) => [...all.keys()].filter((one) => isIn(one, id)).forEach((one) => all.delete(one)));
+    content.groups.forEach((group) => this.groups.set(group.id as string, group.dependencies as string[]));
+    for (const definition of [...content.apps, ...content.pods]) {
+      const old = kind === "groups" ? before.get(definition.id as string) : undefined;
+      const isSame = old !== undefined && JSON.stringify(old.definition) === JSON.stringify(definition);
+      services.set(definition.id as string, isSame ? old : { definition, version: this.count, looks: 0, deployment });
     }
-    return [isNew ? 201 : 200, { version: "2020-01-01T00:00:00.000Z", deploymentId: deployment }];
-  }
-
-  private brokenRules(changed: readonly Definition[]): string[] {
-    const ids = changed.map(({ id }) => id);
-    const others = [...this.apps.values()].map(({ definition }) => definition).filter(({ id }) => !ids.includes(id));
-    return satisfies(this.version, HAS_RULES)
-      ? changed.flatMap((app) => brokenRules(app, this.settings, [...others, ...changed.filter((other) => other !== app)]))
-      : [];
-  }
-
-  private start(definition: Definition, deployment: string): void {
-    this.apps.set(definition.id as string, { definition, version: this.count, looks: 0, deployment });
-  }
-
-  /** A group holds what it was given and nothing else; applications that are the same are left alone. */
-  private replaceGroup(id: string, group: Definition | undefined, deployment: string): void {
-    const isIn = (one: string) => one === id || one.startsWith(`${id}/`);
-    const before = new Map(this.apps);
-    [this.apps, this.groups].forEach((all) => [...all.keys()].filter(isIn).forEach((one) => all.delete(one)));
-    const add = (node: Definition) => {
-      this.groups.set(node.id as string, node.dependencies as string[]);
-      (node.apps as Definition[]).forEach((app) => {
-        const was = before.get(app.id as string);
-        if (was !== undefined && JSON.stringify(was.definition) === JSON.stringify(app)) {
-          this.apps.set(app.id as string, was);
-        } else {
-          this.start(app, deployment);
-        }
-      });
-      (node.groups as Definition[]).forEach(add);
-    };
-    if (group !== undefined) {
-      add(group);
-    }
+    return kind === "pods"
+      ? [method === "DELETE" ? 202 : status, content.pods[0], { "Marathon-Deployment-Id": deployment }]
+      : [status, { version: "2020-01-01T00:00:00.000Z", deploymentId: deployment }];
   }
 
   /** Deleting forces by default, and putting merges by default: both must be said. */
@@ -266,21 +292,17 @@ export class StubMarathon {
   }
 
   private lockOf(id: string): string | undefined {
-    const isIn = (one: string) => one === id || one.startsWith(`${id}/`);
-    const own = [...this.apps].find(([app, { deployment }]) => isIn(app) && deployment !== undefined)?.[1].deployment;
-    return own ?? this.deployments.find(({ affectedApps }) => affectedApps.some(isIn))?.id;
+    const own = [...this.apps, ...this.pods].find(([app, { deployment }]) => isIn(app, id) && deployment !== undefined)?.[1]
+      .deployment;
+    return own ?? this.deployments.find(({ affectedApps }) => affectedApps.some((app) => isIn(app, id)))?.id;
   }
 
   private running(): object[] {
     this.deployments.forEach((deployment) => (deployment.looks -= 1));
     this.deployments.splice(0, this.deployments.length, ...this.deployments.filter(({ looks }) => looks > 0));
-    const own = [...this.apps].flatMap(([id, { deployment }]) =>
-      deployment === undefined ? [] : [{ id: deployment, affectedApps: [id] }],
+    const own = [...this.apps, ...this.pods].flatMap(([id, { deployment }]) =>
+      deployment === undefined ? [] : [{ id: deployment, [this.pods.has(id) ? "affectedPods" : "affectedApps"]: [id] }],
     );
     return [...own, ...this.deployments.map(({ id, affectedApps }) => ({ id, affectedApps }))];
   }
-}
-
-function appsOf(group: Definition): Definition[] {
-  return [...(group.apps as Definition[]), ...(group.groups as Definition[]).flatMap(appsOf)];
 }

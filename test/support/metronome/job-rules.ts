@@ -47,10 +47,14 @@ export function brokenScheduleRules({ cron, timezone = "UTC" }: Schedule): strin
   return broken([
     [`/cron: Can not read cron expression "${cron}"`, !isCron(cron)],
     [`/timezone: No time zone found with this id: "${timezone}"`, !isZone(timezone)],
+    ["the schedule has no next run", Number(cron.split(" ")[5]) < RECORDING_YEAR],
   ]);
 }
 
 const broken = (rules: readonly Rule[]) => rules.filter(([, isBroken]) => isBroken).map(([message]) => message);
+
+/** A constant, so that the recorded responses stay valid. */
+const RECORDING_YEAR = 2026;
 
 const RANGES = [
   [0, 59],
@@ -65,7 +69,7 @@ const NAMES = "JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC SUN MON TUE WED T
 
 function isCron(text: string): boolean {
   const fields = text.trim().toUpperCase().split(/\s+/);
-  const isImpossible = /^3[01] 2$/.test(fields.slice(2, 4).join(" "));
+  const isImpossible = /^3[01]W? 2$/.test(fields.slice(2, 4).join(" "));
   return fields.length >= 5 && fields.length <= 6 && !isImpossible && fields.every((field, index) => isField(field, index));
 }
 
@@ -74,7 +78,7 @@ function isField(field: string, index: number): boolean {
   const isValue = (value: string) =>
     NAMES.includes(value) || (/^\d+$/.test(value) && Number(value) >= least && Number(value) <= most);
   return field.split(",").every((item) => {
-    const special = [/$^/, /$^/, /^(L|\d+W)$/, /$^/, /^\d(L|#\d)$/, /$^/][index];
+    const special = [/$^/, /$^/, /^(L|\d+W)$/, /$^/, /^\d#\d$/, /$^/][index];
     const [range, step = "1"] = item.split("/");
     return (
       special.test(item) || ((range === "*" || range.split("-").every(isValue)) && Number(step) >= 1 && Number(step) <= most)

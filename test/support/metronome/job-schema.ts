@@ -5,8 +5,10 @@ import satisfies from "semver/functions/satisfies";
 /**
  * What Metronome's documentation of a version says about the JSON of a job, as a JSON schema. Written from its public schemas at the tags, and
  * its changelog.
+ *
+ * @param isTolerant whether to accept forms that Metronome accepts, but that the library must not write
  */
-export function jobSchema(version: string): object {
+export function jobSchema(version: string, isTolerant = false): object {
   const since = (first: string, fields: object): object => (gte(version, first) ? fields : {});
   const word = "[a-z0-9]+(-+[a-z0-9]+)*";
   const id = { type: "string", pattern: `^${word}(\\.${word})*$` };
@@ -15,6 +17,7 @@ export function jobSchema(version: string): object {
   return record(["id", "run"], {
     id,
     description: text(),
+    ...(isTolerant ? { schedules: {} } : {}),
     labels,
     ...since("0.6.70", { dependencies: list(record(["id"], { id })) }),
     run: record(["cpus", "mem", "disk"], {
@@ -76,15 +79,16 @@ export function jobSchema(version: string): object {
 }
 
 /** The same of a schedule, with every field that the versions have different defaults for. */
-export function scheduleSchema(version: string): object {
-  return record(["id", "cron", "concurrencyPolicy", "timezone"], {
+export function scheduleSchema(version: string, isTolerant = false): object {
+  const schema = record(["id", "cron", ...(isTolerant ? [] : ["concurrencyPolicy", "timezone"])], {
     id: { type: "string", pattern: "^[a-z0-9][a-z0-9-]*[a-z0-9]+$" },
     cron: { type: "string" },
     timezone: { type: "string" },
-    startingDeadlineSeconds: { type: "integer", minimum: 60 },
+    startingDeadlineSeconds: { type: "integer", minimum: isTolerant ? 1 : 60 },
     concurrencyPolicy: { enum: ["ALLOW", ...(gte(version, "0.4.0") ? ["FORBID"] : [])] },
     enabled: { type: "boolean" },
   });
+  return { ...schema, additionalProperties: isTolerant };
 }
 
 function hostVolume(containerPath: object): object {

@@ -1,7 +1,7 @@
 import { createServer, IncomingMessage, Server, ServerResponse } from "http";
 import { AddressInfo } from "net";
-import Ajv2020, { ValidateFunction } from "ajv/dist/2020";
 import gte from "semver/functions/gte";
+import { refusal, Reply, schemaErrors } from "../tolerant-json";
 import { brokenJobRules, brokenScheduleRules } from "./job-rules";
 import { jobSchema, scheduleSchema } from "./job-schema";
 
@@ -15,20 +15,7 @@ interface StubJob {
 /** What a stub answers before anything else is looked at; nothing lets it go on. */
 export type Hook = (method: string, path: string, response: ServerResponse, request: IncomingMessage) => boolean;
 
-type Validators = Readonly<Record<"job" | "schedule", ValidateFunction>>;
-
-const validators = new Map<string, Validators>();
-
-/** Compiled once for each version, because this takes longer than most tests. */
-function validatorsOf(version: string): Validators {
-  const ajv = new Ajv2020({ strict: false, allErrors: true });
-  const found = validators.get(version) ?? {
-    job: ajv.compile(jobSchema(version)),
-    schedule: ajv.compile(scheduleSchema(version)),
-  };
-  validators.set(version, found);
-  return found;
-}
+const dependenciesOf = (job: Json = {}) => ((job.dependencies ?? []) as Json[]).map(({ id }) => id as string);
 
 /** A Metronome as far as its API of jobs and schedules goes. Every request must fit the documentation of its version. */
 export class StubMetronome {
@@ -39,11 +26,9 @@ export class StubMetronome {
   /** How often a job is still found running. */
   public activeRuns = 0;
   public hook?: Hook;
-  private readonly validate: Validators;
   private readonly server: Server;
 
   public constructor(public readonly version: string) {
-    this.validate = validatorsOf(version);
     this.server = createServer((request, response) => this.answer(request, response));
   }
 
@@ -76,7 +61,14 @@ export class StubMetronome {
     });
   }
 
-  private reply(method: string, path: string, query: URLSearchParams, body: Json): readonly [number, unknown] {
+  /** Handles a request without HTTP. */
+  public reply(method: string, path: string, query: URLSearchParams, body: Json): Reply {
+    if (typeof body === "string") {
+      return [400, { message: "Invalid Json" }];
+    }
+    if (method === "POST" && path === "/v0/scheduled-jobs") {
+      return this.createScheduledJob(body);
+    }
     const [, id, schedule] = /^\/v1\/jobs(?:\/([^/]+))?(?:\/schedules(?:\/([^/]+))?)?$/.exec(path) ?? [];
     const ofSchedules = path.includes("/schedules");
     if (id === undefined) {
@@ -93,7 +85,7 @@ export class StubMetronome {
       case "GET":
         return [200, this.shown(job, query)];
       case "PUT":
-        return this.checked("job", body) ?? this.updateJob(job, body);
+        return this.checked("job", body) ?? this.updateJob(job, { ...body, id });
       case "DELETE":
         return this.deleteJob(id, query);
       default:
@@ -101,7 +93,7 @@ export class StubMetronome {
     }
   }
 
-  private createJob(body: Json): readonly [number, unknown] {
+  private createJob(body: Json): Reply {
     const id = body.id as string;
     if (this.jobs.has(id)) {
       return [409, { message: "Job with this id already exists" }];
@@ -113,12 +105,34 @@ export class StubMetronome {
     return wrong ?? [201, body];
   }
 
-  private updateJob(job: StubJob, body: Json): readonly [number, unknown] {
+  private createScheduledJob({ schedules: list = [], ...job }: Json): Reply {
+    const schedules = list as Json[];
+    const errors = [
+      ...schedules.flatMap((schedule) => brokenScheduleRules(schedule as never)),
+      ...(schedules.length > 1 ? [`/schedules: has size ${schedules.length}, expected 1 or less`] : []),
+      ...(schedules.length > 0 && dependenciesOf(job).length > 0
+        ? ["/: Jobs may not have both dependencies and schedules specified"]
+        : []),
+    ];
+    const reply = errors.length > 0 ? refusal(errors) : this.createJob(job);
+    if (reply[0] === 201) {
+      this.jobs.set(job.id as string, { definition: job, schedules });
+    }
+    return reply;
+  }
+
+  private updateJob(job: StubJob, body: Json): Reply {
     this.jobs.set(body.id as string, { definition: body, schedules: job.schedules });
     return [200, body];
   }
 
-  private deleteJob(id: string, query: URLSearchParams): readonly [number, unknown] {
+  private deleteJob(id: string, query: URLSearchParams): Reply {
+    const children = [...this.jobs]
+      .filter(([, { definition }]) => dependenciesOf(definition).includes(id))
+      .map(([child]) => child);
+    if (children.length > 0) {
+      return [409, { message: `There are jobs with a dependency on ${id}. children=[${children.join(", ")}]` }];
+    }
     if (this.activeRuns > 0 && query.get("stopCurrentJobRuns") !== "true") {
       this.activeRuns -= 1;
       return [409, { message: "There are active job runs. Override with stopCurrentJobRuns=true" }];
@@ -127,7 +141,7 @@ export class StubMetronome {
     return [200, {}];
   }
 
-  private changeSchedules(job: StubJob, method: string, id: string | undefined, body: Json): readonly [number, unknown] {
+  private changeSchedules(job: StubJob, method: string, id: string | undefined, body: Json): Reply {
     const others = job.schedules.filter((schedule) => schedule.id !== (id ?? body.id));
     if (method === "DELETE") {
       const was = job.schedules.length;
@@ -140,23 +154,33 @@ export class StubMetronome {
       return wrong;
     }
     if (method === "POST" && job.schedules.length > 0) {
-      return [409, { message: "requirement failed: Only one schedule supported at the moment" }];
+      return [500, { requestPath: `/v1/jobs/${job.definition.id}/schedules` }];
     }
     job.schedules = [body, ...others];
     return [method === "POST" ? 201 : 200, body];
   }
 
-  private checked(kind: "job" | "schedule", body: Json): readonly [number, unknown] | undefined {
-    const validate = this.validate[kind];
-    if (validate(body)) {
-      const details = kind === "job" ? brokenJobRules(body as never) : brokenScheduleRules(body as never);
-      return details.length === 0 ? undefined : [422, { message: "Object is not valid", details }];
+  private checked(kind: "job" | "schedule", body: Json): Reply | undefined {
+    const schema = kind === "job" ? jobSchema : scheduleSchema;
+    this.violations.push(...schemaErrors(body, schema(this.version)));
+    const errors = schemaErrors(body, schema(this.version, true));
+    if (errors.length === 0) {
+      errors.push(
+        ...(kind === "job"
+          ? [...brokenJobRules(body as never), ...this.dependencyErrors(body)]
+          : brokenScheduleRules(body as never)),
+      );
     }
-    const errors = (validate.errors ?? []).map(({ instancePath, message, params }) =>
-      [instancePath, message, JSON.stringify(params)].join(" "),
-    );
-    this.violations.push(...errors);
-    return [422, { message: "Object is not valid", details: errors }];
+    return errors.length === 0 ? undefined : refusal(errors);
+  }
+
+  private dependencyErrors(job: Json): string[] {
+    const unknown = dependenciesOf(job).filter((id) => !this.jobs.has(id));
+    if (unknown.length > 0) {
+      return [`/: Dependencies contain unknown jobs. unknown=[${unknown.join(", ")}]`];
+    }
+    const reachesJob = (id: string): boolean => id === job.id || dependenciesOf(this.jobs.get(id)?.definition).some(reachesJob);
+    return dependenciesOf(job).some(reachesJob) ? ["/: Dependencies have a cycle."] : [];
   }
 
   /** With defaults; schedules where they are asked for. */
