@@ -1,110 +1,86 @@
-# Makes an application or a group what its definition says, and waits until its deployment is done and every instance runs and is healthy.
-# What is so already is left alone: Marathon adds fields of its own to what it was told, so that `comparison` says which fields count and
-# what Marathon takes where they are left out.
+# Creates or updates an application, a group, or a pod, and waits until all instances are healthy. An unchanged definition is a no-op.
+# Marathon adds fields to a definition, so the input `comparison` lists the relevant fields with their defaults.
 
-definition = given["definition"]
+definition = config["definition"]
 UNORDERED = ("acceptedResourceRoles", "constraints", "dependencies", "healthChecks", "httpStatusCodesForReady")
 
-def groups(node):
-  found = {node["id"]: {"dependencies": plain(sorted(node.get("dependencies") or []))}}
-  for group in node.get("groups") or []: found.update(groups(group))
-  return found
+def groups(group):
+  result = {group["id"]: {"dependencies": without_empty(sorted(group.get("dependencies") or []))}}
+  for child in group.get("groups") or []: result.update(groups(child))
+  return result
 
-def rules(app):
-  decided = given["decided"].get(app, [])
-  return dict((field, rule) for field, rule in given["comparison"].items() if field not in decided)
+def rules(app_id):
+  decided = config["decided"].get(app_id, [])
+  return dict((field, rule) for field, rule in config["comparison"].items() if field not in decided)
 
-def differences(current):
-  if one:
-    old, new = ({} if current is None else {ident: current}), {ident: definition}
-  else:
-    old, new = ({} if current is None else applications(current)), applications(definition)
-  lines = []
-  for app in sorted(set(old) | set(new)):
-    if app not in new: lines.append("removes " + app)
-    elif app not in old: lines.append("creates " + app)
-    else: lines += changes(app, normal(old[app], rules(app)), normal(new[app], rules(app)))
-  if not one:
-    old, new = ({} if current is None else groups(current)), groups(definition)
-    for group in sorted(set(old) | set(new)):
-      if group not in new: lines.append("removes the group " + group)
-      elif group not in old: lines.append("creates the group " + group)
-      else: lines += changes(group, old[group], new[group])
+# Adds the defaults that the catalogue cannot express: objects that Marathon always reports, and values that depend on other fields.
+def with_pod_defaults(original):
+  # type: (dict) -> dict
+  pod = json.loads(json.dumps(original))
+  for name in ("executorResources", "scaling", "scheduling"): pod.setdefault(name, {})
+  disks = [volume["persistent"] for volume in pod.get("volumes", []) if "persistent" in volume]
+  for disk in disks: disk.setdefault("type", "mount" if "profileName" in disk else "root")
+  scheduling = pod["scheduling"]
+  scheduling.setdefault("backoff", {})
+  scheduling.setdefault("upgrade", {"minimumHealthCapacity": 0.5, "maximumOverCapacity": 0} if disks else {})
+  if scheduling.setdefault("unreachableStrategy", "disabled" if disks else {}) != "disabled":
+    scheduling["unreachableStrategy"] = dict(config["comparison"]["scheduling"]["unreachableStrategy"]["="], **scheduling["unreachableStrategy"])
+  pod["networks"] = pod.get("networks") or [{"mode": "host"}]
+  for container in pod.get("containers", []):
+    # Marathon discards this field.
+    container.pop("check", None)
+    if pod["networks"][0].get("mode", "container") != "container":
+      for endpoint in container.get("endpoints", []): endpoint.setdefault("hostPort", 0)
+  return pod
+
+# Returns the applications or the pod of a definition, normalized and by ID.
+def comparable(resource):
+  # type: (dict) -> dict
+  by_id = applications(resource) if kind == "groups" else {resource_id: with_pod_defaults(resource) if kind == "pods" else resource}
+  return dict((app_id, normalize(app, rules(app_id))) for app_id, app in by_id.items())
+
+def differences(current, index, noun=""):
+  old, new, lines = {} if current is None else index(current), index(definition), []
+  for name in sorted(set(old) | set(new)):
+    if name not in new: lines.append("removing " + noun + name)
+    elif name not in old: lines.append("creating " + noun + name)
+    else: lines += changes(name, old[name], new[name])
   return lines
 
-# Before 1.4 what is left out of an application keeps the value that it has: it must be said.
-def said(current):
+# Before 1.4, an omitted field keeps its value, so the request must contain the default.
+def request_body(current):
   body = dict(definition)
-  if one and given["merges"] and current is not None:
-    for field, rule in rules(ident).items():
-      if field in body or normal(current.get(field), rule) == normal(None, rule): continue
+  if kind == "apps" and config["merges"] and current is not None:
+    for field, rule in rules(resource_id).items():
+      if field in body or normalize(current.get(field), rule) == normalize(None, rule): continue
       default = rule.get("=", [] if "*" in rule else None) if isinstance(rule, dict) else rule
       if default is None:
-        fail("this version of Marathon cannot take %s away from %s, it is %s: give it a value, or use another id"
-             % (field, ident, shown(plain(current[field]))))
+        fail("Marathon before 1.4 cannot unset %s of %s, which is %s; set a value, or use a new ID"
+             % (field, resource_id, format_value(without_empty(current[field]))))
       body[field] = default
   return body
 
 def deploy():
   while True:
     current = read()
-    lines = differences(current)
+    if current and kind == "pods": current = current["spec"]
+    lines = differences(current, comparable) + (differences(current, groups, "the group ") if kind == "groups" else [])
     if not lines:
-      say("%s is in Marathon as it should be" % ident)
+      log("%s is up to date" % resource_id)
       return
-    for line in lines: progress(line)
-    update = "" if not one or given["merges"] else "&partialUpdate=false"
+    for line in lines: log_once(line)
+    update = "&partialUpdate=false" if kind == "apps" and not config["merges"] else ""
     try:
-      status, answer = ask("PUT", "%s?force=%s%s" % (address, force, update), said(current))
-    except NotNow as reason:
-      rest(str(reason))
+      status, response = call_api("PUT", "%s?force=%s%s" % (resource_path, force, update), request_body(current))
+    except Unavailable as reason:
+      wait_or_fail(str(reason))
       continue
     if status in (200, 201):
-      say("deployment %s" % answer.get("deploymentId"))
+      log("started deployment %s" % response.get("deploymentId"))
       return
-    if not hindered(status, answer): fail("Marathon refuses %s: %s" % (ident, complaint(status, answer)))
-
-def unhealthy():
-  node = read()
-  if node is None: return ["%s is not in Marathon any more" % ident]
-  found = [node] if one else applications(node).values()
-  return [state(app) for app in sorted(found, key=lambda app: app["id"]) if not healthy(app)]
-
-def counts(app):
-  running = app.get("tasksRunning", 0)
-  return running, app.get("tasksHealthy", 0) if app.get("healthChecks") else running
-
-def healthy(app):
-  return counts(app) == (app["instances"],) * 2 and not app.get("tasksStaged") and not app.get("deployments")
-
-def state(app):
-  running, well = counts(app)
-  rest = ", its deployment is not done" if app.get("deployments") else ""
-  return "%s: %d of %d instances run, %d healthy%s" % (app["id"], running, app["instances"], well, rest)
-
-# Why instances do not run, as far as Marathon knows.
-def causes():
-  node, found = read(), []
-  for app in [] if node is None else [node] if one else applications(node).values():
-    if healthy(app): continue
-    found += ["deployment " + item["id"] for item in app.get("deployments") or []]
-    failure = app.get("lastTaskFailure")
-    if failure: found.append("last failure of %s on %s: %s %s" % (app["id"], failure.get("host"), failure.get("state"), failure.get("message")))
-    found += waiting(app["id"])
-  return found
-
-def waiting(app):
-  status, answer = ask("GET", "/v2/queue")
-  for item in answer.get("queue", []) if status == 200 else []:
-    if item.get("app", {}).get("id") != app: continue
-    left = item.get("delay", {}).get("timeLeftSeconds", 0)
-    if left > 0: return ["%s failed so often that the next start is in %d seconds" % (app, left)]
-    summary = item.get("processedOffersSummary", {})
-    steps = summary.get("rejectSummaryLaunchAttempt") or summary.get("rejectSummaryLastOffers") or []
-    declined = ["%s %d of %d" % (step["reason"], step["declined"], step["processed"]) for step in steps if step.get("declined")]
-    return ["offers do not match %s: %s" % (app, ", ".join(declined))] if declined else ["%s waits for offers" % app]
-  return []
+    if not wait_if_blocked(status, response): fail("Marathon rejected %s: %s" % (resource_id, error_text(status, response)))
 
 deploy()
-settle(unhealthy, causes)
-say("%s is deployed and healthy" % ident)
+wait_until_done(pending_lines)
+log("%s is deployed and healthy" % resource_id)
+log_addresses()

@@ -1,61 +1,64 @@
-# Makes a job and its schedule what their definitions say, each by its own request, and only where it differs. Metronome takes one schedule
-# at most: another one goes before the new one comes.
+# Creates or updates a job and its schedule, with one request for each that differs. A job can have only one schedule, so the program
+# removes an old schedule before it creates a new one.
 
 UNORDERED = ()
-ident, job, schedule = given["id"], given["job"], given.get("schedule")
-address = "/v1/jobs/" + ident
+resource_id, job, schedule = config["id"], config["job"], config.get("schedule")
+resource_path = "/v1/jobs/" + resource_id
 
 def read():
-  status, answer = ask("GET", address + "?embed=schedules")
+  status, response = call_api("GET", resource_path + "?embed=schedules")
   if status == 404: return None
-  if status != 200: fail("Metronome does not tell %s: %s" % (ident, complaint(status, answer)))
-  return answer
+  if status != 200: fail("cannot read %s from Metronome: %s" % (resource_id, error_text(status, response)))
+  return response
 
-# Versions from 0.6.10 on know EQ as IS.
-def seen(definition):
-  found = normal(definition, given["comparison"])
-  for constraint in found.get("run", {}).get("placement", {}).get("constraints", []):
+# Metronome 0.6.10 and later report EQ as IS.
+def normalize_job(definition):
+  result = normalize(definition, config["comparison"])
+  for constraint in result.get("run", {}).get("placement", {}).get("constraints", []):
     if constraint["operator"] == "EQ": constraint["operator"] = "IS"
-  return found
+  return result
 
-# The requests that are due, each with the lines that say why.
-def due(current):
+# Returns the necessary requests, each with the lines that describe its changes.
+def pending_requests(current):
   if current is None:
-    return [(["creates " + ident], "POST", "/v1/jobs", job)]
+    return [(["creating " + resource_id], "POST", "/v1/jobs", job)]
   requests = []
-  lines = changes(ident, seen(current), seen(job))
-  if lines: requests.append((lines, "PUT", address, job))
+  lines = changes(resource_id, normalize_job(current), normalize_job(job))
+  if lines: requests.append((lines, "PUT", resource_path, job))
   old = dict((item["id"], item) for item in current.get("schedules") or [])
-  wanted = None if schedule is None else schedule["id"]
+  schedule_id = None if schedule is None else schedule["id"]
   for name in sorted(old):
-    if name != wanted: requests.append((["removes the schedule %s of %s" % (name, ident)], "DELETE", "%s/schedules/%s" % (address, name), None))
-  if wanted is not None and wanted not in old:
-    requests.append((["creates the schedule %s of %s" % (wanted, ident)], "POST", address + "/schedules", schedule))
-  elif wanted is not None:
-    has = dict((field, old[wanted].get(field)) for field in schedule)
-    lines = changes("%s.%s" % (ident, wanted), has, schedule)
-    if lines: requests.append((lines, "PUT", "%s/schedules/%s" % (address, wanted), schedule))
+    if name != schedule_id: requests.append((["removing the schedule %s of %s" % (name, resource_id)], "DELETE", "%s/schedules/%s" % (resource_path, name), None))
+  if schedule_id is not None and schedule_id not in old:
+    requests.append((["creating the schedule %s of %s" % (schedule_id, resource_id)], "POST", resource_path + "/schedules", schedule))
+  elif schedule_id is not None:
+    reported = dict((field, old[schedule_id].get(field)) for field in schedule)
+    lines = changes("%s.%s" % (resource_id, schedule_id), reported, schedule)
+    if lines: requests.append((lines, "PUT", "%s/schedules/%s" % (resource_path, schedule_id), schedule))
   return requests
 
-def tell():
-  told = []
+def deploy():
+  sent = []
   while True:
-    left = due(read())
-    requests = [request for request in left if request[1:3] not in told]
+    pending = pending_requests(read())
+    requests = [request for request in pending if request[1:3] not in sent]
     if not requests:
-      for lines in left: say("Metronome still says: " + "; ".join(lines[0]))
-      say("%s is in Metronome as it should be" % ident)
+      for request in pending: log("Metronome accepted these changes, but does not report them: " + "; ".join(request[0]))
+      log("%s is up to date" % resource_id)
       return
     lines, method, path, body = requests[0]
-    for line in lines: progress(line)
+    for line in lines: log_once(line)
     try:
-      status, answer = ask(method, path, body)
-    except NotNow as reason:
-      rest(str(reason))
+      status, response = call_api(method, path, body)
+    except Unavailable as reason:
+      wait_or_fail(str(reason))
       continue
-    if status in (200, 201): told.append((method, path))
-    # It came or went since it was read.
-    elif status in (404, 409): rest(complaint(status, answer))
-    else: fail("Metronome refuses %s: %s" % (ident, complaint(status, answer)))
+    if status in (200, 201):
+      sent.append((method, path))
+      # A new job needs no update, even if Metronome does not report all of its fields.
+      if body is job: sent.append(("PUT", resource_path))
+    # A different client created or removed it after the last read.
+    elif status in (404, 409): wait_or_fail(error_text(status, response))
+    else: fail("Metronome rejected %s: %s" % (resource_id, error_text(status, response)))
 
-tell()
+deploy()

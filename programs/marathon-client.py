@@ -1,46 +1,51 @@
-# The beginning of programs that deploy or remove an application or a group.
+# Shared by the programs that deploy and remove applications, groups, and pods. `kind` is "apps", "groups", or "pods".
 
-kind, ident = given["kind"], given["id"]
-one = kind == "apps"
-address = "/v2/%s%s" % (kind, ident)
-force = "true" if given.get("force") else "false"
+kind, resource_id = config["kind"], config["id"]
+resource_path = "/v2/%s%s" % (kind, resource_id)
+force = "true" if config.get("force") else "false"
 
-def applications(node):
-  found = dict((app["id"], app) for app in node.get("apps") or [])
-  for group in node.get("groups") or []: found.update(applications(group))
-  return found
-
-def read():
-  names = ["counts", "deployments", "lastTaskFailure"]
-  embed = ["app." + name for name in names] if one else ["group.groups", "group.apps"] + ["group.apps." + name for name in names]
-  status, answer = ask("GET", address + "?" + "&".join("embed=" + name for name in embed))
+# Returns the application, the group, or the status of the pod. Returns None if it does not exist.
+def read(embed=("counts", "deployments", "lastTaskFailure")):
+  names = ["app." + name for name in embed] if kind == "apps" else ["group.groups", "group.apps"] + ["group.apps." + name for name in embed]
+  status, response = call_api("GET", resource_path + ("::status" if kind == "pods" else "?embed=" + "&embed=".join(names)))
   if status == 404: return None
-  if status != 200: fail("Marathon does not tell %s: %s" % (ident, complaint(status, answer)))
-  return answer["app"] if one else answer
+  if status != 200: fail("cannot read %s from Marathon: %s" % (resource_id, error_text(status, response)))
+  if ("app" if kind == "apps" else "id") not in response: fail("Marathon's API reserves the path %s; use a different ID" % resource_path)
+  return response["app"] if kind == "apps" else response
 
-# Whether a request is to be sent again, as others' deployments are in its way.
-def hindered(status, answer):
-  message = answer.get("message", "")
-  if status == 409 and answer.get("deployments"):
-    ids = [item["id"] for item in answer["deployments"]]
-    status, running = ask("GET", "/v2/deployments")
-    for item in running if status == 200 else []:
-      if item["id"] in ids: ids[ids.index(item["id"])] += " of " + ", ".join(item.get("affectedApps", []))
-    reason = "%s is locked by the deployment %s: wait for its end, or replace it with force: true" % (ident, "; ".join(ids))
+def running_deployments():
+  # type: () -> list
+  status, response = call_api("GET", "/v2/deployments")
+  return response if status == 200 else []
+
+# Pauses and returns True if other deployments block a request.
+def wait_if_blocked(status, response):
+  message = response.get("message", "")
+  if status == 409 and response.get("deployments"):
+    ids = [item["id"] for item in response["deployments"]]
+    for item in running_deployments():
+      if item["id"] in ids: ids[ids.index(item["id"])] += " of " + ", ".join(item.get("affectedApps", []) + item.get("affectedPods", []))
+    reason = "%s is locked by the deployment %s; wait for it, or set force: true to cancel it" % (resource_id, " and ".join(ids))
   elif status == 403 and "deployments" in message:
-    reason = "Marathon takes no further deployment for %s: %s" % (ident, message)
+    reason = "Marathon has too many deployments to start one for %s: %s" % (resource_id, message)
   else:
     return False
-  progress(reason)
-  rest(reason)
+  log_once(reason)
+  wait_or_fail(reason)
   return True
 
-# An older Marathon lists a deployment only a moment after its answer: twice must be done.
-def settle(lacking, causes=lambda: []):
-  done = 0
+# Waits until `pending` returns no lines twice in a row, because older versions of Marathon list a new deployment late.
+# Prints only changed lines, and at most after every fifth poll.
+def wait_until_done(pending):
+  done, printed, next_report = 0, [], 0
   while done < 2:
-    reasons = lacking()
-    done = 0 if reasons else done + 1
-    for reason in reasons: progress(reason)
-    if reasons: rest("; ".join(reasons) if time.time() < deadline else "; ".join(reasons + causes()))
+    timed_out = time.time() >= deadline
+    lines = pending()
+    done = 0 if lines else done + 1
+    if lines and next_report <= time.time() < deadline:
+      for line in lines:
+        if line not in printed: log(line)
+      printed, next_report = lines, time.time() + 4.5 * PAUSE
+    # A poll that starts after the deadline has more details.
+    if lines and timed_out: wait_or_fail("\n  ".join(lines))
     elif done < 2: time.sleep(PAUSE)

@@ -1,22 +1,20 @@
-# Removes an application or a group, and waits until its instances are gone.
+# Removes an application, a group, or a pod, and waits until its instances have stopped.
 
 def remove():
   while read() is not None:
     try:
-      status, answer = ask("DELETE", "%s?force=%s" % (address, force))
-    except NotNow as reason:
-      rest(str(reason))
+      status, response = call_api("DELETE", "%s?force=%s" % (resource_path, force))
+    except Unavailable as reason:
+      wait_or_fail(str(reason))
       continue
-    if status == 200:
-      say("%s is removed by the deployment %s" % (ident, answer.get("deploymentId")))
-      settle(lambda: running(answer.get("deploymentId")))
+    if status in (200, 202):
+      deployment = response.get("deploymentId")
+      line = "%s: stopping instances (deployment %s)" % (resource_id, deployment)
+      wait_until_done(lambda: [line for item in running_deployments() if item["id"] == deployment])
+      log("removed " + resource_id)
       return
-    if status != 404 and not hindered(status, answer): fail("Marathon does not remove %s: %s" % (ident, complaint(status, answer)))
-  say("%s is not in Marathon" % ident)
-
-def running(deployment):
-  status, answer = ask("GET", "/v2/deployments")
-  listed = [item for item in answer if item["id"] == deployment] if status == 200 else []
-  return ["the deployment %s runs" % deployment] if listed else []
+    if status != 404 and not wait_if_blocked(status, response):
+      fail("Marathon refused to remove %s: %s" % (resource_id, error_text(status, response)))
+  log("%s is already removed" % resource_id)
 
 remove()

@@ -1,16 +1,16 @@
-# Removes a job with its schedule. Runs that are active are waited for, or stopped where that was asked for.
+# Removes a job and its schedule. Waits for active runs, or stops them if `stopCurrentJobRuns` is set.
 
-ident = given["id"]
-address = "/v1/jobs/%s?stopCurrentJobRuns=%s" % (ident, "true" if given["stopCurrentJobRuns"] else "false")
+resource_id = config["id"]
+resource_path = "/v1/jobs/%s?stopCurrentJobRuns=%s" % (resource_id, "true" if config["stopCurrentJobRuns"] else "false")
 while True:
   try:
-    status, answer = ask("DELETE", address)
-  except NotNow as reason:
-    rest(str(reason))
+    status, response = call_api("DELETE", resource_path)
+  except Unavailable as reason:
+    wait_or_fail(str(reason))
     continue
   if status in (200, 404):
-    say("%s is %s Metronome" % (ident, "removed from" if status == 200 else "not in"))
+    log(("removed %s" if status == 200 else "%s is already removed") % resource_id)
     break
-  if status != 409: fail("Metronome does not remove %s: %s" % (ident, complaint(status, answer)))
-  progress(complaint(status, answer))
-  rest("%s is not removed: %s" % (ident, complaint(status, answer)))
+  if status != 409: fail("Metronome refused to remove %s: %s" % (resource_id, error_text(status, response)))
+  log_once(error_text(status, response))
+  wait_or_fail("cannot remove %s: %s" % (resource_id, error_text(status, response)))

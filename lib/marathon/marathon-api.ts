@@ -39,6 +39,12 @@ export function marathonApi(
   );
 }
 
-export const DEPLOY_PROGRAM = program("api-client.py", "marathon-client.py", "comparison.py", "deploy.py");
+export const DEPLOY_PROGRAM = program(
+  "api-client.py",
+  "marathon-client.py",
+  "comparison.py",
+  "deployment-status.py",
+  "deploy.py",
+);
 
 export const REMOVAL_PROGRAM = program("api-client.py", "marathon-client.py", "remove-application.py");

@@ -102,7 +102,7 @@ describeUnless(missingTerraform, "Terraform", () => {
     marathon.lastTaskFailure = { host: "agent-0001", state: "TASK_FAILED", message: "no such command" };
     const impatient = { Web: { ...WEB, timeout: Duration.seconds(1) } };
     const reason = await apply(impatient).catch((error: Error) => error.message.replace(/\s+/g, " "));
-    expect(reason).toContain("last failure of /web/server on agent-0001: TASK_FAILED no such command");
+    expect(reason).toContain("/web/server: last failure on agent-0001: TASK_FAILED no such command");
     marathon.progress = () => ({ running: 1, healthy: 0, done: true });
     expect(await apply(impatient)).toEqual([]);
   });

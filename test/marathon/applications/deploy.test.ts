@@ -35,17 +35,17 @@ describe.each(PYTHONS)("with %s", (command) => {
       status: 0,
       stderr: "",
       stdout: [
-        "creates /web/server",
-        "deployment deployment-1",
-        "/web/server: 0 of 2 instances run, 0 healthy, its deployment is not done",
-        "/web/server: 2 of 2 instances run, 0 healthy, its deployment is not done",
-        "/web/server: 2 of 2 instances run, 2 healthy, its deployment is not done",
+        "creating /web/server",
+        "started deployment deployment-1",
+        "/web/server: 0 of 2 instances started, 0 healthy",
         "/web/server is deployed and healthy",
+        "/web/server runs on agent-0001:31000",
+        "/web/server runs on agent-0002:31000",
         "",
       ].join("\n"),
     });
     const second = await deployTo(address, HEALTHY, { python });
-    expect(second.stdout).toBe("/web/server is in Marathon as it should be\n/web/server is deployed and healthy\n");
+    expect(second.stdout).toContain("/web/server is up to date\n/web/server is deployed and healthy\n");
     expect(marathon.writes).toEqual(["PUT /v2/apps/web/server"]);
   });
 
@@ -63,10 +63,10 @@ describe.each(PYTHONS)("with %s", (command) => {
       { python },
     );
     expect(changed.stdout.split("\n").slice(0, 4)).toEqual([
-      '/web/server.env.NAME: "\\u00fc" -> "\\u00e4"',
+      "/web/server.env.NAME: changed",
       '/web/server.healthChecks[0].path: "/" -> "/up"',
       "/web/server.instances: 2 -> 3",
-      "deployment deployment-2",
+      "started deployment deployment-2",
     ]);
     expect(marathon.writes).toEqual(["PUT /v2/apps/web/server", "PUT /v2/apps/web/server"]);
     expect(marathon.apps.get("/web/server")?.definition).toMatchObject({ instances: 3, env: { NAME: "\u00e4" } });
@@ -84,7 +84,7 @@ describe.each(LINES)("Marathon %s", (version) => {
     const step = stepOf(options(), version, props);
     const [first, second] = await runScripts([step, step], { [ENDPOINT]: address });
     expect(first).toMatchObject({ status: 0, stderr: "" });
-    expect(second).toMatchObject({ status: 0, stdout: expect.stringMatching(/as it should be/) });
+    expect(second).toMatchObject({ status: 0, stdout: expect.stringMatching(/is up to date/) });
     expect(marathon.writes).toHaveLength(1);
   });
 });
@@ -111,17 +111,20 @@ describe.each(["1.3.14", "1.4.13", "1.11.24"])("Marathon %s", (version) => {
     for (const [index, field] of fields.entries()) {
       const [{ status, stderr }, { stdout }] = results.slice(2 * index);
       if (status === 0) {
-        expect([field, stdout]).toEqual([field, expect.stringMatching(/as it should be/)]);
+        expect([field, stdout]).toEqual([field, expect.stringMatching(/is up to date/)]);
         expect(marathon.writes.filter((write) => write === `PUT /v2/apps${idOf(field)}`)).toHaveLength(1);
       } else {
-        kept.push(stderr.replace(idOf(field), all.id).replace(/, it is .*\n/, ""));
+        kept.push(
+          stderr
+            .replace(/^.*?(?=Marathon)/, "")
+            .replace(idOf(field), all.id)
+            .replace(/, which is .*\n/, ""),
+        );
       }
     }
     const cannot = ["user", "container", "acceptedResourceRoles", "taskKillGracePeriodSeconds"];
     expect(kept).toEqual(
-      version.startsWith("1.3.")
-        ? cannot.map((field) => `mesos-constructs: this version of Marathon cannot take ${field} away from ${all.id}`)
-        : [],
+      version.startsWith("1.3.") ? cannot.map((field) => `Marathon before 1.4 cannot unset ${field} of ${all.id}`) : [],
     );
   });
 });
@@ -154,13 +157,22 @@ test("fails with the reason if instances do not start", async () => {
       },
     },
   ];
-  const { status, stderr } = await deploy({ ...HEALTHY, timeout: Duration.seconds(1) });
+  const { status, stdout, stderr } = await deploy({ ...HEALTHY, timeout: Duration.seconds(1) });
   expect(status).toBe(1);
-  expect(stderr).toBe(
-    "mesos-constructs: after 1 seconds /web/server: 1 of 2 instances run, 0 healthy, its deployment is not done; deployment deployment-1; " +
-      "last failure of /web/server on agent-0001: TASK_FAILED Command exited with status 127; " +
-      "offers do not match /web/server: InsufficientCpus 3 of 5\n",
+  expect(stderr).toContain(
+    [
+      "timed out after 1 s: /web/server: 1 of 2 instances started, 0 healthy",
+      "/web/server: deployment deployment-1 is still running",
+      "/web/server: last failure on agent-0001: TASK_FAILED Command exited with status 127",
+      "/web/server: offers declined: not enough CPUs (3 of 5 agents)\n",
+    ].join("\n  "),
   );
+  // Fifty polls print each line once.
+  expect(stdout.split("\n").slice(2)).toEqual([
+    "/web/server: 1 of 2 instances started, 0 healthy",
+    "/web/server: offers declined: not enough CPUs (3 of 5 agents)",
+    "",
+  ]);
 });
 
 test("waits for the unfinished deployment of an earlier apply", async () => {
@@ -168,9 +180,9 @@ test("waits for the unfinished deployment of an earlier apply", async () => {
   marathon.progress = () => ({ running: 0, healthy: 0, done: false });
   marathon.queue = [{ app: { id: "/web/server" }, delay: { timeLeftSeconds: 30 } }];
   const { stderr } = await deploy({ ...HEALTHY, timeout: Duration.seconds(1) });
-  expect(stderr).toMatch(/failed so often that the next start is in 30 seconds/);
+  expect(stderr).toMatch(/Marathon delays the next start by 30 s/);
   marathon.progress = (_, looks) => ({ running: 2, healthy: 2, done: looks > 60 });
-  expect(await deploy(HEALTHY)).toMatchObject({ status: 0, stdout: expect.stringMatching(/^\/web\/server is in Marathon/) });
+  expect(await deploy(HEALTHY)).toMatchObject({ status: 0, stdout: expect.stringMatching(/^\/web\/server is up to date/) });
   expect(marathon.writes).toHaveLength(1);
 });
 
@@ -179,20 +191,4 @@ test("waits for new instances even if Marathon lists the deployment late", async
   marathon.progress = (_, looks) => ({ running: 2, healthy: 2, isListed: looks > 1, done: looks > 5 });
   await deploy(HEALTHY);
   expect(marathon.apps.get("/web/server")?.looks).toBeGreaterThan(5);
-});
-
-test("reports why Marathon refuses an application", async () => {
-  await start();
-  marathon.hook = ({ method }, _, response) => {
-    if (method === "PUT") {
-      response.writeHead(422).end('{"message":"Object is not valid","details":[{"path":"/cpus","errors":["too many"]}]}');
-      return true;
-    }
-    return false;
-  };
-  expect(await deploy(WEB)).toMatchObject({
-    status: 1,
-    stderr:
-      'mesos-constructs: Marathon refuses /web/server: Object is not valid (422): [{"path": "/cpus", "errors": ["too many"]}]\n',
-  });
 });

@@ -28,16 +28,18 @@ describe("a group in Marathon", () => {
       const { status, stdout, stderr } = await deployGroup(address, SHOP, version, python);
       expect([status, stderr]).toEqual([0, ""]);
       expect(stdout.split("\n").slice(0, 6)).toEqual([
-        "creates /shop/backend/db",
-        "creates /shop/queue",
-        "creates /shop/web",
-        "creates the group /shop",
-        "creates the group /shop/backend",
-        "deployment deployment-1",
+        "creating /shop/backend/db",
+        "creating /shop/queue",
+        "creating /shop/web",
+        "creating the group /shop",
+        "creating the group /shop/backend",
+        "started deployment deployment-1",
       ]);
       expect([...marathon.apps.values()].map(({ deployment }) => deployment)).toEqual([undefined, undefined, undefined]);
       expect(await deployGroup(address, SHOP, version, python)).toMatchObject({
-        stdout: "/shop is in Marathon as it should be\n/shop is deployed and healthy\n",
+        stdout: expect.stringContaining(
+          "/shop is up to date\n/shop is deployed and healthy\n/shop/backend/db runs on agent-0001:31000\n",
+        ),
       });
       expect(marathon.writes).toEqual(["PUT /v2/groups/shop"]);
     },
@@ -54,8 +56,8 @@ describe("a group in Marathon", () => {
     };
     const { stdout } = await deployGroup(address, changed);
     expect(stdout.split("\n").slice(0, 4)).toEqual([
-      "removes /shop/queue",
-      '/shop/web.dependencies: ["/shop/backend"] -> nothing',
+      "removing /shop/queue",
+      '/shop/web.dependencies: ["/shop/backend"] -> unset',
       "/shop/web.instances: 2 -> 3",
       '/shop/backend.dependencies: ["/infra", "/shop/queue"] -> ["/infra"]',
     ]);
@@ -71,7 +73,7 @@ describe("a group in Marathon", () => {
     await deployGroup(address);
     marathon.has({ id: "/shop/other", cmd: "other" });
     marathon.has({ id: "/shopping", cmd: "other" });
-    expect(await deployGroup(address)).toMatchObject({ stdout: expect.stringMatching(/^removes \/shop\/other\n/) });
+    expect(await deployGroup(address)).toMatchObject({ stdout: expect.stringMatching(/^removing \/shop\/other\n/) });
     expect([...marathon.apps.keys()].sort()).toEqual(["/shop/backend/db", "/shop/queue", "/shop/web", "/shopping"]);
   });
 
@@ -83,7 +85,10 @@ describe("a group in Marathon", () => {
       groups: [{ id: "/shop/backend", applications: [{ id: "/shop/backend/db", cmd: "run-db", instances: 2 }] }],
       timeout: Duration.seconds(1),
     });
-    expect([status, stderr]).toEqual([1, "mesos-constructs: after 1 seconds /shop/queue: 0 of 1 instances run, 0 healthy\n"]);
+    expect([status, stderr]).toEqual([
+      1,
+      expect.stringContaining("timed out after 1 s: /shop/queue: 0 of 1 instances started, 0 healthy\n"),
+    ]);
   });
 
   test("is removed with its applications", async () => {
@@ -91,10 +96,10 @@ describe("a group in Marathon", () => {
     await deployGroup(address);
     expect(await removeGroup(address)).toMatchObject({
       status: 0,
-      stdout: expect.stringMatching(/^\/shop is removed by the deployment/),
+      stdout: expect.stringMatching(/\nremoved \/shop\n$/),
     });
     expect([marathon.apps.size, marathon.groups.size]).toEqual([0, 0]);
-    expect(await removeGroup(address)).toMatchObject({ status: 0, stdout: "/shop is not in Marathon\n" });
+    expect(await removeGroup(address)).toMatchObject({ status: 0, stdout: "/shop is already removed\n" });
   });
 });
 

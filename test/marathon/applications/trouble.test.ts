@@ -40,7 +40,7 @@ describe("another deployment that locks the application", () => {
     const { status, stdout } = await deployTo(address, WEB);
     expect([status, stdout]).toEqual([
       0,
-      expect.stringContaining("locked by the deployment theirs of /web/server, /web/db: wait"),
+      expect.stringContaining("locked by the deployment theirs of /web/server, /web/db; wait"),
     ]);
     expect(marathon.writes.length).toBeGreaterThan(1);
   });
@@ -50,9 +50,10 @@ describe("another deployment that locks the application", () => {
     lock(Infinity);
     expect(await deployTo(address, SOON)).toMatchObject({
       status: 1,
-      stderr:
-        "mesos-constructs: after 1 seconds /web/server is locked by the deployment theirs of /web/server, /web/db: " +
-        "wait for its end, or replace it with force: true\n",
+      stderr: expect.stringContaining(
+        "timed out after 1 s: /web/server is locked by the deployment theirs of /web/server, /web/db; " +
+          "wait for it, or set force: true to cancel it\n",
+      ),
     });
   });
 
@@ -73,7 +74,7 @@ describe("another deployment that locks the application", () => {
       }
       return false;
     };
-    expect(await deployTo(address, WEB)).toMatchObject({ status: 0, stdout: expect.stringContaining("no further deployment") });
+    expect(await deployTo(address, WEB)).toMatchObject({ status: 0, stdout: expect.stringContaining("too many deployments") });
   });
 });
 
@@ -106,7 +107,7 @@ describe("a change of the leader", () => {
     };
     expect(await deployTo(address, { ...WEB, ...INSTANCES })).toMatchObject({
       status: 0,
-      stdout: expect.stringContaining("/web/server is in Marathon as it should be"),
+      stdout: expect.stringContaining("/web/server is up to date"),
     });
     expect(marathon.writes).toEqual(["PUT /v2/apps/web/server"]);
   });
@@ -130,7 +131,9 @@ describe("a change of the leader", () => {
     };
     expect(await deployTo(address, SOON)).toMatchObject({
       status: 1,
-      stderr: `mesos-constructs: after 1 seconds no instance answers: ${address} answers 503: Could not determine the current leader\n`,
+      stderr: expect.stringContaining(
+        `timed out after 1 s: no instance is available: ${address} returned HTTP 503: Could not determine the current leader\n`,
+      ),
     });
   });
 });
@@ -159,7 +162,7 @@ describe.each(PYTHONS)("with %s", (command) => {
     marathon.asked.length = 0;
     expect(await deployTo(address, WEB, options)).toMatchObject({
       status: 1,
-      stderr: `mesos-constructs: ${address} knows nobody with these credentials (401)\n`,
+      stderr: expect.stringContaining(`${address} rejected the credentials (HTTP 401)\n`),
     });
     expect(marathon.asked).toHaveLength(1);
   });
@@ -183,7 +186,7 @@ describe.each(PYTHONS)("with %s", (command) => {
     writeFileSync(file, make(["localhost"]).certificate);
     expect(await deployTo("", WEB, options)).toMatchObject({
       status: 1,
-      stderr: expect.stringMatching(/has another certificate than .*pem/),
+      stderr: expect.stringMatching(/cannot verify the certificate of .*pem/),
     });
     writeFileSync(file, own.certificate);
     const byAddress = {
@@ -192,7 +195,7 @@ describe.each(PYTHONS)("with %s", (command) => {
     };
     expect(await deployTo("", WEB, { ...options, texts: byAddress })).toMatchObject({
       status: 1,
-      stderr: expect.stringMatching(/has another certificate than/),
+      stderr: expect.stringMatching(/cannot verify the certificate of/),
     });
   });
 
@@ -202,10 +205,10 @@ describe.each(PYTHONS)("with %s", (command) => {
     expect(await removeFrom(address, WEB, python)).toEqual({
       status: 0,
       stderr: "",
-      stdout: "/web/server is removed by the deployment deployment-2\nthe deployment deployment-2 runs\n",
+      stdout: "/web/server: stopping instances (deployment deployment-2)\nremoved /web/server\n",
     });
     expect(marathon.deployments).toEqual([]);
-    expect(await removeFrom(address, WEB, python)).toMatchObject({ status: 0, stdout: "/web/server is not in Marathon\n" });
+    expect(await removeFrom(address, WEB, python)).toMatchObject({ status: 0, stdout: "/web/server is already removed\n" });
     expect(marathon.writes).toEqual(["PUT /v2/apps/web/server", "DELETE /v2/apps/web/server"]);
   });
 });

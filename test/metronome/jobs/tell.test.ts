@@ -18,7 +18,7 @@ afterEach(async () => {
 });
 
 const { schedule } = VEGETA as Required<Options>;
-const AS_IT_SHOULD = "vegeta is in Metronome as it should be\n";
+const UP_TO_DATE = "vegeta is up to date\n";
 
 describe.each(PYTHONS)("with %s", (command) => {
   const python = pythonNamed(command) ?? command;
@@ -28,9 +28,9 @@ describe.each(PYTHONS)("with %s", (command) => {
     expect(await tell(address, VEGETA, undefined, python)).toEqual({
       status: 0,
       stderr: "",
-      stdout: `creates vegeta\ncreates the schedule every-5-minutes of vegeta\n${AS_IT_SHOULD}`,
+      stdout: `creating vegeta\ncreating the schedule every-5-minutes of vegeta\n${UP_TO_DATE}`,
     });
-    expect(await tell(address, VEGETA, undefined, python)).toEqual({ status: 0, stderr: "", stdout: AS_IT_SHOULD });
+    expect(await tell(address, VEGETA, undefined, python)).toEqual({ status: 0, stderr: "", stdout: UP_TO_DATE });
     expect(metronome.writes).toEqual(["POST /v1/jobs", "POST /v1/jobs/vegeta/schedules"]);
   });
 
@@ -38,7 +38,7 @@ describe.each(PYTHONS)("with %s", (command) => {
     await tell(address, VEGETA, undefined, python);
     metronome.writes.length = 0;
     const job = await tell(address, { ...VEGETA, mem: Size.mebibytes(64), env: { RATE: "\u00fc" } }, undefined, python);
-    expect(job.stdout).toBe(`vegeta.run.env: nothing -> {"RATE": "\\u00fc"}\nvegeta.run.mem: 32 -> 64\n${AS_IT_SHOULD}`);
+    expect(job.stdout).toBe(`vegeta.run.env.RATE: added\nvegeta.run.mem: 32 -> 64\n${UP_TO_DATE}`);
     const timed = await tell(
       address,
       {
@@ -51,7 +51,7 @@ describe.each(PYTHONS)("with %s", (command) => {
       python,
     );
     expect(timed.stdout).toBe(
-      `vegeta.every-5-minutes.cron: "*/5 * * * *" -> "0 4 * * 1"\nvegeta.every-5-minutes.enabled: true -> false\n${AS_IT_SHOULD}`,
+      `vegeta.every-5-minutes.cron: "*/5 * * * *" -> "0 4 * * 1"\nvegeta.every-5-minutes.enabled: true -> false\n${UP_TO_DATE}`,
     );
     expect(metronome.writes).toEqual(["PUT /v1/jobs/vegeta", "PUT /v1/jobs/vegeta/schedules/every-5-minutes"]);
   });
@@ -61,7 +61,7 @@ describe.each(PYTHONS)("with %s", (command) => {
     metronome.writes.length = 0;
     expect(await tell(address, { ...VEGETA, schedule: { ...schedule, id: "hourly" } }, undefined, python)).toMatchObject({
       status: 0,
-      stdout: expect.stringMatching(/^removes the schedule every-5-minutes of vegeta\ncreates the schedule hourly of vegeta\n/),
+      stdout: expect.stringMatching(/^removing the schedule every-5-minutes of vegeta\ncreating the schedule hourly of vegeta\n/),
     });
     expect(await tell(address, { ...VEGETA, schedule: undefined }, undefined, python)).toMatchObject({ status: 0 });
     expect(metronome.writes.map((write) => write.replace("/v1/jobs/vegeta", ""))).toEqual([
@@ -77,10 +77,10 @@ describe.each(PYTHONS)("with %s", (command) => {
     expect(await remove(address, VEGETA, python)).toEqual({
       status: 0,
       stderr: "",
-      stdout: "There are active job runs. Override with stopCurrentJobRuns=true (409)\nvegeta is removed from Metronome\n",
+      stdout: "There are active job runs. Override with stopCurrentJobRuns=true (HTTP 409)\nremoved vegeta\n",
     });
     expect(metronome.jobs.size).toBe(0);
-    expect(await remove(address, VEGETA, python)).toMatchObject({ status: 0, stdout: "vegeta is not in Metronome\n" });
+    expect(await remove(address, VEGETA, python)).toMatchObject({ status: 0, stdout: "vegeta is already removed\n" });
   });
 });
 
@@ -125,7 +125,7 @@ describe.each(["0.1.9", "0.4.5", "0.6.10", "0.6.44", "0.6.70"])("Metronome %s", 
     for (const options of jobs) {
       expect(await tell(address, options, version)).toMatchObject({ status: 0, stderr: "" });
       metronome.writes.length = 0;
-      expect(await tell(address, options, version)).toMatchObject({ stdout: `${options.id} is in Metronome as it should be\n` });
+      expect(await tell(address, options, version)).toMatchObject({ stdout: `${options.id} is up to date\n` });
       expect(metronome.writes).toEqual([]);
     }
   });
@@ -157,6 +157,18 @@ describe("failures", () => {
     expect(metronome.writes).toEqual(["POST /v1/jobs", "POST /v1/jobs/vegeta/schedules"]);
   });
 
+  test("sends a job once if Metronome does not report one of its fields", async () => {
+    metronome.hook = () => {
+      delete metronome.jobs.get("vegeta")?.definition.description;
+      return false;
+    };
+    expect(await tell(address)).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining("does not report them: vegeta.description"),
+    });
+    expect(metronome.writes).toEqual(["POST /v1/jobs", "POST /v1/jobs/vegeta/schedules"]);
+  });
+
   test("waits for a leader until the timeout", async () => {
     let count = 0;
     metronome.hook = (_, __, response) => {
@@ -174,7 +186,9 @@ describe("failures", () => {
     };
     expect(await tell(address, { ...VEGETA, timeout: Duration.seconds(1) })).toMatchObject({
       status: 1,
-      stderr: expect.stringMatching(/after 1 seconds no instance answers: .* answers 503: No consistent leadership\n$/),
+      stderr: expect.stringMatching(
+        /timed out after 1 s: no instance is available: .* returned HTTP 503: No consistent leadership\n$/,
+      ),
     });
   });
 
@@ -188,7 +202,7 @@ describe("failures", () => {
     };
     expect(await tell(address)).toMatchObject({
       status: 1,
-      stderr: expect.stringMatching(/refuses vegeta: Object is not valid .*too many/),
+      stderr: expect.stringMatching(/rejected vegeta: Object is not valid \(HTTP 422\)\n {2}\/run\/cpus: too many\n$/),
     });
   });
 
@@ -199,7 +213,7 @@ describe("failures", () => {
     expect(await remove(address, impatient)).toMatchObject({
       status: 1,
       stderr: expect.stringMatching(
-        /vegeta is not removed: There are active job runs[^]*\nmesos-constructs: job vegeta is left, .* send DELETE http:\S+\/v1\/jobs\/vegeta\?stopCurrentJobRuns=false, or/,
+        /cannot remove vegeta: There are active job runs[^]*\nmesos-constructs: job vegeta is left, .* send DELETE http:\S+\/v1\/jobs\/vegeta\?stopCurrentJobRuns=false, or/,
       ),
     });
     expect(await remove(address, { ...impatient, stopCurrentJobRuns: true })).toMatchObject({ status: 0 });
