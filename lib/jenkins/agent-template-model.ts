@@ -25,6 +25,8 @@ const DNS_LABEL = literal(
 );
 /** The plugins separate attributes with other characters. */
 const ATTRIBUTE = text(/^[\w./-]+$/, "text of letters, digits, and . _ - /", "ssd");
+/** Values that Mesos offers as numbers. */
+const SCALAR = /^-?((\d+\.?\d*|\.\d+)(e-?\d+)?|0x[\da-f]+|inf(inity)?|nan)$/i;
 const VOLUME_PATH = text(/^\/[^\s"'\\$`<>&]*$/, "an absolute path without spaces, quotes, and $", "/var/cache/maven");
 const FILE = text(
   /^(\/|[a-z][a-z0-9+.-]*:\/\/?)[^\s"'\\$`<>]+$/,
@@ -73,6 +75,13 @@ function resolveTemplate(path: string, name: string, plugin: MesosPlugin, templa
   checkVersion(path, { [`${name}.attributes`]: template.attributes }, "the plugin mesos", plugin.version, ">=0.16.0");
   for (const [key, value] of Object.entries(attributes)) {
     checkValue(path, { [`${name}.attributes`]: key, [`${name}.attributes.${key}`]: value }, ATTRIBUTE);
+    if (SCALAR.test(value)) {
+      throw new ConfigurationError(path, {
+        what: `${name}.attributes.${key} must not be a number, because the plugin matches only text`,
+        got: value,
+        fix: `use text such as "${key}-${value}", here and on the agent pool`,
+      });
+    }
   }
   for (const [number, { containerPath, hostPath }] of volumes.entries()) {
     const volume = `${name}.volumes[${number}]`;

@@ -59,6 +59,7 @@ export interface JenkinsAgentTemplate extends TemplateOptions {
 
   /**
    * Attributes that a machine must have, with their values, as in `attributes` of `MesosAgentPool`. Requires plugin 0.16 or later.
+   * Values must not be numbers, because the plugin matches only text.
    *
    * @default - agents run on any machine
    */

@@ -37,7 +37,7 @@ export function cloudYaml(cloud: MesosCloud): string {
       minExecutors: template.minExecutors,
       maxExecutors: template.maxExecutors,
       idleTerminationMinutes: template.idleTermination,
-      jnlpArgs: template.jnlpArgs.join(" "),
+      jnlpArgs: jnlpArgsWithHeap(template),
       agentAttributes: Object.entries(template.attributes)
         .map((attribute) => attribute.join(":"))
         .join(","),
@@ -60,6 +60,20 @@ export function cloudYaml(cloud: MesosCloud): string {
   const document = new Document({ jenkins: { clouds: [{ mesos }] } }, { version: "1.1" });
   document.commentBefore = ` ${GENERATED}`;
   return document.toString({ lineWidth: 0 });
+}
+
+/** The heap in MiB that plugin 2.0 sets for every agent. */
+const FIXED_HEAP = 32;
+
+/**
+ * Plugin 2.0 has no setting for the heap, but it inserts `jnlpArgs` unquoted into a shell command. So its own JVM only prints a version, and a
+ * second JVM gets the remaining arguments. Builds keep three quarters of the memory.
+ */
+function jnlpArgsWithHeap({ mem, jnlpArgs }: AgentTemplate): string {
+  const heap = Math.floor(mem / 4);
+  // No braces around the variable, because configuration-as-code would replace it.
+  const relaunch = `-version; exec java -DHUDSON_HOME=jenkins -server -Xms16m -Xmx${heap}m -jar $MESOS_SANDBOX/agent.jar`;
+  return [...(heap > FIXED_HEAP ? [relaunch] : []), ...jnlpArgs].join(" ");
 }
 
 const PACKAGE = "org.jenkinsci.plugins.mesos";

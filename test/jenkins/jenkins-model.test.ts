@@ -263,3 +263,10 @@ test("accepts the removed garbage collector for agents with Java 8 or a Docker i
   expect(model({ ...at({ jvmArgs }), plugins }, "2.32.1", 8).cloud.templates[0].jvmArgs).toEqual(jvmArgs);
   expect(() => model({ ...at({ jvmArgs, dockerImage: "java:8" }), plugins: pluginsFor("1.0.0") })).not.toThrow();
 });
+
+test("rejects attributes that Mesos offers as numbers", () => {
+  for (const rack of ["1", "-2.5", "22.04", "1e3", "0x1f"]) {
+    expect(() => model(at({ attributes: { rack } }))).toThrow("agentTemplates[0].attributes.rack must not be a number");
+  }
+  expect(() => model(at({ attributes: { rack: "1a", version: "1.2.3" } }))).not.toThrow();
+});
