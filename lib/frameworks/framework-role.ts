@@ -61,6 +61,8 @@ export interface FrameworkUnit {
   /** Required files with variables. */
   readonly environmentFiles: readonly string[];
   readonly workingDirectory: string;
+  /** Commands that must succeed before each start. */
+  readonly execStartPre?: readonly string[];
   readonly execStart: string;
 }
 
@@ -77,6 +79,7 @@ export function frameworkUnit(os: OperatingSystem, unit: FrameworkUnit): string 
       User: unit.user,
       WorkingDirectory: unit.workingDirectory,
       EnvironmentFile: unit.environmentFiles,
+      ExecStartPre: unit.execStartPre ?? [],
       ExecStart: unit.execStart,
       // Exit status of the JVM after SIGTERM.
       SuccessExitStatus: 143,

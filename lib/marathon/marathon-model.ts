@@ -14,6 +14,7 @@ import {
 import { KeyAndCertificate } from "../frameworks/framework-props";
 import { checkSecret, Secret } from "../machine/secret";
 import { checkZkPath } from "../mesos/checks";
+import { roleName } from "../mesos/role-name";
 import { ZkConnection } from "../mesos/security/zk-authentication";
 import { MarathonPackages } from "../packages/marathon-packages";
 import { checkValue, checkVersion } from "../settings/check-value";
@@ -85,6 +86,8 @@ export function resolveMarathon(
       fix: "set tls too",
     });
   }
+  // Marathon starts with an invalid role, but Mesos refuses its registration.
+  checkValue(path, { "options.mesosRole": options.mesosRole }, roleName(cluster.mesosVersion ?? "1.11.0"));
   const framework = resolveFramework(path, props, { name: "marathon", what: "Marathon", libprocessPort: 9090 });
   if (framework.zkAuthentication !== undefined) {
     checkKeepsSecret(path, "zkAuthentication.password", packages, "1.3.0");
@@ -126,6 +129,13 @@ function secretVariables(path: string, props: Omit<MarathonServiceProps, "master
     const { user, password } = httpCredentials;
     checkValue(path, { "httpCredentials.user": user }, USER);
     const secret = checkSecret(path, "httpCredentials.password", password);
+    // The unit checks fetched secrets. A colon at the very end is harmless.
+    if (secret._reference.kind === "plainText" && /:./.test(secret._reference.text)) {
+      throw new ConfigurationError(path, {
+        what: "httpCredentials.password must not contain a colon, because Marathon would reject every client",
+        fix: "use a password without colons",
+      });
+    }
     variables.push({ name: HTTP_CREDENTIALS, before: `${user}:`, secret });
   }
   const optional = [

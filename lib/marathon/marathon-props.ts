@@ -12,7 +12,7 @@ export interface MarathonHttpCredentials {
   /** User name, without a colon. */
   readonly user: string;
 
-  /** Password of the user. */
+  /** Password of the user. It must not be empty or contain a colon. Machines check a fetched password before they start Marathon. */
   readonly password: Secret;
 }
 

@@ -15,12 +15,17 @@ import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../m
 import { MachineFacts } from "../machine/placeholders";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { InstalledMarathon } from "../packages/marathon-packages";
-import { apiOf, MarathonModel } from "./marathon-model";
+import { apiOf, HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
 import { confDirectory, confFile, environmentFile } from "./options/option-files";
 import { MarathonOption } from "./options/resolve-options";
 
 /** The user that runs Marathon. Its tasks run as a different user, which exists on all agents. */
 const USER = "marathon";
+
+/** With an empty password, Marathon accepts every client. With a colon before the password's last character, it rejects every client. */
+const CHECK_PASSWORD =
+  `/bin/sh -c 'case $$${HTTP_CREDENTIALS} in *:*:?*) ;; *:?*) exit 0;; esac; ` +
+  "echo httpCredentials.password must not be empty or contain a colon. Change the secret and restart secrets.service. >&2; exit 1'";
 
 /** Software that a machine installs for Marathon. */
 export interface MarathonSoftware extends FrameworkSoftware {
@@ -88,6 +93,7 @@ function configure(name: string, software: MarathonSoftware, model: MarathonMode
             ...(keystore === undefined ? [] : [keystore.environmentFile]),
           ],
           workingDirectory: marathon.directory,
+          execStartPre: model.secretVariables.some((variable) => variable.name === HTTP_CREDENTIALS) ? [CHECK_PASSWORD] : [],
           execStart: marathon.program,
         }),
       },

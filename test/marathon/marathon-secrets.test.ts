@@ -1,3 +1,4 @@
+import { spawnSync } from "child_process";
 import { MetricsDatadogProtocol, Secret } from "../../lib";
 import { archive, machine, options, SHA256, withMarathon } from "./marathons";
 
@@ -26,6 +27,19 @@ describe("secrets of a Marathon", () => {
     expect(made.file("/usr/local/lib/systemd/system/marathon.service").content).toContain(
       "EnvironmentFile=/etc/default/marathon\nEnvironmentFile=/etc/marathon/secrets\n",
     );
+  });
+
+  test("prevent the start if the password is empty or has a colon that Marathon splits at", () => {
+    const unit = machine({ httpCredentials: { user: "admin", password: secret } }).file(
+      "/usr/local/lib/systemd/system/marathon.service",
+    );
+    const script = /^ExecStartPre=\/bin\/sh -c '(.*)'$/m.exec(unit.content)?.[1].replaceAll("$$", "$") ?? "";
+    const check = (password: string) =>
+      spawnSync("/bin/sh", ["-c", script], { env: { MESOSPHERE_HTTP_CREDENTIALS: `admin:${password}` }, encoding: "utf8" });
+    const stderr =
+      "httpCredentials.password must not be empty or contain a colon. Change the secret and restart secrets.service.\n";
+    ["", "p:w@x", ":pw", "pw::"].forEach((password) => expect(check(password)).toMatchObject({ status: 1, stderr }));
+    ["p", "pw:", `* "$x'`].forEach((password) => expect(check(password).status).toBe(0));
   });
 
   test("for Sentry and Datadog are variables", () => {
@@ -59,6 +73,10 @@ describe("secrets of a Marathon", () => {
     ],
     [{ httpCredentials: { user: "a:b", password: secret } }, /httpCredentials.user .* got "a:b"/],
     [{ httpCredentials: { user: "a", password: "hunter2" } }, /httpCredentials.password must be a reference(?!.*hunter2)/],
+    [
+      { httpCredentials: { user: "a", password: Secret.unsafePlainText("hunter:2") } },
+      /password must not contain a colon(?!.*hunter)/,
+    ],
     [{ tls: { certificate: secret, privateKey: "-----BEGIN" } }, /tls.privateKey must be a reference/],
     [{ sentry: "https://key@sentry.example.com/1" }, /sentry must be a reference to a secret(?!.*key@)/],
     [{ options: { sentryTags: "zone:a" } }, /options.sentryTags requires sentry/],

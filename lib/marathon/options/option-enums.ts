@@ -33,7 +33,11 @@ export enum GpuSchedulingBehavior {
 export enum InternalStoreBackend {
   /** ZooKeeper. */
   ZK = "zk",
-  /** Memory of the process, for tests. A restart loses the state. */
+  /**
+   * Memory of the process, for tests. A restart loses the state.
+   *
+   * Removed in Marathon 1.9.32.
+   */
   MEM = "mem",
 }
 

@@ -307,3 +307,8 @@ test("accepts Terraform references", () => {
     `webui_url=${text}`,
   ]);
 });
+
+test("rejects the store in memory for versions that cannot start with it", () => {
+  expect(outcome({ internalStoreBackend: "mem" }, "1.9.32")).toMatch(/internalStoreBackend.*1\.9\.32/);
+  expect(JSON.stringify(outcome({ internalStoreBackend: "mem" }, "1.8.244"))).not.toContain("internalStoreBackend");
+});

@@ -17,6 +17,7 @@ const VALUES: Readonly<Record<string, unknown>> = {
   deprecatedFeatures: ["sync_proxy"],
   enableFeatures: ["vips", "secrets"],
   groupVersionsCacheSize: 2000,
+  internalStoreBackend: "zk",
   localPortMax: 65_535,
   httpEndpoints: ["http://a.example/events", "http://b.example/events"],
   mesosLeaderUiUrl: "http://mesos.example:5050",
