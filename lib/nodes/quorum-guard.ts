@@ -68,7 +68,7 @@ export class QuorumGuard extends Construct {
       name: `${folder}/members`,
       type: "String",
       value,
-      description: "What votes, as the last apply left it",
+      description: "Voting members after the last apply",
       // If the AWS client repeats a request after a timeout, the parameter already exists.
       overwrite: true,
       tags: nodes._tags,

@@ -91,10 +91,10 @@ export class SettingsCleanup extends Construct {
     const entries = [...this.settings].sort(([a], [b]) => (a < b ? -1 : 1));
     const credentials = this.access._ssh === undefined ? awsCredentials(this, this.access) : {};
     return Object.fromEntries(
-      entries.map(([key, { input, seconds, manualCommand: byHand }]) => [
+      entries.map(([key, { input, seconds, manualCommand }]) => [
         renderTemplate(key, () => undefined),
         renderTemplate(
-          referencesInJson(asciiJson({ ...input(), seconds, ifLeft: ifLeft(key, byHand), ...credentials })),
+          referencesInJson(asciiJson({ ...input(), seconds, ifLeft: ifLeft(key, manualCommand), ...credentials })),
           () => undefined,
         ),
       ]),
@@ -116,9 +116,9 @@ function optionalStoredInput(name: string): string {
   return Token.asString(ref(`lookup(jsondecode(self.output.input), "${name}", "")`));
 }
 
-/** This text is in the state of deployed stacks, so a new text would change their resources. */
-function ifLeft(key: string, byHand: string): string {
-  return `${key} is left, and no later apply takes it back: send ${byHand}, or put it into the stack again, apply, and take it out`;
+/** This text is in the state of deployed stacks. A new text updates their resources in place. */
+function ifLeft(key: string, manualCommand: string): string {
+  return `${key} was not removed, and Terraform will not retry; send ${manualCommand}, or add the construct back, apply, and remove it again`;
 }
 
 function storedTarget(target: RemoteTarget): RemoteTarget {

@@ -22,7 +22,7 @@ with open(told["log"], "a") as log: log.write("%s %s\n" % (told["verb"], told["o
 `;
 
 const IF_LEFT =
-  "weight is left, and no later apply takes it back: send DELETE /weight, or put it into the stack again, apply, and take it out";
+  "weight was not removed, and Terraform will not retry; send DELETE /weight, or add the construct back, apply, and remove it again";
 
 /** Settings by name. */
 type Settings = Readonly<Record<string, string>>;

@@ -98,7 +98,7 @@ function kernelHeadersUnit(os: OperatingSystem): string {
       : "/usr/bin/yum -y install kernel-devel-%v";
   return systemdUnit({
     Unit: {
-      Description: "Headers of the kernel that runs, and the modules that are built with them",
+      Description: "Kernel headers and modules for the running kernel",
       Wants: "network-online.target",
       After: "network-online.target",
     },

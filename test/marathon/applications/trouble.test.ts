@@ -226,7 +226,7 @@ test("a removal waits for other deployments until the timeout", async () => {
   expect(await removeFrom(address, SOON)).toMatchObject({
     status: 1,
     stderr: expect.stringMatching(
-      /locked by the deployment theirs[^]*\nmesos-constructs: application \/web\/server is left, and no later apply takes it back: send DELETE http:\S+\/v2\/apps\/web\/server, or put it/,
+      /locked by the deployment theirs[^]*\nmesos-constructs: application \/web\/server was not removed, and Terraform will not retry; send DELETE http:\S+\/v2\/apps\/web\/server, or add the construct/,
     ),
   });
 });

@@ -213,7 +213,7 @@ describe("failures", () => {
     expect(await remove(address, impatient)).toMatchObject({
       status: 1,
       stderr: expect.stringMatching(
-        /cannot remove vegeta: There are active job runs[^]*\nmesos-constructs: job vegeta is left, .* send DELETE http:\S+\/v1\/jobs\/vegeta\?stopCurrentJobRuns=false, or/,
+        /cannot remove vegeta: There are active job runs[^]*\nmesos-constructs: job vegeta was not removed, .* send DELETE http:\S+\/v1\/jobs\/vegeta\?stopCurrentJobRuns=false, or/,
       ),
     });
     expect(await remove(address, { ...impatient, stopCurrentJobRuns: true })).toMatchObject({ status: 0 });

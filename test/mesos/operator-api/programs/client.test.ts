@@ -55,8 +55,8 @@ describe("programs", () => {
     const remove = (told: object) => runHere(weightScripts().remove, mesos.port, { told });
     mesos.instead["GET /redirect"] = Array.from({ length: 9 }, () => [503, "No leader elected"] as const);
     const left =
-      "weight of role services is left, and no later apply takes it back: " +
-      'send PUT /weights [{"role":"services","weight":1}] to the leading master, or put it into the stack again, apply, and take it out';
+      "weight of role services was not removed, and Terraform will not retry; " +
+      'send PUT /weights [{"role":"services","weight":1}] to the leading master, or add the construct back, apply, and remove it again';
     expect(await remove({ seconds: 1 })).toEqual({
       status: 1,
       lines: ["found no leading master: 127.0.0.1 reports no leader; timed out after 1 seconds", left],
