@@ -8,6 +8,11 @@ export type Json = null | boolean | number | string | readonly Json[] | { readon
 /** An object of JSON. */
 export type JsonObject = { readonly [key: string]: Json };
 
+/** A value that is computed when its definition is serialized, at the end of the synthesis. */
+export function lazyJson(toJSON: () => Json): Json {
+  return { toJSON } as unknown as Json;
+}
+
 /** A field of the JSON that a framework reads: a row of a `catalogue.json`. docs/extending.md describes the columns. */
 export interface DefinitionField {
   /** Its place, such as `healthChecks[].path`. Everything below this place is part of the value. */
@@ -19,6 +24,8 @@ export interface DefinitionField {
   readonly open?: boolean;
   readonly property?: string;
   readonly type?: string;
+  /** Of a size. The default is MiB. */
+  readonly unit?: string;
   readonly constraint?: {
     readonly min?: number;
     readonly max?: number;
@@ -28,6 +35,8 @@ export interface DefinitionField {
   };
   /** The value that the library writes if the user sets none. */
   readonly written?: Json;
+  /** Whether a list must have an item. */
+  readonly nonEmpty?: boolean;
 }
 
 /** The fields of the JSON that a framework reads, in all of its versions. */
@@ -37,6 +46,22 @@ export class DefinitionCatalogue {
   /** Returns the first row of a field. Further rows have the defaults of some versions. */
   public row(field: string): DefinitionField | undefined {
     return this.rows.find((row) => row.field === field);
+  }
+
+  /** Returns the default of a field, unless it depends on the version. */
+  public defaultOf(field: string): Json | undefined {
+    const rows = this.rows.filter((row) => row.field === field);
+    return rows.length === 1 ? rows[0].default : undefined;
+  }
+
+  /**
+   * Returns this catalogue with more fields, or other types, for reading files.
+   *
+   * @param enums the enums that rows name as their types
+   */
+  public with(types: Readonly<Record<string, string>>, enums: Readonly<Record<string, object>> = {}): DefinitionCatalogue {
+    const rows = this.rows.map((row) => ({ ...row, type: Object.values(enums[row.type ?? ""] ?? {}).join("|") || row.type }));
+    return new DefinitionCatalogue([...Object.entries(types).map(([field, type]) => ({ field, type })), ...rows]);
   }
 
   /** Returns the names that an object can have, in the order of the catalogue. */

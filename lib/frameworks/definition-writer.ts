@@ -4,7 +4,7 @@ import { ConfigurationError, unresolvedMap } from "../core/errors";
 import { Size } from "../core/size";
 import { isMapToken } from "../machine/unresolved";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";
-import { literal } from "../settings/value-types";
+import { literal, text } from "../settings/value-types";
 import { DefinitionCatalogue, JsonObject, valueTypeOf } from "./definition-catalogue";
 
 /** The framework that reads a definition. */
@@ -13,6 +13,9 @@ export interface DefinitionReader {
   readonly version: string;
   readonly catalogue: DefinitionCatalogue;
 }
+
+/** Marathon reads whole numbers with 32 bits. */
+const MAX_NUMBER = 2 ** 31 - 1;
 
 type Texts = Readonly<Record<string, string>>;
 
@@ -57,8 +60,15 @@ export class DefinitionWriter {
     if (type === "map") {
       return this.texts(label, value as Texts);
     }
+    if (row.nonEmpty === true && Array.isArray(value) && value.length === 0) {
+      throw this.error(label, "must not be empty", "add an item, or remove it");
+    }
     const valueType = valueTypeOf(row);
-    return (valueType === undefined ? value : this.value(label, value, valueType)) ?? written;
+    const json = valueType === undefined ? value : this.value(label, value, valueType);
+    if (typeof json === "number" && json > MAX_NUMBER && this.reader.name === "Marathon") {
+      throw this.error(label, `must be at most ${MAX_NUMBER} in the JSON`, "use a smaller value", json);
+    }
+    return json ?? written;
   }
 
   /** Checks a value, and returns it as it stands in JSON: durations in seconds, sizes in MiB. */
@@ -104,6 +114,7 @@ export class DefinitionWriter {
   /** Returns `secrets` as they stand in JSON. */
   public secrets(secrets?: Texts): unknown {
     const checked = this.texts("secrets", secrets);
+    this.value("the sources in secrets", Object.values(checked ?? {}), text(/./, "the name of a secret", "/db/password"));
     return checked && mapValues(checked, (source) => ({ source }));
   }
 

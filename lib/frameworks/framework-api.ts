@@ -6,6 +6,7 @@ import { Connections } from "../network/connections";
 import { INodes } from "../nodes/nodes";
 import { ManagementHost } from "../remote/management-host";
 import { SettingsCleanup } from "../remote/settings-cleanup";
+import { StepOrder } from "./step-order";
 
 /** How `programs/api-client.py` connects to a framework. */
 export interface ApiEndpoint {
@@ -22,6 +23,7 @@ export interface FrameworkApi {
   readonly client: ApiEndpoint;
   /** Removes applications or jobs that leave the stack. */
   readonly cleanup: SettingsCleanup;
+  readonly order: StepOrder;
 }
 
 /**
@@ -31,7 +33,7 @@ export interface FrameworkApi {
  */
 export function frameworkApi(scope: Construct, nodes: INodes, client: ApiEndpoint, removal: string): FrameworkApi | undefined {
   const host = nodes._managementHost;
-  return host && { host, client, cleanup: new SettingsCleanup(scope, "Told", host, removal) };
+  return host && { host, client, cleanup: new SettingsCleanup(scope, "Told", host, removal), order: new StepOrder() };
 }
 
 /** Returns the API of a framework for an application or a job. Throws an error if that cannot use it. */

@@ -1,72 +1,76 @@
-import { ConfigurationError } from "../core/errors";
+import { Construct } from "constructs";
+import { checkLater } from "../core/check-later";
+import { ErrorDetails } from "../core/errors";
 import { isUnresolved } from "../machine/unresolved";
-import { lacksDocker, canHaveAttribute } from "../mesos/agent-pool-registry";
 import { IMesosMasters } from "../mesos/mesos-masters";
+import { AgentRequirements, Agents, countValues, matchAgents } from "./matching-agents";
 
-/** What an application or a job requires of agents. */
-export interface AgentRequirements {
-  /** Such as `the application /web`. */
-  readonly subject: string;
-  /** Whether it needs the Docker engine. */
-  readonly docker: boolean;
-  readonly attributes: readonly string[];
-  /** Ports of the machine. */
-  readonly ports: readonly number[];
+/** Users that every image of Debian and Ubuntu has, and the logins of the public images. */
+const SYSTEM_USERS = "root daemon bin sys mail proxy www-data backup nobody ubuntu admin centos ec2-user".split(" ");
+
+/** Reports at the end of the synthesis, when all pools are known, why something would wait forever for an agent. */
+export function validatePlacement(scope: Construct, masters: IMesosMasters, requirements: AgentRequirements): void {
+  // Imported masters usually have agents that this app does not know.
+  const isCertain = masters._nodes !== undefined && requirements.instances !== 0;
+  checkLater(scope, () => {
+    const { agents, mismatch = tooFewAgents(agents, requirements) } = matchAgents(masters._pools.all, requirements);
+    const warnings = [stuckUpdate(agents, requirements), unknownUser(agents, requirements)];
+    return isCertain ? { errors: [mismatch], warnings } : { warnings: [mismatch, ...warnings] };
+  });
 }
 
-/** Returns the attributes that agents need to satisfy constraints. */
-export function requiredAttributes(
-  constraints: ReadonlyArray<{ readonly _field: string; readonly _operator: string }>,
-): string[] {
+function tooFewAgents(
+  agents: readonly Agents[],
+  { subject, instances = 1, constraints = [], ports = [] }: AgentRequirements,
+): ErrorDetails | undefined {
+  const count = (field: string) => countValues(agents, field) ?? Infinity;
+  const limits = constraints.map(({ _field, _operator, _value }) => ({
+    most: mostInstances(_operator, _value, instances, () => count(_field)),
+    reason: `the constraint ${_field} ${_operator}`,
+  }));
+  const limit = [...limits, ...ports.map((port) => ({ most: count("hostname"), reason: `the fixed port ${port}` }))].find(
+    ({ most }) => most < instances,
+  );
   return (
-    constraints
-      // An agent without the attribute satisfies UNLIKE.
-      .filter(({ _field, _operator }) => _operator !== "UNLIKE" && _field !== "hostname" && !_field.startsWith("@"))
-      .map(({ _field }) => _field)
+    limit && {
+      what: `instances of ${subject} must be at most ${limit.most}, because ${limit.reason} allows no more on the matching agents`,
+      got: instances,
+      fix: "reduce instances, or add agents",
+    }
   );
 }
 
-/** Returns an error for each requirement that no agent pool of the masters in this app satisfies. Imported pools satisfy all of them. */
-export function validatePlacement(path: string, masters: IMesosMasters, requirements: AgentRequirements): string[] {
-  const pools = masters._pools.all;
-  const { subject, docker, ports } = requirements;
-  if (pools.length === 0) {
-    return [];
+/** @param values counts the different values of the constraint's field */
+function mostInstances(operator: string, value: unknown, instances: number, values: () => number): number {
+  if (operator === "UNIQUE" || operator === "MAX_PER") {
+    return values() * (typeof value === "number" ? value : 1);
   }
-  const errors: ConfigurationError[] = [];
-  const attributes = requirements.attributes.filter((name) => !isUnresolved(name));
-  // One pool must have Docker and the attributes.
-  const matching = pools.filter((pool) => attributes.every((name) => canHaveAttribute(pool, name)));
-  const candidates = matching.length === 0 ? pools : matching;
-  if (docker && candidates.every(lacksDocker)) {
-    errors.push(
-      new ConfigurationError(path, {
-        what: `${subject} requires an agent pool with the Docker engine`,
-        got: candidates.map(({ node }) => node.path),
-        fix: "set `docker` of a pool to DockerEngine.distribution(), or let Mesos run the image in a pool with `imageProviders`",
-      }),
-    );
-  }
-  const attribute = attributes.find((name) => !pools.some((pool) => canHaveAttribute(pool, name)));
-  if (attribute !== undefined) {
-    errors.push(
-      new ConfigurationError(path, {
-        what: `constraints of ${subject} must use attributes of an agent pool`,
-        got: attribute,
-        fix: "add it to `attributes` of a MesosAgentPool, or use hostname",
-      }),
-    );
-  }
-  const offered = pools.flatMap(({ taskPorts }) => taskPorts);
-  const port = ports.find((one) => !offered.some(({ fromPort, toPort }) => one >= fromPort && one <= toPort));
-  if (port !== undefined) {
-    errors.push(
-      new ConfigurationError(path, {
-        what: `ports of ${subject} must be in the resources of an agent pool`,
-        got: port,
-        fix: `use a port from ${offered.map(({ fromPort, toPort }) => `${fromPort} to ${toPort}`).join(" or ")}, or 0 for any port`,
-      }),
-    );
-  }
-  return errors.map(({ text }) => text);
+  // Marathon waits for all the groups that it expects.
+  return operator === "GROUP_BY" && typeof value === "number" && values() < Math.min(value, instances) ? values() : Infinity;
+}
+
+/** The first deployment works, so this is no error. Constraints count only new instances, and do not block an update. */
+function stuckUpdate(
+  agents: readonly Agents[],
+  { subject, instances = 1, ports = [], upgrade }: AgentRequirements,
+): ErrorDetails | undefined {
+  const keepsAll = upgrade !== undefined && Math.ceil(instances * upgrade.minimumHealthCapacity) === instances;
+  return keepsAll && ports.length > 0 && countValues(agents, "hostname") === instances
+    ? {
+        what: `every change of ${subject} will wait forever, because its old instances hold the port ${ports[0]} on all matching agents`,
+        fix: `set ${upgrade.property} to { minimumHealthCapacity: ${instances === 1 ? 0 : 0.5}, maximumOverCapacity: 0 }, or add an agent`,
+      }
+    : undefined;
+}
+
+/** Other tools can create users, so this is no error. */
+function unknownUser(agents: readonly Agents[], { subject, user = "root" }: AgentRequirements): ErrorDetails | undefined {
+  const lacking = agents.find(({ pool }) => pool._nodes?._users?.includes(user) === false);
+  return lacking === undefined || SYSTEM_USERS.includes(user) || isUnresolved(user)
+    ? undefined
+    : {
+        what: `user of ${subject} must exist on the agents of ${lacking.pool.node.path}, or its tasks fail there`,
+        got: user,
+        fix: "use nobody, or give the pool an `image` with this user",
+      };
 }

@@ -1,4 +1,5 @@
 import { ConfigurationError } from "../core/errors";
+import { matchAgents } from "../frameworks/matching-agents";
 import { canHaveAttribute, lacksDocker } from "../mesos/agent-pool-registry";
 import { IMesosAgentPool } from "../mesos/mesos-agent-pool";
 import { AgentTemplate } from "./agent-template-model";
@@ -24,13 +25,16 @@ function placementError(
       fix: "add them to a pool, or change the template",
     });
   }
-  return matching.every((pool) => cannotRun(template, pool))
+  const { cpus, mem, disk } = template;
+  const able = matching.filter((pool) => !cannotRun(template, pool));
+  const { mismatch } = matchAgents(able, { subject: `the template ${label}`, resources: { cpus, mem, disk } });
+  return able.length === 0
     ? new ConfigurationError(path, {
         what: `the template ${label} has a dockerImage, but no pool with its attributes has the Docker containerizer`,
         got: matching.map(({ node }) => node.path),
         fix: "set docker: DockerEngine.distribution() on a pool, select one that has it by `attributes`, or remove dockerImage",
       })
-    : undefined;
+    : mismatch && new ConfigurationError(path, mismatch);
 }
 
 /**

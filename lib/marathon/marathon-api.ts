@@ -1,12 +1,19 @@
+import satisfies from "semver/functions/satisfies";
+import { ErrorDetails } from "../core/errors";
 import { program } from "../core/program";
-import { frameworkApi, FrameworkApi } from "../frameworks/framework-api";
+import { lazyJson } from "../frameworks/definition-catalogue";
+import { FrameworkApi, frameworkApi } from "../frameworks/framework-api";
 import { secretsFile } from "../frameworks/framework-role";
 import { certificateFile } from "../frameworks/java-keystore";
+import { IMesosMasters } from "../mesos/mesos-masters";
 import { MarathonCapabilities } from "./applications/application-model";
 import { ApplicationRegistry } from "./applications/application-registry";
+import { Workload } from "./applications/workload";
+import { groupCount, NEEDS_GROUP_COUNT } from "./applications/workload-checks";
 import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
 import { MarathonServiceProps } from "./marathon-props";
 import type { MarathonService } from "./marathon-service";
+import { MarathonOptions } from "./options/marathon-options";
 import { numberIn } from "./options/option-rules";
 
 /** Access to the API of a Marathon, and what its applications must know. */
@@ -15,12 +22,24 @@ export interface MarathonApi extends FrameworkApi, MarathonCapabilities {
   readonly servicePorts: readonly [number, number];
   /** Applications and groups that this app deploys. */
   readonly contents: ApplicationRegistry;
+  readonly masters: IMesosMasters;
+  readonly options: MarathonOptions;
+  readonly hasPrincipal: boolean;
+  /** Proxies add themselves, before or after the applications. */
+  readonly proxies: Array<(application: Workload) => Route>;
+}
+
+/** How a proxy reaches an application. */
+export interface Route {
+  readonly urls: readonly string[];
+  /** Why requests would fail. */
+  readonly warning?: ErrorDetails;
 }
 
 export function marathonApi(
   service: MarathonService,
   { http, serviceName, packages: { version } }: MarathonModel,
-  { httpCredentials, options = {} }: MarathonServiceProps,
+  { authentication, httpCredentials, masters, options = {} }: MarathonServiceProps,
 ): MarathonApi | undefined {
   const client = {
     endpoints: service.endpoints,
@@ -35,6 +54,15 @@ export function marathonApi(
       features: options.enableFeatures ?? [],
       servicePorts: [numberIn(options, "localPortMin"), numberIn(options, "localPortMax")],
       contents: new ApplicationRegistry(),
+      masters,
+      options,
+      hasPrincipal: authentication !== undefined,
+      proxies: [],
+      bridgeName: options.mesosBridgeName,
+      groupCount: (workload, field) =>
+        satisfies(version, NEEDS_GROUP_COUNT)
+          ? lazyJson(() => String(groupCount({ version, options, masters }, workload, field) ?? 1))
+          : undefined,
     }
   );
 }

@@ -1,5 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
+import { ConfigurationError } from "../core/errors";
 import { ITerraformDependable } from "../core/terraform";
 import { FrameworkMetrics } from "../frameworks/framework-api";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
@@ -52,6 +53,9 @@ export interface IMarathonService extends IConstruct, IConnectable {
    * @internal
    */
   readonly _api?: MarathonApi;
+
+  /** @internal */
+  readonly _version?: string;
 }
 
 /** Attributes of an existing Marathon for `MarathonService.fromMarathonServiceAttributes`. */
@@ -119,6 +123,9 @@ export class MarathonService extends Construct implements IMarathonService {
    */
   public readonly _api?: MarathonApi;
 
+  /** @internal */
+  public readonly _version: string;
+
   private readonly scheme: string;
   private readonly readiness: ReadinessProbe;
 
@@ -133,6 +140,14 @@ export class MarathonService extends Construct implements IMarathonService {
     const { path } = this.node;
     const model = resolveMarathon(path, props, deployment.cluster);
     this.frameworkName = model.frameworkName;
+    if (props.options?.ha === false && this.nodes.hostnames.length > 1) {
+      throw new ConfigurationError(path, {
+        what: "options.ha: false requires a single machine, because every instance would lead and overwrite the state of the others",
+        got: this.nodes.hostnames.length,
+        fix: "remove the option, or set size: 1",
+      });
+    }
+    this._version = packages.version;
     this.zkUrl = model.zkUrl;
     const ports = [...(model.http ? [model.httpPort] : []), ...(model.https === undefined ? [] : [model.https.port])];
     const api = apiOf(model);

@@ -1,25 +1,28 @@
 import { program } from "../core/program";
-import { frameworkApi, FrameworkApi } from "../frameworks/framework-api";
+import { FrameworkApi, frameworkApi } from "../frameworks/framework-api";
 import { certificateFile } from "../frameworks/java-keystore";
 import { MetronomeModel } from "./metronome-model";
+import { MetronomeServiceProps } from "./metronome-props";
 import type { MetronomeService } from "./metronome-service";
+import { MetronomeOptions } from "./options/metronome-options";
 
 /** Access to the API of a Metronome, and its version. */
 export interface MetronomeApi extends FrameworkApi {
   readonly version: string;
+  readonly options: MetronomeOptions;
 }
 
 export function metronomeApi(
   service: MetronomeService,
   { tls, serviceName }: MetronomeModel,
-  version: string,
+  { archive: { version }, options = {} }: MetronomeServiceProps,
 ): MetronomeApi | undefined {
   const client = {
     endpoints: service.endpoints,
     ...(tls === undefined ? {} : { certificate: certificateFile(serviceName) }),
   };
   const api = frameworkApi(service, service.nodes, client, JOB_REMOVAL_PROGRAM);
-  return api && { ...api, version };
+  return api && { ...api, version, options };
 }
 
 export const JOB_PROGRAM = program("api-client.py", "comparison.py", "job.py");

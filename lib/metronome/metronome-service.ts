@@ -148,7 +148,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
       service: model.serviceName,
       others: this.endpoints.slice(1),
     });
-    this._api = metronomeApi(this, model, props.archive.version);
+    this._api = metronomeApi(this, model, props);
     this.commands = addOutput(this, this);
   }
 

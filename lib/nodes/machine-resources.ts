@@ -81,6 +81,11 @@ export class MachineResources {
     }
   }
 
+  /** Users that the roles create. Undefined if the image is the user's own, which can have others. */
+  public get users(): string[] | undefined {
+    return this.props.spec.options.image === undefined ? this.machine.config.users.map(({ name }) => name) : undefined;
+  }
+
   /** Adds a component, and creates its data volumes. */
   public add({ role, volumes, connectsTo }: NodeComponent): void {
     // First, because it throws an error if roles conflict.

@@ -210,6 +210,11 @@ export class NodeGroup extends Construct implements INamedNodes {
   }
 
   /** @internal */
+  public get _users(): string[] | undefined {
+    return this.members[0].resources.users;
+  }
+
+  /** @internal */
   public get _lastSteps(): string[] {
     return this._rollout?.lastSteps ?? this.instances;
   }

@@ -192,6 +192,11 @@ export class NodePool extends Construct implements INodes {
   }
 
   /** @internal */
+  public get _users(): string[] | undefined {
+    return this.resources.users;
+  }
+
+  /** @internal */
   public get _lastSteps(): string[] {
     return this._rollout?.lastSteps ?? [terraformAddress(this.resources.instance)];
   }

@@ -59,6 +59,12 @@ export interface INodes extends IConstruct {
    */
   readonly _firstInstance?: string;
 
+  /**
+   * Users that the library creates. Undefined if the image is the user's own, which can have others.
+   * @internal
+   */
+  readonly _users?: readonly string[];
+
   /** The machine that runs steps for the whole cluster. Machines of a pool cannot. @internal */
   readonly _managementHost?: ManagementHost;
 

@@ -10,8 +10,8 @@ import { referencesInJson, renderTemplate } from "./terraform-template";
 /** A setting of a running cluster. */
 export interface ClusterSettingProps {
   readonly host: ManagementHost;
-  /** Names and values of the setting in the user's terms. Plans show their differences. */
-  readonly values: Record<string, string>;
+  /** Names and values of the setting in the user's terms. Plans show their differences, as JSON unless they are text. */
+  readonly values: Readonly<Record<string, unknown>>;
   /** Python program, for 2.7 and 3. It reads the input as JSON, compares it with the cluster, and changes only differences. */
   readonly program: string;
   /** Called during synthesis. */
@@ -35,6 +35,7 @@ export interface CleanupProps extends Omit<CleanupEntry, "path"> {
 export class ClusterSetting extends Construct {
   /** Address of the step that applies the setting. */
   public readonly address: string;
+  public readonly step: RemoteStep;
 
   public constructor(scope: Construct, id: string, { host, values, program, input, seconds, removal }: ClusterSettingProps) {
     super(scope, id);
@@ -49,17 +50,24 @@ export class ClusterSetting extends Construct {
         });
       }
     }
-    this.address = new RemoteStep(this, "values", {
+    this.step = new RemoteStep(this, "values", {
       access,
       target,
       seconds,
-      triggers: () => Object.fromEntries(Object.entries(values).map(([name, value]) => [literal(name), literal(value)])),
+      triggers: () =>
+        Object.fromEntries(
+          Object.entries(values).map(([name, value]) => [
+            literal(name),
+            literal(typeof value === "string" ? value : JSON.stringify(value)),
+          ]),
+        ),
       script: () => ({
         text: pythonScript(target.operatingSystem, program, referencesInJson(asciiJson({ ...input(), seconds }))),
         references: () => undefined,
       }),
       dependsOn: [...dependsOn, ...(removal === undefined ? [] : [removal.settings.address])],
-    }).address;
+    });
+    this.address = this.step.address;
   }
 }
 

@@ -2,7 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { checkPort } from "../core/ports";
-import { ITerraformDependable } from "../core/terraform";
+import { Annotations, ITerraformDependable } from "../core/terraform";
 import { isListToken, isUnresolved } from "../machine/unresolved";
 import { IMarathonService } from "../marathon/marathon-service";
 import { parseAddress } from "../network/cidr";
@@ -19,6 +19,7 @@ import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/readiness-probe";
 import { dnsmasqRole } from "./dnsmasq-role";
+import { routeOf, versionWarning } from "./routes";
 import { checkDomain } from "./traefik-domain";
 import { entryPointPorts, healthPath, resolveTraefik } from "./traefik-model";
 import { TraefikDiscoveryProps } from "./traefik-props";
@@ -119,6 +120,11 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     checkSameVpc(path, "Traefik", network, "Marathon", marathon.network);
     const model = resolveTraefik(path, { architecture, domainName, endpoints: marathon.endpoints }, props);
     this.domain = model.domain;
+    marathon._api?.proxies.push((application) => routeOf(model, marathon.masters, application));
+    const warning = versionWarning(model, marathon._version);
+    if (warning !== undefined) {
+      Annotations.of(this).addWarning(warning);
+    }
     const ports = entryPointPorts(model);
     this.ports = ports.map((port) => Port.tcp(port));
     this.machineConnections = componentConnections(this, this.nodes, "Traefik", props.securityGroupId);

@@ -620,7 +620,7 @@ export interface MarathonHealthCheck {
   /**
    * Port number to check. Excludes `portIndex`.
    *
-   * From 0 to 65535.
+   * From 1 to 65535.
    *
    * @default - the port with the index `portIndex`
    */

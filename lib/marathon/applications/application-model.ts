@@ -1,14 +1,17 @@
 import { ConfigurationError } from "../../core/errors";
+import { checkConstraint, Constraint } from "../../frameworks/constraints";
 import { DefinitionCatalogue, DefinitionField, Json, JsonObject } from "../../frameworks/definition-catalogue";
 import { DefinitionWriter, omitUndefined } from "../../frameworks/definition-writer";
+import { withUnknownFields } from "../../frameworks/file-properties";
 import { isUnresolved } from "../../machine/unresolved";
-import { integer, mebibytes, number, seconds, text } from "../../settings/value-types";
+import { mebibytes, number, seconds, text } from "../../settings/value-types";
+import { MarathonPortDefinition } from "./application-fields";
 import { MarathonApplicationOptions } from "./application-options";
 import entries from "./catalogue.json";
-import { MarathonConstraint } from "./constraint";
 import { containerFields } from "./container-definition";
-import { checkDefinition, checkReadiness, healthCheckDefinition } from "./health-definition";
+import { checkDefinition, checkHealthChecks, checkReadiness, healthCheckDefinition } from "./health-definition";
 import { MarathonNetwork } from "./network";
+import { applicationWorkload, Workload } from "./workload";
 
 /** What the JSON of an application depends on. */
 export interface MarathonCapabilities {
@@ -16,6 +19,9 @@ export interface MarathonCapabilities {
   readonly version: string;
   /** Marathon's `enableFeatures`. */
   readonly features: readonly string[];
+  readonly bridgeName?: string;
+  /** The number for a constraint GROUP_BY without one, if the version needs it. */
+  groupCount?(workload: Workload, field: string): Json | undefined;
 }
 
 /** An application as a version of Marathon reads it. */
@@ -24,9 +30,11 @@ export interface ApplicationModel {
   readonly definition: JsonObject;
   /** Fields that Marathon decides. Deployments do not compare them. */
   readonly decided: readonly string[];
+  readonly dependencies: readonly string[];
+  readonly workload: Workload;
 }
 
-const CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
+export const CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
 
 /**
  * Returns the rules that two applications are compared by.
@@ -85,6 +93,7 @@ export function resolveApplication(
   const ports = isHost ? portDefinitions : (container?.portMappings ?? []);
   const names = ports.flatMap((port) => port.name ?? []);
   writer.checkUnique("the names of ports", names);
+  checkPorts(writer, options, portDefinitions);
   const fields = containerFields(writer, container, networks);
   // Before 1.5, ports of a Mesos container with its own address have no index.
   const indexed = isHost || "networks" in fields || container?.docker !== undefined ? ports.length : 0;
@@ -92,6 +101,9 @@ export function resolveApplication(
     throw writer.error("readinessChecks", "must have at most one check", "remove the others", `${readinessChecks.length} checks`);
   }
   readinessChecks.forEach((check) => checkReadiness(writer, names, check));
+  checkHealthChecks(writer, options);
+  const strategy = upgradeStrategy(writer, options);
+  const workload = applicationWorkload(options, marathon.bridgeName, strategy?.minimumHealthCapacity as number | undefined);
   const definition = writer.write("", options, {
     resourceLimits: resourceLimits(writer, options),
     env: writer.environment(options),
@@ -105,13 +117,19 @@ export function resolveApplication(
         : undefined,
     healthChecks: options.healthChecks?.map((check) => healthCheckDefinition(writer, indexed, check)),
     check: options.check && checkDefinition(writer, indexed, options.check),
-    constraints: constraints?.map((constraint) => constraintDefinition(writer, constraint)),
+    constraints: constraints?.map((constraint) => constraintDefinition(writer, constraint, marathon, workload)),
     dependencies: dependencies.length === 0 ? undefined : dependencies,
-    upgradeStrategy: upgradeStrategy(writer, options),
+    upgradeStrategy: strategy,
     unreachableStrategy: unreachableStrategy(writer, options),
   });
   writer.checkFields(definition);
-  return { id, definition: { id, ...definition }, decided: CATALOGUE.decided(definition) };
+  return {
+    id,
+    definition: withUnknownFields({ id, ...definition }, options),
+    decided: CATALOGUE.decided(definition),
+    dependencies,
+    workload,
+  };
 }
 
 function checkCommand(writer: DefinitionWriter, { cmd, args, container, gpus = 0 }: MarathonApplicationOptions): void {
@@ -127,6 +145,22 @@ function checkCommand(writer: DefinitionWriter, { cmd, args, container, gpus = 0
   if (gpus > 0 && container?.docker !== undefined && container.type !== "MESOS") {
     throw writer.error("gpus", "are not available in the Docker engine", "use MarathonContainerType.MESOS");
   }
+}
+
+function checkPorts(
+  writer: DefinitionWriter,
+  { container }: MarathonApplicationOptions,
+  definitions: readonly MarathonPortDefinition[],
+): void {
+  const ports = definitions.map(({ port = 0 }) => port);
+  writer.checkUnique(
+    "the ports in portDefinitions",
+    ports.filter((port) => port !== 0),
+  );
+  const hostPorts = container?.portMappings?.flatMap(({ hostPort, protocol = "tcp" }) =>
+    hostPort ? `${hostPort}/${protocol}` : [],
+  );
+  writer.checkUnique("the host ports in container.portMappings", hostPorts ?? []);
 }
 
 /** Marathon refuses applications that use a feature which is not enabled. */
@@ -160,11 +194,15 @@ function resourceLimits(writer: DefinitionWriter, options: MarathonApplicationOp
   );
 }
 
-function constraintDefinition(
+/** Returns the field, the operator, and the value, if it has one. */
+export function constraintDefinition(
   writer: DefinitionWriter,
-  { _field: field, _operator: operator, _value: value }: MarathonConstraint,
-): Json {
-  writer.value("the field in constraints", field, text(/./, "hostname, @region, @zone, or an attribute", "hostname"));
+  constraint: Constraint,
+  marathon: MarathonCapabilities,
+  workload: Workload,
+): Json[] {
+  const { _field: field, _operator: operator, _value: value } = constraint;
+  checkConstraint(writer, constraint);
   if (operator === "IS") {
     writer.checkVersion("MarathonConstraint.is()", ">=1.6.322");
     writer.value("the value in constraints", value, text(/^[\w./-]*$/, "letters, digits, and . _ - /", "rack-1"));
@@ -172,14 +210,23 @@ function constraintDefinition(
   if (field.startsWith("@")) {
     writer.checkVersion(`the constraint ${field}`, ">=1.6.322");
   }
-  if (["GROUP_BY", "MAX_PER"].includes(operator)) {
-    writer.value("the number in constraints", value, integer({ min: 1 }));
-  }
-  return [field, operator, ...(value === undefined ? [] : [String(value)])];
+  const written = value === undefined && operator === "GROUP_BY" ? marathon.groupCount?.(workload, field) : value?.toString();
+  return [field, operator, ...(written === undefined ? [] : [written])];
 }
 
 /** Writes both parts, because Marathon has different defaults for applications with volumes that persist. */
-function upgradeStrategy(writer: DefinitionWriter, { upgradeStrategy: given, container }: MarathonApplicationOptions) {
+function upgradeStrategy(writer: DefinitionWriter, options: MarathonApplicationOptions) {
+  const { upgradeStrategy: given, container, labels, instances } = options;
+  if (labels?.MARATHON_SINGLE_INSTANCE_APP === "true") {
+    if ((instances ?? 1) > 1 || given?.minimumHealthCapacity || given?.maximumOverCapacity) {
+      throw writer.error(
+        "the label MARATHON_SINGLE_INSTANCE_APP",
+        "allows only one instance, also during an update",
+        "remove instances and upgradeStrategy",
+      );
+    }
+    return { minimumHealthCapacity: 0, maximumOverCapacity: 0 };
+  }
   const persists = container?.volumes?.some(({ persistent, external }) => (persistent ?? external) !== undefined) === true;
   if (given === undefined && !persists) {
     return undefined;

@@ -31,7 +31,8 @@ export class MarathonConstraint {
    * Spreads instances evenly across the values of the field (GROUP_BY).
    *
    * @param field `hostname`, an attribute, `@region`, or `@zone`
-   * @param values number of different values; by default, Marathon counts the values that it has seen
+   * @param values number of different values; by default, those of the matching agents. After Marathon 1.10.26, the library must count them,
+   * and a new value restarts the application
    */
   public static groupBy(field: string, values?: number): MarathonConstraint {
     return new MarathonConstraint(field, "GROUP_BY", values);

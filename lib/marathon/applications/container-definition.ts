@@ -1,3 +1,4 @@
+import { JAVA_EXPRESSION } from "../../frameworks/constraints";
 import { JsonObject } from "../../frameworks/definition-catalogue";
 import { DefinitionWriter, omitUndefined } from "../../frameworks/definition-writer";
 import { integer, mebibytes, text } from "../../settings/value-types";
@@ -24,6 +25,7 @@ export function containerFields(
     throw writer.error("container.docker", "is required for the type DOCKER", "set it, or use MarathonContainerType.MESOS");
   }
   checkNetworks(writer, type, networks, portMappings);
+  writer.checkUnique("the names of external volumes", volumes?.flatMap(({ external }) => external?.name ?? []) ?? []);
   const [network] = networks;
   const isHost = network._mode === "host";
   const hasNetworks = writer.supports(NETWORKS);
@@ -55,6 +57,9 @@ function checkNetworks(
   ports: readonly MarathonPortMapping[],
 ): void {
   const [{ _mode: mode }] = networks;
+  const named = networks.flatMap(({ _name }) => _name ?? []);
+  writer.value("the names in networks", named, text(/./, "the name of a network", "overlay"));
+  writer.checkUnique("the names in networks", named);
   if (networks.length > 1) {
     if (networks.some(({ _mode }) => _mode !== "container")) {
       throw writer.error("networks", "must all be MarathonNetwork.container() if there are several", "remove the other networks");
@@ -93,6 +98,11 @@ function imageFields(writer: DefinitionWriter, type: MarathonContainerType, dock
       type,
     );
   }
+  writer.value(
+    "the keys in container.docker.parameters",
+    parameters?.map(({ key }) => key),
+    text(/./, "an option of docker run", "label"),
+  );
   return writer.write("container.docker", docker, {
     parameters: parameters?.map(({ key, value }) => ({ key, value })),
     pullConfig: pullConfig === undefined ? undefined : { secret: pullConfig },
@@ -168,6 +178,7 @@ function persistentFields(writer: DefinitionWriter, volume: MarathonPersistentVo
   if (pathLike !== undefined && type === MarathonDiskType.ROOT) {
     throw writer.error("container.volumes.persistent.pathLike", "requires the disk type PATH or MOUNT", "set type", type);
   }
+  writer.value("container.volumes.persistent.pathLike", pathLike, JAVA_EXPRESSION);
   if (maxSize !== undefined && type !== MarathonDiskType.MOUNT) {
     throw writer.error("container.volumes.persistent.maxSize", "requires the disk type MOUNT", "set type", type);
   }
@@ -184,6 +195,12 @@ function linuxFields(writer: DefinitionWriter, type: MarathonContainerType, linu
     throw writer.error("container.linuxInfo", "requires the container type MESOS", "remove it, or change container.type", type);
   }
   const { seccompProfileName, seccompUnconfined, ipcMode, shmSize } = linux;
+  if (seccompProfileName !== undefined && seccompUnconfined === true) {
+    throw writer.error("seccompProfileName and seccompUnconfined", "exclude each other", "remove one of them");
+  }
+  if (shmSize !== undefined && ipcMode === "SHARE_PARENT") {
+    throw writer.error("shmSize and the ipcMode SHARE_PARENT", "exclude each other", "remove one of them");
+  }
   const place = "container.linuxInfo";
   return writer.write(place, linux, {
     seccomp:

@@ -1,24 +1,33 @@
 import { ConfigurationError } from "../../core/errors";
 import { JsonObject } from "../../frameworks/definition-catalogue";
-import { checkApplicationId, MarathonCapabilities, resolveApplication } from "./application-model";
-import { MarathonGroupedApplication, MarathonInnerGroup } from "./group-options";
+import { withUnknownFields } from "../../frameworks/file-properties";
+import { checkValue } from "../../settings/check-value";
+import { text } from "../../settings/value-types";
+import { ApplicationModel, checkApplicationId, MarathonCapabilities, resolveApplication } from "./application-model";
+import { MarathonInnerGroup } from "./group-options";
 
 /** A group as a version of Marathon reads it. */
 export interface GroupModel {
   readonly id: string;
   readonly definition: JsonObject;
-  /** Applications by ID, with those of inner groups. */
-  readonly applications: Readonly<Record<string, { readonly definition: JsonObject; readonly decided: readonly string[] }>>;
+  /** Applications, with those of inner groups. */
+  readonly applications: readonly ApplicationModel[];
   /** Dependencies of the group and its inner groups, by ID. */
   readonly dependencies: Readonly<Record<string, readonly string[]>>;
-  /** Properties of all applications. */
-  readonly given: readonly MarathonGroupedApplication[];
 }
+
+/** Marathon creates such groups, but answers with other things at their addresses. */
+const GROUP_ADDRESS = text(
+  /^(?!.*\/(apps$|versions\/))/,
+  "a path that does not end with /apps or contain /versions/, which Marathon's API reserves",
+  "/shop",
+);
 
 /** Returns the JSON of a group. It has every list, because Marathon keeps the old content of absent lists. */
 export function resolveGroup(path: string, group: MarathonInnerGroup, marathon: MarathonCapabilities): GroupModel {
   const model = resolve(path, group, marathon);
-  if (Object.keys(model.applications).length === 0) {
+  checkValue(path, { id: model.id }, GROUP_ADDRESS);
+  if (model.applications.length === 0) {
     throw new ConfigurationError(path, {
       what: "a group must have at least one application",
       got: model.id,
@@ -31,10 +40,9 @@ export function resolveGroup(path: string, group: MarathonInnerGroup, marathon: 
 function resolve(path: string, group: MarathonInnerGroup, marathon: MarathonCapabilities): GroupModel {
   const id = checkApplicationId(path, "a group", group.id);
   const { dependencies = [] } = group;
-  const apps = (group.applications ?? []).map((application) => {
-    const uses = ids(path, application.dependencies ?? []);
-    return { given: application, ...resolveApplication(path, application, marathon, uses) };
-  });
+  const apps = (group.applications ?? []).map((application) =>
+    resolveApplication(path, application, marathon, ids(path, application.dependencies ?? [])),
+  );
   const groups = (group.groups ?? []).map((inner) => resolve(path, inner, marathon));
   checkNestedGroups(
     path,
@@ -43,21 +51,20 @@ function resolve(path: string, group: MarathonInnerGroup, marathon: MarathonCapa
   );
   return {
     id,
-    definition: {
-      id,
-      apps: apps.map(({ definition }) => definition),
-      groups: groups.map(({ definition }) => definition),
-      dependencies: ids(path, dependencies),
-    },
-    applications: Object.assign(
-      Object.fromEntries(apps.map(({ id: one, definition, decided }) => [one, { definition, decided }])),
-      ...groups.map(({ applications }) => applications),
+    definition: withUnknownFields(
+      {
+        id,
+        apps: apps.map(({ definition }) => definition),
+        groups: groups.map(({ definition }) => definition),
+        dependencies: ids(path, dependencies),
+      },
+      group,
     ),
+    applications: [...apps, ...groups.flatMap(({ applications }) => applications)],
     dependencies: Object.assign(
       dependencies.length === 0 ? {} : { [id]: dependencies },
       ...groups.map((one) => one.dependencies),
     ),
-    given: [...apps, ...groups].flatMap((one) => one.given),
   };
 }
 

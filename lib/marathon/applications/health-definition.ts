@@ -1,14 +1,14 @@
 import { JsonObject } from "../../frameworks/definition-catalogue";
 import { DefinitionWriter } from "../../frameworks/definition-writer";
-import { integer } from "../../settings/value-types";
+import { integer, seconds } from "../../settings/value-types";
 import { MarathonHealthCheck, MarathonReadinessCheck } from "./application-fields";
-import { MarathonCheck } from "./application-options";
+import { MarathonApplicationOptions, MarathonCheck } from "./application-options";
 import { MarathonHealthCheckProtocol } from "./field-types";
 
 const { COMMAND, HTTP, HTTPS, MESOS_HTTP, MESOS_HTTPS, MESOS_TCP } = MarathonHealthCheckProtocol;
 
 /** Properties that only some protocols have. Marathon ignores them with other protocols, so that instances never become healthy. */
-const ONLY_OF: ReadonlyArray<readonly [keyof MarathonHealthCheck, readonly MarathonHealthCheckProtocol[]]> = [
+export const ONLY_OF: ReadonlyArray<readonly [keyof MarathonHealthCheck, readonly MarathonHealthCheckProtocol[]]> = [
   ["command", [COMMAND]],
   ["path", [HTTP, HTTPS, MESOS_HTTP, MESOS_HTTPS]],
   ["ignoreHttp1xx", [HTTP, HTTPS]],
@@ -16,13 +16,44 @@ const ONLY_OF: ReadonlyArray<readonly [keyof MarathonHealthCheck, readonly Marat
   ["ipProtocol", [MESOS_HTTP, MESOS_HTTPS, MESOS_TCP]],
 ];
 
+const MESOS_CHECKS = ">=1.4.0";
+
+function protocolOf(writer: DefinitionWriter, { protocol, command }: MarathonHealthCheck): MarathonHealthCheckProtocol {
+  return protocol ?? (command !== undefined ? COMMAND : writer.supports(MESOS_CHECKS) ? MESOS_HTTP : HTTP);
+}
+
+/** Checks what depends on other health checks, or on the container. */
+export function checkHealthChecks(
+  writer: DefinitionWriter,
+  { healthChecks = [], check, container }: MarathonApplicationOptions,
+): void {
+  const isDocker = container?.docker !== undefined && container.type !== "MESOS";
+  const ofMesos = healthChecks.map((each) => protocolOf(writer, each)).filter((protocol) => protocol.startsWith("MESOS_"));
+  if (ofMesos.length > 1) {
+    throw writer.error(
+      "healthChecks",
+      "must have at most one check that Mesos runs over the network",
+      "use the protocol HTTP or TCP for the others",
+      ofMesos,
+    );
+  }
+  if (!isDocker && healthChecks.some(({ ipProtocol }) => ipProtocol === "IPv6")) {
+    throw writer.error("healthChecks.ipProtocol", "must be IPv4 without the Docker engine", "remove it", "IPv6");
+  }
+  if (isDocker && check !== undefined) {
+    throw writer.error("check", "is not available in the Docker engine", "use healthChecks, or MarathonContainerType.MESOS");
+  }
+}
+
 /** @param ports number of the application's ports */
 export function healthCheckDefinition(writer: DefinitionWriter, ports: number, check: MarathonHealthCheck): JsonObject {
   const { command, port, portIndex } = check;
-  const sinceMesosChecks = ">=1.4.0";
-  const protocol = check.protocol ?? (command !== undefined ? COMMAND : writer.supports(sinceMesosChecks) ? MESOS_HTTP : HTTP);
+  const protocol = protocolOf(writer, check);
   if (protocol.startsWith("MESOS_")) {
-    writer.checkVersion(`the protocol ${protocol} in healthChecks`, sinceMesosChecks);
+    writer.checkVersion(`the protocol ${protocol} in healthChecks`, MESOS_CHECKS);
+  } else if (protocol !== COMMAND) {
+    // Mesos reads 0 as no limit, but Marathon's own checks would always fail.
+    writer.value("healthChecks.timeout", check.timeout, seconds(1));
   }
   const [property, protocols] = ONLY_OF.find(([name, allowed]) => check[name] !== undefined && !allowed.includes(protocol)) ?? [];
   if (protocols !== undefined) {

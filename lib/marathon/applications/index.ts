@@ -4,6 +4,6 @@ export { MarathonConstraint } from "./constraint";
 export * from "./field-types";
 export * from "./group-options";
 export * from "./marathon-application";
-export { MarathonDeploymentOptions } from "./marathon-deployment";
+export { MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
 export * from "./marathon-group";
 export * from "./network";

@@ -1,12 +1,14 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
+import { readJsonFile } from "../../core/user-file";
+import { byId, DefinitionFile, lowerCaseKeys } from "../../frameworks/definition-file";
+import { filePartsOf } from "../../frameworks/file-properties";
 import { requireApi } from "../../frameworks/framework-api";
-import { validatePlacement } from "../../frameworks/placement-checks";
+import { checkKind, readApplication } from "../files/application-file";
 import type { IMarathonService } from "../marathon-service";
-import { agentRequirements } from "./agent-requirements";
-import { resolveApplication } from "./application-model";
+import { comparison, resolveApplication } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
-import { deploy, MarathonDeploymentOptions } from "./marathon-deployment";
+import { deploy, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
 
 /** An application of a Marathon service: one of the library's, or an existing one. */
 export interface IMarathonApplication extends IConstruct {
@@ -62,6 +64,37 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     return new ImportedApplication(scope, id, attributes);
   }
 
+  /**
+   * Deploys the application in a file such as `marathon.json`. Old fields are converted, and unknown fields are kept with a warning.
+   *
+   * @param scope parent construct
+   * @param id construct ID
+   * @param file path of the JSON file, absolute or relative to the working directory
+   * @param options the service that runs it
+   */
+  public static fromFile(scope: Construct, id: string, file: string, options: MarathonFileOptions): MarathonApplication {
+    const content = readJsonFile(`${scope.node.path}/${id}`, file);
+    // The response to `GET /v2/apps/<id>` wraps the definition.
+    return fromJson(scope, id, file, lowerCaseKeys(content).app ?? content, options);
+  }
+
+  /**
+   * Deploys all applications in a saved response to `GET /v2/apps`, or in a list of definitions.
+   *
+   * @param scope parent construct
+   * @param id construct ID
+   * @param file path of the JSON file, absolute or relative to the working directory
+   * @param options the service that runs them
+   */
+  public static fromExport(scope: Construct, id: string, file: string, options: MarathonFileOptions): MarathonApplication[] {
+    const parent = new Construct(scope, id);
+    const content = readJsonFile(parent.node.path, file);
+    checkKind(new DefinitionFile(parent.node.path, file), content, "a list of applications");
+    return byId(parent, file, lowerCaseKeys(content).apps ?? content).map(([name, json]) =>
+      fromJson(parent, name, file, json, options),
+    );
+  }
+
   /** Path of the application. */
   public readonly applicationId: string;
 
@@ -76,15 +109,38 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     const { marathon, dependencies = [] } = props;
     const { path } = this.node;
     const api = requireApi(this, marathon);
-    const ids = dependencies.map(({ applicationId }) => applicationId);
-    const { definition, decided, ...application } = resolveApplication(path, props, api, ids);
+    const { dependencies: fromFile = [] } = filePartsOf(props);
+    const application = resolveApplication(path, props, api, [
+      ...dependencies.map(({ applicationId }) => applicationId),
+      ...fromFile,
+    ]);
     this.applicationId = application.id;
     api.contents.addApplication(path, application.id);
-    const deployed = { kind: "apps" as const, id: application.id, definition, decided: { [application.id]: decided } };
-    const after = dependencies.flatMap(({ _deployed }) => _deployed ?? []);
-    this._deployed = deploy(this, api, deployed, props, definition, after);
-    this.node.addValidation({ validate: () => validatePlacement(path, marathon.masters, agentRequirements(props)) });
+    api.contents.addDependencies(path, [application]);
+    const deployed = {
+      ...application,
+      kind: "apps" as const,
+      parts: [application],
+      comparison: comparison(api.version, api.servicePorts),
+      values: application.definition,
+    };
+    const step = deploy(
+      this,
+      api,
+      deployed,
+      props,
+      dependencies.flatMap(({ _deployed }) => _deployed ?? []),
+    );
+    api.order.add(application.id, step, fromFile);
+    this._deployed = step.address;
   }
+}
+
+function fromJson(scope: Construct, id: string, name: string, json: unknown, options: MarathonFileOptions): MarathonApplication {
+  const file = new DefinitionFile(`${scope.node.path}/${id}`, name);
+  const properties = readApplication(file, json, requireApi(scope, options.marathon));
+  const { marathon, timeout, force } = options;
+  return file.reportTo(new MarathonApplication(scope, id, { ...properties, marathon, timeout, force }));
 }
 
 class ImportedApplication extends Construct implements IMarathonApplication {

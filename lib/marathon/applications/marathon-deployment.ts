@@ -1,13 +1,19 @@
 import { Construct } from "constructs";
 import satisfies from "semver/functions/satisfies";
+import { checkLater } from "../../core/check-later";
 import type { Duration } from "../../core/duration";
 import { JsonObject } from "../../frameworks/definition-catalogue";
+import { comparingAllFields } from "../../frameworks/file-properties";
 import { ClusterSetting } from "../../remote/cluster-setting";
+import { RemoteStep } from "../../remote/remote-step";
 import { wholeSeconds } from "../../settings/value-types";
 import { DEPLOY_PROGRAM, MarathonApi } from "../marathon-api";
-import { comparison } from "./application-model";
+import { IMarathonService } from "../marathon-service";
+import { ApplicationModel } from "./application-model";
+import { Workload } from "./workload";
+import { checkWorkload } from "./workload-checks";
 
-/** Options for deploying an application or a group. */
+/** Options for deploying an application, a group, or a pod. */
 export interface MarathonDeploymentOptions {
   /**
    * How long to wait until every instance is healthy, in whole seconds. After this time, the apply fails and lists unhealthy instances. The deployment
@@ -25,54 +31,73 @@ export interface MarathonDeploymentOptions {
   readonly force?: boolean;
 }
 
-const DEFAULT_SECONDS = 300;
-
-/** An application or a group as Marathon reads it. */
-export interface DeploymentDefinition {
-  readonly kind: "apps" | "groups";
-  readonly id: string;
-  readonly definition: JsonObject;
-  /** Fields that Marathon decides, by the ID of each application. */
-  readonly decided: Readonly<Record<string, readonly string[]>>;
+/** Options for deploying the definitions in a file. */
+export interface MarathonFileOptions extends MarathonDeploymentOptions {
+  /** The Marathon service that runs them. Its machines need `access`. */
+  readonly marathon: IMarathonService;
 }
 
+const DEFAULT_SECONDS = 300;
+
+/** An application, a group, or a pod as Marathon reads it. */
+export interface DeploymentDefinition {
+  readonly kind: keyof typeof NOUNS;
+  readonly id: string;
+  readonly definition: JsonObject;
+  /** The applications or the pod in it. */
+  readonly parts: ReadonlyArray<Omit<ApplicationModel, "dependencies">>;
+  /** The rules that they are compared by. */
+  readonly comparison: JsonObject;
+  /** What a plan shows. */
+  readonly values: JsonObject;
+}
+
+/** They are part of the keys in Terraform's state. A different word would remove running applications. */
+const NOUNS = { apps: "application", groups: "group", pods: "pod" };
+
 /**
- * Adds the step that deploys an application or a group. Returns its address.
+ * Adds the step that deploys an application, a group, or a pod.
  *
- * @param values values that a plan shows
  * @param after addresses of steps that must run first
  */
 export function deploy(
   scope: Construct,
-  { host, client, cleanup, version, servicePorts }: MarathonApi,
-  { kind, id, definition, decided }: DeploymentDefinition,
+  api: MarathonApi,
+  { kind, id, definition, parts, comparison, values }: DeploymentDefinition,
   { timeout, force = false }: MarathonDeploymentOptions,
-  values: JsonObject,
-  after: readonly string[],
-): string {
-  const seconds = wholeSeconds(scope.node.path, "timeout", timeout) ?? DEFAULT_SECONDS;
+  after: readonly string[] = [],
+): RemoteStep {
+  const { host, client, cleanup, version } = api;
+  const { path } = scope.node;
+  const seconds = wholeSeconds(path, "timeout", timeout) ?? DEFAULT_SECONDS;
   const common = { ...client, kind, id, force };
+  // Traefik does not read pods.
+  const routesOf = (workload: Workload) => (kind === "pods" ? [] : api.proxies.map((route) => route(workload)));
+  for (const { workload } of parts) {
+    checkWorkload(scope, api, workload);
+    checkLater(scope, () => ({ warnings: routesOf(workload).map(({ warning }) => warning) }));
+  }
   return new ClusterSetting(scope, "Deployment", {
     host: { ...host, dependsOn: [...host.dependsOn, ...after] },
-    values: Object.fromEntries(
-      Object.entries(values).map(([name, value]) => [name, typeof value === "string" ? value : JSON.stringify(value)]),
-    ),
+    values,
     program: DEPLOY_PROGRAM,
-    // Before 1.4, absent fields keep their values.
     input: () => ({
       ...common,
+      path,
+      // Before 1.4, absent fields keep their values.
       merges: satisfies(version, "<1.4.0"),
       definition,
-      decided,
-      comparison: comparison(version, servicePorts),
+      decided: Object.fromEntries(parts.map((part) => [part.id, part.decided])),
+      comparison: parts.reduce((rules, part) => comparingAllFields(rules, part.definition), comparison),
+      addresses: Object.fromEntries(parts.map((part) => [part.id, routesOf(part.workload).flatMap(({ urls }) => urls)])),
     }),
     seconds,
     removal: {
       settings: cleanup,
-      key: `${kind === "apps" ? "application" : "group"} ${id}`,
+      key: `${NOUNS[kind]} ${id}`,
       input: () => common,
       seconds,
       manualCommand: `DELETE ${client.endpoints[0]}/v2/${kind}${id}`,
     },
-  }).address;
+  }).step;
 }

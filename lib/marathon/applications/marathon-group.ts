@@ -1,12 +1,15 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
+import { readJsonFile } from "../../core/user-file";
+import { DefinitionFile } from "../../frameworks/definition-file";
+import { filePartsOf, FROM_FILE } from "../../frameworks/file-properties";
 import { requireApi } from "../../frameworks/framework-api";
-import { validatePlacement } from "../../frameworks/placement-checks";
+import { checkKind, readGroup } from "../files/application-file";
 import type { IMarathonService } from "../marathon-service";
-import { agentRequirements } from "./agent-requirements";
+import { comparison } from "./application-model";
 import { resolveGroup } from "./group-model";
 import { MarathonGroupedApplication, MarathonInnerGroup } from "./group-options";
-import { deploy, MarathonDeploymentOptions } from "./marathon-deployment";
+import { deploy, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
 
 /** A group of a Marathon service: one of the library's, or an existing one. */
 export interface IMarathonGroup extends IConstruct {
@@ -74,6 +77,24 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
     return new ImportedGroup(scope, id, attributes);
   }
 
+  /**
+   * Deploys the group in a JSON file. Old fields are converted, and unknown fields are kept with a warning.
+   *
+   * @param scope parent construct
+   * @param id construct ID
+   * @param file path of the JSON file, absolute or relative to the working directory
+   * @param options the service that runs it
+   */
+  public static fromFile(scope: Construct, id: string, file: string, options: MarathonFileOptions): MarathonGroup {
+    const { marathon, timeout, force } = options;
+    const path = `${scope.node.path}/${id}`;
+    const [source, content] = [new DefinitionFile(path, file), readJsonFile(path, file)];
+    checkKind(source, content, "a group");
+    const { dependencies, ...group } = readGroup(source, content, requireApi(scope, marathon));
+    const properties = { ...group, marathon, timeout, force, [FROM_FILE]: { ...filePartsOf(group), dependencies } };
+    return source.reportTo(new MarathonGroup(scope, id, properties));
+  }
+
   /** Path of the group. */
   public readonly groupId: string;
 
@@ -88,26 +109,36 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
     const { marathon, dependencies = [] } = props;
     const { path } = this.node;
     const api = requireApi(this, marathon);
-    const group = resolveGroup(path, { ...props, dependencies: dependencies.map(({ groupId }) => groupId) }, api);
-    const { definition, applications } = group;
+    const { dependencies: fromFile = [] } = filePartsOf(props);
+    const group = resolveGroup(
+      path,
+      { ...props, dependencies: [...dependencies.map(({ groupId }) => groupId), ...fromFile] },
+      api,
+    );
+    const { applications } = group;
     this.groupId = group.id;
     api.contents.addGroup(path, group.id);
-    const parts = Object.entries(applications);
-    const deployed = {
-      kind: "groups" as const,
-      id: group.id,
-      definition,
-      decided: Object.fromEntries(parts.map(([one, { decided }]) => [one, decided])),
-    };
+    api.contents.addDependencies(path, applications, group.dependencies);
     const values = {
-      ...Object.fromEntries(parts.map(([one, application]) => [one, application.definition])),
+      ...Object.fromEntries(applications.map((application) => [application.id, application.definition])),
       ...(Object.keys(group.dependencies).length === 0 ? {} : { dependencies: group.dependencies }),
     };
-    const after = dependencies.flatMap(({ _deployed }) => _deployed ?? []);
-    this._deployed = deploy(this, api, deployed, props, values, after);
-    this.node.addValidation({
-      validate: () => group.given.flatMap((one) => validatePlacement(path, marathon.masters, agentRequirements(one))),
-    });
+    const deployed = {
+      ...group,
+      kind: "groups" as const,
+      parts: applications,
+      comparison: comparison(api.version, api.servicePorts),
+      values,
+    };
+    const step = deploy(
+      this,
+      api,
+      deployed,
+      props,
+      dependencies.flatMap(({ _deployed }) => _deployed ?? []),
+    );
+    api.order.add(group.id, step, fromFile);
+    this._deployed = step.address;
   }
 }
 

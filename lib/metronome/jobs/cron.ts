@@ -68,3 +68,71 @@ function checkDays(days: string, months: string, fail: (problem: string) => Erro
     throw fail("must have a day that exists in one of its months");
   }
 }
+
+/** Rejects forms of a normalized expression that the parser of current versions cannot read. */
+export function checkStrictly(normal: string, fail: (problem: string) => Error): void {
+  normal.split(" ").forEach((text, index) => {
+    const { name, min, max } = FIELDS[index];
+    if (/LW|\dL/.test(text)) {
+      throw fail("must not use LW, or L after a day of the week");
+    }
+    if ([...text.matchAll(/\/(\d+)/g)].some(([, step]) => Number(step) > max - min + 1)) {
+      throw fail(`must have steps of at most ${max - min + 1} for the ${name}`);
+    }
+  });
+}
+
+const DAY = 86_400_000;
+
+/**
+ * The most days that the scheduler must wait for a run of a normalized expression. Returns `undefined` if it never runs.
+ *
+ * @param needsBothDays whether the day of the month and the day of the week must both match. In Unix, one is enough
+ */
+export function longestPause(
+  normal: string,
+  { needsBothDays, today }: { needsBothDays: boolean; today: Date },
+): number | undefined {
+  const [, , days, months, weekdays, years = "*"] = normal.split(" ");
+  const [isDay, isMonth, isWeekday, isYear] = [days, months, weekdays, years].map((text, index) =>
+    valuesOf(text, FIELDS[index + 2]),
+  );
+  const runsOn = (date: Date) => {
+    const [day, weekday] = [date.getUTCDate(), date.getUTCDay()];
+    const endsIn = (count: number) => new Date(date.getTime() + count * DAY).getUTCDate() <= count;
+    const inMonth = isDay.has(`${day}`) || (isDay.has("L") && endsIn(1));
+    const inWeek = [weekday, weekday || 7].some(
+      (each) =>
+        isWeekday.has(`${each}`) || isWeekday.has(`${each}#${Math.ceil(day / 7)}`) || (isWeekday.has(`${each}L`) && endsIn(7)),
+    );
+    const isEither = !needsBothDays && days !== "*" && weekdays !== "*";
+    return (
+      isMonth.has(`${date.getUTCMonth() + 1}`) &&
+      isYear.has(`${date.getUTCFullYear()}`) &&
+      (isEither ? inMonth || inWeek : inMonth && inWeek)
+    );
+  };
+  let [longest, last] = [-1, 0];
+  // The calendar repeats after 28 years. Without days of the week, a leap year is enough.
+  const span = weekdays === "*" && years === "*" ? 5 : 30;
+  for (let day = 0; day < span * 366; day++) {
+    if (runsOn(new Date(today.getTime() + day * DAY))) {
+      [longest, last] = [Math.max(longest, day - last), day];
+    }
+  }
+  return longest < 0 ? undefined : longest;
+}
+
+/** The numbers of a field, and its special items. W moves a run by two days at most, and is ignored. */
+function valuesOf(text: string, { min, max }: CronField): Set<string> {
+  const values = text
+    .replaceAll("W", "")
+    .split(",")
+    .flatMap((item) => {
+      const [range, step] = item.split("/");
+      const [from, to = step === undefined ? from : max] = range === "*" ? [min, max] : range.split("-").map(Number);
+      const length = Math.floor((to - from) / Number(step ?? 1)) + 1;
+      return Number.isNaN(from) ? item : Array.from({ length }, (_, index) => `${from + index * Number(step ?? 1)}`);
+    });
+  return new Set(values);
+}

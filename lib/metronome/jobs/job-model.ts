@@ -1,16 +1,18 @@
+import { checkConstraint } from "../../frameworks/constraints";
 import { DefinitionCatalogue, DefinitionField, JsonObject } from "../../frameworks/definition-catalogue";
 import { DefinitionWriter, omitUndefined } from "../../frameworks/definition-writer";
-import { isUnresolved } from "../../machine/unresolved";
+import { withUnknownFields } from "../../frameworks/file-properties";
+import { AgentRequirements, cniNetworksOf } from "../../frameworks/matching-agents";
 import { checkValue } from "../../settings/check-value";
 import { seconds, text } from "../../settings/value-types";
 import entries from "./catalogue.json";
 import { MetronomeConstraint } from "./constraint";
-import { normalCron } from "./cron";
 import { MetronomeVolumeMode } from "./field-types";
 import { MetronomeVolume } from "./job-fields";
-import { MetronomeConcurrencyPolicy, MetronomeJobOptions, MetronomeSchedule } from "./job-options";
+import { MetronomeJobOptions } from "./job-options";
+import { scheduleDefinition } from "./schedule-model";
 
-const CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
+export const CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
 
 /** A job as a version of Metronome reads it. */
 export interface JobModel {
@@ -29,7 +31,6 @@ const ID = text(
   "names of lowercase letters, digits, and dashes, with dots between them",
   "prod.cleanup",
 );
-const SCHEDULE_ID = text(/^[a-z0-9][a-z0-9-]*[a-z0-9]$/, "at least two lowercase letters, digits, and dashes", "every-5-minutes");
 
 export function checkJobId(path: string, id: string): string {
   checkValue(path, { "the ID of a job": id ?? "" }, ID);
@@ -58,8 +59,12 @@ export function resolveJob(
     run: run(writer, options),
   });
   writer.checkFields(fields);
-  const definition = { id, ...fields };
-  return { id, definition, ...(schedule === undefined ? {} : { schedule: scheduleDefinition(writer, schedule) }) };
+  const definition = withUnknownFields({ id, ...fields }, options);
+  return {
+    id,
+    definition,
+    ...(schedule === undefined ? {} : { schedule: withUnknownFields(scheduleDefinition(writer, schedule), schedule) }),
+  };
 }
 
 function run(writer: DefinitionWriter, options: MetronomeJobOptions): JsonObject {
@@ -147,42 +152,21 @@ function volumeDefinition(
 }
 
 function constraintDefinition(writer: DefinitionWriter, { _field, _operator, _value }: MetronomeConstraint): JsonObject {
-  writer.value("the attribute in constraints", _field, text(/./, "hostname, or an attribute", "hostname"));
+  checkConstraint(writer, { _field, _operator, _value });
   // Older versions only support EQ.
   const operator = _operator === "IS" && !writer.supports(">=0.6.12") ? "EQ" : _operator;
   return { attribute: _field, operator, value: _value };
 }
 
-/** Writes all defaults, because the versions have different ones for `concurrencyPolicy`. */
-function scheduleDefinition(writer: DefinitionWriter, schedule: MetronomeSchedule): JsonObject {
-  const { id, cron, timezone = "UTC", concurrencyPolicy = MetronomeConcurrencyPolicy.ALLOW, enabled = true } = schedule;
-  writer.value("schedule.id", id, SCHEDULE_ID);
-  writer.value("schedule.timezone", timezone, TIMEZONE);
-  if (concurrencyPolicy === MetronomeConcurrencyPolicy.FORBID) {
-    writer.checkVersion("MetronomeConcurrencyPolicy.FORBID in the schedule", ">=0.4.0");
-  }
+/** Returns what a job requires of agents. */
+export function jobRequirements(job: MetronomeJobOptions, defaultUser?: string): AgentRequirements {
+  const { id, cpus = 1, mem, disk, gpus, docker, ucr, networks = [], constraints, user = defaultUser } = job;
   return {
-    id,
-    cron: isUnresolved(cron)
-      ? cron
-      : normalCron(cron, (problem) => writer.error("schedule.cron", problem, "use an expression such as 0 4 * * *", cron)),
-    timezone,
-    startingDeadlineSeconds: (writer.value("schedule.startingDeadline", schedule.startingDeadline, seconds(60)) ?? 900) as number,
-    concurrencyPolicy,
-    enabled,
+    subject: `the job ${id}`,
+    resources: { cpus, mem: mem?.toMebibytes() ?? 128, disk: disk?.toMebibytes(), gpus },
+    image: docker === undefined ? ucr && "mesos" : "docker",
+    cniNetworks: docker === undefined ? cniNetworksOf(networks) : [],
+    constraints,
+    user,
   };
 }
-
-const TIMEZONE = {
-  description: "the name of a time zone in the IANA database",
-  example: "Europe/Berlin",
-  accepts: (name: unknown) => {
-    try {
-      new Intl.DateTimeFormat("en", { timeZone: name as string });
-    } catch {
-      return false;
-    }
-    // Java requires this spelling, and JavaScript does not.
-    return /^[A-Z]/.test(name as string);
-  },
-};

@@ -1,13 +1,18 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import type { Duration } from "../../core/duration";
+import { readJsonFile } from "../../core/user-file";
+import { byId, DefinitionFile, lowerCaseKeys } from "../../frameworks/definition-file";
+import { comparingAllFields, filePartsOf } from "../../frameworks/file-properties";
 import { requireApi } from "../../frameworks/framework-api";
-import { requiredAttributes, validatePlacement } from "../../frameworks/placement-checks";
+import { validatePlacement } from "../../frameworks/placement-checks";
 import { ClusterSetting } from "../../remote/cluster-setting";
+import { requires } from "../../settings/check-value";
 import { wholeSeconds } from "../../settings/value-types";
 import { JOB_PROGRAM } from "../metronome-api";
 import type { IMetronomeService } from "../metronome-service";
-import { jobComparison, resolveJob } from "./job-model";
+import { readJob } from "./job-file";
+import { jobComparison, jobRequirements, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
 
 /** A job of a Metronome service: one of the library's, or an existing one. */
@@ -30,17 +35,10 @@ export interface MetronomeJobAttributes {
 
 const DEFAULT_SECONDS = 300;
 
-/** Properties of a job. */
-export interface MetronomeJobProps extends MetronomeJobOptions {
+/** Options for deploying a job. */
+export interface MetronomeDeploymentOptions {
   /** The Metronome service that runs the job. Its machines need `access`, because one of them deploys the job. */
   readonly metronome: IMetronomeService;
-
-  /**
-   * Jobs that must succeed before each run of this job. Excludes `schedule`. Since Metronome 0.6.70.
-   *
-   * @default - none; the job runs by its schedule, or on request
-   */
-  readonly dependencies?: IMetronomeJob[];
 
   /**
    * Whether to stop running instances of the job when you remove it from the stack.
@@ -55,6 +53,16 @@ export interface MetronomeJobProps extends MetronomeJobOptions {
    * @default Duration.minutes(5)
    */
   readonly timeout?: Duration;
+}
+
+/** Properties of a job. */
+export interface MetronomeJobProps extends MetronomeJobOptions, MetronomeDeploymentOptions {
+  /**
+   * Jobs that must succeed before each run of this job. Excludes `schedule`. Since Metronome 0.6.70.
+   *
+   * @default - none; the job runs by its schedule, or on request
+   */
+  readonly dependencies?: IMetronomeJob[];
 }
 
 /**
@@ -75,6 +83,40 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     return new ImportedJob(scope, id, attributes);
   }
 
+  /**
+   * Deploys the job in a JSON file, with the schedule in its field `schedules`. Unknown fields are kept with a warning.
+   *
+   * @param scope parent construct
+   * @param id construct ID
+   * @param file path of the JSON file, absolute or relative to the working directory
+   * @param options the service that runs it
+   */
+  public static fromFile(scope: Construct, id: string, file: string, options: MetronomeDeploymentOptions): MetronomeJob {
+    return fromJson(scope, id, file, readJsonFile(`${scope.node.path}/${id}`, file), options);
+  }
+
+  /**
+   * Deploys all jobs in a saved response to `GET /v1/jobs?embed=schedules`.
+   *
+   * @param scope parent construct
+   * @param id construct ID
+   * @param file path of the JSON file, absolute or relative to the working directory
+   * @param options the service that runs them
+   */
+  public static fromExport(scope: Construct, id: string, file: string, options: MetronomeDeploymentOptions): MetronomeJob[] {
+    const parent = new Construct(scope, id);
+    const [source, jobs] = [new DefinitionFile(parent.node.path, file), readJsonFile(parent.node.path, file)];
+    if (!Array.isArray(jobs)) {
+      throw source.error("this is not a list of jobs", "use MetronomeJob.fromFile() for one job");
+    }
+    if (jobs.length > 0 && !jobs.some((job) => "schedules" in lowerCaseKeys(job))) {
+      source.warn(
+        "no job has the field schedules, so a deployment removes their schedules; export them with GET /v1/jobs?embed=schedules",
+      );
+    }
+    return byId(source.reportTo(parent), file, jobs).map(([name, json]) => fromJson(parent, name, file, json, options));
+  }
+
   /** Name of the job. */
   public readonly jobId: string;
 
@@ -86,23 +128,31 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
   public constructor(scope: Construct, id: string, props: MetronomeJobProps) {
     super(scope, id);
     props = checkProperties(this, "MetronomeJobProps", props);
-    const { metronome, dependencies = [], stopCurrentJobRuns = false, constraints = [] } = props;
+    const { metronome, dependencies = [], stopCurrentJobRuns = false } = props;
     const { path } = this.node;
-    const { host, client, cleanup, version } = requireApi(this, metronome);
-    const jobIds = dependencies.map(({ jobId }) => jobId);
+    const { host, client, cleanup, order, version, options } = requireApi(this, metronome);
+    const { dependencies: fromFile = [] } = filePartsOf(props);
+    const jobIds = [...dependencies.map(({ jobId }) => jobId), ...fromFile];
     const { id: jobId, definition, schedule } = resolveJob(path, props, version, jobIds);
+    if (props.gpus && options.gpuSchedulingBehavior === undefined && !options.featuresEnable?.includes("gpu_resources")) {
+      throw requires(path, "gpus", "options.gpuSchedulingBehavior of the MetronomeService");
+    }
     this.jobId = jobId;
     const seconds = wholeSeconds(path, "timeout", props.timeout) ?? DEFAULT_SECONDS;
     const common = { ...client, id: jobId };
     const { run, ...fields } = definition;
     const shown = { ...fields, ...(run as object), ...(schedule === undefined ? {} : { schedule }) };
-    this._step = new ClusterSetting(this, "Job", {
+    const { step } = new ClusterSetting(this, "Job", {
       host: { ...host, dependsOn: [...host.dependsOn, ...dependencies.flatMap(({ _step }) => _step ?? [])] },
-      values: Object.fromEntries(
-        Object.entries(shown).map(([name, value]) => [name, typeof value === "string" ? value : JSON.stringify(value)]),
-      ),
+      values: shown,
       program: JOB_PROGRAM,
-      input: () => ({ ...common, job: definition, schedule, comparison: jobComparison(version) }),
+      input: () => ({
+        ...common,
+        path,
+        job: definition,
+        schedule,
+        comparison: comparingAllFields(jobComparison(version), definition),
+      }),
       seconds,
       removal: {
         settings: cleanup,
@@ -111,15 +161,17 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
         seconds,
         manualCommand: `DELETE ${client.endpoints[0]}/v1/jobs/${jobId}?stopCurrentJobRuns=${stopCurrentJobRuns}`,
       },
-    }).address;
-    const requirements = {
-      subject: `the job ${jobId}`,
-      docker: props.docker !== undefined,
-      attributes: requiredAttributes(constraints),
-      ports: [],
-    };
-    this.node.addValidation({ validate: () => validatePlacement(path, metronome.masters, requirements) });
+    });
+    this._step = step.address;
+    order.add(jobId, step, fromFile);
+    validatePlacement(this, metronome.masters, jobRequirements(props, options.mesosUser));
   }
+}
+
+function fromJson(scope: Construct, id: string, name: string, json: unknown, options: MetronomeDeploymentOptions): MetronomeJob {
+  const file = new DefinitionFile(`${scope.node.path}/${id}`, name);
+  const { metronome, stopCurrentJobRuns, timeout } = options;
+  return file.reportTo(new MetronomeJob(scope, id, { ...readJob(file, json), metronome, stopCurrentJobRuns, timeout }));
 }
 
 class ImportedJob extends Construct implements IMetronomeJob {

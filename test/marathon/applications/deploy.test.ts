@@ -1,7 +1,7 @@
-import { Duration, MarathonHealthCheckProtocol } from "../../../lib";
+import { Duration, MarathonHealthCheckProtocol, Secret } from "../../../lib";
 import { resolveApplication } from "../../../lib/marathon/applications/application-model";
 import { StubMarathon } from "../../support/marathon/stub-marathon";
-import { PYTHONS, pythonNamed } from "../../support/pythons";
+import { pythonNamed, PYTHONS } from "../../support/pythons";
 import { runScripts } from "../../support/run-step";
 import { deployTo, ENDPOINT, FEATURES, Options, stepFor, stepOf, WEB } from "./applications";
 import { LINES, wholeInBridge, wholeInNetwork, wholeOnHost } from "./whole-application";
@@ -20,7 +20,10 @@ afterEach(async () => {
   expect(marathon.violations).toEqual([]);
 });
 
-const props = { options: { enableFeatures: FEATURES } };
+const props = {
+  authentication: { principal: "marathon", secret: Secret.fromParameter("/marathon") },
+  options: { enableFeatures: FEATURES, mesosRole: "marathon" },
+};
 const deploy = (options: Options) => deployTo(address, options, { props });
 
 const HEALTHY: Options = { ...WEB, instances: 2, healthChecks: [{ path: "/", protocol: MarathonHealthCheckProtocol.HTTP }] };

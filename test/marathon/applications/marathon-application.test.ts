@@ -2,6 +2,7 @@ import { Testing } from "cdktf";
 import {
   DockerEngine,
   Duration,
+  ImageProvider,
   MachineAccess,
   MarathonApplication,
   MarathonConstraint,
@@ -143,19 +144,25 @@ describe("agent pools", () => {
     expect(checked(onRack, { attributes: { rack: "a" }, ...docker }, {})).not.toThrow();
     // Imported pools can have the Docker engine.
     expect(checked(inDocker)).not.toThrow();
-    expect(checked({ ...inDocker, container: { ...inDocker.container, type: "MESOS" as never } }, {})).not.toThrow();
+    expect(
+      checked(
+        { ...inDocker, container: { ...inDocker.container, type: "MESOS" as never } },
+        { imageProviders: [ImageProvider.DOCKER] },
+      ),
+    ).not.toThrow();
   });
 
   test("need the attributes in its constraints", () => {
     const { like, unique, unlike } = MarathonConstraint;
     const on = (constraint: MarathonConstraint): Options => ({
       ...WEB,
-      constraints: [unique("hostname"), unique("@zone"), constraint],
+      constraints: [unique("hostname"), constraint],
     });
     expect(checked(on(like("rack", "a")), { attributes: { disk: "ssd" } })).toThrow(
       /constraints of .* must use attributes of an agent pool, got "rack"/,
     );
-    expect(checked(on(like("rack", "a")), {}, { attributes: { rack: "b" } })).not.toThrow();
+    expect(checked(on(like("rack", "a")), {}, { attributes: { rack: "a" } })).not.toThrow();
+    expect(checked(on(unique("@zone")), {})).toThrow("set flags.domain");
     expect(checked(on(unlike("rack", "a")), {})).not.toThrow();
   });
 

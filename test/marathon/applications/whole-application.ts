@@ -84,7 +84,7 @@ export function wholeOnHost(version: string, volume = "assets"): Options {
       MarathonConstraint.unique("hostname"),
       MarathonConstraint.like("rack", "r[1-3]"),
       MarathonConstraint.maxPer("zone", 2),
-      MarathonConstraint.groupBy("zone"),
+      MarathonConstraint.groupBy("zone", 2),
     ],
     acceptedResourceRoles: ["*", "shop"],
     fetch: [

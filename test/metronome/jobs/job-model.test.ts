@@ -142,7 +142,7 @@ test.each<[Partial<MetronomeSchedule>, string]>([
   [{ id: "Every-Day" }, "schedule.id of the job"],
   [{ timezone: "Mars/Olympus" }, 'time zone in the IANA database, got "Mars/Olympus"'],
   [{ timezone: "europe/berlin" }, "time zone in the IANA database"],
-  [{ startingDeadline: Duration.seconds(59) }, "startingDeadline .* at least 60"],
+  [{ startingDeadline: Duration.seconds(0) }, "startingDeadline .* at least 1"],
   [{ cron: "* * * *" }, 'cron .* must have five fields.* got "\\* \\* \\* \\*"'],
 ])("rejects the schedule %j", (options, message) => {
   expect(() => schedule(options)).toThrow(new RegExp(message));

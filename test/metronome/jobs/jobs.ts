@@ -48,7 +48,8 @@ const ENDPOINT = "http://master-1.mesos.example.internal:9000";
 
 /** Deploys a job to a test server. */
 export function tell(address: string, options: Options = VEGETA, version?: string, python = "python3"): Promise<Ran> {
-  return runScript(scriptOf(job(options, version).stack, "Job/Job/values/Resource"), python, { [ENDPOINT]: address });
+  const props = options.gpus ? { options: { gpuSchedulingBehavior: "restricted" } } : {};
+  return runScript(scriptOf(job(options, version, props).stack, "Job/Job/values/Resource"), python, { [ENDPOINT]: address });
 }
 
 /** Runs the step that removes a job from Metronome. */

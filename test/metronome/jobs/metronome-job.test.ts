@@ -67,5 +67,5 @@ test("checks the agent pools", () => {
   expect(checked(inDocker, { docker: DockerEngine.distribution() })).not.toThrow();
   const onRack = { ...VEGETA, constraints: [MetronomeConstraint.is("rack", "a"), MetronomeConstraint.unlike("zone", "b")] };
   expect(checked(onRack, {})).toThrow(/constraints of the job vegeta must use attributes of an agent pool, got "rack"/);
-  expect(checked(onRack, { attributes: { rack: "b" } })).not.toThrow();
+  expect(checked(onRack, { attributes: { rack: "a" } })).not.toThrow();
 });

@@ -1,0 +1,147 @@
+import { Construct } from "constructs";
+import { ConfigurationError } from "../core/errors";
+import { isPlainObject } from "../core/plain-object";
+import { suggest } from "../core/suggest";
+import { Annotations } from "../core/terraform";
+import { checkUnique } from "../settings/check-value";
+import { DefinitionCatalogue, Json, JsonObject } from "./definition-catalogue";
+
+/** JSON of a user's file. `DefinitionFile.tidy()` checks its types against the catalogue. */
+// eslint-disable-next-line @typescript-eslint/no-explicit-any
+export type FileJson = Record<string, any>;
+
+type Place = ReadonlyArray<string | number>;
+
+/** A field that no catalogue has. */
+export interface UnknownField {
+  readonly place: Place;
+  readonly value: Json;
+}
+
+/** A user's file with definitions for a framework. Errors show no values, because files can contain secrets. */
+export class DefinitionFile {
+  /** Messages about fields that are unknown or have no effect. */
+  private readonly warnings: string[] = [];
+
+  /** @param name of the file, or of the property with the JSON */
+  public constructor(
+    private readonly path: string,
+    private readonly name: string,
+  ) {}
+
+  public error(what: string, fix: string): Error {
+    return new ConfigurationError(this.path, { what: `${this.name}: ${what}`, fix });
+  }
+
+  public warn(text: string): void {
+    this.warnings.push(`${this.name}: ${text}`);
+  }
+
+  /** Adds the warnings to the construct that the definition became. */
+  public reportTo<T extends Construct>(construct: T): T {
+    this.warnings.forEach((warning) => Annotations.of(construct).addWarning(warning));
+    return construct;
+  }
+
+  /** Returns the known fields of a definition with the catalogue's spelling and types, without those that are `null`. */
+  public tidy(catalogue: DefinitionCatalogue, definition: unknown): { json: FileJson; unknown: UnknownField[] } {
+    const unknown: UnknownField[] = [];
+    const visit = (field: string, place: Place, value: unknown): unknown => {
+      if (catalogue.namesIn(`${field}[]`).length > 0) {
+        return (this.typed(place, "array", value) as unknown[]).map((item, index) =>
+          visit(`${field}[]`, [...place, index], item),
+        );
+      }
+      const [row, names] = [catalogue.row(field), catalogue.namesIn(field)];
+      // `unreachableStrategy` is an object or a word.
+      if (names.length === 0 || (row?.type === "string" && !isPlainObject(value))) {
+        return this.typed(place, row?.type, value);
+      }
+      const known: FileJson = {};
+      for (const [key, item] of Object.entries(this.typed(place, "object", value) as JsonObject).filter(
+        ([, each]) => each !== null && each !== undefined,
+      )) {
+        const name = names.find((each) => each.toLowerCase() === key.toLowerCase());
+        if (name === undefined) {
+          const similar = suggest(key, names);
+          unknown.push({ place: [...place, key], value: item });
+          this.warn(
+            `the field ${show([...place, key])} is unknown and sent unchanged; ${similar === undefined ? "check that the service reads it" : `did you mean ${similar}?`}`,
+          );
+        } else if (name in known) {
+          throw this.error(`${show([...place, name])} occurs in two spellings`, "remove one of them");
+        } else {
+          known[name] = visit(field === "" ? name : `${field}.${name}`, [...place, name], item);
+        }
+      }
+      return known;
+    };
+    return { json: visit("", [], definition) as FileJson, unknown };
+  }
+
+  /** Converts numbers and booleans that are written as text, and the other way round. A type such as `RO|RW` lists choices. */
+  private typed(place: Place, type = "any", value: unknown): unknown {
+    const expect = (isValid: boolean, noun: string) => {
+      if (!isValid) {
+        throw this.error(`${show(place) || "a definition"} must be ${noun}`, "correct its value");
+      }
+      return value;
+    };
+    const word = typeof value === "object" ? "" : String(value).trim().toLowerCase();
+    const items = (item: string) =>
+      (expect(Array.isArray(value), "a list") as unknown[]).map((each, index) => this.typed([...place, index], item, each));
+    if (type.endsWith("[]")) {
+      return items(type.slice(0, -2));
+    }
+    if (type.includes("|")) {
+      const choice = type.split("|").find((each) => each.toLowerCase() === word);
+      expect(choice !== undefined, type.replaceAll("|", " or "));
+      return choice;
+    }
+    switch (type) {
+      case "any":
+        return value;
+      case "array":
+        return items("any");
+      case "list":
+        return items("string");
+      case "object":
+        return expect(isPlainObject(value), "an object");
+      case "map":
+        // Variables and secrets can be objects with one key: `secret` or `source`.
+        return Object.fromEntries(
+          Object.entries(this.typed(place, "object", value) as object).map(([key, each]) => [
+            key,
+            isPlainObject(each) ? lowerCaseKeys(each) : this.typed([...place, key], "string", each),
+          ]),
+        );
+      case "bool":
+        expect(word === "true" || word === "false", "true or false");
+        return word === "true";
+      case "number":
+      case "int":
+      case "double":
+      case "bytes":
+      case "duration":
+        return Number(expect(/^\d+(\.\d+)?(e[+-]?\d+)?$/.test(word), "a number of at least 0, without a unit"));
+      default:
+        return String(expect(typeof value !== "object", "text"));
+    }
+  }
+}
+
+/** The fields of an object by their names in lower case. Other values have none. */
+export function lowerCaseKeys(value: unknown): FileJson {
+  return Object.fromEntries(Object.entries(isPlainObject(value) ? value : {}).map(([key, each]) => [key.toLowerCase(), each]));
+}
+
+function show(place: Place): string {
+  return place.map((part, index) => (typeof part === "number" ? `[${part}]` : index === 0 ? part : `.${part}`)).join("");
+}
+
+/** Gives each definition of an export a construct ID from its own ID, so that their order in the file does not matter. */
+export function byId(parent: Construct, file: string, definitions: readonly unknown[]): Array<readonly [string, unknown]> {
+  const ids = definitions.map((definition, index) => String(lowerCaseKeys(definition).id || index).replace(/^\/(?=.)/, ""));
+  checkUnique(parent.node.path, `the IDs in ${file}`, ids);
+  return ids.map((id, index) => [id.replaceAll("/", "_"), definitions[index]]);
+}

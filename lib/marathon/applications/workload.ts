@@ -1,0 +1,59 @@
+import { AgentRequirements, cniNetworksOf } from "../../frameworks/matching-agents";
+import { MarathonApplicationOptions } from "./application-options";
+import { MarathonContainerType } from "./field-types";
+
+/** What the checks of a stack need to know about an application or a pod. */
+export interface Workload extends AgentRequirements {
+  readonly id: string;
+  readonly labels: Readonly<Record<string, string>>;
+  readonly role?: string;
+  readonly acceptedResourceRoles?: readonly string[];
+  /** Whether agents must offer a port that Marathon assigns from its range for services. */
+  readonly requiresServicePort?: boolean;
+  readonly hasPorts?: boolean;
+  /** Whether it maps ports of a named network to the machine. */
+  readonly hasHostPorts?: boolean;
+  /** The first named network. */
+  readonly network?: string;
+}
+
+/** @param minimumHealthCapacity of the upgrade strategy that Marathon gets */
+export function applicationWorkload(
+  options: MarathonApplicationOptions,
+  bridgeName?: string,
+  minimumHealthCapacity = 1,
+): Workload {
+  const { id, instances = 1, container = {}, networks = [], portDefinitions = [{}], labels = {} } = options;
+  const { docker, type = MarathonContainerType.DOCKER, portMappings = [], volumes = [] } = container;
+  const image = docker && (type === MarathonContainerType.DOCKER ? "docker" : "mesos");
+  const persistent = volumes.flatMap((volume) => volume.persistent ?? []);
+  // Disks with a profile come from resource providers.
+  const local = persistent.filter(({ profileName }) => profileName === undefined);
+  const required = options.requirePorts === true ? portDefinitions.map(({ port = 0 }) => port) : [];
+  const ports = [...required, ...portMappings.map(({ hostPort = 0 }) => hostPort)];
+  return {
+    id,
+    subject: `the application ${id}`,
+    instances,
+    labels,
+    image,
+    resources: {
+      cpus: options.cpus ?? 1,
+      mem: options.mem?.toMebibytes() ?? 128,
+      disk: local.reduce((sum, { size }) => sum + size.toMebibytes(), options.disk?.toMebibytes() ?? 0),
+      gpus: options.gpus,
+    },
+    constraints: options.constraints,
+    ports: ports.filter((port) => port !== 0),
+    requiresServicePort: required.includes(0),
+    hasPorts: ((networks[0]?._mode ?? "host") === "host" ? portDefinitions : portMappings).length > 0,
+    hasHostPorts: portMappings.some(({ hostPort }) => hostPort !== undefined),
+    network: networks[0]?._name,
+    cniNetworks: image === "docker" ? [] : cniNetworksOf(networks, bridgeName),
+    diskTypes: persistent.map((volume) => (local.includes(volume) ? (volume.type ?? "root") : "profile")),
+    user: options.user,
+    role: options.role,
+    acceptedResourceRoles: options.acceptedResourceRoles,
+    upgrade: persistent.length > 0 ? undefined : { property: "upgradeStrategy", minimumHealthCapacity },
+  };
+}

@@ -1,0 +1,64 @@
+import { Construct } from "constructs";
+import { checkProperties } from "../../core/check-properties";
+import { readJsonFile } from "../../core/user-file";
+import { DefinitionFile, FileJson } from "../../frameworks/definition-file";
+import { filePartsOf, FROM_FILE } from "../../frameworks/file-properties";
+import { requireApi } from "../../frameworks/framework-api";
+import { deploy, MarathonDeploymentOptions, MarathonFileOptions } from "../applications/marathon-deployment";
+import { IMarathonService } from "../marathon-service";
+import { POD_CATALOGUE, resolvePod } from "./pod-model";
+
+/** Properties of a pod. */
+export interface MarathonPodProps extends MarathonDeploymentOptions {
+  /** The Marathon service that runs the pod. Its machines need `access`, because one of them deploys the pod. */
+  readonly marathon: IMarathonService;
+
+  /** The pod in the format of `POST /v2/pods`. Unknown fields are kept with a warning. Changing the `id` replaces the pod. */
+  // eslint-disable-next-line @typescript-eslint/no-explicit-any
+  readonly definition: Record<string, any>;
+}
+
+/**
+ * Containers that Marathon runs together on one agent, with a shared network and shared volumes. Requires Marathon 1.4. `cdktf deploy` waits until
+ * every instance is stable. Removing the construct removes the pod and the data in its persistent volumes.
+ *
+ * @see https://mesosphere.github.io/marathon/docs/pods.html
+ */
+export class MarathonPod extends Construct {
+  /**
+   * Deploys the pod in a JSON file.
+   *
+   * @param scope parent construct
+   * @param id construct ID
+   * @param file path of the JSON file, absolute or relative to the working directory
+   * @param options the service that runs it
+   */
+  public static fromFile(scope: Construct, id: string, file: string, options: MarathonFileOptions): MarathonPod {
+    const { marathon, timeout, force } = options;
+    const path = `${scope.node.path}/${id}`;
+    const definition = readJsonFile(path, file) as FileJson;
+    const properties = { marathon, timeout, force, definition, [FROM_FILE]: { source: new DefinitionFile(path, file) } };
+    return new MarathonPod(scope, id, properties);
+  }
+
+  /** Path of the pod. */
+  public readonly podId: string;
+
+  public constructor(scope: Construct, id: string, props: MarathonPodProps) {
+    super(scope, id);
+    props = checkProperties(this, "MarathonPodProps", props);
+    const { path } = this.node;
+    const api = requireApi(this, props.marathon);
+    const { source = new DefinitionFile(path, "definition") } = filePartsOf(props);
+    const pod = resolvePod(path, source, props.definition, api);
+    source.reportTo(this);
+    this.podId = pod.id;
+    api.contents.addApplication(path, pod.id);
+    deploy(
+      this,
+      api,
+      { ...pod, kind: "pods", parts: [pod], comparison: POD_CATALOGUE.comparison(api.version), values: pod.definition },
+      props,
+    );
+  }
+}

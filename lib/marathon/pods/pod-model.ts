@@ -1,0 +1,85 @@
+import { posix } from "node:path";
+import { DefinitionCatalogue, DefinitionField } from "../../frameworks/definition-catalogue";
+import { DefinitionFile, FileJson } from "../../frameworks/definition-file";
+import { DefinitionWriter, omitUndefined } from "../../frameworks/definition-writer";
+import { FROM_FILE, networksOf, withUnknownFields } from "../../frameworks/file-properties";
+import { cniNetworksOf } from "../../frameworks/matching-agents";
+import { isUnresolved } from "../../machine/unresolved";
+import { ApplicationModel, checkApplicationId, constraintDefinition } from "../applications/application-model";
+import { MarathonNetwork } from "../applications/network";
+import { Workload } from "../applications/workload";
+import { checkKind, constraintOf } from "../files/application-file";
+import type { MarathonApi } from "../marathon-api";
+import entries from "./catalogue.json";
+
+export const POD_CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
+
+const IN_FILES = POD_CATALOGUE.with({
+  id: "string",
+  version: "any",
+  "scheduling.unreachableStrategy": "string",
+  "scheduling.unreachableStrategy.inactiveAfterSeconds": "int",
+  "scheduling.unreachableStrategy.expungeAfterSeconds": "int",
+});
+
+/** Returns the JSON of a pod. Marathon itself explains the mistakes that it refuses. */
+export function resolvePod(path: string, file: DefinitionFile, content: unknown, api: MarathonApi): ApplicationModel {
+  checkKind(file, content, "a pod");
+  const { json, unknown } = file.tidy(IN_FILES, content);
+  const { id: given, version: _, ...pod } = json;
+  const id = checkApplicationId(path, "a pod", isUnresolved(given) ? given : posix.resolve("/", given));
+  const writer = new DefinitionWriter(path, `the pod ${id}`, {
+    name: "Marathon",
+    version: api.version,
+    catalogue: POD_CATALOGUE,
+  });
+  writer.checkVersion("the definition", ">=1.4.0");
+  writer.checkFields(pod);
+  const workload = podWorkload(file, id, pod, api);
+  writer.checkUnique(
+    "the names of containers",
+    pod.containers.map(({ name }: FileJson) => name),
+  );
+  writer.checkUnique("the host ports", workload.ports ?? []);
+  workload.constraints?.forEach((constraint, index) => {
+    const [fieldName, operator, value] = constraintDefinition(writer, constraint, api, workload);
+    pod.scheduling.placement.constraints[index] = omitUndefined({ fieldName, operator, value });
+  });
+  const definition = withUnknownFields({ id, ...pod }, { [FROM_FILE]: { unknown } });
+  return { id, definition, decided: POD_CATALOGUE.decided(pod), dependencies: [], workload };
+}
+
+function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options, bridgeName }: MarathonApi): Workload {
+  const containers: FileJson[] = pod.containers;
+  const { placement = {}, upgrade = {} } = pod.scheduling ?? {};
+  const instances = pod.scaling?.instances ?? 1;
+  const persistent: FileJson[] = pod.volumes?.flatMap((volume: FileJson) => volume.persistent ?? []) ?? [];
+  const amount = (place: string, name: string, values?: FileJson): number =>
+    values?.[name] ?? POD_CATALOGUE.defaultOf(`${place}.${name}`) ?? 0;
+  const total = (name: string) =>
+    containers.reduce(
+      (sum, { resources }) => sum + amount("containers[].resources", name, resources),
+      amount("executorResources", name, pod.executorResources),
+    );
+  return {
+    id,
+    subject: `the pod ${id}`,
+    instances,
+    labels: pod.labels ?? {},
+    image: containers.some(({ image }) => image !== undefined) ? "mesos" : undefined,
+    resources: { cpus: total("cpus"), mem: total("mem"), disk: total("disk"), gpus: total("gpus") },
+    constraints: placement.constraints?.map(({ fieldName, operator, value }: FileJson) =>
+      constraintOf(file, [fieldName, operator, value]),
+    ),
+    ports: containers.flatMap(({ endpoints = [] }) => endpoints.flatMap(({ hostPort }: FileJson) => hostPort || [])),
+    cniNetworks: cniNetworksOf(networksOf(file, MarathonNetwork, pod.networks, options.defaultNetworkName) ?? [], bridgeName),
+    diskTypes: persistent.map(({ type = "root", profileName }) => (profileName === undefined ? type : "profile")),
+    user: pod.user,
+    role: pod.role,
+    acceptedResourceRoles: placement.acceptedResourceRoles,
+    upgrade:
+      persistent.length > 0
+        ? undefined
+        : { property: "scheduling.upgrade", minimumHealthCapacity: upgrade.minimumHealthCapacity ?? 1 },
+  };
+}

@@ -1,0 +1,75 @@
+import { JsonObject } from "../../frameworks/definition-catalogue";
+import { DefinitionWriter } from "../../frameworks/definition-writer";
+import { isUnresolved } from "../../machine/unresolved";
+import { ValueType } from "../../settings/check-value";
+import { seconds, text } from "../../settings/value-types";
+import { checkStrictly, longestPause, normalCron } from "./cron";
+import { MetronomeConcurrencyPolicy, MetronomeSchedule } from "./job-options";
+
+const ABBREVIATIONS = "UTC UCT GMT CET EET MET WET PRC ROK".split(" ");
+const SCHEDULE_ID = text(/^[a-z0-9][a-z0-9-]*[a-z0-9]$/, "at least two lowercase letters, digits, and dashes", "every-5-minutes");
+
+/** Writes all defaults, because the versions have different ones for `concurrencyPolicy`. */
+export function scheduleDefinition(writer: DefinitionWriter, schedule: MetronomeSchedule): JsonObject {
+  const { id, cron, timezone = "UTC", concurrencyPolicy = MetronomeConcurrencyPolicy.ALLOW, enabled = true } = schedule;
+  writer.value("schedule.id", id, SCHEDULE_ID);
+  writer.value(
+    "schedule.timezone",
+    timezone,
+    timeZone([...ABBREVIATIONS, ...(writer.supports(">=0.5.0") ? [] : ["EST", "HST", "MST", "ROC"])]),
+  );
+  if (concurrencyPolicy === MetronomeConcurrencyPolicy.FORBID) {
+    writer.checkVersion("MetronomeConcurrencyPolicy.FORBID in the schedule", ">=0.4.0");
+  }
+  return {
+    id,
+    cron: isUnresolved(cron) ? cron : checkedCron(writer, cron, enabled),
+    timezone,
+    startingDeadlineSeconds: (writer.value("schedule.startingDeadline", schedule.startingDeadline, seconds(1)) ?? 900) as number,
+    concurrencyPolicy,
+    enabled,
+  };
+}
+
+/** Metronome's timer counts ticks of 10 ms in 32 bits. A later run ends its scheduler. */
+const MAX_DAYS = 248;
+
+function checkedCron(writer: DefinitionWriter, cron: string, enabled: boolean): string {
+  const fail = (problem: string, fix = "use an expression such as 0 4 * * *") =>
+    writer.error("schedule.cron", problem, fix, cron);
+  const normal = normalCron(cron, fail);
+  if (writer.supports(">=0.6.33")) {
+    checkStrictly(normal, fail);
+  }
+  const pause = longestPause(normal, { needsBothDays: writer.supports(">=0.2.4"), today: new Date() });
+  if (pause === undefined) {
+    throw fail("must have a run in the future");
+  }
+  if (enabled && pause > MAX_DAYS) {
+    throw fail(
+      `must run at least every ${MAX_DAYS} days, because a pause of ${pause} days stops Metronome's scheduler`,
+      "run the job monthly, and let its command check the date",
+    );
+  }
+  return normal;
+}
+
+/** JavaScript also accepts other abbreviations, offsets, and any letter case. */
+function timeZone(abbreviations: readonly string[]): ValueType {
+  const accepts = (name: string) => {
+    const found = new Intl.DateTimeFormat("en", { timeZone: name }).resolvedOptions().timeZone;
+    const isMisspelled = !/^[A-Z]/.test(name) || (found !== name && found.toLowerCase() === name.toLowerCase());
+    return name.length === 3 ? abbreviations.includes(name) : !isMisspelled;
+  };
+  return {
+    description: "the name of a time zone in the IANA database",
+    example: "Europe/Berlin",
+    accepts: (name) => {
+      try {
+        return accepts(name as string);
+      } catch {
+        return false;
+      }
+    },
+  };
+}

@@ -1,0 +1,31 @@
+import { Construct } from "constructs";
+import { MarathonApplication, Secret } from "../../../lib";
+import { TerraformStack } from "../../../lib/core/terraform";
+import { FileJson } from "../../../lib/frameworks/definition-file";
+import { MarathonFileOptions } from "../../../lib/marathon/applications/marathon-deployment";
+import { scriptOf } from "../../support/run-step";
+import { savedFile } from "../../support/user-files";
+import { reached } from "../applications/applications";
+
+const AUTHENTICATION = { principal: "marathon", secret: Secret.fromParameter("/marathon") };
+
+/** Everything that the public samples need. */
+export const CAPABLE = {
+  authentication: AUTHENTICATION,
+  options: { mesosRole: "slave_public", enableFeatures: ["secrets", "external_volumes", "gpu_resources"] },
+};
+
+export type Reader = (scope: Construct, id: string, file: string, options: MarathonFileOptions) => unknown;
+
+/** The input of the program that deploys a construct. */
+export function deployed(stack: TerraformStack, path = "App"): FileJson {
+  return JSON.parse(scriptOf(stack, `${path}/Deployment/values/Resource`).trimEnd().split("\n").at(-2) ?? "");
+}
+
+/** Loads a file, or JSON, into a new stack. */
+export function load(source: string | object, read: Reader = MarathonApplication.fromFile, version?: string, props?: object) {
+  const cluster = reached(version, props);
+  const file = typeof source === "string" ? source : savedFile("app.json", JSON.stringify(source));
+  read(cluster.stack, "App", file, { marathon: cluster.marathon });
+  return cluster;
+}
