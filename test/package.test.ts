@@ -1,10 +1,13 @@
 import { spawnSync } from "child_process";
-import { mkdtempSync, readdirSync, rmSync } from "fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { ModuleKind } from "typescript";
+import { SynthesizedCluster } from "../lib";
+import { Synthesized } from "./support/cluster";
 import { describeUnless } from "./support/describe-unless";
 import { commitProject, ConsumerApp, run, TIMEOUT } from "./support/installed-package";
+import { EXAMPLES } from "./support/scenarios/examples";
 import { snippets } from "./support/snippets/snippets";
 
 const ROOT = join(__dirname, "..");
@@ -25,6 +28,11 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
     await app.install(`git+file://${repository}`);
   }, TIMEOUT);
 
+  async function tarball(): Promise<string> {
+    await run(ROOT, "npm", "pack", "--pack-destination", folder);
+    return join(folder, readdirSync(folder).filter((file) => file.endsWith(".tgz"))[0]);
+  }
+
   afterAll(() => rmSync(folder, { recursive: true }));
 
   test("runs the README's first app after an install from a git URL", async () => {
@@ -42,12 +50,31 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
   test(
     "runs the README's first app after an install from the tarball of npm pack",
     async () => {
-      await run(ROOT, "npm", "pack", "--pack-destination", folder);
-      const [tarball] = readdirSync(folder).filter((file) => file.endsWith(".tgz"));
-      await app.install(join(folder, tarball));
+      await app.install(await tarball());
       const installed = readdirSync(join(folder, "app/node_modules/mesos-constructs"));
       expect(installed.sort()).toEqual([".jsii", "LICENSE", "README.md", "build", "package.json", "programs"]);
       expect(await app.synthesize(ModuleKind.CommonJS)).toContain("aws_instance");
+    },
+    TIMEOUT,
+  );
+
+  test(
+    "synthesizes the same cluster with the packages of docs/cdk-terrain.md",
+    async () => {
+      const [, manifest] = /```json\n([^`]*)/.exec(readFileSync(join(ROOT, "docs/cdk-terrain.md"), "utf8")) ?? [];
+      // It has rolling updates and applications, which need the null provider.
+      const source = readFileSync(join(ROOT, "examples/applications/stack.ts"), "utf8").replace("../../lib", "mesos-constructs");
+      const main = 'const app = new (require("cdktf").App)(); new Applications(app, "applications"); app.synth();';
+      const terrain = new ConsumerApp(join(folder, "terrain"), `${source}${main}`, manifest);
+      await terrain.install(await tarball());
+      await terrain.synthesize(ModuleKind.CommonJS);
+      const [actual, expected] = [terrain.stack, JSON.stringify(Synthesized.of(EXAMPLES.applications()).json)].map((json) => {
+        const { machines, edges } = SynthesizedCluster.fromJson(json);
+        const addresses = Object.values<object>(JSON.parse(json).resource).flatMap((byName) => Object.keys(byName));
+        return { addresses: addresses.sort(), edges, machines: machines.map(({ text }) => text) };
+      });
+      expect(JSON.parse(terrain.stack)["//"].metadata.version).toMatch(/^0\.24\./);
+      expect(actual).toEqual(expected);
     },
     TIMEOUT,
   );

@@ -63,10 +63,11 @@ export class ConsumerApp {
   public constructor(
     private readonly folder: string,
     private readonly code: string,
+    manifest = "{}",
   ) {
     mkdirSync(folder);
     // Without this file, npm would install into a parent folder that has one.
-    writeFileSync(join(folder, "package.json"), "{}");
+    writeFileSync(join(folder, "package.json"), manifest);
     writeFileSync(join(folder, "main.ts"), code);
   }
 
@@ -98,9 +99,13 @@ export class ConsumerApp {
     const script = file === "main.mjs" ? outputText.replace(/(?<=@cdktf\/[^"]*)(?=")/g, "/index.js") : outputText;
     writeFileSync(join(this.folder, file), script);
     await run(this.folder, process.execPath, file);
+    return Object.keys(JSON.parse(this.stack).resource);
+  }
+
+  /** The JSON of the synthesized stack. */
+  public get stack(): string {
     const stacks = join(this.folder, "cdktf.out/stacks");
     const [name] = readdirSync(stacks);
-    const stack = JSON.parse(readFileSync(join(stacks, name, "cdk.tf.json"), "utf8"));
-    return Object.keys(stack.resource);
+    return readFileSync(join(stacks, name, "cdk.tf.json"), "utf8");
   }
 }

@@ -48,6 +48,6 @@ function requirement(bindings: "aws" | "null"): Record<"source" | "version", str
 }
 
 /** With checksums, each command of Terraform reads the 700 MB of the AWS provider, which takes another 5 s. */
-function removeChecksums(lockFile: string): void {
+export function removeChecksums(lockFile: string): void {
   writeFileSync(lockFile, readFileSync(lockFile, "utf8").replace(/^ *hashes = \[[^\]]*\]\n/gm, ""));
 }
