@@ -69,11 +69,12 @@ const FIXED_HEAP = 32;
  * Plugin 2.0 has no setting for the heap, but it inserts `jnlpArgs` unquoted into a shell command. So its own JVM only prints a version, and a
  * second JVM gets the remaining arguments. Builds keep three quarters of the memory.
  */
-function jnlpArgsWithHeap({ mem, jnlpArgs }: AgentTemplate): string {
+function jnlpArgsWithHeap({ dockerImage, mem, jnlpArgs }: AgentTemplate): string {
   const heap = Math.floor(mem / 4);
   // No braces around the variable, because configuration-as-code would replace it.
   const relaunch = `-version; exec java -DHUDSON_HOME=jenkins -server -Xms16m -Xmx${heap}m -jar $MESOS_SANDBOX/agent.jar`;
-  return [...(heap > FIXED_HEAP ? [relaunch] : []), ...jnlpArgs].join(" ");
+  // The entry point of an image gets the command, and need not be a shell.
+  return [...(heap > FIXED_HEAP && dockerImage === undefined ? [relaunch] : []), ...jnlpArgs].join(" ");
 }
 
 const PACKAGE = "org.jenkinsci.plugins.mesos";

@@ -94,8 +94,8 @@ export interface TemplateOptions {
   readonly maxExecutors?: number;
 
   /**
-   * Memory of an agent, in whole MiB. With plugin 2.0, builds share it with the agent's JVM, whose heap is a quarter of it and
-   * at least 32 MiB.
+   * Memory of an agent, in whole MiB. With plugin 2.0 and no image, builds share it with the agent's JVM, whose heap is a
+   * quarter of it and at least 32 MiB.
    *
    * A size of at least 1 MiB.
    *

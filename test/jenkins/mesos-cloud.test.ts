@@ -75,7 +75,7 @@ describeUnless(missingPyYaml, "the configuration as code", () => {
                   minExecutors: 1,
                   maxExecutors: 3,
                   idleTerminationMinutes: 10,
-                  jnlpArgs: expect.stringMatching(/ -noReconnect$/),
+                  jnlpArgs: "-noReconnect",
                   agentAttributes: "rack:r1,disk:ssd",
                   additionalURIs: [{ value: URI, executable: true, extract: false }],
                   containerInfo: {
