@@ -5,7 +5,8 @@ import { run } from "./support/snippets/run";
 import { snippets } from "./support/snippets/snippets";
 
 const ROOT = join(__dirname, "..");
-const PAGES = ["README.md", "CONTRIBUTING.md", ...readdirSync(join(ROOT, "docs")).map((file) => `docs/${file}`)];
+const DOCS = readdirSync(join(ROOT, "docs"), { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".md"));
+const PAGES = ["README.md", "CONTRIBUTING.md", ...DOCS.map((file) => `docs/${file}`)];
 
 test("the code in the README and in all pages compiles", () => {
   expect(compilerErrors(snippets())).toEqual({});

@@ -44,6 +44,12 @@ export interface JenkinsMesosAttributes extends ConnectionsAttributes {
  * Each start sets the cluster, the administrator's password, and the URL again.
  *
  * @see https://plugins.jenkins.io/mesos/
+ * @example
+ * new JenkinsMesos(stack, "Jenkins", {
+ *   masters,
+ *   administrator: { password: Secret.fromParameter("/jenkins/password") },
+ *   agentTemplates: [{ label: "mesos" }],
+ * });
  */
 export class JenkinsMesos extends Construct implements IJenkinsMesos {
   /**

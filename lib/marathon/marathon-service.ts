@@ -72,6 +72,12 @@ export interface MarathonServiceAttributes extends FrameworkAttributes {
  * Runs Marathon, which keeps applications running on a Mesos cluster. One instance leads. The others forward requests to it.
  *
  * @see https://mesosphere.github.io/marathon/
+ * @example
+ * new MarathonService(stack, "Marathon", {
+ *   masters,
+ *   packages: MarathonPackages.archive({ version: "1.11.24", url: "https://files.example.com/marathon.tgz", sha256: "..." }),
+ *   nativeJavaLibrary: NativeJavaLibrary.archive({ url: "https://files.example.com/libmesos.tar.gz", sha256: "..." }),
+ * });
  */
 export class MarathonService extends Construct implements IMarathonService {
   /**

@@ -198,6 +198,8 @@ export interface MesosAgentPoolProps extends MachineOptions, MesosDaemonProps, M
  * `work_dir` is on volumes that persist when you replace an instance. It contains the ID of the agent and persistent volumes.
  *
  * @see https://mesos.apache.org/documentation/latest/agent-recovery/
+ * @example
+ * new MesosAgentPool(stack, "Agents", { masters });
  */
 export class MesosAgentPool extends Construct implements IMesosAgentPool {
   /**

@@ -173,6 +173,8 @@ export interface MesosMastersProps extends OwnMachinesProps, MesosDaemonProps {
  * voting masters below `/mesos-constructs/`.
  *
  * @see https://mesos.apache.org/documentation/latest/high-availability/
+ * @example
+ * new MesosMasters(stack, "Masters", { zooKeeper });
  */
 export class MesosMasters extends Construct implements IMesosMasters {
   /**

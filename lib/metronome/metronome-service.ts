@@ -60,6 +60,12 @@ export interface MetronomeServiceAttributes extends FrameworkAttributes {
  * Runs Metronome, which runs jobs on a Mesos cluster, immediately or on a schedule. One instance leads. The others forward requests to it.
  *
  * @see https://dcos.github.io/metronome/
+ * @example
+ * new MetronomeService(stack, "Metronome", {
+ *   masters,
+ *   archive: { version: "0.6.70", url: "https://files.example.com/metronome.tgz", sha256: "..." },
+ *   nativeJavaLibrary: NativeJavaLibrary.archive({ url: "https://files.example.com/libmesos.tar.gz", sha256: "..." }),
+ * });
  */
 export class MetronomeService extends Construct implements IMetronomeService {
   /**

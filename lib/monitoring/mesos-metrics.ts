@@ -32,6 +32,8 @@ interface MesosDaemons {
  * Prometheus.
  *
  * @see https://docs.influxdata.com/telegraf/v1/plugins/
+ * @example
+ * new MesosMetrics(stack, "Metrics", { masters, destinations: [MetricsDestination.cloudWatch()] });
  */
 export class MesosMetrics extends Construct {
   /** Masters of the cluster. */

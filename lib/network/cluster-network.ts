@@ -173,6 +173,8 @@ export interface ClusterNetworkAttributes {
  * The reverse zone is the smallest zone at an octet boundary that covers the VPC: `20.10.in-addr.arpa` for 10.20.0.0/16 and for any smaller
  * block down to /23, and `3.20.10.in-addr.arpa` for 10.20.3.0/24. It can cover more addresses than the VPC, such as those of a peered VPC. To
  * resolve these, add their PTR records to this zone.
+ * @example
+ * new ClusterNetwork(stack, "Network", { cidrBlock: "10.20.0.0/16", availabilityZones: ["eu-west-1a"], domainName: "example.internal" });
  */
 export class ClusterNetwork extends Construct implements IClusterNetwork {
   /**

@@ -97,6 +97,13 @@ const KNOWN: Readonly<Record<keyof ExistingHostsProps, true>> = {
  * - You manage the firewalls. Every synthesis lists the connections that they must allow.
  * - Machines fetch secrets with the role of an EC2 instance. Other machines can only use `Secret.unsafePlainText()`.
  * - If you remove machines or components from the stack, their services keep running.
+ * @example
+ * new ExistingHosts(stack, "Hosts", {
+ *   operatingSystem: OperatingSystem.UBUNTU_24_04,
+ *   domainName: "example.internal",
+ *   hosts: [{ hostname: "mesos-1", address: "10.10.0.11" }],
+ *   access: MachineAccess.ssh({ user: "operator", hostCertificateAuthority: "ssh-ed25519 AAAA..." }),
+ * });
  */
 export class ExistingHosts extends Construct implements INamedNodes {
   public readonly operatingSystem: OperatingSystem;

@@ -60,6 +60,8 @@ const MAX_BATCHES = 10;
  * A pool of identical machines. Each keeps its IP address, data volumes, and DNS records when you replace its instance.
  *
  * The pool has one Terraform resource of each kind with `for_each`, so the size of the synthesized stack does not depend on the number of machines.
+ * @example
+ * new NodePool(stack, "Workers", { network, size: 10 });
  */
 export class NodePool extends Construct implements INodes {
   /** Network of the machines. */

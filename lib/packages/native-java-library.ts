@@ -90,7 +90,7 @@ export class NativeJavaLibrary {
     if (packages === undefined || packages._distribution === "clusterd") {
       throw new ConfigurationError(path, {
         what: "the library of clusterd's packages (libmesos) has no Java bindings, which this framework needs",
-        fix: "set `nativeJavaLibrary` to NativeJavaLibrary.archive() or .file() with a libmesos that was built with Java, or use MesosPackages.mesosphere()",
+        fix: "set `nativeJavaLibrary` to NativeJavaLibrary.archive() or .file() with a libmesos that was built with Java, or use MesosPackages.mesosphere() (see docs/java-bindings.md)",
       });
     }
     return new NativeJavaLibrary(

@@ -66,6 +66,8 @@ export interface TraefikDiscoveryAttributes extends ConnectionsAttributes {
  * A private DNS zone resolves all names of a domain to Traefik. Alternatively, install dnsmasq on machines with `resolveOn()`.
  *
  * @see https://doc.traefik.io/traefik/v1.7/configuration/backends/marathon/
+ * @example
+ * new TraefikDiscovery(stack, "Traefik", { marathon, domain: "marathon" });
  */
 export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
   /**

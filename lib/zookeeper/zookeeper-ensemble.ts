@@ -165,6 +165,8 @@ export interface ZooKeeperEnsembleProps extends OwnMachinesProps, ServerSettings
  * more voters fail. The library records the voters in the Parameter Store, below `/mesos-constructs/`.
  *
  * @see https://zookeeper.apache.org/doc/current/zookeeperAdmin.html
+ * @example
+ * new ZooKeeperEnsemble(stack, "ZooKeeper", { network });
  */
 export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
   /**

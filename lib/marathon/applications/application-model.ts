@@ -52,6 +52,13 @@ const ID = new RegExp(`^(/${NAME}(\\.${NAME})*)+$`);
 /** Endings that Marathon's API uses for other things. */
 const RESERVED = /\/(restart|tasks|versions)$/;
 
+/** Marathon creates such applications, but reads their addresses as those of a task or a version. */
+export const ADDRESS = text(
+  /^(?!\/.+\/(tasks|versions)\/)/,
+  "a path without /tasks/ and /versions/, which Marathon's API reserves",
+  "/web/server",
+);
+
 /** @param what such as `an application` */
 export function checkApplicationId(path: string, what: string, id: string): string {
   if (typeof id !== "string" || (!isUnresolved(id) && (!ID.test(id) || RESERVED.test(id)))) {

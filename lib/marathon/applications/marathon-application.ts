@@ -4,9 +4,10 @@ import { readJsonFile } from "../../core/user-file";
 import { byId, DefinitionFile, lowerCaseKeys } from "../../frameworks/definition-file";
 import { filePartsOf } from "../../frameworks/file-properties";
 import { requireApi } from "../../frameworks/framework-api";
+import { checkValue } from "../../settings/check-value";
 import { checkKind, readApplication } from "../files/application-file";
 import type { IMarathonService } from "../marathon-service";
-import { comparison, resolveApplication } from "./application-model";
+import { ADDRESS, comparison, resolveApplication } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
 import { deploy, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
 
@@ -47,6 +48,8 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
  * data in its persistent volumes.
  *
  * @see https://mesosphere.github.io/marathon/docs/application-basics.html
+ * @example
+ * new MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "python3 -m http.server $PORT0" });
  */
 export class MarathonApplication extends Construct implements IMarathonApplication {
   /**
@@ -114,6 +117,7 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
       ...dependencies.map(({ applicationId }) => applicationId),
       ...fromFile,
     ]);
+    checkValue(path, { id: application.id }, ADDRESS);
     this.applicationId = application.id;
     api.contents.addApplication(path, application.id);
     api.contents.addDependencies(path, [application]);

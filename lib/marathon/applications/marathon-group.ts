@@ -64,6 +64,8 @@ export interface MarathonGroupProps extends MarathonDeploymentOptions {
  * it. Use `MarathonApplication` for independent applications.
  *
  * @see https://mesosphere.github.io/marathon/docs/application-groups.html
+ * @example
+ * new MarathonGroup(stack, "Shop", { marathon, id: "/shop", applications: [{ id: "/shop/worker", cmd: "sleep infinity" }] });
  */
 export class MarathonGroup extends Construct implements IMarathonGroup {
   /**

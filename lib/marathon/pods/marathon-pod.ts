@@ -23,6 +23,11 @@ export interface MarathonPodProps extends MarathonDeploymentOptions {
  * every instance is stable. Removing the construct removes the pod and the data in its persistent volumes.
  *
  * @see https://mesosphere.github.io/marathon/docs/pods.html
+ * @example
+ * new MarathonPod(stack, "Pod", {
+ *   marathon,
+ *   definition: { id: "/pod", containers: [{ name: "main", exec: { command: { shell: "sleep infinity" } }, resources: { cpus: 0.1, mem: 32 } }] },
+ * });
  */
 export class MarathonPod extends Construct {
   /**

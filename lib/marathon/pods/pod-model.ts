@@ -45,6 +45,14 @@ export function resolvePod(path: string, file: DefinitionFile, content: unknown,
     const [fieldName, operator, value] = constraintDefinition(writer, constraint, api, workload);
     pod.scheduling.placement.constraints[index] = omitUndefined({ fieldName, operator, value });
   });
+  if (pod.containers.some(({ check }: FileJson) => check !== undefined)) {
+    throw writer.error("containers.check", "has no effect, because Marathon discards it", "use healthCheck");
+  }
+  // Marathon reports the name of its default network, which would look like a change.
+  pod.networks &&= pod.networks.map((each: FileJson) =>
+    (each.mode ?? "container") === "container" ? { name: api.options.defaultNetworkName, ...each } : each,
+  );
+  pod.scaling &&= { kind: "fixed", ...pod.scaling };
   const definition = withUnknownFields({ id, ...pod }, { [FROM_FILE]: { unknown } });
   return { id, definition, decided: POD_CATALOGUE.decided(pod), dependencies: [], workload };
 }

@@ -35,6 +35,8 @@ export interface MesosLoggingLevelProps {
  * The ACLs of the masters, or of the agents for their level, must allow `setLogLevel` for the masters' `authentication.operator`.
  *
  * @see https://mesos.apache.org/documentation/latest/endpoints/logging/toggle/
+ * @example
+ * new MesosLoggingLevel(stack, "Logging", { masters, level: 2, duration: Duration.minutes(15) });
  */
 export class MesosLoggingLevel extends Construct {
   public constructor(scope: Construct, id: string, props: MesosLoggingLevelProps) {

@@ -56,6 +56,8 @@ export interface MesosMaintenanceProps {
  * `authentication.operator`, and with `down` also `startMaintenances` and `stopMaintenances`.
  *
  * @see https://mesos.apache.org/documentation/latest/maintenance/
+ * @example
+ * new MesosMaintenance(stack, "Maintenance", { masters, windows: [{ machines: pool.nodes.hostnames, start: "2027-03-01T22:00:00Z" }] });
  */
 export class MesosMaintenance extends Construct {
   public constructor(scope: Construct, id: string, props: MesosMaintenanceProps) {

@@ -88,6 +88,8 @@ export interface MesosQuotaProps {
  * for `authentication.operator`.
  *
  * @see https://mesos.apache.org/documentation/latest/quota/
+ * @example
+ * new MesosQuota(stack, "Quota", { masters, role: "dev", limits: { cpus: 20 } });
  */
 export class MesosQuota extends Construct {
   public constructor(scope: Construct, id: string, props: MesosQuotaProps) {

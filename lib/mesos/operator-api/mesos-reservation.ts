@@ -91,6 +91,8 @@ export interface MesosReservationProps {
  *
  * @see https://mesos.apache.org/documentation/latest/reservation/
  * @see https://mesos.apache.org/documentation/latest/persistent-volume/
+ * @example
+ * new MesosReservation(stack, "Database", { masters, agent: pool.nodes.hostnames[0], role: "db", resources: MesosResources.parse("cpus:1") });
  */
 export class MesosReservation extends Construct {
   public constructor(scope: Construct, id: string, props: MesosReservationProps) {

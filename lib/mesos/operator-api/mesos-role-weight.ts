@@ -24,6 +24,8 @@ export interface MesosRoleWeightProps {
  * `viewRoles` for `authentication.operator`.
  *
  * @see https://mesos.apache.org/documentation/latest/weights/
+ * @example
+ * new MesosRoleWeight(stack, "Weight", { masters, role: "services", weight: 2 });
  */
 export class MesosRoleWeight extends Construct {
   public constructor(scope: Construct, id: string, props: MesosRoleWeightProps) {

@@ -18,7 +18,8 @@ const NAME = literal(
 
 /** Mesos drops spaces, splits at semicolons and line breaks, and aborts on other values. */
 const VALUE: ValueType = {
-  description: "text without spaces, semicolons, braces, and unbalanced parentheses, a number, or ranges such as [1-3,7-9]",
+  description:
+    'text without spaces, semicolons, braces, and unbalanced parentheses, a number in quotes, or ranges such as "[1-3,7-9]"',
   example: "ssd",
   accepts: (value) =>
     typeof value === "string" &&

@@ -70,6 +70,8 @@ export interface MetronomeJobProps extends MetronomeJobOptions, MetronomeDeploym
  * construct removes the job.
  *
  * @see https://dcos.github.io/metronome/
+ * @example
+ * new MetronomeJob(stack, "Report", { metronome, id: "report", cmd: "df -h", schedule: { id: "nightly", cron: "0 3 * * *" } });
  */
 export class MetronomeJob extends Construct implements IMetronomeJob {
   /**

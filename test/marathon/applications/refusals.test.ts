@@ -33,6 +33,7 @@ test.each<[string, Partial<Options>]>([
   ["allows only one instance", { ...SINGLE, instances: 2 }],
   ['must be * or web, got "prod"', { role: "prod" }],
   ['can contain only * and web, got "slave_public"', { acceptedResourceRoles: ["*", "slave_public"] }],
+  ["which Marathon's API reserves", { id: "/a/tasks/b" }],
   ["must not be empty", { acceptedResourceRoles: [] }],
   ["set options.mesosRole and authentication of the MarathonService", VOLUME],
 ])("rejects an application: %s", (message, options) => {

@@ -49,8 +49,8 @@ const ABORTING = ["{a,b}", "{", "a{b}", "[1-3", "1-3]", "[x]", "[1]", "[3-1]", "
 
 test.each([...CHANGED_BY_MESOS, ...ABORTING])("rejects the value %j", (text) => {
   expect(() => value(text)).toThrow(
-    `[${PATH}] attributes.disk must be text without spaces, semicolons, braces, and unbalanced parentheses, a number, or ranges ` +
-      `such as [1-3,7-9], got ${JSON.stringify(text)}; use a value such as ssd`,
+    `[${PATH}] attributes.disk must be text without spaces, semicolons, braces, and unbalanced parentheses, a number in quotes, or ranges ` +
+      `such as "[1-3,7-9]", got ${JSON.stringify(text)}; use a value such as ssd`,
   );
 });
 

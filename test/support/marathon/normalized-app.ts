@@ -7,7 +7,7 @@ export type Definition = Record<string, unknown>;
 type Ports = ReadonlyArray<Definition>;
 
 /** An application as a version of Marathon tells it: with its defaults, with ports that it assigned, and sets in an order of its own. */
-export function normalized(app: Definition, version: string): Definition {
+export function normalized(app: Definition, version: string, role = "*"): Definition {
   const old = lt(version, "1.5.0");
   const absent = old ? null : undefined;
   const container = app.container as Definition | undefined;
@@ -43,7 +43,7 @@ export function normalized(app: Definition, version: string): Definition {
     ...(gte(version, "1.4.0")
       ? { killSelection: "YOUNGEST_FIRST", unreachableStrategy: { inactiveAfterSeconds: 0, expungeAfterSeconds: 0 } }
       : {}),
-    ...(gte(version, "1.9.32") ? { role: "*" } : {}),
+    ...(gte(version, "1.9.32") ? { role } : {}),
     ...app,
     ...(container === undefined ? { container: absent } : { container: fullContainer(container, docker, mapped, old) }),
     ...(app.ipAddress === undefined

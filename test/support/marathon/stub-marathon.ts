@@ -199,7 +199,7 @@ export class StubMarathon {
 
   private shown(id: string, withTasks: boolean): Definition {
     const app = this.apps.get(id) as StubApp;
-    const full = normalized(app.definition, this.version);
+    const full = normalized(app.definition, this.version, this.settings.role);
     const { running, healthy, hosts, isListed = true } = this.advance(app, full);
     const ports = ((full.portDefinitions ?? (full.container as Definition | undefined)?.portMappings ?? []) as unknown[]).map(
       (_, index) => 31_000 + index,

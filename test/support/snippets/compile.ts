@@ -13,6 +13,7 @@ export const GIVEN = {
   masters: "library.MesosMasters",
   pool: "library.MesosAgentPool",
   marathon: "library.MarathonService",
+  metronome: "library.MetronomeService",
   loadBalancer: "library.IConnectable",
 } as const;
 

@@ -4,6 +4,7 @@ import { join } from "path";
 import * as lambda from "@cdktf/provider-aws/lib/lambda-invocation";
 import * as provider from "@cdktf/provider-aws/lib/provider";
 import * as cdktf from "cdktf";
+import * as library from "../../../lib";
 import {
   Connections,
   MachineAccess,
@@ -11,10 +12,10 @@ import {
   MarathonService,
   MesosAgentPool,
   MesosMasters,
+  MetronomeService,
   NativeJavaLibrary,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import * as library from "../../../lib";
 import { newNetwork, newStack, Synthesized, warnings } from "../cluster";
 import { savedDirectory } from "../user-files";
 import { GIVEN, runnable } from "./compile";
@@ -68,6 +69,18 @@ class Given {
     );
   }
 
+  public get metronome() {
+    return this.once(
+      "metronome",
+      () =>
+        new MetronomeService(this.stack, "Metronome", {
+          masters: this.masters,
+          archive: { version: "0.6.70", ...files("metronome.tgz") },
+          nativeJavaLibrary: NativeJavaLibrary.archive(files("libmesos.tar.gz")),
+        }),
+    );
+  }
+
   public get loadBalancer() {
     return this.once("loadBalancer", () => ({
       connections: Connections.fromSecurityGroupId(this.stack, "LoadBalancer", "sg-1"),
@@ -81,8 +94,15 @@ class Given {
   }
 }
 
-/** Runs a snippet, and synthesizes what it makes: what its constructs warn of. */
+/** Runs and synthesizes a snippet. Returns the warnings of its constructs. */
 export function run(snippet: Snippet): string[] {
+  const stack = stackOf(snippet);
+  Synthesized.of(stack);
+  return warnings(stack);
+}
+
+/** The stack of a snippet. Without its `code`, it has only the constructs that the snippet refers to. */
+export function stackOf(snippet: Snippet, code = snippet.code): cdktf.TerraformStack {
   const given = new Given();
   const names = (Object.keys(GIVEN) as Array<keyof typeof GIVEN>).filter((name) => takes(snippet, name));
   const values = names.map((name) => given[name]);
@@ -92,7 +112,7 @@ export function run(snippet: Snippet): string[] {
   process.chdir(savedDirectory(snippet.files ?? {}));
   try {
     const exported: { run?: () => void } = {};
-    new Function("require", "exports", "test", "expect", ...names, runnable(snippet))(
+    new Function("require", "exports", "test", "expect", ...names, runnable({ ...snippet, code }))(
       (name: string) => MODULES[name],
       exported,
       (_: string, body: () => void) => body(),
@@ -100,8 +120,7 @@ export function run(snippet: Snippet): string[] {
       ...values,
     );
     exported.run?.();
-    Synthesized.of(given.stack);
-    return warnings(given.stack);
+    return given.stack;
   } finally {
     process.chdir(directory);
     delete process.env.CDKTF_OUTDIR;

@@ -15,7 +15,7 @@ export interface Snippet {
 
 /** The TypeScript of the README and of all pages in docs. */
 export function snippets(): Snippet[] {
-  const pages = readdirSync(join(ROOT, "docs")).filter((file) => file.endsWith(".md"));
+  const pages = readdirSync(join(ROOT, "docs"), { recursive: true, encoding: "utf8" }).filter((file) => file.endsWith(".md"));
   return ["README.md", ...pages.map((file) => `docs/${file}`)].flatMap(snippetsOf);
 }
 
@@ -30,7 +30,7 @@ function snippetsOf(file: string): Snippet[] {
 }
 
 /** A digest and a public key of which the text has dots in the place of the rest. */
-function filledIn(code: string): string {
+export function filledIn(code: string): string {
   return code.replaceAll('sha256: "..."', `sha256: "${"0123456789abcdef".repeat(4)}"`).replaceAll("AAAA...", "AAAA");
 }
 
