@@ -4,7 +4,7 @@ const { byTurns, inFreshProcess } = require("./measure");
 const { comparison } = require("./rows");
 
 const BUILD = join(__dirname, "..", "build");
-const ROUNDS = 7;
+const ROUNDS = 21;
 
 /** Loading the package against loading what it cannot do without: cdktf and the provider's files. */
 function importBenchmark() {

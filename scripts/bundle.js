@@ -4,38 +4,64 @@
  */
 const { readdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
-const { buildSync, transformSync } = require("esbuild");
+const { build, transformSync } = require("esbuild");
 
 const ROOT = join(__dirname, "..");
 
-const { metafile, outputFiles } = buildSync({
-  absWorkingDir: ROOT,
-  entryPoints: ["lib/index.ts"],
-  outfile: "build/index.js",
-  bundle: true,
-  metafile: true,
-  platform: "node",
-  target: "node20",
-  external: ["cdktf", "constructs", "@cdktf/*"],
-  // Removes comments too, which Node would read at each start.
-  minifyWhitespace: true,
-  write: false,
-});
-const [{ text }] = outputFiles;
-// Node reads the names of exports for ES modules from this statement, which a second pass removes.
-const [names] = /0&&\(module\.exports=\{[^}]*\}\);/.exec(text) ?? [];
-// Line breaks make stack traces useful.
-writeFileSync(join(ROOT, "build/index.js"), `${transformSync(text, { platform: "node" }).code}${names}\n`);
+/** Columns of catalogues that only the generators of docstrings read. */
+const DOCUMENTATION = ["meaning", "unset"];
 
-// Their licenses ask for copies.
-const packages = new Set(Object.keys(metafile.inputs).flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []));
-const licenses = [...packages].sort().map((path) => {
-  const folder = join(ROOT, path);
-  const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
-  const license =
-    file === undefined
-      ? JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).license
-      : readFileSync(join(folder, file), "utf8");
-  return `${path.replace(/^.*node_modules\//, "")}\n\n${license.trim()}\n`;
-});
-writeFileSync(join(ROOT, "build/LICENSES"), `index.js contains these packages.\n\n${licenses.join("\n---\n\n")}`);
+/** @type {import("esbuild").Plugin} Node spends most of an import on parsing the code. */
+const lessToParse = {
+  name: "less to parse",
+  setup({ onLoad }) {
+    onLoad({ filter: /\.json$/ }, ({ path }) => {
+      const omitted = path.endsWith("catalogue.json") ? DOCUMENTATION : [];
+      const data = JSON.parse(readFileSync(path, "utf8"), (key, value) => (omitted.includes(key) ? undefined : value));
+      return { contents: `export default JSON.parse(${JSON.stringify(JSON.stringify(data))});` };
+    });
+    // The library only writes TOML.
+    onLoad({ filter: /toml[\\/]toml\.js$/ }, () => ({ contents: 'export { default as stringify } from "./stringify.js";' }));
+  },
+};
+
+async function main() {
+  const { metafile, outputFiles } = await build({
+    absWorkingDir: ROOT,
+    entryPoints: ["lib/index.ts"],
+    outfile: "build/index.js",
+    bundle: true,
+    metafile: true,
+    platform: "node",
+    target: "node20",
+    external: ["cdktf", "constructs", "@cdktf/*"],
+    // Removes comments too, which Node would read at each start.
+    minifyWhitespace: true,
+    write: false,
+    plugins: [lessToParse],
+    // Its ES modules, from which the bundler can remove unused code.
+    alias: { yaml: "./node_modules/yaml/browser/index.js" },
+  });
+  const [{ text }] = outputFiles;
+  // Node reads the names of exports for ES modules from this statement, which a second pass removes.
+  const [names] = /0&&\(module\.exports=\{[^}]*\}\);/.exec(text) ?? [];
+  // Line breaks make stack traces useful.
+  writeFileSync(join(ROOT, "build/index.js"), `${transformSync(text, { platform: "node" }).code}${names}\n`);
+
+  // Their licenses ask for copies.
+  const packages = new Set(
+    Object.keys(metafile.inputs).flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []),
+  );
+  const licenses = [...packages].sort().map((path) => {
+    const folder = join(ROOT, path);
+    const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
+    const license =
+      file === undefined
+        ? JSON.parse(readFileSync(join(folder, "package.json"), "utf8")).license
+        : readFileSync(join(folder, file), "utf8");
+    return `${path.replace(/^.*node_modules\//, "")}\n\n${license.trim()}\n`;
+  });
+  writeFileSync(join(ROOT, "build/LICENSES"), `index.js contains these packages.\n\n${licenses.join("\n---\n\n")}`);
+}
+
+void main();

@@ -44,7 +44,6 @@ async function patientChecks() {
     await tool("eslint", "eslint", ".");
     await tool("oxlint", "oxlint");
     await tool("prettier", "prettier", "--check", ".", "!.work");
-    await lowPriority("user data and import time", "node", "bench/bench.js", "user-data", "import");
   };
   const suites = async () => {
     await run.suite("patient tests", ["--runInBand", ...PATIENT], { isPatient: true });
@@ -63,6 +62,8 @@ async function main() {
   const others = ["--testPathIgnorePatterns", BASE, UNDISTURBED, ...PATIENT];
   await Promise.all([base, run.suite("tests", [`--maxWorkers=${WORKERS}`, ...others], { live: true })]);
   await Promise.all([alone(UNDISTURBED), patientChecks()]);
+  // Other processes would disturb the measurement.
+  await run.check("user data and import time", "node", "bench/bench.js", "user-data", "import");
   await run.repeatFailed();
 
   if (process.env.UPDATE_TIMES === "1") {

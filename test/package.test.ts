@@ -62,13 +62,15 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
     "synthesizes the same cluster with the packages of docs/cdk-terrain.md",
     async () => {
       const [, manifest] = /```json\n([^`]*)/.exec(readFileSync(join(ROOT, "docs/cdk-terrain.md"), "utf8")) ?? [];
-      // It has rolling updates and applications, which need the null provider.
-      const source = readFileSync(join(ROOT, "examples/applications/stack.ts"), "utf8").replace("../../lib", "mesos-constructs");
-      const main = 'const app = new (require("cdktf").App)(); new Applications(app, "applications"); app.synth();';
+      // It uses the null provider and every file format, so this also compares the bundle with the sources.
+      const source = readFileSync(join(ROOT, "examples/platform/stack.ts"), "utf8")
+        .replace("../../lib", "mesos-constructs")
+        .replaceAll("__dirname", JSON.stringify(join(ROOT, "examples/platform")));
+      const main = 'const app = new (require("cdktf").App)(); new Platform(app, "platform"); app.synth();';
       const terrain = new ConsumerApp(join(folder, "terrain"), `${source}${main}`, manifest);
       await terrain.install(await tarball());
       await terrain.synthesize(ModuleKind.CommonJS);
-      const [actual, expected] = [terrain.stack, JSON.stringify(Synthesized.of(EXAMPLES.applications()).json)].map((json) => {
+      const [actual, expected] = [terrain.stack, JSON.stringify(Synthesized.of(EXAMPLES.platform()).json)].map((json) => {
         const { machines, edges } = SynthesizedCluster.fromJson(json);
         const addresses = Object.values<object>(JSON.parse(json).resource).flatMap((byName) => Object.keys(byName));
         return { addresses: addresses.sort(), edges, machines: machines.map(({ text }) => text) };

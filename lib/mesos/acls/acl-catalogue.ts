@@ -1,5 +1,7 @@
 import { isAtLeast, MesosBuild } from "../flags/mesos-build";
-import { actions, objects, paths } from "./catalogue.json";
+import catalogue from "./catalogue.json";
+
+const { actions, objects, paths } = catalogue;
 
 /** The daemons that check ACLs. */
 export type AclDaemon = "master" | "agent";
