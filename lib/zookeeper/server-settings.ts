@@ -52,6 +52,17 @@ export interface ServerSettings {
   readonly maxClientCnxns?: number;
 
   /**
+   * Longest session timeout that a client can get.
+   *
+   * In whole milliseconds. A duration of at least 1 millisecond.
+   *
+   * Written as `maxSessionTimeout` to `zoo.cfg`.
+   *
+   * @default - 20 ticks
+   */
+  readonly maxSessionTimeout?: Duration;
+
+  /**
    * Number of logged transactions after which a member takes a snapshot.
    *
    * A whole number of at least 2.

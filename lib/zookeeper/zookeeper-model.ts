@@ -46,7 +46,7 @@ const HEALTH_CHECKS = ["mntr", "ruok", "srvr"];
 /** Older versions answer every four-letter command. */
 const WHITELIST_SINCE = "3.4.10";
 
-const FOUR_LETTER_WORD = literal(text(/^[a-z0-9]{4}$/, "a four-letter command", "mntr"));
+const FOUR_LETTER_WORD = literal(text(/^[a-z0-9]{4}$/, "a four-letter command", "srvr"));
 
 const HEAP_SIZE: ValueType = {
   description: "at least 64 MiB",
@@ -133,5 +133,5 @@ function settingOf(path: string, row: CatalogueRow, props: ZooKeeperEnsembleProp
     return [[name, renderValue(owner, { ...row, constraint: { ...constraint, max } }, value)]];
   }
   const inUnits = unit === undefined ? byDefault : toBaseUnit(byDefault as string) / toBaseUnit(`1${unit}`);
-  return inUnits === undefined ? [] : [[name, String(inUnits)]];
+  return byDefault === undefined ? [] : [[name, String(inUnits)]];
 }

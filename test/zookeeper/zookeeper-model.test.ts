@@ -123,7 +123,7 @@ const BAD: Array<[ZooKeeperEnsembleProps, string]> = [
   [{ autopurgeSnapRetainCount: 3.5 }, mustBe("autopurgeSnapRetainCount", wholeNumber(3), 3.5)],
   ...["*", "", "srv", "srvrs", "SRVR", "a,bc", "mntr\n"].map((word): [ZooKeeperEnsembleProps, string] => [
     { fourLetterWordWhitelist: ["srvr", word] },
-    `fourLetterWordWhitelist[1] must be a four-letter command, got ${JSON.stringify(word)}; use a value such as mntr`,
+    `fourLetterWordWhitelist[1] must be a four-letter command, got ${JSON.stringify(word)}; use a value such as srvr`,
   ]),
   [
     { heapSize: Size.bytes(64 * 1024 ** 2 - 1) },
