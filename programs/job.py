@@ -28,7 +28,8 @@ def pending_requests(current):
   old = dict((item["id"], item) for item in current.get("schedules") or [])
   schedule_id = None if schedule is None else schedule["id"]
   for name in sorted(old):
-    if name != schedule_id: requests.append((["removing the schedule %s of %s" % (name, resource_id)], "DELETE", "%s/schedules/%s" % (resource_path, name), None))
+    if config.get("keepsSchedule"): log_once('keeping the schedule %s of %s; to remove it, add "schedules": [] to the file' % (name, resource_id))
+    elif name != schedule_id: requests.append((["removing the schedule %s of %s" % (name, resource_id)], "DELETE", "%s/schedules/%s" % (resource_path, name), None))
   if schedule_id is not None and schedule_id not in old:
     requests.append((["creating the schedule %s of %s" % (schedule_id, resource_id)], "POST", resource_path + "/schedules", schedule))
   elif schedule_id is not None:

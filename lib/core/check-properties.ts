@@ -47,12 +47,19 @@ export function checkArgumentsOf(library: object): void {
     const method = methods[name];
     const parameters = Object.keys(INTERFACES[key] as PropertyTypes).map((parameter) => parameter.replace("?", ""));
     methods[name] = function (this: unknown, ...given) {
-      const values = given.map((value) => value ?? undefined);
-      const named = Object.fromEntries(parameters.map((parameter, index) => [parameter, parameter.startsWith("...") ? values.slice(index) : values[index]]));
+      // Constraints have always accepted numbers for the values of attributes.
+      const isText = (index: number) => owner.endsWith("Constraint") && ["value", "expression"].includes(parameters[index]);
+      const values = given.map((value, index) =>
+        typeof value === "number" && isText(index) ? String(value) : (value ?? undefined),
+      );
+      const named = Object.fromEntries(
+        parameters.map((parameter, index) => [parameter, parameter.startsWith("...") ? values.slice(index) : values[index]]),
+      );
       const unknown = new Checker(`${key}()`).check("", key, named);
       const result = method.apply(this, values);
-      if (Construct.isConstruct(result)) {
-        report(result, unknown);
+      const construct = [result, values[0]].find(Construct.isConstruct);
+      if (construct !== undefined) {
+        report(construct, unknown);
       } else if (unknown.length > 0 && result instanceof Object) {
         UNKNOWN_IN.set(
           result,

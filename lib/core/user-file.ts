@@ -66,6 +66,9 @@ const FIXES: Readonly<Record<string, string>> = {
   EndOfFileExpected: "keep one JSON value in the file",
 };
 
+/** Fields with only text below them. A number there keeps its digits: 1.10 is not 1.1. */
+const TEXT_FIELDS = /^(env|environment|labels|argv|parameters|constraints)$/i;
+
 /** Like `readJsonFile()`, for text that is already read. */
 export function parseJson(path: string, file: string, text: string): unknown {
   const errorAt = (offset: number, cause: string, fix: string) =>
@@ -77,13 +80,16 @@ export function parseJson(path: string, file: string, text: string): unknown {
     const cause = code.replace(/\B[A-Z]/g, " $&").toLowerCase();
     throw errorAt(errors[0].offset, `invalid JSON (${cause})`, FIXES[code] ?? "correct this line or the previous one");
   }
-  const valueOf = ({ type, value, children = [] }: Node): unknown => {
+  const valueOf = ({ type, value, offset, length, children = [] }: Node, isText = false): unknown => {
+    if (type === "number" && isText) {
+      return text.slice(offset, offset + length);
+    }
     if (type !== "object") {
-      return type === "array" ? children.map(valueOf) : value;
+      return type === "array" ? children.map((child) => valueOf(child, isText)) : value;
     }
     const entries = new Map<string, unknown>();
     for (const [key, node] of children.map((property) => property.children as Node[])) {
-      const entry = valueOf(node);
+      const entry = valueOf(node, isText || TEXT_FIELDS.test(key.value));
       if (entries.has(key.value) && !isDeepStrictEqual(entries.get(key.value), entry)) {
         throw errorAt(
           key.offset,

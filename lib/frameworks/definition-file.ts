@@ -37,6 +37,22 @@ export class DefinitionFile {
     this.warnings.push(`${this.name}: ${text}`);
   }
 
+  /** Creates the construct of the definition. Its errors describe properties, so this adds the file, and converts their examples to JSON. */
+  public create<T extends Construct>(construct: () => T): T {
+    try {
+      return this.reportTo(construct());
+    } catch (error) {
+      if (!(error instanceof ConfigurationError)) {
+        throw error;
+      }
+      const text = error.text
+        .replace(/(?:Size\.\w+|Duration\.seconds)\((\d+)\)/g, "$1")
+        .replace(/a (Size|Duration) of/, "a number of");
+      const at = text.lastIndexOf("; ");
+      throw this.error(text.slice(0, at), text.slice(at + 2));
+    }
+  }
+
   /** Adds the warnings to the construct that the definition became. */
   public reportTo<T extends Construct>(construct: T): T {
     this.warnings.forEach((warning) => Annotations.of(construct).addWarning(warning));
@@ -105,6 +121,10 @@ export class DefinitionFile {
         return items("any");
       case "list":
         return items("string");
+      case "quoted":
+        return expect(typeof value === "string", "text in quotes");
+      case "limit":
+        return word === "unlimited" ? word : this.typed(place, "double", value);
       case "object":
         return expect(isPlainObject(value), "an object");
       case "map":
@@ -112,7 +132,9 @@ export class DefinitionFile {
         return Object.fromEntries(
           Object.entries(this.typed(place, "object", value) as object).map(([key, each]) => [
             key,
-            isPlainObject(each) ? lowerCaseKeys(each) : this.typed([...place, key], "string", each),
+            ["secret", "source"].some((name) => name in lowerCaseKeys(each))
+              ? lowerCaseKeys(each)
+              : this.typed([...place, key], "string", each),
           ]),
         );
       case "bool":
@@ -123,7 +145,7 @@ export class DefinitionFile {
       case "double":
       case "bytes":
       case "duration":
-        return Number(expect(/^\d+(\.\d+)?(e[+-]?\d+)?$/.test(word), "a number of at least 0, without a unit"));
+        return Number(expect(/^\d+(\.\d+)?(e[+-]?\d+)?$/.test(word), "a number without a sign or a unit"));
       default:
         return String(expect(typeof value !== "object", "text"));
     }

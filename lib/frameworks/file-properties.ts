@@ -11,6 +11,8 @@ export const FROM_FILE = Symbol("from a file");
 interface FileParts {
   /** The file, if the construct reads its JSON itself. */
   readonly source?: DefinitionFile;
+  /** Files of jobs often lack their schedule, because Metronome has a separate request for it. */
+  readonly keepsSchedule?: boolean;
   readonly unknown?: readonly UnknownField[];
   /** IDs of what must be deployed first. */
   readonly dependencies?: readonly string[];

@@ -42,7 +42,7 @@ export function requireApi<Api extends FrameworkApi>(scope: Construct, service: 
   if (service._api === undefined) {
     throw new ConfigurationError(path, {
       what: `cannot deploy to ${service.node.path} without \`access\` to its machines`,
-      fix: "set it on the NodeGroup or ExistingHosts, for example to MachineAccess.ssh(). NodePool and imported services are not supported",
+      fix: "set it on the NodeGroup or ExistingHosts, for example to MachineAccess.systemsManager() or MachineAccess.ssh(). NodePool and imported services are not supported",
     });
   }
   // The removal step stays in the service's stack, and Terraform orders steps within one stack only.

@@ -35,7 +35,7 @@ function tooFewAgents(
     limit && {
       what: `instances of ${subject} must be at most ${limit.most}, because ${limit.reason} allows no more on the matching agents`,
       got: instances,
-      fix: "reduce instances, or add agents",
+      fix: "reduce instances, add agents, or change the constraints and ports",
     }
   );
 }

@@ -1,14 +1,36 @@
 import { RemoteStep } from "../remote/remote-step";
 
-/** Orders the steps of definitions that name their dependencies by ID, as files do. A dependency can be defined later, or not in this app. */
-export class StepOrder {
-  private readonly steps = new Map<string, RemoteStep>();
-  private readonly waiting = new Map<string, readonly RemoteStep[]>();
+interface Ordered {
+  readonly id: string;
+  readonly step: RemoteStep;
+  readonly dependencies: readonly string[];
+  readonly after: Ordered[];
+}
 
-  public add(id: string, step: RemoteStep, dependencies: readonly string[]): void {
-    this.waiting.get(id)?.forEach((other) => other.waitFor([step.address]));
-    step.waitFor(dependencies.flatMap((dependency) => this.steps.get(dependency)?.address ?? []));
-    dependencies.forEach((dependency) => this.waiting.set(dependency, [...(this.waiting.get(dependency) ?? []), step]));
-    this.steps.set(id, step);
+/** Orders the steps of definitions that name their dependencies by ID. A dependency can be defined later, or not in this app. */
+export class StepOrder {
+  private readonly all: Ordered[] = [];
+
+  /** Returns false if it omitted an order that would be a cycle in Terraform. Groups can depend on parts of each other. */
+  public add(id: string, step: RemoteStep, dependencies: readonly string[]): boolean {
+    const added = { id, step, dependencies, after: [] };
+    const results = [...this.all.map((other) => link(added, other)), ...this.all.map((other) => link(other, added))];
+    this.all.push(added);
+    return !results.includes(false);
   }
+}
+
+function link(later: Ordered, earlier: Ordered): boolean {
+  // A dependency can be a group that contains the definition, or a part of it.
+  if (!later.dependencies.some((id) => `${id}/`.startsWith(`${earlier.id}/`) || earlier.id.startsWith(`${id}/`))) {
+    return true;
+  }
+  const before = new Set([earlier]);
+  before.forEach(({ after }) => after.forEach((each) => before.add(each)));
+  if (before.has(later)) {
+    return false;
+  }
+  later.after.push(earlier);
+  later.step.waitFor([earlier.step.address]);
+  return true;
 }

@@ -13,8 +13,6 @@ export interface AgentOffer {
   /** In MiB, including disks of type MOUNT and PATH. */
   readonly disk?: number;
   readonly gpus?: number;
-  /** Roles of the resources, with `*` for unreserved ones. Dynamic reservations are not included. */
-  readonly roles?: readonly string[];
   readonly hasMountDisk: boolean;
   readonly hasPathDisk: boolean;
   /** In lower case: `docker`, `appc`. */
@@ -56,7 +54,6 @@ export function agentOffer(
     mem: amount("mem", withoutReserve(hardware.memory, 1024)),
     disk: amount("disk", withoutReserve(hardware.workVolume, 5 * 1024)),
     gpus: amount("gpus", literalList(flags.isolation)?.includes("gpu/nvidia") === false ? 0 : undefined),
-    roles: literalList(resources._roles(path, flags.defaultRole ?? "*")),
     hasMountDisk: disks.includes("MOUNT"),
     hasPathDisk: disks.includes("PATH"),
     imageProviders: literalList(flags.imageProviders)?.map((name) => name.toLowerCase()),

@@ -17,7 +17,7 @@ const SYSTEM =
 /** The mount point of a volume. */
 export const MOUNT_POINT: ValueType = {
   ...DIRECTORY,
-  description: `${DIRECTORY.description}, and not a directory of the operating system`,
+  description: `${DIRECTORY.description}, without a slash at the end, and not a directory of the operating system`,
   accepts: (value) => DIRECTORY.accepts(value) && !SYSTEM.test(value as string),
 };
 

@@ -65,9 +65,13 @@ export function addOutput(component: Construct, address: ComponentAddress): Conn
 
 class ComponentOutput extends TerraformOutput {
   public override toTerraform(): Record<string, unknown> {
-    // The output of a nested component could have the name of an output that the stack defines.
-    const namesake = TerraformStack.of(this).node.tryFindChild(this.friendlyUniqueId);
-    const isHidden = namesake instanceof TerraformOutput || this.node.scopes.some((scope) => DISABLED.has(scope));
+    // cdktf would merge this output with a namesake that the user defines.
+    const isNamesake = (other: IConstruct) =>
+      TerraformOutput.isTerraformOutput(other) &&
+      other.constructor !== ComponentOutput &&
+      other.friendlyUniqueId === this.friendlyUniqueId;
+    const isHidden =
+      TerraformStack.of(this).node.findAll().some(isNamesake) || this.node.scopes.some((scope) => DISABLED.has(scope));
     return isHidden ? {} : (super.toTerraform() as Record<string, unknown>);
   }
 }

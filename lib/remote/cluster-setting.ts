@@ -33,8 +33,7 @@ export interface CleanupProps extends Omit<CleanupEntry, "path"> {
  * the setting, so that a change does not reset it first.
  */
 export class ClusterSetting extends Construct {
-  /** Address of the step that applies the setting. */
-  public readonly address: string;
+  /** The step that applies the setting. */
   public readonly step: RemoteStep;
 
   public constructor(scope: Construct, id: string, { host, values, program, input, seconds, removal }: ClusterSettingProps) {
@@ -67,7 +66,6 @@ export class ClusterSetting extends Construct {
       }),
       dependsOn: [...dependsOn, ...(removal === undefined ? [] : [removal.settings.address])],
     });
-    this.address = this.step.address;
   }
 }
 

@@ -154,6 +154,9 @@ function renderText(owner: FlagOwner, flag: SettableFlag, value: unknown): strin
   if (value === "" && flag.constraint?.mayBeEmpty === true) {
     return value;
   }
+  if (Array.isArray(value)) {
+    throw invalidValue(owner, flag.property, value, "one text, not a list", "remove the brackets");
+  }
   if (typeof value !== "string" || value === "" || value !== value.trim() || /[\r\n\0]/.test(value)) {
     throw invalidValue(owner, flag.property, value, "text without line breaks, and without spaces at its ends");
   }

@@ -17,12 +17,13 @@ export function routeOf(model: TraefikModel, masters: IMesosMasters, application
   if (!isServed || (application.hasPorts !== true && labels["traefik.port"] === undefined)) {
     return { urls: [] };
   }
-  const isLocal =
-    application.image !== "docker" &&
-    masters._pools.all.some(({ _offer }) =>
-      _offer?.cniNetworks?.some(({ name, isHostLocalBridge }) => name === network && isHostLocalBridge),
-    );
-  if (isLocal && (forceTaskHostname !== true || application.hasHostPorts !== true)) {
+  const offered = application.image === "docker" ? [] : masters._pools.all.flatMap(({ _offer }) => _offer?.cniNetworks ?? []);
+  const usesHostPort = forceTaskHostname === true && application.hasHostPorts === true;
+  if (
+    offered.some(
+      ({ name, isHostLocalBridge, mapsPorts }) => name === network && isHostLocalBridge && !(usesHostPort && mapsPorts),
+    )
+  ) {
     const what = `Traefik cannot reach ${subject}, because its address in the CNI bridge ${network} is valid only on its agent`;
     const fix =
       "set forceTaskHostname of Traefik and map a hostPort with CniNetwork.portMapper(), or add the label traefik.enable=false";

@@ -16,7 +16,7 @@ test.each([
   ["m5.metal", undefined, undefined],
 ])("an agent on %s offers what it detects", (instanceType, cpus, mem) => {
   const nothingElse = { gpus: 0, hasMountDisk: false, hasPathDisk: false, imageProviders: [], cniNetworks: [] };
-  expect(offer({ instanceType })).toEqual({ cpus, mem, disk: 45 * 1024, roles: ["*"], ...nothingElse });
+  expect(offer({ instanceType })).toEqual({ cpus, mem, disk: 45 * 1024, ...nothingElse });
 });
 
 test("an agent offers what its properties define", () => {
@@ -37,7 +37,6 @@ test("an agent offers what its properties define", () => {
   ).toMatchObject({
     cpus: 4,
     disk: 1024,
-    roles: ["*", "a"],
     hasPathDisk: true,
     imageProviders: ["docker"],
     cniNetworks: [

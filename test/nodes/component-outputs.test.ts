@@ -74,3 +74,10 @@ test("every service with a web UI has an output", () => {
   const ports = Object.values(outputs).flatMap(({ value }) => value.forward_port?.split("=").pop() ?? []);
   expect(ports.sort()).toEqual(["5050", "8080", "8088", "8443", "9000"]);
 });
+
+test("an output of the user keeps its name", () => {
+  const { stack, nodes, zooKeeper } = cluster();
+  new MesosMasters(stack, "Masters", { nodes, zooKeeper });
+  new TerraformOutput(stack, "own", { value: { a: 1 } }).overrideLogicalId("Masters");
+  expect(outputsOf(stack)).toEqual({ Masters: { value: { a: 1 } } });
+});

@@ -207,6 +207,13 @@ export interface MarathonCheck extends CheckFields {
    * @default 0
    */
   readonly portIndex?: number;
+
+  /**
+   * Fixed port to check, in place of `portIndex`.
+   *
+   * @default - the port at `portIndex`
+   */
+  readonly port?: number;
 }
 
 /** Resources that an instance can use beyond its reservation if the agent has them. Since Marathon 1.10. */

@@ -1,3 +1,4 @@
+import { MAX_PORT } from "../../core/ports";
 import { JsonObject } from "../../frameworks/definition-catalogue";
 import { DefinitionWriter } from "../../frameworks/definition-writer";
 import { integer, seconds } from "../../settings/value-types";
@@ -112,7 +113,13 @@ export function checkDefinition(writer: DefinitionWriter, ports: number, check: 
   if ([command !== undefined, httpPath !== undefined, tcp === true].filter(Boolean).length !== 1) {
     throw writer.error("check", "must have exactly one of command, httpPath, and tcp", "set one of them");
   }
-  const port = command === undefined ? { portIndex: indexOf(writer, "check", ports, portIndex) } : {};
+  if (check.port !== undefined && (portIndex ?? command) !== undefined) {
+    throw writer.error("check.port", "excludes portIndex and command", "remove one of them");
+  }
+  const port =
+    (command ?? check.port) === undefined
+      ? { portIndex: indexOf(writer, "check", ports, portIndex) }
+      : { port: writer.value("check.port", check.port, integer({ min: 1, max: MAX_PORT })) };
   return writer.write("check", check, {
     exec: command === undefined ? undefined : { command: { shell: command } },
     http: httpPath === undefined ? undefined : { path: httpPath, ...port },

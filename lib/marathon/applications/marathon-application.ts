@@ -135,7 +135,7 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
       props,
       dependencies.flatMap(({ _deployed }) => _deployed ?? []),
     );
-    api.order.add(application.id, step, fromFile);
+    api.order.add(application.id, step, application.dependencies);
     this._deployed = step.address;
   }
 }
@@ -144,7 +144,7 @@ function fromJson(scope: Construct, id: string, name: string, json: unknown, opt
   const file = new DefinitionFile(`${scope.node.path}/${id}`, name);
   const properties = readApplication(file, json, requireApi(scope, options.marathon));
   const { marathon, timeout, force } = options;
-  return file.reportTo(new MarathonApplication(scope, id, { ...properties, marathon, timeout, force }));
+  return file.create(() => new MarathonApplication(scope, id, { ...properties, marathon, timeout, force }));
 }
 
 class ImportedApplication extends Construct implements IMarathonApplication {

@@ -94,7 +94,7 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
     checkKind(source, content, "a group");
     const { dependencies, ...group } = readGroup(source, content, requireApi(scope, marathon));
     const properties = { ...group, marathon, timeout, force, [FROM_FILE]: { ...filePartsOf(group), dependencies } };
-    return source.reportTo(new MarathonGroup(scope, id, properties));
+    return source.create(() => new MarathonGroup(scope, id, properties));
   }
 
   /** Path of the group. */
@@ -139,7 +139,11 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
       props,
       dependencies.flatMap(({ _deployed }) => _deployed ?? []),
     );
-    api.order.add(group.id, step, fromFile);
+    api.order.add(
+      group.id,
+      step,
+      [...Object.values(group.dependencies), ...applications.map((each) => each.dependencies)].flat(),
+    );
     this._deployed = step.address;
   }
 }

@@ -15,14 +15,16 @@ type Service = Pick<MarathonApi, "version" | "options" | "masters">;
 
 /** Checks an application or a pod against its Marathon now, and against the agents at the end of the synthesis. */
 export function checkWorkload(scope: Construct, api: MarathonApi, workload: Workload): void {
-  const { path } = scope.node;
-  checkRoles(path, api, workload);
+  checkRoles(scope, api, workload);
   validatePlacement(scope, api.masters, requirementsOf(api, workload));
   checkLater(scope, () => ({ errors: [unknownGroupCount(api, workload), unofferedServicePort(api, workload)] }));
 }
 
 function unknownGroupCount(api: MarathonApi, workload: Workload): ErrorDetails | undefined {
-  const constraints = satisfies(api.version, NEEDS_GROUP_COUNT) ? workload.constraints : [];
+  // If no agent matches, that is the error.
+  const { mismatch } = matchAgents(api.masters._pools.all, requirementsOf(api, workload));
+  const isReported = mismatch !== undefined && api.masters._nodes !== undefined;
+  const constraints = satisfies(api.version, NEEDS_GROUP_COUNT) && !isReported ? workload.constraints : [];
   const unknown = constraints?.find(
     ({ _field, _operator, _value }) =>
       _operator === "GROUP_BY" && _value === undefined && groupCount(api, workload, _field) === undefined,
@@ -65,9 +67,11 @@ function requirementsOf({ version, options }: Service, workload: Workload): Agen
   };
 }
 
-function checkRoles(path: string, { version, options, hasPrincipal }: MarathonApi, workload: Workload): void {
-  const { id, subject, role, acceptedResourceRoles: accepted = [], diskTypes = [] } = workload;
+function checkRoles(scope: Construct, { version, options, hasPrincipal }: MarathonApi, workload: Workload): void {
+  const { id, subject, role, acceptedResourceRoles: accepted = ["*"], diskTypes = [] } = workload;
   const { mesosRole = "*" } = options;
+  const { path } = scope.node;
+  const warn = (details: ErrorDetails) => checkLater(scope, () => ({ warnings: [details] }));
   if ([id, role, mesosRole, ...accepted].some(isUnresolved) || isListToken(accepted)) {
     return;
   }
@@ -76,17 +80,20 @@ function checkRoles(path: string, { version, options, hasPrincipal }: MarathonAp
   const roles = [mesosRole, ...groupRole];
   const fix = "remove it, or set options.mesosRole of the MarathonService";
   if (role !== undefined && !roles.includes(role)) {
-    throw new ConfigurationError(path, { what: `role of ${subject} must be ${roles.join(" or ")}`, got: role, fix });
+    warn({ what: `role of ${subject} must be ${roles.join(" or ")}, unless it already runs in this role`, got: role, fix });
   }
   const offered = new Set(["*", ...(role === undefined ? roles : [role])]);
   const others = accepted.filter((each) => !offered.has(each));
-  // Older versions ignore other roles.
-  if (others.length > 0 && (others.length === accepted.length || satisfies(version, ">=1.11.0"))) {
-    throw new ConfigurationError(path, {
-      what: `acceptedResourceRoles of ${subject} can contain only ${[...offered].join(" and ")}`,
-      got: others,
-      fix,
-    });
+  const details = {
+    what: `acceptedResourceRoles of ${subject} can contain only ${[...offered].join(" and ")}`,
+    got: others,
+    fix,
+  };
+  // Older versions ignore other roles. If none is left, versions since 1.9 use *.
+  if (others.length > 0 && satisfies(version, others.length === accepted.length ? "<1.9.0 || >=1.11.0" : ">=1.11.0")) {
+    throw new ConfigurationError(path, details);
+  } else if (others.length > 0) {
+    warn(details);
   }
   const isEnforced = groupRole.length > 0 && (options.newGroupEnforceRole ?? options.groupRoleBehavior) === "top";
   const missing = [

@@ -43,10 +43,20 @@ const READERS = {
 
 /** Names the right method if a file has a different kind of definition. */
 export function checkKind(file: DefinitionFile, content: unknown, expected: keyof typeof READERS): void {
-  const { id, apps, groups, containers, run } = lowerCaseKeys(content);
+  const { id, apps, groups, containers, run, spec } = lowerCaseKeys(content);
   const isList = Array.isArray(content) || (id === undefined && Array.isArray(apps));
   if (id === undefined && !isList) {
-    throw file.error(`the field id is missing, so this is not ${expected} of Marathon`, "add it, or use a different file");
+    const field = expected === "a list of applications" ? "apps" : "id";
+    throw file.error(`the field ${field} is missing, so this is not ${expected} of Marathon`, "add it, or use a different file");
+  }
+  if (id === "/") {
+    throw file.error("a stack cannot own the root group", "save GET /v2/apps instead, and use MarathonApplication.fromExport()");
+  }
+  if (spec !== undefined || (Array.isArray(content) && "containers" in lowerCaseKeys(content[0]))) {
+    throw file.error(
+      "this is a list or the status of pods",
+      "save GET /v2/pods/<id> for each pod, and use MarathonPod.fromFile()",
+    );
   }
   const kind = isList
     ? "a list of applications"
@@ -100,13 +110,14 @@ export function readApplication(
       command: exec?.command?.shell,
       httpPath: http && (http.path ?? "/"),
       tcp: tcp && true,
+      port: (http ?? tcp)?.port,
       portIndex: (http ?? tcp)?.portIndex,
     },
     resourceLimits: json.resourceLimits && {
-      ...(cpus === "unlimited" ? { unlimitedCpus: true } : { cpus: cpus && Number(cpus) }),
-      ...(mem === "unlimited" ? { unlimitedMem: true } : { mem: mem && Size.mebibytes(Number(mem)) }),
+      ...(cpus === "unlimited" ? { unlimitedCpus: true } : { cpus }),
+      ...(mem === "unlimited" ? { unlimitedMem: true } : { mem: mem && Size.mebibytes(mem) }),
     },
-    unreachableStrategy: json.unreachableStrategy && unreachableStrategyOf(file, json.unreachableStrategy),
+    unreachableStrategy: json.unreachableStrategy && unreachableStrategyOf(file, json.unreachableStrategy, api.version),
     [FROM_FILE]: {
       unknown: unknown.map((field) => inPlaceOf(api.version, field)),
       dependencies: dependencies.map((id: string) => posix.resolve(group, id)),
@@ -197,10 +208,11 @@ function healthCheckOf(file: DefinitionFile, { protocol = "HTTP", command, ...fi
   return { ...check, command: command?.command, portIndex: check.port === undefined ? check.portIndex : undefined };
 }
 
-function unreachableStrategyOf(file: DefinitionFile, strategy: FileJson | string): MarathonUnreachableStrategy {
+function unreachableStrategyOf(file: DefinitionFile, strategy: FileJson | string, version: string): MarathonUnreachableStrategy {
   if (typeof strategy !== "string") {
-    const [inactiveAfter, expungeAfter] = [strategy.inactiveAfterSeconds, strategy.expungeAfterSeconds].map((seconds) =>
-      seconds === undefined ? undefined : Duration.seconds(seconds),
+    const times = { ...(CATALOGUE.comparison(version).unreachableStrategy as FileJson | undefined)?.["="], ...strategy };
+    const [inactiveAfter, expungeAfter] = [times.inactiveAfterSeconds, times.expungeAfterSeconds].map((seconds = 0) =>
+      Duration.seconds(seconds),
     );
     return MarathonUnreachableStrategy.replace({ inactiveAfter, expungeAfter });
   }

@@ -5,6 +5,7 @@ import { DefinitionFile, FileJson } from "../../frameworks/definition-file";
 import { filePartsOf, FROM_FILE } from "../../frameworks/file-properties";
 import { requireApi } from "../../frameworks/framework-api";
 import { deploy, MarathonDeploymentOptions, MarathonFileOptions } from "../applications/marathon-deployment";
+import { checkKind } from "../files/application-file";
 import { IMarathonService } from "../marathon-service";
 import { POD_CATALOGUE, resolvePod } from "./pod-model";
 
@@ -42,7 +43,9 @@ export class MarathonPod extends Construct {
     const { marathon, timeout, force } = options;
     const path = `${scope.node.path}/${id}`;
     const definition = readJsonFile(path, file) as FileJson;
-    const properties = { marathon, timeout, force, definition, [FROM_FILE]: { source: new DefinitionFile(path, file) } };
+    const source = new DefinitionFile(path, file);
+    checkKind(source, definition, "a pod");
+    const properties = { marathon, timeout, force, definition, [FROM_FILE]: { source } };
     return new MarathonPod(scope, id, properties);
   }
 
@@ -59,11 +62,12 @@ export class MarathonPod extends Construct {
     source.reportTo(this);
     this.podId = pod.id;
     api.contents.addApplication(path, pod.id);
-    deploy(
+    const step = deploy(
       this,
       api,
       { ...pod, kind: "pods", parts: [pod], comparison: POD_CATALOGUE.comparison(api.version), values: pod.definition },
       props,
     );
+    api.order.add(pod.id, step, []);
   }
 }

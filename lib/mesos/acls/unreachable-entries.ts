@@ -19,7 +19,7 @@ export function checkUnreachableEntries(path: string, permissive: boolean, { act
   if (permissive && types.includes("SOME") && !types.includes("NONE")) {
     throw new ConfigurationError(path, {
       what: `acls.${propertyOf(action.name)} denies nothing, because permissive ACLs allow everything that no entry matches`,
-      fix: "add a last entry with principals: AclEntity.NONE, or set permissive to false",
+      fix: 'add a last entry with principals: AclEntity.NONE, or set permissive to false. In a file, that is { "type": "NONE" }',
     });
   }
 }

@@ -58,7 +58,7 @@ function readVariables(path: string, file: string): SavedFlag[] {
       });
     }
     const text = single ?? double?.replace(/\\(?:(["\\$`])|\n)/g, "$1") ?? bare;
-    const needsShell = /[$`]/.test(double?.replace(/\\./g, "") ?? bare) || /^\s*["']|\\/.test(bare);
+    const needsShell = /[$`]/.test(double?.replace(/\\./g, "") ?? bare) || /\\|\s\w+=|^(?!\s*[{[]).*["']/.test(bare);
     return { where, name, text: needsShell || text.includes("{{") ? undefined : text.trim(), isVariable: true };
   });
 }

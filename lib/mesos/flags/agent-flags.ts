@@ -201,7 +201,7 @@ export interface MesosAgentFlags {
    *
    * Flag `--cgroups_enable_cfs`.
    *
-   * @default - Mesos decides: false
+   * @default - true, unless `launcher` is posix
    */
   readonly cgroupsEnableCfs?: boolean;
 

@@ -15,8 +15,8 @@ export function parseResources(path: string, text: string): Resource[] {
         what: "resources must have the form name:value or name(role):value",
         got: item,
         fix:
-          "use a number without a unit, ranges, or a set, with semicolons between resources: cpus:2;mem:2048;ports:[31000-32000];zones:{a,b}. For disks of type PATH and MOUNT, use MesosResources.of()" +
-          "for disks of type PATH and MOUNT, use MesosResources.of()",
+          "use a number without a unit, ranges, or a set, with semicolons between resources: cpus:2;mem:2048;ports:[31000-32000];zones:{a,b}. " +
+          "For disks of type PATH and MOUNT, use MesosResources.of()",
       });
     }
     return { name: name.trim(), ...(role === undefined ? {} : { role: role.trim() }), value };

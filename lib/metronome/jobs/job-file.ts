@@ -8,6 +8,7 @@ import { MetronomeNetwork } from "./network";
 
 const IN_FILES = CATALOGUE.with({
   id: "string",
+  "run.args": "quoted[]",
   "dependencies[].id": "string",
   "run.docker.parameters[].key": "string",
   "run.docker.parameters[].value": "string",
@@ -43,6 +44,9 @@ export function readJob(file: DefinitionFile, content: unknown): MetronomeJobOpt
       isChronos ? "rewrite this job of Chronos as a MetronomeJob" : "add them, or use a different file",
     );
   }
+  if ("schedule" in lowerCaseKeys(content)) {
+    throw file.error("Metronome has no field schedule", 'write "schedules": [{ "id": ..., "cron": ... }]');
+  }
   if (schedules.length > 1) {
     throw file.error("schedules must have at most one item, as Metronome accepts no more", "define a job for each schedule");
   }
@@ -71,6 +75,7 @@ export function readJob(file: DefinitionFile, content: unknown): MetronomeJobOpt
         ...unknown.filter((field) => !ofSchedule.includes(field)),
         ...(kind === "docker" ? [] : [{ place: ["run", "ucr", "image", "kind"], value: kind }]),
       ],
+      keepsSchedule: json.schedules === undefined,
       dependencies: dependencies.map((dependency: FileJson) => dependency.id),
     },
   };

@@ -1,6 +1,8 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import type { Duration } from "../../core/duration";
+import { ConfigurationError } from "../../core/errors";
+import { Annotations } from "../../core/terraform";
 import { readJsonFile } from "../../core/user-file";
 import { byId, DefinitionFile, lowerCaseKeys } from "../../frameworks/definition-file";
 import { comparingAllFields, filePartsOf } from "../../frameworks/file-properties";
@@ -14,6 +16,7 @@ import type { IMetronomeService } from "../metronome-service";
 import { readJob } from "./job-file";
 import { jobComparison, jobRequirements, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
+import { hasExpired } from "./schedule-model";
 
 /** A job of a Metronome service: one of the library's, or an existing one. */
 export interface IMetronomeJob extends IConstruct {
@@ -113,7 +116,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     }
     if (jobs.length > 0 && !jobs.some((job) => "schedules" in lowerCaseKeys(job))) {
       source.warn(
-        "no job has the field schedules, so a deployment removes their schedules; export them with GET /v1/jobs?embed=schedules",
+        "no job has the field schedules, so the stack does not manage their schedules; export them with GET /v1/jobs?embed=schedules",
       );
     }
     return byId(source.reportTo(parent), file, jobs).map(([name, json]) => fromJson(parent, name, file, json, options));
@@ -133,11 +136,16 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const { metronome, dependencies = [], stopCurrentJobRuns = false } = props;
     const { path } = this.node;
     const { host, client, cleanup, order, version, options } = requireApi(this, metronome);
-    const { dependencies: fromFile = [] } = filePartsOf(props);
+    const { dependencies: fromFile = [], keepsSchedule } = filePartsOf(props);
     const jobIds = [...dependencies.map(({ jobId }) => jobId), ...fromFile];
     const { id: jobId, definition, schedule } = resolveJob(path, props, version, jobIds);
     if (props.gpus && options.gpuSchedulingBehavior === undefined && !options.featuresEnable?.includes("gpu_resources")) {
       throw requires(path, "gpus", "options.gpuSchedulingBehavior of the MetronomeService");
+    }
+    if (schedule !== undefined && hasExpired(schedule.cron as string)) {
+      Annotations.of(this).addWarning(
+        "schedule.cron has no run in the future, which Metronome refuses; remove the schedule, or change its year",
+      );
     }
     this.jobId = jobId;
     const seconds = wholeSeconds(path, "timeout", props.timeout) ?? DEFAULT_SECONDS;
@@ -146,13 +154,14 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const shown = { ...fields, ...(run as object), ...(schedule === undefined ? {} : { schedule }) };
     const { step } = new ClusterSetting(this, "Job", {
       host: { ...host, dependsOn: [...host.dependsOn, ...dependencies.flatMap(({ _step }) => _step ?? [])] },
-      values: shown,
+      values: { ...shown, ...(keepsSchedule === true ? { schedule: "unchanged" } : {}) },
       program: JOB_PROGRAM,
       input: () => ({
         ...common,
         path,
         job: definition,
         schedule,
+        keepsSchedule,
         comparison: comparingAllFields(jobComparison(version), definition),
       }),
       seconds,
@@ -165,7 +174,9 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
       },
     });
     this._step = step.address;
-    order.add(jobId, step, fromFile);
+    if (!order.add(jobId, step, jobIds) || jobIds.includes(jobId)) {
+      throw new ConfigurationError(path, { what: "dependencies must not form a cycle", got: jobIds, fix: "remove one of them" });
+    }
     validatePlacement(this, metronome.masters, jobRequirements(props, options.mesosUser));
   }
 }
@@ -173,7 +184,8 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
 function fromJson(scope: Construct, id: string, name: string, json: unknown, options: MetronomeDeploymentOptions): MetronomeJob {
   const file = new DefinitionFile(`${scope.node.path}/${id}`, name);
   const { metronome, stopCurrentJobRuns, timeout } = options;
-  return file.reportTo(new MetronomeJob(scope, id, { ...readJob(file, json), metronome, stopCurrentJobRuns, timeout }));
+  const job = readJob(file, json);
+  return file.create(() => new MetronomeJob(scope, id, { ...job, metronome, stopCurrentJobRuns, timeout }));
 }
 
 class ImportedJob extends Construct implements IMetronomeJob {

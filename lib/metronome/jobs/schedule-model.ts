@@ -42,16 +42,26 @@ function checkedCron(writer: DefinitionWriter, cron: string, enabled: boolean): 
     checkStrictly(normal, fail);
   }
   const pause = longestPause(normal, { needsBothDays: writer.supports(">=0.2.4"), today: new Date() });
-  if (pause === undefined) {
+  // A deployed stack must keep working after the last year of a schedule.
+  if (pause === undefined && !hasExpired(normal)) {
     throw fail("must have a run in the future");
   }
-  if (enabled && pause > MAX_DAYS) {
+  if (enabled && (pause ?? 0) > MAX_DAYS) {
     throw fail(
       `must run at least every ${MAX_DAYS} days, because a pause of ${pause} days stops Metronome's scheduler`,
       "run the job monthly, and let its command check the date",
     );
   }
   return normal;
+}
+
+/** Whether a normalized expression names years, and has no more runs in them. */
+export function hasExpired(cron: string): boolean {
+  return (
+    /^(\S+ ){5}\d/.test(cron) &&
+    !isUnresolved(cron) &&
+    longestPause(cron, { needsBothDays: true, today: new Date() }) === undefined
+  );
 }
 
 /** JavaScript also accepts other abbreviations, offsets, and any letter case. */

@@ -8,6 +8,7 @@ import {
   MarathonNetwork,
   Size,
 } from "../../../lib";
+import { Synthesized, warnings } from "../../support/cluster";
 import { CAPABLE } from "../files/loading";
 import { withMarathon } from "../marathons";
 import { application, definitionOf, Options, reached, WEB } from "./applications";
@@ -31,10 +32,9 @@ test.each<[string, Partial<Options>]>([
   ["must be at most 2147483647", { backoff: Duration.days(40_000) }],
   ["exclude each other", { container: { linuxInfo: { seccompProfileName: "x", seccompUnconfined: true } } }],
   ["allows only one instance", { ...SINGLE, instances: 2 }],
-  ['must be * or web, got "prod"', { role: "prod" }],
   ['can contain only * and web, got "slave_public"', { acceptedResourceRoles: ["*", "slave_public"] }],
   ["which Marathon's API reserves", { id: "/a/tasks/b" }],
-  ["must not be empty", { acceptedResourceRoles: [] }],
+  ["must not be empty", { readinessChecks: [{ portName: "default", httpStatusCodesForReady: [] }] }],
   ["set options.mesosRole and authentication of the MarathonService", VOLUME],
 ])("rejects an application: %s", (message, options) => {
   expect(() => application({ ...WEB, ...options })).toThrow(message);
@@ -74,4 +74,19 @@ test("rejects several instances of Marathon without an election", () => {
     "options.ha: false requires a single machine",
   );
   expect(() => withMarathon({ options: { ha: false }, size: 1 }, undefined, { size: 3 })).not.toThrow();
+});
+
+test.each<[Partial<Options>, string, string]>([
+  [{ role: "prod" }, "1.11.24", "must be * or web, unless it already runs in this role"],
+  [{ acceptedResourceRoles: ["slave_public"] }, "1.9.109", "can contain only * and web"],
+])("only warns about %j, which can run in Marathon %s", (options, version, message) => {
+  const { stack } = application({ ...WEB, ...options }, version);
+  Synthesized.of(stack);
+  expect(warnings(stack).join()).toContain(message);
+});
+
+test("still accepts a number in a constraint from plain JavaScript", () => {
+  expect(definitionOf({ ...WEB, constraints: [MarathonConstraint.cluster("rack", 1 as never)] }).constraints).toEqual([
+    ["rack", "CLUSTER", "1"],
+  ]);
 });

@@ -1,5 +1,6 @@
 import { MarathonApplication, MarathonGroup } from "../../../lib";
 import { Synthesized, warnings } from "../../support/cluster";
+import { savedFile } from "../../support/user-files";
 import { deployed, load } from "./loading";
 
 const APP = { id: "web", cmd: "run" };
@@ -49,7 +50,10 @@ test("keeps and compares unknown fields, and names them", () => {
 });
 
 test.each([
-  [{ mem: "1G" }, "app.json: mem must be a number of at least 0, without a unit"],
+  [{ mem: "1G" }, "app.json: mem must be a number without a sign or a unit"],
+  [{ mem: 0 }, "app.json: mem of the application /web must be a number of whole MiB, at least 1, got 0B; use a value such as 64"],
+  [{ env: { A: { value: "a" } } }, "env.A must be text"],
+  [{ id: "/", apps: [] }, "save GET /v2/apps instead"],
   [{ cpus: 1, CPUs: 2 }, "cpus occurs in two spellings"],
   [{ healthChecks: [{ protocol: "UDP" }] }, "healthChecks[0].protocol must be HTTP or HTTPS or"],
   [{ constraints: ["hostname:UNIQUE"] }, "constraints[0] must be a list"],
@@ -86,4 +90,31 @@ test("resolves relative IDs in groups", () => {
     dependencies: ["/shop/b"],
     apps: [{ id: "/shop/a/web", dependencies: ["/shop/b/web"] }],
   });
+});
+
+test("keeps the digits of numbers that stand for text", () => {
+  const file = savedFile("app.json", '{ "id": "web", "cmd": "run", "env": { "V": 1.10, "ID": 12345678901234567890 } }');
+  expect(deployed(load(file).stack).definition.env).toEqual({ V: "1.10", ID: "12345678901234567890" });
+});
+
+test("keeps the fixed port of a check, and the defaults of old versions", () => {
+  expect(definitionOf({ check: { http: { port: 80 } } }).check).toEqual({ http: { path: "/", port: 80 } });
+  expect(
+    definitionOf({ unreachableStrategy: { expungeAfterSeconds: 900 } }, "1.4.5").unreachableStrategy.inactiveAfterSeconds,
+  ).toBe(300);
+});
+
+test("waits for the group of a dependency, without a cycle in Terraform", () => {
+  const { stack, marathon } = load({ ...APP, dependencies: ["/g/db", "/h/db"] });
+  const applications = (group: string, ...dependencies: string[]) => [
+    { id: `${group}/db`, cmd: "run" },
+    { id: `${group}/x`, cmd: "run", dependencies },
+  ];
+  new MarathonGroup(stack, "G", { marathon, id: "/g", applications: applications("/g") });
+  new MarathonGroup(stack, "H", { marathon, id: "/h", applications: applications("/h", "/web") });
+  const after = (id: string) =>
+    String(Synthesized.of(stack).resource("null_resource", `${id}/Deployment/values/Resource`).depends_on).match(
+      /\w+(?=_Deployment)/g,
+    );
+  expect([after("App"), after("H")]).toEqual([["G"], ["App"]]);
 });

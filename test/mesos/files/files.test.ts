@@ -9,6 +9,7 @@ import {
   MesosResources,
   Size,
 } from "../../../lib";
+import { readFlagFiles } from "../../../lib/mesos/files/flag-files";
 import { warnings } from "../../support/cluster";
 import { ENCODINGS, savedDirectory, savedFile } from "../../support/user-files";
 import { withMasters } from "../clusters";
@@ -180,4 +181,8 @@ describe("a CNI network from a file", () => {
   ])("is checked (%#)", (config, message) => {
     expect(() => CniNetwork.fromFile(json(config))).toThrow(message);
   });
+});
+
+test.each(['A=rack:"r1"', "export A=/opt MESOS_PORT=5055"])("does not guess how a shell reads %s", (line) => {
+  expect(readFlagFiles("test", savedFile("variables", line))).toMatchObject([{ name: "A", text: undefined }]);
 });

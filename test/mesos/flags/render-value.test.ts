@@ -60,7 +60,7 @@ describe("rejects the wrong type", () => {
     ["agent", "fetcherCacheSize", "2GB", "a Size, such as Size.mebibytes(64)"],
     ["agent", "fetcherCacheSize", Duration.seconds(1), "a Size, such as Size.mebibytes(64)"],
     ["agent", "containerizers", "mesos,docker", 'a list with at least one text, such as ["a", "b"]'],
-    ["master", "authenticators", ["crammd5"], "text without line breaks, and without spaces at its ends"],
+    ["master", "authenticators", ["crammd5"], "one text, not a list"],
     ["master", "webuiDir", null, "text without line breaks, and without spaces at its ends"],
   ] as const)("%s %s %o", (scope, property, value, expected) => {
     expect(failure(scope, property, value)).toContain(`the flag ${property} must be ${expected}, got `);

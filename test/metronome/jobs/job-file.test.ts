@@ -4,9 +4,10 @@ import { MetronomeJob } from "../../../lib";
 import { TerraformStack } from "../../../lib/core/terraform";
 import { Synthesized, warnings } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
-import { scriptOf } from "../../support/run-step";
+import { StubMetronome } from "../../support/metronome/stub-metronome";
+import { runScript, scriptOf } from "../../support/run-step";
 import { SAMPLES, savedFile } from "../../support/user-files";
-import { reached } from "./jobs";
+import { ENDPOINT, reached, tell } from "./jobs";
 
 const FOLDER = join(SAMPLES, "metronome");
 
@@ -48,4 +49,28 @@ test("an export loads without its status, and warns if it lacks the schedules", 
     expect.stringContaining("Jobs_a_Job"),
   );
   expect(warnings(stack).join()).toContain("export them with GET /v1/jobs?embed=schedules");
+});
+
+test("rejects jobs that depend on each other", () => {
+  const { stack, metronome } = reached();
+  const jobs = ["ab", "ba"].map(([id, other]) => ({ id, dependencies: [{ id: other }], run: { cmd: "x" } }));
+  expect(() => MetronomeJob.fromExport(stack, "Jobs", savedFile("jobs.json", JSON.stringify(jobs)), { metronome })).toThrow(
+    "must not form a cycle",
+  );
+});
+
+test("a file removes a schedule only if it says so", async () => {
+  const server = new StubMetronome("0.6.70");
+  const address = await server.listen();
+  const deploy = async (fields: object) => {
+    const { stack, metronome } = reached();
+    MetronomeJob.fromFile(stack, "Job", savedFile("job.json", JSON.stringify({ id: "vegeta", run: { cmd: "x" }, ...fields })), {
+      metronome,
+    });
+    return (await runScript(scriptOf(stack, "Job/Job/values/Resource"), "python3", { [ENDPOINT]: address })).stdout;
+  };
+  await tell(address);
+  const outputs = [await deploy({}), await deploy({ schedules: [] })];
+  await server.close();
+  expect(outputs).toEqual([expect.stringContaining("keeping the schedule"), expect.stringContaining("removing the schedule")]);
 });

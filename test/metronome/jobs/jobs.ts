@@ -44,7 +44,7 @@ export function job(options: Options = VEGETA, version?: string, props?: object)
 }
 
 /** Address of Metronome in this cluster. Tests replace it with the address of a test server. */
-const ENDPOINT = "http://master-1.mesos.example.internal:9000";
+export const ENDPOINT = "http://master-1.mesos.example.internal:9000";
 
 /** Deploys a job to a test server. */
 export function tell(address: string, options: Options = VEGETA, version?: string, python = "python3"): Promise<Ran> {

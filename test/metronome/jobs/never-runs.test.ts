@@ -1,5 +1,6 @@
 import { MetronomeConstraint } from "../../../lib";
 import { resolveJob } from "../../../lib/metronome/jobs/job-model";
+import { warnings } from "../../support/cluster";
 import { job } from "./jobs";
 
 const JOB = { id: "job", cmd: "run" };
@@ -13,7 +14,6 @@ test.each([
   ["0 3 29 2 *", "at least every 248 days"],
   ["0 3 1 1,4 *", "a pause of 275 days"],
   ["0 3 13 * 5", "a pause of 427 days"],
-  ["0 3 * * * 2020", "must have a run in the future"],
   ["0 3 31W 2 *", "must have a run in the future"],
   ["0 3 LW * *", "must not use LW"],
   ["0 3 * * 5L", "L after a day of the week"],
@@ -47,4 +47,10 @@ test("rejects jobs that would wait forever", () => {
   const large = job({ ...JOB, cpus: 3 });
   large.pool();
   expect(large.job.node.validate().join()).toContain("cpus of the job job must be at most 2");
+});
+
+test("only warns after the last year of a schedule, so that its stack can still be changed", () => {
+  expect(warnings(job({ ...JOB, schedule: { id: "old", cron: "0 3 * * * 2020" } }).stack).join()).toContain(
+    "has no run in the future",
+  );
 });
