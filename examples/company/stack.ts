@@ -23,7 +23,7 @@ import {
 
 const DOMAIN_NAME = "mesos.corp.example.com";
 
-/** A cluster that uses a company's own VPC, DNS zones, security groups, instance profile, SSH key, KMS key, image, package mirror, and tags. */
+/** A cluster that uses a company's own VPC, DNS zones, security groups, instance profiles, SSH key, KMS key, image, package mirror, and tags. */
 export class CompanyCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
@@ -71,6 +71,8 @@ export class CompanyCluster extends TerraformStack {
       operatorCidrs,
       size: 4,
       ...machines,
+      // Tasks can use the role of their agent, so it must not be the role that reads the secrets of the masters.
+      instanceProfileName: "mesos-agents",
       hostnamePrefix: "mesos-agent",
     });
   }

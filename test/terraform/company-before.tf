@@ -42,6 +42,19 @@ resource "aws_iam_instance_profile" "machines" {
   role = aws_iam_role.machines.name
 }
 
+resource "aws_iam_role" "agents" {
+  name = "mesos-agents"
+  assume_role_policy = jsonencode({
+    Version   = "2012-10-17"
+    Statement = [{ Effect = "Allow", Action = "sts:AssumeRole", Principal = { Service = "ec2.amazonaws.com" } }]
+  })
+}
+
+resource "aws_iam_instance_profile" "agents" {
+  name = "mesos-agents"
+  role = aws_iam_role.agents.name
+}
+
 resource "aws_key_pair" "platform_team" {
   key_name   = "platform-team"
   public_key = "ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIE2bCsWJH3kr1wZ1m0d3w2Xf6p0XvYJbGwY7n5oW5m2p platform@example.com"
