@@ -42,6 +42,12 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   }
   checkFrameworkRole(scope.node.path, masters, role);
   const { acls, authentication: ofMasters } = masters._security;
+  if (masters._security.hasFrameworkFlag === true && authentication === undefined) {
+    throw new ConfigurationError(scope.node.path, {
+      what: `authentication is required by flags.authenticateFrameworks of the masters ${masters.node.path}`,
+      fix: "set it to a principal and a secret from their credentials",
+    });
+  }
   ofMasters.addFramework(scope.node.path, authentication);
   if (acls !== undefined) {
     checkFrameworkRegistration(scope.node.path, acls, { principal: authentication?.principal, role });

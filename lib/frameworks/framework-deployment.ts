@@ -57,6 +57,7 @@ export class FrameworkDeployment {
     this.cluster = {
       connectString: this.zooKeeper.connectString,
       masters: zkConnection(masters),
+      taskUser: masters._security.taskUser,
       mesosVersion: masters._packages?.mesosVersion,
     };
   }

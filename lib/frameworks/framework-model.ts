@@ -35,6 +35,7 @@ export interface FrameworkCluster {
   readonly masters: ZkConnection;
   /** Version of the masters, if known. */
   readonly mesosVersion?: string;
+  readonly taskUser?: string;
 }
 
 /** Default port of StatsD. */

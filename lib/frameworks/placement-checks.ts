@@ -3,19 +3,26 @@ import { checkLater } from "../core/check-later";
 import { ErrorDetails } from "../core/errors";
 import { isUnresolved } from "../machine/unresolved";
 import { IMesosMasters } from "../mesos/mesos-masters";
+import { canRunTasks } from "../mesos/security/task-user";
 import { AgentRequirements, Agents, countValues, matchAgents } from "./matching-agents";
 
 /** Users that every image of Debian and Ubuntu has, and the logins of the public images. */
 const SYSTEM_USERS = "root daemon bin sys mail proxy www-data backup nobody ubuntu admin centos ec2-user".split(" ");
 
 /** Reports at the end of the synthesis, when all pools are known, why something would wait forever for an agent. */
-export function validatePlacement(scope: Construct, masters: IMesosMasters, requirements: AgentRequirements): void {
+export function validatePlacement(
+  scope: Construct,
+  masters: IMesosMasters,
+  requirements: AgentRequirements,
+  principal?: string,
+): void {
   // Imported masters usually have agents that this app does not know.
   const isCertain = masters._nodes !== undefined && requirements.instances !== 0;
   checkLater(scope, () => {
     const { agents, mismatch = tooFewAgents(agents, requirements) } = matchAgents(masters._pools.all, requirements);
     const warnings = [stuckUpdate(agents, requirements), unknownUser(agents, requirements)];
-    return isCertain ? { errors: [mismatch], warnings } : { warnings: [mismatch, ...warnings] };
+    const errors = [mismatch, refusedUser(masters, `user of ${requirements.subject}`, requirements.user, principal)];
+    return isCertain ? { errors, warnings } : { warnings: [...errors, ...warnings] };
   });
 }
 
@@ -61,6 +68,29 @@ function stuckUpdate(
         fix: `set ${upgrade.property} to { minimumHealthCapacity: ${instances === 1 ? 0 : 0.5}, maximumOverCapacity: 0 }, or add an agent`,
       }
     : undefined;
+}
+
+/** The masters would fail every task, and the framework would try again forever. */
+export function refusedUser(
+  { _security: { acls, taskUser } }: IMesosMasters,
+  property: string,
+  given?: string,
+  principal?: string,
+): ErrorDetails | undefined {
+  const user = given ?? taskUser ?? "root";
+  const isKnown = acls !== undefined && !isUnresolved(JSON.stringify([acls.acls.runTasks, user, principal]));
+  return !isKnown || canRunTasks(acls.acls, principal, user)
+    ? undefined
+    : {
+        what: `${property} must be a user that the ACLs of the masters allow`,
+        got: user,
+        fix:
+          user !== "root"
+            ? "allow it in acls.runTasks"
+            : taskUser === undefined
+              ? "set `taskUser` on the masters, or use a different user"
+              : "remove it, because `taskUser` refuses root",
+      };
 }
 
 /** Other tools can create users, so this is no error. */

@@ -1,9 +1,11 @@
 import { Construct, IConstruct } from "constructs";
+import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
 import { Annotations, ITerraformDependable } from "../core/terraform";
 import { libprocessTls, registerFramework, zkConnection } from "../frameworks/framework-connections";
+import { refusedUser } from "../frameworks/placement-checks";
 import { IMesosAgentPool } from "../mesos/mesos-agent-pool";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
@@ -99,7 +101,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
       jenkinsVersion: packages.version,
       fqdn: fqdns[0],
       masters: zkConnection(masters),
-      requiresAuthentication: masters._security.authentication.frameworks,
+      requiresAuthentication: masters._security.authentication.frameworks || masters._security.hasFrameworkFlag,
       agentJavaVersion: (props.agentJava ?? java).version,
     });
     const library = model.cloud.plugin.isHttp
@@ -153,6 +155,9 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
         Annotations.of(this).addWarning(text),
       ),
     );
+    checkLater(this, () => ({
+      errors: [refusedUser(masters, "agentUser", model.cloud.agentUser, model.authentication?.principal)],
+    }));
     this.node.addValidation({ validate: () => templateErrors(path, templates, this.pools) });
     // The masters already warn about their own packages.
     if (props.nativeJavaLibrary !== undefined) {

@@ -24,7 +24,7 @@ export interface MarathonApi extends FrameworkApi, MarathonCapabilities {
   readonly contents: ApplicationRegistry;
   readonly masters: IMesosMasters;
   readonly options: MarathonOptions;
-  readonly hasPrincipal: boolean;
+  readonly principal?: string;
   /** Proxies add themselves, before or after the applications. */
   readonly proxies: Array<(application: Workload) => Route>;
 }
@@ -56,7 +56,7 @@ export function marathonApi(
       contents: new ApplicationRegistry(),
       masters,
       options,
-      hasPrincipal: authentication !== undefined,
+      principal: authentication?.principal,
       proxies: [],
       bridgeName: options.mesosBridgeName,
       groupCount: (workload, field) =>

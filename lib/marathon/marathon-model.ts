@@ -109,7 +109,7 @@ export function resolveMarathon(
     secretVariables: secretVariables(path, props),
     plugins,
     options: [
-      ...resolveMarathonOptions(path, { mesosUser: "root", ...options }, version),
+      ...resolveMarathonOptions(path, { mesosUser: cluster.taskUser ?? "root", ...options }, version),
       ...(framework.zkAuthentication === undefined ? [{ name: "zk", value: zkUrl }] : []),
       { name: "framework_name", value: framework.frameworkName },
       { name: "http_port", value: String(httpPort) },

@@ -10,14 +10,14 @@ import { aclPrincipals, canRegister } from "./acls/registration";
 import { LibprocessFlags } from "./flags/libprocess-flags";
 import { isAtLeast } from "./flags/mesos-build";
 import type { IMesosMasters } from "./mesos-masters";
-import { ClusterSecurity } from "./security/cluster-security";
+import { SecurityModel } from "./security/security-model";
 
 /**
  * Checks the authentication of masters at the end of the synthesis, because later constructs can add credentials.
  *
  * @param needsOperator whether health checks use endpoints that require authentication
  */
-export function mastersErrors(path: string, { acls, authentication }: ClusterSecurity, needsOperator: boolean): string[] {
+export function mastersErrors(path: string, { acls, authentication }: SecurityModel, needsOperator: boolean): string[] {
   const errors: ErrorDetails[] = [];
   const principals = authentication.credentials.map(({ principal }) => principal);
   if (authentication.isOn && principals.length === 0) {
@@ -44,7 +44,7 @@ export function mastersErrors(path: string, { acls, authentication }: ClusterSec
 }
 
 /** Finds roles that have reserved resources, but no frameworks. */
-export function roleErrors(path: string, roles: readonly string[], { acls, authentication }: ClusterSecurity): string[] {
+export function roleErrors(path: string, roles: readonly string[], { acls, authentication }: SecurityModel): string[] {
   const principals = authentication.credentials.map(({ principal }) => principal);
   // Frameworks that do not authenticate can use any principal.
   if (acls === undefined || !authentication.frameworks || principals.some(isUnresolved)) {

@@ -6,9 +6,9 @@ import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { AgentPoolRegistry } from "./agent-pool-registry";
 import { checkZkPath } from "./checks";
 import type { IMesosMasters } from "./mesos-masters";
-import { ClusterSecurity, clusterSecurity } from "./security/cluster-security";
 import { MesosAuthentication } from "./security/mesos-authentication";
 import { MesosTls } from "./security/mesos-tls";
+import { resolveSecurity, SecurityModel } from "./security/security-model";
 import { ZkAuthentication } from "./security/zk-authentication";
 
 /** Attributes of imported masters. */
@@ -58,6 +58,13 @@ export interface MesosMastersAttributes extends ConnectionsAttributes {
    * @default - none; agents and frameworks can find the masters after the masters have created their path
    */
   readonly zkAuthentication?: ZkAuthentication;
+
+  /**
+   * `taskUser` of the masters. Agents of this app create the user, and its frameworks run tasks as this user.
+   *
+   * @default - tasks run as root
+   */
+  readonly taskUser?: string;
 }
 
 export class ImportedMasters extends Construct implements IMesosMasters {
@@ -67,12 +74,12 @@ export class ImportedMasters extends Construct implements IMesosMasters {
   public readonly network?: IClusterNetwork;
   public readonly connections: Connections;
   public readonly _pools = new AgentPoolRegistry();
-  public readonly _security: ClusterSecurity;
+  public readonly _security: SecurityModel;
 
   public constructor(scope: Construct, id: string, attributes: MesosMastersAttributes) {
     super(scope, id);
     const { path } = this.node;
-    this._security = clusterSecurity(path, attributes);
+    this._security = resolveSecurity(path, attributes);
     this.zooKeeper = attributes.zooKeeper;
     this.zkUrl = `zk://${attributes.zooKeeper.connectString}${checkZkPath(path, attributes.zkPath ?? "/mesos")}`;
     this.port = checkPort(path, "port", attributes.port ?? 5050);

@@ -2,7 +2,7 @@ import { HealthTls } from "../machine/health-check";
 import { daemonTls } from "./daemon/daemon-health";
 import { MesosMasterFlags } from "./flags/master-flags";
 import { MesosMasterModel } from "./mesos-master-model";
-import { ClusterSecurity } from "./security/cluster-security";
+import { SecurityModel } from "./security/security-model";
 
 /** HTTP endpoints of masters, for programs on their machines. */
 export interface MasterEndpoint {
@@ -18,7 +18,7 @@ export interface MasterEndpoint {
 
 export function mastersApi(
   { fqdns, port, libprocess }: MesosMasterModel,
-  { authentication }: ClusterSecurity,
+  { authentication }: SecurityModel,
   flags: MesosMasterFlags = {},
 ): MasterEndpoint {
   return {

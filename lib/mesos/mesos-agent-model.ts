@@ -3,7 +3,7 @@ import { OperatingSystem } from "../machine/operating-system";
 import { MesosPackages } from "../packages/mesos-packages";
 import { checkValue } from "../settings/check-value";
 import { checkAgentRegistration } from "./acls/registration";
-import { AgentHardware, AgentOffer, agentOffer } from "./agent-offer";
+import { AgentHardware, agentOffer, AgentOffer } from "./agent-offer";
 import { agentWarnings } from "./agent-warnings";
 import { DIRECTORY, MOUNT_POINT, WORK_DIR } from "./checks";
 import { reconcileGpus } from "./containers/nvidia-gpus";
@@ -15,7 +15,7 @@ import { Launcher } from "./flags/flag-enums";
 import type { MesosAgentPoolProps } from "./mesos-agent-pool";
 import { AgentAttribute, resolveAttributes } from "./resources/agent-attributes";
 import { MesosResources } from "./resources/mesos-resources";
-import { ClusterSecurity } from "./security/cluster-security";
+import { SecurityModel } from "./security/security-model";
 import { checkPasswordNotLogged, ZkConnection } from "./security/zk-authentication";
 
 /** Machines, masters, and security of agents. */
@@ -25,7 +25,7 @@ export interface AgentContext {
   readonly zkUrl: string;
   /** URLs of the masters: `http://...`. Empty for imported masters. */
   readonly masterUrls: readonly string[];
-  readonly security: ClusterSecurity;
+  readonly security: SecurityModel;
   /** `undefined` for existing hosts. */
   readonly hardware?: AgentHardware;
 }

@@ -6,14 +6,16 @@ import { checkValue } from "../settings/check-value";
 import { integer, literal, text } from "../settings/value-types";
 import { checkVoters, quorumOf } from "../zookeeper/quorum";
 import { masterAclsFeature } from "./acls/acls-feature";
+import { MesosAcls } from "./acls/mesos-acls";
 import { checkZkPath, DIRECTORY, MOUNT_POINT, WORK_DIR } from "./checks";
 import { mergeFeatureFlags, resolveDaemon, ResolvedDaemon } from "./daemon/daemon-feature";
 import { MesosMasterFlags } from "./flags/master-flags";
 import type { MesosMastersProps } from "./mesos-masters";
 import { addModulesFlag, modulesFeature } from "./modules/load-modules";
 import { masterAuthenticationFeature } from "./security/authentication-features";
-import { ClusterSecurity } from "./security/cluster-security";
 import { masterTlsFeature } from "./security/libprocess-tls";
+import { SecurityModel } from "./security/security-model";
+import { withoutRootTasks } from "./security/task-user";
 import { checkPasswordNotLogged, ZkConnection } from "./security/zk-authentication";
 
 export const MASTER_SERVICE = "mesos-master";
@@ -27,7 +29,7 @@ export interface MasterContext {
   readonly fqdns: readonly string[];
   /** Addresses of the ZooKeeper members. */
   readonly connectString: string;
-  readonly security: ClusterSecurity;
+  readonly security: SecurityModel;
 }
 
 /** Properties of masters with all defaults. */
@@ -41,6 +43,7 @@ export interface MesosMasterModel extends ZkConnection, ResolvedDaemon<MesosMast
   readonly port: number;
   readonly logDir: string;
   readonly workDir: string;
+  readonly acls?: MesosAcls;
   /** Whether the library has credentials for the masters. */
   readonly hasOperator: boolean;
 }
@@ -71,8 +74,11 @@ export function resolveMasters(
   const location = { zkUrl: `zk://${connectString}${zkPath}`, zkAuthentication: security.zkAuthentication };
   checkPasswordNotLogged(path, location, packages);
   const context = { path, os, packages, service: MASTER_SERVICE };
+  // The user's ACLs are checked alone first, because the added entry would hide mistakes in them.
+  const givenAcls = masterAclsFeature(context, props.acls, props.flags);
+  const acls = security.taskUser === undefined ? props.acls : withoutRootTasks(props.acls);
   const features = addModulesFlag(context, [
-    ...masterAclsFeature(context, props.acls, props.flags),
+    ...(acls === props.acls ? givenAcls : masterAclsFeature(context, acls, props.flags)),
     ...masterAuthenticationFeature(context, security.authentication, props.flags),
     ...masterTlsFeature(context, security.tls, props.libprocess),
     ...modulesFeature(props.modules),
@@ -91,6 +97,7 @@ export function resolveMasters(
     port: checkPort(path, "port", port),
     logDir,
     workDir,
+    acls,
     hasOperator: security.authentication.operator !== undefined,
     ...resolveDaemon(path, "master", { flags, libprocess: props.libprocess }, features, packages._build),
   };

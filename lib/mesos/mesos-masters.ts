@@ -29,9 +29,9 @@ import { MesosDaemonProps } from "./mesos-daemon-props";
 import { MASTER_SERVICE, resolveMasters } from "./mesos-master-model";
 import { mesosMasterRole } from "./mesos-master-role";
 import { REMOVAL_PROGRAM } from "./operator-api/programs";
-import { ClusterSecurity, clusterSecurity } from "./security/cluster-security";
 import { MesosAuthentication } from "./security/mesos-authentication";
 import { MesosTls } from "./security/mesos-tls";
+import { resolveSecurity, SecurityModel } from "./security/security-model";
 import { ZkAuthentication } from "./security/zk-authentication";
 
 /** Masters of a Mesos cluster: created by this library, or imported. */
@@ -52,7 +52,7 @@ export interface IMesosMasters extends IConstruct, IConnectable {
   readonly _pools: AgentPoolRegistry;
 
   /** @internal */
-  readonly _security: ClusterSecurity;
+  readonly _security: SecurityModel;
 
   // Imported masters do not have the following properties.
 
@@ -158,6 +158,14 @@ export interface MesosMastersProps extends OwnMachinesProps, MesosDaemonProps {
   readonly tls?: MesosTls;
 
   /**
+   * Unprivileged user for tasks, such as `tasks`. The library creates it on all agents, makes it the default of Marathon and Metronome, and adds
+   * an ACL that refuses tasks as root. Containers of the Docker engine still run as the user of their image.
+   *
+   * @default - tasks run as root, and can read all secrets of their agent
+   */
+  readonly taskUser?: string;
+
+  /**
    * Further flags of the masters.
    *
    * @default - Mesos' own defaults; `webui_dir` is set if the packages require it
@@ -219,7 +227,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
   public readonly _pools = new AgentPoolRegistry();
 
   /** @internal */
-  public readonly _security: ClusterSecurity;
+  public readonly _security: SecurityModel;
 
   /** @internal */
   public readonly _hasDomain: boolean;
@@ -247,7 +255,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this.nodes = resolveNodes(this, props, props.network ?? props.zooKeeper.network);
     this.network = this.nodes._networkContext.network;
     checkSameVpc(path, "masters", this.network, "ensemble", props.zooKeeper.network);
-    const security = clusterSecurity(path, props);
+    const security = resolveSecurity(path, props);
     const model = resolveMasters(
       path,
       {
@@ -261,7 +269,16 @@ export class MesosMasters extends Construct implements IMesosMasters {
     );
     registerZkPath(this, props.zooKeeper, model.zkUrl, model.zkPath);
     this._packages = model.packages;
-    this._security = { ...security, acls: { acls: props.acls ?? {}, build: model.packages._build } };
+    this._security = {
+      ...security,
+      hasFrameworkFlag: props.flags?.authenticateFrameworks,
+      acls: { acls: model.acls ?? {}, build: model.packages._build },
+    };
+    if (props.authentication === undefined && props.flags?.authenticateFrameworks !== true) {
+      Annotations.of(this).addInfo(
+        "without `authentication`, every task and every client that reaches the ports of Mesos can run programs as root on the agents",
+      );
+    }
     this.zkUrl = model.zkUrl;
     this.port = model.port;
     this.quorum = model.quorum;

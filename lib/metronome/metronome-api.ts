@@ -10,19 +10,20 @@ import { MetronomeOptions } from "./options/metronome-options";
 export interface MetronomeApi extends FrameworkApi {
   readonly version: string;
   readonly options: MetronomeOptions;
+  readonly principal?: string;
 }
 
 export function metronomeApi(
   service: MetronomeService,
   { tls, serviceName }: MetronomeModel,
-  { archive: { version }, options = {} }: MetronomeServiceProps,
+  { archive: { version }, authentication, options = {} }: MetronomeServiceProps,
 ): MetronomeApi | undefined {
   const client = {
     endpoints: service.endpoints,
     ...(tls === undefined ? {} : { certificate: certificateFile(serviceName) }),
   };
   const api = frameworkApi(service, service.nodes, client, JOB_REMOVAL_PROGRAM);
-  return api && { ...api, version, options };
+  return api && { ...api, version, options, principal: authentication?.principal };
 }
 
 export const JOB_PROGRAM = program("api-client.py", "comparison.py", "job.py");

@@ -81,7 +81,7 @@ export function resolveMetronome(
     tls: tls && checkTls(path, tls),
     logback: { level, pattern },
     variables: [
-      ...resolveMetronomeOptions(path, { mesosUser: "root", ...options }, version),
+      ...resolveMetronomeOptions(path, { mesosUser: cluster.taskUser ?? "root", ...options }, version),
       ["METRONOME_FRAMEWORK_NAME", framework.frameworkName],
       ["METRONOME_PLAY_SERVER_HTTP_PORT", tls === undefined ? String(port) : "disabled"],
       ...(framework.zkAuthentication === undefined ? [[ZK_URL, zkUrl] as const] : []),

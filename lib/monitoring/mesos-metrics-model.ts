@@ -1,8 +1,8 @@
 import { Duration } from "../core/duration";
 import { ConfigurationError } from "../core/errors";
-import { ClusterSecurity } from "../mesos/security/cluster-security";
 import { checkCredential, MesosCredential } from "../mesos/security/mesos-credential";
 import { MesosTls } from "../mesos/security/mesos-tls";
+import { SecurityModel } from "../mesos/security/security-model";
 import { TelegrafPackages } from "../packages/telegraf-packages";
 import { checkValue } from "../settings/check-value";
 import { integer, seconds, text } from "../settings/value-types";
@@ -73,7 +73,7 @@ const INTERVAL = seconds(5);
 /** @param cluster construct path and security settings of the masters */
 export function resolveMetrics(
   path: string,
-  cluster: { readonly name: string; readonly security: ClusterSecurity },
+  cluster: { readonly name: string; readonly security: SecurityModel },
   props: Omit<MesosMetricsProps, "masters">,
 ): MetricsModel {
   const { alarms, ca, interval = Duration.seconds(30), packages = TelegrafPackages.repository() } = props;
@@ -119,7 +119,7 @@ function atMostOne<K extends Destination["kind"]>(path: string, kind: K, all: re
 }
 
 /** If masters and agents require authentication, they would reject collectors without a valid credential. */
-function checkLogin(path: string, { authentication }: ClusterSecurity, given?: MesosCredential): MesosCredential | undefined {
+function checkLogin(path: string, { authentication }: SecurityModel, given?: MesosCredential): MesosCredential | undefined {
   const credential = given && checkCredential(path, "credential", given);
   const known = authentication.http?.map(({ principal }) => principal);
   if (known !== undefined && !known.some((principal) => principal === credential?.principal)) {

@@ -54,13 +54,22 @@ function stack(vendor: VendorRepository) {
       { principals: AclEntity.NONE, roles: AclEntity.ANY },
     ],
   };
-  const masters = new MesosMasters(made, "Masters", { nodes, zooKeeper, packages, tls, authentication, acls });
+  const masters = new MesosMasters(made, "Masters", { nodes, zooKeeper, packages, tls, authentication, acls, taskUser: "tasks" });
   const pool = (id: string, its: typeof masters | ReturnType<typeof MesosMasters.fromMesosMastersAttributes>) =>
     new MesosAgentPool(made, id, { masters: its, network, packages, ...machines });
   pool("Known", masters);
   const { securityGroupId } = masters.connections;
   const as = (id: string, told: object) =>
-    pool(id, MesosMasters.fromMesosMastersAttributes(made, `MastersOf${id}`, { zooKeeper, securityGroupId, network, ...told }));
+    pool(
+      id,
+      MesosMasters.fromMesosMastersAttributes(made, `MastersOf${id}`, {
+        zooKeeper,
+        securityGroupId,
+        network,
+        taskUser: "tasks",
+        ...told,
+      }),
+    );
   as("Liar", { tls, authentication: { agents: { ...agents, secret: Secret.unsafePlainText("wrong") }, http: false } });
   as("Nameless", { tls });
   as("Plain", { authentication: { agents, http: false } });
@@ -108,10 +117,14 @@ describeMachines(
     };
 
     /** Runs a task by a framework; whether it has finished. */
-    const execute = async (name: string, options: string, { variables = "tls", seconds = 25 } = {}): Promise<boolean> => {
+    const execute = async (
+      name: string,
+      options: string,
+      { variables = "tls", seconds = 25, user = "tasks", task = "true" } = {},
+    ): Promise<boolean> => {
       const environment = `python3 -c 'import json; print(" ".join("%s=%s" % item for item in json.load(open("/etc/mesos-agent/executor_environment_variables")).items()))'`;
       const before = variables === "tls" ? `env $(${environment}) ` : "";
-      const command = `${before}timeout ${seconds} mesos-execute --master="$(cat /etc/mesos/zk)" --name=${name} --resources='cpus:0.1;mem:32' --command=true ${options}`;
+      const command = `${before}timeout ${seconds} mesos-execute --master="$(cat /etc/mesos/zk)" --name=${name} --resources='cpus:0.1;mem:32' --task_user=${user} --command=${quoted(task)} ${options}`;
       return (await client.try(command, { timeoutSeconds: seconds + 60 })).status === 0;
     };
 
@@ -169,11 +182,13 @@ describeMachines(
       ).toBe(200);
     });
 
-    observe("runs tasks only for the framework that has the principal", async () => {
+    observe("runs tasks only for the framework that has the principal, and not as root", async () => {
       const principal = (secret: string) => `--principal=batch --secret=${quoted(secret)}`;
-      expect(await execute("right", principal(TEXTS.batch), { seconds: 300 })).toBe(true);
+      const task = '[ "$(id -un)" = tasks ] && [ -e /etc/mesos/credential ] && [ ! -r /etc/mesos/credential ]';
+      expect(await execute("right", principal(TEXTS.batch), { seconds: 300, task })).toBe(true);
       // Those that are refused try again until their time is over.
       const refused = [
+        execute("root", principal(TEXTS.batch), { user: "root" }),
         execute("wrong-secret", principal("wrong")),
         execute("not-allowed", `--principal=stranger --secret=${TEXTS.stranger}`),
         execute("unknown", "--principal=unknown --secret=x"),

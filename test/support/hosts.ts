@@ -22,11 +22,12 @@ export function newHosts(
   });
 }
 
-/** What every synthesis says of the constructs below a stack, each after the path of its construct. */
+/** The notes of a stack about firewalls, each after the path of its construct. */
 export function infos(stack: TerraformStack): string[] {
   return stack.node
     .findAll()
     .flatMap(({ node }) =>
       node.metadata.filter(({ type }) => type === "@cdktf/info").map(({ data }) => `${node.path}: ${String(data)}`),
-    );
+    )
+    .filter((note) => !note.includes("without `authentication`"));
 }

@@ -16,7 +16,7 @@ type Service = Pick<MarathonApi, "version" | "options" | "masters">;
 /** Checks an application or a pod against its Marathon now, and against the agents at the end of the synthesis. */
 export function checkWorkload(scope: Construct, api: MarathonApi, workload: Workload): void {
   checkRoles(scope, api, workload);
-  validatePlacement(scope, api.masters, requirementsOf(api, workload));
+  validatePlacement(scope, api.masters, requirementsOf(api, workload), api.principal);
   checkLater(scope, () => ({ errors: [unknownGroupCount(api, workload), unofferedServicePort(api, workload)] }));
 }
 
@@ -67,7 +67,7 @@ function requirementsOf({ version, options }: Service, workload: Workload): Agen
   };
 }
 
-function checkRoles(scope: Construct, { version, options, hasPrincipal }: MarathonApi, workload: Workload): void {
+function checkRoles(scope: Construct, { version, options, principal }: MarathonApi, workload: Workload): void {
   const { id, subject, role, acceptedResourceRoles: accepted = ["*"], diskTypes = [] } = workload;
   const { mesosRole = "*" } = options;
   const { path } = scope.node;
@@ -98,7 +98,7 @@ function checkRoles(scope: Construct, { version, options, hasPrincipal }: Marath
   const isEnforced = groupRole.length > 0 && (options.newGroupEnforceRole ?? options.groupRoleBehavior) === "top";
   const missing = [
     ...((role ?? mesosRole) === "*" && !isEnforced ? ["options.mesosRole"] : []),
-    ...(hasPrincipal ? [] : ["authentication"]),
+    ...(principal !== undefined ? [] : ["authentication"]),
   ];
   if (diskTypes.length > 0 && missing.length > 0) {
     throw new ConfigurationError(path, {

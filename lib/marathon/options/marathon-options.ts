@@ -896,7 +896,7 @@ export interface MarathonOptions {
    *
    * Option `--mesos_user`.
    *
-   * @default - root, because agents can lack the user that runs Marathon
+   * @default - `taskUser` of the masters, or else root, because agents can lack the user that runs Marathon
    */
   readonly mesosUser?: string;
 

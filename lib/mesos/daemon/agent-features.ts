@@ -5,11 +5,12 @@ import { cniFeature } from "../containers/cni-feature";
 import { containerFeatures } from "../containers/container-features";
 import type { MesosAgentPoolProps } from "../mesos-agent-pool";
 import { containerLoggerFeature } from "../modules/container-logger";
-import { modulesFeature, addModulesFlag } from "../modules/load-modules";
+import { addModulesFlag, modulesFeature } from "../modules/load-modules";
 import { oversubscriptionFeature } from "../modules/oversubscription";
 import { agentAuthenticationFeature } from "../security/authentication-features";
-import { ClusterSecurity } from "../security/cluster-security";
 import { agentTlsFeature, warnAboutTlsInCni } from "../security/libprocess-tls";
+import { SecurityModel } from "../security/security-model";
+import { taskUserFeature } from "../security/task-user";
 import { AgentFeature, FeatureContext, mergeFeatureFlags } from "./daemon-feature";
 
 /** Hides the flags, and the log that starts with them, unless the user's ACLs allow access. */
@@ -23,7 +24,7 @@ function withSecretFlags({ viewFlags, accessMesosLogs, ...others }: MesosAcls = 
 
 export function agentFeatures(
   context: FeatureContext,
-  { authentication, tls }: ClusterSecurity,
+  { authentication, tls, taskUser }: SecurityModel,
   settings: Partial<MesosAgentPoolProps>,
 ): readonly AgentFeature[] {
   const containers = containerFeatures(context, settings);
@@ -33,6 +34,7 @@ export function agentFeatures(
   const features: readonly AgentFeature[] = [
     ...agentAclsFeature(context, secretFlags ? withSecretFlags(settings.acls) : settings.acls, flags),
     ...authenticated,
+    ...taskUserFeature(taskUser),
     ...agentTlsFeature(context, tls, settings.libprocess),
     ...containers,
     ...modulesFeature(settings.modules),

@@ -1,15 +1,20 @@
+import { checkValue } from "../../settings/check-value";
 import { MastersAcls } from "../acls/registration";
 import { ClusterAuthentication, MesosAuthentication } from "./mesos-authentication";
 import { MesosTls } from "./mesos-tls";
+import { TASK_USER } from "./task-user";
 import { checkZkAuthentication, ZkAuthentication } from "./zk-authentication";
 
 /** The security settings of masters, which also apply to their agents and frameworks. */
-export interface ClusterSecurity {
+export interface SecurityModel {
   readonly authentication: ClusterAuthentication;
   readonly tls?: MesosTls;
   /** The masters' ACLs, if they are known. */
   readonly acls?: MastersAcls;
+  /** Whether `flags` require frameworks to authenticate, in place of `authentication`. */
+  readonly hasFrameworkFlag?: boolean;
   readonly zkAuthentication?: ZkAuthentication;
+  readonly taskUser?: string;
 }
 
 /** The security properties of created and imported masters. */
@@ -17,10 +22,16 @@ export interface SecuritySettings {
   readonly authentication?: MesosAuthentication;
   readonly tls?: MesosTls;
   readonly zkAuthentication?: ZkAuthentication;
+  readonly taskUser?: string;
 }
 
-export function clusterSecurity(path: string, { authentication, tls, zkAuthentication }: SecuritySettings): ClusterSecurity {
+export function resolveSecurity(
+  path: string,
+  { authentication, tls, zkAuthentication, taskUser }: SecuritySettings,
+): SecurityModel {
+  checkValue(path, { taskUser }, TASK_USER);
   return {
+    taskUser,
     authentication: new ClusterAuthentication(path, authentication),
     tls,
     zkAuthentication: checkZkAuthentication(path, zkAuthentication),

@@ -135,7 +135,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     props = checkProperties(this, "MetronomeJobProps", props);
     const { metronome, dependencies = [], stopCurrentJobRuns = false } = props;
     const { path } = this.node;
-    const { host, client, cleanup, order, version, options } = requireApi(this, metronome);
+    const { host, client, cleanup, order, version, options, principal } = requireApi(this, metronome);
     const { dependencies: fromFile = [], keepsSchedule } = filePartsOf(props);
     const jobIds = [...dependencies.map(({ jobId }) => jobId), ...fromFile];
     const { id: jobId, definition, schedule } = resolveJob(path, props, version, jobIds);
@@ -177,7 +177,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     if (!order.add(jobId, step, jobIds) || jobIds.includes(jobId)) {
       throw new ConfigurationError(path, { what: "dependencies must not form a cycle", got: jobIds, fix: "remove one of them" });
     }
-    validatePlacement(this, metronome.masters, jobRequirements(props, options.mesosUser));
+    validatePlacement(this, metronome.masters, jobRequirements(props, options.mesosUser), principal);
   }
 }
 

@@ -190,7 +190,7 @@ export interface MetronomeOptions {
    *
    * Variable `METRONOME_MESOS_USER`.
    *
-   * @default - root, because agents can lack the user that runs Metronome
+   * @default - `taskUser` of the masters, or else root, because agents can lack the user that runs Metronome
    */
   readonly mesosUser?: string;
 

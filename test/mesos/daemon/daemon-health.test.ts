@@ -12,9 +12,9 @@ import { resolveAgents } from "../../../lib/mesos/mesos-agent-model";
 import { mesosAgentRole } from "../../../lib/mesos/mesos-agent-role";
 import { resolveMasters } from "../../../lib/mesos/mesos-master-model";
 import { mesosMasterRole } from "../../../lib/mesos/mesos-master-role";
-import { clusterSecurity, SecuritySettings } from "../../../lib/mesos/security/cluster-security";
 import { MachineCertificates } from "../../../lib/mesos/security/machine-certificates";
 import { MesosTls } from "../../../lib/mesos/security/mesos-tls";
+import { resolveSecurity, SecuritySettings } from "../../../lib/mesos/security/security-model";
 import { MesosPackages } from "../../../lib/packages";
 import { withMasters } from "../clusters";
 
@@ -28,7 +28,7 @@ const credential = (principal: string) => ({ principal, secret: Secret.unsafePla
 
 function master(settings: Partial<MesosMastersProps> = {}): readonly HealthCheck[] | undefined {
   const os = systemOf(settings);
-  const security = clusterSecurity("Masters", settings);
+  const security = resolveSecurity("Masters", settings);
   const model = resolveMasters("Masters", { os, hostnames, fqdns, connectString: "zk:2181", security }, settings);
   const machine = { hostname: "m-2", fqdn: fqdns[1], privateIp: "10.0.0.2" };
   return mesosMasterRole("Masters", os, model).configure(machine).health;
@@ -36,7 +36,7 @@ function master(settings: Partial<MesosMastersProps> = {}): readonly HealthCheck
 
 function agent(settings: Partial<MesosAgentPoolProps> & SecuritySettings = {}, masterUrls: readonly string[] = []) {
   const os = systemOf(settings);
-  const security = clusterSecurity("Masters", settings);
+  const security = resolveSecurity("Masters", settings);
   const model = resolveAgents("Agents", { os, zkUrl: "zk://zk:2181/mesos", masterUrls, security }, settings);
   const machine = { hostname: "agent-0001", fqdn: "agent-0001.example.internal", privateIp: "10.0.0.9" };
   return mesosAgentRole("Agents", os, model).configure(machine).health;
