@@ -7,8 +7,8 @@ import { environmentOf, filePartsOf, FROM_FILE, networksOf, propertiesOf } from 
 import { CATALOGUE } from "../applications/application-model";
 import { MarathonApplicationOptions, MarathonUnreachableStrategy } from "../applications/application-options";
 import { MarathonConstraint } from "../applications/constraint";
-import { MarathonInnerGroup } from "../applications/group-options";
 import * as enums from "../applications/field-types";
+import { MarathonInnerGroup } from "../applications/group-options";
 import { ONLY_OF } from "../applications/health-definition";
 import { MarathonNetwork } from "../applications/network";
 import type { MarathonApi } from "../marathon-api";

@@ -2,23 +2,12 @@ import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
 import { parseJson } from "../../core/user-file";
+import { BYTES, MILLISECONDS } from "../../settings/amounts";
 import { checkUnique } from "../../settings/check-value";
 import { MesosFlag } from "../flags/flag-catalogue";
 import { MesosResources } from "../resources/mesos-resources";
 import { FileSource, unquoted } from "./file-source";
 import { aclsFromJson, modulesFromJson, resourcesFromJson } from "./json-messages";
-
-const MILLISECONDS = {
-  ns: 1e-6,
-  us: 1e-3,
-  ms: 1,
-  secs: 1000,
-  mins: 60_000,
-  hrs: 3_600_000,
-  days: 86_400_000,
-  weeks: 604_800_000,
-};
-const BYTES = { B: 1, KB: 1024, MB: 1024 ** 2, GB: 1024 ** 3, TB: 1024 ** 4 };
 
 /** Converts the text of a flag to the type of its property. */
 export function parseFlag(source: FileSource, { name, type, separator = "," }: MesosFlag, text: string): unknown {
