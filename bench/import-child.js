@@ -1,11 +1,7 @@
-/** Loads modules, and then the package. Prints the totals after each of the two: milliseconds of CPU, and growth of the process in MiB. */
+/** Prints what it takes to load the given modules: milliseconds of CPU, and by how many MiB the process grows at most. */
 const { milliseconds } = require("./measure");
 
-const [library, ...needed] = process.argv.slice(2);
 const before = process.memoryUsage.rss();
-let ms = 0;
-const totals = [needed, [library]].map((names) => {
-  ms += milliseconds(() => names.forEach((name) => require(name)));
-  return { ms, MiB: process.resourceUsage().maxRSS / 1024 - before / 1024 ** 2 };
-});
-console.log(JSON.stringify(totals));
+const ms = milliseconds(() => process.argv.slice(2).forEach((name) => require(name)));
+const MiB = process.resourceUsage().maxRSS / 1024 - before / 1024 ** 2;
+console.log(JSON.stringify({ ms, MiB }));
