@@ -16,7 +16,17 @@ const BASE = "test/machines/base.test.ts";
 const UNDISTURBED = "test/machines/day-two.test.ts";
 
 /** They need much processor time, and have no time limits. */
-const PATIENT = ["test/package.test.ts", "test/outside/scripts.test.ts", "test/in-place-update/agreement.test.ts"];
+const PATIENT = [
+  "test/package.test.ts",
+  "test/outside/scripts.test.ts",
+  "test/in-place-update/agreement.test.ts",
+  "test/readme.test.ts",
+  "test/reference.test.ts",
+  "test/outside/units.test.ts",
+  "test/marathon/files/samples.test.ts",
+  "test/marathon/applications/placement.test.ts",
+  "test/state.test.ts",
+];
 
 /** What depends on the version of the AWS provider. */
 const WITH_PROVIDER_21 = ["test/golden.test.ts", "test/nodes/attached-interface.test.ts"];
@@ -46,7 +56,7 @@ async function patientChecks() {
     await tool("prettier", "prettier", "--check", ".", "!.work");
   };
   const suites = async () => {
-    await run.suite("patient tests", ["--runInBand", ...PATIENT], { isPatient: true });
+    await run.suite("patient tests", ["--maxWorkers=2", ...PATIENT], { isPatient: true });
     await run.suite("tests with version 21 of the AWS provider", ["--runInBand", ...WITH_PROVIDER_21], {
       isPatient: true,
       env: { AWS_PROVIDER: "21" },

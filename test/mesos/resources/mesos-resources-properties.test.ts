@@ -132,7 +132,7 @@ interface JsonResource {
   readonly set?: { readonly item: string[] };
 }
 
-test("what is resolved means to Mesos what was given, and is read back as the same", () => {
+test("resolved resources keep their meaning for Mesos, and parse to the same value", () => {
   fc.assert(
     fc.property(understood, (given) => {
       const text = resolved(given.map(made));
