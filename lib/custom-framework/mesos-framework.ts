@@ -22,6 +22,7 @@ import { ReadinessProbe } from "../nodes/readiness-probe";
 import { MesosFrameworkProps } from "./mesos-framework-props";
 import { resolveScheduler, SchedulerModel } from "./scheduler-model";
 import { schedulerRole } from "./scheduler-role";
+import { startScript } from "./start-script";
 
 /**
  * Runs your own scheduler as a service, with a credential, an exclusive role, a security group, and persistent state.
@@ -80,7 +81,7 @@ export class MesosFramework extends Construct implements IConnectable {
     this.nodes = nodes;
     this.endpoints = port === undefined ? [] : model.fqdns.map((fqdn) => `${model.scheme}://${fqdn}:${port}`);
     this.connections = this.connect(masters, model);
-    const role = schedulerRole(path, nodes.operatingSystem, model);
+    const role = schedulerRole(path, nodes.operatingSystem, model, startScript(model));
     nodes._addComponent({
       role,
       serialUpdates: model.fqdns.length > 1 ? `instances of ${id}` : undefined,

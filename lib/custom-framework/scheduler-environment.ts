@@ -4,6 +4,7 @@ import { environmentAssignments } from "../machine/formats";
 import { MachineFragment, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { Secret } from "../machine/secret";
+import { isUnresolved } from "../machine/unresolved";
 import { certificateFiles } from "../mesos/security/certificate-fragments";
 import { libprocessTlsVariables } from "../mesos/security/libprocess-tls";
 import { checkUnique } from "../settings/check-value";
@@ -57,7 +58,9 @@ export function schedulerEnvironment(
   }).filter((entry): entry is [string, string] => entry[1] !== undefined);
   checkNames(path, [environment, secretEnvironment, secretFiles].flatMap(Object.keys), new Map(provided));
   const userFiles = Object.entries(secretFiles).map(([name, secret]) => [name, secretFile(`secret-${name}`, secret)] as const);
-  const variables = [...provided, ...Object.entries(environment), ...userFiles.map(([name, file]) => [name, file.path] as const)];
+  // startScript() sets the variables with Terraform references.
+  const literals = Object.entries(environment).filter(([, value]) => !isUnresolved(value));
+  const variables = [...provided, ...literals, ...userFiles.map(([name, file]) => [name, file.path] as const)];
   const plain = { path: `/etc/default/${service}`, content: environmentAssignments(path, variables) };
   const hidden = secretVariablesFile(
     service,

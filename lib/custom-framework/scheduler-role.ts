@@ -1,6 +1,5 @@
 import { frameworkUnit } from "../frameworks/framework-role";
 import { registrationOf } from "../frameworks/registration";
-import { GENERATED, shellQuote } from "../machine/formats";
 import { HealthCheck, httpHealthCheck } from "../machine/health-check";
 import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
@@ -11,14 +10,22 @@ import { schedulerEnvironment, STATE_DIRECTORY } from "./scheduler-environment";
 import { SchedulerModel } from "./scheduler-model";
 
 /** Returns what a user's scheduler adds to the machines that run an instance. */
-export function schedulerRole(name: string, os: OperatingSystem, model: SchedulerModel): MachineRole {
-  return { name, configure: (machine) => (model.fqdns.includes(machine.fqdn) ? configure(name, os, model, machine) : {}) };
+export function schedulerRole(name: string, os: OperatingSystem, model: SchedulerModel, script: string): MachineRole {
+  return {
+    name,
+    configure: (machine) => (model.fqdns.includes(machine.fqdn) ? configure(name, os, model, script, machine) : {}),
+  };
 }
 
-function configure(name: string, os: OperatingSystem, model: SchedulerModel, machine: MachineFacts): MachineFragment {
-  const { service, frameworkName, program, command, port, libprocessPort, cluster } = model;
+function configure(
+  name: string,
+  os: OperatingSystem,
+  model: SchedulerModel,
+  script: string,
+  machine: MachineFacts,
+): MachineFragment {
+  const { service, frameworkName, program, port, libprocessPort, cluster } = model;
   const directory = `/opt/${service}`;
-  // A script, because versions of systemd differ in how they unquote arguments.
   const start = `/usr/local/sbin/start-${service}`;
   const { environmentFiles, fragment } = schedulerEnvironment(name, model, machine);
   const certificate = libprocessCertificate(
@@ -39,7 +46,7 @@ function configure(name: string, os: OperatingSystem, model: SchedulerModel, mac
     packages: model.packages?.map((each) => ({ name: each })),
     users: [{ name: service, home: "/nonexistent" }],
     directories: [{ path: directory, mode: "0755", owner: "root" }],
-    files: [{ path: start, mode: "0755", content: `#!/bin/sh\n# ${GENERATED}\nexec ${command.map(shellQuote).join(" ")}\n` }],
+    files: [{ path: start, mode: "0755", content: script }],
     units: [{ name: `${service}.service`, content: unit }],
     services: [{ name: service, state: "started" }],
     // A new name runs a new mount unit, which passes the files to the new user.

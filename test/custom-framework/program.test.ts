@@ -23,7 +23,7 @@ test("passes arguments and variables literally", () => {
   const words = ["two words", "", "it's", '"$HOME" ${HOME} `id` %h \\n;*'];
   const { add, file, variables } = newCluster();
   add({ command: ["printf", "%s|", ...words, "a\nb"], environment: { WORDS: words.join() } });
-  expect(execFileSync("sh", ["-c", file(START)], { encoding: "utf8" }).split("|")).toEqual([...words, "a\nb", ""]);
+  expect(execFileSync("bash", ["-c", file(START)], { encoding: "utf8" }).split("|")).toEqual([...words, "a\nb", ""]);
   expect(variables().WORDS).toBe(words.join());
 });
 
