@@ -17,7 +17,7 @@ import {
   ZooKeeperPackages,
 } from "../../lib";
 import { SynthesizedCluster } from "../../lib/testing";
-import { newNetwork, newStack, warnings } from "../support/cluster";
+import { newNetwork, newStack } from "../support/cluster";
 
 const FILE = { url: "https://files.example.com/release.tar.gz", sha256: "5a".repeat(32) };
 
@@ -57,9 +57,10 @@ test("a closed cluster runs all services from one build", () => {
   expect(builds).toEqual(Array(4).fill([expect.stringMatching(/^\/usr\/local: /)]));
 });
 
-test("warns that port mapping bypasses the firewall", () => {
+test("rejects port mapping, which bypasses the firewall", () => {
   const { stack, masters, packages } = closedCluster({ tls: true, portMappingIsolator: true });
   const resources = MesosResources.parse("ephemeral_ports:[32768-57343]");
-  new MesosAgentPool(stack, "Agents", { masters, packages, isolators: ["network/port_mapping"], resources });
-  expect(warnings(stack)).toContainEqual(expect.stringMatching(/cannot stop .*network\/port_mapping/));
+  expect(
+    () => new MesosAgentPool(stack, "Agents", { masters, packages, isolators: ["network/port_mapping"], resources }),
+  ).toThrow("the firewall of a closed cluster cannot stop any task with the isolator network/port_mapping");
 });

@@ -50,7 +50,7 @@ export function taskFirewallFeature(
     return [];
   }
   const property = isClosed ? "the firewall of a closed cluster" : "taskMetadata BLOCKED";
-  checkRequirements(context, property, security);
+  checkRequirements(context, property, security, settings.flags);
   const firewall = localFirewall(os, `${service}.service`, { metadata, servers: isClosed ? settings.servers : [] });
   const dropIns = metadata && settings.flags.containerizers?.includes("docker") === true ? [DOCKER_SCOPES] : [];
   const gaps = [...userGaps(os, security, settings.flags), ...containerGaps(settings)];
@@ -63,7 +63,12 @@ export function taskFirewallFeature(
   ];
 }
 
-function checkRequirements({ path, os }: FeatureContext, property: string, { taskUser }: SecurityModel): void {
+function checkRequirements(
+  { path, os }: FeatureContext,
+  property: string,
+  { taskUser }: SecurityModel,
+  flags: MesosAgentFlags,
+): void {
   // The systems with cgroup v1 predate the features of nftables and systemd that the firewall uses.
   if (os.cgroupVersion !== 2) {
     throw new ConfigurationError(path, {
@@ -76,6 +81,13 @@ function checkRequirements({ path, os }: FeatureContext, property: string, { tas
     throw new ConfigurationError(path, {
       what: `${property} requires taskUser of the masters, because the firewall cannot stop tasks that run as root`,
       fix: 'set taskUser: "tasks" on the masters',
+    });
+  }
+  // The isolator redirects packets from a container's interface to the machine's with tc, before netfilter sees them.
+  if (flags.isolation?.includes("network/port_mapping") === true) {
+    throw new ConfigurationError(path, {
+      what: `${property} cannot stop any task with the isolator network/port_mapping, which bypasses nftables`,
+      fix: "remove the isolator, and use CniNetwork.bridge() to separate the tasks' networks",
     });
   }
 }
@@ -115,10 +127,6 @@ function containerGaps({ flags, cniNetworks = [] }: FirewallSettings): string[] 
       : []),
     ...(isolation.includes("linux/capabilities")
       ? [`tasks with capabilities such as NET_ADMIN, NET_RAW, or SETUID; ${fix} the isolator linux/capabilities`]
-      : []),
-    // The isolator redirects packets from a container's interface to the machine's with tc, before netfilter sees them.
-    ...(isolation.includes("network/port_mapping")
-      ? [`any task with the isolator network/port_mapping, which bypasses nftables; ${fix} the isolator`]
       : []),
     ...unrouted.map(
       ({ name }) => `tasks in the CNI network ${name} unless the machine routes its packets; use CniNetwork.bridge()`,
