@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { Construct } from "constructs";
 import { DataAwsS3Object } from "../core/aws";
+import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { Fn, TerraformResource } from "../core/terraform";
 import { ComponentSecurityGroup } from "../network/component-security-group";
@@ -11,6 +12,7 @@ import { TOKEN } from "../remote/terraform-template";
 import { ArchiveBuilderProps } from "./archive-builder-props";
 import { Build, resolveBuild } from "./build";
 import { addBuildSteps } from "./build-steps";
+import { platformWarnings } from "./platform-warnings";
 import { privateBucket } from "./private-bucket";
 
 /**
@@ -68,6 +70,7 @@ export class ArchiveBuilder extends Construct {
     // The key is literal, so that plans list machines without `access` after a new build.
     this.url = `s3://${result.getStringAttribute("output.bucket")}/${key}`;
     this.sha256 = result.getStringAttribute("output.sha256");
+    checkLater(this, () => ({ warnings: platformWarnings(this, this.url, build.spec) }));
   }
 }
 

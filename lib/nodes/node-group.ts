@@ -180,6 +180,14 @@ export class NodeGroup extends Construct implements INamedNodes {
     }
   }
 
+  /**
+   * URLs of the objects that the machines download from S3.
+   * @internal
+   */
+  public get _s3Urls(): string[] {
+    return this.members.flatMap(({ resources }) => resources.machine.s3Urls);
+  }
+
   /** @internal */
   public _addComponent(component: NodeComponent): void {
     if (component.connections !== undefined) {
@@ -237,9 +245,6 @@ export class NodeGroup extends Construct implements INamedNodes {
     const secrets = this.members.flatMap(({ resources }) => resources.machine.secrets);
     this.instanceProfile.allowSecrets(secrets);
     listSecrets(this, secrets);
-    this.instanceProfile.allowObjects(
-      "s3:GetObject",
-      this.members.flatMap(({ resources }) => resources.machine.s3Urls),
-    );
+    this.instanceProfile.allowObjects("s3:GetObject", this._s3Urls);
   }
 }

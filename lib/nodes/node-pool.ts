@@ -173,11 +173,19 @@ export class NodePool extends Construct implements INodes {
     return this.hostnames.map((hostname) => `${hostname}.${this.network.domainName}`);
   }
 
+  /**
+   * URLs of the objects that the machines download from S3.
+   * @internal
+   */
+  public get _s3Urls(): string[] {
+    return this.resources.machine.s3Urls;
+  }
+
   /** @internal */
   public _addComponent(component: NodeComponent): void {
     this.resources.add(component);
     this.allowSecrets();
-    this.instanceProfile.allowObjects("s3:GetObject", this.resources.machine.s3Urls);
+    this.instanceProfile.allowObjects("s3:GetObject", this._s3Urls);
     this.instanceProfile.addPermissions(component.permissions ?? []);
     if (component.connections !== undefined) {
       this.security.add(component.connections);
@@ -214,7 +222,7 @@ export class NodePool extends Construct implements INodes {
   public _refresh(): void {
     this.resources.machine.refresh();
     this.allowSecrets();
-    this.instanceProfile.allowObjects("s3:GetObject", this.resources.machine.s3Urls);
+    this.instanceProfile.allowObjects("s3:GetObject", this._s3Urls);
   }
 
   /** @internal */

@@ -1,0 +1,37 @@
+import { Construct } from "constructs";
+import { ErrorDetails } from "../core/errors";
+import { isUnresolved } from "../machine/unresolved";
+import { MachineSpec } from "../nodes/machine-spec";
+import { NodeGroup } from "../nodes/node-group";
+import { NodePool } from "../nodes/node-pool";
+
+/** Reports machines that install an archive from a different system or processor. Scripts and static programs can still run there. */
+export function platformWarnings(builder: Construct, url: string, build: MachineSpec): ErrorDetails[] {
+  return builder.node.root.node
+    .findAll()
+    .filter((each) => each instanceof NodeGroup || each instanceof NodePool)
+    .filter(({ _s3Urls }) => _s3Urls.includes(url))
+    .flatMap(({ node, _spec }) => differences(build, _spec, node.path));
+}
+
+function differences(build: MachineSpec, machines: MachineSpec, path: string): ErrorDetails[] {
+  const fix = "change it, or add a second ArchiveBuilder for these machines";
+  const found: ErrorDetails[] = [];
+  // The same system can have different mirrors.
+  const [built, needed] = [build, machines].map(({ operatingSystem }) => operatingSystem.toString());
+  if (built !== needed) {
+    found.push({
+      what: `operatingSystem should be ${needed}, or compiled programs can lack libraries on ${path}`,
+      got: built,
+      fix,
+    });
+  }
+  if (build.architecture !== machines.architecture && ![build.instanceType, machines.instanceType].some(isUnresolved)) {
+    found.push({
+      what: `instanceType should have an ${machines.architecture} processor, or compiled programs cannot run on ${path}`,
+      got: build.instanceType,
+      fix,
+    });
+  }
+  return found;
+}
