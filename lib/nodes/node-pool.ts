@@ -184,8 +184,7 @@ export class NodePool extends Construct implements INodes {
   /** @internal */
   public _addComponent(component: NodeComponent): void {
     this.resources.add(component);
-    this.allowSecrets();
-    this.instanceProfile.allowObjects("s3:GetObject", this._s3Urls);
+    this.allowReading();
     this.instanceProfile.addPermissions(component.permissions ?? []);
     if (component.connections !== undefined) {
       this.security.add(component.connections);
@@ -221,8 +220,7 @@ export class NodePool extends Construct implements INodes {
   /** @internal */
   public _refresh(): void {
     this.resources.machine.refresh();
-    this.allowSecrets();
-    this.instanceProfile.allowObjects("s3:GetObject", this._s3Urls);
+    this.allowReading();
   }
 
   /** @internal */
@@ -265,9 +263,10 @@ export class NodePool extends Construct implements INodes {
     return rollout;
   }
 
-  private allowSecrets(): void {
+  private allowReading(): void {
     this.instanceProfile.allowSecrets(this.secrets);
     listSecrets(this, this.resources.machine.secrets, { prefix: this.prefix, size: this.size });
+    this.instanceProfile.allowObjects("s3:GetObject", this._s3Urls);
   }
 
   /** All machines share a role, so it allows the secrets of every possible host name in the pool. */
