@@ -132,7 +132,7 @@ describeWithAws("the command, with the real AWS CLI", (aws) => {
     expect(start).toMatch(/^mesos: checking 15 parameters in account \d{12}, eu-west-1$/);
     expect(lines.sort()).toEqual([
       ...listed.map((name) => `  created ${name}`),
-      expect.stringContaining("all generated parameters exist"),
+      expect.stringMatching(/^mesos: all generated parameters exist for the synthesis of \d/),
     ]);
     expect(await run("create-secrets", "mesos")).toBe(`${start}\n${lines.at(-1)}\n`);
     expect(readdirSync(temporary).filter((name) => name.startsWith("mesos-constructs"))).toEqual([]);
