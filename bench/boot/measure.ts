@@ -33,7 +33,7 @@ export const PROCESSORS = availableParallelism();
 
 /** What this host lacks. */
 export function missing(): string[] {
-  return missingForMachines({ mesosDebs: true });
+  return missingForMachines();
 }
 
 /** Boots both machines by turns, always with blank disks; an error where they do not become the same, which would be another work. */

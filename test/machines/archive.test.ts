@@ -71,127 +71,122 @@ function zooKeeperRelease(layer: string): ZooKeeperPackages {
 
 const MISSING = "libexec/mesos/mesos-fetcher needs libmissing.so.1, which this machine lacks";
 
-describeMachines(
-  "a cluster from archives",
-  () => {
-    let builds: Record<"master" | "first" | "second" | "broken", MesosPackages>;
-    let release: ZooKeeperPackages;
-    let vendor: VendorRepository;
-    let cluster: Cluster;
-    let task: RunningTask;
+describeMachines("a cluster from archives", () => {
+  let builds: Record<"master" | "first" | "second" | "broken", MesosPackages>;
+  let release: ZooKeeperPackages;
+  let vendor: VendorRepository;
+  let cluster: Cluster;
+  let task: RunningTask;
 
-    function stackWith(packages: MesosPackages) {
-      const stack = newStack();
-      const machines = {
-        network: newNetwork(stack),
-        operatingSystem: OperatingSystem.DEBIAN_12,
-        image: MachineImage.ami("ami-1"),
-        size: 1,
-      };
-      const [nodes, agent, broken] = ["Master", "Agent", "Broken"].map((id) => new NodeGroup(stack, id, machines));
-      const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, packages: release, heapSize: Size.mebibytes(128) });
-      const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages: builds.master, cluster: "built * here" });
-      new MesosAgentPool(stack, "Agents", { nodes: agent, masters, packages, attributes: { disk: "ssd", rack: "a" } });
-      new MesosAgentPool(stack, "BrokenAgents", { nodes: broken, masters, packages: builds.broken });
-      return stack;
-    }
+  function stackWith(packages: MesosPackages) {
+    const stack = newStack();
+    const machines = {
+      network: newNetwork(stack),
+      operatingSystem: OperatingSystem.DEBIAN_12,
+      image: MachineImage.ami("ami-1"),
+      size: 1,
+    };
+    const [nodes, agent, broken] = ["Master", "Agent", "Broken"].map((id) => new NodeGroup(stack, id, machines));
+    const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, packages: release, heapSize: Size.mebibytes(128) });
+    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages: builds.master, cluster: "built * here" });
+    new MesosAgentPool(stack, "Agents", { nodes: agent, masters, packages, attributes: { disk: "ssd", rack: "a" } });
+    new MesosAgentPool(stack, "BrokenAgents", { nodes: broken, masters, packages: builds.broken });
+    return stack;
+  }
 
-    function updateAgent(packages: MesosPackages) {
-      const [agent] = cluster.agents;
-      const [config] = [...machineConfigs(stackWith(packages)).values()].filter(({ hostname }) => hostname === agent.hostname);
-      const [volume] = /vol[0-9a-f]{8,}/.exec(agent.userData) as RegExpExecArray;
-      return agent.try(
-        renderScript(config)
-          .replaceAll(MACHINE.privateIp, agent.privateIp)
-          .replace(/vol0{17}/g, volume),
-      );
-    }
+  function updateAgent(packages: MesosPackages) {
+    const [agent] = cluster.agents;
+    const [config] = [...machineConfigs(stackWith(packages)).values()].filter(({ hostname }) => hostname === agent.hostname);
+    const [volume] = /vol[0-9a-f]{8,}/.exec(agent.userData) as RegExpExecArray;
+    return agent.try(
+      renderScript(config)
+        .replaceAll(MACHINE.privateIp, agent.privateIp)
+        .replace(/vol0{17}/g, volume),
+    );
+  }
 
-    beforeAll(async () => {
-      folder = mkdtempSync(join(tmpdir(), "archives-"));
-      const image = await buildPackagesLayer();
-      release = zooKeeperRelease(image);
-      builds = {
-        master: mesosBuild("master", "/opt/mesos"),
-        first: mesosBuild("first", "/usr/local"),
-        second: mesosBuild("second", "/usr/local"),
-        broken: mesosBuild("broken", "/usr/local", { withLibrary: false }),
-      };
-      vendor = await vendorRepository({ more: join(folder, "served") });
-      const bench = await Bench.start(plannedVpc(stackWith(builds.first)), { vendor, image });
-      cluster = new Cluster(bench, { ensemble: ["master-1"], masters: ["master-1"], agents: { "agent-1": {} } });
-      await bench.keepingLogs("archives", async () => {
-        await bench.powerOn();
-        for (const machine of [...cluster.masters, ...cluster.agents]) {
-          expect((await machine.cloudInit()).errors).toEqual([]);
-        }
-        await cluster.formed(180);
-        task = await runningTask(cluster, "survivor");
-      });
+  beforeAll(async () => {
+    folder = mkdtempSync(join(tmpdir(), "archives-"));
+    const image = await buildPackagesLayer();
+    release = zooKeeperRelease(image);
+    builds = {
+      master: mesosBuild("master", "/opt/mesos"),
+      first: mesosBuild("first", "/usr/local"),
+      second: mesosBuild("second", "/usr/local"),
+      broken: mesosBuild("broken", "/usr/local", { withLibrary: false }),
+    };
+    vendor = await vendorRepository({ more: join(folder, "served") });
+    const bench = await Bench.start(plannedVpc(stackWith(builds.first)), { vendor, image });
+    cluster = new Cluster(bench, { ensemble: ["master-1"], masters: ["master-1"], agents: { "agent-1": {} } });
+    await bench.keepingLogs("archives", async () => {
+      await bench.powerOn();
+      for (const machine of [...cluster.masters, ...cluster.agents]) {
+        expect((await machine.cloudInit()).errors).toEqual([]);
+      }
+      await cluster.formed(180);
+      task = await runningTask(cluster, "survivor");
     });
-    afterAll(async () => {
-      await cluster?.bench.stop();
-      rmSync(folder, { recursive: true, force: true });
+  });
+  afterAll(async () => {
+    await cluster?.bench.stop();
+    rmSync(folder, { recursive: true, force: true });
+  });
+
+  const observe = (name: string, body: () => Promise<void>) => test(name, () => cluster.bench.keepingLogs(name, body));
+  const agentProcess = () => cluster.agents[0].run("ps -ww -o pid=,args= $(systemctl show -p MainPID --value mesos-agent)");
+  const agentFlags = async () => (await cluster.get<{ flags: object }>(cluster.agents[0], "/flags"))?.flags;
+  const succeeded = { status: 0, output: expect.stringContaining("restarting mesos-agent") };
+
+  observe("passes the flags to the daemons, and finds the build's libraries", async () => {
+    const [master] = cluster.masters;
+    expect(await cluster.get(master, "/flags")).toMatchObject({
+      flags: { cluster: "built * here", quorum: "1", log_dir: "/var/log/mesos", webui_dir: "/opt/mesos/share/mesos/webui" },
     });
+    expect(await agentFlags()).toMatchObject({ attributes: "disk:ssd;rack:a" });
+    expect(await master.run("env -i /opt/mesos/libexec/mesos/mesos-fetcher /opt")).toBe("mesos\nzookeeper\n");
+  });
 
-    const observe = (name: string, body: () => Promise<void>) => test(name, () => cluster.bench.keepingLogs(name, body));
-    const agentProcess = () => cluster.agents[0].run("ps -ww -o pid=,args= $(systemctl show -p MainPID --value mesos-agent)");
-    const agentFlags = async () => (await cluster.get<{ flags: object }>(cluster.agents[0], "/flags"))?.flags;
-    const succeeded = { status: 0, output: expect.stringContaining("restarting mesos-agent") };
+  observe("stops a boot and names the missing library", async () => {
+    const broken = cluster.bench.machine("broken-1");
+    expect(await broken.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).toContain(
+      `stopped while checking the archive in /usr/local: ${MISSING}`,
+    );
+    expect((await broken.services())["mesos-agent"]).toMatchObject({ enabled: "masked", active: "inactive" });
+  });
 
-    observe("passes the flags to the daemons, and finds the build's libraries", async () => {
-      const [master] = cluster.masters;
-      expect(await cluster.get(master, "/flags")).toMatchObject({
-        flags: { cluster: "built * here", quorum: "1", log_dir: "/var/log/mesos", webui_dir: "/opt/mesos/share/mesos/webui" },
-      });
-      expect(await agentFlags()).toMatchObject({ attributes: "disk:ssd;rack:a" });
-      expect(await master.run("env -i /opt/mesos/libexec/mesos/mesos-fetcher /opt")).toBe("mesos\nzookeeper\n");
-    });
+  observe("keeps the installed build if a new one lacks a library", async () => {
+    await cluster.agents[0].run("touch /usr/local/lib/foreign.build");
+    const before = await agentProcess();
+    expect(await updateAgent(builds.broken)).toMatchObject({ status: 1, output: expect.stringContaining(MISSING) });
+    expect(await agentProcess()).toBe(before);
+    expect(await cluster.agents[0].run("cd /usr; echo local*/lib/*.build")).toBe(
+      "local/lib/first.build local/lib/foreign.build\n",
+    );
+  });
 
-    observe("stops a boot and names the missing library", async () => {
-      const broken = cluster.bench.machine("broken-1");
-      expect(await broken.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).toContain(
-        `stopped while checking the archive in /usr/local: ${MISSING}`,
-      );
-      expect((await broken.services())["mesos-agent"]).toMatchObject({ enabled: "masked", active: "inactive" });
-    });
+  observe("replaces a build in place, and keeps tasks and other files in the prefix", async () => {
+    expect(await updateAgent(builds.second)).toMatchObject(succeeded);
+    expect(await cluster.agents[0].run("cd /usr/local/lib; echo *.build")).toBe("foreign.build second.build\n");
+    await task.stillRuns();
+    expect((await updateAgent(builds.second)).output).toContain("nothing to change");
+  });
 
-    observe("keeps the installed build if a new one lacks a library", async () => {
-      await cluster.agents[0].run("touch /usr/local/lib/foreign.build");
-      const before = await agentProcess();
-      expect(await updateAgent(builds.broken)).toMatchObject({ status: 1, output: expect.stringContaining(MISSING) });
-      expect(await agentProcess()).toBe(before);
-      expect(await cluster.agents[0].run("cd /usr; echo local*/lib/*.build")).toBe(
-        "local/lib/first.build local/lib/foreign.build\n",
-      );
-    });
-
-    observe("replaces a build in place, and keeps tasks and other files in the prefix", async () => {
-      expect(await updateAgent(builds.second)).toMatchObject(succeeded);
-      expect(await cluster.agents[0].run("cd /usr/local/lib; echo *.build")).toBe("foreign.build second.build\n");
-      await task.stillRuns();
-      expect((await updateAgent(builds.second)).output).toContain("nothing to change");
-    });
-
-    observe("changes to packages and back with the same flags, and keeps tasks", async () => {
-      const flags = await agentFlags();
-      await cluster.agents[0]
-        .run(`mkdir -p /run/systemd/system/mesos-agent.service.d; cd /run/systemd/system/mesos-agent.service.d
+  observe("changes to packages and back with the same flags, and keeps tasks", async () => {
+    const flags = await agentFlags();
+    await cluster.agents[0].run(`mkdir -p /run/systemd/system/mesos-agent.service.d; cd /run/systemd/system/mesos-agent.service.d
         printf '[Service]\\nExecStartPre=/bin/sh -c "ldconfig -p > /run/libraries-at-start"' > libraries.conf`);
-      expect(await updateAgent(MesosPackages.clusterd({ repository: mirror(vendor) }))).toMatchObject(succeeded);
-      expect(await agentProcess()).toContain(" /usr/bin/mesos-agent ");
-      // The package's daemon must not load the build's libraries, which have the same names.
-      expect(await cluster.agents[0].run("sed -n /libmissing/p /run/libraries-at-start")).toBe("");
-      // The order of attributes is undefined with clusterd's start script.
-      expect(await agentFlags()).toEqual({
-        ...flags,
-        launcher_dir: "/usr/libexec/mesos",
-        attributes: expect.stringMatching(/^(disk:ssd;rack:a|rack:a;disk:ssd)$/),
-      });
-      expect(await updateAgent(builds.second)).toMatchObject(succeeded);
-      expect(await agentProcess()).toContain(" /usr/local/sbin/mesos-agent ");
-      await task.stillRuns();
+    expect(await updateAgent(MesosPackages.clusterd({ repository: mirror(vendor) }))).toMatchObject(succeeded);
+    expect(await agentProcess()).toContain(" /usr/bin/mesos-agent ");
+    // The package's daemon must not load the build's libraries, which have the same names.
+    expect(await cluster.agents[0].run("sed -n /libmissing/p /run/libraries-at-start")).toBe("");
+    // The order of attributes is undefined with clusterd's start script.
+    expect(await agentFlags()).toEqual({
+      ...flags,
+      launcher_dir: "/usr/libexec/mesos",
+      attributes: expect.stringMatching(/^(disk:ssd;rack:a|rack:a;disk:ssd)$/),
     });
-  },
-  { mesosDebs: true },
-);
+    expect(await updateAgent(builds.second)).toMatchObject(succeeded);
+    expect(await agentProcess()).toContain(" /usr/local/sbin/mesos-agent ");
+    await task.stillRuns();
+  });
+});

@@ -3,17 +3,13 @@ import { join } from "path";
 import { buildBase, buildPackagesLayer, describeMachines } from "../support/machine";
 
 // Other suites build what is missing. This one runs before them, so that they do not all wait for it.
-describeMachines(
-  "the root file system that machines boot from",
-  () => {
-    test("is built", async () => {
-      const base = await buildBase();
-      expect(["usr/bin/cloud-init", "usr/lib/systemd/systemd"].filter((path) => !existsSync(join(base, path)))).toEqual([]);
-    });
+describeMachines("the root file system that machines boot from", () => {
+  test("is built", async () => {
+    const base = await buildBase();
+    expect(["usr/bin/cloud-init", "usr/lib/systemd/systemd"].filter((path) => !existsSync(join(base, path)))).toEqual([]);
+  });
 
-    test("gets a layer with the packages that most machines need", async () => {
-      expect(existsSync(join(await buildPackagesLayer(), "usr/share/java/zookeeper.jar"))).toBe(true);
-    });
-  },
-  { mesosDebs: true },
-);
+  test("gets a layer with the packages that most machines need", async () => {
+    expect(existsSync(join(await buildPackagesLayer(), "usr/share/java/zookeeper.jar"))).toBe(true);
+  });
+});

@@ -67,9 +67,7 @@ function closedStack(vendor: VendorRepository, files: ReturnType<typeof download
   return stack;
 }
 
-describeUnless(missingFakeAws, "with secrets in AWS", () =>
-  describeMachines("a new closed cluster", describeCluster, { mesosDebs: true }),
-);
+describeUnless(missingFakeAws, "with secrets in AWS", () => describeMachines("a new closed cluster", describeCluster));
 
 function describeCluster(): void {
   const stubs = new StubServices();

@@ -63,7 +63,7 @@ Tls.connect = downgrading
 END
 done`;
 
-describeWithTerraform("with Terraform", () => describeMachines("a running cluster", describeCluster, { mesosDebs: true }));
+describeWithTerraform("with Terraform", () => describeMachines("a running cluster", describeCluster));
 
 function describeCluster(): void {
   const folder = mkdtempSync(join(tmpdir(), "closing-"));

@@ -215,5 +215,5 @@ describeMachines(
       await task.finish();
     });
   },
-  { mesosDebs: true, terraform: true },
+  { terraform: true },
 );

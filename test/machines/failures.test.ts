@@ -113,65 +113,61 @@ async function daemons(machine: Machine): Promise<string[]> {
   return [...masked, ...(await machine.listeningPorts()).map(String)];
 }
 
-describeMachines(
-  "a machine whose first boot fails",
-  () => {
-    // They mostly wait.
-    test.concurrent.each(Object.entries(MISTAKES))(
-      "starts no services and prints the reason on one line: %s",
-      async (name, mistake) => {
-        const vendor = await vendorRepository({ format: mistake.format, expired: mistake.expired });
-        const { format, rootSizeMiB, userData: changed = (text: string) => text } = mistake;
-        const vpc = plannedVpc(cluster(vendor, mistake));
-        const machines = vpc.machines.map((machine) => ({ ...machine, userData: changed(machine.userData) }));
-        const bench = await Bench.start({ ...vpc, machines }, { vendor, format, rootSizeMiB });
-        try {
-          await bench.keepingLogs(name, async () => {
-            const [node] = bench.machines;
-            await bench.powerOn();
-            await node.cloudInitEnded();
-            const lines = (await node.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).trim();
-            expect(lines).toMatch(mistake.line);
-            expect(lines.split("\n")).toHaveLength(1);
-            expect(await daemons(node)).toEqual(["zookeeper", "mesos-master", "mesos-slave"]);
-            if (mistake.reboots) {
-              // Nor does a later boot start what is half configured.
-              await node.reboot();
-              await node.settled();
-              expect(await daemons(node)).toEqual(["zookeeper", "mesos-master", "mesos-slave"]);
-            }
-          });
-        } finally {
-          await bench.stop();
-        }
-      },
-    );
-
-    test("names a service whose program cannot run, and prints the reason", async () => {
-      const unit = (command: string) =>
-        `[Service]\nExecStart=${command}\nRestart=always\nRestartSec=5\n[Install]\nWantedBy=multi-user.target\n`;
-      const machine = machineOf(OperatingSystem.DEBIAN_12, {
-        units: [
-          { name: "broken.service", content: unit("/bin/sh -c 'exec no-such-program'") },
-          { name: "fine.service", content: unit("/bin/sleep infinity") },
-        ],
-        services: ["broken", "fine"].map((name) => ({ name, state: "started" })),
-      });
-      const bench = await Bench.start(openVpc([{ hostname: "zk-1", userData: renderCloudConfig(machine) }]));
+describeMachines("a machine whose first boot fails", () => {
+  // They mostly wait.
+  test.concurrent.each(Object.entries(MISTAKES))(
+    "starts no services and prints the reason on one line: %s",
+    async (name, mistake) => {
+      const vendor = await vendorRepository({ format: mistake.format, expired: mistake.expired });
+      const { format, rootSizeMiB, userData: changed = (text: string) => text } = mistake;
+      const vpc = plannedVpc(cluster(vendor, mistake));
+      const machines = vpc.machines.map((machine) => ({ ...machine, userData: changed(machine.userData) }));
+      const bench = await Bench.start({ ...vpc, machines }, { vendor, format, rootSizeMiB });
       try {
-        await bench.keepingLogs("a service that cannot start", async () => {
+        await bench.keepingLogs(name, async () => {
           const [node] = bench.machines;
           await bench.powerOn();
           await node.cloudInitEnded();
-          const lines = await node.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:");
-          expect(lines.trim()).toMatch(/^mesos-constructs: broken\.service cannot start: .*no-such-program.*not found$/);
-          expect((await node.services()).fine.active).toBe("active");
-          expect(await node.run("cloud-init status || true")).toContain("error");
+          const lines = (await node.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).trim();
+          expect(lines).toMatch(mistake.line);
+          expect(lines.split("\n")).toHaveLength(1);
+          expect(await daemons(node)).toEqual(["zookeeper", "mesos-master", "mesos-slave"]);
+          if (mistake.reboots) {
+            // Nor does a later boot start what is half configured.
+            await node.reboot();
+            await node.settled();
+            expect(await daemons(node)).toEqual(["zookeeper", "mesos-master", "mesos-slave"]);
+          }
         });
       } finally {
         await bench.stop();
       }
+    },
+  );
+
+  test("names a service whose program cannot run, and prints the reason", async () => {
+    const unit = (command: string) =>
+      `[Service]\nExecStart=${command}\nRestart=always\nRestartSec=5\n[Install]\nWantedBy=multi-user.target\n`;
+    const machine = machineOf(OperatingSystem.DEBIAN_12, {
+      units: [
+        { name: "broken.service", content: unit("/bin/sh -c 'exec no-such-program'") },
+        { name: "fine.service", content: unit("/bin/sleep infinity") },
+      ],
+      services: ["broken", "fine"].map((name) => ({ name, state: "started" })),
     });
-  },
-  { mesosDebs: true },
-);
+    const bench = await Bench.start(openVpc([{ hostname: "zk-1", userData: renderCloudConfig(machine) }]));
+    try {
+      await bench.keepingLogs("a service that cannot start", async () => {
+        const [node] = bench.machines;
+        await bench.powerOn();
+        await node.cloudInitEnded();
+        const lines = await node.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:");
+        expect(lines.trim()).toMatch(/^mesos-constructs: broken\.service cannot start: .*no-such-program.*not found$/);
+        expect((await node.services()).fine.active).toBe("active");
+        expect(await node.run("cloud-init status || true")).toContain("error");
+      });
+    } finally {
+      await bench.stop();
+    }
+  });
+});

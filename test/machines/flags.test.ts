@@ -181,5 +181,5 @@ function describeLayout(name: string, target: Layout): void {
 }
 
 describe.each(Object.entries(LAYOUTS))("started with all flags of %s", (name, target) => {
-  describeMachines("as planned", () => describeLayout(name, target), { mesosDebs: true });
+  describeMachines("as planned", () => describeLayout(name, target));
 });

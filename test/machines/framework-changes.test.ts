@@ -63,7 +63,7 @@ const clusterStack =
   };
 
 describeWithTerraform("with Terraform", () =>
-  describeMachines("a framework on the machines of running masters", describeChanges, { mesosDebs: true }),
+  describeMachines("a framework on the machines of running masters", describeChanges),
 );
 
 function describeChanges(): void {

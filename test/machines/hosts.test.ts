@@ -348,5 +348,5 @@ describeMachines(
       expect(await Promise.all(cluster.masters.map((master) => master.run(servers)))).toEqual(["3\n", "3\n", "3\n"]);
     });
   },
-  { mesosDebs: true, terraform: true },
+  { terraform: true },
 );

@@ -118,119 +118,105 @@ async function formedCluster(name: string, layout: Layout): Promise<Cluster> {
   return formed;
 }
 
-describeMachines(
-  "a synthesized machine",
-  () => {
-    const clusters = new Map<string, Cluster>();
-    beforeAll(async () => {
-      const started = Object.entries(LAYOUTS).map(async ([name, layout]) =>
-        clusters.set(name, await formedCluster(name, layout)),
-      );
-      // All of them, so that none still boots when the tests end.
-      const ended = await Promise.allSettled(started);
-      const failed = ended.find((result) => result.status === "rejected");
-      if (failed !== undefined) {
-        throw failed.reason;
+describeMachines("a synthesized machine", () => {
+  const clusters = new Map<string, Cluster>();
+  beforeAll(async () => {
+    const started = Object.entries(LAYOUTS).map(async ([name, layout]) => clusters.set(name, await formedCluster(name, layout)));
+    // All of them, so that none still boots when the tests end.
+    const ended = await Promise.allSettled(started);
+    const failed = ended.find((result) => result.status === "rejected");
+    if (failed !== undefined) {
+      throw failed.reason;
+    }
+  });
+  afterAll(() => Promise.all([...clusters.values()].map(({ bench }) => bench.stop())));
+
+  describe.each(Object.entries(LAYOUTS))("%s", (name, layout) => {
+    const formed = () => clusters.get(name) as Cluster;
+    const observe = (what: string, body: () => Promise<void>) =>
+      test(what, () => formed().bench.keepingLogs(`${name} ${what}`, body));
+
+    observe("has its files and services as planned, without an error", async () => {
+      for (const machine of formed().bench.machines) {
+        expect((await machine.cloudInit()).errors).toEqual([]);
+        await expectFilesAsPlanned(machine);
+        const planned = SynthesizedMachine.fromUserData(machine.userData, machine.privateIp);
+        expect(await machine.services()).toMatchObject(plannedServices(planned));
       }
     });
-    afterAll(() => Promise.all([...clusters.values()].map(({ bench }) => bench.stop())));
 
-    describe.each(Object.entries(LAYOUTS))("%s", (name, layout) => {
-      const formed = () => clusters.get(name) as Cluster;
-      const observe = (what: string, body: () => Promise<void>) =>
-        test(what, () => formed().bench.keepingLogs(`${name} ${what}`, body));
-
-      observe("has its files and services as planned, without an error", async () => {
-        for (const machine of formed().bench.machines) {
-          expect((await machine.cloudInit()).errors).toEqual([]);
-          await expectFilesAsPlanned(machine);
-          const planned = SynthesizedMachine.fromUserData(machine.userData, machine.privateIp);
-          expect(await machine.services()).toMatchObject(plannedServices(planned));
-        }
+    observe("is a member of an ensemble and a master", async () => {
+      const [node] = formed().ensemble;
+      expect((await formed().get<{ flags: object }>(node, "/flags"))?.flags).toMatchObject({
+        cluster: "booted",
+        hostname: "node-1.mesos.example.internal",
+        ip: node.privateIp,
+        quorum: "1",
+        work_dir: "/var/lib/mesos",
+        log_dir: "/var/log/mesos",
+        zk: "zk://node-1.mesos.example.internal:2181/mesos",
       });
+      // Neither the admin server's port nor one of JMX: only what was asked for.
+      expect(await node.listeningPorts()).toEqual([2181, 5050, ...(layout.agentHost === "node-1" ? [5051] : [])]);
+      expect(await node.run("stat -c %U /proc/$(systemctl show -p MainPID --value zookeeper)")).toBe("zookeeper\n");
+      expect(
+        await node.run("cd /var/lib; cat zookeeper/myid; stat -c '%a %U' zookeeper; findmnt -no FSTYPE zookeeper; ls mesos"),
+      ).toMatch(/^71\n750 zookeeper\next4\n(.*\n)*replicated_log/);
+      expect(await node.run("ls /var/log/zookeeper")).toContain("zookeeper.log");
+    });
 
-      observe("is a member of an ensemble and a master", async () => {
-        const [node] = formed().ensemble;
-        expect((await formed().get<{ flags: object }>(node, "/flags"))?.flags).toMatchObject({
-          cluster: "booted",
-          hostname: "node-1.mesos.example.internal",
-          ip: node.privateIp,
-          quorum: "1",
-          work_dir: "/var/lib/mesos",
-          log_dir: "/var/log/mesos",
-          zk: "zk://node-1.mesos.example.internal:2181/mesos",
-        });
-        // Neither the admin server's port nor one of JMX: only what was asked for.
-        expect(await node.listeningPorts()).toEqual([2181, 5050, ...(layout.agentHost === "node-1" ? [5051] : [])]);
-        expect(await node.run("stat -c %U /proc/$(systemctl show -p MainPID --value zookeeper)")).toBe("zookeeper\n");
-        expect(
-          await node.run("cd /var/lib; cat zookeeper/myid; stat -c '%a %U' zookeeper; findmnt -no FSTYPE zookeeper; ls mesos"),
-        ).toMatch(/^71\n750 zookeeper\next4\n(.*\n)*replicated_log/);
-        expect(await node.run("ls /var/log/zookeeper")).toContain("zookeeper.log");
+    observe("is an agent", async () => {
+      const [agent] = formed().agents;
+      expect((await formed().get<{ flags: object }>(agent, "/flags", 5051))?.flags).toMatchObject({
+        attributes: "disk:ssd",
+        isolation: "cgroups/cpu,cgroups/mem",
+        // A master on the same machine has the usual directory.
+        work_dir: layout.agentHost === "node-1" ? "/var/lib/mesos-agent" : "/var/lib/mesos",
       });
-
-      observe("is an agent", async () => {
-        const [agent] = formed().agents;
-        expect((await formed().get<{ flags: object }>(agent, "/flags", 5051))?.flags).toMatchObject({
-          attributes: "disk:ssd",
-          isolation: "cgroups/cpu,cgroups/mem",
-          // A master on the same machine has the usual directory.
-          work_dir: layout.agentHost === "node-1" ? "/var/lib/mesos-agent" : "/var/lib/mesos",
-        });
-        expect((await agent.services())[layout.agentService].active).toBe("active");
-      });
+      expect((await agent.services())[layout.agentService].active).toBe("active");
     });
-  },
-  { mesosDebs: true },
-);
+  });
+});
 
-describeMachines(
-  "an agent on a kernel that cannot limit its tasks",
-  () => {
-    test("does not start", async () => {
-      const layout: Layout = { ...LAYOUTS["clusterd's packages on Debian 12"], agentHost: "agent-1" };
-      const vendor = await vendorRepository(layout.vendor);
-      const vpc = plannedVpc(cluster(layout, vendor));
-      const machines = vpc.machines.filter(({ hostname }) => hostname === "agent-1");
-      // The bench's cgroup v2 has no controllers.
-      const bench = await Bench.start({ ...vpc, machines }, { vendor, cgroupVersion: 2 });
-      try {
-        await bench.powerOn();
-        const [agent] = bench.machines;
-        expect((await agent.cloudInit()).errors).toEqual([]);
-        await agent.settled();
-        const services = await agent.services();
-        expect(services).toMatchObject({ "mesos-cgroups": { active: "failed" }, "mesos-agent": { active: "inactive" } });
-      } finally {
-        await bench.stop();
-      }
-    });
-  },
-  { mesosDebs: true },
-);
+describeMachines("an agent on a kernel that cannot limit its tasks", () => {
+  test("does not start", async () => {
+    const layout: Layout = { ...LAYOUTS["clusterd's packages on Debian 12"], agentHost: "agent-1" };
+    const vendor = await vendorRepository(layout.vendor);
+    const vpc = plannedVpc(cluster(layout, vendor));
+    const machines = vpc.machines.filter(({ hostname }) => hostname === "agent-1");
+    // The bench's cgroup v2 has no controllers.
+    const bench = await Bench.start({ ...vpc, machines }, { vendor, cgroupVersion: 2 });
+    try {
+      await bench.powerOn();
+      const [agent] = bench.machines;
+      expect((await agent.cloudInit()).errors).toEqual([]);
+      await agent.settled();
+      const services = await agent.services();
+      expect(services).toMatchObject({ "mesos-cgroups": { active: "failed" }, "mesos-agent": { active: "inactive" } });
+    } finally {
+      await bench.stop();
+    }
+  });
+});
 
-describeMachines(
-  "the Mesos packages without the library",
-  () => {
-    test("install ZooKeeper and start an agent, which the library prevents", async () => {
-      const vendor = await vendorRepository({ startOnInstall: true });
-      const source = "deb [signed-by=/etc/apt/keyrings/mesos.asc] http://packages.example.com/vendor ./\n";
-      const write_files = [
-        { path: "/etc/apt/keyrings/mesos.asc", content: vendor.publicKey },
-        { path: "/etc/apt/sources.list.d/mesos.list", content: source },
-      ];
-      const userData = `#cloud-config\n${JSON.stringify({ packages: ["mesos"], write_files })}\n`;
-      const bench = await Bench.start(openVpc([{ hostname: "bare", userData }]), { vendor });
-      try {
-        await bench.powerOn();
-        const bare = bench.machine("bare");
-        expect((await bare.cloudInit()).errors).toEqual([]);
-        expect(await bare.run("dpkg-query -W -f '${Package}' zookeeperd")).toBe("zookeeperd");
-        expect((await bare.services())["mesos-slave"].active).not.toBe("inactive");
-      } finally {
-        await bench.stop();
-      }
-    });
-  },
-  { mesosDebs: true },
-);
+describeMachines("the Mesos packages without the library", () => {
+  test("install ZooKeeper and start an agent, which the library prevents", async () => {
+    const vendor = await vendorRepository({ startOnInstall: true });
+    const source = "deb [signed-by=/etc/apt/keyrings/mesos.asc] http://packages.example.com/vendor ./\n";
+    const write_files = [
+      { path: "/etc/apt/keyrings/mesos.asc", content: vendor.publicKey },
+      { path: "/etc/apt/sources.list.d/mesos.list", content: source },
+    ];
+    const userData = `#cloud-config\n${JSON.stringify({ packages: ["mesos"], write_files })}\n`;
+    const bench = await Bench.start(openVpc([{ hostname: "bare", userData }]), { vendor });
+    try {
+      await bench.powerOn();
+      const bare = bench.machine("bare");
+      expect((await bare.cloudInit()).errors).toEqual([]);
+      expect(await bare.run("dpkg-query -W -f '${Package}' zookeeperd")).toBe("zookeeperd");
+      expect((await bare.services())["mesos-slave"].active).not.toBe("inactive");
+    } finally {
+      await bench.stop();
+    }
+  });
+});

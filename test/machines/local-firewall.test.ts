@@ -48,9 +48,7 @@ function newCluster(vendor: VendorRepository, isEnforced: boolean) {
   return stack;
 }
 
-describeUnless(missingFakeAws, "with a metadata service", () =>
-  describeMachines("the local firewall", describeFirewall, { mesosDebs: true }),
-);
+describeUnless(missingFakeAws, "with a metadata service", () => describeMachines("the local firewall", describeFirewall));
 
 function describeFirewall(): void {
   let vendor: VendorRepository;

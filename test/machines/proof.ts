@@ -28,7 +28,7 @@ export type Observe = (name: string, body: (formed: Formed) => Promise<void>) =>
  * @param more tests of the same cluster
  */
 export function provesCluster(topology: Topology, more: (topology: Topology, observe: Observe) => void = () => undefined): void {
-  describeMachines(topology.name, () => more(topology, describeCluster(topology)), { mesosDebs: true });
+  describeMachines(topology.name, () => more(topology, describeCluster(topology)));
 }
 
 function describeCluster(topology: Topology): Observe {

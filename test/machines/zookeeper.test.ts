@@ -76,83 +76,78 @@ interface Seen {
   readonly answers: Record<string, string>;
 }
 
-describeMachines(
-  "a cluster with passwords in ZooKeeper",
-  () => {
-    let bench: Bench;
-    let cluster: Cluster;
-    let node: Machine;
+describeMachines("a cluster with passwords in ZooKeeper", () => {
+  let bench: Bench;
+  let cluster: Cluster;
+  let node: Machine;
 
-    beforeAll(async () => {
-      const vendor = await vendorRepository();
-      bench = await Bench.start(plannedVpc(stack(vendor)), { vendor, image: await buildPackagesLayer() });
-      const nodes = ["node-1", "node-2", "node-3"];
-      cluster = new Cluster(bench, { ensemble: nodes, masters: nodes, agents: { "agents-0001": {} } });
-      node = bench.machine("node-1");
-      await bench.powerOn();
-      await bench.keepingLogs("a cluster with passwords in ZooKeeper forms", () => cluster.formed(600));
+  beforeAll(async () => {
+    const vendor = await vendorRepository();
+    bench = await Bench.start(plannedVpc(stack(vendor)), { vendor, image: await buildPackagesLayer() });
+    const nodes = ["node-1", "node-2", "node-3"];
+    cluster = new Cluster(bench, { ensemble: nodes, masters: nodes, agents: { "agents-0001": {} } });
+    node = bench.machine("node-1");
+    await bench.powerOn();
+    await bench.keepingLogs("a cluster with passwords in ZooKeeper forms", () => cluster.formed(600));
+  });
+  afterAll(() => bench?.stop());
+
+  const observe = (name: string, look: () => Promise<void>) => test(name, () => bench.keepingLogs(name, look));
+  const seen = async (login: string, ...acts: string[]) => JSON.parse(await node.run(client(login, acts))) as Seen;
+
+  observe("lets all clients read the masters' znodes, and only masters change them", async () => {
+    const all = ["create", "set", "chmod", "delete"];
+    const refused = Object.fromEntries(all.map((act) => [act, "NoAuthError"]));
+    // The path itself, the replicas of the log and the candidates, of whom the last may still be on its way, or twice for a while.
+    const { acls, leader, answers } = await eventually(120, async () => {
+      const found = await seen("mesos:wrong", ...all);
+      expect(Object.keys(found.acls).length).toBe(8);
+      return found;
     });
-    afterAll(() => bench?.stop());
+    expect(answers).toEqual(refused);
+    expect((await seen(`other:${MESOS}`, ...all)).answers).toEqual(refused);
+    for (const acl of Object.values(acls)) {
+      expect(acl).toEqual([
+        ["digest", "mesos", 31],
+        ["world", "anyone", 1],
+      ]);
+    }
+    expect((await cluster.leadingMaster())?.hostname).toBe(leader.split(".")[0]);
+    expect((await seen(`mesos:${MESOS}`, "set", "chmod")).answers).toEqual({ set: "allowed", chmod: "allowed" });
+  });
 
-    const observe = (name: string, look: () => Promise<void>) => test(name, () => bench.keepingLogs(name, look));
-    const seen = async (login: string, ...acts: string[]) => JSON.parse(await node.run(client(login, acts))) as Seen;
+  observe("lets only their owners read passwords", async () => {
+    for (const machine of [node, bench.machine("agents-0001")]) {
+      const [daemon, flag] = machine === node ? ["mesos-master", "zk"] : ["mesos-agent", "master"];
+      expect(await machine.run("stat -c '%a %U' /etc/mesos/zk")).toBe("400 root\n");
+      const places = "cat /proc/[0-9]*/cmdline; journalctl --no-pager; cat /var/log/mesos/* /var/log/zookeeper/* /var/log/syslog";
+      const text = await machine.run(`{ ${places}; } 2> /dev/null | tr '\\0' ' '`);
+      expect(text).toContain(daemon);
+      expect([QUORUM, MESOS].filter((password) => text.includes(password))).toEqual([]);
+      const { flags = {} } = (await cluster.get<{ flags?: Record<string, string> }>(machine, "/flags")) ?? {};
+      expect(flags[flag]).toMatch(/^(file:\/\/)?\/etc\/mesos\/zk$/);
+      expect(Object.values(flags).filter((value) => value.includes(MESOS))).toEqual([]);
+    }
+    expect(await node.run("stat -c '%a %U' /etc/zookeeper/conf/jaas.conf")).toBe("400 zookeeper\n");
+  });
 
-    observe("lets all clients read the masters' znodes, and only masters change them", async () => {
-      const all = ["create", "set", "chmod", "delete"];
-      const refused = Object.fromEntries(all.map((act) => [act, "NoAuthError"]));
-      // The path itself, the replicas of the log and the candidates, of whom the last may still be on its way, or twice for a while.
-      const { acls, leader, answers } = await eventually(120, async () => {
-        const found = await seen("mesos:wrong", ...all);
-        expect(Object.keys(found.acls).length).toBe(8);
-        return found;
-      });
-      expect(answers).toEqual(refused);
-      expect((await seen(`other:${MESOS}`, ...all)).answers).toEqual(refused);
-      for (const acl of Object.values(acls)) {
-        expect(acl).toEqual([
-          ["digest", "mesos", 31],
-          ["world", "anyone", 1],
-        ]);
-      }
-      expect((await cluster.leadingMaster())?.hostname).toBe(leader.split(".")[0]);
-      expect((await seen(`mesos:${MESOS}`, "set", "chmod")).answers).toEqual({ set: "allowed", chmod: "allowed" });
-    });
-
-    observe("lets only their owners read passwords", async () => {
-      for (const machine of [node, bench.machine("agents-0001")]) {
-        const [daemon, flag] = machine === node ? ["mesos-master", "zk"] : ["mesos-agent", "master"];
-        expect(await machine.run("stat -c '%a %U' /etc/mesos/zk")).toBe("400 root\n");
-        const places =
-          "cat /proc/[0-9]*/cmdline; journalctl --no-pager; cat /var/log/mesos/* /var/log/zookeeper/* /var/log/syslog";
-        const text = await machine.run(`{ ${places}; } 2> /dev/null | tr '\\0' ' '`);
-        expect(text).toContain(daemon);
-        expect([QUORUM, MESOS].filter((password) => text.includes(password))).toEqual([]);
-        const { flags = {} } = (await cluster.get<{ flags?: Record<string, string> }>(machine, "/flags")) ?? {};
-        expect(flags[flag]).toMatch(/^(file:\/\/)?\/etc\/mesos\/zk$/);
-        expect(Object.values(flags).filter((value) => value.includes(MESOS))).toEqual([]);
-      }
-      expect(await node.run("stat -c '%a %U' /etc/zookeeper/conf/jaas.conf")).toBe("400 zookeeper\n");
-    });
-
-    observe("rejects a member until it has the correct password", async () => {
-      const follower = (await cluster.memberThatIs("follower")) as Machine;
-      const file = "/etc/zookeeper/conf/jaas.conf";
-      await follower.run(`cp -p ${file} /root && sed -i "s/um\\"/UM\\"/" ${file} && ! cmp -s ${file} /root/jaas.conf`);
-      const others = cluster.ensemble.filter((member) => member !== follower);
-      const refusals = async () => {
-        const count = "cat /var/log/zookeeper/zookeeper.log | grep -c 'Failed to authenticate using SASL' || true";
-        const counts = await Promise.all(others.map((member) => member.run(count)));
-        return counts.reduce((sum, each) => sum + Number(each), 0);
-      };
-      await follower.run("systemctl stop zookeeper");
-      const before = await refusals();
-      await follower.run("systemctl start zookeeper");
-      // It has tried more than once.
-      await eventually(300, async () => expect(await refusals()).toBeGreaterThan(before + 2));
-      expect(await cluster.mode(follower)).toBeUndefined();
-      await follower.run(`cp -p /root/jaas.conf ${file}; systemctl restart zookeeper`);
-      await eventually(300, async () => expect(await cluster.mode(follower)).toBe("follower"));
-    });
-  },
-  { mesosDebs: true },
-);
+  observe("rejects a member until it has the correct password", async () => {
+    const follower = (await cluster.memberThatIs("follower")) as Machine;
+    const file = "/etc/zookeeper/conf/jaas.conf";
+    await follower.run(`cp -p ${file} /root && sed -i "s/um\\"/UM\\"/" ${file} && ! cmp -s ${file} /root/jaas.conf`);
+    const others = cluster.ensemble.filter((member) => member !== follower);
+    const refusals = async () => {
+      const count = "cat /var/log/zookeeper/zookeeper.log | grep -c 'Failed to authenticate using SASL' || true";
+      const counts = await Promise.all(others.map((member) => member.run(count)));
+      return counts.reduce((sum, each) => sum + Number(each), 0);
+    };
+    await follower.run("systemctl stop zookeeper");
+    const before = await refusals();
+    await follower.run("systemctl start zookeeper");
+    // It has tried more than once.
+    await eventually(300, async () => expect(await refusals()).toBeGreaterThan(before + 2));
+    expect(await cluster.mode(follower)).toBeUndefined();
+    await follower.run(`cp -p /root/jaas.conf ${file}; systemctl restart zookeeper`);
+    await eventually(300, async () => expect(await cluster.mode(follower)).toBe("follower"));
+  });
+});

@@ -12,7 +12,7 @@ const CACHE = resolve(__dirname, "../../../.work/machine");
 export type PackageFormat = "apt" | "yum";
 
 const ZOOKEEPER = ["default-jre-headless", "libzookeeper-java", "liblog4j1.2-java", "libslf4j-java"];
-const MESOS = ["libsasl2-modules", "libunwind8", "libsvn1", "libcurl3-nss", ...dependencies()];
+const MESOS = ["libsasl2-modules", "libunwind8", "libsvn1", "libcurl3-nss"];
 const MACHINE = [
   "cloud-init",
   "systemd-sysv",
@@ -31,11 +31,11 @@ const SERVICES = ["dnsmasq", "fontconfig", "nftables", "nginx", "openjdk-17-jre-
 /** What Debian has for a machine that installs with yum. */
 const YUM = ["dnf", "rpm", "createrepo-c", "gnupg"];
 
-/** What the packages of Mesos depend on, each time the first of alternatives. */
-function dependencies(): string[] {
+/** The dependencies of the released Mesos packages and of those under test. Of alternatives, it takes the first. */
+function mesosDependencies(): string[] {
   const lists = mesosDebFiles().map((file) => execFileSync("dpkg-deb", ["--field", file, "Depends"], { encoding: "utf8" }));
   const names = lists.flatMap((list) => list.split(",").map((item) => item.trim().split(/[\s(|:]/)[0]));
-  return [...new Set(names)].filter(Boolean).sort();
+  return [...new Set([...MESOS, ...names])].filter(Boolean).sort();
 }
 
 /** The root file system that machines boot from, as overlayfs takes it: a folder, or several with a colon between them. */
@@ -45,7 +45,10 @@ export async function buildBase(format: PackageFormat = "apt"): Promise<string> 
 
 /** It is built from this machine's own apt sources at the first call, with the archive that machines install from. */
 function buildDebian(): Promise<string> {
-  const env = { PACKAGES: MACHINE.join(" "), ARCHIVE: [...ZOOKEEPER, ...MESOS, ...SERVICES, ...YUM, "nodejs"].join(" ") };
+  const env = {
+    PACKAGES: MACHINE.join(" "),
+    ARCHIVE: [...ZOOKEEPER, ...mesosDependencies(), ...SERVICES, ...YUM, "nodejs"].join(" "),
+  };
   return once("debian", "base.sh", env, [JSON.stringify(env), ...["base.sh", "customize.sh", "cloud-init.py"].map(scriptText)]);
 }
 
@@ -59,7 +62,7 @@ async function buildCentos(): Promise<string> {
  * vendor's packages themselves.
  */
 export async function buildPackagesLayer(): Promise<string> {
-  return buildLayer("packages", await buildDebian(), [...ZOOKEEPER, ...MESOS], "no-services.sh");
+  return buildLayer("packages", await buildDebian(), [...ZOOKEEPER, ...mesosDependencies()], "no-services.sh");
 }
 
 /** What some packages and a script add to a root file system. */

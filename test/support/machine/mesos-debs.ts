@@ -1,17 +1,49 @@
-import { existsSync, readdirSync } from "fs";
-import { join } from "path";
+import { createHash } from "crypto";
+import { readdirSync, readFileSync, statSync } from "fs";
+import { join, resolve } from "path";
+import { filledOnce, output } from "../tools";
 
-/** The folder with .deb files of Mesos that machines install: the real ones or the stand-in's. */
-export function mesosDebs(): string | undefined {
-  return process.env.MESOS_DEBS;
+const SIMULATION = resolve(__dirname, "../../simulated-mesos");
+
+/** Mesosphere's layout and clusterd's. */
+const PACKAGES = ["mesos", "aventer-mesos"];
+
+/** The folder with the Mesos packages that machines install: the one that MESOS_DEBS names, or else the simulated packages. */
+export function mesosDebs(selected = process.env.MESOS_DEBS): string {
+  if (!selected) {
+    return simulatedDebs();
+  }
+  const files = statSync(selected, { throwIfNoEntry: false })?.isDirectory() ? debsIn(selected) : [];
+  const missing = PACKAGES.filter((name) => !files.some((file) => file.startsWith(`${name}_`)));
+  if (missing.length > 0) {
+    throw new Error(
+      `MESOS_DEBS must name a folder with ${missing.map((name) => `${name}_*.deb`).join(" and ")}, got "${selected}"; ` +
+        "unset it to use the simulated packages",
+    );
+  }
+  return resolve(selected);
 }
 
-/** The .deb files in that folder; none where it is not there. */
 export function mesosDebFiles(): string[] {
   const folder = mesosDebs();
-  return folder === undefined || !existsSync(folder)
-    ? []
-    : readdirSync(folder)
-        .filter((name) => name.endsWith(".deb"))
-        .map((name) => join(folder, name));
+  return debsIn(folder).map((name) => join(folder, name));
+}
+
+function debsIn(folder: string): string[] {
+  return readdirSync(folder).filter((name) => name.endsWith(".deb"));
+}
+
+/** The folder's name has a hash of the sources, so a change builds new packages. */
+function simulatedDebs(): string {
+  const filesIn = (folder: string) =>
+    readdirSync(join(SIMULATION, folder), { withFileTypes: true })
+      .filter((entry) => entry.isFile())
+      .map((entry) => join(folder, entry.name));
+  const hash = createHash("sha256");
+  for (const file of ["build-debs", "flags.json", "acls.json", ...filesIn("packaging"), ...filesIn("simulated_mesos")]) {
+    hash.update(`${file}\0`).update(readFileSync(join(SIMULATION, file)));
+  }
+  return filledOnce(`simulated-mesos/${hash.digest("hex").slice(0, 12)}`, (folder) => {
+    output(join(SIMULATION, "build-debs"), [folder]);
+  });
 }

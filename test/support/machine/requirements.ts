@@ -1,10 +1,8 @@
 import { spawnSync } from "child_process";
-import { existsSync } from "fs";
 import { findPython, PYTHON } from "../../../embedded-aws/python";
 import { hasTerraform } from "../../../embedded-aws/terraform-environment";
 import { describeUnless } from "../describe-unless";
 import { missingTools } from "../tools";
-import { mesosDebs } from "./mesos-debs";
 
 const TOOLS =
   "mmdebstrap systemd-nspawn apt-ftparchive dpkg-deb gpg losetup ip ss nft unbound unshare nsenter setpriv flock findmnt pgrep".split(
@@ -12,8 +10,6 @@ const TOOLS =
   );
 
 export interface MachineNeeds {
-  /** The tests install Mesos from the folder that MESOS_DEBS names. */
-  readonly mesosDebs?: boolean;
   /** Terraform goes into the machines with SSH. */
   readonly terraform?: boolean;
 }
@@ -27,7 +23,7 @@ export function describeMachines(name: string, body: () => void, needs: MachineN
 }
 
 /** What this host lacks to boot machines. */
-export function missingForMachines({ mesosDebs: debs = false, terraform = false }: MachineNeeds): string[] {
+export function missingForMachines({ terraform = false }: MachineNeeds = {}): string[] {
   const tools = TOOLS.filter((tool) => !succeeds("sh", "-c", `command -v ${tool}`));
   return [
     ...(process.getuid?.() === 0 ? [] : ["not root"]),
@@ -36,7 +32,6 @@ export function missingForMachines({ mesosDebs: debs = false, terraform = false 
     ...(succeeds("findmnt", "-t", "cgroup", "-O", "memory") ? [] : ["no control groups of version 1"]),
     ...(succeeds("unshare", "--mount", "--net", "--pid", "--fork", "true") ? [] : ["no namespaces"]),
     ...(terraform ? missingForTerraform() : []),
-    ...(!debs || existsSync(mesosDebs() ?? "") ? [] : ["MESOS_DEBS does not name a folder with .deb files of Mesos"]),
   ];
 }
 

@@ -23,7 +23,7 @@ export interface VendorRepository {
   readonly publicKey: string;
 }
 
-/** Makes a repository of all packages in the folder that MESOS_DEBS names, with a throw-away key. */
+/** Makes a repository of the Mesos packages, with a throw-away key. */
 export async function vendorRepository({
   format = "apt",
   startOnInstall = false,
@@ -31,9 +31,6 @@ export async function vendorRepository({
   more,
 }: VendorOptions = {}): Promise<VendorRepository> {
   const debs = mesosDebs();
-  if (debs === undefined) {
-    throw new Error("MESOS_DEBS is not set");
-  }
   const key = await once("key", "key.sh", {}, [scriptText("key.sh")]);
   const base = format === "yum" ? await buildBase("yum") : "";
   const env = { DEBS: debs, KEY: key, BASE: base, START_ON_INSTALL: startOnInstall ? "yes" : "no", MORE: more ?? "" };

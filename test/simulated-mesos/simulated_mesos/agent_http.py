@@ -1,0 +1,95 @@
+"""The agent's endpoints."""
+import time
+
+from . import resources
+from .auth import Authentication
+from .httpd import Answer
+from .routes import Routes
+from .tasks import LIVE
+
+
+class AgentRoutes(Routes):
+    def __init__(self, agent, flags, version, users):
+        super().__init__("agent", flags, Authentication(users), version, ("/slave(1)",))
+        self.agent = agent
+        self.table.update({"/state": ("readonly", {"GET": lambda r, p: Answer(200, self.state())}),
+                           "/monitor/statistics": ("readonly", {"GET": self._statistics}), "/containers": ("readonly", {"GET": self._containers}),
+                           "/api/v1": ("readwrite", {"POST": self._v1})})
+
+    def internal(self, request):
+        agent, path = self.agent, request.path
+        if path == "/simulated/ping":
+            if request.json().get("id") != agent.id:
+                raise Answer(409, {})
+            agent.pinged = time.time()
+            return Answer(200, {})
+        if path == "/simulated/run":
+            agent.tasks.launch(request.json())
+        elif path == "/simulated/kill":
+            agent.tasks.kill(request.json()["id"])
+        elif path == "/simulated/shutdown":
+            agent.shutdown(request.json().get("why", ""))
+        elif path == "/simulated/resources":
+            agent.info["resources"] = request.json()["resources"]
+            agent.checkpoint()
+        elif path == "/simulated/output":
+            return self._output(request)
+        else:
+            raise Answer(404, "")
+        return Answer(200, {})
+
+    def _output(self, request):
+        task = self.agent.tasks.running.get(request.query.get("id"))
+        if task is None:
+            raise Answer(404, "")
+        with open(f"{task['place']}/{request.query.get('name', 'stdout')}", encoding="utf-8", errors="replace") as stream:
+            stream.seek(int(request.query.get("from", 0)))
+            return Answer(200, {"text": stream.read(65536)})
+
+    def _running(self):
+        return [t for t in self.agent.tasks.running.values() if t["state"] in LIVE]
+
+    def _statistics(self, request, principal):
+        self.demand("get_endpoints", principal, "/monitor/statistics")
+        return Answer(200, [{"executor_id": t["id"], "framework_id": t["framework"], "source": t["id"], "statistics": {"timestamp": time.time()}} for t in self._running()])
+
+    def _containers(self, request, principal):
+        self.demand("get_endpoints", principal, "/containers")
+        return Answer(200, [{"container_id": t["id"], "executor_id": t["id"], "framework_id": t["framework"], "status": {"executor_pid": t["pid"]}} for t in self._running()])
+
+    def _v1(self, request, principal):
+        body = request.json()
+        kind = body.get("type") if isinstance(body, dict) else None
+        answers = {"GET_HEALTH": lambda: {"healthy": True}, "GET_VERSION": lambda: {"version_info": {"version": self.version}},
+                   "GET_FLAGS": lambda: {"flags": [{"name": n, "value": v} for n, v in self.flags.shown.items()]}}
+        if kind not in answers:
+            raise Answer(400, f"unknown call '{kind}'")
+        return Answer(200, {"type": kind, kind.lower(): answers[kind]()})
+
+    def metrics(self):
+        agent = self.agent
+        found = {"slave/registered": agent.registered, "slave/recovery_errors": agent.recovery_errors, "slave/uptime_secs": time.time() - agent.started,
+                 "slave/tasks_running": len(self._running()), "slave/executors_running": len(self._running()), "system/cpus_total": resources.os.cpu_count() or 1}
+        for item in agent.info["resources"]:
+            if item["kind"] == "scalar":
+                name = f"slave/{item['name']}_total"
+                found[name] = found.get(name, 0) + item["value"]
+        return found
+
+    def state(self):
+        agent, info = self.agent, self.agent.info
+        held = info["resources"]
+        shown = {"version": self.version, "build_date": "", "build_user": "simulated", "start_time": agent.started, "id": agent.id or "", "pid": info["pid"],
+                 "hostname": agent.name, "capabilities": info["capabilities"], "resources": resources.summary(held), "reserved_resources": resources.by_role(held),
+                 "unreserved_resources": resources.summary([i for i in held if i["role"] == "*"]),
+                 "attributes": {k: resources.show(kind, v) for k, kind, v in info["attributes"]}, "flags": self.flags.shown,
+                 "frameworks": [{"id": f, "executors": [{"id": t["id"], "tasks": [{"id": t["id"], "state": t["state"], "name": t["name"]}]} for t in self._running() if t["framework"] == f]}
+                                for f in sorted({t["framework"] for t in self._running()})], "completed_frameworks": []}
+        if agent.leader and agent.masters:
+            shown["master_hostname"] = agent.leader["hostname"]
+        for name in ("log_dir", "external_log_file"):
+            if self.flags.values.get(name):
+                shown[name] = self.flags.values[name]
+        if self.flags.domain:
+            shown["domain"] = self.flags.domain
+        return shown
