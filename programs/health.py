@@ -139,9 +139,9 @@ class Service(object):
   def quorum_impossible(self):
     return bool(self.others) and 1 + len([other for other in self.others if self.runs(other)]) < self.check.get("quorum", 1)
 
-  # The addresses of removed members.
+  # The addresses of removed members. A member with a new scheme or port is the same member.
   def removed(self, before):
-    return [other for other in before["others"] if other not in self.others]
+    return [other for other in before["others"] if host(other) not in map(host, self.others)]
 
   # Probes the other members and returns the results. Fails unless a quorum passes.
   def check_quorum(self, probe, members, words):
@@ -219,8 +219,7 @@ def leader(check, urls):
   raise failure
 
 # Returns a message for each agent that the master does not list as active.
-def inactive(check, master, hostnames):
-  agents = get_json(check, master, "/slaves")["slaves"]
+def inactive(agents, master, hostnames):
   known, active = [set(a["hostname"] for a in agents if a["active"] >= minimum) for minimum in (False, True)]
   return ["%s is %s %s" % (name, "inactive on" if name in known else "not registered with", master) for name in hostnames if name not in active]
 
@@ -263,7 +262,8 @@ class Master(Service):
     self.leader()
 
   def agents(self, hostnames):
-    missing = inactive(self.check, self.leader(), hostnames)
+    master = self.leader()
+    missing = inactive(get_json(self.check, master, "/slaves")["slaves"], master, hostnames)
     if missing: raise CheckError("%d of %d agents: %s" % (len(missing), len(hostnames), "; ".join(missing[:10])))
 
 class Agent(Service):
@@ -273,7 +273,11 @@ class Agent(Service):
     if status != 200: raise CheckError(summary)
     try:
       if not self.check["masters"]: raise AccessDenied
-      missing = inactive(self.check, leader(self.check, self.check["masters"]), [self.check["hostname"]])
+      master, name = leader(self.check, self.check["masters"]), self.check["hostname"]
+      agents = get_json(self.check, master, "/slaves")["slaves"]
+      missing = inactive(agents, master, [name])
+      # A drained agent that keeps its ID is reactivated only after this check.
+      if missing and any(agent["hostname"] == name and "drain_info" in agent for agent in agents): return self.check_uptime()
       if missing: raise CheckError(missing[0])
     # Agents cannot query masters that require authentication.
     except AccessDenied: self.check_uptime()

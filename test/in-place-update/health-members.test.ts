@@ -90,6 +90,16 @@ test("removes a master only after it stopped", async () => {
   expect(await change(left, { before: [MASTER] })).toBe("");
 });
 
+test.each([
+  ["scheme", (url: string) => url.replace("http:", "https:")],
+  ["port", (url: string) => url.replace(`:${PORT}`, `:${PORT + 1}`)],
+])("does not take running masters for removed if their %s changes", async (_, changed) => {
+  servers.push(await startMaster(fake.hosts[2], PORT, {}, []));
+  expect(await change({ ...MASTER, url: changed(MASTER.url), others: MASTER.others.map(changed) }, { before: [MASTER] })).toBe(
+    "",
+  );
+});
+
 test("restarts a master if all others are healthy and form a quorum", async () => {
   const leader = `${fake.hosts[1]}:${PORT}`;
   for (const host of fake.hosts) {

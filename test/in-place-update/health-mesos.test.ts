@@ -190,6 +190,13 @@ describe.each(PYTHONS)("with %s, an agent", (python) => {
     expect(await askAgent({ python })).toBe(`${agentIs}${AGENT.hostname} is inactive on ${urls[1]}`);
   });
 
+  test("is healthy while it is drained, because the update reactivates it later", async () => {
+    await agent();
+    await masters({}, { slaves: [{ hostname: AGENT.hostname, active: false, drain_info: { state: "DRAINED" } }] }, {});
+    expect(await askAgent({ python })).toBe("");
+    expect(await askAgent({ python, unit: { ExecMainStartTimestampMonotonic: "99000000000000" } })).toMatch(/was started only/);
+  });
+
   test("is unhealthy if it does not answer", async () => {
     await masters({}, known(true), {});
     expect(await askAgent({ python })).toBe(`${agentIs}GET http://127.78.1.9:${PORT}/health: connection refused`);

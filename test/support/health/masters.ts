@@ -10,7 +10,7 @@ export interface FakeMaster {
   readonly leader?: string;
   /** Status of GET_HEALTH. */
   readonly health?: number;
-  readonly slaves?: ReadonlyArray<{ readonly hostname: string; readonly active: boolean }>;
+  readonly slaves?: ReadonlyArray<{ readonly hostname: string; readonly active: boolean; readonly drain_info?: object }>;
   /** `principal:secret` that it asks for. */
   readonly login?: string;
   readonly certificate?: Certificate;
