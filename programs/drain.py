@@ -8,6 +8,8 @@
 REREGISTER_SECONDS = 120
 # How long to retry requests to a registered agent.
 AGENT_RETRY_SECONDS = 10
+# Long enough for a framework to fail over, and for the masters to drop the old ID of an agent.
+ACKNOWLEDGE_SECONDS = 120
 
 started = time.time()
 
@@ -53,14 +55,26 @@ def agents(deadline=0):
   if missing and time.time() < deadline: raise RetryableError("%s has not registered with the leading master yet" % ", ".join(sorted(missing)))
   return own("slaves")
 
+def drain_state(agent):
+  return agent.get("drain_info", {}).get("state")
+
+def has_tasks(agent):
+  """Whether tasks still run. DRAINED cannot tell: it needs the frameworks to acknowledge the end of each task."""
+  if drain_state(agent) == "DRAINED" or not used_resources(agent): return False
+  # Masters also count idle executors. And behind an unacknowledged update, they learn of a task's end up to ten minutes late.
+  try: metrics = query_agent(agent, "/metrics/snapshot")
+  except AgentQueryError: return True
+  return metrics.get("slave/registered") != 1 or any(metrics.get("slave/tasks_" + state) != 0 for state in ("staging", "starting", "running", "killing"))
+
+def send_drain(agent):
+  # Unlike maintenance, this call takes a google.protobuf.Duration. With other fields, Mesos would kill tasks immediately.
+  call = {"agent_id": {"value": agent["id"]}, "max_grace_period": {"seconds": params["grace"]}}
+  call_leader("POST", "/api/v1", {"type": "DRAIN_AGENT", "drain_agent": call})
+
 def plan_drain(changing):
   """Returns the remaining changes that drain the agents."""
-  def drain_call(agent):
-    # Unlike maintenance, this call takes a google.protobuf.Duration. With other fields, Mesos would kill tasks immediately.
-    grace = {"seconds": params["grace"]}
-    return lambda: call_leader("POST", "/api/v1", {"type": "DRAIN_AGENT", "drain_agent": {"agent_id": {"value": agent["id"]}, "max_grace_period": grace}})
-  changes = [("draining %s: %s" % (agent["hostname"], reason), drain_call(agent)) for agent, reason in changing if "drain_info" not in agent]
-  pending = sorted(agent["hostname"] for agent, _ in changing if agent.get("drain_info", {}).get("state") != "DRAINED")
+  changes = [("draining %s: %s" % (agent["hostname"], reason), lambda agent=agent: send_drain(agent)) for agent, reason in changing if not drain_state(agent)]
+  pending = sorted(agent["hostname"] for agent, _ in changing if drain_state(agent) and has_tasks(agent))
   if pending and not changes: raise RetryableError("tasks are still draining on %s" % ", ".join(pending))
   return changes
 
@@ -107,14 +121,34 @@ def reactivation(agent):
   call = {"type": "REACTIVATE_AGENT", "reactivate_agent": {"agent_id": {"value": agent["id"]}}}
   return "reactivating %s" % agent["hostname"], lambda: call_leader("POST", "/api/v1", call)
 
+def finish_drain(agent, since):
+  """Moves an agent without tasks from DRAINING to DRAINED. Masters refuse to reactivate it before."""
+  if time.time() > since.setdefault(agent["id"], time.time()) + ACKNOWLEDGE_SECONDS:
+    frameworks = call_leader("GET", "/state-summary").get("frameworks", [])
+    stopped = ["%s (%s)" % (each["name"], each["id"]) for each in frameworks if not each["connected"] and agent["id"] in each["slave_ids"]]
+    fail("%s kept its ID, and gets no tasks until %s acknowledges the end of its tasks; start that framework, or remove it with POST /master/teardown, and apply again"
+      % (agent["hostname"], "the stopped framework " + " or ".join(sorted(stopped)) if stopped else "a framework"))
+  # Masters do not check the agent when they remove a framework, but they do on this call. It would cancel an operator's mark_gone.
+  if agent["drain_info"].get("config", {}).get("mark_gone"): return
+  try: send_drain(agent)
+  except ApiError as error:
+    # The masters have just dropped this ID.
+    if error.args[1] != 400: raise
+
 def undrain():
+  since = {}
+
   def plan():
-    known, changes, missing = agents(), [], []
+    known, changes, missing, draining = agents(), [], [], []
     for name in params["agents"].split():
       own = [agent for agent in known if agent["hostname"] == name]
       if any(agent["active"] for agent in own): continue
       missing.append("%s is %s the leading master" % (name, "inactive on" if own else "not registered with"))
-      changes += [reactivation(agent) for agent in own if agent.get("drain_info", {}).get("state") == "DRAINED" and has_same_id(agent)]
+      changes += [reactivation(agent) for agent in own if drain_state(agent) == "DRAINED" and has_same_id(agent)]
+      draining += [agent for agent in own if drain_state(agent) == "DRAINING" and has_same_id(agent) and not has_tasks(agent)]
+    # Reactivate the other agents first, because this can fail.
+    if not changes:
+      for agent in draining: finish_drain(agent, since)
     if missing and not changes: raise RetryableError(", ".join(missing))
     if not changes and not params["drains"]:
       windows = schedule()

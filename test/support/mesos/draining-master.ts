@@ -14,7 +14,7 @@ export interface ShownAgent {
   domain?: object;
   attributes: Record<string, unknown>;
   used_resources: Record<string, unknown>;
-  drain_info?: { state: string };
+  drain_info?: { state: string; config?: object };
 }
 
 /** An agent as it shows itself. */
@@ -48,7 +48,11 @@ export class DrainingMaster {
       if (own !== undefined) {
         const port = await master.listen(hostname, async ({ url }) => [
           own.refusal ?? 200,
-          JSON.stringify(url === "/state" ? { id: own.id ?? agent.id } : { flags: own.flags }),
+          JSON.stringify(
+            { "/state": { id: own.id ?? agent.id }, "/flags": { flags: own.flags }, "/metrics/snapshot": master.metrics(agent) }[
+              url ?? ""
+            ],
+          ),
         ]);
         master.ports.set(hostname, port);
       }
@@ -64,6 +68,10 @@ export class DrainingMaster {
   public schedule = '{"windows":[]}';
   /** How many agents must be told before the tasks of any of them end. */
   public toldBeforeTasksEnd = 1;
+  /** The framework of all tasks. Only a running one acknowledges their end. Masters forget the tasks of a removed one. */
+  public framework: "running" | "stopped" | "removed" = "running";
+  /** Whether the master still counts resources after the tasks have ended: those of an idle executor, or because an update is late. */
+  public keepsResources = false;
   /** How many changes of the schedule are lost after they were taken. */
   public lost = 0;
   /** How often it is asked until the agents have registered, where another master led before. */
@@ -71,6 +79,8 @@ export class DrainingMaster {
 
   private readonly servers: Server[] = [];
   private readonly leaving = new Set<string>();
+  /** Agents whose tasks have ended. */
+  private readonly emptied = new Set<string>();
   private readonly ports = new Map<string, number>();
 
   private constructor() {}
@@ -117,6 +127,8 @@ export class DrainingMaster {
         return [200, '{"healthy":true}'];
       case "GET /slaves":
         return [200, JSON.stringify(this.slaves())];
+      case "GET /state-summary":
+        return [200, JSON.stringify({ frameworks: this.frameworks() })];
       case "GET /maintenance/schedule":
         return [200, this.schedule];
       case "POST /maintenance/schedule":
@@ -127,11 +139,15 @@ export class DrainingMaster {
         }
         break;
       case "DRAIN_AGENT":
-        agent.drain_info = { state: "DRAINING" };
+        // Masters check an agent on this call and on acknowledgements, but not when they remove a framework.
+        agent.drain_info = { state: this.framework === "removed" && this.isIdle(agent) ? "DRAINED" : "DRAINING" };
         agent.active = false;
         this.askToLeave(agent.hostname);
         break;
       case "REACTIVATE_AGENT":
+        if (agent.drain_info?.state === "DRAINING") {
+          return [400, "still draining"];
+        }
         delete agent.drain_info;
         agent.active = true;
         break;
@@ -140,6 +156,28 @@ export class DrainingMaster {
     }
     this.calls.push(body);
     return [200, ""];
+  }
+
+  private isIdle({ hostname, used_resources: used }: ShownAgent): boolean {
+    return this.emptied.has(hostname) || Object.keys(used).length === 0;
+  }
+
+  private metrics(agent: ShownAgent): object {
+    const tasks = { staging: 0, starting: 0, running: this.isIdle(agent) ? 0 : 1, killing: 0 };
+    return {
+      "slave/registered": 1,
+      ...Object.fromEntries(Object.entries(tasks).map(([state, count]) => [`slave/tasks_${state}`, count])),
+    };
+  }
+
+  private frameworks(): object[] {
+    const shown = {
+      id: "framework-1",
+      name: "batch",
+      connected: this.framework === "running",
+      slave_ids: this.agents.map(({ id }) => id),
+    };
+    return this.framework === "removed" ? [] : [shown];
   }
 
   private slaves(): object {
@@ -158,8 +196,11 @@ export class DrainingMaster {
       return;
     }
     for (const agent of this.agents.filter(({ hostname }) => this.leaving.has(hostname))) {
-      agent.used_resources = {};
-      agent.drain_info &&= { state: "DRAINED" };
+      this.emptied.add(agent.hostname);
+      agent.used_resources = this.keepsResources ? agent.used_resources : {};
+      if (this.framework === "running") {
+        agent.drain_info &&= { state: "DRAINED" };
+      }
     }
   }
 }

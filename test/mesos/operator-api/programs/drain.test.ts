@@ -152,6 +152,66 @@ describe("masters that can drain", () => {
   });
 });
 
+describe("a framework that acknowledges nothing", () => {
+  const { drain, undrain } = stepsOf(OTHER_PORT);
+  const DRAINING = { ...AGENT, active: false, used_resources: {}, drain_info: { state: "DRAINING" } };
+  const states = () => master.agents.map(({ drain_info: info }) => info?.state);
+
+  test.each(["stopped", "removed"] as const)("does not block draining if it is %s, nor the next apply", async (framework) => {
+    await start({ [FIRST]: AGENT });
+    master.framework = framework;
+    expect(await run(drain, { seconds: 3 })).toEqual({ status: 0, lines: [`draining ${FIRST}: ${REASON}`] });
+    expect(states()).toEqual(["DRAINING"]);
+    expect(await run(drain, { seconds: 3 })).toEqual({ status: 0, lines: ["agents: nothing to change"] });
+  });
+
+  test("does not block draining if the master still counts the resources of ended tasks", async () => {
+    await start({ [FIRST]: AGENT });
+    Object.assign(master, { framework: "stopped", keepsResources: true });
+    expect(await run(drain, { seconds: 3 })).toMatchObject({ status: 0 });
+  });
+
+  test("leaves the decision to the master if the agent denies access", async () => {
+    await start({ [FIRST]: { ...AGENT, own: { flags: FLAGS, refusal: 403 } } });
+    Object.assign(master, { framework: "stopped", keepsResources: true });
+    expect(await run(drain, { seconds: 3 })).toMatchObject({ status: 1 });
+    master.agents[0].used_resources = {};
+    expect(await run(drain, { seconds: 3 })).toMatchObject({ status: 0 });
+  });
+
+  test.each(PYTHONS)("does not block the reactivation if it is removed, with %s", async (python) => {
+    await start({ [FIRST]: DRAINING });
+    master.framework = "removed";
+    expect(await run(undrain, {}, python)).toEqual({ status: 0, lines: [`reactivating ${FIRST}`] });
+  });
+
+  test("is named if it keeps an agent inactive, after the other agents are reactivated", async () => {
+    await start({ [FIRST]: DRAINING, [SECOND]: { ...DRAINING, drain_info: { state: "DRAINED" } } });
+    master.framework = "stopped";
+    expect(await run(undrain.replace(/^ACKNOWLEDGE_SECONDS = 120$/m, "ACKNOWLEDGE_SECONDS = 1"))).toEqual({
+      status: 1,
+      lines: [
+        `reactivating ${SECOND}`,
+        expect.stringMatching(
+          `^${FIRST} kept its ID, .* the stopped framework batch \\(framework-1\\) .*; start that framework, or remove it`,
+        ),
+      ],
+    });
+    master.framework = "removed";
+    expect(await run(undrain)).toEqual({ status: 0, lines: [`reactivating ${FIRST}`] });
+  });
+
+  test.each([
+    ["has a new ID", { own: { flags: FLAGS, id: "new" } }],
+    ["still has tasks", { used_resources: AGENT.used_resources }],
+    ["an operator removes", { drain_info: { state: "DRAINING", config: { mark_gone: true } } }],
+  ])("causes no second call for an agent that %s", async (_, agent) => {
+    await start({ [FIRST]: { ...DRAINING, ...agent } });
+    expect(await run(undrain, { seconds: 1 })).toMatchObject({ status: 1 });
+    expect(master.calls).toEqual([]);
+  });
+});
+
 describe("masters that cannot drain", () => {
   const { drain, undrain } = stepsOf(OTHER_PORT, OLD);
   const OTHERS = { machine_ids: [{ hostname: "other" }], unavailability: { start: { nanoseconds: 1 } } };
