@@ -30,6 +30,8 @@ export interface AgentContext {
   readonly security: SecurityModel;
   /** The masters and their ensemble, for the firewall of a closed cluster. */
   readonly servers?: readonly GuardedPort[];
+  /** Whether rolling updates use masters that can drain agents. */
+  readonly mastersDrain?: boolean;
   /** `undefined` for existing hosts. */
   readonly hardware?: AgentHardware;
 }
@@ -59,14 +61,14 @@ export interface MesosAgentModel extends ResolvedDaemon<MesosAgentFlags> {
 
 export function resolveAgents(
   path: string,
-  { os, zkUrl, masterUrls, security, servers, hardware }: AgentContext,
+  { os, zkUrl, masterUrls, security, servers, mastersDrain = false, hardware }: AgentContext,
   props: Partial<MesosAgentPoolProps>,
 ): MesosAgentModel {
   const { packages = MesosPackages.clusterd(), port = 5051, logDir = "/var/log/mesos", workDir = WORK_DIR } = props;
   checkValue(path, { logDir }, DIRECTORY);
   checkValue(path, { workDir }, MOUNT_POINT);
   const context = { path, os, packages, service: packages.agentServiceName };
-  const flagFeatures = agentFeatures(context, security, props);
+  const flagFeatures = agentFeatures(context, security, props, mastersDrain);
   const flags = allFlags(path, os, props.flags, flagFeatures);
   const features = [...flagFeatures, ...taskFirewallFeature(context, security, { ...props, flags, servers })];
   checkCgroups(path, os, flags);

@@ -31,7 +31,7 @@ import { MesosDaemonProps } from "./mesos-daemon-props";
 import { IMesosMasters } from "./mesos-masters";
 import { ContainerLogger } from "./modules/container-logger";
 import { Oversubscription } from "./modules/oversubscription";
-import { drainDuringRollout } from "./operator-api/agent-draining";
+import { drainDuringRollout, mastersCanDrain } from "./operator-api/agent-draining";
 import { AgentAttribute } from "./resources/agent-attributes";
 import { MesosResources } from "./resources/mesos-resources";
 import { TaskMetadata } from "./security/task-metadata";
@@ -137,9 +137,14 @@ export interface MesosAgentPoolProps extends MachineOptions, MesosDaemonProps, M
    * Time that tasks have to end before a change that gives agents new IDs. Examples are a new port, domain, default role, attributes, or
    * resources, depending on `flags.reconfigurationPolicy`. Whole seconds, at least one.
    *
-   * Masters with Mesos 1.9 or later drain the agents (`max_grace_period` of `DRAIN_AGENT`). Earlier ones start a maintenance. Tasks that are
-   * still running afterwards are lost. Masters also drain agents if the effect of a change is unknown: if `authentication.operator` of the
-   * masters cannot read /flags of the agents, or if you remove `flags.reconfigurationPolicy`.
+   * Masters with Mesos 1.9 or later drain the agents (`max_grace_period` of `DRAIN_AGENT`). Tasks get SIGTERM at once, and SIGKILL after this
+   * time or after their own kill policy, whichever is shorter. Start shell commands with `exec`, or they end with their shell at once.
+   *
+   * Commands get this time only with `flags.httpCommandExecutor`. The pool sets that flag, except with `supportDowngrade`, a `ClosingStep`,
+   * `libprocess.sslEnabled`, or an archive without `tls`. Commands that started without the flag have their kill policy, or 3 seconds.
+   *
+   * Earlier masters start a maintenance. Tasks that are still running afterwards are lost. Masters also drain agents if the effect of a change
+   * is unknown: if `authentication.operator` of the masters cannot read /flags of the agents, or if you remove `flags.reconfigurationPolicy`.
    *
    * Requires `access` to the agents and to the masters, which must be in the same stack.
    *
@@ -200,7 +205,7 @@ export interface MesosAgentPoolProps extends MachineOptions, MesosDaemonProps, M
    * Further flags of the agents.
    *
    * @default - Mesos' own defaults, and flags that limit tasks: isolation `cgroups/cpu,cgroups/mem` and `cgroups_enable_cfs`. On cgroup
-   * version 2, `systemd_enable_support` is off.
+   * version 2, `systemd_enable_support` is off. Agents that masters drain get `http_command_executor`, see `maxGracePeriod`.
    */
   readonly flags?: MesosAgentFlags;
 }
@@ -286,6 +291,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
           { port: masters.zooKeeper.clientPort, addresses: masters.zooKeeper._nodes?.addresses },
           { port: masters.port, addresses: masters._nodes?.addresses },
         ],
+        mastersDrain: mastersCanDrain(this, masters, this.nodes),
         hardware: spec && {
           cpus: spec.cpus,
           memory: spec.memory,

@@ -12,6 +12,7 @@ import { agentAuthenticationFeature } from "../security/authentication-features"
 import { agentTlsFeature, warnAboutTlsInCni } from "../security/libprocess-tls";
 import { SecurityModel } from "../security/security-model";
 import { taskUserFeature } from "../security/task-user";
+import { commandExecutorFeature } from "./command-executor";
 import { AgentFeature, FeatureContext, mergeFeatureFlags } from "./daemon-feature";
 
 /** Hides the flags, and the log that starts with them, unless the user's ACLs allow access. */
@@ -27,6 +28,7 @@ export function agentFeatures(
   context: FeatureContext,
   security: SecurityModel,
   settings: Partial<MesosAgentPoolProps>,
+  mastersDrain: boolean,
 ): readonly AgentFeature[] {
   const { closed, tls, taskUser = closed?.taskUser } = security;
   const isClosed = closed?.isEnforced === true;
@@ -38,9 +40,11 @@ export function agentFeatures(
   const secretFlags = containers.some(({ showsSecrets }) => showsSecrets === true) && settings.flags?.authorizer === undefined;
   const authenticated = agentAuthenticationFeature(context, security);
   const flags = mergeFeatureFlags(context.path, "flags", settings.flags ?? {}, authenticated);
+  const executor = mastersDrain ? commandExecutorFeature(context, security, settings, authenticated) : [];
   const features: readonly AgentFeature[] = [
     ...agentAclsFeature(context, secretFlags ? withSecretFlags(acls) : acls, flags),
     ...authenticated,
+    ...executor,
     ...(isClosed ? [closedAgentFeature(context.packages._build, settings.acls)] : []),
     ...taskUserFeature(taskUser),
     ...agentTlsFeature(context, tls, settings.libprocess),
@@ -49,7 +53,7 @@ export function agentFeatures(
     ...oversubscriptionFeature(context, settings.oversubscription),
     ...containerLoggerFeature(context, settings.containerLogger, settings.flags?.launcherDir),
   ];
-  const beside = settings.cniNetworks === undefined ? [] : warnAboutTlsInCni(tls, settings.flags);
+  const beside = settings.cniNetworks === undefined || executor.length > 0 ? [] : warnAboutTlsInCni(tls, settings.flags);
   const docker = withContainerizers(settings.flags?.containerizers ?? [], features).includes("docker");
   return addModulesFlag(context, [...features, ...beside, ...cniFeature(context, settings, docker)]);
 }

@@ -50,7 +50,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
     throw tooLongForSystemsManager(path, "maxGracePeriod", `${maxGracePeriod}`, `${longest}`);
   }
   const api = new MasterApi(scope, masters);
-  const drains = [api.build, model.packages._build].every((build) => isAtLeast(build, "1.9.0"));
+  const drains = mastersCanDrain(scope, masters, nodes) && isAtLeast(model.packages._build, "1.9.0");
   const identity = identityOf(model);
   const input = { identity, grace, drains };
   const actions = drains ? ["drain_agents", "reactivate_agents"] : ["get_maintenance_schedules", "update_maintenance_schedules"];
@@ -80,6 +80,12 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
         needs,
       }),
   };
+}
+
+/** Whether rolling updates of the machines have masters that can drain agents. */
+export function mastersCanDrain(scope: Construct, masters: IMesosMasters, nodes: INodes): boolean {
+  const build = masters._packages?._build;
+  return missingAccess(scope, masters, nodes) === undefined && build !== undefined && isAtLeast(build, "1.9.0");
 }
 
 /** Why masters cannot drain these agents. */

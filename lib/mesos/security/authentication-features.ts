@@ -13,7 +13,7 @@ const DIRECTORY = "/etc/mesos";
 const CREDENTIALS = `${DIRECTORY}/credentials`;
 const CREDENTIAL = `${DIRECTORY}/credential`;
 const HTTP_CREDENTIALS = `${DIRECTORY}/http-credentials`;
-const EXECUTOR_KEY = `${DIRECTORY}/executor-key`;
+export const EXECUTOR_KEY = `${DIRECTORY}/executor-key`;
 
 /** JSON with the `principal` and `secret` of `authentication.operator`, on the masters' machines only. `agents` has the login for closed agents. */
 export const OPERATOR_FILE = "/etc/mesos-constructs/operator.json";
@@ -92,7 +92,7 @@ function secretFile(path: string, document: object, service: string, mode = "040
 }
 
 /** Creates the key for executor tokens once. After an agent restarts, it must accept the tokens of running executors. */
-function executorKey(os: OperatingSystem, service: string): MachineFragment {
+export function executorKey(os: OperatingSystem, service: string): MachineFragment {
   const draft = `${EXECUTOR_KEY}.new`;
   return {
     packages: [{ name: "openssl" }],

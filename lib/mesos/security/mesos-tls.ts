@@ -43,7 +43,7 @@ export interface MesosTlsOptions {
  * executor runs. Custom executors in images need `/etc/mesos/tls/mesos-executor` as a volume.
  *
  * Switch a running cluster in two rounds. First, apply with `supportDowngrade`, and replace masters, agents, and frameworks one at a time, in any
- * order. Then remove `supportDowngrade`, and do the same again.
+ * order. Next, restart all tasks, or the second round ends them. Then remove `supportDowngrade`, and do the same again.
  *
  * @see https://mesos.apache.org/documentation/latest/ssl/
  */
@@ -76,13 +76,21 @@ export class MesosTls {
     private readonly options: MesosTlsOptions,
   ) {}
 
+  /** @internal */
+  public get _supportsDowngrade(): boolean {
+    return this.options.supportDowngrade === true;
+  }
+
   /**
    * Warnings for synthesis.
    * @internal
    */
   public get _warnings(): string[] {
-    return this.options.supportDowngrade === true && !this._certificates._ofClosedCluster
-      ? ["tls.supportDowngrade accepts connections without TLS; remove it when the whole cluster uses TLS"]
+    return this._supportsDowngrade && !this._certificates._ofClosedCluster
+      ? [
+          "tls.supportDowngrade accepts connections without TLS; remove it when the whole cluster uses TLS. " +
+            "Restart all tasks first, because its removal ends the tasks that started without TLS",
+        ]
       : [];
   }
 
@@ -102,7 +110,7 @@ export class MesosTls {
       sslCaFile: authority,
       sslVerifyServerCert: true,
       sslRequireClientCert: this.isMutual,
-      sslSupportDowngrade: this.options.supportDowngrade === true,
+      sslSupportDowngrade: this._supportsDowngrade,
       sslVerifyIpadd: !isClosed,
       // Without it, a task could send messages in the name of a master or a framework. Executors can be behind a bridge.
       ...(isClosed && holder !== EXECUTOR ? { requirePeerAddressIpMatch: true } : {}),

@@ -108,7 +108,9 @@ test("warns if connections without TLS are possible", () => {
     ...downgraded,
   });
   expect(variables(machine("agents"), "/etc/default/mesos-agent")).toMatchObject(downgraded);
-  const warning = expect.stringMatching(/^test\/Masters: tls.supportDowngrade accepts connections without TLS; remove it/);
+  const warning = expect.stringMatching(
+    /^test\/Masters: tls.supportDowngrade accepts connections without TLS; remove it .* Restart all tasks first/,
+  );
   expect(warnings(made.stack)).toContainEqual(warning);
   expect(warnings(cluster({ tls: MesosTls.mutual(certificates, {}) }).stack)).toEqual([]);
 });
