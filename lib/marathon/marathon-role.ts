@@ -15,6 +15,7 @@ import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../m
 import { MachineFacts } from "../machine/placeholders";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { InstalledMarathon } from "../packages/marathon-packages";
+import { marathonLog } from "./marathon-log";
 import { apiOf, HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
 import { confDirectory, confFile, environmentFile } from "./options/option-files";
 import { MarathonOption } from "./options/resolve-options";
@@ -26,6 +27,9 @@ const USER = "marathon";
 const CHECK_PASSWORD =
   `/bin/sh -c 'case $$${HTTP_CREDENTIALS} in *:*:?*) ;; *:?*) exit 0;; esac; ` +
   "echo httpCredentials.password must not be empty or contain a colon. Change the secret and restart secrets.service. >&2; exit 1'";
+
+/** The Mesos driver blocks a thread of Scala's pool, which has one for each processor. Marathon sets these limits only after the pool exists. */
+const THREADS = ["-Dscala.concurrent.context.minThreads=5", "-Dscala.concurrent.context.maxThreads=64"];
 
 /** Software that a machine installs for Marathon. */
 export interface MarathonSoftware extends FrameworkSoftware {
@@ -66,10 +70,12 @@ function configure(name: string, software: MarathonSoftware, model: MarathonMode
   ].sort((a, b) => (a.name < b.name ? -1 : 1));
   const state = stateCredentials(model);
   const variables = secretVariablesFile(serviceName, [...secretVariables(model), ...state.variables]);
+  const log = marathonLog(model);
   const written = optionFiles(name, model, options, [
     ...libprocessVariables(machine, serviceName, model.libprocessPort, software),
     ["JAVA_HOME", java.javaHome],
-    ["JAVA_OPTS", model.javaOpts.join(" ")],
+    // The last value of a property wins, so the user's options come last.
+    ["JAVA_OPTS", [...THREADS, ...log.javaOpts, ...model.javaOpts].join(" ")],
   ]);
   const certificate = libprocessCertificate(software, serviceName, USER, machine);
   return combineFragments(library.fragment, keystore?.fragment ?? {}, certificate, pluginConfiguration(model), {
@@ -77,7 +83,7 @@ function configure(name: string, software: MarathonSoftware, model: MarathonMode
     packages: [...java.packages, ...marathon.packages],
     users: [{ name: USER, home: "/nonexistent" }],
     directories: written.directories,
-    files: written.files,
+    files: [...written.files, ...log.files],
     secretFiles: [...master.secretFiles, ...state.secretFiles, ...(secret === undefined ? [] : [secret]), ...variables],
     downloads: [...java.downloads, ...marathon.downloads, ...(plugins?.downloads ?? [])],
     units: [

@@ -1,7 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
-import { ITerraformDependable } from "../core/terraform";
+import { Annotations, ITerraformDependable } from "../core/terraform";
 import { closedFramework } from "../frameworks/closed-framework";
 import { FrameworkMetrics } from "../frameworks/framework-api";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
@@ -20,6 +20,7 @@ import { ReadinessProbe } from "../nodes/readiness-probe";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { closeMarathon } from "./closed-marathon";
 import { marathonApi, MarathonApi } from "./marathon-api";
+import { marathonLog } from "./marathon-log";
 import { apiOf, GRAPHITE_PORT, resolveMarathon } from "./marathon-model";
 import { LogstashProtocol, MarathonGraphite, MarathonServiceProps } from "./marathon-props";
 import { marathonRole } from "./marathon-role";
@@ -208,6 +209,7 @@ export class MarathonService extends Construct implements IMarathonService {
       void this.ready;
     }
     warnAboutDiscontinuedRepository(this, packages);
+    marathonLog(model).warnings.forEach((warning) => Annotations.of(this).addWarning(warning));
     this._api = marathonApi(this, model, props);
     this.commands = addOutput(this, this);
   }

@@ -25,7 +25,7 @@ describe("a Marathon", () => {
   test("of the current version reads options from environment variables", () => {
     expect(variablesOf(machine().file("/etc/default/marathon").content)).toEqual({
       JAVA_HOME: "/usr/lib/jvm/java-8-openjdk-amd64",
-      JAVA_OPTS: "-Xms512m -Xmx512m",
+      JAVA_OPTS: "-Dscala.concurrent.context.minThreads=5 -Dscala.concurrent.context.maxThreads=64 -Xms512m -Xmx512m",
       LIBPROCESS_IP: "10.20.0.5",
       LIBPROCESS_PORT: "9090",
       LD_LIBRARY_PATH: "/opt/libmesos/lib",
