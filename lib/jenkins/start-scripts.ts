@@ -77,8 +77,14 @@ location.save()
 `;
 }
 
+/** Plugin 1.0.0 logs the command of each agent, with its secret. Loading the class keeps its logger, and so the filter, in memory. */
+const HIDE_COMMANDS = `def schedulerLog = java.util.logging.Logger.getLogger('org.jenkinsci.plugins.mesos.JenkinsScheduler')
+Class.forName(schedulerLog.name, true, MesosCloud.classLoader)
+schedulerLog.filter = { record -> !record.message?.startsWith('Launching TaskInfo') } as java.util.logging.Filter
+`;
+
 /** Returns the script that replaces the cloud of the previous start. It keeps other clouds. */
-export function cloudScript({ authentication }: JenkinsModel): string {
+export function cloudScript({ authentication, cloud }: JenkinsModel): string {
   const credentials =
     authentication === undefined
       ? ""
@@ -103,7 +109,7 @@ ${imports}import jenkins.model.Jenkins
 import org.jenkinsci.plugins.mesos.MesosCloud
 
 def controller = Jenkins.getInstance()
-${credentials}
+${isAtLeast(cloud.plugin.version, "1.0.0") ? HIDE_COMMANDS : ""}${credentials}
 def cloud = Jenkins.XSTREAM2.fromXML(new File(${groovy(CLOUD_FILE)}).getText('UTF-8'))
 def others = controller.clouds.toList().findAll { !(it instanceof MesosCloud && it.cloudID == cloud.cloudID) }
 controller.clouds.replaceBy(others + [cloud])

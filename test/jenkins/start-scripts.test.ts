@@ -41,6 +41,11 @@ describeUnless(missingGroovy, "the start scripts", () => {
     });
   });
 
+  test("keep the commands of agents, which contain their secrets, out of the log", () => {
+    const messages = ["Launching TaskInfo: java -jar agent.jar -secret 123", "Received offers"];
+    expect(start("1.0.0", {}, { messages })).toMatchObject({ logged: ["Received offers"] });
+  });
+
   test("secure an open Jenkins that has its own configuration", () => {
     expect(start("0.18.1", {}, { configuration: undefined })).toMatchObject({
       realm: "HudsonPrivateSecurityRealm",

@@ -31,10 +31,20 @@ export interface Start {
   /** Stored configuration of the controller, where it has one. */
   readonly configuration?: string;
   readonly starts?: number;
+  /** Messages that the plugin's scheduler logs after the start. */
+  readonly messages?: readonly string[];
 }
 
 /** Runs start scripts with the Groovy and XStream that Jenkins has, against stubs; gives the controller afterwards as JSON. */
-export function run({ mesosVersion, files, scripts, before = "", configuration, starts = 1 }: Start): Record<string, unknown> {
+export function run({
+  mesosVersion,
+  files,
+  scripts,
+  before = "",
+  configuration,
+  starts = 1,
+  messages = [],
+}: Start): Record<string, unknown> {
   return inFolder((root) => {
     const write = (path: string, content: string) => {
       mkdirSync(dirname(join(root, path)), { recursive: true });
@@ -52,7 +62,7 @@ export function run({ mesosVersion, files, scripts, before = "", configuration, 
     }
     const main = write(
       "main.groovy",
-      mainScript(moved, before, starts, configuration === undefined ? undefined : join(root, "config.xml")),
+      mainScript(moved, before, starts, configuration === undefined ? undefined : join(root, "config.xml"), messages),
     );
     return JSON.parse(
       output("java", [SHORT_RUN, ...OPEN, "-Dfile.encoding=UTF-8", "-cp", classPath, "groovy.ui.GroovyMain", main]),
@@ -77,7 +87,13 @@ function compiledStubs(mesosVersion: string): string {
   return folder;
 }
 
-function mainScript(scripts: readonly string[], before: string, starts: number, configuration: string | undefined): string {
+function mainScript(
+  scripts: readonly string[],
+  before: string,
+  starts: number,
+  configuration: string | undefined,
+  messages: readonly string[],
+): string {
   return `
 import jenkins.model.Jenkins
 Jenkins.XSTREAM2.allowTypesByWildcard(['**'] as String[])
@@ -89,6 +105,10 @@ controller.injected = [(jenkins.security.s2m.AdminWhitelistRule): new jenkins.se
 Jenkins.instance = controller
 ${before}
 ${starts}.times { ${JSON.stringify(scripts)}.each { new GroovyShell(this.class.classLoader).evaluate(new File(it)) } }
+System.gc()
+def logged = []
+java.util.logging.Logger.getLogger('').addHandler([publish: { logged << it.message }, flush: {}, close: {}] as java.util.logging.Handler)
+${JSON.stringify(messages)}.each { org.jenkinsci.plugins.mesos.JenkinsScheduler.log(it) }
 def fields
 fields = { object ->
   if (object == null || object instanceof String || object instanceof Number || object instanceof Boolean) return object
@@ -112,6 +132,7 @@ print groovy.json.JsonOutput.toJson([
   strategy: controller.authorizationStrategy.class.simpleName,
   anonymous: controller.authorizationStrategy.hasProperty('allowAnonymousRead') ? controller.authorizationStrategy.allowAnonymousRead : null,
   killSwitch: controller.injected.values()[0].killSwitch,
+  logged: logged,
   saves: controller.saves,
   items: controller.items,
   url: jenkins.model.JenkinsLocationConfiguration.ONLY.saved,

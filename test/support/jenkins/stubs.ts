@@ -133,6 +133,11 @@ public class MesosCloud extends hudson.slaves.Cloud {
   public boolean isOnDemandRegistration() { return onDemandRegistration; }
   public void restartMesos() { restarts++; }
 }`,
+    "org.jenkinsci.plugins.mesos.JenkinsScheduler": `
+public class JenkinsScheduler {
+  private static final java.util.logging.Logger LOGGER = java.util.logging.Logger.getLogger(JenkinsScheduler.class.getName());
+  public static void log(String message) { LOGGER.info(message); }
+}`,
     "org.jenkinsci.plugins.mesos.MesosSlaveInfo": `
 public class MesosSlaveInfo {
   private final double slaveCpus = dbl();
