@@ -125,7 +125,7 @@ export interface MesosFrameworkProps extends MachineOptions {
 
   /**
    * Port on which masters and agents call a scheduler that uses libmesos (`LIBPROCESS_PORT`). Install libmesos with `program` or `packages`,
-   * unless the machines run Mesos.
+   * unless the machines run Mesos. In a closed cluster, the firewall of the agents in this stack keeps tasks from this port.
    *
    * @default - none, because schedulers of the HTTP API accept no connections from the cluster
    */

@@ -121,6 +121,7 @@ export class MesosFramework extends Construct implements IConnectable {
       masters,
       isExclusive: model.exclusiveRole,
       zooKeepers: [masters.zooKeeper],
+      receivesMessagesOn: this.nodes,
     });
     if (model.zkUrl !== undefined && model.zkPath !== undefined) {
       registerZkPath(this, masters.zooKeeper, model.zkUrl, model.zkPath);

@@ -1,7 +1,9 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
+import { Annotations, TerraformStack } from "../core/terraform";
 import { checkFrameworkRegistration } from "../mesos/acls/registration";
 import { checkFrameworkRole, warnAboutOneSidedTls } from "../mesos/cluster-checks";
+import { IMesosAgentPool } from "../mesos/mesos-agent-pool";
 import { IMesosMasters } from "../mesos/mesos-masters";
 import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
@@ -11,6 +13,7 @@ import { ConnectionRule } from "../network/connection-rule";
 import { Connections } from "../network/connections";
 import { Port } from "../network/port";
 import { registerUnique } from "../network/unique-names";
+import { INodes } from "../nodes/nodes";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 
 /** What a framework's cluster must know about it. */
@@ -30,6 +33,8 @@ export interface FrameworkRegistration {
   readonly zooKeepers: readonly IZooKeeperEnsemble[];
   /** Port that masters and agents connect to. Frameworks that use only HTTP have none. */
   readonly libprocessPort?: number;
+  /** Machines of a scheduler that may need messages from its executors, which agents send to `libprocessPort`. */
+  readonly receivesMessagesOn?: INodes;
 }
 
 /** Registers the name and the credential of a framework, and opens the ports between it and its cluster. */
@@ -74,8 +79,35 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   warnAboutOneSidedTls(scope, masters);
   const port = Port.tcp(libprocessPort);
   ConnectionRule.between(scope, { from: masters.connections, to: connections, port, description: `Mesos masters to ${what}` });
-  masters._pools.forEach(scope, (ruleScope, pool) =>
-    ConnectionRule.between(ruleScope, { from: pool.connections, to: connections, port, description: `Mesos agents to ${what}` }),
+  // Tasks share their agent's security group, and the scheduler's driver aborts on an error message from any sender.
+  const isClosed = masters._security.closed?.isEnforced === true;
+  const { receivesMessagesOn: nodes } = framework;
+  if (isClosed && nodes === undefined) {
+    return;
+  }
+  masters._pools.forEach(scope, (ruleScope, pool) => {
+    ConnectionRule.between(ruleScope, { from: pool.connections, to: connections, port, description: `Mesos agents to ${what}` });
+    if (isClosed && nodes !== undefined) {
+      guardFromTasks(scope, { masters, pool, nodes }, libprocessPort);
+    }
+  });
+}
+
+/** Adds a port to the firewall of a pool. Addresses from a third stack could make the stacks depend on each other. */
+function guardFromTasks(
+  scope: Construct,
+  { masters, pool, nodes }: { masters: IMesosMasters; pool: IMesosAgentPool; nodes: INodes },
+  port: number,
+): void {
+  const isKnown = [pool, masters].some((construct) => TerraformStack.of(construct) === TerraformStack.of(nodes));
+  if (pool._guardedPorts !== undefined && isKnown) {
+    pool._guardedPorts.push({ port, addresses: nodes._privateIps });
+    pool._nodes?._refresh();
+    return;
+  }
+  Annotations.of(scope).addWarning(
+    `tasks of ${pool.node.path} can connect to libprocessPort and stop the scheduler, because these agents are imported or in a different stack; ` +
+      "put both into one stack, or use the scheduler HTTP API",
   );
 }
 

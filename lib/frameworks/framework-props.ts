@@ -81,7 +81,7 @@ export interface FrameworkProps extends MachineOptions {
   readonly javaOpts?: string[];
 
   /**
-   * Port of libprocess, which masters and agents connect to (`LIBPROCESS_PORT`).
+   * Port of libprocess, which masters and agents connect to (`LIBPROCESS_PORT`). In a closed cluster, only masters can.
    *
    * @default - a port that no other service of this library uses: 9090 for Marathon, 9091 for Metronome
    */

@@ -143,7 +143,7 @@ export interface JenkinsMesosProps extends MachineOptions {
   readonly onDemandRegistration?: boolean;
 
   /**
-   * Port of libprocess, which masters and agents connect to. Requires plugin 0.14.0 to 1.0.0.
+   * Port of libprocess, which masters and agents connect to. In a closed cluster, only masters can. Requires plugin 0.14.0 to 1.0.0.
    *
    * @default 9092
    */

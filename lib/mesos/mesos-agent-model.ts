@@ -28,7 +28,7 @@ export interface AgentContext {
   /** URLs of the masters: `http://...`. Empty for imported masters. */
   readonly masterUrls: readonly string[];
   readonly security: SecurityModel;
-  /** The masters and their ensemble, for the firewall of a closed cluster. */
+  /** The masters, their ensemble, and schedulers, for the firewall of a closed cluster. */
   readonly servers?: readonly GuardedPort[];
   /** Whether rolling updates use masters that can drain agents. */
   readonly mastersDrain?: boolean;

@@ -34,6 +34,7 @@ import { Oversubscription } from "./modules/oversubscription";
 import { drainDuringRollout, mastersCanDrain } from "./operator-api/agent-draining";
 import { AgentAttribute } from "./resources/agent-attributes";
 import { MesosResources } from "./resources/mesos-resources";
+import { GuardedPort } from "./security/local-firewall";
 import { TaskMetadata } from "./security/task-metadata";
 
 const WORK_VOLUME = Size.gibibytes(50);
@@ -65,6 +66,12 @@ export interface IMesosAgentPool extends IConstruct, IConnectable {
 
   /** @internal */
   readonly _offer?: AgentOffer;
+
+  /**
+   * Ports that the firewall of a closed cluster keeps from tasks. Refresh the nodes after you add one.
+   * @internal
+   */
+  readonly _guardedPorts?: GuardedPort[];
 }
 
 /** Attributes of imported agents. */
@@ -265,6 +272,9 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
   /** @internal */
   public readonly _offer: AgentOffer;
 
+  /** @internal */
+  public readonly _guardedPorts: GuardedPort[];
+
   private readiness?: ReadinessProbe;
 
   public constructor(scope: Construct, id: string, props: MesosAgentPoolProps) {
@@ -279,6 +289,10 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     checkSameVpc(path, "agents", networkContext.network, "ensemble", masters.zooKeeper.network);
     checkClusterSubnets(path, props.cniNetworks, networkContext.cidrBlocks);
     checkAgentMachines(this, this.nodes, masters._security.closed);
+    this._guardedPorts = [
+      { port: masters.zooKeeper.clientPort, addresses: masters.zooKeeper._nodes?.addresses },
+      { port: masters.port, addresses: masters._nodes?.addresses },
+    ];
     const ownBuild = masters._packages?._archive && masters._packages;
     const model = resolveAgents(
       path,
@@ -287,10 +301,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
         zkUrl: masters.zkUrl,
         masterUrls: (masters._nodes?.fqdns ?? []).map((fqdn) => `${masters._scheme}://${fqdn}:${masters.port}`),
         security: masters._security,
-        servers: [
-          { port: masters.zooKeeper.clientPort, addresses: masters.zooKeeper._nodes?.addresses },
-          { port: masters.port, addresses: masters._nodes?.addresses },
-        ],
+        servers: this._guardedPorts,
         mastersDrain: mastersCanDrain(this, masters, this.nodes),
         hardware: spec && {
           cpus: spec.cpus,

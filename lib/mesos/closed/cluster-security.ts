@@ -40,6 +40,8 @@ export class ClusterSecurity {
    * Protects the cluster from its own tasks. It turns on authentication, TLS, ACLs, protected znodes, ZooKeeper quorum authentication, and
    * an unprivileged user for tasks. Agent pools, frameworks, Traefik, and metrics follow the masters.
    *
+   * Task groups do not start, because agents refuse their executor.
+   *
    * Agents need dedicated machines. Before you deploy, create the secrets with `npx mesos-constructs create-secrets`.
    *
    * @param options the location of the secrets

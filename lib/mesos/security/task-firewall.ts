@@ -51,13 +51,14 @@ export function taskFirewallFeature(
   }
   const property = isClosed ? "the firewall of a closed cluster" : "taskMetadata BLOCKED";
   checkRequirements(context, property, security, settings.flags);
-  const firewall = localFirewall(os, `${service}.service`, { metadata, servers: isClosed ? settings.servers : [] });
+  // Frameworks can add servers later.
+  const firewall = () => localFirewall(os, `${service}.service`, { metadata, servers: isClosed ? settings.servers : [] });
   const dropIns = metadata && settings.flags.containerizers?.includes("docker") === true ? [DOCKER_SCOPES] : [];
   const gaps = [...userGaps(os, security, settings.flags), ...containerGaps(settings)];
   return [
     {
       property,
-      configure: () => combineFragments(firewall, { dropIns }),
+      configure: () => combineFragments(firewall(), { dropIns }),
       warnings: gaps.map((gap) => `${property} cannot stop ${gap}`),
     },
   ];

@@ -33,6 +33,7 @@ import {
 import { parameterNames, secretsOf } from "../../../lib/cli/stacks";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
 import { machineConfigs } from "../../support/machine-configs";
+import { edges } from "../clusters";
 
 const parameters = "/c";
 const download = { url: "https://files.example.com/x.tgz", sha256: "a".repeat(64) };
@@ -165,6 +166,45 @@ test("agents install the masters' own build", () => {
     packages: MesosPackages.archive({ version: "1.11.0", clusterdRelease: "0.9.0", tls: true, ...download }),
   });
   expect(machineConfigs(stack).get("test/Agents/Nodes")).toMatchObject({ repositories: [], downloads: [download] });
+});
+
+describe("the port of a scheduler's driver", () => {
+  const program = FrameworkProgram.fromUrl(download);
+  const callers = (stack: TerraformStack, port: number) =>
+    edges(Synthesized.of(stack)).flatMap((edge) => (edge.endsWith(` ${port}`) ? [edge.split(" ")[0]] : []));
+
+  test("of Marathon and Metronome is open only to the masters", () => {
+    const { stack, masters, marathon } = cluster();
+    marathon();
+    new MetronomeService(stack, "Metronome", { masters, ...metronome });
+    expect([callers(stack, 9090), callers(stack, 9091)]).toEqual([["Masters"], ["Masters"]]);
+  });
+
+  test("stays open to agents until the cluster is closed", () => {
+    const { stack, marathon } = cluster({ security: ClusterSecurity.closed({ parameters, step: ClosingStep.ACCEPT }) });
+    marathon();
+    expect(callers(stack, 9090)).toEqual(["Agents", "Masters"]);
+  });
+
+  test("of a user's framework is open to agents, but not to their tasks", () => {
+    const { stack, masters } = cluster();
+    new MesosFramework(stack, "Batch", { masters, size: 1, program, libprocessPort: 9100 });
+    new MesosAgentPool(stack, "Later", { masters });
+    expect(callers(stack, 9100)).toEqual(["Agents", "Later", "Masters"]);
+    for (const pool of ["Agents", "Later"]) {
+      expect(machine(stack, pool).file("/etc/local-firewall.nft")).toMatch(
+        /ip daddr \{ [^,}]+ \} tcp dport 9100 skuid != 0 reject/,
+      );
+    }
+  });
+
+  test("causes a warning if the agents' stack cannot know its address", () => {
+    const { stack, masters } = cluster();
+    const other = new TerraformStack(stack.node.root, "other");
+    new MesosFramework(other, "Batch", { masters, size: 1, program, libprocessPort: 9100 });
+    expect(warnings(other)).toContainEqual(expect.stringContaining("tasks of test/Agents can connect to libprocessPort"));
+    expect(machine(stack, "Agents").file("/etc/local-firewall.nft")).not.toContain("9100");
+  });
 });
 
 test("Jenkins follows with a plugin that can authenticate", () => {
