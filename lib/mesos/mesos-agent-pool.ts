@@ -2,7 +2,6 @@ import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { Duration } from "../core/duration";
 import { ConfigurationError } from "../core/errors";
-import { checkPort } from "../core/ports";
 import { Size } from "../core/size";
 import { Annotations, ITerraformDependable } from "../core/terraform";
 import { IClusterNetwork } from "../network/cluster-network";
@@ -25,6 +24,7 @@ import { MesosContainersProps } from "./containers/mesos-containers-props";
 import { chooseWorkDir } from "./daemon/work-dir";
 import { withFiles } from "./files/with-files";
 import { MesosAgentFlags } from "./flags/agent-flags";
+import { ImportedAgentPool } from "./imported-agent-pool";
 import { resolveAgents } from "./mesos-agent-model";
 import { mesosAgentRole } from "./mesos-agent-role";
 import { MesosDaemonProps } from "./mesos-daemon-props";
@@ -390,19 +390,5 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
       hostnamePrefix: props.hostnamePrefix ?? hostnamePrefixOf(this),
       batchSize: props.batchSize,
     });
-  }
-}
-
-class ImportedAgentPool extends Construct implements IMesosAgentPool {
-  public readonly port: number;
-  public readonly taskPorts: Port[];
-  public readonly connections: Connections;
-
-  public constructor(scope: Construct, id: string, attributes: MesosAgentPoolAttributes) {
-    super(scope, id);
-    this.port = checkPort(this.node.path, "port", attributes.port ?? 5051);
-    this.taskPorts = attributes.taskPorts ?? [Port.tcpRange(31000, 32000)];
-    this.connections = Connections._imported(this, id, attributes);
-    attributes.masters?._pools.add(this, this);
   }
 }
