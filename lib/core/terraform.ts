@@ -2,7 +2,6 @@
 export {
   Annotations,
   Aspects,
-  DataResource,
   Fn,
   IResolvable,
   IResolveContext,

@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { DataResource, Lazy, ref, TerraformIterator, Token } from "../core/terraform";
+import { Lazy, ref, TerraformIterator, TerraformResource, Token } from "../core/terraform";
 import { asciiJson } from "../machine/formats";
 import { placeholder } from "../machine/placeholders";
 import { isUnresolved } from "../machine/unresolved";
@@ -34,7 +34,7 @@ export interface CleanupEntry {
  */
 export class SettingsCleanup extends Construct {
   private readonly settings = new Map<string, CleanupEntry>();
-  private readonly resource: DataResource;
+  private readonly resource: TerraformResource;
   private readonly access: MachineAccess;
 
   /**
@@ -47,13 +47,9 @@ export class SettingsCleanup extends Construct {
     const each = TerraformIterator.fromMap(Token.asAnyMap(Lazy.anyValue({ produce: () => this.inputs() })));
     const input = placeholder("input");
     const script = { text: pythonScript(target.operatingSystem, program, input), references: (name: string) => selfOutput(name) };
-    this.resource = new DataResource(this, "Resource", {
+    this.resource = new TerraformResource(this, "Resource", {
+      terraformResourceType: "terraform_data",
       forEach: each,
-      input: {
-        host,
-        ...(instance === undefined ? {} : { instance: instance.id, region: instance.region }),
-        input: each.value,
-      },
       provisioners: [
         asDestroyProvisioner(
           provisioner({
@@ -67,6 +63,11 @@ export class SettingsCleanup extends Construct {
           }),
         ),
       ],
+    });
+    this.resource.addOverride("input", {
+      host,
+      ...(instance === undefined ? {} : { instance: instance.id, region: instance.region }),
+      input: each.value,
     });
     this.resource.dependsOn = [...dependsOn];
   }

@@ -1,10 +1,6 @@
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack, Testing } from "cdktf";
-import { ValidateBinaryVersion } from "cdktf/lib/validations/validate-binary-version";
 import { ClusterNetwork, ClusterNetworkProps } from "../../lib";
-
-// For each terraform_data resource, cdktf starts Terraform to check its version. The suites that apply stacks need Terraform anyway.
-ValidateBinaryVersion.prototype.validate = () => [];
 
 /** A stack with a provider, ready for constructs. */
 export function newStack(id = "test", app: App = Testing.app()): TerraformStack {
