@@ -1,9 +1,5 @@
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-
-const FOLDER = join(__dirname, "../../../shared/facts/verdicts");
-
-export const MISSING_VERDICTS = existsSync(FOLDER) ? [] : [FOLDER];
 
 export interface RecordedRequest {
   readonly method: string;
@@ -11,7 +7,7 @@ export interface RecordedRequest {
   readonly body?: Record<string, unknown>;
 }
 
-/** A request to a real service, with its response. */
+/** A request to a real service, with the status of its response. */
 export interface Verdict {
   readonly id: string;
   /** Earlier requests. */
@@ -19,9 +15,9 @@ export interface Verdict {
   readonly request: RecordedRequest;
   readonly options?: readonly string[];
   readonly status: number;
-  readonly message: string;
 }
 
-export function readVerdicts<T = Verdict>(...names: string[]): T[] {
-  return names.flatMap((name) => JSON.parse(readFileSync(join(FOLDER, `${name}.json`), "utf8")) as T[]);
+/** Reads a file of test/verdicts. */
+export function readVerdicts<T = Verdict>(name: string): T[] {
+  return JSON.parse(readFileSync(join(__dirname, "../verdicts", `${name}.json`), "utf8")) as T[];
 }

@@ -1,16 +1,15 @@
-import { describeUnless } from "../../support/describe-unless";
 import { MarathonSettings } from "../../support/marathon/app-definition";
 import { StubMarathon } from "../../support/marathon/stub-marathon";
-import { MISSING_VERDICTS, readVerdicts, RecordedRequest } from "../../support/verdicts";
+import { readVerdicts, RecordedRequest } from "../../support/verdicts";
 
-describeUnless(MISSING_VERDICTS, "the stand-in for Marathon", () => {
+describe("the stand-in for Marathon", () => {
   test("returns the status of the real Marathon for every recorded request", () => {
-    const verdicts = readVerdicts("marathon-verdicts", "library-lets-through");
-    const mismatches = verdicts.flatMap(({ id, options = [], given = [], request, status, message }) => {
+    const verdicts = readVerdicts("marathon-requests");
+    const mismatches = verdicts.flatMap(({ id, options = [], given = [], request, status }) => {
       const marathon = new StubMarathon("1.11.24", undefined, settingsOf(options));
       given.forEach((earlier) => send(marathon, earlier));
       const reply = send(marathon, request);
-      return reply[0] === status ? [] : [`${id}: expected ${status} ${message}, got ${JSON.stringify(reply)}`];
+      return reply[0] === status ? [] : [`${id}: expected ${status}, got ${JSON.stringify(reply)}`];
     });
     expect(mismatches).toEqual([]);
     expect(verdicts.length).toBeGreaterThanOrEqual(567);

@@ -1,6 +1,5 @@
 import { Duration, Secret } from "../../../lib";
-import { describeUnless } from "../../support/describe-unless";
-import { MISSING_VERDICTS, readVerdicts } from "../../support/verdicts";
+import { readVerdicts } from "../../support/verdicts";
 import { machine, SHA256, withMarathon } from "../marathons";
 
 const secret = Secret.fromParameter("/marathon/secret");
@@ -84,11 +83,11 @@ test("writes the other options in a form that Marathon starts with", () => {
   expect(PREVENTED.filter(([, file, content]) => !content.test(master.file(file).content))).toEqual([]);
 });
 
-describeUnless(MISSING_VERDICTS, "the recorded starts of Marathon", () => {
+describe("the recorded starts of Marathon", () => {
   test("have a test if they failed or logged an error", () => {
-    const starts = readVerdicts<{ id: string; starts: boolean; message: string; note?: string }>("marathon-options");
+    const starts = readVerdicts<{ id: string; starts: boolean; logs_error: boolean; note?: string }>("marathon-starts");
     const tested = ["http-port-used", ...[...REJECTED, ...PREVENTED].flatMap(([ids]) => ids.split(" "))];
-    const failed = starts.filter((start) => !start.starts || start.message !== "" || start.note !== undefined);
+    const failed = starts.filter((start) => !start.starts || start.logs_error || start.note !== undefined);
     expect(failed.map(({ id }) => id).filter((id) => !tested.includes(id))).toEqual([]);
   });
 });

@@ -1,15 +1,14 @@
-import { describeUnless } from "../../support/describe-unless";
 import { StubMetronome } from "../../support/metronome/stub-metronome";
-import { MISSING_VERDICTS, readVerdicts, RecordedRequest, Verdict } from "../../support/verdicts";
+import { readVerdicts, RecordedRequest, Verdict } from "../../support/verdicts";
 
 interface JobVerdict extends Verdict {
   readonly schedule?: RecordedRequest["body"];
   readonly schedule_status?: number;
 }
 
-describeUnless(MISSING_VERDICTS, "the stand-in for Metronome", () => {
+describe("the stand-in for Metronome", () => {
   test("returns the status of the real Metronome for every recorded request", () => {
-    const verdicts = readVerdicts<JobVerdict>("metronome-verdicts", "library-lets-through-metronome");
+    const verdicts = readVerdicts<JobVerdict>("metronome-requests");
     const mismatches = verdicts.flatMap(({ id, given = [], request, status, schedule, schedule_status }) => {
       const metronome = new StubMetronome("0.6.70");
       const send = ({ method, path, body }: RecordedRequest) => metronome.reply(method, path, new URLSearchParams(), body ?? {});
