@@ -13,8 +13,10 @@ module.exports = {
   testTimeout: 300_000,
   roots: ["<rootDir>/test"],
   testMatch: ["**/*.test.ts"],
-  // Clusters of machines boot only where they are asked for: they take minutes, and the machine for themselves.
-  testPathIgnorePatterns: process.argv.some((argument) => argument.includes("test/machines")) ? [] : ["/test/machines/"],
+  // These run only if the command names them: machines take minutes, and samples need their folder.
+  testPathIgnorePatterns: ["test/machines", "test/samples"]
+    .filter((folder) => !process.argv.some((argument) => argument.includes(folder)))
+    .map((folder) => `/${folder}/`),
   transformIgnorePatterns: [],
   transform: {
     "/node_modules/(constructs|cdktf|@cdktf)/.*[.]js$": "<rootDir>/scripts/load-once.js",

@@ -1,37 +1,9 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { join } from "node:path";
 import { MetronomeJob } from "../../../lib";
-import { TerraformStack } from "../../../lib/core/terraform";
 import { Synthesized, warnings } from "../../support/cluster";
-import { describeUnless } from "../../support/describe-unless";
 import { StubMetronome } from "../../support/metronome/stub-metronome";
 import { runScript, scriptOf } from "../../support/run-step";
-import { SAMPLES, savedFile } from "../../support/user-files";
-import { ENDPOINT, reached, tell } from "./jobs";
-
-const FOLDER = join(SAMPLES, "metronome");
-
-const inputOf = (stack: TerraformStack, path: string) =>
-  JSON.parse(scriptOf(stack, `${path}/Job/values/Resource`).trimEnd().split("\n").at(-2) ?? "");
-
-describeUnless(existsSync(FOLDER) ? [] : [FOLDER], "public jobs", () => {
-  test.each(existsSync(FOLDER) ? readdirSync(FOLDER) : ["none"])("%s deploys what the file says", (name) => {
-    const { stack, metronome } = reached();
-    MetronomeJob.fromFile(stack, "Job", join(FOLDER, name), { metronome });
-    const { schedules = [], ...original } = JSON.parse(readFileSync(join(FOLDER, name), "utf8").replace('"EQ"', '"IS"'));
-    const { job, schedule } = inputOf(stack, "Job");
-    const artifacts = job.run.artifacts?.map((artifact: object) => ({ extract: true, cache: false, ...artifact }));
-    expect({ labels: {}, ...job, run: { maxLaunchDelay: 3600, ...job.run, artifacts } }).toMatchObject(original);
-    expect(schedule === undefined ? [] : [schedule]).toMatchObject(schedules);
-  });
-
-  test("a job of Chronos is refused by name", () => {
-    const { stack, metronome } = reached();
-    expect(() => MetronomeJob.fromFile(stack, "Job", join(SAMPLES, "chronos/spark-pi.json"), { metronome })).toThrow(
-      "this job of Chronos",
-    );
-  });
-});
+import { savedFile } from "../../support/user-files";
+import { ENDPOINT, inputOf, reached, tell } from "./jobs";
 
 test("an export loads without its status, and warns if it lacks the schedules", () => {
   const { stack, metronome } = reached();

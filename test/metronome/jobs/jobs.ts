@@ -7,6 +7,7 @@ import {
   MetronomeRestartPolicy,
   Size,
 } from "../../../lib";
+import { TerraformStack } from "../../../lib/core/terraform";
 import { Ran, removalsOf, runScript, scriptOf } from "../../support/run-step";
 import { archive, withMetronome } from "../metronomes";
 
@@ -57,3 +58,7 @@ export function remove(address: string, options: Options = VEGETA, python = "pyt
   const [script] = Object.values(removalsOf(job(options).stack, "Metronome/Told/Resource"));
   return runScript(script, python, { [ENDPOINT]: address });
 }
+
+/** The JSON input of the step that deploys a job. */
+export const inputOf = (stack: TerraformStack, path: string) =>
+  JSON.parse(scriptOf(stack, `${path}/Job/values/Resource`).trimEnd().split("\n").at(-2) ?? "");

@@ -1,11 +1,11 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { SynthesizedCluster } from "../../../lib/testing";
-import { warnings } from "../../support/cluster";
-import { describeUnless } from "../../support/describe-unless";
-import { SAMPLES, savedDirectory, savedFile } from "../../support/user-files";
-import { withMasters } from "../clusters";
-import { agent, flagFiles, XENIAL } from "../containers/agents";
+import { SynthesizedCluster } from "../../lib/testing";
+import { warnings } from "../support/cluster";
+import { savedDirectory, savedFile } from "../support/user-files";
+import { withMasters } from "../mesos/clusters";
+import { agent, flagFiles, XENIAL } from "../mesos/containers/agents";
+import { SAMPLES } from "./folder";
 
 const FOLDER = join(SAMPLES, "mesos");
 const read = (file: string) => readFileSync(file, "utf8");
@@ -65,7 +65,7 @@ const EXPECTATIONS: Readonly<Record<string, (file: string) => void>> = {
   },
 };
 
-describeUnless(existsSync(FOLDER) ? [] : [FOLDER], "public files of Mesos", () => {
+describe("public files of Mesos", () => {
   test("all have an expectation", () => expect(readdirSync(FOLDER).sort()).toEqual(Object.keys(EXPECTATIONS).sort()));
 
   test.each(Object.keys(EXPECTATIONS))("%s", (name) => EXPECTATIONS[name](join(FOLDER, name)));

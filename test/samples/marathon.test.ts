@@ -1,12 +1,12 @@
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { MarathonApplication, MarathonGroup, MarathonPod } from "../../../lib";
-import { FileJson } from "../../../lib/frameworks/definition-file";
-import { warnings } from "../../support/cluster";
-import { describeUnless } from "../../support/describe-unless";
-import { brokenRules } from "../../support/marathon/app-rules";
-import { SAMPLES, savedFile } from "../../support/user-files";
-import { CAPABLE, deployed, load, Reader } from "./loading";
+import { MarathonApplication, MarathonGroup, MarathonPod } from "../../lib";
+import { FileJson } from "../../lib/frameworks/definition-file";
+import { warnings } from "../support/cluster";
+import { brokenRules } from "../support/marathon/app-rules";
+import { savedFile } from "../support/user-files";
+import { CAPABLE, deployed, load, Reader } from "../marathon/files/loading";
+import { SAMPLES } from "./folder";
 
 const READERS: Record<string, Reader> = {
   app: MarathonApplication.fromFile,
@@ -34,8 +34,8 @@ const UNKNOWN: Record<string, string> = {
   "pod-private-docker-pod.json": "containers[0].image.force",
 };
 
-describeUnless(existsSync(FOLDER) ? [] : [FOLDER], "public definitions", () => {
-  test.each(existsSync(FOLDER) ? readdirSync(FOLDER) : ["none"])("%s loads, however it is saved", (name) => {
+describe("public definitions", () => {
+  test.each(readdirSync(FOLDER))("%s loads, however it is saved", (name) => {
     const [file, read] = [join(FOLDER, name), READERS[name.split("-")[0]]];
     const { stack } = load(file, read, undefined, CAPABLE);
     const { definition, kind } = deployed(stack);

@@ -1,0 +1,11 @@
+# shellcheck shell=bash
+# Checks the version of Node.js, and installs the npm packages if they are missing or outdated. Source it in the project's folder.
+if ! node -e 'process.exit(process.versions.node.localeCompare("20.9", undefined, { numeric: true }) < 0 ? 1 : 0)' 2> /dev/null; then
+  echo "Install Node.js 20.9 or later" >&2
+  exit 1
+fi
+if [ ! -e node_modules/.package-lock.json ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then
+  echo "Installing npm packages" >&2
+  # Without install scripts, npm does not build the library, and compiles no terminal module for cdktf.
+  npm ci --ignore-scripts --no-progress --loglevel=error > /dev/null
+fi

@@ -1,0 +1,6 @@
+if (process.env.SAMPLES === undefined) {
+  throw new Error("these tests need a folder with samples; run scripts/check-samples FOLDER");
+}
+
+/** Public files of other people's clusters. They have their own licenses, and are not part of the project. */
+export const SAMPLES = process.env.SAMPLES;
