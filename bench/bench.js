@@ -1,15 +1,18 @@
 /**
- * Prints how what the library costs compares with its budget; fails when a budget is not met:
- *   npm run bench                        everything that every machine can measure
- *   npm run bench -- <name of a benchmark> ...
+ * Compares what the library costs with its budgets, and fails if one is not met:
+ *   npm run bench                  all benchmarks that need only Node.js
+ *   npm run bench -- <name> ...    the named benchmarks
+ *   npm run bench -- --once        one round of every benchmark, which shows that they work; it judges sizes but no times
  */
 const BENCHMARKS = ["import", "synth", "pool", "user-data"];
 
-/** Take minutes and need more than Node: they say what. */
+/** These take minutes, and need root. */
 const BY_NAME = ["boot"];
 
-const chosen = process.argv.length > 2 ? process.argv.slice(2) : BENCHMARKS;
+const once = process.argv.includes("--once");
+const names = process.argv.slice(2).filter((argument) => argument !== "--once");
 const known = [...BENCHMARKS, ...BY_NAME];
+const chosen = names.length > 0 ? names : once ? known : BENCHMARKS;
 const unknown = chosen.filter((name) => !known.includes(name));
 if (unknown.length > 0) {
   console.error(`no benchmark is called ${unknown.join(", ")}; there are ${known.join(", ")}`);
@@ -27,12 +30,12 @@ async function measure() {
       process.exitCode = 1;
       continue;
     }
-    const rows = await run();
-    print([
-      ["", "measured", "against", "ratio", "budget", ""],
-      ...rows.map(({ cells, met }) => [...cells, met ? "met" : "NOT MET"]),
+    const rows = (await run(once)).map(({ cells, met, isTime }) => [
+      ...cells,
+      once && isTime ? "not judged" : met ? "met" : "NOT MET",
     ]);
-    if (rows.some(({ met }) => !met)) {
+    print([["", "measured", "against", "ratio", "budget", ""], ...rows]);
+    if (rows.some((row) => row.includes("NOT MET"))) {
       process.exitCode = 1;
     }
   }

@@ -4,12 +4,17 @@ const { bootsByTurns, missing, PROCESSORS } = require("./boot/measure");
 const { comparison } = require("./rows");
 
 const BUDGET = 1.5;
+const ROUNDS = 5;
 
 const SPANS = { cloudInit: "cloud-init", services: "until services run", processors: "processor time of it all" };
 
-/** A machine of the library against one that a script makes the same. */
-async function bootBenchmark() {
-  const { ours, byHand, loads } = await bootsByTurns();
+/**
+ * A machine of the library against the same machine from a shell script.
+ *
+ * @param {boolean} once
+ */
+async function bootBenchmark(once) {
+  const { ours, byHand, loads } = await bootsByTurns(once ? 1 : ROUNDS);
   const [least, most] = [Math.min(...loads), Math.max(...loads)].map((load) => load.toFixed(1));
   console.log(`  ${ours.length} boots of each, load ${least} to ${most} on ${PROCESSORS} processors\n`);
   return Object.entries(SPANS).map(([span, what]) =>

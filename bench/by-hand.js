@@ -7,7 +7,19 @@ const { camelCase, textCode, variableOf } = require("./references");
  * @param synthesized what `toTerraform()` gave for the stack
  * @returns text of a module that exports the stack as `Cluster`
  */
-function byHand({ "//": _metadata, terraform: _terraform, provider, data, resource, check, moved, removed, output, ...others }) {
+function byHand({
+  "//": _metadata,
+  terraform: _terraform,
+  provider,
+  data,
+  resource,
+  check,
+  moved,
+  removed,
+  output,
+  locals,
+  ...others
+}) {
   if (Object.keys(others).length > 0) {
     throw new Error(`no form by hand for: ${Object.keys(others).join(", ")}`);
   }
@@ -17,7 +29,7 @@ function byHand({ "//": _metadata, terraform: _terraform, provider, data, resour
   [...inOrder(resources)].forEach(([address, { id, config }]) => program.create(address, id, config));
   // Terraform's checks have no class in cdktf.
   Object.entries(check).forEach(([id, block]) => program.add(`this.addOverride("check.${id}", ${JSON.stringify(block)});`));
-  for (const [name, blocks] of Object.entries({ moved, removed, output }).filter(([, value]) => value !== undefined)) {
+  for (const [name, blocks] of Object.entries({ moved, removed, output, locals }).filter(([, value]) => value !== undefined)) {
     program.add(`this.addOverride("${name}", ${JSON.stringify(blocks)});`);
   }
   return program.source;

@@ -6,11 +6,15 @@ const { comparison } = require("./rows");
 const BUILD = join(__dirname, "..", "build");
 const ROUNDS = 21;
 
-/** Loading the package against loading what it cannot do without: cdktf and the provider's files. */
-function importBenchmark() {
-  const rows = measure(ROUNDS);
+/**
+ * Loading the package against loading only its dependencies: cdktf and the provider's files.
+ *
+ * @param {boolean} once
+ */
+function importBenchmark(once) {
+  const rows = measure(once ? 1 : ROUNDS);
   // On shared hardware, a short measurement can be off by 0.1. The longer one decides.
-  return rows.every(({ met }) => met) ? rows : measure(5 * ROUNDS);
+  return once || rows.every(({ met }) => met) ? rows : measure(5 * ROUNDS);
 }
 
 /** @param {number} rounds */

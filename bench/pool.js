@@ -8,11 +8,16 @@ const BUDGET = 1.3;
 const WARM_UP = 10;
 const ROUNDS = 40;
 
-/** Large pools of agents against a small one; 9,999 is the largest there can be. */
-function poolBenchmark() {
+/**
+ * Large pools of agents against a small one. 9,999 is the maximum size.
+ *
+ * @param {boolean} once
+ */
+function poolBenchmark(once) {
+  const [warmUp, rounds] = once ? [0, 1] : [WARM_UP, ROUNDS];
   const stacks = ["Agents10", "Agents1000", "Agents9999"].map((name) => `${join(__dirname, "pools.js")}#${name}`);
-  const times = inFreshProcess(join(__dirname, "synth-child.js"), WARM_UP + ROUNDS, ...stacks);
-  const [against, thousand, most] = times.map((values) => values.slice(WARM_UP));
+  const times = inFreshProcess(join(__dirname, "synth-child.js"), warmUp + rounds, ...stacks);
+  const [against, thousand, most] = times.map((values) => values.slice(warmUp));
   return [
     comparison({ what: "time, 1,000 agents against 10", unit: "ms", values: thousand, against, budget: BUDGET }),
     comparison({ what: "time, 9,999 agents against 10", unit: "ms", values: most, against, budget: BUDGET }),

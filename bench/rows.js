@@ -6,6 +6,7 @@ function comparison({ what, unit, values, against, budget }) {
   return {
     cells: [what, spread(values, unit), spread(against, unit), ratio.toFixed(2), `at most ${budget}`],
     met: ratio <= budget,
+    isTime: unit === "ms",
   };
 }
 

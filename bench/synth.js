@@ -15,8 +15,13 @@ const FRESH_ROUNDS = 15;
 const WARM_ROUNDS = 40;
 const WARM_UP = 10;
 
-/** The production example against a program by hand that makes the same resources. */
-function synthBenchmark() {
+/**
+ * The production example against a plain cdktf program with the same resources.
+ *
+ * @param {boolean} once
+ */
+function synthBenchmark(once) {
+  const [warmUp, warmRounds, freshRounds] = once ? [0, 1, 1] : [WARM_UP, WARM_ROUNDS, FRESH_ROUNDS];
   mkdirSync(WORK, { recursive: true });
   const example = join(WORK, "production.js");
   const source = readFileSync(join(PROJECT, "examples", "production", "stack.ts"), "utf8");
@@ -29,9 +34,9 @@ function synthBenchmark() {
   assert.deepEqual(withoutMetadata(synthesized(require(hand).Cluster)), withoutMetadata(ours));
 
   const programs = [`${example}#ProductionCluster`, `${hand}#Cluster`];
-  const warm = inFreshProcess(CHILD, WARM_UP + WARM_ROUNDS, ...programs).map((values) => values.slice(WARM_UP));
+  const warm = inFreshProcess(CHILD, warmUp + warmRounds, ...programs).map((values) => values.slice(warmUp));
   const fresh = byTurns(
-    FRESH_ROUNDS,
+    freshRounds,
     programs.map((program) => () => inFreshProcess(CHILD, 1, program)[0][0]),
   );
   return [

@@ -24,8 +24,6 @@ export interface Boots {
   readonly loads: readonly number[];
 }
 
-const ROUNDS = 5;
-
 /** Where a boot is so slow that the rounds would take longer, there are fewer. */
 const MOST_SECONDS = 340;
 
@@ -37,7 +35,7 @@ export function missing(): string[] {
 }
 
 /** Boots both machines by turns, always with blank disks; an error where they do not become the same, which would be another work. */
-export async function bootsByTurns(): Promise<Boots> {
+export async function bootsByTurns(rounds: number): Promise<Boots> {
   const stubs = new StubServices();
   try {
     const end = Date.now() + MOST_SECONDS * 1000;
@@ -46,7 +44,7 @@ export async function bootsByTurns(): Promise<Boots> {
     const script = byHand(userData);
     const boots: { ours: Boot[]; byHand: Boot[] } = { ours: [], byHand: [] };
     const loads = [loadavg()[0]];
-    for (let last = 0; loads.length <= ROUNDS && Date.now() + last < end;) {
+    for (let last = 0; loads.length <= rounds && Date.now() + last < end;) {
       const begun = Date.now();
       const ours = await booted(loaded, userData);
       const theirs = await booted(loaded, script);
