@@ -38,7 +38,11 @@ from moto.ec2.models.instances import Instance
 from moto.ec2.models.security_groups import SecurityGroupRule
 from moto.ec2.responses import EC2Response
 from moto.iam.access_control import IAMPolicyStatement, PermissionResult
-from moto.moto_server.werkzeug_app import DomainDispatcherApplication, MotoRequestHandler, create_backend_app
+from moto.moto_server.werkzeug_app import (
+    DomainDispatcherApplication,
+    MotoRequestHandler,
+    create_backend_app,
+)
 from moto.route53.responses import Route53
 from moto.route53resolver.responses import Route53ResolverResponse
 from werkzeug.serving import make_server
@@ -82,18 +86,24 @@ def requests_take_turns(
 
 # By the ID that a request keeps when an SDK sends it again.
 recent_answers: dict[str, Response] = {}
+# More than the server can answer during the backoff of a retry.
+KEPT_ANSWERS = 2000
 
 
 def answer_once(application: Callable[..., Iterable[bytes]], environ: dict[str, Any]) -> Response:
-    """An SDK sends a request again if it gets no answer. What the first one has done would be an error then."""
+    """Gives a retried request its first answer. Running it again would fail, or create a second resource.
+
+    Terraform's provider drops about one answer in a thousand. The AWS SDK for Go closes the request's body when the answer's headers arrive.
+    On loopback, that can happen before Go's HTTP client has read the end of this body. The client takes it for a failed write, and closes
+    the connection under the answer ("use of closed network connection").
+    """
     request = environ.get("HTTP_AMZ_SDK_INVOCATION_ID", "")
     if request in recent_answers:
-        print(f"the embedded AWS received a retried request: {environ.get('HTTP_AMZ_SDK_REQUEST')}", file=sys.stderr, flush=True)
         return recent_answers[request]
     response = Response.from_app(application, environ, buffered=True)
     if request and response.status_code < 500:
         recent_answers[request] = response
-        if len(recent_answers) > 200:
+        if len(recent_answers) > KEPT_ANSWERS:
             del recent_answers[next(iter(recent_answers))]
     return response
 
