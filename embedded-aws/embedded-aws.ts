@@ -1,6 +1,6 @@
 import { ChildProcess, execFileSync, spawn } from "child_process";
 import { once } from "events";
-import { join } from "path";
+import { delimiter, join } from "path";
 import { createInterface } from "readline";
 import { gunzipSync } from "zlib";
 import { pythonWithMoto } from "./python";
@@ -100,6 +100,11 @@ export class EmbeddedAws {
       await once(this.server, "exit");
     }
   }
+}
+
+/** Adds an AWS CLI to an environment, which reports success for every step on a machine. Emulated instances do not boot. */
+export function withoutMachines(base: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
+  return { ...base, PATH: `${join(__dirname, "bin")}${delimiter}${base.PATH}` };
 }
 
 function decode(base64: string): string {

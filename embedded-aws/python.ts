@@ -1,16 +1,17 @@
 import { spawnSync } from "child_process";
 import { createHash } from "crypto";
 import { readdirSync, readFileSync, writeFileSync } from "fs";
-import { join } from "path";
-import { makeOnce, WORK } from "./folders";
+import { join, relative } from "path";
+import { makeOnce, PROJECT, WORK } from "./folders";
+import { lastLine, SetupError } from "./setup-error";
 
-/** The command of a Python that can carry moto; nothing where there is none. */
+/** The command of a Python that can run moto, if there is one. */
 export function findPython(): string | undefined {
   const suitable = "import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 10))";
   return ["python3", "python"].find((command) => spawnSync(command, ["-c", suitable]).status === 0);
 }
 
-/** What to install where findPython() finds nothing. */
+/** What to install if findPython() finds nothing. */
 export const PYTHON = "Python 3.10 or later with venv";
 
 /** A Python with moto. */
@@ -18,7 +19,7 @@ export function pythonWithMoto(): string {
   return pythonWith(join(__dirname, "requirements.txt"));
 }
 
-/** A Python with what a file of requirements names, in a virtual environment that is made where it does not exist yet. */
+/** A Python with the packages of a requirements file. Its virtual environment is created on first use. */
 export function pythonWith(requirements: string): string {
   const version = createHash("sha256").update(readFileSync(requirements)).digest("hex").slice(0, 8);
   const environment = join(WORK, "venv", version);
@@ -28,20 +29,25 @@ export function pythonWith(requirements: string): string {
 
 /** A current pip installs in a third of the time that an old one takes, and Python compiles what it needs. */
 function install(environment: string, requirements: string): void {
+  const python = findPython();
+  if (python === undefined) {
+    throw new SetupError(`${PYTHON} is not installed`);
+  }
+  process.stderr.write(`Installing the Python packages of ${relative(PROJECT, requirements)}\n`);
   const pip = join(WORK, "venv", "pip");
-  makeOnce(pip, (draft) => run(findPython() ?? "python3", "-m", "venv", "--upgrade-deps", draft));
-  run(findPython() ?? "python3", "-m", "venv", "--without-pip", environment);
+  makeOnce(pip, (draft) => run(python, "-m", "venv", "--upgrade-deps", draft));
+  run(python, "-m", "venv", "--without-pip", environment);
   const installed = ["--python", join(environment, "bin", "python"), "install", "--quiet", "--no-compile"];
   run(join(pip, "bin", "python"), "-m", "pip", "--disable-pip-version-check", ...installed, "--requirement", requirements);
-  // Where PYTHONDONTWRITEBYTECODE is set, each start would compile everything again, which takes 3 s for moto.
+  // If PYTHONDONTWRITEBYTECODE is set, each start would compile everything again, which takes 3 s for moto.
   const [version] = readdirSync(join(environment, "lib"));
   const customize = join(environment, "lib", version, "site-packages", "sitecustomize.py");
   writeFileSync(customize, "import sys\n\nsys.dont_write_bytecode = False\n");
 }
 
 function run(command: string, ...args: string[]): void {
-  const { status, error } = spawnSync(command, args, { stdio: ["ignore", "inherit", "inherit"] });
+  const { status, stderr, error } = spawnSync(command, args, { encoding: "utf8" });
   if (status !== 0) {
-    throw new Error(`${[command, ...args].join(" ")} failed${error === undefined ? "" : `: ${error.message}`}`);
+    throw new SetupError(`pip cannot install Python packages (${error?.message ?? lastLine(stderr)}); check its access to PyPI`);
   }
 }

@@ -1,79 +1,73 @@
-/** Runs all checks and suites, most of them at the same time, and ends with failures, times, and counts. */
+/** Runs checks and test suites, most of them at the same time, and ends with failures, times, and counts. See `scripts/test`. */
+require("tsx/cjs");
 const { availableParallelism } = require("node:os");
 const { join } = require("node:path");
+const { missingFor } = require("../embedded-aws/setup-error");
+const { setUpFullRun, setUpQuickRun } = require("./set-up");
+const { BASE, LOAD_DEPENDENT, PATIENT, SAMPLES, SLOW, UNDISTURBED, WITH_PROVIDER_21 } = require("./suites");
 const { TestRun } = require("./test-run");
 const { saveTimes } = require("./test-times");
 
-const root = join(__dirname, "..");
+const IS_FULL = process.argv.includes("--all");
+const MOST_MINUTES = IS_FULL ? 40 : 10;
 
-/** Their timeouts, or those of the programs that they start, can expire on a busy machine. Only these files get a second attempt. */
-const LOAD_DEPENDENT = /^test\/(machines\/|terraform\/|embedded-aws\/|demo\.test)/;
-
-/** Builds the file system that all machines boot from. */
-const BASE = "test/machines/base.test.ts";
-
-/** It checks that no two members are down at the same moment, so only checks with a low priority run beside it. */
-const UNDISTURBED = "test/machines/day-two.test.ts";
-
-/** They need much processor time, and have no time limits. */
-const PATIENT = [
-  "test/package.test.ts",
-  "test/outside/scripts.test.ts",
-  "test/in-place-update/agreement.test.ts",
-  "test/readme.test.ts",
-  "test/reference.test.ts",
-  "test/outside/units.test.ts",
-  "test/marathon/files/samples.test.ts",
-  "test/marathon/applications/placement.test.ts",
-  "test/state.test.ts",
-];
-
-/** What depends on the version of the AWS provider. */
-const WITH_PROVIDER_21 = ["test/golden.test.ts", "test/nodes/attached-interface.test.ts"];
-
-/** Suites that boot machines wait half of the time. */
-const WORKERS = Math.ceil(availableParallelism() * 2.5);
+/** Tests that boot machines or run Terraform wait half of the time. */
+const WORKERS = Math.ceil(availableParallelism() * (IS_FULL ? 2.5 : 2));
 
 /** It takes a tenth of the time of the version that jsii needs. */
 const TSC = "node_modules/typescript-7/bin/tsc";
 
-const MOST_MINUTES = 25;
-
-const run = new TestRun(root, LOAD_DEPENDENT);
+const run = new TestRun(join(__dirname, ".."), LOAD_DEPENDENT);
 const lowPriority = (title, ...command) => run.check(title, "nice", "-n", "19", ...command);
 const tool = (title, name, ...args) => lowPriority(title, `node_modules/.bin/${name}`, ...args);
 const alone = (file) => run.suite(file, ["--runInBand", file]);
+const allExcept = (...files) => [`--maxWorkers=${WORKERS}`, "--testPathIgnorePatterns", SAMPLES, ...files];
 
-/** They take the processor time that the last suite of machines leaves. */
-async function patientChecks() {
-  const types = async () => {
-    await lowPriority("types of tests and examples", "node", TSC, "-p", "tsconfig.test.json");
-    await lowPriority("types with version 21 of the AWS provider", "node", TSC, "-p", "tsconfig.provider-21.json");
+/** Tests and benchmarks read what it writes. */
+const build = () => lowPriority("build", "npm", "run", "--silent", "build");
+
+async function types() {
+  await lowPriority("types of tests and examples", "node", TSC, "-p", "tsconfig.test.json");
+  await lowPriority("types with version 21 of the AWS provider", "node", TSC, "-p", "tsconfig.provider-21.json");
+}
+
+async function style() {
+  await tool("eslint", "eslint", ".");
+  await tool("oxlint", "oxlint");
+  await tool("prettier", "prettier", "--check", ".", "!.work");
+  await lowPriority("ruff", "scripts/ruff");
+}
+
+async function quickRun() {
+  const tests = async () => {
+    await build();
+    const args = ["--reporters=./scripts/quick-reporter.js", ...allExcept(...SLOW)];
+    await run.suite("tests", args, { live: true, env: { QUICK_RUN: "1" } });
   };
-  const style = async () => {
-    await tool("eslint", "eslint", ".");
-    await tool("oxlint", "oxlint");
-    await tool("prettier", "prettier", "--check", ".", "!.work");
-  };
-  const suites = async () => {
+  await Promise.all([tests(), types().then(style)]);
+}
+
+async function fullRun() {
+  const base = alone(BASE);
+  await build();
+  await Promise.all([base, run.suite("tests", allExcept(BASE, UNDISTURBED, ...PATIENT), { live: true })]);
+  // These take the processor time that the last suite of machines leaves.
+  const patient = async () => {
     await run.suite("patient tests", ["--maxWorkers=2", ...PATIENT], { isPatient: true });
-    await run.suite("tests with version 21 of the AWS provider", ["--runInBand", ...WITH_PROVIDER_21], {
-      isPatient: true,
-      env: { AWS_PROVIDER: "21" },
-    });
+    const options = { isPatient: true, env: { AWS_PROVIDER: "21" } };
+    await run.suite("tests with version 21 of the AWS provider", ["--runInBand", ...WITH_PROVIDER_21], options);
   };
-  await Promise.all([types(), style(), suites()]);
+  const benchmarks = () => run.check("benchmarks", "node", "bench/bench.js", "--once");
+  await Promise.all([alone(UNDISTURBED).then(benchmarks), types(), style(), patient()]);
 }
 
 async function main() {
-  const base = alone(BASE);
-  // Tests and benchmarks read what it writes.
-  await lowPriority("build", "npm", "run", "--silent", "build");
-  const others = ["--testPathIgnorePatterns", BASE, UNDISTURBED, ...PATIENT];
-  await Promise.all([base, run.suite("tests", [`--maxWorkers=${WORKERS}`, ...others], { live: true })]);
-  await Promise.all([alone(UNDISTURBED), patientChecks()]);
-  // Other processes would disturb the measurement.
-  await run.check("user data and import time", "node", "bench/bench.js", "user-data", "import");
+  const [missing] = missingFor(IS_FULL ? setUpFullRun : setUpQuickRun);
+  if (missing !== undefined) {
+    console.error(`The tests cannot run: ${missing}`);
+    process.exit(1);
+  }
+  await (IS_FULL ? fullRun() : quickRun());
   await run.repeatFailed();
 
   if (process.env.UPDATE_TIMES === "1") {
@@ -82,11 +76,11 @@ async function main() {
   const { passed, failed, skipped, lines } = run.summary;
   const { minutes, lines: times } = run.times;
   const slow = minutes > MOST_MINUTES ? [`SLOW: ${Math.round(minutes)} minutes instead of at most ${MOST_MINUTES}`] : [];
-  // Continuous integration has everything that tests need.
-  const failures = process.env.CI === "true" ? failed + skipped : failed;
-  const counts = `${passed} passed, ${failures} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
-  console.log(["", "== times", ...times, "", ...lines, ...slow, counts].join("\n"));
-  process.exitCode = failures > 0 ? 1 : 0;
+  const more = IS_FULL ? [] : ["scripts/test --all adds the slow suites, and the tests that need root or Debian's packages."];
+  // The set-up has installed everything that the tests need.
+  const counts = `${passed} passed, ${failed + skipped} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
+  console.log(["", "== times", ...times, "", ...more, ...lines, ...slow, counts].join("\n"));
+  process.exitCode = failed + skipped > 0 ? 1 : 0;
 }
 
 void main();

@@ -10,6 +10,9 @@ const { stripVTControlCharacters } = require("node:util");
 
 const WIDTH = 400;
 
+/** Ends the name of a placeholder in the quick run, which stands for tests of `scripts/test --all`. */
+const FULL_RUN_ONLY = "(full run only)";
+
 /**
  * The reason as one line, without the stack trace.
  *
@@ -42,10 +45,12 @@ function resultsOf(report, root) {
       name,
       passed: ended("passed").length,
       failures,
-      skipped: ended("pending").map(({ fullName }) => `SKIPPED ${name}: ${fullName}`),
+      skipped: ended("pending")
+        .filter(({ title }) => !title.endsWith(FULL_RUN_ONLY))
+        .map(({ fullName }) => `SKIPPED ${name}: ${fullName}`),
       seconds: Math.round((endTime - startTime) / 1000),
     };
   });
 }
 
-module.exports = { resultsOf };
+module.exports = { FULL_RUN_ONLY, resultsOf };

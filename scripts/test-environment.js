@@ -1,5 +1,4 @@
 /** Gives all test files of a process the same library, cdktf, and providers. To load them for each file would take 1 s of processor time. */
-const Module = require("node:module");
 const { join } = require("node:path");
 const { TestEnvironment } = require("jest-environment-node");
 
@@ -14,9 +13,7 @@ function prepare() {
   }
   isPrepared = true;
   if (process.env.AWS_PROVIDER === "21") {
-    const resolve = Module._resolveFilename;
-    Module._resolveFilename = (request, ...others) =>
-      resolve(request.replace("@cdktf/provider-aws/", "provider-aws-21/"), ...others);
+    require("./provider-21");
   }
   require("tsx/cjs");
   // Each token and construct keeps where it was made, which costs a third of the time of a test, and no test reads it.

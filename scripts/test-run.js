@@ -31,13 +31,13 @@ function minutes(milliseconds) {
 class TestRun {
   /** @type {Result[]} */
   #results = [];
-  /** @type {Result[]} Failed files that get a second attempt. */
+  /** @type {{ result: Result, env?: NodeJS.ProcessEnv }[]} Failed files that get a second attempt. */
   #toRepeat = [];
   /** @type {string[]} */
   #repeated = [];
   /** @type {{ begun: number, line: string }[]} */
   #times = [];
-  #begun = Date.now();
+  #begun = Math.round(performance.timeOrigin);
 
   /**
    * @param {string} root the project's folder
@@ -70,15 +70,21 @@ class TestRun {
    */
   async suite(title, args, options = {}) {
     for (const result of await this.#jest(title, args, options)) {
-      const again = result.failures.length > 0 && this.loadDependent.test(result.name);
-      (again ? this.#toRepeat : this.#results).push(result);
+      if (result.failures.length > 0 && this.loadDependent.test(result.name)) {
+        this.#toRepeat.push({ result, env: options.env });
+      } else {
+        this.#results.push(result);
+      }
     }
   }
 
   /** Runs the load-dependent files that failed a second time, one at a time. Only the second result counts. */
   async repeatFailed() {
-    for (const { name, failures } of this.#toRepeat.splice(0)) {
-      const results = await this.#jest(`second attempt of ${name}`, ["--runInBand", "--runTestsByPath", name]);
+    for (const {
+      result: { name, failures },
+      env,
+    } of this.#toRepeat.splice(0)) {
+      const results = await this.#jest(`second attempt of ${name}`, ["--runInBand", "--runTestsByPath", name], { env });
       const outcome = results.some((result) => result.failures.length > 0) ? "failed" : "passed";
       this.#repeated.push(`REPEATED ${name}: ${outcome} on the second attempt; the first: ${failures[0]}`);
       this.#results.push(...results);

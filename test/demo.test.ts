@@ -1,37 +1,36 @@
-import { spawn } from "node:child_process";
-import { existsSync, readFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { text } from "node:stream/consumers";
-import { findPython, PYTHON } from "../embedded-aws/python";
-import { hasTerraform } from "../embedded-aws/terraform-environment";
-import { describeUnless } from "./support/describe-unless";
-
-const project = join(__dirname, "..");
-
-async function demo(environment: NodeJS.ProcessEnv): Promise<{ status: number | null; output: string }> {
-  const child = spawn(join(project, "scripts", "demo"), { env: environment, stdio: ["ignore", "pipe", "pipe"] });
-  const exit = new Promise<number | null>((done) => child.on("exit", done));
-  const [output, errors] = await Promise.all([text(child.stdout), text(child.stderr)]);
-  return { status: await exit, output: output + errors };
-}
+import { WORK } from "../embedded-aws/folders";
+import { demo } from "./support/demo";
 
 /** Function, address, host name, cluster, myid, and quorum. */
 const ROWS = [1, 2, 3].map(
   (n) => new RegExp(`ZooKeeper \\+ Mesos master \\+ Mesos agent +10\\.20\\.\\d+\\.\\d+ +mesos-${n} +small +${n} +2\\b`),
 );
 
-const missing = [...(hasTerraform() ? [] : ["Terraform"]), ...(findPython() === undefined ? [PYTHON] : [])];
-describeUnless(missing, "the README's first command", () => {
-  test("deploys the small cluster, prints its machines and outputs, and destroys it", async () => {
-    const { status, output } = await demo(process.env);
-    expect({ status, output }).toMatchObject({ status: 0 });
-    expect(output).toContain("read back from the emulated AWS");
-    expect(output).toMatch(/"shell" = "aws ssm start-session --region eu-west-1 --target i-[0-9a-f]+"/);
-    expect(output).toContain("Machines left: 0");
-    expect(readFileSync(join(project, ".work/demo/cluster.mmd"), "utf8")).toContain("mesos-1 to -3");
-    ROWS.forEach((row) => expect(output).toMatch(row));
-    const quorum = join(project, ".work", "demo", "mesos-2", "rootfs", "etc", "mesos-master", "quorum");
-    expect(existsSync(quorum)).toBe(true);
-    expect(readFileSync(quorum, "utf8")).toBe("2\n");
-  }, 600_000);
+test("deploys the small cluster, prints its machines and outputs, and destroys it", async () => {
+  const { output, ...result } = await demo([]);
+  expect(result).toEqual({ status: 0, errors: [] });
+  expect(output).toContain("read back from the emulated AWS");
+  expect(output).toMatch(/"shell" = "aws ssm start-session --region eu-west-1 --target i-[0-9a-f]+"/);
+  expect(output).toContain("Machines left: 0");
+  ROWS.forEach((row) => expect(output).toMatch(row));
+  const written = (path: string) => readFileSync(join(WORK, "demo/small-cluster", path), "utf8");
+  expect(written("cluster.mmd")).toContain("mesos-1 to -3");
+  expect(written("mesos-2/rootfs/etc/mesos-master/quorum")).toBe("2\n");
+}, 600_000);
+
+test.each([
+  ["applications", "no-terraform does not run", { TERRAFORM_BINARY_NAME: "no-terraform" }],
+  // Without Terraform too, so that a broken check connects to nothing.
+  ["book-cluster-b", "Terraform would connect to its machines over SSH", { TERRAFORM_BINARY_NAME: "no-terraform" }],
+])("only synthesizes %s, and says in its last line that %s", async (example, reason, env) => {
+  const { output, ...result } = await demo([`examples/${example}`], env);
+  expect(result).toEqual({ status: 0, errors: [] });
+  expect(output).toMatch(/as it would be deployed:\n\nFunction.*\nZooKeeper \+ Mesos master/);
+  expect(output.trimEnd().split("\n").at(-1)).toContain(`Synthesized but not deployed: ${reason}`);
+});
+
+test("rejects a folder without an app", async () => {
+  expect(await demo(["examples"])).toEqual({ status: 2, output: "", errors: [expect.stringMatching(/^Usage: .*cdktf\.json/)] });
 });

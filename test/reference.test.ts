@@ -1,11 +1,10 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
-import { describeUnless } from "./support/describe-unless";
 import { referencePages } from "./support/reference/pages";
 
 const DOCS = join(__dirname, "../docs");
 
-describeUnless(existsSync(join(__dirname, "../.jsii")) ? [] : ["npm run build"], "the reference", () => {
+describe("the reference", () => {
   test("is up to date (if this fails, run npm run generate)", () => {
     const pages = referencePages();
     if (process.env.UPDATE_REFERENCE === "1") {

@@ -3,9 +3,8 @@ import { parse } from "yaml";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { mergeRoles } from "../../lib/machine/merge";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { describeUnless } from "../support/describe-unless";
 import { machineOf } from "../support/one-machine";
-import { missingPyYaml, readByPyYaml } from "../support/py-yaml";
+import { readByPyYaml } from "../support/py-yaml";
 import { anyText } from "../support/text";
 
 interface Written {
@@ -90,7 +89,7 @@ test("writes no character that PyYAML 3.11 (Ubuntu 16.04) rejects", () => {
   );
 });
 
-describeUnless(missingPyYaml, "PyYAML, which cloud-init reads with,", () => {
+describe("PyYAML, which cloud-init reads with,", () => {
   test("reads any text unchanged", () => {
     const documents = [WHOLE, ...fc.sample(fc.array(anyText, { minLength: 5, maxLength: 5 }), 120)];
     const read = readByPyYaml(documents.map(withFiles));

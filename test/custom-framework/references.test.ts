@@ -2,9 +2,8 @@ import { execFileSync } from "node:child_process";
 import { gunzipSync } from "node:zlib";
 import { ref, Token } from "cdktf";
 import { Synthesized } from "../support/cluster";
-import { describeUnless } from "../support/describe-unless";
-import { missingPyYaml, readByPyYaml } from "../support/py-yaml";
-import { appliedOutputs, missingTerraform } from "../support/terraform-outputs";
+import { readByPyYaml } from "../support/py-yaml";
+import { appliedOutputs } from "../support/terraform-outputs";
 import { newCluster } from "./cluster";
 
 const VALUES = ["db.example.com:5432", "", `it's "$HOME" \`id\` $(id) \\n 1+1 %41 *`, "a\nEND\nruncmd: []\n\n", "\r\u2028é😀"];
@@ -20,7 +19,7 @@ function appliedFiles(template: string): Map<string, string> {
   return new Map((read.config.write_files as { path: string; content: string }[]).map(({ path, content }) => [path, content]));
 }
 
-describeUnless([...missingTerraform, ...missingPyYaml], "Terraform references", () => {
+describe("Terraform references", () => {
   test.each([
     ["user_data", 0],
     ["user_data_base64", 20_000],

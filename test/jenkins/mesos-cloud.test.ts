@@ -5,9 +5,8 @@ import { Duration, JenkinsAgentMode, JenkinsAgentNetworking, OperatingSystem, Si
 import { cloudYaml } from "../../lib/jenkins/mesos-cloud";
 import { FIRST_CONFIGURATION } from "../../lib/jenkins/start-scripts";
 import { xmlDocument } from "../../lib/machine/xml";
-import { describeUnless } from "../support/describe-unless";
-import { missingPython, readXml, XmlNode } from "../support/py-xml";
-import { missingPyYaml, readByPyYaml } from "../support/py-yaml";
+import { readXml, XmlNode } from "../support/py-xml";
+import { readByPyYaml } from "../support/py-yaml";
 import { inFolder, output } from "../support/tools";
 import { fileOf, fragment, model, pluginsFor } from "./models";
 
@@ -33,7 +32,7 @@ const DOCKER = {
 };
 const TEMPLATES = [{ label: "off" }, DOCKER];
 
-describeUnless(missingPyYaml, "the configuration as code", () => {
+describe("the configuration as code", () => {
   const yaml = (settings: object = {}) => {
     const [read] = readByPyYaml([fileOf(fragment(OperatingSystem.UBUNTU_24_04, model(settings)), "/etc/jenkins/jenkins.yaml")]);
     return (read as { config: { jenkins: { clouds: Array<{ mesos: Record<string, unknown> }> } } }).config;
@@ -112,7 +111,7 @@ function plain({ text, children }: XmlNode): unknown {
     : Object.fromEntries(children.map((child) => [child.name, plain(child)]));
 }
 
-describeUnless(missingPython, "XML for Jenkins", () => {
+describe("XML for Jenkins", () => {
   const xml = (version: string, settings: object = {}) => {
     const jenkins = model({ plugins: pluginsFor(version), ...settings }, "2.32.1", 8);
     const [root] = readXml([fileOf(fragment(OperatingSystem.UBUNTU_16_04, jenkins), "/etc/jenkins/mesos-cloud.xml")]);

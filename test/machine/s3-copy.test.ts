@@ -5,12 +5,11 @@ import { join } from "path";
 import { EmbeddedAws } from "../../embedded-aws/embedded-aws";
 import { OperatingSystem } from "../../lib";
 import { s3CopyFile } from "../../lib/machine/s3-downloads";
-import { describeUnless } from "../support/describe-unless";
 import { pythonPath, PYTHONS } from "../support/pythons";
-import { FakeAws, missingFakeAws } from "../support/secrets/fake-aws";
+import { FakeAws } from "../support/secrets/fake-aws";
 import { HANGS, temporaryFolder } from "../support/tools";
 
-describeUnless(missingFakeAws, "s3-copy", () => {
+describe("s3-copy", () => {
   const folder = temporaryFolder();
   const [script, source, target, notes] = ["s3-copy", "source", "target", "notes"].map((name) => join(folder, name));
   const content = randomBytes(200_000);

@@ -5,9 +5,8 @@ import { SecretFile, SecretText } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { Secret } from "../../lib/machine/secret";
 import { SECRETS_ERROR_PATTERN, renderSecrets } from "../../lib/machine/secret-files";
-import { describeUnless } from "../support/describe-unless";
 import { PYTHONS } from "../support/pythons";
-import { FakeAws, missingFakeAws } from "../support/secrets/fake-aws";
+import { FakeAws } from "../support/secrets/fake-aws";
 import { writeSecretFiles } from "../support/secrets/run-script";
 import { inFolder, output } from "../support/tools";
 import { readUnit } from "../support/unit-file";
@@ -126,7 +125,7 @@ describe("secret files on a machine", () => {
   });
 });
 
-describeUnless(missingFakeAws, "write-secrets, in front of AWS,", () => {
+describe("write-secrets, in front of AWS,", () => {
   let aws: FakeAws;
   beforeAll(async () => {
     aws = await FakeAws.start();

@@ -3,9 +3,8 @@ import { tmpdir, userInfo } from "os";
 import { join } from "path";
 import { SecretFile } from "../../lib/machine/machine-fragment";
 import { Secret } from "../../lib/machine/secret";
-import { describeUnless } from "../support/describe-unless";
 import { PYTHONS } from "../support/pythons";
-import { FakeAws, missingFakeAws, Setup } from "../support/secrets/fake-aws";
+import { FakeAws, Setup } from "../support/secrets/fake-aws";
 import { Boot, writeSecretFiles } from "../support/secrets/run-script";
 
 const YESTERDAY = new Date(Date.now() - 86_400_000);
@@ -15,7 +14,7 @@ const OLD: Setup = { parameters: { a: "old a" }, secrets: { b: '{"field":"old b"
 const ROTATED: Setup = { parameters: { a: "new a" }, secrets: { b: '{"field":"new b"}' } };
 const ONLY_PARAMETERS = { Statement: [{ Effect: "Allow", Action: "ssm:*", Resource: "*" }] };
 
-describeUnless(missingFakeAws, "write-secrets at a later boot, in front of AWS,", () => {
+describe("write-secrets at a later boot, in front of AWS,", () => {
   let aws: FakeAws;
   beforeAll(async () => {
     aws = await FakeAws.start();

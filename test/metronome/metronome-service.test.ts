@@ -303,7 +303,7 @@ describe("secrets of a Metronome", () => {
   });
 });
 
-describeUnless(missingTools("python3"), "logback.xml", () => {
+describe("logback.xml", () => {
   const READ = `
 import json, sys, xml.etree.ElementTree as tree
 root = tree.fromstring(sys.stdin.buffer.read())

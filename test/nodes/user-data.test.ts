@@ -6,11 +6,10 @@ import { placeholder } from "../../lib/machine/placeholders";
 import { MachineBuilder } from "../../lib/nodes/machine-builder";
 import { UserData } from "../../lib/nodes/user-data";
 import { RepositoryKey } from "../../lib/packages";
-import { describeUnless } from "../support/describe-unless";
 import { MACHINE } from "../support/one-machine";
 import { synthesized, TOKEN } from "../support/references";
 import { armored } from "../support/signing-key";
-import { appliedOutputs, missingTerraform } from "../support/terraform-outputs";
+import { appliedOutputs } from "../support/terraform-outputs";
 
 const LIMIT = 16_384;
 const REFERENCE = "${local.address}";
@@ -146,7 +145,7 @@ test("includes roles that are added later", () => {
   expect(data.plain).toContain("/etc/b");
 });
 
-describeUnless(missingTerraform, "Terraform compresses user data", () => {
+describe("Terraform compresses user data", () => {
   /** The largest user data that passes validation. */
   function largest(content: (size: number) => string): UserData {
     let [fits, tooLarge] = [0, 400_000];

@@ -17,7 +17,6 @@ import { machineConfigs } from "../support/machine-configs";
 import { unexpected } from "../support/outside/accepted";
 import { goldenMachines, once } from "../support/outside/machines";
 import { pyflakes } from "../support/outside/pyflakes";
-import { missingPython } from "../support/outside/python";
 import { pythonScripts, shellScripts } from "../support/outside/scripts";
 import { missingShellcheck, shellcheck } from "../support/outside/shellcheck";
 import { SCENARIOS } from "../support/scenarios";
@@ -72,7 +71,7 @@ describeUnless(missingShellcheck, "shellcheck", () => {
   });
 });
 
-describeUnless(missingPython, "pyflakes", () => {
+describe("pyflakes", () => {
   // Its environment is made at the first start.
   const scripts = once(goldenMachines().flatMap(([name, machine]) => pythonScripts(name, machine)));
 

@@ -4,16 +4,15 @@ import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { TerraformLocal, TerraformStack, Testing } from "cdktf";
 import { Construct } from "constructs";
+import { terraformProgram } from "../../embedded-aws/terraform";
 import { terraformEnvironment } from "../../embedded-aws/terraform-environment";
 import { MachineAccess, OperatingSystem } from "../../lib";
 import { ClusterSetting } from "../../lib/remote/cluster-setting";
 import { ManagementHost } from "../../lib/remote/management-host";
 import { SettingsCleanup } from "../../lib/remote/settings-cleanup";
 import { Synthesized } from "../support/cluster";
-import { describeUnless } from "../support/describe-unless";
 import { FAKE_SYSTEMS_MANAGER } from "../support/fake-systems-manager";
 import { pythonPath } from "../support/pythons";
-import { missingTerraform } from "../support/terraform-outputs";
 
 /** Logs its input. */
 const PROGRAM = String.raw`import json, sys
@@ -84,7 +83,7 @@ test("applies a setting after its cleanup resource, and plans show its values", 
   });
 });
 
-describeUnless(missingTerraform, "Terraform", () => {
+describe("Terraform", () => {
   let folder: string;
 
   beforeEach(() => {
@@ -95,7 +94,7 @@ describeUnless(missingTerraform, "Terraform", () => {
 
   const terraform = (...args: string[]) => {
     const env = { ...terraformEnvironment(), PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":") };
-    const { status, stdout, stderr } = spawnSync("terraform", args, { cwd: folder, env, encoding: "utf8" });
+    const { status, stdout, stderr } = spawnSync(terraformProgram().command, args, { cwd: folder, env, encoding: "utf8" });
     if (status !== 0) {
       throw new Error(`terraform ${args.join(" ")}: ${stdout.slice(-2000)}\n${stderr}`);
     }

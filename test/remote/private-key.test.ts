@@ -1,15 +1,14 @@
 import { spawnSync } from "child_process";
 import { writeFileSync } from "fs";
 import { join } from "path";
+import { terraformProgram } from "../../embedded-aws/terraform";
 import { terraformEnvironment } from "../../embedded-aws/terraform-environment";
 import { MachineAccess } from "../../lib";
 import { Synthesized } from "../support/cluster";
-import { describeUnless } from "../support/describe-unless";
 import { emptyStack, newHosts } from "../support/hosts";
-import { missingTerraform } from "../support/terraform-outputs";
 import { inFolder } from "../support/tools";
 
-describeUnless(missingTerraform, "Terraform", () => {
+describe("Terraform", () => {
   test("reads private keys only during an apply", () => {
     inFolder((folder) => {
       const privateKeyPath = join(folder, "of-machines");
@@ -21,7 +20,11 @@ describeUnless(missingTerraform, "Terraform", () => {
       writeFileSync(join(folder, "cdk.tf.json"), JSON.stringify(Synthesized.of(stack).json));
       const terraform = (...args: string[]) => {
         const env = terraformEnvironment();
-        const { status, stderr } = spawnSync("terraform", [...args, "-no-color"], { cwd: folder, env, encoding: "utf8" });
+        const { status, stderr } = spawnSync(terraformProgram().command, [...args, "-no-color"], {
+          cwd: folder,
+          env,
+          encoding: "utf8",
+        });
         return { status, stderr };
       };
       expect(["init", "validate", "plan"].map((command) => terraform(command))).toEqual(Array(3).fill({ status: 0, stderr: "" }));

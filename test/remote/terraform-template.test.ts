@@ -2,9 +2,8 @@ import { gunzipSync } from "zlib";
 import fc from "fast-check";
 import { placeholder } from "../../lib/machine/placeholders";
 import { quotedTemplate, renderTemplate } from "../../lib/remote/terraform-template";
-import { describeUnless } from "../support/describe-unless";
 import { synthesized, TOKEN } from "../support/references";
-import { appliedOutputs, missingTerraform } from "../support/terraform-outputs";
+import { appliedOutputs } from "../support/terraform-outputs";
 import { transportableText } from "../support/text";
 
 const ADDRESS = "10.20.0.5";
@@ -62,7 +61,7 @@ const join = (some: readonly Case[]) =>
   some.flatMap((a) => short.map((b) => ({ text: a.text + b.text, expected: a.expected + b.expected })));
 const allShort = [...short, ...join(short), ...join(join(short))];
 
-describeUnless(missingTerraform, "Terraform", () => {
+describe("Terraform", () => {
   const samples = [...allShort, ...fc.sample(cases, 300)];
   const forms = (form: (text: string) => string) => samples.map(({ text }) => synthesized(form(text)));
   let applied: Record<string, string[]> = {};

@@ -1,21 +1,18 @@
+import { FULL_RUN_ONLY } from "../../scripts/jest-report";
+
 /**
- * `describe` for tests that need more than Node. Where something is missing they are skipped, and the reason is in their name and on
- * stderr; with CI=true they fail instead.
+ * `describe` for tests that need more than Node.js, Python, and Terraform, such as root or a Debian package. They belong to
+ * `scripts/test --all`. If jest runs them and something is missing, they are skipped, with the reason in their name and on stderr.
  */
 export function describeUnless(missing: readonly string[], name: string, body: () => void): void {
-  if (missing.length === 0) {
+  // The quick run is the same on every computer, whatever is installed.
+  if (process.env.QUICK_RUN === "1") {
+    test.skip(`${name} ${FULL_RUN_ONLY}`, () => undefined);
+  } else if (missing.length === 0) {
     describe(name, body);
-    return;
+  } else {
+    const reason = `missing: ${missing.join(", ")}`;
+    process.stderr.write(`skipped: ${name}: ${reason}\n`);
+    describe.skip(`${name} (${reason})`, body);
   }
-  const reason = `missing: ${missing.join(", ")}`;
-  if (process.env.CI === "true") {
-    describe(name, () => {
-      test("has what it needs", () => {
-        throw new Error(reason);
-      });
-    });
-    return;
-  }
-  process.stderr.write(`skipped: ${name}: ${reason}\n`);
-  describe.skip(`${name} (${reason})`, body);
 }

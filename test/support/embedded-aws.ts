@@ -1,7 +1,4 @@
 import { EmbeddedAws } from "../../embedded-aws/embedded-aws";
-import { findPython, PYTHON } from "../../embedded-aws/python";
-import { hasTerraform } from "../../embedded-aws/terraform-environment";
-import { describeUnless } from "./describe-unless";
 
 /** Puts a SecureString into an AWS, as people do before they apply a stack that refers to it. */
 export async function putParameter(aws: EmbeddedAws, name: string, value: string): Promise<void> {
@@ -19,13 +16,9 @@ export async function putParameter(aws: EmbeddedAws, name: string, value: string
   }
 }
 
-/**
- * `describe` for tests that start Terraform and an AWS on this machine. Without Terraform or Python they are skipped visibly; with CI=true
- * they fail.
- */
+/** `describe` for tests that start Terraform and an emulated AWS. */
 export function describeWithTerraform(name: string, body: () => void): void {
-  const missing = [...(hasTerraform() ? [] : ["Terraform"]), ...(findPython() === undefined ? [PYTHON] : [])];
-  describeUnless(missing, name, () => {
+  describe(name, () => {
     // Terraform waits for AWS, and moto's environment is made at the first start.
     jest.setTimeout(900_000);
     body();

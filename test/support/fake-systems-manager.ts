@@ -28,19 +28,3 @@ else
 fi
 basename "$ran"
 `;
-
-/** An AWS CLI whose Systems Manager says of every command that it has ended well, and runs none; `log` beside it names the instances. */
-export const QUIET_SYSTEMS_MANAGER = String.raw`#!/bin/sh
-verb=$2
-while [ $# -gt 0 ]; do
-  case $1 in
-    --instance-ids) echo "$2" >> "$(dirname "$0")/log" ;;
-    --query) query=$2 ;;
-  esac
-  shift
-done
-case $verb.$query in
-  send-command.*) echo command ;;
-  *.Status) echo Success ;;
-esac
-`;

@@ -1,5 +1,5 @@
 import { pythonPath } from "./pythons";
-import { missingTools, output } from "./tools";
+import { output } from "./tools";
 
 export interface XmlNode {
   readonly name: string;
@@ -7,8 +7,6 @@ export interface XmlNode {
   readonly text: string;
   readonly children: readonly XmlNode[];
 }
-
-export const missingPython = missingTools("python3");
 
 const READ = `
 import json, sys

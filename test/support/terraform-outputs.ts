@@ -1,9 +1,8 @@
 import { spawnSync } from "child_process";
 import { writeFileSync } from "fs";
 import { join } from "path";
-import { inFolder, missingTools } from "./tools";
-
-export const missingTerraform = missingTools("terraform");
+import { terraformProgram } from "../../embedded-aws/terraform";
+import { inFolder } from "./tools";
 
 /** Lists of templates as a real apply, which needs no provider, evaluates them. */
 export function appliedOutputs<T extends Record<string, string[]>>(locals: Record<string, string>, outputs: T): T {
@@ -19,7 +18,12 @@ export function appliedOutputs<T extends Record<string, string[]>>(locals: Recor
 function terraform(folder: string, ...args: string[]): string {
   // A CLI configuration of the machine's is for providers, which are not needed here.
   const env: NodeJS.ProcessEnv = { ...process.env, CHECKPOINT_DISABLE: "1", TF_CLI_CONFIG_FILE: undefined };
-  const { status, stdout, stderr } = spawnSync("terraform", args, { cwd: folder, env, encoding: "utf8", maxBuffer: 2 ** 28 });
+  const { status, stdout, stderr } = spawnSync(terraformProgram().command, args, {
+    cwd: folder,
+    env,
+    encoding: "utf8",
+    maxBuffer: 2 ** 28,
+  });
   if (status !== 0) {
     throw new Error(`terraform ${args.join(" ")}: ${stderr.slice(0, 3000)}`);
   }

@@ -3,24 +3,24 @@ import { createHash } from "crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { makeOnce, WORK } from "../../embedded-aws/folders";
-import { providerOf, terraformEnvironment } from "../../embedded-aws/terraform-environment";
+import { Provider, sourceOf } from "../../embedded-aws/providers";
+import { terraformProgram } from "../../embedded-aws/terraform";
+import { defaultProviders, terraformEnvironment } from "../../embedded-aws/terraform-environment";
 
 export const LOCK_FILE = ".terraform.lock.hcl";
 
 /** A folder in which `terraform init` has installed the providers of all stacks: once, because that takes 5 s of processor time. */
-export function providerFolder(): string {
-  const environment = terraformEnvironment();
-  const configuration = JSON.stringify({
-    terraform: { required_providers: { aws: requirement("aws"), null: requirement("null") } },
-  });
-  const { TF_CLI_CONFIG_FILE: cliConfiguration } = environment;
-  const sources = cliConfiguration === undefined ? "" : readFileSync(cliConfiguration, "utf8");
-  const version = createHash("sha256").update(`${configuration}${sources}`).digest("hex").slice(0, 8);
+export function providerFolder(providers: readonly Provider[] = defaultProviders()): string {
+  const environment = terraformEnvironment(providers);
+  const required = providers.map((provider) => [provider.type, { source: sourceOf(provider), version: provider.version }]);
+  const configuration = JSON.stringify({ terraform: { required_providers: Object.fromEntries(required) } });
+  // The name of the CLI configuration changes with the mirrors.
+  const version = createHash("sha256").update(`${configuration}${environment.TF_CLI_CONFIG_FILE}`).digest("hex").slice(0, 8);
   const folder = join(WORK, "terraform-providers", version);
   makeOnce(folder, (draft) => {
     mkdirSync(draft, { recursive: true });
     writeFileSync(join(draft, "main.tf.json"), configuration);
-    const { status, stdout, stderr } = spawnSync("terraform", ["init", "-no-color"], {
+    const { status, stdout, stderr } = spawnSync(terraformProgram().command, ["init", "-no-color"], {
       cwd: draft,
       env: environment,
       encoding: "utf8",
@@ -34,17 +34,11 @@ export function providerFolder(): string {
 }
 
 /** The program of the AWS provider that is installed in this folder. */
-export function awsProviderProgram(folder: string): string {
-  const { name, version } = providerOf("aws");
-  const versions = join(folder, ".terraform", "providers", name, version);
+export function awsProviderProgram(folder: string, provider: Provider): string {
+  const versions = join(folder, ".terraform", "providers", sourceOf(provider), provider.version);
   const [platform] = readdirSync(versions);
   const [program] = readdirSync(join(versions, platform)).filter((file) => file.startsWith("terraform-provider-"));
   return join(versions, platform, program);
-}
-
-function requirement(bindings: "aws" | "null"): Record<"source" | "version", string> {
-  const { name, version } = providerOf(bindings);
-  return { source: name, version };
 }
 
 /** With checksums, each command of Terraform reads the 700 MB of the AWS provider, which takes another 5 s. */

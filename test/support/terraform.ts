@@ -6,7 +6,9 @@ import { join } from "path";
 import { text } from "stream/consumers";
 import { TerraformStack } from "cdktf";
 import { EmbeddedAws } from "../../embedded-aws/embedded-aws";
-import { providerOf, terraformEnvironment } from "../../embedded-aws/terraform-environment";
+import { Provider, sourceOf } from "../../embedded-aws/providers";
+import { terraformProgram } from "../../embedded-aws/terraform";
+import { defaultProviders, terraformEnvironment } from "../../embedded-aws/terraform-environment";
 import { AwsProvider } from "./aws-provider";
 import { Synthesized } from "./cluster";
 import { AppliedResource } from "./plan/plan";
@@ -24,16 +26,25 @@ export interface Attempt {
 export class Terraform {
   private providerProcess: ProviderProcess | undefined;
 
-  /** @param namespace file of the network namespace that it runs in, where that is not this process's own */
+  /**
+   * @param namespace file of a network namespace to run in
+   * @param providers the AWS provider, and then the others
+   */
   public constructor(
     private readonly directory: string,
     private readonly aws: Pick<EmbeddedAws, "environment">,
     private readonly namespace?: string,
+    private readonly providers: readonly Provider[] = defaultProviders(),
   ) {}
 
   /** Puts a stack into the folder, where its state will be too. */
   public write(stack: TerraformStack): void {
-    const { terraform: settings, ...json } = Synthesized.of(stack).json as Record<string, Record<string, unknown>>;
+    this.writeJson(Synthesized.of(stack).json);
+  }
+
+  /** The same for the content of a `cdk.tf.json`. */
+  public writeJson(stack: object): void {
+    const { terraform: settings, ...json } = stack as Record<string, Record<string, unknown>>;
     const text = JSON.stringify({ ...json, terraform: { ...settings, backend: undefined } }, null, 2);
     writeFileSync(join(this.directory, "cdk.tf.json"), text);
   }
@@ -52,8 +63,9 @@ export class Terraform {
 
   /** The same where failing is an answer too. */
   public async try(command: string, ...args: string[]): Promise<Attempt> {
-    const providers = providerFolder();
-    copyFileSync(join(providers, LOCK_FILE), join(this.directory, LOCK_FILE));
+    const [awsProvider] = this.providers;
+    const installed = providerFolder(this.providers);
+    copyFileSync(join(installed, LOCK_FILE), join(this.directory, LOCK_FILE));
     if (command === "init") {
       // All tests share what it makes; see providerFolder().
       return { status: 0, output: "", errors: "" };
@@ -64,19 +76,19 @@ export class Terraform {
     const words = command === "apply" ? [...flags, ...args] : [...args, ...flags];
     const prefix = this.namespace === undefined ? [] : ["nsenter", `--net=${this.namespace}`];
     const env = {
-      ...this.aws.environment(terraformEnvironment()),
+      ...this.aws.environment(terraformEnvironment(this.providers)),
       ...LESS_TO_COLLECT,
-      TF_DATA_DIR: join(providers, ".terraform"),
+      TF_DATA_DIR: join(installed, ".terraform"),
     };
-    this.providerProcess ??= new ProviderProcess([...prefix, awsProviderProgram(providers)], env);
+    this.providerProcess ??= new ProviderProcess([...prefix, awsProviderProgram(installed, awsProvider)], env);
     const provider = new AwsProvider({
-      name: providerOf("aws").name,
+      name: sourceOf(awsProvider),
       process: this.providerProcess,
       folder: this.directory,
-      schemas: join(providers, "schemas"),
+      schemas: join(installed, "schemas"),
     });
     try {
-      const [program, ...others] = [...prefix, TERRAFORM, command, ...words];
+      const [program, ...others] = [...prefix, terraformProgram().command, command, ...words];
       const child = spawn(program, others, {
         cwd: this.directory,
         env: { ...env, ...(await provider.listen()) },
@@ -147,8 +159,6 @@ export interface ResourceChange {
   readonly address: string;
   readonly change: Change;
 }
-
-const TERRAFORM = "terraform";
 
 /** A quarter of its time, and its providers', would go into collecting garbage of what ends after seconds. */
 const LESS_TO_COLLECT = { GOGC: "off", GOMEMLIMIT: "1GiB" };

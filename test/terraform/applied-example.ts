@@ -1,8 +1,7 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "fs";
 import { join } from "path";
-import { EmbeddedAws } from "../../embedded-aws/embedded-aws";
+import { EmbeddedAws, withoutMachines } from "../../embedded-aws/embedded-aws";
 import { SynthesizedMachine } from "../../lib/testing";
-import { QUIET_SYSTEMS_MANAGER } from "../support/fake-systems-manager";
 import { EXAMPLES } from "../support/scenarios/examples";
 import { Terraform } from "../support/terraform";
 
@@ -13,8 +12,6 @@ export interface ExampleProps {
   readonly onlyPlanned?: boolean;
   /** A configuration of Terraform that makes what is in its AWS before. */
   readonly before?: string;
-  /** Its machines do what Systems Manager tells them; they have no Mesos, so nothing is run. */
-  readonly systemsManager?: boolean;
   /** What people do in its AWS before. */
   readonly prepare?: (aws: EmbeddedAws) => Promise<void>;
 }
@@ -32,7 +29,7 @@ export class AppliedExample {
    * @param folder a new folder for its files
    */
   public static async start(props: ExampleProps, aws: EmbeddedAws, folder: string): Promise<AppliedExample> {
-    const { name, onlyPlanned = false, systemsManager = false, before, prepare } = props;
+    const { name, onlyPlanned = false, before, prepare } = props;
     mkdirSync(folder);
     await prepare?.(aws);
     if (before !== undefined) {
@@ -41,7 +38,7 @@ export class AppliedExample {
       copyFileSync(before, join(existing, "main.tf"));
       await new Terraform(existing, aws).apply();
     }
-    const terraform = new Terraform(folder, systemsManager ? withSystemsManager(aws, folder) : aws);
+    const terraform = new Terraform(folder, withSystemsManager(aws, folder));
     terraform.write(EXAMPLES[name]());
     writeFileSync(join(folder, "plan.json"), await terraform.plan());
     if (!onlyPlanned) {
@@ -88,7 +85,7 @@ export class AppliedExample {
   }
 }
 
-function withSystemsManager(aws: EmbeddedAws, folder: string): Pick<EmbeddedAws, "environment"> {
-  writeFileSync(join(folder, "aws"), QUIET_SYSTEMS_MANAGER, { mode: 0o755 });
-  return { environment: (base) => ({ ...aws.environment(base), PATH: `${folder}:${process.env.PATH}` }) };
+/** Steps on machines succeed without running. The file `log` in the folder lists their instances. */
+export function withSystemsManager(aws: EmbeddedAws, folder: string): Pick<EmbeddedAws, "environment"> {
+  return { environment: (base) => ({ ...withoutMachines(aws.environment(base)), INSTANCES_LOG: join(folder, "log") }) };
 }

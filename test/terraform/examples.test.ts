@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "fs";
+import { copyFileSync, mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { ACCEPTED_IN_PLANS, ACCEPTED_WILDCARDS } from "../outside/accepted-findings";
@@ -7,7 +7,9 @@ import { unexpected } from "../support/outside/accepted";
 import { checkov } from "../support/outside/checkov";
 import { Document, managedPoliciesOf, policiesOf, unknownPoliciesOf, wildcards } from "../support/outside/iam";
 import { EXAMPLES } from "../support/scenarios/examples";
+import { Terraform } from "../support/terraform";
 import { AppliedExample, ExampleProps, MadeMachine } from "./applied-example";
+import { platformWithProvider6 } from "./provider-6";
 
 const SECRETS = ["/platform/mesos/frameworks/marathon/admin", "/platform/jenkins/password", "/platform/mesos/principals/agents"];
 
@@ -20,7 +22,6 @@ const PROPS: readonly ExampleProps[] = [
   { name: "company", before: join(__dirname, "company-before.tf") },
   {
     name: "platform",
-    systemsManager: true,
     prepare: async (aws) => {
       for (const name of SECRETS) {
         await putParameter(aws, name, `value of ${name}`);
@@ -53,14 +54,19 @@ describeWithAws("the example", (aws) => {
   /** By name; what went wrong with one is the failure of each test that asks for it. */
   const examples = new Map<string, Promise<AppliedExample>>();
   const example = (name: string) => examples.get(name) as Promise<AppliedExample>;
+  let appliedWith6: Promise<Terraform>;
 
   // All at once: Terraform waits most of the time.
   beforeAll(async () => {
+    appliedWith6 = platformWithProvider6(aws().account("600000000000"), join(folder, "provider-6")).then(async (terraform) => {
+      await terraform.apply();
+      return terraform;
+    });
     PROPS.forEach((props, index) => {
       const account = aws().account(`${index}`.padStart(12, "0"));
       examples.set(props.name, AppliedExample.start(props, account, join(folder, props.name)));
     });
-    await Promise.allSettled(examples.values());
+    await Promise.allSettled([appliedWith6, ...examples.values()]);
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -166,6 +172,23 @@ describeWithAws("the example", (aws) => {
       "agents-0003 agents-0004",
       "agents-0005 agents-0006",
     ]);
+  });
+
+  describe("with AWS provider 6, platform", () => {
+    test("has an empty plan after an apply", async () => {
+      const terraform = await appliedWith6;
+      const state = JSON.stringify(await terraform.resources());
+      // Only provider 6 has this attribute.
+      expect(state).toContain('"primary_network_interface":[{');
+      expect(await terraform.plannedChanges()).toEqual([]);
+    });
+
+    test("keeps everything that provider 5 deployed", async () => {
+      const upgraded = join(folder, "upgraded");
+      const terraform = await platformWithProvider6((await example("platform")).aws, upgraded);
+      copyFileSync(join(folder, "platform/terraform.tfstate"), join(upgraded, "terraform.tfstate"));
+      expect(await terraform.plannedChanges()).toEqual([]);
+    });
   });
 
   // Its steps need machines that run, which an AWS on this machine does not have: it is not applied.

@@ -3,14 +3,13 @@ import { mkdtempSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { promisify } from "util";
+import { terraformProgram } from "../../../embedded-aws/terraform";
 import { terraformEnvironment } from "../../../embedded-aws/terraform-environment";
 import { Duration, MachineAccess, MarathonApplication } from "../../../lib";
 import { Synthesized } from "../../support/cluster";
-import { describeUnless } from "../../support/describe-unless";
 import { FAKE_SYSTEMS_MANAGER } from "../../support/fake-systems-manager";
 import { StubMarathon } from "../../support/marathon/stub-marathon";
 import { pythonPath } from "../../support/pythons";
-import { missingTerraform } from "../../support/terraform-outputs";
 import { withMarathon } from "../marathons";
 import { ENDPOINT, Options, WEB } from "./applications";
 
@@ -44,7 +43,7 @@ function steps(applications: Readonly<Record<string, Options>>, address: string)
   ) as object;
 }
 
-describeUnless(missingTerraform, "Terraform", () => {
+describe("Terraform", () => {
   let folder: string;
   let marathon: StubMarathon;
   let address: string;
@@ -63,7 +62,7 @@ describeUnless(missingTerraform, "Terraform", () => {
 
   const terraform = async (...args: string[]) => {
     const env = { ...terraformEnvironment(), PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":") };
-    const { stdout } = await promisify(execFile)("terraform", args, { cwd: folder, env, encoding: "utf8" });
+    const { stdout } = await promisify(execFile)(terraformProgram().command, args, { cwd: folder, env, encoding: "utf8" });
     return stdout;
   };
 

@@ -4,7 +4,11 @@ The machine is a network namespace of its own, with folders of its own where plu
 happens, all of it ends with this process. Reads a job on stdin (see index.ts), writes its findings on stdout.
 """
 
-import json, os, shutil, subprocess, sys
+import json
+import os
+import shutil
+import subprocess
+import sys
 
 MACHINE, OUTSIDE, RESOLVER = "192.0.2.10", "192.0.2.1", "169.254.169.253"
 ECHO = """
@@ -65,7 +69,7 @@ def machine():
 def load(files, plugins):
     """loadNetworkConfigs() of the isolator: what it cannot use, it drops."""
     networks = {}
-    for path, text in sorted(files.items()):
+    for _, text in sorted(files.items()):
         config = json.loads(text)
         needed = [config["type"], *([config["ipam"]["type"]] if "ipam" in config else [])]
         if config["name"] not in networks and all(shutil.which(name, path=plugins) for name in needed):
@@ -111,7 +115,7 @@ def state(containers, networks):
     bridges = {config.get("delegate", config).get("bridge") for config in networks.values()}
     links = {link["ifname"]: link for link in json.loads(run("ip", "-j", "-d", "addr", "show"))}
     def container(space):
-        link = next((l for l in json.loads(run("ip", "-n", space, "-j", "addr")) if l["ifname"] == "eth0"), None)
+        link = next((each for each in json.loads(run("ip", "-n", space, "-j", "addr")) if each["ifname"] == "eth0"), None)
         return link and {
             "addresses": [f"{a['local']}/{a['prefixlen']}" for a in link["addr_info"] if a["family"] == "inet"],
             "mtu": link["mtu"],

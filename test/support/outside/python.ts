@@ -1,7 +1,5 @@
 import { join } from "path";
-import { findPython, PYTHON, pythonWith } from "../../../embedded-aws/python";
-
-export const missingPython = findPython() === undefined ? [PYTHON] : [];
+import { pythonWith } from "../../../embedded-aws/python";
 
 /** A Python with the tools that look from outside. */
 export function pythonWithTools(): string {

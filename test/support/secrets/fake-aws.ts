@@ -2,12 +2,12 @@ import { ChildProcess, spawn } from "child_process";
 import { once } from "events";
 import { join } from "path";
 import { createInterface } from "readline";
-import { findPython, PYTHON, pythonWithMoto } from "../../../embedded-aws/python";
+import { pythonWithMoto } from "../../../embedded-aws/python";
 
 /** Where modules are that both have. */
 const EMBEDDED_AWS = join(__dirname, "../../../embedded-aws");
 
-export const missingFakeAws = findPython() === undefined ? [PYTHON] : [];
+export const missingFakeAws: string[] = [];
 
 /** What machines may do: policies, and the names of those that AWS manages. */
 export interface Role {

@@ -2,11 +2,10 @@
 
 import hashlib
 
-from werkzeug.wrappers import Request, Response
-
 from instances import Role
 from policy import allowed
 from signature import complaint, scope
+from werkzeug.wrappers import Request, Response
 
 
 def error(status: int, message: str, headers: dict[str, str] | None = None) -> Response:

@@ -17,15 +17,17 @@ from http.client import HTTPConnection
 
 import boto3
 from botocore.exceptions import ClientError
-from moto.moto_server.werkzeug_app import DomainDispatcherApplication, create_backend_app
-from werkzeug.serving import WSGIRequestHandler, make_server
-from werkzeug.wrappers import Request, Response
-
 from instances import Role, metadata
+from moto.moto_server.werkzeug_app import (
+    DomainDispatcherApplication,
+    create_backend_app,
+)
 from namespaces import socket_in
 from policy import allowed
 from s3 import s3_refusal
 from signature import complaint, scope
+from werkzeug.serving import WSGIRequestHandler, make_server
+from werkzeug.wrappers import Request, Response
 
 ACCOUNT = "123456789012"
 SETUP_KEY = "setup"
@@ -52,7 +54,7 @@ def control(request):
     return Response(json.dumps(keep(setup, f"http://{request.host}")))
 
 
-@functools.lru_cache(maxsize=None)
+@functools.cache
 def client(service, region, endpoint):
     """A client of moto, kept because boto3 reads the whole description of the service for each one."""
     return boto3.client(service, region, endpoint_url=endpoint, aws_access_key_id=SETUP_KEY, aws_secret_access_key="x")

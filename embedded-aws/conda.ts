@@ -1,0 +1,34 @@
+import { spawnSync } from "child_process";
+import { homedir } from "os";
+import { join } from "path";
+import { makeOnce, WORK } from "./folders";
+import { lastLine, SetupError } from "./setup-error";
+
+/**
+ * Installs a package from conda-forge below the clone, unless it is there already.
+ *
+ * @returns the package's prefix, which contains `bin`
+ */
+export function condaPackage(name: string, version: string): string {
+  const root = join(WORK, "conda");
+  const prefix = join(root, `${name}-${version}`);
+  makeOnce(prefix, (draft) => {
+    if (spawnSync("micromamba", ["--version"]).status !== 0) {
+      throw new SetupError("micromamba is not installed");
+    }
+    process.stderr.write(`Installing ${name} ${version} from conda-forge\n`);
+    // micromamba keeps its downloads and a list of prefixes in the home folder. The user's settings, such as a proxy, still apply.
+    const settings = { CONDARC: join(homedir(), ".condarc"), MAMBARC: join(homedir(), ".mambarc") };
+    const belowClone = { HOME: root, MAMBA_ROOT_PREFIX: root, CONDA_PKGS_DIRS: join(root, "pkgs"), XDG_CACHE_HOME: root };
+    const where = ["--prefix", draft, "--relocate-prefix", prefix];
+    const what = ["--override-channels", "--channel", "conda-forge", `${name}=${version}`];
+    const { status, stderr } = spawnSync("micromamba", ["create", "--quiet", "--yes", ...where, ...what], {
+      env: { ...settings, ...process.env, ...belowClone },
+      encoding: "utf8",
+    });
+    if (status !== 0) {
+      throw new SetupError(`micromamba failed (${lastLine(stderr)})`);
+    }
+  });
+  return prefix;
+}

@@ -1,0 +1,98 @@
+import { ChildProcess, spawn } from "child_process";
+import { once } from "events";
+import { createWriteStream, readFileSync } from "fs";
+import { join } from "path";
+import { createInterface } from "readline";
+import { satisfies } from "semver";
+import { PROJECT } from "../embedded-aws/folders";
+import { SetupError } from "../embedded-aws/setup-error";
+
+/** The command line of CDK for Terraform, in one folder. It shows progress, and logs everything else. */
+export class CdkCli {
+  /** `cdktn` does not support older versions of Node.js, and `cdktf` cannot deploy with versions after 22. */
+  public readonly name = satisfies(process.version, ">=22.19") ? "cdktn" : "cdktf";
+  public readonly log: string;
+  private running: ChildProcess | undefined;
+  private interrupted = false;
+
+  public constructor(private readonly folder: string) {
+    this.log = join(folder, "log");
+  }
+
+  /** cdktf starts Terraform through a compiled module, which exists only for some platforms and versions of Node.js. */
+  public checkCanDeploy(): void {
+    try {
+      if (this.name === "cdktf") {
+        // eslint-disable-next-line @typescript-eslint/no-require-imports
+        require("@cdktf/node-pty-prebuilt-multiarch");
+      }
+    } catch {
+      throw new SetupError(`cdktf cannot start Terraform with Node.js ${process.versions.node}; install Node.js 22.19 or later`);
+    }
+  }
+
+  public async run(environment: NodeJS.ProcessEnv, ...args: string[]): Promise<void> {
+    if (this.interrupted) {
+      throw new Error("interrupted");
+    }
+    const log = createWriteStream(this.log, { flags: "a" });
+    const child = spawn(process.execPath, [join(PROJECT, "node_modules/.bin", this.name), ...args, "--no-color"], {
+      cwd: this.folder,
+      env: {
+        ...environment,
+        // It prints lines instead of repainting the screen.
+        CI: "true",
+        DISABLE_VERSION_CHECK: "1",
+        // Both default to the home folder.
+        CDKTF_HOME: join(this.folder, "home"),
+        CDKTF_DISABLE_PLUGIN_CACHE_ENV: "1",
+      },
+      stdio: ["ignore", "pipe", "pipe"],
+      // With a separate process group, an interrupt reaches Terraform exactly once.
+      detached: true,
+    });
+    this.running = child;
+    const exit = once(child, "exit") as Promise<[number | null]>;
+    child.stderr.pipe(log, { end: false });
+    const progress = new Progress();
+    for await (const line of createInterface(child.stdout)) {
+      log.write(`${line}\n`);
+      progress.follow(line);
+    }
+    const [status] = await exit;
+    await new Promise((done) => log.end(done));
+    progress.end();
+    if (status !== 0) {
+      const tail = readFileSync(this.log, "utf8").trimEnd().split("\n").slice(-40).join("\n");
+      throw new Error(this.interrupted ? "interrupted" : `${this.name} ${args[0]} failed:\n${tail}`);
+    }
+  }
+
+  /** Stops the running command, and refuses further ones. */
+  public interrupt(): void {
+    this.interrupted = true;
+    if (this.running?.pid !== undefined && this.running.exitCode === null) {
+      process.kill(-this.running.pid, "SIGTERM");
+    }
+  }
+}
+
+/** Counts finished resources in one line of a terminal. Without a terminal, it prints only the total. */
+class Progress {
+  private total = 0;
+  private completed = 0;
+
+  public follow(line: string): void {
+    const [, added = 0, destroyed = 0] = /Plan: (\d+) to add, \d+ to change, (\d+) to destroy/.exec(line) ?? [];
+    this.total += Number(added) + Number(destroyed);
+    const resource = /(\S+?)(?: \(\S+\)(\S*))?: (?:Creation|Destruction) complete/.exec(line);
+    if (resource !== null && process.stdout.isTTY) {
+      const text = `  ${++this.completed} of ${this.total} resources: ${resource[1]}${resource[2] ?? ""}`;
+      process.stdout.write(`\r\x1b[K${text.slice(0, (process.stdout.columns || 80) - 1)}`);
+    }
+  }
+
+  public end(): void {
+    process.stdout.write(`${process.stdout.isTTY ? "\r\x1b[K" : ""}${this.total > 0 ? `  ${this.total} resources\n` : ""}`);
+  }
+}

@@ -1,0 +1,33 @@
+/** Which test files run when. All other files are part of every run. */
+
+/** Builds the file system that all machines boot from. */
+const BASE = "test/machines/base.test.ts";
+
+/** It checks that no two members are down at the same moment, so only checks with a low priority run beside it. */
+const UNDISTURBED = "test/machines/day-two.test.ts";
+
+/** They take minutes, so the quick run leaves them to `scripts/test --all`. */
+const SLOW = ["test/machines/", "test/terraform/", "test/outside/", "test/package.test.ts", "test/node-versions.test.ts"];
+
+/** They need much processor time, and have no time limits. */
+const PATIENT = [
+  "test/package.test.ts",
+  "test/outside/scripts.test.ts",
+  "test/in-place-update/agreement.test.ts",
+  "test/readme.test.ts",
+  "test/reference.test.ts",
+  "test/outside/units.test.ts",
+  "test/marathon/applications/placement.test.ts",
+  "test/state.test.ts",
+];
+
+/** What depends on the version of the AWS provider. */
+const WITH_PROVIDER_21 = ["test/golden.test.ts", "test/nodes/attached-interface.test.ts"];
+
+/** Their timeouts, or those of the programs that they start, can expire on a busy computer. Only these files get a second attempt. */
+const LOAD_DEPENDENT = /^test\/(machines\/|terraform\/|embedded-aws\/|demo\.test|node-versions\.test)/;
+
+/** `scripts/check-samples` runs them, because their files are not part of the project. */
+const SAMPLES = "test/samples/";
+
+module.exports = { BASE, LOAD_DEPENDENT, PATIENT, SAMPLES, SLOW, UNDISTURBED, WITH_PROVIDER_21 };
