@@ -52,17 +52,6 @@ const clusterStack =
     return stack;
   };
 
-/** With SUPPORT_DOWNGRADE, libprocess connects again without TLS if the handshake fails. Simulated daemons only accept such connections. */
-const DOWNGRADE_CLIENTS = `for file in $(dpkg -L aventer-mesos | grep '/tls.py$'); do cat >> "$file" <<'END'
-def downgrading(self, host, port, timeout, connect=Tls.connect):
-    try: return connect(self, host, port, min(timeout, 1) if self.downgrade else timeout)
-    except (ssl.SSLError, ConnectionResetError, TimeoutError):
-        if not self.downgrade: raise
-        return socket.create_connection((host, port), timeout)
-Tls.connect = downgrading
-END
-done`;
-
 describeWithTerraform("with Terraform", () => describeMachines("a running cluster", describeCluster));
 
 function describeCluster(): void {
@@ -83,7 +72,7 @@ function describeCluster(): void {
     const { file, certificate } = awsCertificate(folder);
     await connect(aws, running.bench, file);
     const trust = `echo '${certificate}' > /tmp/aws.pem; cp /tmp/aws.pem "/etc/ssl/certs/$(openssl x509 -noout -subject_hash < /tmp/aws.pem).0"`;
-    await Promise.all(running.bench.machines.map((machine) => machine.run(`${trust}\n${DOWNGRADE_CLIENTS}`)));
+    await Promise.all(running.bench.machines.map((machine) => machine.run(trust)));
     agent = running.machine("agents-0001");
   });
   afterAll(async () => {

@@ -1,5 +1,3 @@
-import { readFileSync } from "fs";
-import { join } from "path";
 import {
   Duration,
   MachineAccess,
@@ -104,12 +102,6 @@ describeMachines("settings of a running cluster with authentication and mutual T
     await bench.powerOn();
     await Promise.all(bench.machines.map((machine) => machine.settled()));
     master = bench.machine("node-1");
-    const patch = readFileSync(join(__dirname, "stubs", "full-reservations"), "utf8");
-    await Promise.all(
-      bench.machines.map((machine) =>
-        machine.run(`python3 - <<'PATCH'\n${patch}\nPATCH\nsystemctl try-restart mesos-master mesos-agent`),
-      ),
-    );
   });
   afterAll(() => bench?.stop());
 
@@ -159,7 +151,7 @@ describeMachines("settings of a running cluster with authentication and mutual T
     }
     const limits = async () => {
       const { get_quota: quota } = await ask<Quota>("/api/v1", { data: '{"type":"GET_QUOTA"}' });
-      return (quota.status.configs ?? []).flatMap((config) => Object.entries(config.limits ?? {}));
+      return (quota.status.configs ?? []).flatMap((config) => Object.entries(config.limits ?? {})).sort();
     };
     expect(await run(values.Quota)).toEqual(["quota of role dev: limit cpus none -> 1, limit mem none -> 512"]);
     expect(await limits()).toEqual([

@@ -80,7 +80,7 @@ class AgentRoutes(Routes):
         agent, info = self.agent, self.agent.info
         held = info["resources"]
         shown = {"version": self.version, "build_date": "", "build_user": "simulated", "start_time": agent.started, "id": agent.id or "", "pid": info["pid"],
-                 "hostname": agent.name, "capabilities": info["capabilities"], "resources": resources.summary(held), "reserved_resources": resources.by_role(held),
+                 "hostname": agent.name, "capabilities": info["capabilities"], "resources": resources.summary(held), "reserved_resources_full": resources.full(held), "reserved_resources": resources.by_role(held),
                  "unreserved_resources": resources.summary([i for i in held if i["role"] == "*"]),
                  "attributes": {k: resources.show(kind, v) for k, kind, v in info["attributes"]}, "flags": self.flags.shown,
                  "frameworks": [{"id": f, "executors": [{"id": t["id"], "tasks": [{"id": t["id"], "state": t["state"], "name": t["name"]}]} for t in self._running() if t["framework"] == f]}

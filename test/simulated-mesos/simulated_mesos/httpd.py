@@ -13,6 +13,7 @@ from .errors import FlagError
 
 REASONS = {200: "OK", 202: "Accepted", 307: "Temporary Redirect", 400: "Bad Request", 401: "Unauthorized", 403: "Forbidden", 404: "Not Found",
            405: "Method Not Allowed", 406: "Not Acceptable", 409: "Conflict", 415: "Unsupported Media Type", 501: "Not Implemented", 503: "Service Unavailable"}
+TLS_HANDSHAKE = b"\x16"
 
 
 class Answer(Exception):
@@ -81,12 +82,12 @@ class _Connection(socketserver.BaseRequestHandler):
     def handle(self):
         link, server = self.request, self.server
         link.settimeout(60)
-        if server.tls:
-            first = link.recv(1, socket.MSG_PEEK)
-            if first == b"\x16":
-                link = server.tls.accept(link)
-            elif not server.tls.downgrade:
+        if link.recv(1, socket.MSG_PEEK) == TLS_HANDSHAKE:
+            if not server.tls:
                 return
+            link = server.tls.accept(link)
+        elif server.tls and not server.tls.downgrade:
+            return
         stream = link.makefile("rb")
         try:
             while self._one(link, stream):

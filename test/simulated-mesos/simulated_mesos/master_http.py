@@ -87,7 +87,7 @@ class MasterRoutes(Routes):
         shown = {"id": agent["id"], "hostname": info["hostname"], "port": info["port"], "pid": info["pid"], "version": info["version"],
                  "attributes": {k: resources.show(kind, v) for k, kind, v in info["attributes"]}, "registered_time": agent["registered"],
                  "resources": resources.summary(held), "used_resources": resources.summary(self.master.used(agent["id"])), "offered_resources": resources.summary([]),
-                 "reserved_resources": resources.by_role(held), "unreserved_resources": resources.summary([i for i in held if i["role"] == "*"]),
+                 "reserved_resources_full": resources.full(held), "reserved_resources": resources.by_role(held), "unreserved_resources": resources.summary([i for i in held if i["role"] == "*"]),
                  "active": agent["connected"] and agent["id"] not in data["deactivated"], "deactivated": agent["id"] in data["deactivated"],
                  "capabilities": info["capabilities"]}
         if agent["id"] in data["drains"]:

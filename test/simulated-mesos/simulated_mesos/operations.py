@@ -19,7 +19,7 @@ def change(kind, held, used, items, principal, demand):
         value = {"scalar": lambda i: i["scalar"]["value"], "set": lambda i: i["set"].get("item", []),
                  "ranges": lambda i: [[r["begin"], r["end"]] for r in i["ranges"].get("range", [])]}[item["type"].lower()](item)
         entry = {"name": item["name"], "kind": item["type"].lower(), "value": value, "role": role}
-        reserved = {**entry, **({"principal": owner} if owner else {}), "dynamic": True}
+        reserved = {**entry, **({"principal": owner} if owner else {}), "dynamic": True, "labels": item.get("reservation", {}).get("labels")}
         if kind in ("reserve", "unreserve"):
             if role == "*":
                 raise FlagError("a reservation needs a role")
@@ -52,7 +52,7 @@ def _owner(item):
 
 def _same(one, other):
     """Static reservations cannot be given back, so `dynamic` counts for what is taken."""
-    return all(one.get(k) == other.get(k) for k in ("name", "kind", "role", "principal", "dynamic")) and \
+    return all(one.get(k) == other.get(k) for k in ("name", "kind", "role", "principal", "dynamic", "labels")) and \
         json.dumps(one.get("disk"), sort_keys=True) == json.dumps(other.get("disk"), sort_keys=True)
 
 

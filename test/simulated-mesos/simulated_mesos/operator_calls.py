@@ -125,7 +125,8 @@ class Operator:
 
     def quota_configs(self):
         def wrap(values):
-            return {n: {"value": v} for n, v in values.items()}
+            # Mesos lists them in any order, so clients must not get the order that they sent.
+            return {n: {"value": v} for n, v in reversed(values.items())}
 
         return [{"role": r, **{part: wrap(q[part]) for part in ("guarantees", "limits") if q[part]}} for r, q in self.data["quotas"].items()]
 
