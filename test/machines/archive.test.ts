@@ -16,7 +16,7 @@ import { renderScript } from "../../lib/in-place-update/render-script";
 import { newNetwork, newStack } from "../support/cluster";
 import { Bench, describeMachines, VendorRepository, vendorRepository } from "../support/machine";
 import { buildPackagesLayer } from "../support/machine/base";
-import { mesosDebFiles } from "../support/machine/mesos-debs";
+import { dependenciesOf, mesosDebFile } from "../support/machine/mesos-debs";
 import { machineConfigs } from "../support/machine-configs";
 import { missingLibrary, programWithLibrary, putProgram } from "../support/mesos-build";
 import { MACHINE } from "../support/one-machine";
@@ -39,14 +39,12 @@ function packed(name: string) {
   return { url: `http://packages.example.com/vendor/${name}.tar.gz`, sha256 };
 }
 
-/** The stand-in daemons without units and start script, and a helper program that needs a library of the build. */
+/** The packaged daemons without units and start script, and a helper program that needs a library of the build. */
 function mesosBuild(name: string, prefix: string, { withLibrary = true } = {}): MesosPackages {
-  shell(`dpkg-deb -x ${mesosDebFiles().find((file) => file.includes("/aventer-mesos_"))} deb
+  const deb = mesosDebFile("aventer-mesos");
+  shell(`dpkg-deb -x ${deb} deb
     mv deb/usr ${name}; cd ${name}
     rm -r lib/systemd bin/mesos-init-wrapper
-    # Like real daemons, they must also run from the temporary directory of an update.
-    sed -i "s,'/usr/lib/,__file__.rpartition('/')[0] + '/../lib/," bin/*
-    grep -rlI /usr/lib . | xargs sed -i s,/usr/lib,${prefix}/lib,g
     mkdir sbin; mv bin/mesos-master bin/mesos-agent sbin
     touch lib/${name}.build`);
   putProgram(folder, `${name}/libexec/mesos/mesos-fetcher`, programWithLibrary());
@@ -57,7 +55,7 @@ function mesosBuild(name: string, prefix: string, { withLibrary = true } = {}): 
     version: "1.11.0",
     clusterdRelease: "0.9.0",
     prefix,
-    runtimePackages: ["python3-kazoo"],
+    runtimePackages: dependenciesOf(deb),
     ...packed(name),
   });
 }

@@ -73,7 +73,7 @@ const MISTAKES: Record<string, Mistake> = {
   "a disk that fills up before the configuration is written": {
     format: "apt",
     reboots: true,
-    rootSizeMiB: 600,
+    rootSizeMiB: 800,
     userData: (text) => text.replace("- step='writing the configuration'", "- dd if=/dev/zero of=/filler bs=1M || true\n$&"),
     line: /^mesos-constructs: stopped while writing the configuration; no service was started\. .*No space left on device.*$/m,
   },

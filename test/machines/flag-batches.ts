@@ -47,6 +47,7 @@ interface Exception {
 const NO_MODULE = "it takes modules only, and the packages ship none of that kind";
 const ONLY_MODULES = "any other value is a module, and the packages ship none of that kind";
 const CGROUP_V2 = "the library refuses it on cgroup version 2";
+const NO_CONTROLLER = "the agent exits if it cannot mount the cgroup controller, and containers cannot";
 const NEW_KERNEL = "its isolator knows 38 capabilities and refuses kernels with more, which are those since 5.8";
 
 /** Flags that cannot have another value than their default on a bare machine. */
@@ -61,11 +62,13 @@ export const EXCEPTIONS: readonly Exception[] = [
   { scope: "agent", property: "authorizer", reason: ONLY_MODULES, onlyValue: "local" },
   { scope: "agent", property: "boundingCapabilities", reason: NEW_KERNEL, distribution: "mesosphere" },
   { scope: "agent", property: "cgroupsLimitSwap", reason: CGROUP_V2, distribution: "clusterd" },
-  { scope: "agent", property: "cgroupsNetClsPrimaryHandle", reason: CGROUP_V2, distribution: "clusterd" },
-  { scope: "agent", property: "cgroupsNetClsSecondaryHandles", reason: CGROUP_V2, distribution: "clusterd" },
+  { scope: "agent", property: "cgroupsNetClsPrimaryHandle", reason: NO_CONTROLLER },
+  { scope: "agent", property: "cgroupsNetClsSecondaryHandles", reason: NO_CONTROLLER },
+  { scope: "agent", property: "csiPluginConfigDir", reason: "the agent exits without a CSI plugin" },
   { scope: "agent", property: "effectiveCapabilities", reason: NEW_KERNEL, distribution: "mesosphere" },
   { scope: "agent", property: "hooks", reason: NO_MODULE },
   { scope: "agent", property: "nvidiaGpuDevices", reason: "its isolator needs NVIDIA's library" },
+  { scope: "agent", property: "perfEvents", reason: NO_CONTROLLER },
   { scope: "agent", property: "recover", reason: "with cleanup the agent ends after its start", onlyValue: "reconnect" },
   { scope: "agent", property: "secretResolver", reason: NO_MODULE },
 ];
@@ -129,7 +132,6 @@ const VALUES: Readonly<Record<FlagScope, Batch>> = {
     authenticationTimeoutMax: Duration.hours(1),
     containerizers: ["docker", "mesos"],
     credential: `${FILES}/credential.json`,
-    csiPluginConfigDir: `${FILES}/csi`,
     defaultRole: "production/web",
     diskProfileAdaptor: ADAPTOR.name,
     docker: `${FILES}/bin/docker`,
@@ -146,7 +148,6 @@ const VALUES: Readonly<Record<FlagScope, Batch>> = {
     launcherDir: `${FILES}/libexec`,
     networkCniConfigDir: `${FILES}/cni/net.d`,
     networkCniPluginsDir: `${FILES}/cni/bin`,
-    perfEvents: ["cycles"],
     perfInterval: Duration.days(1),
     registrationBackoffFactor: Duration.milliseconds(100),
     resourceProviderConfigDir: `${FILES}/resource-providers`,
@@ -176,7 +177,6 @@ const COMPANIONS: Readonly<Record<string, readonly string[] | Batch>> = {
   authenticateHttpFrameworks: ["credentials", "httpFrameworkAuthenticators"],
   cgroupsHierarchy: { ...POSIX, systemdEnableSupport: false },
   cgroupsLimitSwap: POSIX,
-  cgroupsNetClsSecondaryHandles: ["cgroupsNetClsPrimaryHandle"],
   domainSocketLocation: ["httpExecutorDomainSockets"],
   frameworkSorter: ["roleSorter"],
   imageProvisionerBackend: ["imageProviders"],
@@ -186,6 +186,9 @@ const COMPANIONS: Readonly<Record<string, readonly string[] | Batch>> = {
   perfDuration: ["perfInterval"],
   requireAgentDomain: ["domain"],
   roleSorter: ["frameworkSorter"],
+  // OpenSSL ignores the versions after a gap, and refuses those before 1.2.
+  sslEnableTlsV10: { sslEnableTlsV11: true, sslEnableTlsV12: true },
+  sslEnableTlsV11: { sslEnableTlsV12: true },
   sslEnableTlsV12: ["sslEnableTlsV13"],
   systemdRuntimeDirectory: { systemdEnableSupport: false },
 };
@@ -195,9 +198,9 @@ const ISOLATED = ["agentSubsystems", "imageProviders", "imageProvisionerBackend"
 
 function isolation({ packages }: Target): string[] {
   const capabilities = packages._distribution === "clusterd" ? ["linux/capabilities"] : [];
-  const volumes = ["docker/volume", "volume/csi"];
+  const cgroups = ["cgroups/cpu", "cgroups/mem", "cgroups/devices"];
   const namespaces = ["namespaces/ipc", "namespaces/pid"];
-  return ["filesystem/linux", "cgroups/all", "disk/du", "docker/runtime", ...capabilities, ...namespaces, ...volumes];
+  return ["filesystem/linux", ...cgroups, "disk/du", "docker/runtime", "docker/volume", ...capabilities, ...namespaces];
 }
 
 /** The flags that a build has. */
@@ -253,7 +256,7 @@ function needed(scope: FlagScope, flag: SettableFlag, target: Target): Batch {
   const companions = COMPANIONS[flag.property] ?? [];
   const isolated = flag.isolators !== undefined || ISOLATED.includes(flag.property);
   return {
-    ...values(isolated ? ["isolation", "csiPluginConfigDir"] : []),
+    ...values(isolated ? ["isolation"] : []),
     ...values(flag.containerizer === undefined ? [] : ["containerizers"]),
     ...values(/^authenticateHttpRead/.test(flag.property) ? [scope === "agent" ? "httpCredentials" : "credentials"] : []),
     ...values(flag.property.startsWith("ssl") ? ["sslEnabled", "sslKeyFile", "sslCertFile"] : []),

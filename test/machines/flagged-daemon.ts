@@ -31,12 +31,14 @@ export async function prepare(machine: Machine): Promise<void> {
       "set -e",
       `mkdir -p ${FILES}`,
       `cd ${FILES}`,
-      "mkdir -p bin ca cni/bin cni/net.d csi modules.d resource-providers",
+      "mkdir -p bin ca cni/bin cni/net.d modules.d resource-providers",
       ...Object.entries(files).map(([path, content]) => write(path, content, path.startsWith("bin/") ? "0755" : "0600")),
       "ln -sf $PWD/bin/* /usr/local/bin",
       // systemd in a container is not always told, on cgroup version 1, that the last process of a service is gone, and waits.
       "mkdir -p /run/systemd/system/mesos-.service.d",
       "printf '[Service]\\nTimeoutStopSec=1\\n' > /run/systemd/system/mesos-.service.d/stop.conf",
+      // A restart gets only the planned flags, without the library's links to clusterd's modules.
+      "[ -e /usr/lib/mesos/modules ] || { mkdir -p /usr/lib/mesos && ln -s /usr/lib /usr/lib/mesos/modules; }",
       "ln -sfn /usr/libexec/mesos libexec",
       "ln -sfn /usr/share/mesos/webui webui",
       "openssl req -x509 -newkey rsa:2048 -nodes -keyout key.pem -out cert.pem -days 30 \\",
@@ -48,6 +50,11 @@ export async function prepare(machine: Machine): Promise<void> {
 
 function write(path: string, content: string, mode: string): string {
   return `echo ${Buffer.from(content).toString("base64")} | base64 -d > '${path}' && chmod ${mode} '${path}'`;
+}
+
+/** /flags shows a set as `{ a, b }`, although the flag takes `a,b`. */
+function setAsList(text: string): string {
+  return /^\{ ([^"]*) \}$/.exec(text)?.[1].replaceAll(", ", ",") ?? text;
 }
 
 /** A daemon on a running machine that is given other flags. */
@@ -93,7 +100,8 @@ export class FlaggedDaemon {
        done
        exit 1`,
     );
-    return (JSON.parse(flags) as { flags: Record<string, string> }).flags;
+    const shown = Object.entries((JSON.parse(flags) as { flags: Record<string, string> }).flags);
+    return Object.fromEntries(shown.map(([name, text]) => [name, setAsList(text)]));
   }
 
   /** An error with the end of its log unless it still runs, started once. */

@@ -127,7 +127,11 @@ function meant(scope: FlagScope, batch: Batch): Record<string, unknown> {
 function starts(target: Target): Start[] {
   return (["agent", "master"] as const).flatMap((daemon) => [
     ...batches(daemon, target).map((flags, i, { length }) => ({ daemon, what: `flags, batch ${i + 1} of ${length}`, flags })),
-    ...batches("libprocess", target).map((libprocess) => ({ daemon, what: "variables of libprocess", libprocess })),
+    ...batches("libprocess", target).map((libprocess, i, { length }) => ({
+      daemon,
+      what: `variables of libprocess, batch ${i + 1} of ${length}`,
+      libprocess,
+    })),
   ]);
 }
 

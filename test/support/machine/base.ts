@@ -1,8 +1,7 @@
-import { execFileSync } from "child_process";
 import { createHash } from "crypto";
 import { mkdirSync, readFileSync } from "fs";
 import { join, resolve } from "path";
-import { mesosDebFiles } from "./mesos-debs";
+import { dependenciesOf, mesosDebFiles } from "./mesos-debs";
 import { runScript } from "./process";
 
 /** Everything that is built once lies here; remove it to build it anew. */
@@ -31,11 +30,9 @@ const SERVICES = ["dnsmasq", "fontconfig", "nftables", "nginx", "openjdk-17-jre-
 /** What Debian has for a machine that installs with yum. */
 const YUM = ["dnf", "rpm", "createrepo-c", "gnupg"];
 
-/** The dependencies of the released Mesos packages and of those under test. Of alternatives, it takes the first. */
+/** The dependencies of the released Mesos packages and of those under test. */
 function mesosDependencies(): string[] {
-  const lists = mesosDebFiles().map((file) => execFileSync("dpkg-deb", ["--field", file, "Depends"], { encoding: "utf8" }));
-  const names = lists.flatMap((list) => list.split(",").map((item) => item.trim().split(/[\s(|:]/)[0]));
-  return [...new Set([...MESOS, ...names])].filter(Boolean).sort();
+  return [...new Set([...MESOS, ...mesosDebFiles().flatMap(dependenciesOf)])].sort();
 }
 
 /** The root file system that machines boot from, as overlayfs takes it: a folder, or several with a colon between them. */

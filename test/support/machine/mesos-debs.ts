@@ -1,6 +1,6 @@
 import { createHash } from "crypto";
 import { readdirSync, readFileSync, statSync } from "fs";
-import { join, resolve } from "path";
+import { basename, join, resolve } from "path";
 import { filledOnce, output } from "../tools";
 
 const SIMULATION = resolve(__dirname, "../../simulated-mesos");
@@ -27,6 +27,16 @@ export function mesosDebs(selected = process.env.MESOS_DEBS): string {
 export function mesosDebFiles(): string[] {
   const folder = mesosDebs();
   return debsIn(folder).map((name) => join(folder, name));
+}
+
+export function mesosDebFile(name: string): string {
+  return mesosDebFiles().filter((file) => basename(file).startsWith(`${name}_`))[0];
+}
+
+/** The names of a package's dependencies. Of alternatives, it takes the first. */
+export function dependenciesOf(deb: string): string[] {
+  const items = output("dpkg-deb", ["--field", deb, "Depends"]).split(",");
+  return items.map((item) => item.trim().split(/[\s(|:]/)[0]).filter(Boolean);
 }
 
 function debsIn(folder: string): string[] {

@@ -1,12 +1,11 @@
 import { mkdirSync, readFileSync, writeFileSync } from "fs";
 import { basename, join } from "path";
 import { output } from "../tools";
-import { mesosDebFiles } from "./mesos-debs";
+import { mesosDebFile } from "./mesos-debs";
 
 /** Puts a package of Mesos into a folder once more, as another version of it. */
 export function repacked(folder: string, name: string, version: string): string {
-  const field = (file: string, of: string) => output("dpkg-deb", ["--field", file, of]).trim();
-  const [deb] = mesosDebFiles().filter((file) => field(file, "Package") === name);
+  const deb = mesosDebFile(name);
   const tree = join(folder, "tree");
   output("dpkg-deb", ["--raw-extract", deb, tree]);
   const control = join(tree, "DEBIAN/control");

@@ -5,7 +5,6 @@ Version: %{mesos_version}
 Release: %{mesos_release}
 Summary: Repackaged for tests
 License: Apache-2.0
-BuildArch: noarch
 AutoReqProv: no
 
 %description
