@@ -15,6 +15,7 @@ class Registry:
         self.path = os.path.join(work_dir, "replicated_log", "registry.json") if work_dir else None
         self.quorum, self.replicas, self.auto, self.tls = quorum, replicas, auto_initialize, tls
         self.lock, self.recovered, self.seen = threading.Lock(), False, 0
+        self.writing = threading.Lock()
         self.position, self.data = 0, json.loads(json.dumps(EMPTY))
         if self.path:
             os.makedirs(os.path.dirname(self.path), exist_ok=True)
@@ -47,6 +48,9 @@ class Registry:
         with self.lock:
             if message["position"] < self.position:
                 return False
+            # The leader's own message. Its data can have changed since.
+            if self.recovered and message["position"] == self.position:
+                return True
             self.position, self.data = message["position"], message["data"]
             self._store()
             return True
@@ -89,7 +93,11 @@ class Registry:
         return self.write()
 
     def write(self):
-        """True when a quorum has stored the present data."""
+        """True when a quorum has stored the present data. Writes take turns, because replicas refuse one that was overtaken."""
+        with self.writing:
+            return self._write()
+
+    def _write(self):
         with self.lock:
             self.position += 1
             self._store()
