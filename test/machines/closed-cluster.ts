@@ -4,6 +4,7 @@ import { newCertificate } from "../support/certificate";
 import { Machine } from "../support/machine";
 import { AWS_NAMES } from "../support/secrets/aws-on-bench";
 import { stub } from "./stub-services";
+import { FINISHED, withTaskUser } from "./tasks";
 
 export const DOMAIN = "mesos.example.internal";
 export const AUTHORITY = "/etc/mesos/tls/mesos-executor/authority.pem";
@@ -34,10 +35,10 @@ const TLS = `env $(python3 -c 'import json; print(*map("=".join, json.load(open(
 
 /** The command that runs a task, for root on an agent's machine. */
 export function execute(name: string, command: string, identity?: Identity): string {
-  const plain = `mesos-execute --master="$(cat /etc/mesos/zk)" --name=${name} --resources='cpus:0.1;mem:128' --command='${command}'`;
+  const plain = `mesos-execute --checkpoint --master="$(cat /etc/mesos/zk)" --name=${name} --resources='cpus:0.1;mem:128' --command='${command}'`;
   return identity === undefined
     ? plain
-    : `${TLS} ${plain} --principal=${identity.principal} --secret=${identity.secret} --task_user=${identity.user ?? "tasks"}`;
+    : `${TLS} ${withTaskUser(identity.user ?? "tasks")} ${plain} --principal=${identity.principal} --secret=${identity.secret}`;
 }
 
 /** Runs a task on the only agent of a cluster, and returns what it could do. */
@@ -48,7 +49,7 @@ export async function lookAround(agent: Machine, identity?: Identity): Promise<R
   const result = `/var/tmp/seen-by-${scheme}`;
   await agent.run(`cat > /usr/local/bin/look-around <<'E'\n${stub("look-around")}E\nchmod 755 /usr/local/bin/look-around`);
   await agent.run(
-    `${execute(`look-${scheme}`, `/usr/local/bin/look-around ${targets} > ${result} 2> ${result}.log`, identity)} || ! cat ${result}.log >&2`,
+    `${execute(`look-${scheme}`, `/usr/local/bin/look-around ${targets} > ${result} 2> ${result}.log`, identity)} | ${FINISHED} || ! cat ${result}.log >&2`,
   );
   return JSON.parse(await agent.run(`cat ${result}`));
 }

@@ -27,6 +27,7 @@ import { generateSecrets } from "../support/secrets/generated";
 import { AUTHORITY, awsCertificate, documented, DOMAIN, execute, isElectionOpen, lookAround } from "./closed-cluster";
 import { mirror } from "./mirror";
 import { started, stub, StubServices } from "./stub-services";
+import { FINISHED } from "./tasks";
 
 function downloads(stubs: StubServices) {
   return {
@@ -147,6 +148,11 @@ function describeCluster(): void {
     expect(await answers(`${MASTER}/metrics/snapshot`)).toEqual([200, 200, 403, 401]);
     expect(await answers(`https://agents-0001.${DOMAIN}:5051/state`)).toEqual([401, 401, 401, 200]);
     expect(await status(weights)).toBe(401);
+    const schedule = (windows: object[]) => `-d '${JSON.stringify({ windows })}' ${MASTER}/maintenance/schedule`;
+    const window = { machine_ids: [{ hostname: "unused" }], unavailability: { start: { nanoseconds: 1 } } };
+    expect(await answers(schedule([window]))).toEqual([200, 403, 403, 401]);
+    // No ACL prevents this, as the manual says.
+    expect(await answers(schedule([]))).toEqual([200, 200, 200, 401]);
     const identities = [
       marathon(),
       { ...marathon(), user: "root" },
@@ -155,7 +161,7 @@ function describeCluster(): void {
       { ...marathon(), secret: "wrong" },
     ];
     const ran = await Promise.all(
-      identities.map((identity, index) => agent.try(`timeout 30 ${execute(`t${index}`, "true", identity)}`)),
+      identities.map((identity, index) => agent.try(`timeout 30 ${execute(`t${index}`, "true", identity)} | ${FINISHED}`)),
     );
     expect(ran.map((result) => result.status === 0)).toEqual([true, false, false, false, false]);
   });

@@ -23,16 +23,14 @@ import { eventually } from "../support/eventually";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../support/machine";
 import { INTERNET } from "../support/machine/internet";
 import { run } from "../support/machine/process";
-import { SchedulerMaster } from "../support/mesos/scheduler-master";
-import { TaskAgent } from "../support/mesos/task-agent";
 import { plannedVpc } from "../support/plan/planned-vpc";
 import { temporaryFolder } from "../support/tools";
-import { addSchedulerApi, agentOn } from "./framework-masters";
 import { HealthOfMachines } from "./health";
 import { mirror } from "./mirror";
 
 const SERVICE = "framework-batch";
-const credential = (principal: string) => ({ principal, secret: Secret.unsafePlainText(`${principal} "$%\\\u00fc`) });
+const password = (principal: string) => `${principal} "$%\\\u00fc`;
+const credential = (principal: string) => ({ principal, secret: Secret.unsafePlainText(password(principal)) });
 
 /** The stack sets no ACL, and passes the framework's credential only to `MesosFramework`. */
 function newCluster(vendor: VendorRepository, program: string) {
@@ -73,12 +71,10 @@ function newCluster(vendor: VendorRepository, program: string) {
 
 describeMachines("the example scheduler on a cluster with authentication, ACLs, and mutual TLS", () => {
   const program = join(temporaryFolder(), "scheduler.js");
-  const masters = new Map<string, SchedulerMaster>();
   let bench: Bench;
   let health: HealthOfMachines;
   let machine: Machine;
   let worker: Machine;
-  let agent: TaskAgent;
   let frameworkId: string;
   let task: Task;
   let pid: string;
@@ -94,16 +90,8 @@ describeMachines("the example scheduler on a cluster with authentication, ACLs, 
     await Promise.all(bench.machines.map((each) => each.settled()));
     machine = bench.machine("batch-1");
     worker = bench.machine("agents-0001");
-    agent = agentOn(worker);
-    for (const name of ["node-1", "node-2", "node-3"]) {
-      const add = () => eventually(60, () => addSchedulerApi(bench, bench.machine(name), machine, agent));
-      masters.set(name, await bench.keepingLogs("scheduler API", add));
-    }
   });
-  afterAll(async () => {
-    masters.forEach((master) => master.stop());
-    await bench?.stop();
-  });
+  afterAll(() => bench?.stop());
 
   const observe = (name: string, look: () => Promise<void>) => test(name, () => bench.keepingLogs(name, look));
   const journal = () => machine.run(`journalctl --no-pager -o cat -u ${SERVICE}`);
@@ -114,6 +102,18 @@ describeMachines("the example scheduler on a cluster with authentication, ACLs, 
     const curl = ["curl", "-sS", "--noproxy", "*", "-X", method, `http://${machine.privateIp}:8000${path}`];
     return JSON.parse((await run(["nsenter", `--net=${bench.namespaces.internet}`, ...curl], { timeoutSeconds: 30 })).output);
   }
+
+  /** Asks a master as the operator. */
+  async function askMaster(name: string, path: string) {
+    const master = bench.machine(name);
+    const tls = "--cacert authority.pem --cert certificate.pem --key key.pem";
+    const curl = `curl -sSf --max-time 30 ${tls} --user 'operator:${password("operator")}' https://${master.privateIp}:5050${path}`;
+    return JSON.parse(await master.run(`cd /etc/mesos/tls/mesos-master && ${curl}`));
+  }
+  const registration = async (leader: string) =>
+    (await askMaster(leader, "/frameworks")).frameworks.find(({ id }: { id: string }) => id === frameworkId);
+  const reconciliations = async (leader: string): Promise<number> =>
+    (await askMaster(leader, "/metrics/snapshot"))["master/messages_reconcile_tasks"];
 
   const subscription = () =>
     eventually(120, async () => {
@@ -128,16 +128,15 @@ describeMachines("the example scheduler on a cluster with authentication, ACLs, 
 
   /** After the outage, the same framework reconciles the task, whose process is still the same. */
   async function survives(outage: () => Promise<unknown>): Promise<void> {
-    masters.forEach(({ calls }) => calls.splice(0));
+    const { leader: previous } = await subscription();
+    const before = await reconciliations(previous);
     await outage();
     await eventually(240, async () => {
       const { leader, id } = await subscription();
-      const calls = masters.get(leader)?.calls ?? [];
       expect(id).toBe(frameworkId);
-      expect(calls.slice(calls.findIndex(({ type }) => type === "SUBSCRIBE")).slice(0, 2)).toMatchObject([
-        { type: "SUBSCRIBE" },
-        { reconcile: { tasks: [{ task_id: { value: task.id } }] } },
-      ]);
+      // One call names the task, and one asks for all tasks.
+      expect(await reconciliations(leader)).toBeGreaterThanOrEqual((leader === previous ? before : 0) + 2);
+      expect(await registration(leader)).toMatchObject({ active: true, tasks: [{ id: task.id, state: "TASK_RUNNING" }] });
     });
     await shows("TASK_RUNNING");
     expect(await taskProcess()).toBe(pid);
@@ -147,7 +146,7 @@ describeMachines("the example scheduler on a cluster with authentication, ACLs, 
     expect((await machine.cloudInit()).errors).toEqual([]);
     const { leader, id } = await subscription();
     frameworkId = id;
-    expect(masters.get(leader)?.frameworks.get(id)?.info).toMatchObject({ principal: "batch", role: "batch", user: "tasks" });
+    expect(await registration(leader)).toMatchObject({ principal: "batch", role: "batch", user: "tasks" });
     expect(await health.ask(machine, "ready", SERVICE, 60)).toBe("");
   });
 
@@ -165,19 +164,19 @@ describeMachines("the example scheduler on a cluster with authentication, ACLs, 
 
   observe("keeps the task when the leading master loses power", async () => {
     const { leader } = await subscription();
-    await survives(async () => {
-      await bench.machine(leader).cutPower();
-      masters.get(leader)?.stop();
-    });
+    await survives(() => bench.machine(leader).cutPower());
     expect((await subscription()).leader).not.toBe(leader);
-    expect(await journal()).toContain("no heartbeat for 10 seconds");
+    // With Mesos' heartbeats, the periodic reconciliation can notice the silence first.
+    expect(await journal()).toMatch(/no (heartbeat|response) for \d+ seconds/);
   });
 
   observe("kills the task", async () => {
     await ask("DELETE", `/?id=${task.id}`);
     await shows("TASK_KILLED");
     expect(await taskProcess()).toBe("");
-    await eventually(60, async () => expect(agent.tasks).toEqual([]));
+    const { leader } = await subscription();
+    // The master lists the task until the scheduler acknowledges its end.
+    await eventually(60, async () => expect((await registration(leader)).tasks).toEqual([]));
   });
 
   observe("is refused with a different principal, and names the ACL", async () => {

@@ -20,6 +20,7 @@ import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository,
 import { plannedVpc } from "../support/plan/planned-vpc";
 import { HealthOfMachines } from "./health";
 import { mirror } from "./mirror";
+import { FINISHED, withTaskUser } from "./tasks";
 
 /** A cluster's own authority. */
 function certificateAuthority() {
@@ -122,7 +123,7 @@ describeMachines("a cluster with authentication, ACLs and mutual TLS", () => {
   ): Promise<boolean> => {
     const environment = `python3 -c 'import json; print(" ".join("%s=%s" % item for item in json.load(open("/etc/mesos-agent/executor_environment_variables")).items()))'`;
     const before = variables === "tls" ? `env $(${environment}) ` : "";
-    const command = `${before}timeout ${seconds} mesos-execute --master="$(cat /etc/mesos/zk)" --name=${name} --resources='cpus:0.1;mem:32' --task_user=${user} --command=${quoted(task)} ${options}`;
+    const command = `${before}timeout ${seconds} ${withTaskUser(user)} mesos-execute --master="$(cat /etc/mesos/zk)" --name=${name} --resources='cpus:0.1;mem:32' --command=${quoted(task)} ${options} | ${FINISHED}`;
     return (await client.try(command, { timeoutSeconds: seconds + 60 })).status === 0;
   };
 

@@ -26,7 +26,7 @@ class AgentRoutes(Routes):
         if path == "/simulated/run":
             agent.tasks.launch(request.json())
         elif path == "/simulated/kill":
-            agent.tasks.kill(request.json()["id"])
+            agent.tasks.kill(request.json()["id"], request.json()["max_grace_seconds"])
         elif path == "/simulated/shutdown":
             agent.shutdown(request.json().get("why", ""))
         elif path == "/simulated/resources":
@@ -69,7 +69,9 @@ class AgentRoutes(Routes):
     def metrics(self):
         agent = self.agent
         found = {"slave/registered": agent.registered, "slave/recovery_errors": agent.recovery_errors, "slave/uptime_secs": time.time() - agent.started,
-                 "slave/tasks_running": len(self._running()), "slave/executors_running": len(self._running()), "system/cpus_total": resources.os.cpu_count() or 1}
+                 "slave/executors_running": len(self._running()), "system/cpus_total": resources.os.cpu_count() or 1}
+        for state in ("staging", "starting", "running", "killing"):
+            found["slave/tasks_" + state] = sum(task["state"] == "TASK_" + state.upper() for task in self._running())
         for item in agent.info["resources"]:
             if item["kind"] == "scalar":
                 name = f"slave/{item['name']}_total"

@@ -1,76 +1,91 @@
-"""What mesos-execute says to the leading master."""
+"""Registration of frameworks and launches of tasks, and the requests that mesos-execute sends for them."""
 import secrets
+import time
 
 from . import resources
+from .errors import FlagError
 from .httpd import Answer
-from .master import ACTIVE
+
+# Agents keep these with each task, so that a new leader learns about the framework.
+INFO = ("name", "role", "user", "principal", "checkpoint", "key")
 
 
-def handle(operator, request, now):
-    master, body = operator.master, request.json() if request.body else {}
+def register(master, info, framework_id=None):
+    """The registered framework. Raises a FlagError with the reason for a refusal."""
+    role, user, principal = info.get("role", "*"), info["user"], info.get("principal")
+    resources.check_role(role)
+    if master.flags.roles and role != "*" and role not in master.flags.roles.split(","):
+        raise FlagError(f"role '{role}' is not among the master's roles")
+    if user == "root" and not master.flags.root_submissions:
+        raise FlagError("frameworks must not run as root here")
+    # Schedulers recognize this refusal and the next one by their text.
+    if not master.allows("register_frameworks", principal, role):
+        raise FlagError(f"Not authorized to register with role '{role}'")
+    new = {"id": framework_id or master.next_id("F"), "user": user, "principal": principal, "checkpoint": info.get("checkpoint", False),
+           "removed": False, "registered": time.time(), "key": secrets.token_hex(16)}
+    framework = master.frameworks.setdefault(new["id"], new)
+    if framework["removed"]:
+        raise FlagError("Framework has been removed")
+    if framework["principal"] != principal:
+        raise FlagError("the principal of a framework cannot change")
+    framework.update(name=info["name"], role=role, hostname=info.get("hostname", ""), active=True)
+    return framework
+
+
+def launch(master, framework, task, agent_ids):
+    """Starts a task on the first agent with enough resources. Returns the agent's ID, or None."""
+    task = {**task, "framework": framework["id"], "framework_info": {name: framework[name] for name in INFO}, "state": "TASK_STAGING",
+            **{name: framework[name] for name in ("user", "role", "checkpoint")}}
+    with master.lock:
+        agent_id = next((each for each in agent_ids if each in master.agents and master.fits(each, task["resources"], framework["role"])), None)
+        if agent_id is None:
+            return None
+        master.tasks[task["id"]] = {**task, "agent": agent_id, "statuses": [], "acknowledged": 0}
+    if not master.allows("run_tasks", framework["principal"], task["user"]):
+        master.update(task["id"], "TASK_ERROR", f"not authorized to run as user '{task['user']}'")
+        return agent_id
+    try:
+        if master.tell(master.agents[agent_id], "/simulated/run", task)[0] != 200:
+            master.update(task["id"], "TASK_FAILED", "the agent refused the task")
+    except OSError as error:
+        master.update(task["id"], "TASK_LOST", f"no connection to the agent: {error}")
+    return agent_id
+
+
+def handle(operator, request):
+    master, body = operator.master, request.json()
     if request.path == "/simulated/frameworks":
-        return _register(master, body, now)
+        return _subscribe(master, body)
+    framework = master.frameworks.get(body["framework"])
+    if framework is None:
+        raise Answer(404, {"error": "no such framework"})
+    if framework["key"] != body["key"] or framework["removed"]:
+        raise Answer(403, {"error": "the framework is removed"})
+    framework["active"] = True
     if request.path == "/simulated/tasks":
-        return _launch(operator, master, body, now)
-    if request.path == "/simulated/task":
-        task = master.tasks.get(request.query.get("id"))
-        return Answer(200, {"state": task["state"], "statuses": task["statuses"]}) if task else Answer(404)
+        task = {"id": body["name"], "name": body["name"], "command": body["command"], "environment": body["environment"],
+                "resources": resources.from_text(body["resources"], framework["role"])}
+        agent_id = launch(master, framework, task, list(master.agents))
+        return Answer(200 if agent_id else 202, {"agent": agent_id})
+    if request.path == "/simulated/updates":
+        task = master.tasks[body["name"]]
+        updates = task["statuses"][task["acknowledged"]:]
+        master.acknowledge(task, task["acknowledged"] + len(updates))
+        return Answer(200, {"updates": updates})
     if request.path == "/simulated/done":
-        framework = master.frameworks.get(body.get("framework"))
-        if framework and framework["key"] == body.get("key"):
-            framework["active"] = False
-            for task in [t for t in master.tasks.values() if t["framework"] == framework["id"] and t["state"] in ACTIVE]:
-                operator.kill(task)
+        operator.remove(framework)
         return Answer(200, {})
     raise Answer(404, "")
 
 
-def _register(master, body, now):
-    claim, principal = body.get("claim"), body.get("principal")
-    if claim is not None:
-        principal = master.auth.proven(claim)
-        if principal is None:
+def _subscribe(master, body):
+    if "claim" in body:
+        if master.auth.proven(body["claim"]) is None:
             raise Answer(401, {"error": "authentication failed"})
     elif master.flags.authenticate_frameworks:
         raise Answer(403, {"error": "the framework is not authenticated"})
-    role, user = body.get("role", "*"), body.get("user", "root")
     try:
-        resources.check_role(role)
-    except Exception as error:
-        raise Answer(400, {"error": str(error)}) from None
-    if master.flags.roles and role != "*" and role not in master.flags.roles.split(","):
-        raise Answer(403, {"error": f"role '{role}' is not among the master's roles"})
-    if user == "root" and not master.flags.root_submissions:
-        raise Answer(403, {"error": "frameworks must not run as root here"})
-    if not master.allows("register_frameworks", principal, role):
-        raise Answer(403, {"error": f"not authorized to register with role '{role}'"})
-    framework = {"id": master.next_id("F"), "name": body.get("name", ""), "role": role, "user": user, "principal": principal, "active": True, "registered": now,
-                 "hostname": body.get("hostname", ""), "key": secrets.token_hex(16)}
-    master.frameworks[framework["id"]] = framework
+        framework = register(master, body)
+    except FlagError as error:
+        raise Answer(403, {"error": str(error)}) from None
     return Answer(200, {"framework": framework["id"], "key": framework["key"]})
-
-
-def _launch(operator, master, body, now):
-    framework = master.frameworks.get(body.get("framework"))
-    if framework is None or framework["key"] != body.get("key") or not framework["active"]:
-        raise Answer(403, {"error": "no such framework"})
-    wanted = resources.from_text(body["resources"], framework["role"])
-    user = body.get("task_user") or framework["user"]
-    task = {"id": body["name"], "name": body["name"], "framework": framework["id"], "framework_name": framework["name"], "command": body["command"],
-            "environment": body.get("environment", {}), "user": user, "role": framework["role"], "resources": wanted, "state": "TASK_STAGING", "statuses": []}
-    if not master.allows("run_tasks", framework["principal"], user):
-        master.tasks[task["id"]] = {**task, "agent": ""}
-        master.update(task["id"], "TASK_ERROR", f"not authorized to run as user '{user}'")
-        return Answer(200, {"agent": ""})
-    with master.lock:
-        agent = master.place(wanted, framework["role"])
-        if agent is None:
-            return Answer(202, {})
-        master.tasks[task["id"]] = {**task, "agent": agent["id"]}
-    try:
-        status, _ = master.tell(agent, "/simulated/run", task)
-        if status != 200:
-            master.update(task["id"], "TASK_FAILED", "the agent refused the task")
-    except OSError as error:
-        master.update(task["id"], "TASK_LOST", f"no connection to the agent: {error}")
-    return Answer(200, {"agent": agent["id"]})

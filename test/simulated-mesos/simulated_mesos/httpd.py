@@ -28,6 +28,20 @@ class Answer(Exception):
         self.body = body.encode()
 
 
+class Stream:
+    """A response with status 200 that sends each chunk when it is ready."""
+
+    def __init__(self, chunks, headers):
+        self.chunks, self.headers = chunks, headers
+
+    def send(self, link):
+        head = "".join(f"{name}: {value}\r\n" for name, value in self.headers.items())
+        link.sendall(f"HTTP/1.1 200 OK\r\nTransfer-Encoding: chunked\r\nConnection: close\r\n{head}\r\n".encode())
+        for chunk in self.chunks:
+            link.sendall(b"%x\r\n%s\r\n" % (len(chunk), chunk))
+        link.sendall(b"0\r\n\r\n")
+
+
 def bad(function):
     """FlagErrors of a call are 400."""
     def inner(*args, **more):
@@ -118,6 +132,9 @@ class _Connection(socketserver.BaseRequestHandler):
         except Exception as error:  # a bug of the simulation must not look like a dead daemon
             log.error(f"{line[0]} {line[1]}: {type(error).__name__}: {error}")
             answer = Answer(500, str(error))
+        if isinstance(answer, Stream):
+            answer.send(link)
+            return False
         keep = headers.get("connection", "").lower() != "close" and line[-1] != "HTTP/1.0"
         head = [f"HTTP/1.1 {answer.status} {REASONS.get(answer.status, 'Error')}", f"Content-Length: {len(answer.body)}"]
         head += [f"{name}: {value}" for name, value in answer.headers.items()]

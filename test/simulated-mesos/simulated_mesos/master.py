@@ -128,9 +128,10 @@ class Master:
                 log.warning(f"agent {agent_id} comes back with another address or name: it is told to shut down")
                 return 409, {"error": "hostname or ip changed", "shutdown": True}
             if not agent_id:
-                agent_id = next((a for a, v in self.agents.items() if v["info"]["pid"] == info["pid"] and not v["connected"]), None)
+                agent_id = next((a for a, v in self.agents.items() if v["info"]["pid"] == info["pid"]), None)
                 if agent_id:
                     self._remove(agent_id, "another agent registers at its address")
+                    self.end_drain(agent_id)
                 agent_id = self.next_id("S")
             fresh = agent_id not in data["slaves"] or data["slaves"][agent_id] != info
             data["unreachable"].pop(agent_id, None)
@@ -140,9 +141,11 @@ class Master:
             self.agents[agent_id] = {"id": agent_id, "info": info, "principal": principal, "connected": True, "since": time.time(), "misses": 0,
                                      "registered": (known or {}).get("registered", time.time()), "term": uuid.uuid4().hex}
             for task in message.get("tasks", []):
-                self.tasks[task["id"]] = {**task, "agent": agent_id}
-                self.frameworks.setdefault(task["framework"], {"id": task["framework"], "name": task.get("framework_name", ""), "role": "*", "active": False,
-                                                              "user": task.get("user", "root"), "principal": None, "registered": time.time()})
+                if self.tasks.get(task["id"], {}).get("state") not in ACTIVE:
+                    self.tasks[task["id"]] = {**task, "agent": agent_id, "statuses": [], "acknowledged": 0}
+                self.frameworks.setdefault(task["framework"], {**task["framework_info"], "id": task["framework"], "active": False, "removed": False,
+                                                              "registered": time.time()})
+            self.check_drain(agent_id)
             threading.Thread(target=self._ping, args=(agent_id, self.agents[agent_id]["term"]), daemon=True).start()
         log.info(f"agent {agent_id} at {info['pid']} ({info['hostname']}) {'re-registered' if message.get('id') else 'registered'}")
         return 200, {"id": agent_id, "master": self.info["pid"], "ping_timeout": self.flags.agent_ping_timeout.seconds * self.flags.max_agent_ping_timeouts}
@@ -191,7 +194,29 @@ class Master:
         task = self.tasks.get(task_id)
         if task and task["state"] in ACTIVE:
             task["state"] = state
-            task.setdefault("statuses", []).append({"state": state, "timestamp": time.time(), "message": message})
+            task["statuses"].append({"state": state, "timestamp": time.time(), "message": message})
+
+    def acknowledge(self, task, count):
+        """The framework has received the first `count` updates."""
+        task["acknowledged"] = max(task["acknowledged"], count)
+        self.check_drain(task["agent"])
+
+    def holds(self, task):
+        """A master keeps a task until its framework acknowledges the last update, or is removed."""
+        unacknowledged = task["acknowledged"] < len(task["statuses"]) and not self.frameworks[task["framework"]]["removed"]
+        return task["state"] in ACTIVE or unacknowledged
+
+    def check_drain(self, agent_id):
+        """Mesos checks after DRAIN_AGENT, an acknowledgement, and a registration. It does not when a task ends or a framework is removed."""
+        with self.lock:
+            drain = self.registry.data["drains"].get(agent_id)
+            if drain and drain["state"] == "DRAINING" and not any(t["agent"] == agent_id and self.holds(t) for t in self.tasks.values()):
+                drain["state"] = "DRAINED"
+                self.save()
+
+    def end_drain(self, agent_id):
+        for name in ("drains", "deactivated"):
+            self.registry.data[name].pop(agent_id, None)
 
     def used(self, agent_id):
         return resources.add([dict(item) for t in self.tasks.values() if t["agent"] == agent_id and t["state"] in ACTIVE for item in t["resources"]])
@@ -201,19 +226,22 @@ class Master:
         machine = data["machines"].get(f"{self.agents[agent_id]['info']['hostname']}|{self.agents[agent_id]['info']['ip']}")
         return self.agents[agent_id]["connected"] and agent_id not in data["drains"] and agent_id not in data["deactivated"] and machine != "DOWN"
 
-    def place(self, wanted, role):
-        """An agent whose free resources hold the wanted ones (of the role, then of everybody)."""
-        for agent_id, agent in self.agents.items():
-            if not self.usable(agent_id) or not self._listed(agent):
-                continue
-            used = {i["name"]: i["value"] for i in self.used(agent_id) if i["kind"] == "scalar"}
-            free = {i["name"]: 0 for i in wanted}
-            for item in agent["info"]["resources"]:
-                if item["kind"] == "scalar" and item["role"] in ("*", role) and item["name"] in free:
-                    free[item["name"]] += item["value"]
-            if all(free[i["name"]] - used.get(i["name"], 0) >= i["value"] - 1e-9 for i in wanted):
-                return agent
-        return None
+    def free(self, agent_id, role):
+        """The unused scalars that a role can get on an agent, by name."""
+        if not self.usable(agent_id) or not self._listed(self.agents[agent_id]):
+            return {}
+        free = {}
+        for item in self.agents[agent_id]["info"]["resources"]:
+            if item["kind"] == "scalar" and item["role"] in ("*", role):
+                free[item["name"]] = free.get(item["name"], 0) + item["value"]
+        for item in self.used(agent_id):
+            if item["kind"] == "scalar" and item["name"] in free:
+                free[item["name"]] = round(free[item["name"]] - item["value"], 3)
+        return free
+
+    def fits(self, agent_id, wanted, role):
+        free = self.free(agent_id, role)
+        return all(free.get(item["name"], 0) >= item["value"] for item in wanted)
 
     def _listed(self, agent):
         """Whitelisted agents only get offers; without a file all are."""

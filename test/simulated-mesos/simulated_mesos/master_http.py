@@ -1,7 +1,7 @@
 """The master's endpoints: redirects of a standby, state, and the doors to operator calls and agents."""
 import time
 
-from . import operator_calls, operator_v1, resources
+from . import frameworks, operator_calls, operator_v1, resources, scheduler_api
 from .httpd import Answer
 from .master import ACTIVE
 from .routes import Routes
@@ -16,6 +16,7 @@ class MasterRoutes(Routes):
         self.master = master
         self.operator = operator_calls.Operator(master, self.demand)
         self.v1 = operator_v1.V1(self, self.operator)
+        self.schedulers = scheduler_api.SchedulerApi(self.operator)
         op, get = self.operator, lambda body: {"GET": lambda r, p: Answer(200, body())}
         self.table.update({
             "/redirect": (None, {"GET": lambda r, p: self._to_leader("")}),
@@ -29,6 +30,7 @@ class MasterRoutes(Routes):
             "/reserve": ("readwrite", {"POST": op.reserve}), "/unreserve": ("readwrite", {"POST": op.unreserve}),
             "/create-volumes": ("readwrite", {"POST": op.create_volumes}), "/destroy-volumes": ("readwrite", {"POST": op.destroy_volumes}),
             "/teardown": ("readwrite", {"POST": op.teardown}), "/api/v1": ("readwrite", {"POST": self.v1.call}),
+            "/api/v1/scheduler": (None, {"POST": lambda r, p: self.schedulers.call(r)}),
             "/files/browse": ("readonly", {"GET": lambda r, p: Answer(404)})})
 
     def before(self, request, path):
@@ -60,7 +62,7 @@ class MasterRoutes(Routes):
             body = request.json()
             master.update(body["id"], body["state"], body.get("message", ""))
             return Answer(200, {})
-        return self.operator.framework(request)
+        return frameworks.handle(self.operator, request)
 
     def metrics(self):
         master = self.master
@@ -72,7 +74,7 @@ class MasterRoutes(Routes):
                  "master/slaves_disconnected": sum(not a["connected"] for a in agents), "master/slaves_unreachable": len(master.registry.data["unreachable"]),
                  "master/frameworks_active": sum(f["active"] for f in master.frameworks.values()), "registrar/log/recovered": master.registry.position > 0,
                  "registrar/log/ensemble_size": len(master.masters.replicas()) if master.masters else 1, "registrar/queued_operations": 0,
-                 "system/cpus_total": resources.os.cpu_count() or 1}
+                 "master/messages_reconcile_tasks": self.schedulers.reconciliations, "system/cpus_total": resources.os.cpu_count() or 1}
         for state in ("running", "staging", "finished", "failed", "killed", "lost", "error", "unreachable"):
             found["master/tasks_" + state] = states.count("TASK_" + state.upper())
         for name in ("cpus", "mem", "disk"):
@@ -91,7 +93,7 @@ class MasterRoutes(Routes):
                  "active": agent["connected"] and agent["id"] not in data["deactivated"], "deactivated": agent["id"] in data["deactivated"],
                  "capabilities": info["capabilities"]}
         if agent["id"] in data["drains"]:
-            shown["drain_info"] = self.operator.drain_info(agent["id"])
+            shown["drain_info"] = data["drains"][agent["id"]]
         if info.get("domain"):
             shown["domain"] = info["domain"]
         return shown
@@ -104,18 +106,18 @@ class MasterRoutes(Routes):
 
     def task(self, task):
         return {"id": task["id"], "name": task["name"], "framework_id": task["framework"], "executor_id": "", "slave_id": task["agent"], "state": task["state"],
-                "resources": resources.summary(task["resources"]), "role": task.get("role", "*"), "statuses": task.get("statuses", [])}
+                "resources": resources.summary(task["resources"]), "role": task.get("role", "*"), "statuses": task["statuses"]}
 
     def framework(self, framework):
         tasks = [t for t in self.master.tasks.values() if t["framework"] == framework["id"]]
         return {"id": framework["id"], "name": framework["name"], "active": framework["active"], "connected": framework["active"], "user": framework["user"],
                 "role": framework["role"], "roles": [framework["role"]], "principal": framework["principal"], "registered_time": framework["registered"],
-                "hostname": framework.get("hostname", ""), "tasks": [self.task(t) for t in tasks if t["state"] in ACTIVE],
-                "completed_tasks": [self.task(t) for t in tasks if t["state"] not in ACTIVE]}
+                "hostname": framework.get("hostname", ""), "tasks": [self.task(t) for t in tasks if self.master.holds(t)],
+                "slave_ids": sorted({t["agent"] for t in tasks if self.master.holds(t)}), "completed_tasks": [self.task(t) for t in tasks if not self.master.holds(t)]}
 
     def frameworks(self):
-        every = [self.framework(f) for f in self.master.frameworks.values()]
-        return {"frameworks": [f for f in every if f["active"] or f["tasks"]], "completed_frameworks": [f for f in every if not f["active"] and not f["tasks"]],
+        every = list(self.master.frameworks.values())
+        return {"frameworks": [self.framework(f) for f in every if not f["removed"]], "completed_frameworks": [self.framework(f) for f in every if f["removed"]],
                 "unregistered_frameworks": []}
 
     def tasks(self):

@@ -1,7 +1,6 @@
 """Operator endpoints and their validation: weights, quota, maintenance, reservations, volumes, frameworks."""
 import json
 import threading
-import time
 
 from . import resources, shapes
 from .errors import FlagError
@@ -164,7 +163,9 @@ class Operator:
             raise FlagError("a machine stands twice")
         if any(mode == "DOWN" and key not in keys for key, mode in self.data["machines"].items()):
             raise FlagError("a machine that is down cannot leave the schedule")
-        self.demand("update_maintenance_schedules", principal)
+        # Mesos authorizes each machine of the new schedule, so every principal can post an empty one.
+        if keys:
+            self.demand("update_maintenance_schedules", principal)
         self.data["schedule"] = {"windows": plan.get("windows", [])}
         self.data["machines"] = {key: self.data["machines"].get(key, "DRAINING") for key in keys}
         self.master.save()
@@ -275,27 +276,21 @@ class Operator:
 
     def end(self, framework_id, principal):
         framework = self.master.frameworks.get(framework_id)
-        if framework is None or not framework["active"]:
+        if framework is None or framework["removed"]:
             raise FlagError(f"no framework '{framework_id}'")
         self.demand("teardown_frameworks", principal, framework["principal"])
-        framework["active"] = False
-        for task in [t for t in self.master.tasks.values() if t["framework"] == framework_id and t["state"] in ACTIVE]:
-            self.kill(task)
+        self.remove(framework)
         return Answer(200)
 
-    def kill(self, task):
+    def remove(self, framework):
+        framework.update(active=False, removed=True)
+        for task in [t for t in self.master.tasks.values() if t["framework"] == framework["id"] and t["state"] in ACTIVE]:
+            self.kill(task)
+
+    def kill(self, task, max_grace_seconds=None):
         agent = self.master.agents.get(task["agent"])
         if agent:
             try:
-                self.master.tell(agent, "/simulated/kill", {"id": task["id"]})
+                self.master.tell(agent, "/simulated/kill", {"id": task["id"], "max_grace_seconds": max_grace_seconds})
             except OSError:
                 pass
-
-    def drain_info(self, agent_id):
-        drain = self.data["drains"][agent_id]
-        busy = any(t["agent"] == agent_id and t["state"] in ACTIVE for t in self.master.tasks.values())
-        return {"state": "DRAINING" if busy else "DRAINED", "config": drain}
-
-    def framework(self, request):
-        from . import frameworks
-        return frameworks.handle(self, request, time.time())

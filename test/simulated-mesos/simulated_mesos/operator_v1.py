@@ -66,7 +66,7 @@ class V1:
     def do_get_agents(self, argument, principal):
         agents = [{"agent_info": {"id": {"value": a["id"]}, "hostname": a["info"]["hostname"], "port": a["info"]["port"]}, "active": self.master.usable(a["id"]),
                    "deactivated": a["id"] in self.master.registry.data["deactivated"], "version": a["info"]["version"], "pid": a["info"]["pid"],
-                   **({"drain_info": self.operator.drain_info(a["id"])} if a["id"] in self.master.registry.data["drains"] else {})} for a in self.master.agents.values()]
+                   **({"drain_info": self.master.registry.data["drains"][a["id"]]} if a["id"] in self.master.registry.data["drains"] else {})} for a in self.master.agents.values()]
         recovered = [{"id": {"value": i}, "hostname": v["hostname"], "port": v["port"]} for i, v in self.master.registry.data["slaves"].items() if i not in self.master.agents]
         return {"agents": agents, "recovered_agents": recovered}
 
@@ -138,14 +138,17 @@ class V1:
         if argument.get("mark_gone") and agent_id in data["gone"]:
             raise FlagError("the agent is gone")
         config = {"mark_gone": bool(argument.get("mark_gone"))}
+        seconds = None
         if "max_grace_period" in argument:
             # Kept and shown as a DurationInfo.
             config["max_grace_period"] = {"nanoseconds": grace.get("seconds", 0) * 10**9 + grace.get("nanos", 0)}
-        data["drains"][agent_id] = config
+            seconds = config["max_grace_period"]["nanoseconds"] / 10**9
+        data["drains"][agent_id] = {"state": "DRAINING", "config": config}
         data["deactivated"][agent_id] = True
         self.master.save()
         for task in [t for t in self.master.tasks.values() if t["agent"] == agent_id]:
-            self.operator.kill(task)
+            self.operator.kill(task, seconds)
+        self.master.check_drain(agent_id)
         if argument.get("mark_gone"):
             return self._gone(agent_id)
         return Answer(200)
@@ -160,8 +163,12 @@ class V1:
     def do_reactivate_agent(self, argument, principal):
         agent_id = self._agent(argument)
         self.routes.demand("reactivate_agents", principal)
-        for name in ("deactivated", "drains"):
-            self.master.registry.data[name].pop(agent_id, None)
+        data = self.master.registry.data
+        if agent_id not in data["deactivated"]:
+            raise FlagError("the agent is active")
+        if data["drains"].get(agent_id, {}).get("state") == "DRAINING":
+            raise FlagError("the agent is still draining")
+        self.master.end_drain(agent_id)
         self.master.save()
         return Answer(200)
 
@@ -173,8 +180,7 @@ class V1:
     def _gone(self, agent_id):
         data = self.master.registry.data
         data["gone"][agent_id] = True
-        for name in ("drains", "deactivated"):
-            data[name].pop(agent_id, None)
+        self.master.end_drain(agent_id)
         self.operator.shut(agent_id, "marked gone")
         data["slaves"].pop(agent_id, None)
         self.master.save()

@@ -2,7 +2,7 @@ import { randomUUID } from "crypto";
 import { once } from "events";
 import * as http from "http";
 import * as https from "https";
-import { AddressInfo, Server } from "net";
+import { AddressInfo } from "net";
 import { text } from "stream/consumers";
 import { Refusal } from "./fake-agent";
 import { FrameworkSession } from "./framework-session";
@@ -18,8 +18,6 @@ export interface SchedulerMasterOptions {
   readonly heartbeatSeconds?: number;
   /** Returns "self", the leader's host:port, or nothing during an election. @default - this master leads */
   readonly leader?: () => Promise<string | undefined>;
-  /** A listening socket. @default - a free port on 127.0.0.1 */
-  readonly socket?: Server;
 }
 
 /**
@@ -29,7 +27,7 @@ export interface SchedulerMasterOptions {
 export class SchedulerMaster {
   public static async start(options: SchedulerMasterOptions): Promise<SchedulerMaster> {
     const master = new SchedulerMaster(options);
-    await once(master.server.listen(options.socket ?? { host: "127.0.0.1", port: 0 }), "listening");
+    await once(master.server.listen({ host: "127.0.0.1", port: 0 }), "listening");
     return master;
   }
 
