@@ -40,11 +40,14 @@ function packed(name: string) {
 }
 
 /** The packaged daemons without units and start script, and a helper program that needs a library of the build. */
-function mesosBuild(name: string, prefix: string, { withLibrary = true } = {}): MesosPackages {
+function mesosBuild(name: string, prefix: "/opt/mesos" | "/usr/local", { withLibrary = true } = {}): MesosPackages {
   const deb = mesosDebFile("aventer-mesos");
   shell(`dpkg-deb -x ${deb} deb
     mv deb/usr ${name}; cd ${name}
     rm -r lib/systemd bin/mesos-init-wrapper
+    # Binaries allow only a replacement of the same length, which these prefixes have.
+    grep -rlF /usr/libexec/mesos . | LC_ALL=C xargs sed -i s,/usr/libexec/mesos,${prefix}/libexec,g
+    (cd libexec; find mesos -type f -exec ln -s {} . ';')
     mkdir sbin; mv bin/mesos-master bin/mesos-agent sbin
     touch lib/${name}.build`);
   putProgram(folder, `${name}/libexec/mesos/mesos-fetcher`, programWithLibrary());
@@ -123,6 +126,8 @@ describeMachines("a cluster from archives", () => {
       }
       await cluster.formed(180);
       task = await runningTask(cluster, "survivor");
+      // Later updates compare with what this one records.
+      expect(await updateAgent(builds.first)).toMatchObject({ status: 0 });
     });
   });
   afterAll(async () => {

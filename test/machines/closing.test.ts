@@ -68,7 +68,7 @@ function describeCluster(): void {
     await generateSecrets(stack({}, { publicKey: "unused" }), parameters);
     aws = await FakeAws.start();
     await aws.setUp({ parameters });
-    running = await RunningCluster.start<Settings>({ stack, settings: undefined, members, vendor });
+    running = await RunningCluster.startUpdated<Settings>({ stack, settings: undefined, members, vendor });
     const { file, certificate } = awsCertificate(folder);
     await connect(aws, running.bench, file);
     const trust = `echo '${certificate}' > /tmp/aws.pem; cp /tmp/aws.pem "/etc/ssl/certs/$(openssl x509 -noout -subject_hash < /tmp/aws.pem).0"`;
@@ -116,11 +116,12 @@ function describeCluster(): void {
     await oldTaskRuns();
   });
 
-  observe("keeps the tasks of new frameworks when it closes", async () => {
+  observe("keeps the tasks of new frameworks when it closes, and loses those that started without TLS", async () => {
     const newTaskRuns = await startTask("new", admin());
-    await agent.run('kill "$(cat /var/tmp/old)"');
+    await agent.run('kill -0 "$(cat /var/tmp/old)"');
     await apply({});
     await newTaskRuns();
+    await eventually(60, () => agent.run('! kill -0 "$(cat /var/tmp/old)"'));
   });
 
   observe("denies a task everything in the table afterwards", async () => {

@@ -34,6 +34,9 @@ export interface Settings {
   readonly additions?: { readonly attributes: Record<string, string>; readonly resources: string };
 }
 
+/** Far enough from the 3 seconds that Mesos gives a task by default. */
+export const GRACE_SECONDS = 10;
+
 export const MEMBERS = {
   ensemble: ["node-1", "node-2", "node-3"],
   masters: ["node-1", "node-2", "node-3"],
@@ -84,6 +87,7 @@ export function dayTwoStack(vendor: VendorRepository) {
       ...machines,
       size: 2,
       attributes: { rack },
+      maxGracePeriod: access && Duration.seconds(GRACE_SECONDS),
       resources: MesosResources.parse("cpus:2;mem:1024;disk:2048;ports:[31000-31099]"),
     });
     new MesosAgentPool(stack, "Steady", {

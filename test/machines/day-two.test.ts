@@ -2,7 +2,7 @@ import { Duration, Size } from "../../lib";
 import { eventually } from "../support/eventually";
 import { describeMachines, Machine, repacked, vendorRepository } from "../support/machine";
 import { temporaryFolder } from "../support/tools";
-import { dayTwoStack, MEMBERS, Settings } from "./day-two-stack";
+import { dayTwoStack, GRACE_SECONDS, MEMBERS, Settings } from "./day-two-stack";
 import { printFigure } from "./figures";
 import { turns } from "./one-by-one";
 import { Applied, RunningCluster } from "./running-cluster";
@@ -39,6 +39,7 @@ describeMachines(
     const folder = temporaryFolder();
     let running: RunningCluster<Settings>;
     let task: RunningTask;
+    let older: RunningTask;
     let drained: RunningTask;
     let ids: Record<string, string>;
 
@@ -53,7 +54,7 @@ describeMachines(
       });
       // Only one agent has so much, and then no more.
       task = await runningTask(running.cluster, "day-two", "cpus:3;mem:64");
-      drained = await runningTask(running.cluster, "drained");
+      older = await runningTask(running.cluster, "older");
       ids = await agentIds();
     });
     afterAll(() => running?.stop());
@@ -109,7 +110,7 @@ describeMachines(
       return Object.keys(current).filter((key) => current[key] !== old[key]);
     };
 
-    observe("updates members one at a time without restarts when access is added", async () => {
+    observe("updates members one at a time when access is added, and restarts only the agents", async () => {
       const applied = await change(BEFORE);
       const { status, output, restarted } = applied;
       expect({ status, output }).toEqual({ status: 0, output: expect.stringContaining("Apply complete!") });
@@ -118,7 +119,8 @@ describeMachines(
         ([, name, what]) => `${name}${what}`,
       );
       expect(done).toEqual(MEMBERS.masters.flatMap((name) => [`${name}: Creating...`, `${name}: Creation complete`]));
-      expect(restarted).toEqual([]);
+      // They get the executor that respects the grace period of a drain.
+      expect([...restarted].sort()).toEqual(Object.keys(MEMBERS.agents).map((name) => `${name} mesos-agent`));
     });
 
     observe("reports a full disk, and leaves that machine and the following machines unchanged", async () => {
@@ -184,35 +186,53 @@ describeMachines(
       );
     });
 
-    observe("upgrades masters before agents after a repair, and drains agents that get new IDs", async () => {
-      const { cluster, bench } = running;
-      const [, second] = cluster.masters;
-      // What was never the library's is where it was.
-      await second.run("rm /etc/systemd/system/mesos-master.service.d/broken.conf && systemctl daemon-reload");
-      const agents = ["agents-0001", "agents-0002"];
-      await drained.stillRuns();
-      expect([task.worker, agents.includes(drained.worker)]).toEqual(["steady-0001", true]);
-      const applied = await change(UPGRADED, agents);
-      expect(applied.status).toBe(0);
-      const own = ["node-2 mesos-master", "steady-0001 mesos-agent"];
-      expect(applied.restarted.filter((name) => !own.includes(name))).toEqual([
-        "node-3 mesos-master",
-        ...agents.map((name) => `${name} mesos-agent`),
-      ]);
-      expect(applied.restarted).toContain("steady-0001 mesos-agent");
-      // Agents that cannot keep their ids lose their tasks, which were asked to end before; one that may add something keeps both.
-      const drains = [...applied.output.matchAll(/mesos-constructs: (draining .*)/g)].map(([, said]) => said);
-      expect(drains).toEqual(agents.map((name) => `draining ${name}.${DOMAIN}: attribute rack: a -> b`));
-      expect((await cluster.task("drained"))?.state).toBe("TASK_KILLED");
-      const registered = (await cluster.registeredAgents()).filter(({ active }) => active);
-      expect(registered.map(({ attributes, resources }) => [attributes.rack ?? attributes.zone, resources.cpus])).toEqual([
-        ["b", 2],
-        ["b", 2],
-        ["z", 4],
-      ]);
-      expect(await onAll(bench.machines, version)).toEqual(bench.machines.map(() => NEW_VERSION));
-      expect(await cluster.missing()).toEqual([]);
-      await task.finish();
+    observe(
+      "upgrades masters before agents after a repair, and drains agents that get new IDs although a framework has stopped",
+      async () => {
+        const { cluster, bench } = running;
+        const [, second] = cluster.masters;
+        // What was never the library's is where it was.
+        await second.run("rm /etc/systemd/system/mesos-master.service.d/broken.conf && systemctl daemon-reload");
+        const agents = ["agents-0001", "agents-0002"];
+        await older.stillRuns();
+        drained = await runningTask(cluster, "drained");
+        expect([task.worker, agents.includes(drained.worker)]).toEqual(["steady-0001", true]);
+        await drained.stopFramework();
+        const applied = await change(UPGRADED, agents);
+        expect(applied.status).toBe(0);
+        const own = ["node-2 mesos-master", "steady-0001 mesos-agent"];
+        expect(applied.restarted.filter((name) => !own.includes(name))).toEqual([
+          "node-3 mesos-master",
+          ...agents.map((name) => `${name} mesos-agent`),
+        ]);
+        expect(applied.restarted).toContain("steady-0001 mesos-agent");
+        // Agents that cannot keep their ids lose their tasks, which were asked to end before; one that may add something keeps both.
+        const drains = [...applied.output.matchAll(/mesos-constructs: (draining .*)/g)].map(([, said]) => said);
+        expect(drains).toEqual(agents.map((name) => `draining ${name}.${DOMAIN}: attribute rack: a -> b`));
+        expect((await cluster.task("drained"))?.state).toBe("TASK_KILLED");
+        const registered = (await cluster.registeredAgents()).filter(({ active }) => active);
+        expect(registered.map(({ attributes, resources }) => [attributes.rack ?? attributes.zone, resources.cpus])).toEqual([
+          ["b", 2],
+          ["b", 2],
+          ["z", 4],
+        ]);
+        expect(await onAll(bench.machines, version)).toEqual(bench.machines.map(() => NEW_VERSION));
+        expect(await cluster.missing()).toEqual([]);
+        await task.finish();
+      },
+    );
+
+    observe("gives a drained task the time in maxGracePeriod, and then kills it", async () => {
+      // The task notes both times itself, and is late on a busy computer.
+      const seconds = await drained.graceSeconds();
+      expect(seconds).toBeGreaterThan(GRACE_SECONDS - 4);
+      expect(seconds).toBeLessThan(GRACE_SECONDS + 10);
+    });
+
+    observe("gives a drained task only 3 seconds if it started before access was added", async () => {
+      const seconds = await older.graceSeconds();
+      expect(seconds).toBeGreaterThan(0);
+      expect(seconds).toBeLessThan(GRACE_SECONDS - 4);
     });
   },
   { terraform: true },

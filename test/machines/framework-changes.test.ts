@@ -72,7 +72,7 @@ function describeChanges(): void {
   beforeAll(async () => {
     const vendor = await vendorRepository();
     const members = { ensemble: NODES, masters: NODES, agents: {} };
-    running = await RunningCluster.start<Frameworks>({
+    running = await RunningCluster.startUpdated<Frameworks>({
       stack: clusterStack(vendor),
       settings: { Batch: { dataVolume: {} } },
       members,

@@ -94,6 +94,8 @@ function describeFirewall(): void {
     await bench.keepingLogs("firewall", async () => {
       await new Cluster(bench, { ensemble: [HOSTNAME], masters: [HOSTNAME], agents: { [AGENT]: {} } }).formed(180);
       await agent.run(NAMESPACES);
+      // Later updates compare with what this one records.
+      await update(true);
     });
   });
   afterAll(async () => {

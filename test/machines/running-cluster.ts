@@ -73,6 +73,21 @@ export class RunningCluster<Settings> {
     }
   }
 
+  /** Like `start`, followed by the apply that adds access. Later updates compare with what that one records on the machines. */
+  public static async startUpdated<S>(props: RunningClusterProps<S>): Promise<RunningCluster<S>> {
+    const running = await RunningCluster.start(props);
+    try {
+      await running.bench.keepingLogs("first update", async () => {
+        const { status, output } = await running.apply(props.settings);
+        expect(status === 0 ? "" : output.slice(-4000)).toBe("");
+      });
+      return running;
+    } catch (error) {
+      await running.stop();
+      throw error;
+    }
+  }
+
   private readonly terraform: Terraform;
   private initialized = false;
 
