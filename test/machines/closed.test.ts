@@ -26,6 +26,7 @@ import { FakeAws, missingFakeAws } from "../support/secrets/fake-aws";
 import { generateSecrets } from "../support/secrets/generated";
 import { AUTHORITY, awsCertificate, documented, DOMAIN, execute, isElectionOpen, lookAround } from "./closed-cluster";
 import { mirror } from "./mirror";
+import { connections, listen } from "./ports";
 import { started, stub, StubServices } from "./stub-services";
 import { FINISHED } from "./tasks";
 
@@ -112,6 +113,12 @@ function describeCluster(): void {
       agent.run(`curl -sf --cacert ${AUTHORITY} ${login("admin")} ${MASTER}/slaves | grep agents-0001`),
     );
     expect(await lookAround(agent, marathon())).toEqual(documented("closed"));
+  });
+
+  observe("lets only masters reach the port of Marathon's driver", async () => {
+    await listen(node, 9090);
+    const reached = await Promise.all([node, agent].map((machine) => connections(machine, [[node, 9090]])));
+    expect(reached).toEqual([["node-1 9090"], []]);
   });
 
   observe("has no password and no key that the tasks' user can read, except the key of executors", async () => {
