@@ -1,12 +1,15 @@
-import { spawnSync } from "child_process";
-import { mkdtempSync, readdirSync, readFileSync, rmSync } from "fs";
+import { execFile, spawnSync } from "child_process";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
+import { promisify } from "util";
 import { ModuleKind } from "typescript";
+import { UNATTENDED } from "../embedded-aws/terraform";
 import { SynthesizedCluster } from "../lib";
 import { Synthesized } from "./support/cluster";
 import { describeUnless } from "./support/describe-unless";
 import { commitProject, ConsumerApp, run, TIMEOUT } from "./support/installed-package";
+import { NEWEST_NODE, OLDEST_NODE, withNode } from "./support/node-versions";
 import { EXAMPLES } from "./support/scenarios/examples";
 import { snippets } from "./support/snippets/snippets";
 
@@ -54,6 +57,30 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
       const installed = readdirSync(join(folder, "app/node_modules/mesos-constructs"));
       expect(installed.sort()).toEqual([".jsii", "LICENSE", "README.md", "build", "package.json", "programs"]);
       expect(await app.synthesize(ModuleKind.CommonJS)).toContain("aws_instance");
+    },
+    TIMEOUT,
+  );
+
+  test.each([
+    [NEWEST_NODE, "cdktn"],
+    [OLDEST_NODE, "cdktf"],
+  ])(
+    "synthesizes the app of docs/getting-started.md with Node.js %s and %s",
+    async (version, cli) => {
+      const guide = readFileSync(join(ROOT, "docs/getting-started.md"), "utf8");
+      const found = (pattern: RegExp) => pattern.exec(guide)?.[1] ?? `no match for ${pattern}`;
+      const cwd = join(folder, cli);
+      mkdirSync(cwd);
+      writeFileSync(join(cwd, "cdktf.json"), found(/```json\n([^`]*)/));
+      writeFileSync(join(cwd, "main.ts"), found(/```ts\n([^`]*)/));
+      const install = found(new RegExp(`(npm install \\S+ ${cli}-cli@[^\n\`]*)`)).replace(/\S+\.tgz/, await tarball());
+      const commands = ["npm init --yes", install, `npx ${cli} synth`, "npx --no-install mesos-constructs --help"];
+      const home = { CDKTF_HOME: cwd, CDKTF_DISABLE_PLUGIN_CACHE_ENV: "1" };
+      const env = { ...process.env, ...UNATTENDED, ...home, ...withNode(version), npm_config_prefer_offline: "true" };
+      const { stdout } = await promisify(execFile)("sh", ["-c", commands.join(" && ")], { cwd, env });
+      expect(stdout).toContain("create-secrets");
+      const stack = readFileSync(join(cwd, "cdktf.out/stacks/my-cluster/cdk.tf.json"), "utf8");
+      expect(SynthesizedCluster.fromJson(stack).machines).toHaveLength(3);
     },
     TIMEOUT,
   );

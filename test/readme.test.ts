@@ -60,3 +60,13 @@ test("CONTRIBUTING.md describes every folder of the library", () => {
   const folders = readdirSync(join(ROOT, "lib"), { withFileTypes: true }).filter((entry) => entry.isDirectory());
   expect(described.sort()).toEqual(folders.map(({ name }) => name).sort());
 });
+
+test("no printed command can download a package with the library's name, which someone else could publish", () => {
+  const sources = ["lib", "examples"].flatMap((folder) =>
+    readdirSync(join(ROOT, folder), { recursive: true, encoding: "utf8" })
+      .filter((file) => file.endsWith(".ts"))
+      .map((file) => join(folder, file)),
+  );
+  const downloads = /\b(npx (?!--no-install)|npm (i|install|exec) )(-\S+ )*(mesos-constructs|git\+https:)/;
+  expect([...PAGES, ...sources].filter((file) => downloads.test(readFileSync(join(ROOT, file), "utf8")))).toEqual([]);
+});

@@ -42,7 +42,7 @@ export function closeMasters(masters: MesosMasters, closed: ClosedCluster): void
     );
   }
   annotations.addInfo(
-    `machines need secrets below ${closed.options.parameters}; after you add machines or components, run \`npx mesos-constructs create-secrets\` between synth and deploy`,
+    `machines need secrets below ${closed.options.parameters}; after you add machines or components, run \`npx --no-install mesos-constructs create-secrets\` between synth and deploy`,
   );
   checkLater(masters, () => ({
     errors: closed.unknownFrameworks.map((name) => ({

@@ -42,7 +42,7 @@ export class ClusterSecurity {
    *
    * Task groups do not start, because agents refuse their executor.
    *
-   * Agents need dedicated machines. Before you deploy, create the secrets with `npx mesos-constructs create-secrets`.
+   * Agents need dedicated machines. Before you deploy, create the secrets with `npx --no-install mesos-constructs create-secrets`.
    *
    * @param options the location of the secrets
    */

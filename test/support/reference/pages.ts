@@ -100,7 +100,7 @@ function examplesPage(): string {
   });
   return page(
     "# Examples",
-    "To deploy an example, run `npx cdktf deploy` in its folder; for the small cluster, at the top of the clone.",
+    "To deploy an example, run `npx cdktn deploy` in its folder; for the small cluster, at the top of the clone.",
     "Each diagram shows the machines of an example and the open ports between them. [`SynthesizedCluster.diagram`](testing.md) draws your own stack.",
     ...sections,
   );
