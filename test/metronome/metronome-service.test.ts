@@ -17,7 +17,7 @@ import { describeUnless } from "../support/describe-unless";
 import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/environment-file";
 import { pythonPath } from "../support/pythons";
 import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyze";
-import { missingTools, output } from "../support/tools";
+import { output } from "../support/tools";
 import { settingsOf } from "../support/unit-file";
 import { archive, withMetronome } from "./metronomes";
 
