@@ -1,4 +1,5 @@
 import { spawnSync } from "child_process";
+import { existsSync } from "fs";
 import { homedir } from "os";
 import { join } from "path";
 import { makeOnce, WORK } from "./folders";
@@ -18,17 +19,23 @@ export function condaPackage(name: string, version: string): string {
     }
     process.stderr.write(`Installing ${name} ${version} from conda-forge\n`);
     // micromamba keeps its downloads and a list of prefixes in the home folder. The user's settings, such as a proxy, still apply.
-    const settings = { CONDARC: join(homedir(), ".condarc"), MAMBARC: join(homedir(), ".mambarc") };
+    const settings = { CONDARC: inHome(".condarc"), MAMBARC: inHome(".mambarc") };
     const belowClone = { HOME: root, MAMBA_ROOT_PREFIX: root, CONDA_PKGS_DIRS: join(root, "pkgs"), XDG_CACHE_HOME: root };
     const where = ["--prefix", draft, "--relocate-prefix", prefix];
     const what = ["--override-channels", "--channel", "conda-forge", `${name}=${version}`];
-    const { status, stderr } = spawnSync("micromamba", ["create", "--quiet", "--yes", ...where, ...what], {
+    const { status, stderr } = spawnSync("micromamba", ["create", "--yes", ...where, ...what], {
       env: { ...settings, ...process.env, ...belowClone },
       encoding: "utf8",
     });
     if (status !== 0) {
-      throw new SetupError(`micromamba failed (${lastLine(stderr)})`);
+      throw new SetupError(`micromamba failed (${/^(?:error|critical) +libmamba (.*)/m.exec(stderr)?.[1] ?? lastLine(stderr)})`);
     }
   });
   return prefix;
+}
+
+/** micromamba aborts if a variable names a file that does not exist. */
+function inHome(name: string): string | undefined {
+  const path = join(homedir(), name);
+  return existsSync(path) ? path : undefined;
 }

@@ -15,9 +15,10 @@ ${init}
 const WITH_REGISTRY = terraform("1.9.0", `mkdir -p "$TF_PLUGIN_CACHE_DIR/${PACKAGE}"`);
 const WITHOUT_REGISTRY = terraform("1.9.0", "echo 'Error: Failed to query available provider packages' >&2; exit 1");
 
-/** Like the real program, it writes to the home folder. */
+/** Like the real program, it writes to the home folder, and refuses a missing configuration file. */
 const MICROMAMBA = `#!/bin/sh
 [ "$1" = create ] || exit 0
+[ -e "\${MAMBARC:-/}" ] || exit 1
 while [ $# -gt 1 ]; do
   if [ "$1" = --prefix ]; then prefix=$2; fi
   shift
@@ -91,7 +92,11 @@ test.each<[Record<string, string>, RegExp]>([
     /^the provider hashicorp\/null 3\.2\.4 is in no local mirror, .*Failed to query.*micromamba is not.*$/,
   ],
   [
-    { terraform: WITHOUT_REGISTRY, micromamba: '#!/bin/sh\n[ "$1" != create ] || { printf "a\\nno network\\n" >&2; exit 1; }' },
+    {
+      terraform: WITHOUT_REGISTRY,
+      micromamba:
+        '#!/bin/sh\n[ "$1" != create ] || { printf "error    libmamba no network\\ninfo     libmamba end\\n" >&2; exit 1; }',
+    },
     /^the provider .* micromamba failed \(no network\); .*$/,
   ],
 ])("says in one line why nothing is available (%#)", (programs, reason) => {
