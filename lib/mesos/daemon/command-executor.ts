@@ -20,7 +20,7 @@ export function commandExecutorFeature(
   const build = packages._build;
   const canSignTokens = build.options?.includes("USE_SSL_SOCKET") !== false;
   const hasStableScheme = tls === undefined ? libprocess.sslEnabled !== true : !tls._supportsDowngrade;
-  if (flags.httpCommandExecutor !== undefined || !isAtLeast(build, "1.9.0") || !canSignTokens || !hasStableScheme) {
+  if (!(flags.httpCommandExecutor ?? hasStableScheme) || !isAtLeast(build, "1.9.0") || !canSignTokens) {
     return [];
   }
   const property = "maxGracePeriod";

@@ -60,6 +60,7 @@ function executorsOf({ masters: masterProps, agents, operatingSystem }: Cluster 
 describe("commands get the grace period of a drain, and a token for later authentication", () => {
   test.each<[string, Cluster]>([
     ["by default", {}],
+    ["if the user sets the flag", { agents: { flags: { httpCommandExecutor: true } } }],
     ["with authentication", { masters: { authentication } }],
     ["with TLS", { masters: { tls: MesosTls.mutual(certificates) } }],
     ["with an archive that has TLS", { masters: { packages: archive(true) } }],
