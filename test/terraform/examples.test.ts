@@ -187,7 +187,9 @@ describeWithAws("the example", (aws) => {
       const upgraded = join(folder, "upgraded");
       const terraform = await platformWithProvider6((await example("platform")).aws, upgraded);
       copyFileSync(join(folder, "platform/terraform.tfstate"), join(upgraded, "terraform.tfstate"));
-      expect(await terraform.plannedChanges()).toEqual([]);
+      // The provider computes these attributes, which the old state lacks.
+      const computed = /^aws_nat_gateway\.\S+: update regional_nat_gateway_address, secondary_allocation_ids$/;
+      expect(await terraform.plannedChanges()).toEqual(Array(3).fill(expect.stringMatching(computed)));
     });
   });
 
