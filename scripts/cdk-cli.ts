@@ -1,4 +1,4 @@
-import { ChildProcess, spawn } from "child_process";
+import { spawn } from "child_process";
 import { once } from "events";
 import { createWriteStream, readFileSync } from "fs";
 import { join } from "path";
@@ -7,13 +7,13 @@ import { satisfies } from "semver";
 import { PROJECT } from "../embedded-aws/folders";
 import { SetupError } from "../embedded-aws/setup-error";
 
+const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+
 /** The command line of CDK for Terraform, in one folder. It shows progress, and logs everything else. */
 export class CdkCli {
   /** `cdktn` does not support older versions of Node.js, and `cdktf` cannot deploy with versions after 22. */
   public readonly name = satisfies(process.version, ">=22.19") ? "cdktn" : "cdktf";
   public readonly log: string;
-  private running: ChildProcess | undefined;
-  private interrupted = false;
 
   public constructor(private readonly folder: string) {
     this.log = join(folder, "log");
@@ -32,9 +32,6 @@ export class CdkCli {
   }
 
   public async run(environment: NodeJS.ProcessEnv, ...args: string[]): Promise<void> {
-    if (this.interrupted) {
-      throw new Error("interrupted");
-    }
     const log = createWriteStream(this.log, { flags: "a" });
     const child = spawn(process.execPath, [join(PROJECT, "node_modules/.bin", this.name), ...args, "--no-color"], {
       cwd: this.folder,
@@ -51,7 +48,14 @@ export class CdkCli {
       // With a separate process group, an interrupt reaches Terraform exactly once.
       detached: true,
     });
-    this.running = child;
+    let interrupted = false;
+    const interrupt = (): void => {
+      interrupted = true;
+      if (child.pid !== undefined && child.exitCode === null) {
+        process.kill(-child.pid, "SIGTERM");
+      }
+    };
+    SIGNALS.forEach((signal) => process.on(signal, interrupt));
     const exit = once(child, "exit") as Promise<[number | null]>;
     child.stderr.pipe(log, { end: false });
     const progress = new Progress();
@@ -60,19 +64,12 @@ export class CdkCli {
       progress.follow(line);
     }
     const [status] = await exit;
+    SIGNALS.forEach((signal) => process.off(signal, interrupt));
     await new Promise((done) => log.end(done));
     progress.end();
-    if (status !== 0) {
+    if (interrupted || status !== 0) {
       const tail = readFileSync(this.log, "utf8").trimEnd().split("\n").slice(-40).join("\n");
-      throw new Error(this.interrupted ? "interrupted" : `${this.name} ${args[0]} failed:\n${tail}`);
-    }
-  }
-
-  /** Stops the running command, and refuses further ones. */
-  public interrupt(): void {
-    this.interrupted = true;
-    if (this.running?.pid !== undefined && this.running.exitCode === null) {
-      process.kill(-this.running.pid, "SIGTERM");
+      throw new Error(interrupted ? "interrupted" : `${this.name} ${args[0]} failed:\n${tail}`);
     }
   }
 }

@@ -1,6 +1,6 @@
 import { execFileSync } from "child_process";
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
-import { basename, join, relative } from "path";
+import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "fs";
+import { basename, dirname, join, relative, resolve } from "path";
 import { EmbeddedAws, withoutMachines } from "../embedded-aws/embedded-aws";
 import { PROJECT, WORK } from "../embedded-aws/folders";
 import { Provider } from "../embedded-aws/providers";
@@ -14,7 +14,10 @@ import { CdkCli } from "./cdk-cli";
 
 /** What the demo reads of a `cdk.tf.json`. */
 interface Stack {
-  readonly terraform?: { readonly required_providers?: Record<string, { readonly version: string }> };
+  readonly terraform?: {
+    readonly required_providers?: Record<string, { readonly version: string }>;
+    readonly backend?: { readonly local?: { readonly path?: string } };
+  };
   readonly provider?: { readonly aws?: ReadonlyArray<{ readonly region?: string }> };
 }
 
@@ -23,7 +26,7 @@ const NAME = EXAMPLE === PROJECT ? "small-cluster" : basename(EXAMPLE);
 const MACHINES = join(WORK, "demo", NAME);
 
 /** The CLI runs here and not in the example's folder, whose state may be that of a real cluster. */
-const DEPLOYMENT = join(WORK, "deployment", NAME);
+const DEPLOYMENT = join(WORK, "deployment", `${NAME}-${process.pid}`);
 
 const cli = new CdkCli(DEPLOYMENT);
 
@@ -38,6 +41,8 @@ async function main(): Promise<void> {
     cluster.writeTo(MACHINES);
     say(`The cluster, as it would be deployed:\n\n${cluster.table}`);
   }
+  // After a failure, the log stays.
+  rmSync(DEPLOYMENT, { recursive: true });
   showFiles(cluster);
   if (reason !== undefined) {
     say(`Synthesized but not deployed: ${reason}`);
@@ -51,7 +56,7 @@ async function synthesize(): Promise<string[]> {
     mkdirSync(folder, { recursive: true });
   }
   const settings = JSON.parse(readFileSync(join(EXAMPLE, "cdktf.json"), "utf8")) as { app: string };
-  const app = settings.app.replace(/\S+\.ts$/, (main) => JSON.stringify(join(EXAMPLE, main)));
+  const app = settings.app.replace(/\S+\.[cm]?[jt]s(?!\S)/, (main) => JSON.stringify(resolve(EXAMPLE, main)));
   writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app }));
   say(`Synthesizing ${NAME}: ${cli.name} synth`);
   // The library asks Terraform for its version, but also works without it.
@@ -63,6 +68,12 @@ async function synthesize(): Promise<string[]> {
 
 /** @throws SetupError if the stacks cannot be deployed on this computer */
 function setUp(stacks: readonly Stack[]): void {
+  // The demo would deploy into the state of a real cluster, and then destroy everything in it.
+  if (stacks.some(({ terraform }) => dirname(terraform?.backend?.local?.path ?? "") !== realpathSync(DEPLOYMENT))) {
+    throw new SetupError(
+      "the app has its own backend, whose state may be that of a real cluster; remove the backend for the demo",
+    );
+  }
   // The addresses could belong to real machines in the user's network.
   if (JSON.stringify(stacks).includes('"remote-exec"')) {
     throw new SetupError("Terraform would connect to its machines over SSH, which the emulated AWS cannot offer");
@@ -120,10 +131,6 @@ function showFiles({ diagram }: SynthesizedCluster): void {
 
 function say(text: string): void {
   process.stdout.write(`${text}\n`);
-}
-
-for (const signal of ["SIGINT", "SIGTERM"] as const) {
-  process.on(signal, () => cli.interrupt());
 }
 
 main().catch((error: Error) => {

@@ -1,7 +1,6 @@
 import { delimiter, join } from "path";
 import { condaPackage } from "../embedded-aws/conda";
 import { pythonWithMoto } from "../embedded-aws/python";
-import { missingFor, SetupError } from "../embedded-aws/setup-error";
 import { terraformEnvironment } from "../embedded-aws/terraform-environment";
 import { pythonNamed } from "../test/support/pythons";
 
@@ -16,11 +15,6 @@ export function setUpFullRun(): void {
   setUpQuickRun();
   // The Python of CentOS 7.
   if (pythonNamed("python2.7") === undefined) {
-    const [reason] = missingFor(() => {
-      process.env.PATH += `${delimiter}${join(condaPackage("python", "2.7"), "bin")}`;
-    });
-    if (reason !== undefined) {
-      throw new SetupError(`python2.7 is not installed, and ${reason}; install one of them`);
-    }
+    process.env.PATH += `${delimiter}${join(condaPackage("python", "2.7"), "bin")}`;
   }
 }
