@@ -59,7 +59,9 @@ async function buildCentos(): Promise<string> {
  * vendor's packages themselves.
  */
 export async function buildPackagesLayer(): Promise<string> {
-  return buildLayer("packages", await buildDebian(), [...ZOOKEEPER, ...mesosDependencies()], "no-services.sh");
+  // The tests' ZooKeeper clients need kazoo, which only the simulated Mesos depends on.
+  const packages = new Set([...ZOOKEEPER, ...mesosDependencies(), "python3-kazoo"]);
+  return buildLayer("packages", await buildDebian(), [...packages], "no-services.sh");
 }
 
 /** What some packages and a script add to a root file system. */
