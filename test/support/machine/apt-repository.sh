@@ -23,7 +23,7 @@ for deb in "$DEBS"/*.deb; do
   start="systemctl daemon-reload; systemctl enable $units; deb-systemd-invoke start $units"
   sed -i "1a if [ \"\$1\" = configure ]; then $start || true; fi" "$script"
   chmod 755 "$script"
-  dpkg-deb --root-owner-group --build "$unpacked/package" "$folder" > /dev/null
+  dpkg-deb --root-owner-group -Zzstd -z3 --build "$unpacked/package" "$folder" > /dev/null
   rm -r "$unpacked/package"
 done
 

@@ -12,6 +12,14 @@ export function repacked(folder: string, name: string, version: string): string 
   writeFileSync(control, readFileSync(control, "utf8").replace(/^Version: .*$/m, `Version: ${version}`));
   const packages = join(folder, "packages");
   mkdirSync(packages);
-  output("dpkg-deb", ["--root-owner-group", "--build", tree, join(packages, basename(deb).replace(/_.*_/, `_${version}_`))]);
+  // The default compression takes minutes for a real package.
+  output("dpkg-deb", [
+    "--root-owner-group",
+    "-Zzstd",
+    "-z3",
+    "--build",
+    tree,
+    join(packages, basename(deb).replace(/_.*_/, `_${version}_`)),
+  ]);
   return packages;
 }
