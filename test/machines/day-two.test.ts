@@ -209,7 +209,9 @@ describeMachines(
         // Agents that cannot keep their ids lose their tasks, which were asked to end before; one that may add something keeps both.
         const drains = [...applied.output.matchAll(/mesos-constructs: (draining .*)/g)].map(([, said]) => said);
         expect(drains).toEqual(agents.map((name) => `draining ${name}.${DOMAIN}: attribute rack: a -> b`));
-        expect((await cluster.task("drained"))?.state).toBe("TASK_KILLED");
+        expect((await cluster.task("older"))?.state).toBe("TASK_KILLED");
+        // An agent can hold back the last update behind one that the stopped framework has not acknowledged.
+        expect((await cluster.task("drained"))?.state).toMatch(/^TASK_(KILLED|LOST)$/);
         const registered = (await cluster.registeredAgents()).filter(({ active }) => active);
         expect(registered.map(({ attributes, resources }) => [attributes.rack ?? attributes.zone, resources.cpus])).toEqual([
           ["b", 2],

@@ -1,12 +1,12 @@
 """watch-members.py VOTERS MASTERS LOG STOP: looks at all of them several times a second, and logs what each is, as JSON, until STOP is there."""
 
+import http.client
 import json
 import os
 import re
 import socket
 import sys
 import time
-import urllib.error
 import urllib.request
 from concurrent.futures import ThreadPoolExecutor
 
@@ -37,7 +37,8 @@ def master(host):
     try:
         with urllib.request.urlopen("http://%s:5050/metrics/snapshot" % host, timeout=SECONDS) as answer:
             return "leading" if json.load(answer)["master/elected"] else "standby"
-    except (OSError, ValueError, urllib.error.URLError):
+    # A master that starts has no such metric yet, and one that stops cuts its response short.
+    except (OSError, ValueError, KeyError, http.client.HTTPException):
         return "down"
 
 
