@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { MarathonApplication, MarathonGroup, MarathonPod } from "../../lib";
 import { FileJson } from "../../lib/frameworks/definition-file";
+import { CAPABLE, deployed, load, Reader } from "../marathon/files/loading";
 import { warnings } from "../support/cluster";
 import { brokenRules } from "../support/marathon/app-rules";
 import { savedFile } from "../support/user-files";
-import { CAPABLE, deployed, load, Reader } from "../marathon/files/loading";
 import { SAMPLES } from "./folder";
 
 const READERS: Record<string, Reader> = {

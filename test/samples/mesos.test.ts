@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { SynthesizedCluster } from "../../lib/testing";
-import { warnings } from "../support/cluster";
-import { savedDirectory, savedFile } from "../support/user-files";
 import { withMasters } from "../mesos/clusters";
 import { agent, flagFiles, XENIAL } from "../mesos/containers/agents";
+import { warnings } from "../support/cluster";
+import { savedDirectory, savedFile } from "../support/user-files";
 import { SAMPLES } from "./folder";
 
 const FOLDER = join(SAMPLES, "mesos");

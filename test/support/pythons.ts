@@ -37,11 +37,11 @@ export function pythonPath(command = "python3"): string {
   return pythonNamed(command) ?? command;
 }
 
-/**
- * The Pythons that the machines of the library have, old ones where this machine has them: 2.7 on CentOS 7, and what is nearest to the 3.5 of
- * Ubuntu 16.04.
- */
-export const PYTHONS: readonly string[] = ["python3", ...oldest("python3.5", "python3.6"), ...oldest("python2.7")];
+/** The Python of CentOS 7, and the closest to that of Ubuntu 16.04, if this computer has them. */
+const OLD_PYTHONS = [...oldest("python3.5", "python3.6"), ...oldest("python2.7")];
+
+/** The Pythons that run the machines' programs in tests. The quick run omits the old ones. */
+export const PYTHONS: readonly string[] = ["python3", ...(process.env.QUICK_RUN === "1" ? [] : OLD_PYTHONS)];
 
 function oldest(...commands: readonly string[]): string[] {
   return commands.filter((command) => pythonNamed(command) !== undefined).slice(0, 1);

@@ -104,7 +104,8 @@ export async function runHere(
   const { program, input } = partsHere(script, port, options);
   const folder = mkdtempSync(join(tmpdir(), "told-"));
   try {
-    writeFileSync(join(folder, "program"), `${realTime ? "" : FAKE_CLOCK}${program}`);
+    // Only root can create the lock files in /run.
+    writeFileSync(join(folder, "program"), `${realTime ? "" : FAKE_CLOCK}${program.replaceAll('"/run/', `"${folder}/`)}`);
     const child = spawn(pythonPath(python), [join(folder, "program")], {
       stdio: "pipe",
       env: { ...process.env, LC_ALL: "C" },
