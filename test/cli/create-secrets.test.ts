@@ -2,11 +2,11 @@ import { execFile } from "child_process";
 import { X509Certificate } from "crypto";
 import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
-import { dirname, join } from "path";
+import { join } from "path";
 import { AwsProvider, AwsProviderConfig } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";
-import { pythonWith } from "../../embedded-aws/python";
 import { ClusterSecurity, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../lib";
+import { installAwsCli } from "../support/aws-cli";
 import { newNetwork } from "../support/cluster";
 import { describeWithAws } from "../support/embedded-aws";
 import { generateSecrets } from "../support/secrets/generated";
@@ -107,9 +107,10 @@ describe("the secrets", () => {
 describeWithAws("the command, with the real AWS CLI", (aws) => {
   const temporary = join(folder, "tmp");
   mkdirSync(temporary);
+  beforeAll(() => installAwsCli(folder));
   const run = (...args: string[]) => {
     const env = {
-      PATH: `${dirname(pythonWith(join(__dirname, "../support/builds/requirements.txt")))}:${process.env.PATH}`,
+      PATH: `${folder}:${process.env.PATH}`,
       HOME: folder,
       TMPDIR: temporary,
       AWS_ENDPOINT_URL: aws().endpoint,
@@ -117,7 +118,7 @@ describeWithAws("the command, with the real AWS CLI", (aws) => {
       AWS_SECRET_ACCESS_KEY: "unused",
       AWS_EC2_METADATA_DISABLED: "true",
     };
-    const command = [require.resolve("tsx/cli"), join(__dirname, "../../lib/cli/main.ts"), ...args];
+    const command = [require.resolve("tsx/cli"), join(__"../../lib/cli/main.ts"), ...args];
     return new Promise<string>((resolve) =>
       execFile(process.execPath, command, { cwd: folder, env }, (error, stdout, stderr) =>
         resolve(error === null ? stdout : `exit ${error.code}: ${stderr}`),

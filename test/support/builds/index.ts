@@ -1,11 +1,11 @@
-import { mkdtempSync, rmSync, writeFileSync } from "fs";
+import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { setTimeout } from "timers/promises";
 import { TerraformStack } from "cdktf";
 import { EmbeddedAws } from "../../../embedded-aws/embedded-aws";
-import { pythonWith } from "../../../embedded-aws/python";
 import { ClusterNetwork, IClusterNetwork } from "../../../lib";
+import { installAwsCli } from "../aws-cli";
 import { Attempt, Terraform } from "../terraform";
 import { output } from "../tools";
 
@@ -31,8 +31,7 @@ export class Builds {
   private subnetId = "";
 
   public constructor(private readonly aws: EmbeddedAws) {
-    const python = pythonWith(join(__dirname, "requirements.txt"));
-    writeFileSync(join(this.folder, "aws"), `#!/bin/sh\nexec ${python} -m awscli "$@"\n`, { mode: 0o755 });
+    installAwsCli(this.folder);
     const PATH = `${this.folder}:${process.env.PATH}`;
     this.terraform = new Terraform(this.folder, { environment: (base) => ({ ...aws.environment(base), PATH }) });
   }
