@@ -7,6 +7,10 @@
  * @param each the variable of the iterator that `each.key` and `each.value` belong to
  */
 function textCode(text, known, each) {
+  // Inside an expression, cdktf would write references without their braces.
+  if (text.startsWith("${base64gzip(")) {
+    return JSON.stringify(text);
+  }
   const parts = text.split(/((?<!\$)\$\{[^{}]*\})/).map((part, index) => {
     const expression = index % 2 === 1 ? expressionCode(part.slice(2, -1), known, each) : undefined;
     return expression ?? JSON.stringify(part);
