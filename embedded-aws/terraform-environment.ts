@@ -39,5 +39,3 @@ function cliConfiguration(providers: readonly Provider[]): string {
   makeOnce(path, (draft) => writeFileSync(draft, text));
   return path;
 }
-
-export const hasTerraform = (): boolean => true;

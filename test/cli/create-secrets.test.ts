@@ -118,7 +118,7 @@ describeWithAws("the command, with the real AWS CLI", (aws) => {
       AWS_SECRET_ACCESS_KEY: "unused",
       AWS_EC2_METADATA_DISABLED: "true",
     };
-    const command = [require.resolve("tsx/cli"), join(__"../../lib/cli/main.ts"), ...args];
+    const command = [require.resolve("tsx/cli"), join(__dirname, "../../lib/cli/main.ts"), ...args];
     return new Promise<string>((resolve) =>
       execFile(process.execPath, command, { cwd: folder, env }, (error, stdout, stderr) =>
         resolve(error === null ? stdout : `exit ${error.code}: ${stderr}`),

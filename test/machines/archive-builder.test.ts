@@ -40,7 +40,7 @@ const installed = ({ url, sha256 }: CheckedDownload) => ({
   services: [{ name: "greeter", state: "started" as const }],
 });
 
-describeMachines("an archive builder", describeBuilder, { terraform: true });
+describeMachines("an archive builder", describeBuilder);
 
 function describeBuilder(): void {
   let store: EmbeddedAws;
@@ -109,6 +109,14 @@ function describeBuilder(): void {
     });
   }
 
+  /** Updates the machine to the last build. */
+  async function update(url: string) {
+    const result = (await builds.terraform.resources()).find(({ name }) => name.startsWith("Build_result_"));
+    const [sha256] = /[0-9a-f]{64}/.exec(JSON.stringify(result?.values.output)) ?? [""];
+    await useRole(node, "Node");
+    await node.run(renderScript(withS3Downloads(machineOf(operatingSystem, installed({ url, sha256 })), true)));
+  }
+
   const observe = (name: string, body: () => Promise<void>) => test(name, () => bench.keepingLogs(`builder ${name}`, body));
   const greets = (greeting: string) =>
     eventually(60, async () => expect(await node.run("cat /run/greeting")).toBe(`${greeting}\n`));
@@ -122,7 +130,8 @@ function describeBuilder(): void {
   });
 
   observe("builds a program that a new machine installs", async () => {
-    expect((await apply(greeter("hello"))).errors).toBe("");
+    const { errors, instances } = await apply(greeter("hello"));
+    expect(errors).toBe("");
     await useRole(node, "Node");
     await node.replace(store.machines()[0].userData);
     expect((await node.cloudInit()).errors).toEqual([]);
@@ -131,15 +140,14 @@ function describeBuilder(): void {
     const minutes = (Number(microseconds) / 1000 - Date.now()) / 60_000;
     expect(minutes).toBeGreaterThan(120);
     expect(minutes).toBeLessThan(135);
+    // The next update compares with what this one records.
+    await update(instances[0].url);
   });
 
   observe("updates a running machine to a new build", async () => {
     const { output, instances } = await apply(greeter("goodbye"));
     expect(output).toContain("node-1 still has its old configuration");
-    const result = (await builds.terraform.resources()).find(({ name }) => name.startsWith("Build_result_"));
-    const [sha256] = /[0-9a-f]{64}/.exec(JSON.stringify(result?.values.output)) ?? [""];
-    await useRole(node, "Node");
-    await node.run(renderScript(withS3Downloads(machineOf(operatingSystem, installed({ url: instances[0].url, sha256 })), true)));
+    await update(instances[0].url);
     await greets("goodbye");
   });
 

@@ -16,13 +16,12 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
-import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../support/machine";
 import { plannedRoles } from "../support/plan/planned-roles";
 import { plannedVpc } from "../support/plan/planned-vpc";
 import { connect, trust } from "../support/secrets/aws-on-bench";
-import { FakeAws, missingFakeAws } from "../support/secrets/fake-aws";
+import { FakeAws } from "../support/secrets/fake-aws";
 import { generateSecrets } from "../support/secrets/generated";
 import { AUTHORITY, awsCertificate, documented, DOMAIN, execute, isElectionOpen, lookAround } from "./closed-cluster";
 import { mirror } from "./mirror";
@@ -69,7 +68,7 @@ function closedStack(vendor: VendorRepository, files: ReturnType<typeof download
   return stack;
 }
 
-describeUnless(missingFakeAws, "with secrets in AWS", () => describeMachines("a new closed cluster", describeCluster));
+describeMachines("a new closed cluster", describeCluster);
 
 function describeCluster(): void {
   const stubs = new StubServices();

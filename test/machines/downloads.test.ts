@@ -63,8 +63,15 @@ describeMachines("a machine with downloads", () => {
     }
   }
 
+  /** The same for a machine that has had an update, because the next update compares with what that one recorded. */
+  const updated: typeof booted = (downloads, look) =>
+    booted(downloads, async (machine) => {
+      expect(await machine.run(renderScript(machineWith(downloads)))).toContain("nothing to change");
+      await look(machine);
+    });
+
   test.concurrent("installs files and archives before services start, and removes obsolete downloads", () =>
-    booted(
+    updated(
       [
         download("plugin.jar", "/opt/plugins/plugin.jar", "file", { owner: "marathon", mode: "0640" }),
         download("marathon-1.tgz", "/opt/marathon", "archive"),
@@ -87,7 +94,7 @@ describeMachines("a machine with downloads", () => {
   );
 
   test.concurrent("replaces a downloaded file with an archive that contains the same path", () =>
-    booted([download("plugin.jar", "/opt/marathon/bin/marathon", "file")], async (machine) => {
+    updated([download("plugin.jar", "/opt/marathon/bin/marathon", "file")], async (machine) => {
       await machine.run(renderScript(machineWith([download("marathon-1.tgz", "/opt/marathon", "archive")])));
       expect(await machine.run("cat /opt/marathon/bin/marathon")).toBe("run\n");
     }),

@@ -2,13 +2,12 @@ import { MachineImage, MesosAgentPool, MesosPackages, OperatingSystem } from "..
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { fillPlaceholders } from "../../lib/machine/placeholders";
 import { metadataFirewall } from "../../lib/mesos/security/local-firewall";
-import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../support/machine";
 import { INTERNET, LINK_LOCAL } from "../support/machine/internet";
 import { machineConfigs } from "../support/machine-configs";
 import { plannedVpc } from "../support/plan/planned-vpc";
-import { FakeAws, missingFakeAws } from "../support/secrets/fake-aws";
+import { FakeAws } from "../support/secrets/fake-aws";
 import { Cluster } from "./cluster";
 import { mirror } from "./mirror";
 import { HOSTNAME, oneMachine } from "./one-machine";
@@ -48,7 +47,7 @@ function newCluster(vendor: VendorRepository, isEnforced: boolean) {
   return stack;
 }
 
-describeUnless(missingFakeAws, "with a metadata service", () => describeMachines("the local firewall", describeFirewall));
+describeMachines("the local firewall", describeFirewall);
 
 function describeFirewall(): void {
   let vendor: VendorRepository;

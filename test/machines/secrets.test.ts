@@ -3,13 +3,12 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { newCertificate } from "../support/certificate";
-import { describeUnless } from "../support/describe-unless";
 import { Bench, describeMachines, Machine } from "../support/machine";
 import { plannedRoles } from "../support/plan/planned-roles";
 import { plannedVpc } from "../support/plan/planned-vpc";
 import { pythonNamed } from "../support/pythons";
 import { AWS_NAMES, connect, trust } from "../support/secrets/aws-on-bench";
-import { FakeAws, missingFakeAws, Role, Setup } from "../support/secrets/fake-aws";
+import { FakeAws, Role, Setup } from "../support/secrets/fake-aws";
 import { output } from "../support/tools";
 import { expectedFiles, secretStack, secretValues } from "./secret-stack";
 
@@ -36,7 +35,7 @@ while time.time() < end and not os.path.exists("/run/web/seen"):
 print(json.dumps(sorted(seen)))
 P`;
 
-describeUnless(missingFakeAws, "in front of AWS", () => describeMachines("machines with secrets in AWS", describeSecrets));
+describeMachines("machines with secrets in AWS", describeSecrets);
 
 function describeSecrets(): void {
   const folder = mkdtempSync(join(tmpdir(), "secrets-"));

@@ -46,6 +46,6 @@ with open(log, "w", 1) as samples, ThreadPoolExecutor(len(voters) + len(masters)
     while not os.path.exists(stop):
         begun = time.time()
         states = threads.map(voter, voters), threads.map(master, masters)
-        named = [dict(zip(names, state)) for names, state in zip((voters, masters), states)]
+        named = [dict(zip(names, state, strict=False)) for names, state in zip((voters, masters), states, strict=False)]
         samples.write(json.dumps({"time": begun, "voters": named[0], "masters": named[1]}) + "\n")
         time.sleep(max(0, begun + 0.25 - time.time()))

@@ -41,7 +41,7 @@ print(
         {
             "acknowledged": len(times) - 1,
             "lost": [number for number in range(len(times) - 1) if "%08d" % number not in there],
-            "longestPause": max(after - before for before, after in zip(times, times[1:])),
+            "longestPause": max(after - before for before, after in zip(times, times[1:], strict=False)),
         }
     )
 )

@@ -104,7 +104,7 @@ def parse_texts_once() -> None:
     from cloudinit import safeyaml
 
     load = safeyaml.load
-    known: "dict[str, bytes]" = {}
+    known: dict[str, bytes] = {}
 
     def load_once(text: str) -> "Any":
         if text not in known:

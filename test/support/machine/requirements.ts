@@ -1,29 +1,21 @@
 import { spawnSync } from "child_process";
-import { findPython, PYTHON } from "../../../embedded-aws/python";
-import { hasTerraform } from "../../../embedded-aws/terraform-environment";
 import { describeUnless } from "../describe-unless";
-import { missingTools } from "../tools";
 
 const TOOLS =
-  "mmdebstrap systemd-nspawn apt-ftparchive dpkg-deb gpg losetup ip ss nft unbound unshare nsenter setpriv flock findmnt pgrep".split(
+  "mmdebstrap systemd-nspawn apt-ftparchive dpkg-deb gpg losetup ip ss nft unbound unshare nsenter setpriv flock findmnt pgrep ssh-keygen".split(
     " ",
   );
 
-export interface MachineNeeds {
-  /** Terraform goes into the machines with SSH. */
-  readonly terraform?: boolean;
-}
-
 /** `describe` for tests that boot machines; see `describeUnless` for where they cannot run. */
-export function describeMachines(name: string, body: () => void, needs: MachineNeeds = {}): void {
-  describeUnless(missingForMachines(needs), name, () => {
+export function describeMachines(name: string, body: () => void): void {
+  describeUnless(missingForMachines(), name, () => {
     jest.setTimeout(900_000);
     body();
   });
 }
 
 /** What this host lacks to boot machines. */
-export function missingForMachines({ terraform = false }: MachineNeeds = {}): string[] {
+export function missingForMachines(): string[] {
   const tools = TOOLS.filter((tool) => !succeeds("sh", "-c", `command -v ${tool}`));
   return [
     ...(process.getuid?.() === 0 ? [] : ["not root"]),
@@ -31,15 +23,6 @@ export function missingForMachines({ terraform = false }: MachineNeeds = {}): st
     ...(succeeds("sh", "-c", DEBIAN_12) ? [] : ["no Debian 12 among the apt sources (or no apt-get update yet)"]),
     ...(succeeds("findmnt", "-t", "cgroup", "-O", "memory") ? [] : ["no control groups of version 1"]),
     ...(succeeds("unshare", "--mount", "--net", "--pid", "--fork", "true") ? [] : ["no namespaces"]),
-    ...(terraform ? missingForTerraform() : []),
-  ];
-}
-
-function missingForTerraform(): string[] {
-  return [
-    ...(hasTerraform() ? [] : ["Terraform"]),
-    ...missingTools("ssh-keygen"),
-    ...(findPython() === undefined ? [PYTHON] : []),
   ];
 }
 

@@ -7,8 +7,6 @@ import { pythonWithMoto } from "../../../embedded-aws/python";
 /** Where modules are that both have. */
 const EMBEDDED_AWS = join(__dirname, "../../../embedded-aws");
 
-export const missingFakeAws: string[] = [];
-
 /** What machines may do: policies, and the names of those that AWS manages. */
 export interface Role {
   readonly name: string;
