@@ -8,8 +8,9 @@ import { checkov } from "../support/outside/checkov";
 import { Document, managedPoliciesOf, policiesOf, unknownPoliciesOf, wildcards } from "../support/outside/iam";
 import { EXAMPLES } from "../support/scenarios/examples";
 import { Terraform } from "../support/terraform";
+import { providerFolder } from "../support/terraform-providers";
 import { AppliedExample, ExampleProps, MadeMachine } from "./applied-example";
-import { platformWithProvider6 } from "./provider-6";
+import { platformWithProvider6, WITH_PROVIDER_6 } from "./provider-6";
 
 const SECRETS = ["/platform/mesos/frameworks/marathon/admin", "/platform/jenkins/password", "/platform/mesos/principals/agents"];
 
@@ -58,6 +59,9 @@ describeWithAws("the example", (aws) => {
 
   // All at once: Terraform waits most of the time.
   beforeAll(async () => {
+    // Installing blocks this process, which running commands of Terraform need for their provider.
+    providerFolder();
+    providerFolder(WITH_PROVIDER_6);
     appliedWith6 = platformWithProvider6(aws().account("600000000000"), join(folder, "provider-6")).then(async (terraform) => {
       await terraform.apply();
       return terraform;
