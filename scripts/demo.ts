@@ -97,8 +97,8 @@ async function deploy(stacks: readonly Stack[]): Promise<void> {
     await cli.run(environment, "deploy", ...options);
     const machines = running().map(({ userData, privateIp }) => SynthesizedMachine.fromUserData(userData, privateIp));
     machines.forEach((machine) => machine.writeTo(join(MACHINES, machine.name)));
+    say(`The outputs (their commands need real machines):\n\n${outputs(environment)}`);
     say(`The cluster, read back from the emulated AWS:\n\n${clusterTable(machines)}`);
-    say(`Its outputs (the commands need real machines):\n\n${outputs(environment)}`);
     say(`Destroying the cluster: ${cli.name} destroy`);
     await cli.run(environment, "destroy", ...options);
     say(`Machines left: ${running().length}\n`);

@@ -7,5 +7,5 @@ fi
 if [ ! -e node_modules/.package-lock.json ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then
   echo "Installing npm packages" >&2
   # Without install scripts, npm does not build the library, and compiles no terminal module for cdktf.
-  npm ci --ignore-scripts --no-progress --loglevel=error > /dev/null
+  npm ci --ignore-scripts --no-progress --no-update-notifier --loglevel=error > /dev/null
 fi

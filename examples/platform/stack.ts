@@ -33,7 +33,7 @@ const secret = (name: string) => Secret.fromParameter(`/platform/${name}`);
  *
  * Before you deploy:
  * - Replace the addresses and checksums of the archives by those of your copies. They are placeholders.
- * - Run `cdktf synth` and `npx --no-install mesos-constructs create-secrets` in this folder.
+ * - Run `npx cdktn synth` and `npx --no-install mesos-constructs create-secrets` in this folder. The second one first builds the library.
  * - Put Traefik's certificate and Jenkins' password into Systems Manager, below `/platform/`.
  */
 export class Platform extends TerraformStack {

@@ -16,7 +16,8 @@ import {
  * A closed cluster: three ZooKeeper machines and three masters in three zones, and two pools of agents with different attributes. The batch
  * agents are reserved for the role `batch`.
  *
- * Before you deploy, run `cdktf synth` and `npx --no-install mesos-constructs create-secrets` in this folder.
+ * Before you deploy, run `npx cdktn synth` and `npx --no-install mesos-constructs create-secrets` in this folder. The second one first
+ * builds the library.
  */
 export class ProductionCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {

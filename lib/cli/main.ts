@@ -8,7 +8,7 @@ import { parameterNames, readStacks } from "./stacks";
 
 const USAGE = `Usage: mesos-constructs COMMAND [STACK...] [--output FOLDER]
 
-Manages the secrets of closed clusters. Run cdktf synth first.
+Manages the secrets of closed clusters. Run cdktn synth or cdktf synth first.
 The region and the profile are those of the AWS provider, or else AWS_REGION and AWS_PROFILE.
 
   list-secrets     prints the names of the generated parameters that must exist

@@ -51,7 +51,9 @@ export function readStacks(folder: string, names: readonly string[]): Stack[] {
         };
   });
   if (closed.length === 0) {
-    throw new Error(`found no closed cluster in ${chosen.join(", ")}; set \`security\` on the masters, and run cdktf synth`);
+    throw new Error(
+      `found no closed cluster in ${chosen.join(", ")}; set \`security\` on the masters, and run cdktn synth or cdktf synth`,
+    );
   }
   return closed;
 }
@@ -80,7 +82,7 @@ export function parameterNames(secrets: Secrets): string[] {
 
 function readJson<Json>(file: string): Json {
   if (!existsSync(file)) {
-    throw new Error(`${file} does not exist; run cdktf synth without --hcl, or set --output to its folder`);
+    throw new Error(`${file} does not exist; run cdktn synth or cdktf synth without --hcl, or set --output to its folder`);
   }
   return JSON.parse(readFileSync(file, "utf8"));
 }

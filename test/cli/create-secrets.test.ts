@@ -145,7 +145,7 @@ describeWithAws("the command, with the real AWS CLI", (aws) => {
   });
 
   test("names the fix for a wrong folder or stack", async () => {
-    expect(await run("list-secrets", "--output", "none")).toMatch(/^exit 1: .*does not exist; run cdktf synth/);
+    expect(await run("list-secrets", "--output", "none")).toMatch(/^exit 1: .*does not exist; run cdktn synth or cdktf synth/);
     expect(await run("list-secrets", "other")).toMatch(/^exit 1: .*has no stack other; use one of mesos/);
   });
 });
