@@ -188,7 +188,9 @@ describeMachines("services on a booted machine", () => {
     const password = await node("today").run("cat /etc/marathon/tls/password");
     expect(marathon.environment).toMatchObject({
       JAVA_HOME: "/usr/lib/jvm/java-17-openjdk-amd64",
-      JAVA_OPTS: "-Xms128m -Xmx128m -XX:+UseG1GC",
+      JAVA_OPTS:
+        "-Dscala.concurrent.context.minThreads=5 -Dscala.concurrent.context.maxThreads=64 " +
+        "-Dlogback.configurationFile=/etc/marathon/logback.xml -Xms128m -Xmx128m -XX:+UseG1GC",
       LD_LIBRARY_PATH: "/opt/libmesos/lib",
       LIBPROCESS_IP: node("today").privateIp,
       LIBPROCESS_PORT: "9090",
