@@ -44,6 +44,8 @@ export class AwsProvider {
       let upstream: Promise<ClientHttp2Session> | undefined;
       const connected = () => (upstream ??= this.connect());
       session.on("stream", (stream, headers) => {
+        // Terraform can reset the connection when it exits. If a call fails before that, Terraform reports it.
+        stream.on("error", () => undefined);
         const path = `${headers[":path"]}`;
         // The others carry what a provider prints, and calls to Terraform, which this one never makes.
         if (path.startsWith(SERVICE)) {
