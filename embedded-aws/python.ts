@@ -5,14 +5,15 @@ import { join, relative } from "path";
 import { makeOnce, PROJECT, WORK } from "./folders";
 import { lastLine, SetupError } from "./setup-error";
 
-/** The command of a Python that can run moto, if there is one. */
-export function findPython(): string | undefined {
+/** The command of a Python that can run moto. */
+function findPython(): string {
   const suitable = "import sys, venv, ensurepip; sys.exit(sys.version_info < (3, 10))";
-  return ["python3", "python"].find((command) => spawnSync(command, ["-c", suitable]).status === 0);
+  const python = ["python3", "python"].find((command) => spawnSync(command, ["-c", suitable]).status === 0);
+  if (python === undefined) {
+    throw new SetupError("Python 3.10 or later with venv is not installed");
+  }
+  return python;
 }
-
-/** What to install if findPython() finds nothing. */
-export const PYTHON = "Python 3.10 or later with venv";
 
 /** A Python with moto. */
 export function pythonWithMoto(): string {
@@ -30,9 +31,6 @@ export function pythonWith(requirements: string): string {
 /** A current pip installs in a third of the time that an old one takes, and Python compiles what it needs. */
 function install(environment: string, requirements: string): void {
   const python = findPython();
-  if (python === undefined) {
-    throw new SetupError(`${PYTHON} is not installed`);
-  }
   process.stderr.write(`Installing the Python packages of ${relative(PROJECT, requirements)}\n`);
   const pip = join(WORK, "venv", "pip");
   makeOnce(pip, (draft) => run(python, "-m", "venv", "--upgrade-deps", draft));
