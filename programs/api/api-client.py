@@ -51,8 +51,11 @@ def hide_secrets(text):
 class Unavailable(Exception):
   pass
 
-def headers():
-  result = {"Accept": "application/json", "Content-Type": "application/json"}
+def headers(data):
+  # type: (bytes) -> dict
+  result = {"Accept": "application/json"}
+  # A follower of Metronome forwards a missing body as an empty one, which its leader would parse as JSON and reject.
+  if data is not None: result["Content-Type"] = "application/json"
   if config.get("credentials"):
     path, variable = config["credentials"]["file"], config["credentials"]["variable"]
     with io.open(path, encoding="utf-8") as lines:
@@ -76,7 +79,7 @@ failed_writes = []
 def send(endpoint, method, path, body):
   try:
     data = None if body is None else json.dumps(body).encode("utf-8")
-    request = Request(endpoint + path, data, headers())
+    request = Request(endpoint + path, data, headers(data))
     request.get_method = lambda: method
     response = opener().open(request, timeout=30)
     status, text, deployment = response.getcode(), response.read(), response.info().get("Marathon-Deployment-Id")

@@ -56,7 +56,11 @@ export class StubMetronome {
       if (this.hook?.(method, pathname, response, request) === true) {
         return;
       }
-      const [status, body] = this.reply(method, pathname, searchParams, text === "" ? {} : (JSON.parse(text) as Json));
+      // The stub answers as a follower, which forwards a missing body as an empty one. The leader then parses it by its type.
+      const [status, body] =
+        text === "" && request.headers["content-type"] === "application/json"
+          ? [400, { message: "Invalid Json: No content to map due to end-of-input" }]
+          : this.reply(method, pathname, searchParams, text === "" ? {} : (JSON.parse(text) as Json));
       response.writeHead(status, { "content-type": "application/json" }).end(body === undefined ? "" : JSON.stringify(body));
     });
   }
