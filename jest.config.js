@@ -1,5 +1,13 @@
 const { availableParallelism } = require("node:os");
 
+const isNamed = (folder) => process.argv.some((argument) => argument.includes(folder));
+
+/** Suites that need programs which the project cannot provide. `scripts/test` replaces the ignore patterns, so `testMatch` leaves them out. */
+const withoutRealPrograms = [
+  ...(isNamed("test/virtual-machine") ? [] : ["!**/test/virtual-machine/**"]),
+  ...(process.env.MESOS_DEBS && process.env.DCOS_INSTALLER ? [] : ["!**/test/machines/real-platform.test.ts"]),
+];
+
 const typescript = { jsc: { target: "es2022", parser: { syntax: "typescript" } }, module: { type: "commonjs" } };
 
 /** @type {import("jest").Config} */
@@ -12,11 +20,9 @@ module.exports = {
   // Ends what hangs; what is only slow on a loaded machine passes.
   testTimeout: 300_000,
   roots: ["<rootDir>/test"],
-  testMatch: ["**/*.test.ts"],
+  testMatch: ["**/*.test.ts", ...withoutRealPrograms],
   // These run only if the command names them: machines take minutes, and samples need their folder.
-  testPathIgnorePatterns: ["test/machines", "test/samples"]
-    .filter((folder) => !process.argv.some((argument) => argument.includes(folder)))
-    .map((folder) => `/${folder}/`),
+  testPathIgnorePatterns: ["test/machines", "test/samples"].filter((folder) => !isNamed(folder)).map((folder) => `/${folder}/`),
   transformIgnorePatterns: [],
   transform: {
     "/node_modules/(constructs|cdktf|@cdktf)/.*[.]js$": "<rootDir>/scripts/load-once.js",
