@@ -11,7 +11,7 @@ const REPORT = "commands/report.py";
 export const STATUS_PROGRAMS = {
   machine: program("update/health.py", REPORT, "commands/machine-status.py"),
   mesos: program("api/mesos-client.py", REPORT, "commands/mesos-status.py"),
-  marathon: program("api/api-client.py", REPORT, "commands/marathon-status.py"),
+  marathon: program("api/api-client.py", "api/marathon-counts.py", REPORT, "commands/marathon-status.py"),
 };
 
 /** From best to worst. A waiting member runs, but does not vote. */
@@ -51,8 +51,15 @@ export interface MarathonReport {
   readonly leader: string;
   readonly applications: number;
   readonly unhealthyCount: number;
-  /** The first of them, by ID. */
-  readonly unhealthy: ReadonlyArray<{ readonly id: string; readonly healthy: number; readonly wanted: number }>;
+  /** The first of them, by ID. `healthy` counts the current version, and `outdated` the running instances of older ones. */
+  readonly unhealthy: ReadonlyArray<{
+    readonly id: string;
+    readonly healthy: number;
+    readonly wanted: number;
+    readonly outdated?: number;
+  }>;
+  /** The oldest running deployments, each with the first of its applications and pods, and their number. */
+  readonly deployments?: ReadonlyArray<{ readonly first: string; readonly count: number; readonly minutes: number }>;
 }
 
 export function askMachine(machine: ClusterMachine): Promise<MachineReport> {
