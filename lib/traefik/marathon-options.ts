@@ -75,8 +75,6 @@ export function marathonSection(
     templateVersion,
     dcosToken,
     basic: basicAuth && { httpBasicAuthUser: basicAuth.user, httpBasicPassword: basicAuth.password },
-    // If Traefik verifies certificates, it rejects this section without a client certificate. The unit names the authority instead.
-    TLS: marathonTls?.insecureSkipVerify === true ? { insecureSkipVerify: true } : undefined,
   };
 }
 

@@ -41,6 +41,8 @@ export interface TraefikModel {
   readonly marathon: Readonly<Record<string, unknown>>;
   /** Certificates for the TLS connection to Marathon. */
   readonly ca?: string | Secret;
+  /** Whether to verify Marathon's certificate. */
+  readonly verifiesMarathon: boolean;
   readonly template?: string;
   /** The user's additional flags. */
   readonly flags: readonly Entry[];
@@ -84,6 +86,7 @@ export function resolveTraefik(
     accessLog,
     marathon: marathonSection(path, version, logLevel, props),
     ca: authority ?? marathonTls?.ca,
+    verifiesMarathon: marathonTls?.insecureSkipVerify !== true,
     template,
     flags: traefikFlags(path, props.extraFlags, { isVersion2: is2, isClosed: authority !== undefined, isPublic }),
     process: resolveProcess(path, props, [

@@ -52,7 +52,7 @@ export interface TraefikBasicAuth {
   readonly password: Secret;
 }
 
-/** How Traefik verifies the TLS certificate of Marathon (`[marathon.TLS]`). */
+/** How Traefik's machines verify the TLS certificate of Marathon. */
 export interface TraefikMarathonTls {
   /**
    * CA certificates in PEM format that can sign Marathon's certificate, in addition to those of the system. Requires Traefik 1.4 or later.

@@ -11,6 +11,7 @@ import { Secret } from "../machine/secret";
 import { processFragment } from "../settings/pass-through";
 import { CA_FILE, TEMPLATE_FILE } from "./marathon-options";
 import { PublicModel } from "./public-model";
+import { FILTER_SERVICE, taskFilter } from "./task-filter";
 import { isVersion2, TRAEFIK } from "./traefik-binary";
 import { TraefikModel } from "./traefik-model";
 import { version1Configuration } from "./version-1-configuration";
@@ -49,7 +50,8 @@ export function traefikRole(name: string, os: OperatingSystem, model: TraefikMod
       ],
     },
     daemon(SERVICE, os, model, configuration),
-    ca === undefined ? {} : authorityFile(ca, publicHttps === undefined ? [SERVICE] : [SERVICE, PUBLIC_SERVICE]),
+    taskFilter(os, USER, model),
+    ca === undefined ? {} : authorityFile(ca, [FILTER_SERVICE, SERVICE, ...(publicHttps === undefined ? [] : [PUBLIC_SERVICE])]),
     template === undefined ? {} : { files: [{ path: TEMPLATE_FILE, content: template }] },
     https === undefined ? {} : httpsFragment(https),
     publicHttps === undefined ? {} : publicFragment(os, model, publicHttps),
@@ -129,7 +131,7 @@ function unit(service: string, os: OperatingSystem, { version, ca, flags, public
     Unit: {
       Description: service === SERVICE ? "Traefik" : "Traefik for the internet",
       Documentation: `https://doc.traefik.io/traefik/${isVersion2(version) ? "v2.11" : "v1.7"}/`,
-      After: "network-online.target",
+      After: `network-online.target ${FILTER_SERVICE}.service`,
       Wants: "network-online.target",
     },
     Service: {

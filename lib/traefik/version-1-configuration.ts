@@ -1,4 +1,5 @@
 import gte from "semver/functions/gte";
+import { FILTER_ENDPOINT, NEXT_TASK, NO_THROTTLE } from "./task-filter";
 import { TraefikModel } from "./traefik-model";
 import { Section } from "./version-2-options";
 
@@ -9,6 +10,8 @@ export function version1Configuration(model: TraefikModel, certificate: Section)
     // Do not connect to the vendor's server. Traefik 1.0 never does.
     checkNewVersion: gte(version, "1.1.0") ? false : undefined,
     logLevel: model.logLevel,
+    // Older versions would also repeat requests that a task has received.
+    ...(gte(version, "1.7.0") ? { ...NO_THROTTLE, ...NEXT_TASK } : {}),
     defaultEntryPoints: ["http", ...(https === undefined ? [] : ["https"])],
     entryPoints: {
       http: {
@@ -29,16 +32,11 @@ export function version1Configuration(model: TraefikModel, certificate: Section)
       ? { api: { entryPoint: "traefik", dashboard: true }, ping: { entryPoint: "traefik" } }
       : { web: { address: `:${model.apiPort}`, readOnly: true } }),
     accessLog: model.accessLog ? {} : undefined,
-    marathon: { endpoint: endpoint(model.endpoints), domain: model.domain, ...model.marathon },
+    marathon: { endpoint: FILTER_ENDPOINT, domain: model.domain, ...model.marathon },
   };
 }
 
 /** Older versions have the section `[web]` instead. With both, `[web]` would occupy the port of the API. */
 function hasApi(version: string): boolean {
   return gte(version, "1.5.0");
-}
-
-/** Joins the endpoints. Old versions read only the scheme of the first one, and treat other schemes as a part of the host name. */
-function endpoint([first, ...others]: readonly string[]): string {
-  return [first, ...others.map((other) => other.replace(/^https?:\/\//, ""))].join(",");
 }

@@ -1,6 +1,7 @@
 import { PRIVATE_ENTRY_POINTS, PUBLIC_ENTRY_POINT, PUBLIC_LABEL } from "../marathon/applications/route-labels";
 import { UNHEALTHY_SECONDS } from "../network/health-timing";
 import { PublicModel } from "./public-model";
+import { FILTER_ENDPOINT, NEXT_TASK, NO_THROTTLE, UNAVAILABLE } from "./task-filter";
 import { TraefikModel } from "./traefik-model";
 import { Section, tagConditions, withFlags } from "./version-2-options";
 
@@ -27,11 +28,8 @@ const FORGEABLE_HEADERS = [
 /** A path with the segment `..`. An application could resolve it to a path outside of its public route, even with encoded slashes. */
 const PARENT_SEGMENT = String.raw`/{path:(?is:(?:.*(?:[/\x5c]|%2f|%5c))?(?:\.|%2e)(?:\.|%2e)(?:[/\x5c;]|%2f|%5c|%3b|$))}`;
 
-/**
- * Traefik 2 ignores Marathon's health checks, so it also routes to tasks that do not listen yet. This middleware repeats only requests that it
- * could not send. Concurrent requests share the order of tasks, so a repetition can get the same task again.
- */
-const NEXT_TASK = { "next-task": { retry: { attempts: 10 } } };
+/** A service without servers answers 503. */
+const SERVICES = { [UNAVAILABLE]: { loadBalancer: { passHostHeader: true } } };
 
 /** The process for clients in the network, with the dashboard. */
 export function privateConfiguration(model: TraefikModel, certificate: Section): Configuration {
@@ -56,7 +54,7 @@ export function privateConfiguration(model: TraefikModel, certificate: Section):
   return {
     settings: withFlags(settings, flags),
     dynamic: {
-      http: { middlewares: NEXT_TASK },
+      http: { middlewares: { "next-task": NEXT_TASK }, services: SERVICES },
       tls: https && {
         options: { default: { minVersion: "VersionTLS12" } },
         stores: { default: { defaultCertificate: certificate } },
@@ -97,20 +95,19 @@ export function publicConfiguration(
   };
   const middlewares = {
     "forgeable-headers": { headers: { customRequestHeaders: Object.fromEntries(FORGEABLE_HEADERS.map((each) => [each, ""])) } },
-    ...NEXT_TASK,
+    "next-task": NEXT_TASK,
     // No client has the broadcast address.
     forbidden: { ipAllowList: { sourceRange: ["255.255.255.255/32"] } },
   };
-  return { settings: withFlags(settings, flags), dynamic: { http: { routers: { "parent-segments": refusal }, middlewares } } };
+  return {
+    settings: withFlags(settings, flags),
+    dynamic: { http: { routers: { "parent-segments": refusal }, middlewares, services: SERVICES } },
+  };
 }
 
 /** @param host template for the default name of an application */
-function common(
-  { logLevel, accessLog, endpoints, marathon }: TraefikModel,
-  host: string,
-  conditions: readonly string[] = [],
-): Section {
-  const { groupsAsSubDomains: _, marathonLBCompatibility: __, filterMarathonConstraints: ___, TLS: tls, ...options } = marathon;
+function common({ logLevel, accessLog, marathon }: TraefikModel, host: string, conditions: readonly string[] = []): Section {
+  const { groupsAsSubDomains: _, marathonLBCompatibility: __, filterMarathonConstraints: ___, ...options } = marathon;
   return {
     // Do not connect to the vendor's server.
     global: { checkNewVersion: false, sendAnonymousUsage: false },
@@ -118,12 +115,12 @@ function common(
     accessLog: accessLog ? {} : undefined,
     ping: { entryPoint: "traefik" },
     providers: {
+      ...NO_THROTTLE,
       marathon: {
-        endpoint: endpoints.join(),
+        endpoint: FILTER_ENDPOINT,
         defaultRule: `Host(\`${host}\`)`,
         ...options,
         constraints: [...conditions, ...tagConditions(marathon)].join(" && ") || undefined,
-        tls,
       },
     },
   };

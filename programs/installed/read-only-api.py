@@ -17,9 +17,10 @@ except ImportError:
   from BaseHTTPServer import BaseHTTPRequestHandler
   from SocketServer import ThreadingTCPServer
 
-FIELDS = """alive appId apps constraints container containerPort deployments discovery docker healthCheckResults healthChecks host hostPort id
-instances ipAddress ipAddresses labels mode name network networks number port portDefinitions portMappings ports protocol readinessCheckResults
-readinessChecks ready servicePort startedAt state taskId tasks timeoutSeconds""".split()
+FIELDS = """alive appId apps consecutiveFailures constraints container containerPort deployments discovery docker healthCheckResults healthChecks host
+hostPort httpStatusCodesForReady id instances ipAddress ipAddresses labels lastConfigChangeAt mode name network networks number path port
+portDefinitions portIndex portMappings portName ports protocol readinessCheckResults readinessChecks ready servicePort startedAt state taskId
+tasks timeoutSeconds version versionInfo""".split()
 os.chdir(os.path.dirname(sys.argv[1]))
 config = json.load(open(sys.argv[1]))
 login, users = [config[name] and "Basic " + open(name).read() for name in ("login", "users")]

@@ -245,7 +245,8 @@ function describeCluster(): void {
   observe("lets Traefik read Marathon's applications, and nothing else", async () => {
     const { environment } = await started(node, "traefik");
     const toml = await node.run("cat /etc/traefik/traefik.toml");
-    const [endpoint, user, password] = ["endpoint", "httpBasicAuthUser", "httpBasicPassword"].map(
+    const [endpoint] = JSON.parse(await node.run("cat /etc/traefik/task-filter.json")).endpoints;
+    const [user, password] = ["httpBasicAuthUser", "httpBasicPassword"].map(
       (key) => new RegExp(`${key} = "(.*)"`).exec(toml)?.[1],
     );
     const curl = (path: string, options = "") =>

@@ -108,7 +108,7 @@ describeMachines("discovery and Jenkins on booted machines", () => {
     expect({ mode, owner }).toEqual({ mode: "0400", owner: "traefik" });
     expect(parse(text)).toMatchObject({
       marathon: {
-        endpoint: "http://m-1.example.com:8080,m-2.example.com:8080",
+        endpoint: "http://127.0.0.1:18088",
         domain: "marathon",
         basic: { httpBasicAuthUser: "traefik", httpBasicPassword: PASSWORD },
       },

@@ -159,7 +159,7 @@ describeWithAws("the example", (aws) => {
         ]),
       ),
       ...Object.fromEntries(["1", "2", "3", "4", "5", "6"].map((n) => [`agents-000${n}`, "local-firewall mesos-agent telegraf"])),
-      ...Object.fromEntries(["1", "2"].map((n) => [`traefik-${n}`, "local-firewall traefik traefik-public"])),
+      ...Object.fromEntries(["1", "2"].map((n) => [`traefik-${n}`, "local-firewall task-filter traefik traefik-public"])),
       ...Object.fromEntries(["1", "2", "3"].map((n) => [`ci-${n}`, "mesos-agent mesos-master zookeeper"])),
       "jenkins-1": "jenkins",
     });

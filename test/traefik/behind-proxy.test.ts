@@ -5,7 +5,7 @@ import { eventually } from "../support/eventually";
 import { RunningProxy, startProxy } from "../support/marathon/read-only-proxy";
 import { missingForTraefik, realTraefik } from "../support/real-traefik";
 import { freePorts, get, LoopbackCluster } from "./running-traefik";
-import { filled, fragment, traefik } from "./traefik";
+import { fragment, traefik } from "./traefik";
 
 jest.setTimeout(120_000);
 
@@ -40,13 +40,8 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11 behind the proxy that
       { httpPort: port, apiPort: port + 1, basicAuth, respectReadinessChecks: true },
       { endpoints: [`${scheme}://localhost:${proxy.port}`], authority: tls && Secret.unsafePlainText(tls.certificate) },
     );
-    const { files = [], secretFiles = [], units = [] } = fragment(model);
-    const contents = [
-      ...files.map(({ path, content }) => [path, content]),
-      ...secretFiles.map((file) => [file.path, filled(file)]),
-    ];
-    cluster.install(Object.fromEntries(contents), {});
-    cluster.start(units[0].content);
+    await cluster.installRole(fragment(model));
+    cluster.start(fragment(model).units?.[0].content ?? "");
     await eventually(60, async () => expect((await get(port, "shop.example")).body).toBe("ok"));
     expect((await get(port, "starting.marathon")).status).not.toBe(200);
 

@@ -7,7 +7,7 @@ import { eventually } from "../support/eventually";
 import { missingForTraefik, realTraefik } from "../support/real-traefik";
 import { Application, definitionAt, PUBLIC_HTTPS, published } from "./published";
 import { freePorts, get, LoopbackCluster } from "./running-traefik";
-import { filled, fragment, traefik } from "./traefik";
+import { fragment, traefik } from "./traefik";
 
 jest.setTimeout(120_000);
 
@@ -69,7 +69,7 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11", () => {
         cluster.applications.push({ ...definitionAt(stack, index), ports });
       }
       const machine = SynthesizedCluster.fromStack(stack).machine("traefik-1");
-      cluster.install(Object.fromEntries(machine.files.map(({ path, content }) => [path, content])), {
+      await cluster.install(Object.fromEntries(machine.files.map(({ path, content }) => [path, content])), {
         "master-1.mesos.example.internal:8080": `127.0.0.1:${await cluster.marathon()}`,
         // The load balancer is in the first public subnet.
         "10.20.128.0/20": "127.0.0.2/32",
@@ -211,14 +211,10 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11", () => {
     beforeEach(() => void (cluster = new LoopbackCluster()));
     afterEach(() => cluster.stop());
 
-    function start(props: Partial<TraefikDiscoveryProps>, context: Partial<TraefikContext>): void {
-      const { files = [], secretFiles = [], units = [] } = fragment(traefik("2.11.2", props, context));
-      const contents = [
-        ...files.map(({ path, content }) => [path, content]),
-        ...secretFiles.map((file) => [file.path, filled(file)]),
-      ];
-      cluster.install(Object.fromEntries(contents), {});
-      cluster.start(units[0].content);
+    async function start(props: Partial<TraefikDiscoveryProps>, context: Partial<TraefikContext>): Promise<void> {
+      const role = fragment(traefik("2.11.2", props, context));
+      await cluster.installRole(role);
+      cluster.start(role.units?.[0].content ?? "");
     }
 
     test("serves https, redirects to it, and logs in to the second Marathon of a closed cluster", async () => {
@@ -237,7 +233,7 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11", () => {
       };
       const timeouts = { dialerTimeout: Duration.milliseconds(4500), keepAlive: Duration.seconds(3) };
       const basicAuth = { user: "reader", password: Secret.unsafePlainText(password) };
-      start(
+      await start(
         { domain: "apps.internal", httpPort: port, apiPort: port + 2, https, basicAuth, accessLog: true, ...timeouts },
         { endpoints, authority: Secret.unsafePlainText(ofMarathon.certificate) },
       );
@@ -259,7 +255,7 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11", () => {
       cluster.applications = [tagged("/tagged", "a,b"), tagged("/inner", "a, in.ner-1"), tagged("/similar", "inxner-1"), placed];
       const marathon = await cluster.marathon(undefined, newCertificate(["other"]));
       const others = { httpPort: port, apiPort: port + 1, marathonTls: { insecureSkipVerify: true } };
-      start({ ...props, ...others }, { endpoints: [`https://127.0.0.1:${marathon}`] });
+      await start({ ...props, ...others }, { endpoints: [`https://127.0.0.1:${marathon}`] });
       const names = cluster.applications.map(({ id }) => id.slice(1));
       await eventually(60, async () => {
         const answers = await Promise.all(names.map((name) => answer(port, `${name}.marathon`)));

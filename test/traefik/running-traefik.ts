@@ -6,8 +6,12 @@ import { createServer as createTlsServer, request as tlsRequest, RequestOptions 
 import { AddressInfo } from "net";
 import { tmpdir } from "os";
 import { dirname, join } from "path";
+import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { Certificate } from "../support/certificate";
+import { eventually } from "../support/eventually";
+import { pythonPath } from "../support/pythons";
 import { realTraefik } from "../support/real-traefik";
+import { filled } from "./traefik";
 
 export interface Answer {
   readonly status: number;
@@ -19,9 +23,11 @@ export interface Answer {
 export interface RunningApplication {
   readonly id: string;
   readonly labels?: Record<string, string>;
-  readonly ports: readonly number[];
+  readonly ports?: readonly number[];
   /** Ports of a second task, which Marathon still lists. */
   readonly stopped?: readonly number[];
+  /** Complete tasks, instead of `ports`. */
+  readonly tasks?: readonly object[];
 }
 
 /** Real Traefik processes, an imitated Marathon, and tasks, all on the loopback address. */
@@ -29,6 +35,7 @@ export class LoopbackCluster {
   public applications: RunningApplication[] = [];
   /** Everything that the processes have printed. */
   public log = "";
+  public filterPort = 0;
   private readonly folder = mkdtempSync(join(tmpdir(), "traefik-"));
   private readonly servers: Server[] = [];
   private readonly processes: ChildProcess[] = [];
@@ -54,13 +61,18 @@ export class LoopbackCluster {
         response.end(
           JSON.stringify({
             apps: this.applications.map(({ ports, stopped, ...app }) => ({
+              tasks: [ports, stopped].flatMap((each) => (each ? task(each) : [])),
               ...app,
-              tasks: [ports, ...(stopped ? [stopped] : [])].map(task),
             })),
           }),
         );
       }
     }, tls);
+  }
+
+  /** Ends the event streams, as a change of the leader does. */
+  public endStreams(): void {
+    this.streams.splice(0).forEach((stream) => stream.end());
   }
 
   /** Tells the clients of Marathon that the applications have changed. */
@@ -69,12 +81,18 @@ export class LoopbackCluster {
   }
 
   /**
-   * Writes the files of a machine below /etc/traefik to a folder.
+   * Writes the files of a machine below /etc/traefik to a folder, and starts its filter for tasks.
    *
    * @param texts replacements, such as the address of Marathon
    */
-  public install(files: Readonly<Record<string, string>>, texts: Readonly<Record<string, string>>): void {
-    const replacements = Object.entries({ ...texts, 'address = ":': 'address = "127.0.0.1:', "/etc/traefik": this.path("") });
+  public async install(
+    files: Readonly<Record<string, string>>,
+    texts: Readonly<Record<string, string>> = {},
+    python?: string,
+  ): Promise<void> {
+    this.filterPort = await freePorts(1);
+    const local = { 'address = ":': 'address = "127.0.0.1:', ":18088": `:${this.filterPort}`, "/etc/traefik": this.path("") };
+    const replacements = Object.entries({ ...texts, ...local });
     for (const [path, content] of Object.entries(files).filter(([name]) => name.startsWith("/etc/traefik/"))) {
       const target = this.path(path.slice("/etc/traefik".length));
       mkdirSync(dirname(target), { recursive: true });
@@ -83,6 +101,17 @@ export class LoopbackCluster {
         replacements.reduce((text, [from, to]) => text.replaceAll(from, to), content),
       );
     }
+    this.run(pythonPath(python), [this.path("/task-filter.py"), this.path("/task-filter.json")]);
+    await eventually(30, async () => expect((await get(this.filterPort, "localhost", "/ping")).body).toBe("pong"));
+  }
+
+  /** Installs the files of a role. */
+  public installRole({ files = [], secretFiles = [] }: MachineFragment, python?: string): Promise<void> {
+    const contents = [
+      ...files.map(({ path, content }) => [path, content]),
+      ...secretFiles.map((file) => [file.path, filled(file)]),
+    ];
+    return this.install(Object.fromEntries(contents), {}, python);
   }
 
   /** Runs the command of a systemd unit. */
@@ -90,10 +119,7 @@ export class LoopbackCluster {
     const text = unit.replaceAll("/etc/traefik", this.path(""));
     const [, ...args] = /^ExecStart=(.*)/m.exec(text)?.[1].split(" ") ?? [];
     const env = Object.fromEntries([...text.matchAll(/^Environment=(\w+)=(.*)/gm)].map(([, name, value]) => [name, value]));
-    const child = spawn(realTraefik(), args, { env, cwd: this.folder });
-    [child.stdout, child.stderr].forEach((stream) => stream.on("data", (data) => (this.log += String(data))));
-    this.processes.push(child);
-    return child;
+    return this.run(realTraefik(), args, env);
   }
 
   public async stop(): Promise<void> {
@@ -103,11 +129,18 @@ export class LoopbackCluster {
     rmSync(this.folder, { recursive: true });
   }
 
+  private run(program: string, args: readonly string[], env?: NodeJS.ProcessEnv): ChildProcess {
+    const child = spawn(program, args, { env, cwd: this.folder });
+    [child.stdout, child.stderr].forEach((stream) => stream.on("data", (data) => (this.log += String(data))));
+    this.processes.push(child);
+    return child;
+  }
+
   private path(name: string): string {
     return `${this.folder}${name}`;
   }
 
-  private async listen(listener: RequestListener, tls?: Certificate): Promise<number> {
+  public async listen(listener: RequestListener, tls?: Certificate): Promise<number> {
     const server =
       tls === undefined ? createServer(listener) : createTlsServer({ cert: tls.certificate, key: tls.privateKey }, listener);
     this.servers.push(server);

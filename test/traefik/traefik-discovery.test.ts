@@ -48,8 +48,9 @@ describe("Traefik", () => {
     const synthesized = SynthesizedCluster.fromStack(stack);
     expect(traefik.nodes.fqdns).toEqual(["traefik-1.mesos.example.internal", "traefik-2.mesos.example.internal"]);
     const machine = synthesized.machine("traefik-2");
-    expect(machine.file("/etc/traefik/traefik.toml").content).toContain(
-      'endpoint = "http://m-1.example:8081,m-2.example:8081"\ndomain = "marathon"\n',
+    expect(machine.file("/etc/traefik/traefik.toml").content).toContain('domain = "marathon"\n');
+    expect(machine.file("/etc/traefik/task-filter.json").content).toContain(
+      '["http://m-1.example:8081","http://m-2.example:8081"]',
     );
     expect(machine.services).toMatchObject({ traefik: "started" });
     const both = "${Traefik/Nodes/traefik-1/interface.private_ip}, ${Traefik/Nodes/traefik-2/interface.private_ip}";

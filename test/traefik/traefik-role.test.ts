@@ -39,7 +39,7 @@ const EVERYTHING: Partial<TraefikDiscoveryProps> = {
 };
 
 const CERTIFICATES = [{ certFile: "/etc/traefik/tls/certificate.pem", keyFile: "/etc/traefik/tls/key.pem" }];
-const ENDPOINT = "http://m-1.mesos.example.internal:8080,m-2.mesos.example.internal:8080";
+const ENDPOINT = "http://127.0.0.1:18088";
 const MARATHON = { endpoint: ENDPOINT, domain: "marathon", watch: true, exposedByDefault: true, groupsAsSubDomains: false };
 
 describeUnless(missingTomllib, "traefik.toml", () => {
@@ -76,7 +76,6 @@ describeUnless(missingTomllib, "traefik.toml", () => {
         constraints: ["tag==public"],
         filename: "/etc/traefik/marathon.tmpl",
         basic: { httpBasicAuthUser: "traefik", httpBasicPassword: 'p"a\\s\ns' },
-        TLS: { insecureSkipVerify: true },
       },
     });
   });
@@ -84,6 +83,8 @@ describeUnless(missingTomllib, "traefik.toml", () => {
   test("of 1.7.34 has a separate port for the API", () => {
     expect(read("1.7.34")).toEqual({
       checkNewVersion: false,
+      providersThrottleDuration: "0s",
+      retry: { attempts: 10 },
       logLevel: "ERROR",
       defaultEntryPoints: ["http"],
       entryPoints: { http: { address: ":80" }, traefik: { address: ":8088" } },
@@ -96,6 +97,8 @@ describeUnless(missingTomllib, "traefik.toml", () => {
   test("of 1.7.34 can have all its options", () => {
     expect(read("1.7.34", EVERYTHING)).toEqual({
       checkNewVersion: false,
+      providersThrottleDuration: "0s",
+      retry: { attempts: 10 },
       logLevel: "WARN",
       defaultEntryPoints: ["http", "https"],
       entryPoints: {
@@ -125,7 +128,6 @@ describeUnless(missingTomllib, "traefik.toml", () => {
         templateVersion: 2,
         dcosToken: "token",
         basic: { httpBasicAuthUser: "traefik", httpBasicPassword: 'p"a\\s\ns' },
-        TLS: { insecureSkipVerify: true },
       },
     });
   });
@@ -141,13 +143,6 @@ describeUnless(missingTomllib, "traefik.toml", () => {
   test("of 1.2 has timeouts in seconds", () => {
     const settings = { dialerTimeout: Duration.minutes(1), keepAlive: Duration.seconds(10) };
     expect(read("1.2.3", settings)).toMatchObject({ marathon: { dialerTimeout: 60, keepAlive: 10 } });
-  });
-
-  test("has a single scheme for all instances of a Marathon with TLS", () => {
-    const [toml] = readToml([
-      tomlOf(traefik("1.7.34", {}, { endpoints: ["https://a:8443", "https://b:8443", "https://c:8443"] })),
-    ]);
-    expect(toml).toMatchObject({ marathon: { endpoint: "https://a:8443,b:8443,c:8443" } });
   });
 
   test("escapes all user names and passwords", () => {
@@ -171,7 +166,7 @@ describeUnless(missingTomllib, "traefik.toml", () => {
 test("secrets are in files that only Traefik can read, and written before it starts", () => {
   const model = traefik("1.7.34", { https, basicAuth: { user: "a", password: Secret.fromParameter("/marathon/password") } });
   const { secretFiles = [], files } = fragment(model);
-  expect(files).toEqual([]);
+  expect(files?.map(({ path }) => path)).toEqual(["/etc/traefik/task-filter.py", "/etc/traefik/task-filter.json"]);
   expect(secretFiles.map(({ path }) => path)).toEqual([
     "/etc/traefik/traefik.toml",
     "/etc/traefik/tls/certificate.pem",
@@ -187,11 +182,29 @@ test("secrets are in files that only Traefik can read, and written before it sta
 
 test("the CA certificate and the template have separate files", () => {
   const { files = [], directories } = fragment(traefik("1.7.34", { marathonTls: { ca: "PEM\n" }, template: "T" }));
-  expect(files.map(({ path, content }) => [path, content]).slice(1)).toEqual([
+  expect(files.map(({ path, content }) => [path, content]).slice(-2)).toEqual([
     ["/etc/traefik/marathon-ca.pem", "PEM\n"],
     ["/etc/traefik/marathon.tmpl", "T"],
   ]);
   expect(directories).toBeUndefined();
+});
+
+test("the filter for tasks gets the options of the connection to Marathon", () => {
+  const settingsOfFilter = (...given: Parameters<typeof traefik>) =>
+    JSON.parse(fragment(traefik(...given)).files?.find(({ path }) => path.endsWith("task-filter.json"))?.content ?? "");
+  expect(settingsOfFilter("1.7.34", EVERYTHING, { endpoints: ["https://a:8443", "https://b:8443"] })).toEqual({
+    port: 18_088,
+    endpoints: ["https://a:8443", "https://b:8443"],
+    ca: "/etc/traefik/marathon-ca.pem",
+    verify: false,
+    dialerTimeout: 1.5,
+    TLSHandshakeTimeout: 7,
+    responseHeaderTimeout: 30,
+    keepAlive: 60,
+    readiness: true,
+    unavailable: null,
+  });
+  expect(settingsOfFilter("2.11.2")).toMatchObject({ ca: null, verify: true, dialerTimeout: 5, readiness: false });
 });
 
 test("declares all ports, so that conflicts are errors", () => {
@@ -199,6 +212,7 @@ test("declares all ports, so that conflicts are errors", () => {
   expect(ports).toEqual([
     { port: 8000, what: "Traefik http" },
     { port: 8089, what: "Traefik API" },
+    { port: 18_088, what: "Traefik's filter for tasks" },
     { port: 8443, what: "Traefik https" },
   ]);
 });

@@ -1,0 +1,74 @@
+import { program } from "../core/program";
+import { systemdUnit } from "../machine/formats";
+import { MachineFragment } from "../machine/machine-fragment";
+import { OperatingSystem } from "../machine/operating-system";
+import { jsonText } from "../machine/reference-escapes";
+import { sandbox } from "../machine/sandbox";
+import { CA_FILE } from "./marathon-options";
+import { isVersion2 } from "./traefik-binary";
+import { TraefikModel } from "./traefik-model";
+
+/** Updates restart services in the order of their names, and Traefik needs this one at its start. */
+export const FILTER_SERVICE = "task-filter";
+
+const PORT = 18_088;
+export const FILTER_ENDPOINT = `http://127.0.0.1:${PORT}`;
+
+/** The service of Traefik 2 for applications without a healthy task. */
+export const UNAVAILABLE = "unavailable";
+
+/** By default, Traefik waits two seconds between changes. Marathon can stop all old tasks in that time. */
+export const NO_THROTTLE = { providersThrottleDuration: "0s" };
+
+/**
+ * A task closes its port before Marathon reports its end. Traefik repeats only requests that it could not send. Concurrent requests share the
+ * order of tasks, so a repetition can get the same task again.
+ */
+export const NEXT_TASK = { retry: { attempts: 10 } };
+
+/** Traefik's defaults for its connections to Marathon, in seconds. */
+const TIMES = { dialerTimeout: 5, TLSHandshakeTimeout: 5, responseHeaderTimeout: 60, keepAlive: 10 };
+
+const PROGRAM = program("installed/task-filter-health.py", "installed/task-filter-server.py").replace(/^ *#.*\n/gm, "");
+
+/** Traefik ignores Marathon's health checks. It therefore reads Marathon through this program, which hides the tasks that are not healthy. */
+export function taskFilter(os: OperatingSystem, user: string, model: TraefikModel): MachineFragment {
+  const { endpoints, marathon, ca, verifiesMarathon, version } = model;
+  const [script, file] = ["py", "json"].map((suffix) => `/etc/traefik/${FILTER_SERVICE}.${suffix}`);
+  const settings = {
+    port: PORT,
+    endpoints,
+    ca: ca === undefined ? null : CA_FILE,
+    verify: verifiesMarathon,
+    // Zero is no limit.
+    ...Object.fromEntries(
+      Object.entries(TIMES).map(([name, time]) => [name, parseFloat(String(marathon[name] ?? time)) || null]),
+    ),
+    readiness: marathon.respectReadinessChecks ?? false,
+    // Traefik 1 answers 503 by itself.
+    unavailable: isVersion2(version) ? `${UNAVAILABLE}@file` : null,
+  };
+  const unit = systemdUnit({
+    Unit: { Description: "Healthy tasks of Marathon for Traefik" },
+    Service: {
+      Type: "notify",
+      User: user,
+      ExecStart: `${os._facts.python} ${script} ${file}`,
+      Restart: "always",
+      // systemd gives up after five starts in ten seconds.
+      RestartSec: 5,
+      LimitNOFILE: 16_384,
+      ...sandbox(os),
+    },
+    Install: { WantedBy: "multi-user.target" },
+  });
+  return {
+    files: [
+      { path: script, content: PROGRAM },
+      { path: file, content: `${jsonText(settings)}\n` },
+    ],
+    units: [{ name: `${FILTER_SERVICE}.service`, content: unit }],
+    services: [{ name: FILTER_SERVICE, state: "started" }],
+    ports: [{ port: PORT, what: "Traefik's filter for tasks" }],
+  };
+}

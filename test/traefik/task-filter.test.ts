@@ -1,0 +1,119 @@
+import { once } from "events";
+import { IncomingMessage, request } from "http";
+import { TraefikDiscoveryProps } from "../../lib";
+import { newCertificate } from "../support/certificate";
+import { eventually } from "../support/eventually";
+import { PYTHONS } from "../support/pythons";
+import { ALIVE, COMMAND, DEPLOYING, FAILED, HTTP, IGNORED, task, V1, V2, V3, web } from "./releases";
+import { freePorts, get, LoopbackCluster, RunningApplication } from "./running-traefik";
+import { fragment, traefik } from "./traefik";
+
+jest.setTimeout(60_000);
+
+describe.each(PYTHONS)("the filter between Traefik and Marathon, with %s", (python) => {
+  let cluster: LoopbackCluster;
+  beforeEach(() => void (cluster = new LoopbackCluster()));
+  afterEach(() => cluster.stop());
+
+  async function start(endpoints?: string[], props: Partial<TraefikDiscoveryProps> = {}): Promise<void> {
+    const context = { endpoints: endpoints ?? [`http://127.0.0.1:${await cluster.marathon()}`] };
+    await cluster.installRole(fragment(traefik("1.7.34", props, context)), python);
+  }
+
+  const read = (headers = {}) => get(cluster.filterPort, "localhost", "/v2/apps?embed=apps.tasks", { headers });
+
+  /** The IDs of the tasks that Traefik gets. */
+  async function shown(application: RunningApplication): Promise<string> {
+    cluster.applications = [application];
+    const [{ tasks }] = JSON.parse((await read()).body).apps;
+    return tasks.map(({ id }: { id: string }) => id).join(" ");
+  }
+
+  async function events(): Promise<string[]> {
+    const sent = request({ host: "127.0.0.1", port: cluster.filterPort, path: "/v2/events", agent: false }).end();
+    const [response] = (await once(sent, "response")) as [IncomingMessage];
+    const names: string[] = [];
+    response.on("error", () => undefined).on("data", (data) => names.push(...(String(data).match(/(?<=event: )\w+/g) ?? [])));
+    return names;
+  }
+
+  test("follows tasks through a broken release, a new leader, and a revert", async () => {
+    await start();
+    expect(await shown(web(V1, [task("good", V1)], DEPLOYING))).toBe("");
+    expect(await shown(web(V1, [task("good", V1, [ALIVE])]))).toBe("good");
+    for (const results of [[], [IGNORED], [FAILED]]) {
+      expect(await shown(web(V2, [task("good", V1, [ALIVE]), task("bad", V2, results)], DEPLOYING))).toBe("good");
+    }
+    const withoutResults = [task("good", V1), task("bad", V2), task("new", V2)];
+    expect(await shown(web(V2, withoutResults, DEPLOYING))).toBe("good");
+    expect(await shown(web(V3, withoutResults, DEPLOYING))).toBe("good");
+    expect(await shown(web(V3, [task("good", V1, [IGNORED]), task("new", V2)], DEPLOYING))).toBe("");
+    expect(await shown(web(V3, [task("good", V1, [ALIVE])]))).toBe("good");
+    expect(await shown(web(V3, [{ ...task("good", V1, [ALIVE]), state: "TASK_KILLING" }]))).toBe("");
+  });
+
+  test("judges a task by the checks of its own version", async () => {
+    await start();
+    const twoChecks = { ...DEPLOYING, healthChecks: [COMMAND, COMMAND] };
+    expect(await shown(web(V1, [task("old", V1)], { healthChecks: undefined }))).toBe("old");
+    expect(await shown(web(V2, [task("old", V1), task("new", V2, [ALIVE])], twoChecks))).toBe("old");
+    expect(await shown(web(V3, [task("old", V1), task("new", V2, [ALIVE])], DEPLOYING))).toBe("old");
+    expect(await shown(web(V3, [task("old", V1), task("new", V2, [ALIVE, ALIVE])], DEPLOYING))).toBe("old new");
+  });
+
+  test("keeps an application in service if it starts while Marathon has no results", async () => {
+    await start();
+    expect(await shown(web(V1, [task("a", V1), task("b", V1), task("c", V1, [IGNORED])]))).toBe("a b");
+    expect(await shown(web(V1, [task("a", V1), task("b", V1), task("later", V1)]))).toBe("a b");
+    expect(await shown(web(V1, [task("a", V1, [ALIVE]), task("b", V1)]))).toBe("a");
+  });
+
+  const MAPPED = { container: { portMappings: [{ containerPort: 81 }, { containerPort: 80, hostPort: 0 }] } };
+
+  test.each([
+    ["a port of the agent", { healthChecks: [HTTP] }],
+    ["a mapped port", { healthChecks: [{ ...HTTP, portIndex: 1 }], ...MAPPED }],
+    ["the number of a mapped port", { healthChecks: [{ protocol: "MESOS_HTTP", path: "/health", port: 80 }], ...MAPPED }],
+  ])("announces a new task that passes its check at %s before Marathon knows it", async (_, more) => {
+    const checks: Array<string | undefined> = [];
+    let status = 302;
+    const port = await cluster.listen(({ url }, response) => checks.push(url) && response.writeHead(status).end());
+    const release = (results: object[] = []) =>
+      web(V2, [task("old", V1, [ALIVE]), task("new", V2, results, port)], { ...DEPLOYING, ...more });
+    await start();
+    const names = await events();
+    await eventually(10, async () => expect(names).toHaveLength(1));
+    await shown(release());
+    await eventually(10, async () => expect(checks.slice(0, 2)).toEqual(["/health", "/health"]));
+    expect([await shown(release()), names.length]).toEqual(["old", 1]);
+    status = 200;
+    await eventually(10, async () => expect(names).toHaveLength(2));
+    expect([await shown(release([IGNORED])), await shown(release([FAILED]))]).toEqual(["old new", "old"]);
+  });
+
+  test("tries the next instance, follows a redirect of events, and announces each new connection", async () => {
+    const leader = await cluster.marathon();
+    const follower = await cluster.listen(({ url }, response) =>
+      response.writeHead(302, { location: `http://127.0.0.1:${leader}${url}` }).end(),
+    );
+    await start([await freePorts(1), follower].map((port) => `http://127.0.0.1:${port}`));
+    const names = await events();
+    await eventually(10, async () => expect(names).toEqual(["status_update_event"]));
+    cluster.announce();
+    cluster.endStreams();
+    await eventually(10, async () => expect(names).toEqual(["status_update_event", "deployment_success", "status_update_event"]));
+  });
+
+  test("needs Traefik's login and a valid certificate, and has Traefik read again after a failure", async () => {
+    const [tls, other] = [newCertificate(["localhost"]), newCertificate(["localhost"])];
+    const ports = [await cluster.marathon("a:b", other), await cluster.marathon("a:b", tls)];
+    await start(
+      ports.map((port) => `https://localhost:${port}`),
+      { marathonTls: { ca: tls.certificate } },
+    );
+    const names = await events();
+    expect(await read()).toMatchObject({ status: 424, body: expect.stringMatching(/CERTIFICATE_VERIFY_FAILED.*status 401/) });
+    expect(await read({ authorization: `Basic ${btoa("a:b")}` })).toMatchObject({ status: 200, body: '{"apps": []}' });
+    await eventually(20, async () => expect(names).not.toEqual([]));
+  });
+});
