@@ -1,46 +1,67 @@
 import gt from "semver/functions/gt";
 import { ErrorDetails } from "../core/errors";
-import { withoutVariables } from "../frameworks/log-secrets";
+import { EXCEPTION_WITHOUT_VARIABLES, withoutVariables } from "../frameworks/log-secrets";
 import { GENERATED } from "../machine/formats";
 import { MachineFile } from "../machine/machine-fragment";
+import { escapeXml } from "../machine/xml";
 import type { MarathonModel } from "./marathon-model";
+import { MarathonOption } from "./options/resolve-options";
 
 const OPTION = "-Dlogback.configurationFile=";
 
 /** It logs the value of every option at each start, at the level INFO. */
 const LOGGER = "mesosphere.marathon.MarathonApp";
 
-/** They log whole definitions at the level INFO. Logstash would get these messages uncut. */
-const DEFINITION_LOGGERS = [
-  "mesosphere.marathon.core.health.impl.MarathonHealthCheckManager",
-  "mesosphere.marathon.core.launchqueue.impl.LaunchQueueActor",
-  "mesosphere.marathon.core.launchqueue.impl.TaskLauncherActor",
-];
+const VERBOSE_LEVELS = ["debug", "trace", "all"];
+
+const LOGSTASH = "net.logstash.logback";
 
 /** Keeps the format of Marathon's lines. The options for the level, Logstash, and Sentry change the root logger, and still work. */
-const configuration = (message: string, loggers: readonly string[]) => `<!-- ${GENERATED} -->
+function configuration(hasSecrets: boolean, level?: string, logstash?: string): string {
+  const [message, exception] = hasSecrets ? [withoutVariables("%message"), EXCEPTION_WITHOUT_VARIABLES] : ["%message", ""];
+  return `<!-- ${GENERATED} -->
 <configuration>
   <shutdownHook class="ch.qos.logback.core.hook.DelayingShutdownHook" />
   <appender name="journal" class="ch.qos.logback.core.ConsoleAppender">
     <encoder>
-      <pattern>[%date] %-5level ${message} \\(%logger:%thread\\)%n</pattern>
+      <pattern>[%date] %-5level ${message} \\(%logger:%thread\\)%n${exception}</pattern>
     </encoder>
   </appender>
   <appender name="queue" class="ch.qos.logback.classic.AsyncAppender">
     <queueSize>1024</queueSize>
     <appender-ref ref="journal" />
   </appender>
-${loggers.map((name) => `  <logger name="${name}" level="WARN" />`).join("\n")}
-  <root level="INFO">
+${logstash === undefined ? "" : logstashAppender(logstash)}  <logger name="${LOGGER}" level="WARN" />
+${level === undefined ? "" : `  <logger name="mesosphere" level="${level}" />\n`}  <root level="INFO">
     <appender-ref ref="queue" />
-  </root>
+${logstash === undefined ? "" : '    <appender-ref ref="logstash" />\n'}  </root>
 </configuration>
 `;
+}
+
+/** Sends the same fields as Marathon's own appender for this URL. */
+function logstashAppender(url: string): string {
+  const [protocol, host, port] = escapeXml(url).split(/:\/\/|:(?=[^:]*$)/);
+  const fields = JSON.stringify({ message: withoutVariables("%message"), stack_trace: EXCEPTION_WITHOUT_VARIABLES });
+  const format = `<fieldNames><message>[ignore]</message><stackTrace>[ignore]</stackTrace></fieldNames>
+    <provider class="${LOGSTASH}.composite.loggingevent.LoggingEventPatternJsonProvider"><pattern>${fields}</pattern></provider>`;
+  const [type, settings] =
+    protocol === "udp"
+      ? ["LogstashSocketAppender", `<host>${host}</host><port>${port}</port>${format}`]
+      : [
+          "LogstashTcpSocketAppender",
+          `<destination>${host}:${port}</destination>${protocol === "ssl" ? "<ssl />" : ""}
+    <encoder class="${LOGSTASH}.encoder.LogstashEncoder">${format}</encoder>`,
+        ];
+  return `  <appender name="logstash" class="${LOGSTASH}.appender.${type}">\n    ${settings}\n  </appender>\n`;
+}
 
 /** What keeps secrets out of Marathon's log. */
 export interface MarathonLog {
   readonly files: readonly MachineFile[];
   readonly javaOpts: readonly string[];
+  /** Marathon's options, without those that the file replaces. */
+  readonly options: readonly MarathonOption[];
   readonly warnings: readonly string[];
 }
 
@@ -52,32 +73,31 @@ export function marathonLog(
   // Up to this release, Marathon logs only its arguments, and checkKeepsSecret() keeps secrets out of them.
   const logsPasswords = gt(packages.version, "1.9.109") && (secretVariables.length > 0 || https !== undefined);
   if (!logsPasswords && !hasSecrets) {
-    return { files: [], javaOpts: [], warnings: [] };
+    return { files: [], javaOpts: [], options, warnings: [] };
   }
   if (javaOpts.some((option) => option.startsWith(OPTION))) {
     const warning = `with your Logback file in javaOpts, Marathon can log its passwords and keys; set the logger ${LOGGER} to WARN in that file`;
-    return { files: [], javaOpts: [], warnings: [warning] };
+    return { files: [], javaOpts: [], options, warnings: [warning] };
   }
   const path = `/etc/${serviceName}/logback.xml`;
-  const quiet = hasSecrets && options.some(({ name }) => name === "logstash") ? DEFINITION_LOGGERS : [];
-  const content = configuration(hasSecrets ? withoutVariables("%message") : "%message", [LOGGER, ...quiet]);
-  return { files: [{ path, content }], javaOpts: [`${OPTION}${path}`], warnings: [] };
+  // Marathon's own appender would send whole messages. With its own option for debugging, libraries would log the bytes of requests.
+  const logstash = options.find(({ name }) => hasSecrets && name === "logstash");
+  const level = options.find(
+    ({ name, value }) => hasSecrets && name === "logging_level" && VERBOSE_LEVELS.includes(String(value)),
+  );
+  return {
+    files: [{ path, content: configuration(hasSecrets, level?.value, logstash?.value) }],
+    javaOpts: [`${OPTION}${path}`],
+    options: options.filter((option) => option !== logstash && option !== level),
+    warnings: [],
+  };
 }
 
-/** Warnings about settings with which Marathon logs the secrets of applications. */
-export function secretsInLog({ javaOpts, options }: MarathonModel): Array<ErrorDetails | undefined> {
-  const level = options.find(({ name }) => name === "logging_level")?.value;
+/** A warning if Marathon logs the secrets of applications. */
+export function secretsInLog({ javaOpts }: MarathonModel): ErrorDetails[] {
   const ownFile = {
     what: "with your Logback file in javaOpts, Marathon logs the values of secretEnv",
-    fix: `replace %message in that file with ${withoutVariables("%message")}`,
+    fix: `remove the option, or log at INFO without Logstash, replace %message with ${withoutVariables("%message")}, and end the pattern with ${EXCEPTION_WITHOUT_VARIABLES}`,
   };
-  const verbose = {
-    what: "options.loggingLevel makes Marathon log the values of secretEnv",
-    got: level,
-    fix: "use INFO or a higher level",
-  };
-  return [
-    javaOpts.some((option) => option.startsWith(OPTION)) ? ownFile : undefined,
-    ["debug", "trace", "all"].includes(String(level)) ? verbose : undefined,
-  ];
+  return javaOpts.some((option) => option.startsWith(OPTION)) ? [ownFile] : [];
 }

@@ -58,8 +58,9 @@ function configure(name: string, software: MarathonSoftware, model: MarathonMode
     });
   const secret = authentication && mesosSecretFile(serviceName, USER, authentication);
   const master = masterUrlFor(serviceName, USER, model.masters);
+  const log = marathonLog(model, software.secrets?.isUsed);
   const options: MarathonOption[] = [
-    ...model.options,
+    ...log.options,
     { name: "hostname", value: machine.fqdn },
     { name: "master", value: master.url },
     ...(authentication === undefined
@@ -73,7 +74,6 @@ function configure(name: string, software: MarathonSoftware, model: MarathonMode
   ].sort((a, b) => (a.name < b.name ? -1 : 1));
   const state = stateCredentials(model);
   const variables = secretVariablesFile(serviceName, [...secretVariables(model), ...state.variables]);
-  const log = marathonLog(model, software.secrets?.isUsed);
   const written = optionFiles(name, model, options, [
     ...libprocessVariables(machine, serviceName, model.libprocessPort, software),
     ["JAVA_HOME", java.javaHome],

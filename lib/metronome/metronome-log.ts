@@ -1,4 +1,4 @@
-import { withoutVariables } from "../frameworks/log-secrets";
+import { EXCEPTION_WITHOUT_VARIABLES, withoutVariables } from "../frameworks/log-secrets";
 import { GENERATED } from "../machine/formats";
 import { escapeXml } from "../machine/xml";
 import { MetronomeLogback } from "./metronome-props";
@@ -17,16 +17,31 @@ export const CONVERSION_WORDS = `
 /** An escaped character, a conversion with its options or its opening parenthesis, or a closing parenthesis. */
 const TOKEN = /\\.|%[-.\d]*(\w*)(\(|\{[^}]*\})?|\)(?:\{[^}]*\})?/g;
 
+const MESSAGE = /^(m|msg|message)$/;
+const EXCEPTION = /^(ex|exception|rEx|rootException|throwable|xEx|xException|xThrowable)$/;
+
+/** They report every five seconds that they kill no overdue tasks. Their warnings name the tasks that they do kill. */
+const IDLE_LOGGERS = ["jobs", "termination"].map((name) => `mesosphere.marathon.core.task.${name}`);
+
+function patternWithoutVariables(pattern: string): string {
+  const cut = pattern.replace(TOKEN, (token, word = "") =>
+    MESSAGE.test(word) || EXCEPTION.test(word) ? withoutVariables(token) : token,
+  );
+  // Logback adds the whole exception to a pattern that has no word for it outside of parentheses.
+  const hasWord = [...pattern.matchAll(TOKEN)].some(([, word = ""]) => EXCEPTION.test(word) || word.startsWith("nopex"));
+  // It also takes the character after a closing parenthesis for text.
+  return `${cut.replace(/(?<!\\)\)$/, "){}")}${hasWord ? "%nopex" : EXCEPTION_WITHOUT_VARIABLES}`;
+}
+
 /** Returns Metronome's default logback.xml without its log file, which would grow without limit. */
 export function logbackXml({ level, pattern }: Required<MetronomeLogback>, hasSecrets = false): string {
-  const safe = pattern.replace(TOKEN, (token, word) =>
-    hasSecrets && ["m", "msg", "message"].includes(word) ? withoutVariables(token) : token,
-  );
+  const safe = hasSecrets ? patternWithoutVariables(pattern) : pattern;
   const loggers = [
     ["play", "INFO"],
     ["akka", "INFO"],
     ["dcos", level],
     ["mesosphere", level],
+    ...(level === "INFO" ? IDLE_LOGGERS.map((name) => [name, "WARN"]) : []),
   ];
   const rule = pattern.includes(COLORED_LEVEL)
     ? `  <conversionRule conversionWord="${COLORED_LEVEL}" converterClass="play.api.libs.logback.ColoredLevel" />\n`

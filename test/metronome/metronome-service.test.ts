@@ -318,7 +318,14 @@ json.dump({
   test("logs to the journal with 20 lines of a stack trace", () => {
     expect(logback()).toEqual({
       appenders: [["ch.qos.logback.core.ConsoleAppender", "%level %logger{15} - %message%n%xException{20}"]],
-      levels: { akka: "INFO", dcos: "INFO", mesosphere: "INFO", play: "INFO" },
+      levels: {
+        akka: "INFO",
+        dcos: "INFO",
+        mesosphere: "INFO",
+        "mesosphere.marathon.core.task.jobs": "WARN",
+        "mesosphere.marathon.core.task.termination": "WARN",
+        play: "INFO",
+      },
       root: ["WARN", true],
     });
   });

@@ -242,20 +242,16 @@ describe("the frameworks' logs", () => {
     SynthesizedCluster.fromStack(stack).machines[0].file(`/etc/${service}/logback.xml`).content;
 
   test("omit variables", () => {
-    const logstash = { host: "10.20.0.9", port: 5000 };
-    const marathon = logback(application({ ...WEB, secretEnv }, undefined, { logstash }).stack, "marathon");
-    expect(marathon).toMatch(/%replace\(%message\)\{'\(\?s\)EnvVar[^]*TaskLauncherActor" level="WARN"/);
+    expect(logback(application({ ...WEB, secretEnv }).stack, "marathon")).toContain("%replace(%message){");
     expect(logback(job({ id: "a", cmd: "run", secretEnv }).stack, "metronome")).toContain("- %replace(%message){");
     expect(logback(job().stack, "metronome")).not.toContain("%replace");
   });
 
-  test.each([{ options: { loggingLevel: "debug" } }, { javaOpts: ["-Dlogback.configurationFile=/a.xml"] }])(
-    "cause a warning with %j",
-    (props) => {
-      expect(warningsOf(application({ ...WEB, secretEnv }, undefined, props).stack)).toContain("the values of secretEnv");
-      expect(warningsOf(application(WEB, undefined, props).stack)).not.toContain("secretEnv");
-    },
-  );
+  test("cause a warning with the user's Logback file", () => {
+    const props = { javaOpts: ["-Dlogback.configurationFile=/a.xml"] };
+    expect(warningsOf(application({ ...WEB, secretEnv }, undefined, props).stack)).toContain("the values of secretEnv");
+    expect(warningsOf(application(WEB, undefined, props).stack)).not.toContain("secretEnv");
+  });
 });
 
 function cluster(mastersProps: object, props: object) {
