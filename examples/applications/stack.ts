@@ -43,7 +43,7 @@ export class Applications extends TerraformStack {
     const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.xlarge", access });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
     const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "applications" });
-    new MesosAgentPool(this, "Agents", { masters, size: 3, docker: DockerEngine.distribution(), attributes: { disk: "ssd" } });
+    new MesosAgentPool(this, "Agents", { masters, size: 3, docker: DockerEngine.vendor(), attributes: { disk: "ssd" } });
 
     const marathon = new MarathonService(this, "Marathon", {
       masters,

@@ -48,7 +48,7 @@ export class CompanyCluster extends TerraformStack {
       masters,
       size: 4,
       hostnamePrefix: "mesos-agent",
-      docker: DockerEngine.distribution(),
+      docker: DockerEngine.vendor(),
       ecrRepositories: ["123456789012.dkr.ecr.eu-west-1.amazonaws.com/platform/*"],
     });
     new NodeExporter(this, "MasterMetrics", { nodes, prometheusCidr: "172.16.9.0/24" });

@@ -54,7 +54,7 @@ function placementError(template: AgentTemplate, pools: readonly IMesosAgentPool
     ? {
         what: `the template ${label} has a dockerImage, but no pool with its attributes has the Docker containerizer`,
         got: matching.map(({ node }) => node.path),
-        fix: "set docker: DockerEngine.distribution() on a pool, select one that has it by `attributes`, or remove dockerImage",
+        fix: "set docker: DockerEngine.vendor() on a pool, select one that has it by `attributes`, or remove dockerImage",
       }
     : mismatch;
 }

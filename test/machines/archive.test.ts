@@ -182,7 +182,6 @@ describeMachines("a cluster from archives", () => {
     // The order of attributes is undefined with clusterd's start script.
     expect(await agentFlags()).toEqual({
       ...flags,
-      launcher_dir: "/usr/libexec/mesos",
       attributes: expect.stringMatching(/^(disk:ssd;rack:a|rack:a;disk:ssd)$/),
     });
     expect(await updateAgent(builds.second)).toMatchObject(succeeded);

@@ -3,18 +3,20 @@ import { ConfigurationError } from "../../core/errors";
 import { systemdUnit } from "../../machine/formats";
 import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
 import { UNITS } from "../../machine/restart-triggers";
-import { DockerEngine } from "../../packages/docker-engine";
 import { Sysdig } from "../../packages/sysdig";
 import { WORK_DIR } from "../checks";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
+import { isAtLeast } from "../flags/mesos-build";
 import { MesosResources } from "../resources/mesos-resources";
 import { defaultContainerVolumesFeature } from "./default-container-volumes";
+import { dockerFeature } from "./docker-feature";
 import { dockerRegistriesFeature } from "./docker-registries";
 import { ecrLoginFeature } from "./ecr-login";
 import { ContainerDiskQuota, ImageProvider, MesosContainersProps } from "./mesos-containers-props";
 import { nvidiaGpusFeature } from "./nvidia-gpus";
 import { portMappingFeature } from "./port-mapping";
+import { visibleLimitsFeature } from "./visible-limits";
 
 /** Properties for containers, and other properties that affect them. */
 export interface ContainerSettings extends MesosContainersProps {
@@ -42,10 +44,11 @@ export function containerFeatures(context: FeatureContext, settings: ContainerSe
   }
   const isolation = [...(flags.isolation ?? []), ...(isolators ?? [])];
   return [
+    ...visibleLimitsFeature(context, flags),
     ...(isolators === undefined ? [] : [{ property: "isolators", isolators }]),
     ...(settings.containerDiskQuota === undefined ? [] : [diskQuotaFeature(settings.containerDiskQuota)]),
-    ...(settings.docker === undefined ? [] : [dockerFeature(context, settings.docker)]),
-    ...(settings.imageProviders === undefined ? [] : [imageProvidersFeature(settings.imageProviders, workDir)]),
+    ...dockerFeature(context, settings),
+    ...(settings.imageProviders === undefined ? [] : [imageProvidersFeature(context, settings.imageProviders, workDir)]),
     ...dockerRegistriesFeature(context, settings),
     ...ecrLoginFeature(context, settings),
     ...defaultContainerVolumesFeature(path, defaultContainerVolumes, isolation),
@@ -63,45 +66,18 @@ function diskQuotaFeature({ containerDiskWatchInterval = Duration.seconds(15) }:
   };
 }
 
-/** On clusterd's systems, the default engine is too new for a build of Apache Mesos. */
-function dockerWarnings({ path, os, packages }: FeatureContext, docker: DockerEngine): string[] {
-  if (packages._distribution === "clusterd" || os._facts.mesosVendor !== "clusterd") {
-    return [];
-  }
-  const isOld = docker._installOn(path, os).packages?.some(({ version = "" }) => /^5:(1\d|2[0-5])\b/.test(version));
-  return isOld
-    ? []
-    : [
-        "Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd",
-      ];
-}
-
-function dockerFeature(context: FeatureContext, docker: DockerEngine): AgentFeature {
-  const { path, os, service } = context;
-  const engine = `${docker._service}.service`;
-  // With Requires=, systemd would not start the agent again after Docker failed once. The agent itself retries.
-  const order = systemdUnit({ Unit: { Wants: engine, After: engine } });
-  return {
-    property: "docker",
-    containerizers: ["docker"],
-    warnings: dockerWarnings(context, docker),
-    // Mesos' default timeout is too short for pulling large images.
-    defaults: { executorRegistrationTimeout: Duration.minutes(5) },
-    configure: () => ({
-      ...docker._installOn(path, os),
-      dropIns: [{ unit: `${service}.service`, name: "docker.conf", content: order }],
-    }),
-  };
-}
+/** The agent removes unused images when their disk is 70% full, as it does with those of the Docker engine. */
+const IMAGE_GC = { image_disk_headroom: 0.3, image_disk_watch_interval: { nanoseconds: 300e9 } };
 
 /** The agent downloads images with curl. Mesos' default directory for them is in /tmp, which the system empties. */
-function imageProvidersFeature(imageProviders: readonly ImageProvider[], workDir: string): AgentFeature {
+function imageProvidersFeature({ packages }: FeatureContext, imageProviders: readonly ImageProvider[], workDir: string): AgentFeature {
   const storeOf = (provider: ImageProvider) => (imageProviders.includes(provider) ? `${workDir}/store/${provider}` : undefined);
+  const canPrune = imageProviders.includes(ImageProvider.DOCKER) && isAtLeast(packages._build, "1.5.0");
   return {
     property: "imageProviders",
     isolators: ["filesystem/linux", ...imageProviders.map((provider) => `${provider}/runtime`)],
     flags: { imageProviders: [...imageProviders] },
-    defaults: { dockerStoreDir: storeOf(ImageProvider.DOCKER), appcStoreDir: storeOf(ImageProvider.APPC) },
+    defaults: { dockerStoreDir: storeOf(ImageProvider.DOCKER), appcStoreDir: storeOf(ImageProvider.APPC), imageGcConfig: canPrune ? IMAGE_GC : undefined },
     configure: () => ({ packages: [{ name: "curl" }] }),
   };
 }

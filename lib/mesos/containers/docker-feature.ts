@@ -1,0 +1,73 @@
+import { Duration } from "../../core/duration";
+import { program } from "../../core/program";
+import { systemdUnit } from "../../machine/formats";
+import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
+import { DockerEngine } from "../../packages/docker-engine";
+import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
+import { MesosAgentFlags } from "../flags/agent-flags";
+import type { ContainerSettings } from "./container-features";
+
+const CLIENT = "/usr/local/sbin/mesos-docker";
+const CLIENT_PROGRAM = program("installed/mesos-docker.sh");
+
+/** The property `docker`. */
+export function dockerFeature(context: FeatureContext, { docker, containerDiskQuota, flags = {} }: ContainerSettings): AgentFeature[] {
+  if (docker === undefined) {
+    return [];
+  }
+  const { path, os, service } = context;
+  const engine = `${docker._service}.service`;
+  // With Requires=, systemd would not start the agent again after Docker failed once. The agent itself retries.
+  const order = systemdUnit({ Unit: { Wants: engine, After: engine } });
+  return [
+    {
+      property: "docker",
+      containerizers: ["docker"],
+      warnings: [...versionWarnings(context, docker), ...(containerDiskQuota === undefined ? [] : [NO_QUOTA])],
+      defaults: {
+        // Mesos' default timeout is too short for pulling large images.
+        executorRegistrationTimeout: Duration.minutes(5),
+        // An ended container keeps its files, its log, and its image on the disk.
+        dockerRemoveDelay: Duration.hours(1),
+      },
+      configure: () =>
+        combineFragments(docker._installOn(path, os), limitingClient(service, flags), {
+          dropIns: [{ unit: `${service}.service`, name: "docker.conf", content: order }],
+        }),
+    },
+  ];
+}
+
+const NO_QUOTA =
+  "containerDiskQuota does not limit tasks of the Docker engine, which can still fill the disks; " +
+  "run their images with imageProviders instead of docker, or move them to a separate pool";
+
+/** The script stays if flags name a different client, because running executors still call it. */
+function limitingClient(service: string, { docker, dockerMesosImage }: MesosAgentFlags): MachineFragment {
+  // Unlike a flag file, the variable is left out together with the script.
+  const content = systemdUnit({ Service: { Environment: `MESOS_DOCKER=${CLIENT}` } });
+  const dropIn = { unit: `${service}.service`, name: "docker-client.conf", content, isOptional: true };
+  return {
+    files: [{ path: CLIENT, mode: "0755", content: `#!/bin/sh\n${CLIENT_PROGRAM}`, isOptional: true }],
+    dropIns: (docker ?? dockerMesosImage) === undefined ? [dropIn] : [],
+  };
+}
+
+/** Engines that are too new for the agents' Mesos. */
+function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerEngine): string[] {
+  if (os._facts.mesosVendor !== "clusterd") {
+    return [];
+  }
+  const installed = docker._installOn(path, os).packages ?? [];
+  const major = Number(/^5:(\d+)/.exec(installed[0]?.version ?? "")?.[1]);
+  if (packages._distribution !== "clusterd") {
+    return major < 26
+      ? []
+      : ["Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd"];
+  }
+  const problem = "with which clusterd 0.9.0 cannot run images that set no environment variables";
+  if (os.name === "Ubuntu" && installed.some(({ name }) => name === "docker.io")) {
+    return [`DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`];
+  }
+  return major >= 29 ? [`DockerEngine.vendor() installs Docker ${major}, ${problem}; remove its version to get Docker 28`] : [];
+}

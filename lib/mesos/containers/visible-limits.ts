@@ -1,0 +1,38 @@
+import { program } from "../../core/program";
+import { shellQuote, systemdUnit } from "../../machine/formats";
+import { MachineFragment } from "../../machine/machine-fragment";
+import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
+import { MesosAgentFlags } from "../flags/agent-flags";
+import { Launcher } from "../flags/flag-enums";
+
+const SCRIPT = "/usr/local/sbin/mesos-launcher";
+const PROGRAM = program("installed/mesos-launcher.sh");
+
+/** Links to Mesos' helper programs. Executors use them for as long as they run. */
+const LINKS = "/var/lib/mesos-launcher";
+
+/** Lets tasks see their CPU and memory limits on cgroup version 2. The agent starts each container through a script in its `launcher_dir`. */
+export function visibleLimitsFeature({ os, packages, service }: FeatureContext, flags: MesosAgentFlags): AgentFeature[] {
+  // With dockerMesosImage, launcher_dir is a path in that image.
+  if (os.cgroupVersion !== 2 || flags.launcher === Launcher.POSIX || (flags.launcherDir ?? flags.dockerMesosImage) !== undefined) {
+    return [];
+  }
+  const helpers = `${packages._prefix}/libexec/mesos`;
+  const header = `#!/bin/sh\nreal=${helpers}/mesos-containerizer root=${shellQuote(`/sys/fs/cgroup/${flags.cgroupsRoot ?? "mesos"}`)}`;
+  const dropIn = systemdUnit({
+    Service: {
+      // Unlike a flag file, the variable is left out together with the script.
+      Environment: `MESOS_LAUNCHER_DIR=${LINKS}`,
+      ExecStartPre: [
+        `/bin/cp -rsfT ${helpers} ${LINKS}`,
+        // A build with launcher sealing runs a copy in memory, which cannot be a script.
+        `/bin/sh -c 'grep -qs "a sealed file" ${LINKS}/mesos-executor || ln -sf ${SCRIPT} ${LINKS}/mesos-containerizer'`,
+      ],
+    },
+  });
+  const configure = (): MachineFragment => ({
+    files: [{ path: SCRIPT, mode: "0755", content: `${header}\n${PROGRAM}`, isOptional: true }],
+    dropIns: [{ unit: `${service}.service`, name: "launcher.conf", content: dropIn, isOptional: true }],
+  });
+  return [{ property: "flags.launcher", configure }];
+}

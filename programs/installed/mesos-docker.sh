@@ -1,0 +1,45 @@
+# The Docker client of the agent, which calls it as `-H SOCKET COMMAND ...`. It keeps tasks from filling the disks with output and images.
+# Unlike settings in daemon.json, this needs no restart of Docker, and leaves that file to its owner.
+
+pulled=/var/lib/mesos-docker
+socket=$2
+engine() { docker -H "$socket" "$@"; }
+is_full() { [ $(($(stat -fc '%a * 10 < %b * 3' "$1"))) = 1 ]; }
+
+case $3 in
+  run)
+    shift 3
+    driver=$(engine info 2> /dev/null | sed -n 's/^ *Logging Driver: //p')
+    grep -qs max-size /etc/docker/daemon.json && driver=
+    for option; do
+      case $option in
+        --log-driver=json-file) [ "$driver" ] && driver=json-file ;;
+        --log-driver=* | --log-opt=max-size=*) driver= ;;
+      esac
+    done
+    [ "$driver" = json-file ] && set -- --log-opt=max-size=10m --log-opt=max-file=3 "$@"
+    # The client copies the output to the sandbox. A hole frees its start, and keeps the offsets of readers valid.
+    while sleep 10 && kill -0 $$; do
+      for log in /proc/$$/fd/1 /proc/$$/fd/2; do
+        old=$(($(stat -Lc %s "$log") - 50000000))
+        [ "$old" -gt 0 ] && is_full "$log" && fallocate -npl "$old" "$log"
+      done
+    done > /dev/null 2>&1 &
+    exec docker -H "$socket" run "$@"
+    ;;
+  pull)
+    mkdir -p $pulled
+    store=$(engine info 2> /dev/null | sed -n 's/^ *Docker Root Dir: //p')
+    # A new image may still wait for its container.
+    for id in $(find $pulled -type f -mmin +10 -printf '%T@ %f\n' | sort -n | cut -d ' ' -f 2); do
+      is_full "$store" || break
+      users=$(engine ps -aqf "ancestor=$id") && [ -z "$users" ] && engine rmi -f "$id" && rm "$pulled/$id"
+    done 2>&1 | logger -t mesos-docker
+    # Images that came another way may be in no registry, so they get no record.
+    known=$(engine images -aq --no-trunc) && docker "$@" || exit
+    id=$(engine inspect -f '{{.Id}}' "$4")
+    case $known in *"$id"*) ;; *) touch "$pulled/$id" ;; esac
+    exit 0
+    ;;
+esac
+exec docker "$@"

@@ -1,0 +1,147 @@
+import { mkdirSync, readFileSync, utimesSync, writeFileSync } from "fs";
+import { join } from "path";
+import { DockerEngine } from "../../../lib";
+import { runWithFakes } from "../../support/fake-commands";
+import { inFolder, pathOf } from "../../support/tools";
+import { agent, CENTOS, contentOf, flagFiles } from "./agents";
+
+const CLIENT = "/usr/local/sbin/mesos-docker";
+const DROP_IN = "/etc/systemd/system/mesos-agent.service.d/docker-client.conf";
+const SOCKET = "-H unix:///run/docker.sock";
+const LIMITS = "--log-opt=max-size=10m --log-opt=max-file=3";
+
+const machine = agent({ docker: DockerEngine.vendor() });
+
+interface Engine {
+  readonly driver?: string;
+  /** Cases of a shell's `case` for the client's arguments after the socket. */
+  readonly answers?: string;
+  /** Shell code that prints the percentage of the disk that is free. */
+  readonly free?: string;
+  readonly sleep?: string;
+  readonly redirect?: string;
+}
+
+/** Calls the agent's client as Mesos does, with a fake engine. The client's files are in `folder`. */
+function client(folder: string, call: string, { driver = "json-file", answers = "", free = "echo 90", ...engine }: Engine = {}) {
+  const script = machine.file(CLIENT).content.replaceAll(/\/var\/lib|\/etc\/docker/g, folder);
+  const ran = runWithFakes(`${engine.redirect ?? ""}\n${script}`, {
+    args: `${SOCKET} ${call}`.split(" "),
+    commands: {
+      docker: `shift 2; case "$*" in info) printf ' Logging Driver: ${driver}\\n Docker Root Dir: /store\\n' ;; ${answers} esac`,
+      stat: `[ "$1" = -fc ] || exec ${pathOf("stat")} "$@"; echo "$2" | sed "s/%a/$(${free})/; s/%b/100/"`,
+      sleep: engine.sleep ?? "exit 1",
+      logger: "cat > /dev/null",
+    },
+    real: ["cat", "cut", "fallocate", "find", "grep", "head", "mkdir", "rm", "sed", "sort", "touch"],
+  });
+  const calls = ran.calls.flatMap((each) => (each.startsWith("docker ") ? each.replace(`docker ${SOCKET} `, "") : []));
+  return { ...ran, calls };
+}
+
+test("agents call the client, and Docker's own configuration stays untouched", () => {
+  expect(contentOf(machine, DROP_IN)).toContain(`Environment=MESOS_DOCKER=${CLIENT}\n`);
+  expect(flagFiles(machine).docker_remove_delay).toBe("1hrs");
+  expect(machine.files.filter(({ path }) => /^\/etc\/docker|docker\.service/.test(path))).toEqual([]);
+  expect(agent({ ...CENTOS, docker: DockerEngine.installed() }).text).toContain(`MESOS_DOCKER=${CLIENT}`);
+});
+
+test("the user's client replaces the library's for new tasks", () => {
+  const own = agent({ docker: DockerEngine.vendor(), flags: { docker: "/opt/docker" } });
+  expect([contentOf(own, DROP_IN), contentOf(own, CLIENT)]).toEqual([undefined, contentOf(machine, CLIENT)]);
+});
+
+test("passes other commands through", () => {
+  const ran = inFolder((folder) => client(folder, "stop -t 3 c1", { answers: "stop*) echo c1; exit 4 ;;" }));
+  expect(ran).toMatchObject({ calls: ["stop -t 3 c1"], stdout: "c1\n", status: 4 });
+});
+
+describe("a task's output", () => {
+  const started = (options: string, driver?: string, daemonJson = "{}") =>
+    inFolder((folder) => {
+      writeFileSync(join(folder, "daemon.json"), daemonJson);
+      return client(folder, `run ${options}`, { driver }).calls.at(-1);
+    });
+
+  test("reaches the executor, with the exit status", () => {
+    const ran = inFolder((folder) => client(folder, "run nginx", { answers: "run*) echo out; echo err >&2; exit 7 ;;" }));
+    expect(ran).toMatchObject({ stdout: "out\n", stderr: "err\n", status: 7 });
+  });
+
+  test("is limited in Docker's JSON log", () => {
+    expect(started("nginx")).toBe(`run ${LIMITS} nginx`);
+    expect(started("--log-driver=json-file nginx", "journald")).toBe(`run ${LIMITS} --log-driver=json-file nginx`);
+  });
+
+  test.each([
+    ["the engine's driver", "nginx", "journald", "{}"],
+    ["the engine's limit", "nginx", "json-file", '{"log-opts": {"max-size": "1g"}}'],
+    ["the task's driver", "--log-driver=awslogs nginx", "json-file", "{}"],
+    ["the task's limit", "--log-opt=max-size=1g --log-driver=json-file nginx", "json-file", "{}"],
+  ])("keeps %s", (_, options, driver, daemonJson) => {
+    expect(started(options, driver, daemonJson)).toBe(`run ${options}`);
+  });
+
+  test.each([
+    ["loses its start in the sandbox if the disk is over 70% full", 29, 1000],
+    ["stays complete in the sandbox otherwise", 31, 0],
+  ])("%s", (_, free, lost) => {
+    inFolder((folder) => {
+      const stdout = join(folder, "stdout");
+      writeFileSync(stdout, Buffer.alloc(50_001_000, "x"));
+      // The container ends after one round.
+      client(folder, "run nginx", {
+        redirect: `exec >> ${stdout}`,
+        free: `echo ${free}`,
+        sleep: "[ -e $dir/slept ] && touch $dir/done && exit 1; touch $dir/slept",
+        answers: `run*) until [ -e $dir/done ]; do ${pathOf("sleep")} 0.05; done ;;`,
+      });
+      const kept = readFileSync(stdout);
+      expect([kept.length, kept.indexOf("x")]).toEqual([50_001_000, lost]);
+    });
+  });
+});
+
+describe("a pull", () => {
+  const IMAGES = "images*) echo sha256:preloaded ;; 'ps -aqf ancestor=sha256:used') echo c1 ;;";
+  const pull = (folder: string, name: string, free?: string) =>
+    client(folder, `pull ${name}`, { free, answers: `${IMAGES} rmi*) touch $dir/$3 ;; inspect*) echo sha256:$4 ;;` });
+  const removed = ({ calls }: { calls: string[] }) => calls.flatMap((call) => /^rmi -f sha256:(.*)/.exec(call)?.[1] ?? []);
+
+  /** Pulls images on consecutive days long ago, and one just now. */
+  function withImages(folder: string): void {
+    ["preloaded", "used", "old", "newer"].forEach((name, day) => {
+      expect(pull(folder, name).status).toBe(0);
+      if (name !== "preloaded") {
+        utimesSync(join(folder, "mesos-docker", `sha256:${name}`), day * 86_400, day * 86_400);
+      }
+    });
+    pull(folder, "fresh");
+  }
+
+  test("removes the oldest unused images until the disk has room", () => {
+    inFolder((folder) => {
+      withImages(folder);
+      expect(removed(pull(folder, "next"))).toEqual([]);
+      const ran = pull(folder, "next", "[ -e $dir/sha256:old ] && echo 40 || echo 20");
+      expect(removed(ran)).toEqual(["old"]);
+      expect(ran.calls.indexOf("pull next")).toBeGreaterThan(ran.calls.indexOf("rmi -f sha256:old"));
+    });
+  });
+
+  test("never removes images that are in use, new, or were on the machine before", () => {
+    inFolder((folder) => {
+      withImages(folder);
+      expect(removed(pull(folder, "next", "echo 1"))).toEqual(["old", "newer"]);
+      expect(() => readFileSync(join(folder, "mesos-docker", "sha256:preloaded"))).toThrow("ENOENT");
+    });
+  });
+
+  test("reports its failure to the agent", () => {
+    const ran = inFolder((folder) => {
+      mkdirSync(join(folder, "mesos-docker"));
+      return client(folder, "pull missing", { answers: "pull*) echo not found >&2; exit 5 ;;" });
+    });
+    expect(ran).toMatchObject({ status: 5, stderr: "not found\n" });
+  });
+});
