@@ -30,6 +30,8 @@ import { startScript } from "./start-script";
  * The scheduler reads the masters' addresses and its identity from environment variables, such as `MESOS_MASTER_URLS` and
  * `MESOS_FRAMEWORK_ROLE`. docs/frameworks.md lists them. systemd restarts the scheduler five seconds after it exits.
  *
+ * On agents with cgroup version 2, the tasks of a task group must set `linux_info.share_cgroups` to false, and cannot have command checks.
+ *
  * @see https://mesos.apache.org/documentation/latest/scheduler-http-api/
  * @example
  * new MesosFramework(stack, "Batch", {

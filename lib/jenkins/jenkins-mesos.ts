@@ -25,7 +25,7 @@ import { JenkinsModel, resolveJenkins } from "./jenkins-model";
 import { JenkinsPackages } from "./jenkins-packages";
 import { isAtLeast } from "./jenkins-plugins";
 import { jenkinsRole } from "./jenkins-role";
-import { ecrWarnings, roleWarnings, templateErrors, templateWarnings } from "./template-placement";
+import { ecrWarnings, firewallWarnings, roleWarnings, templateErrors, templateWarnings } from "./template-placement";
 
 /** A Jenkins that this library defines or imports. */
 export interface IJenkinsMesos extends IConstruct, IConnectable {
@@ -165,7 +165,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     }));
     checkLater(this, () => ({
       errors: templateErrors(templates, this.pools),
-      warnings: [...ecrWarnings(templates, this.pools), ...roleWarnings(templates, this.pools, masters, model.cloud.role)],
+      warnings: [...ecrWarnings(templates, this.pools), ...firewallWarnings(templates, masters), ...roleWarnings(templates, this.pools, masters, model.cloud.role)],
     }));
     // The masters already warn about their own packages.
     if (props.nativeJavaLibrary !== undefined) {

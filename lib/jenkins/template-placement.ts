@@ -1,8 +1,10 @@
 import { ErrorDetails } from "../core/errors";
 import { IMesosAgentPool, IMesosMasters, canHaveAttribute, lacksDocker } from "../mesos/cluster";
+import { dockerRootWarning } from "../mesos/security/docker-root";
 import { matchAgents } from "../workloads/matching-agents";
 import { missingEcrAccess } from "../workloads/placement-checks";
 import { matchRoles } from "../workloads/role-checks";
+import { JenkinsAgentNetworking } from "./agent-template";
 import { AgentTemplate } from "./agent-template-model";
 
 /** Returns errors for templates whose agents cannot run on any of the pools. Imported pools can have everything. */
@@ -16,6 +18,14 @@ export function ecrWarnings(templates: readonly AgentTemplate[], pools: readonly
     const agents = pools.filter((pool) => isOffered(template, pool)).map((pool) => ({ pool }));
     const imageNames = template.dockerImage === undefined ? [] : [template.dockerImage];
     return missingEcrAccess(agents, { subject: `the template ${template.label}`, resources: {}, imageNames }) ?? [];
+  });
+}
+
+/** Returns warnings about templates whose containers pass the firewall of a closed cluster. */
+export function firewallWarnings(templates: readonly AgentTemplate[], { _security }: IMesosMasters): ErrorDetails[] {
+  return templates.flatMap(({ label, dockerImage, networking }) => {
+    const task = dockerImage === undefined ? undefined : { hasOwnNetwork: networking !== JenkinsAgentNetworking.HOST };
+    return dockerRootWarning(_security, `the template ${label}`, task, "remove `networking` to use a bridge") ?? [];
   });
 }
 

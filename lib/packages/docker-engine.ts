@@ -32,7 +32,8 @@ export interface DockerVendorPackagesProps {
 export class DockerEngine {
   /**
    * The engine of the machines' distribution: the package `docker.io` of Debian and Ubuntu (20.10 in Debian 12), and `docker` 1.13 of CentOS
-   * 7 and RHEL 7. Upgrades of the machine include it.
+   * 7 and RHEL 7. Upgrades of the machine include it. Prefer `vendor()`: Ubuntu has Docker 29, with which clusterd 0.9.0 cannot run images
+   * that set no environment variables.
    *
    * The package `docker` is in the repository Extras, which images of RHEL 7 must enable. It uses SELinux, but Mesos does not label
    * sandboxes for it. If SELinux is in enforcing mode, containers cannot use their sandbox, so use `vendor()` there.

@@ -4,12 +4,14 @@ import {
   MarathonPackages,
   MarathonService,
   MesosAgentPool,
+  MesosPackages,
   MesosQuota,
   MesosReservation,
   MesosResource,
   MesosResources,
   NativeJavaLibrary,
   NodeGroup,
+  OperatingSystem,
   Size,
 } from "../../lib";
 import { SynthesizedCluster } from "../../lib/testing";
@@ -21,6 +23,13 @@ import { reachedMasters } from "./operator-api/reached-masters";
 const resources = (text: string) => ({ resources: MesosResources.parse(text) });
 const mounted = { resources: MesosResources.of([MesosResource.mountDisk("/mnt/ssd", Size.gibibytes(500))]) };
 const libprocess = { sslEnabled: true, sslKeyFile: "/etc/key.pem", sslCertFile: "/etc/cert.pem" };
+const WITH_PORTS_ISOLATOR = MesosPackages.archive({
+  version: "1.11.0",
+  clusterdRelease: "0.9.0",
+  url: "https://files.example.com/mesos.tar.gz",
+  sha256: "0".repeat(64),
+  networkPortsIsolator: true,
+});
 
 function poolWarnings(props: object, ofMasters: object = {}) {
   const { stack, masters } = withMasters(ofMasters);
@@ -53,6 +62,10 @@ test.each([
   ["disk:51201, but the workDirVolume has only disk:51200;", resources("disk:51201")],
   ["the ports 31000-32768", resources("ports:[31000-32768]")],
   ["without a Docker engine", { flags: { containerizers: ["docker", "mesos"] } }],
+  ["installs Docker 29 on Ubuntu 24.04, with which clusterd 0.9.0 cannot run", { docker: DockerEngine.distribution() }],
+  ["remove its version to get Docker 28", { docker: DockerEngine.vendor({ version: "29.1.3" }) }],
+  ["containerDiskQuota does not limit tasks of the Docker engine", { docker: DockerEngine.vendor(), containerDiskQuota: {} }],
+  ["network/ports finds no tasks on Ubuntu 24.04", { packages: WITH_PORTS_ISOLATOR, isolators: ["network/ports"] }],
   ["without Nvidia's driver", { nvidiaGpus: {} }],
   ["unless /mnt/ssd is mounted", mounted],
   ["workDir /tmp/mesos is in a temporary directory", { workDir: "/tmp/mesos" }],
@@ -64,6 +77,8 @@ test.each([
 test.each([
   ["the whole machine", resources("cpus:2;mem:4096;disk:51200;ports:[31000-32767,61000-62000];tpus:1")],
   ["an unknown instance type", { ...resources("cpus:999"), instanceType: "m5.metal" }],
+  ["the recommended engine", { docker: DockerEngine.vendor() }],
+  ["Debian's engine", { docker: DockerEngine.distribution(), operatingSystem: OperatingSystem.DEBIAN_12 }],
   ["an installed engine", { flags: { containerizers: ["docker"] }, docker: DockerEngine.installed() }],
   ["a custom image", { ...mounted, nvidiaGpus: {}, image: MachineImage.ami("ami-0123456789abcdef0") }],
 ])("a pool accepts %s", (_, props) => {

@@ -2,10 +2,12 @@ import { Construct } from "constructs";
 import satisfies from "semver/functions/satisfies";
 import { checkLater } from "../../core/check-later";
 import { ErrorDetails } from "../../core/errors";
+import { dockerRootWarning } from "../../mesos/security/docker-root";
 import { fewestValues } from "../../workloads/agent-values";
 import { AgentRequirements, matchAgents } from "../../workloads/matching-agents";
 import { validatePlacement } from "../../workloads/placement-checks";
 import type { MarathonApi } from "../marathon-api";
+import { sharingFindings } from "../pods/shared-cgroups";
 import { Workload } from "./workload";
 import { checkRoles, usableRoles } from "./workload-roles";
 
@@ -19,7 +21,16 @@ export function checkWorkload(scope: Construct, api: MarathonApi, workload: Work
   const warnings = checkRoles(scope.node.path, api, workload);
   const roles = api.isImported ? undefined : usableRoles(api, workload);
   validatePlacement(scope, api.masters, { ...requirementsOf(api, workload), roles }, api.principal);
-  checkLater(scope, () => ({ warnings, errors: [unknownGroupCount(api, workload), unofferedServicePort(api, workload)] }));
+  checkLater(scope, () => {
+    const { masters } = api;
+    const { cgroupSharing, dockerTask, instances, subject } = workload;
+    const agents = cgroupSharing === undefined ? [] : matchAgents(masters._pools.all, requirementsOf(api, workload)).agents;
+    const sharing = sharingFindings(cgroupSharing, agents, masters._nodes !== undefined && instances !== 0);
+    return {
+      warnings: [...warnings, sharing.warning, dockerRootWarning(masters._security, subject, dockerTask)],
+      errors: [unknownGroupCount(api, workload), unofferedServicePort(api, workload), sharing.error],
+    };
+  });
 }
 
 function unknownGroupCount(api: MarathonApi, workload: Workload): ErrorDetails | undefined {

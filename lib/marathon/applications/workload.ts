@@ -1,3 +1,5 @@
+import { ErrorDetails } from "../../core/errors";
+import { DockerTask } from "../../mesos/security/docker-root";
 import { AgentRequirements, cniNetworksOf } from "../../workloads/matching-agents";
 import { MarathonApplicationOptions } from "./application-options";
 import { MarathonContainerType } from "./field-types";
@@ -17,6 +19,10 @@ export interface Workload extends AgentRequirements {
   readonly hasHostPorts?: boolean;
   /** The first named network. */
   readonly network?: string;
+  /** Only for the Docker engine. */
+  readonly dockerTask?: DockerTask;
+  /** Why a pod has containers that share a cgroup. */
+  readonly cgroupSharing?: ErrorDetails;
 }
 
 /** @param minimumHealthCapacity of the upgrade strategy that Marathon gets */
@@ -33,6 +39,7 @@ export function applicationWorkload(
   const local = persistent.filter(({ profileName }) => profileName === undefined);
   const required = options.requirePorts === true ? portDefinitions.map(({ port = 0 }) => port) : [];
   const ports = [...required, ...portMappings.map(({ hostPort = 0 }) => hostPort)];
+  const hasOwnNetwork = (networks[0]?._mode ?? "host") !== "host";
   return {
     id,
     subject: `the application ${id}`,
@@ -49,9 +56,10 @@ export function applicationWorkload(
     constraints: options.constraints,
     ports: ports.filter((port) => port !== 0),
     requiresServicePort: required.includes(0),
-    hasPorts: ((networks[0]?._mode ?? "host") === "host" ? portDefinitions : portMappings).length > 0,
+    hasPorts: (hasOwnNetwork ? portMappings : portDefinitions).length > 0,
     hasHostPorts: portMappings.some(({ hostPort }) => hostPort !== undefined),
     network: networks[0]?._name,
+    dockerTask: image === "docker" ? { hasOwnNetwork, parameters: docker?.parameters } : undefined,
     cniNetworks: image === "docker" ? [] : cniNetworksOf(networks, bridgeName),
     diskTypes: persistent.map((volume) => (local.includes(volume) ? (volume.type ?? "root") : "profile")),
     user: options.user,

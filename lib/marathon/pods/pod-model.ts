@@ -12,6 +12,7 @@ import { Workload } from "../applications/workload";
 import { checkKind, constraintOf } from "../files/application-file";
 import type { MarathonApi } from "../marathon-api";
 import entries from "./catalogue.json";
+import { sharingOf } from "./shared-cgroups";
 
 export const POD_CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
 
@@ -69,7 +70,7 @@ export function resolvePod(
   return { id, definition, decided: POD_CATALOGUE.decided(pod), dependencies: [], workload, secrets };
 }
 
-function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options, bridgeName }: MarathonApi): Workload {
+function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options, bridgeName, version }: MarathonApi): Workload {
   const containers: FileJson[] = pod.containers;
   const { placement = {}, upgrade = {} } = pod.scheduling ?? {};
   const instances = pod.scaling?.instances ?? 1;
@@ -97,6 +98,7 @@ function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options,
     ports: containers.flatMap(({ endpoints = [] }) => endpoints.flatMap(({ hostPort }: FileJson) => hostPort || [])),
     cniNetworks: cniNetworksOf(networksOf(file, MarathonNetwork, pod.networks, options.defaultNetworkName) ?? [], bridgeName),
     diskTypes: persistent.map(({ type = "root", profileName }) => (profileName === undefined ? type : "profile")),
+    cgroupSharing: sharingOf(id, pod, version),
     user: pod.user,
     role: pod.role,
     acceptedResourceRoles: placement.acceptedResourceRoles,

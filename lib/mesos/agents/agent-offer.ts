@@ -26,6 +26,8 @@ export interface AgentOffer {
   /** ECR repositories that agents have credentials for. */
   readonly repositories?: readonly string[];
   readonly cniNetworks?: readonly OfferedNetwork[];
+  /** Whether nested containers fail unless they have their own cgroup. */
+  readonly killsSharedCgroups?: "certainly" | "probably";
   /** `undefined` if the agents have no fault domain. The names can be references. */
   readonly faultDomain?: { readonly region: string; readonly zone: string };
 }

@@ -8,7 +8,7 @@ import { WORK_DIR } from "../checks";
 import { ContainerSettings } from "../containers/container-features";
 import { reconcileGpus } from "../containers/nvidia-gpus";
 import { agentFeatures, withContainerizers, withIsolators } from "../daemon/agent-features";
-import { checkCgroups, neededControllers } from "../daemon/cgroups";
+import { cgroupWarnings, checkCgroups, killsSharedCgroups, neededControllers } from "../daemon/cgroups";
 import { AgentFeature, mergeFeatureFlags, resolveDaemon, ResolvedDaemon } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { Launcher } from "../flags/flag-enums";
@@ -73,7 +73,7 @@ export function resolveAgents(
   const flagFeatures = agentFeatures(context, security, props, mastersDrain);
   const flags = allFlags(path, os, props.flags, flagFeatures);
   const features = [...flagFeatures, ...taskFirewallFeature(context, security, { ...props, flags, servers })];
-  checkCgroups(path, os, flags);
+  checkCgroups(path, os, flags, packages._build);
   const masters = clientConnection(zkUrl, security);
   checkPasswordNotLogged(path, masters, packages);
   const resources = reconcileGpus(path, props.resources ?? MesosResources.of([]), flags);
@@ -96,9 +96,13 @@ export function resolveAgents(
     taskPorts: resources._portRanges(path),
     containerizers: flags.containerizers ?? ["mesos"],
     ...resolveDaemon(path, "agent", { ...props, flags }, features, packages._build),
-    offer: agentOffer(path, hardware ?? {}, resources, flags, props),
+    offer: {
+      ...agentOffer(path, hardware ?? {}, resources, flags, props),
+      killsSharedCgroups: killsSharedCgroups(os, flags, packages, hardware?.hasDefaultImage),
+    },
     warnings: [
       ...features.flatMap(({ warnings = [] }) => warnings),
+      ...cgroupWarnings(os, flags),
       ...agentWarnings(
         {
           resources: resources._checked(path),

@@ -36,7 +36,7 @@ export enum ImageProvider {
 /** How agents run containers. Each property sets more than one flag. */
 export interface MesosContainersProps {
   /**
-   * Limits the disk usage of containers.
+   * Limits the disk usage of containers. It does not apply to those of the Docker engine.
    *
    * @default - no limit; a task can fill the disk that all tasks share
    */
@@ -64,6 +64,8 @@ export interface MesosContainersProps {
    * The Docker engine, which runs containers beside the Mesos containerizer: `containerizers` is `docker,mesos`. The agent starts after it, and
    * gives executors 5 minutes to register (`flags.executorRegistrationTimeout`), because large images take time to pull. Images and containers
    * use the root volume, in /var/lib/docker. Set `rootVolumeSize` accordingly.
+   *
+   * Agents limit the logs of Docker's tasks, and remove unused images that they pulled, unless you set `flags.docker`.
    *
    * @default - agents run tasks with the Mesos containerizer only
    */

@@ -1,7 +1,11 @@
+import coerce from "semver/functions/coerce";
+import lte from "semver/functions/lte";
 import { ConfigurationError } from "../../core/errors";
 import { OperatingSystem } from "../../machine/operating-system";
 import { isUnresolved } from "../../machine/unresolved";
+import { MesosPackages } from "../../packages/mesos-packages";
 import { MesosAgentFlags } from "../flags/agent-flags";
+import { checkAvailable, MesosBuild } from "../flags/mesos-build";
 
 /** Controllers that each isolator requires on cgroup version 2. */
 const CONTROLLERS: Readonly<Record<string, readonly string[]>> = {
@@ -31,7 +35,7 @@ export function neededControllers(isolation: readonly string[]): string[] {
 export const USEFUL_CONTROLLERS = CONTROLLERS["cgroups/all"];
 
 /** Rejects flags that the cgroup version of an operating system does not support. Mesos would exit or ignore them. */
-export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgentFlags): void {
+export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgentFlags, build: MesosBuild): void {
   const { cgroupVersion } = os;
   const system = `${os.toString()}, which has cgroup version ${cgroupVersion}`;
   const known = SUBSYSTEMS[cgroupVersion];
@@ -46,6 +50,9 @@ export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgen
   if (cgroupVersion === 1) {
     return;
   }
+  if (flags.agentSubsystems?.includes("container_exec") === true) {
+    checkAvailable(path, "container_exec in flags.agentSubsystems", { distribution: "clusterd", afterRelease: "0.9.0" }, build);
+  }
   const isolator = flags.isolation?.find((name) => /^cgroups\//.test(name) && !Object.hasOwn(CONTROLLERS, name));
   if (isolator !== undefined && !isUnresolved(isolator)) {
     throw new ConfigurationError(path, {
@@ -54,7 +61,7 @@ export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgen
       fix: `use some of ${Object.keys(CONTROLLERS).join(", ")}`,
     });
   }
-  const flag = (["cgroupsLimitSwap", "cgroupsNetClsPrimaryHandle", "cgroupsNetClsSecondaryHandles"] as const).find(
+  const flag = (["systemdEnableSupport", "cgroupsLimitSwap", "cgroupsNetClsPrimaryHandle", "cgroupsNetClsSecondaryHandles"] as const).find(
     (name) => (flags[name] ?? false) !== false,
   );
   if (flag !== undefined) {
@@ -63,4 +70,28 @@ export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgen
       fix: "remove it, or use a system with cgroup version 1",
     });
   }
+}
+
+/** Isolators that start on cgroup version 2, but do nothing. */
+export function cgroupWarnings(os: OperatingSystem, { isolation }: MesosAgentFlags): string[] {
+  return os.cgroupVersion === 2 && isolation?.includes("network/ports") === true
+    ? [`the isolator network/ports finds no tasks on ${os.toString()}, which has cgroup version 2; remove it, or use a system with cgroup version 1`]
+    : [];
+}
+
+/**
+ * On cgroup version 2, clusterd's memory controller rejects each nested container that lacks `share_cgroups: false`. Other builds can have a
+ * fix, and other images can boot with version 1.
+ */
+export function killsSharedCgroups(
+  os: OperatingSystem,
+  { isolation = [] }: MesosAgentFlags,
+  { _archive, _build }: MesosPackages,
+  hasDefaultImage = false,
+): "certainly" | "probably" | undefined {
+  if (os.cgroupVersion !== 2 || !["cgroups/mem", "cgroups/all"].some((name) => isolation.includes(name))) {
+    return undefined;
+  }
+  const release = coerce(_build.version.split("-")[1]);
+  return hasDefaultImage && _archive === undefined && release !== null && lte(release, "0.9.0") ? "certainly" : "probably";
 }

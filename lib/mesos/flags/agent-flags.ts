@@ -457,7 +457,7 @@ export interface MesosAgentFlags {
    *
    * Flag `--docker`.
    *
-   * @default - Mesos decides: docker
+   * @default - with the property `docker`, a script that runs `docker`, and limits logs and images
    */
   readonly docker?: string;
 
@@ -522,7 +522,7 @@ export interface MesosAgentFlags {
    *
    * Flag `--docker_remove_delay`.
    *
-   * @default - Mesos decides: 6 hours
+   * @default - 1 hour with the property `docker`
    */
   readonly dockerRemoveDelay?: Duration;
 
@@ -967,7 +967,7 @@ export interface MesosAgentFlags {
    *
    * Flag `--image_gc_config`. Since Mesos 1.5.0.
    *
-   * @default - Mesos decides: the agent removes images only on request
+   * @default - with Docker in the property `imageProviders`, a headroom of 0.3, checked every 5 minutes
    */
   readonly imageGcConfig?: Record<string, any>;
 
@@ -1128,7 +1128,7 @@ export interface MesosAgentFlags {
    *
    * Flag `--launcher_dir`.
    *
-   * @default - Mesos decides: /usr/libexec/mesos
+   * @default - on cgroup version 2, links to Mesos' programs, and a script that shows tasks their limits
    */
   readonly launcherDir?: string;
 

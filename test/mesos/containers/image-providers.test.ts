@@ -22,6 +22,14 @@ test("supports both formats and a custom store", () => {
   });
 });
 
+test("removes unused Docker images before their disk is full, if Mesos can", () => {
+  const policy = (props: object) => flagFiles(agent({ imageProviders: [ImageProvider.DOCKER], ...props })).image_gc_config;
+  expect(JSON.parse(policy({}))).toEqual({ image_disk_headroom: 0.3, image_disk_watch_interval: { nanoseconds: 300e9 } });
+  const imageGcConfig = { image_disk_headroom: 0.05, image_disk_watch_interval: { nanoseconds: 1e9 } };
+  expect(JSON.parse(policy({ flags: { imageGcConfig } }))).toEqual(imageGcConfig);
+  expect(policy(XENIAL)).toBeUndefined();
+});
+
 test("rejects an empty list, the posix launcher, and the flag for the same setting", () => {
   expect(() => agent({ imageProviders: [] })).toThrow(/imageProviders must not be empty; add an item, or omit the property$/);
   expect(() => agent({ imageProviders: [ImageProvider.DOCKER], flags: { launcher: "posix" } })).toThrow(

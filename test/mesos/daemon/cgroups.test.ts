@@ -59,3 +59,15 @@ test("rejects net_cls handles on cgroup version 2", () => {
 test("rejects swap limits on cgroup version 2", () => {
   expect(() => agent({ flags: { cgroupsLimitSwap: true } })).toThrow(/flags.cgroupsLimitSwap is not available on Ubuntu 24.04/);
 });
+
+test("rejects Mesos' support for systemd on cgroup version 2", () => {
+  const flags = { systemdEnableSupport: true };
+  expect(() => agent({ flags })).toThrow(/flags.systemdEnableSupport is not available on Ubuntu 24.04/);
+  expect(flagFiles(agent({ ...CENTOS, flags })).systemd_enable_support).toBe("true");
+});
+
+test("rejects a subsystem that only later releases know", () => {
+  expect(() => agent({ flags: { agentSubsystems: ["cpu", "container_exec"] } })).toThrow(
+    /container_exec in flags.agentSubsystems requires clusterd after its release 0.9.0/,
+  );
+});

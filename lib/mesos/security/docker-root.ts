@@ -1,0 +1,33 @@
+import { ErrorDetails } from "../../core/errors";
+import { SecurityModel } from "./security-model";
+
+/** A container of the Docker engine. */
+export interface DockerTask {
+  /** Whether its definition names a bridge or a different network than the machine's. */
+  readonly hasOwnNetwork: boolean;
+  readonly parameters?: ReadonlyArray<{ readonly key: string; readonly value: string }>;
+}
+
+/**
+ * Warns about a container that the firewall of a closed cluster takes for root of the machine. Mesos passes no user to Docker, and a forced user
+ * or network would break images that need root or the machine's ports.
+ */
+export function dockerRootWarning(
+  { closed }: SecurityModel,
+  subject: string,
+  task: DockerTask | undefined,
+  fix = "use a bridge network, or add the Docker parameter `user` with a user other than root",
+): ErrorDetails | undefined {
+  if (closed?.isEnforced !== true || task === undefined) {
+    return undefined;
+  }
+  const valuesOf = (...keys: string[]) => (task.parameters ?? []).flatMap(({ key, value }) => (keys.includes(key) ? value : []));
+  const [network = task.hasOwnNetwork ? "bridge" : "host"] = valuesOf("net", "network");
+  const user = valuesOf("user").at(-1) ?? "root";
+  return network === "host" && /^(root|0)(:|$)/.test(user)
+    ? {
+        what: `${subject} can reach ZooKeeper and the masters if its image runs as root, because Docker ignores taskUser and uses the machine's network`,
+        fix,
+      }
+    : undefined;
+}

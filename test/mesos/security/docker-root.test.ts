@@ -1,0 +1,68 @@
+import {
+  ClusterSecurity,
+  DockerEngine,
+  JenkinsAgentNetworking,
+  JenkinsMesos,
+  MarathonApplication,
+  MarathonNetwork,
+  MarathonService,
+  MetronomeJob,
+  MetronomeService,
+} from "../../../lib";
+import { LEAST } from "../../jenkins/jenkinses";
+import { cluster, findings } from "../scaling/clusters";
+
+const CLOSED = { security: ClusterSecurity.closed({ parameters: "/c" }) };
+const BYPASS = "can reach ZooKeeper and the masters if its image runs as root";
+
+function withDocker(props: object = CLOSED) {
+  const made = cluster(props);
+  made.pool("Agents", { docker: DockerEngine.vendor() });
+  return made;
+}
+
+const image = (parameters: Record<string, string> = {}) => ({
+  image: "nginx",
+  parameters: Object.entries(parameters).map(([key, value]) => ({ key, value })),
+});
+
+function bypasses(options: object, props?: object): boolean {
+  const { stack, masters } = withDocker(props);
+  new MarathonApplication(stack, "App", { marathon: new MarathonService(stack, "Marathon", { masters }), id: "/web", ...options });
+  return findings(stack, "App").some((text) => text.startsWith("warning:") && text.includes(`the application /web ${BYPASS}`));
+}
+
+test.each<[string, boolean, object]>([
+  ["no network", true, { container: { docker: image() } }],
+  ["a user that Docker ignores", true, { container: { docker: image() }, user: "tasks" }],
+  ["root as a parameter", true, { container: { docker: image({ user: "0:100" }) } }],
+  ["a bridge that a parameter overrides", true, { container: { docker: image({ net: "host" }) }, networks: [MarathonNetwork.bridge()] }],
+  ["a bridge", false, { container: { docker: image() }, networks: [MarathonNetwork.bridge()] }],
+  ["a user as a parameter", false, { container: { docker: image({ user: "1000" }) } }],
+  ["no image", false, { cmd: "sleep infinity" }],
+])("an application with %s gets a warning in a closed cluster: %s", (_, expected, options) => {
+  expect(bypasses(options)).toBe(expected);
+});
+
+test("an open cluster has no firewall to warn about", () => {
+  expect(bypasses({ container: { docker: image() } }, {})).toBe(false);
+});
+
+test("warns about jobs", () => {
+  const { stack, masters } = withDocker();
+  const metronome = new MetronomeService(stack, "Metronome", { masters });
+  new MetronomeJob(stack, "Root", { metronome, id: "root", docker: image() });
+  new MetronomeJob(stack, "User", { metronome, id: "user", docker: image({ user: "1000" }) });
+  expect(findings(stack, "Root")).toEqual([expect.stringContaining(`the job root ${BYPASS}`)]);
+  expect(findings(stack, "User")).toEqual([]);
+});
+
+test("warns about templates of Jenkins", () => {
+  const { stack, masters } = withDocker();
+  const agentTemplates = [
+    { label: "bridged", dockerImage: "maven" },
+    { label: "host", dockerImage: "maven", networking: JenkinsAgentNetworking.HOST },
+  ];
+  new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST, agentTemplates });
+  expect(findings(stack, "Jenkins").filter((text) => text.includes(BYPASS))).toEqual([expect.stringContaining("the template host ")]);
+});
