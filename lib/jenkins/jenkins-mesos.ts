@@ -165,7 +165,11 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     }));
     checkLater(this, () => ({
       errors: templateErrors(templates, this.pools),
-      warnings: [...ecrWarnings(templates, this.pools), ...firewallWarnings(templates, masters), ...roleWarnings(templates, this.pools, masters, model.cloud.role)],
+      warnings: [
+        ...ecrWarnings(templates, this.pools),
+        ...firewallWarnings(templates, masters),
+        ...roleWarnings(templates, this.pools, masters, model.cloud.role),
+      ],
     }));
     // The masters already warn about their own packages.
     if (props.nativeJavaLibrary !== undefined) {

@@ -70,14 +70,22 @@ function diskQuotaFeature({ containerDiskWatchInterval = Duration.seconds(15) }:
 const IMAGE_GC = { image_disk_headroom: 0.3, image_disk_watch_interval: { nanoseconds: 300e9 } };
 
 /** The agent downloads images with curl. Mesos' default directory for them is in /tmp, which the system empties. */
-function imageProvidersFeature({ packages }: FeatureContext, imageProviders: readonly ImageProvider[], workDir: string): AgentFeature {
+function imageProvidersFeature(
+  { packages }: FeatureContext,
+  imageProviders: readonly ImageProvider[],
+  workDir: string,
+): AgentFeature {
   const storeOf = (provider: ImageProvider) => (imageProviders.includes(provider) ? `${workDir}/store/${provider}` : undefined);
   const canPrune = imageProviders.includes(ImageProvider.DOCKER) && isAtLeast(packages._build, "1.5.0");
   return {
     property: "imageProviders",
     isolators: ["filesystem/linux", ...imageProviders.map((provider) => `${provider}/runtime`)],
     flags: { imageProviders: [...imageProviders] },
-    defaults: { dockerStoreDir: storeOf(ImageProvider.DOCKER), appcStoreDir: storeOf(ImageProvider.APPC), imageGcConfig: canPrune ? IMAGE_GC : undefined },
+    defaults: {
+      dockerStoreDir: storeOf(ImageProvider.DOCKER),
+      appcStoreDir: storeOf(ImageProvider.APPC),
+      imageGcConfig: canPrune ? IMAGE_GC : undefined,
+    },
     configure: () => ({ packages: [{ name: "curl" }] }),
   };
 }

@@ -11,7 +11,10 @@ const CLIENT = "/usr/local/sbin/mesos-docker";
 const CLIENT_PROGRAM = program("installed/mesos-docker.sh");
 
 /** The property `docker`. */
-export function dockerFeature(context: FeatureContext, { docker, containerDiskQuota, flags = {} }: ContainerSettings): AgentFeature[] {
+export function dockerFeature(
+  context: FeatureContext,
+  { docker, containerDiskQuota, flags = {} }: ContainerSettings,
+): AgentFeature[] {
   if (docker === undefined) {
     return [];
   }
@@ -63,11 +66,15 @@ function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerE
   if (packages._distribution !== "clusterd") {
     return major < 26
       ? []
-      : ["Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd"];
+      : [
+          "Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd",
+        ];
   }
   const problem = "with which clusterd 0.9.0 cannot run images that set no environment variables";
   if (os.name === "Ubuntu" && installed.some(({ name }) => name === "docker.io")) {
-    return [`DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`];
+    return [
+      `DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`,
+    ];
   }
   return major >= 29 ? [`DockerEngine.vendor() installs Docker ${major}, ${problem}; remove its version to get Docker 28`] : [];
 }

@@ -14,7 +14,11 @@ const LINKS = "/var/lib/mesos-launcher";
 /** Lets tasks see their CPU and memory limits on cgroup version 2. The agent starts each container through a script in its `launcher_dir`. */
 export function visibleLimitsFeature({ os, packages, service }: FeatureContext, flags: MesosAgentFlags): AgentFeature[] {
   // With dockerMesosImage, launcher_dir is a path in that image.
-  if (os.cgroupVersion !== 2 || flags.launcher === Launcher.POSIX || (flags.launcherDir ?? flags.dockerMesosImage) !== undefined) {
+  if (
+    os.cgroupVersion !== 2 ||
+    flags.launcher === Launcher.POSIX ||
+    (flags.launcherDir ?? flags.dockerMesosImage) !== undefined
+  ) {
     return [];
   }
   const helpers = `${packages._prefix}/libexec/mesos`;

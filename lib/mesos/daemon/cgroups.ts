@@ -61,9 +61,9 @@ export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgen
       fix: `use some of ${Object.keys(CONTROLLERS).join(", ")}`,
     });
   }
-  const flag = (["systemdEnableSupport", "cgroupsLimitSwap", "cgroupsNetClsPrimaryHandle", "cgroupsNetClsSecondaryHandles"] as const).find(
-    (name) => (flags[name] ?? false) !== false,
-  );
+  const flag = (
+    ["systemdEnableSupport", "cgroupsLimitSwap", "cgroupsNetClsPrimaryHandle", "cgroupsNetClsSecondaryHandles"] as const
+  ).find((name) => (flags[name] ?? false) !== false);
   if (flag !== undefined) {
     throw new ConfigurationError(path, {
       what: `flags.${flag} is not available on ${system}`,
@@ -75,7 +75,9 @@ export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgen
 /** Isolators that start on cgroup version 2, but do nothing. */
 export function cgroupWarnings(os: OperatingSystem, { isolation }: MesosAgentFlags): string[] {
   return os.cgroupVersion === 2 && isolation?.includes("network/ports") === true
-    ? [`the isolator network/ports finds no tasks on ${os.toString()}, which has cgroup version 2; remove it, or use a system with cgroup version 1`]
+    ? [
+        `the isolator network/ports finds no tasks on ${os.toString()}, which has cgroup version 2; remove it, or use a system with cgroup version 1`,
+      ]
     : [];
 }
 

@@ -121,7 +121,9 @@ function containerGaps({ flags, cniNetworks = [] }: FirewallSettings): string[] 
   const fix = "run only trusted tasks on this pool, or remove";
   return [
     ...(containerizers.includes("docker")
-      ? [`Docker containers that are privileged, mount host paths, or run as root in the machine's network, which is their default; ${fix} Docker`]
+      ? [
+          `Docker containers that are privileged, mount host paths, or run as root in the machine's network, which is their default; ${fix} Docker`,
+        ]
       : []),
     ...(isolation.includes("filesystem/linux") && !isolation.includes("linux/nnp")
       ? ["tasks that become root with a setuid program and their own image or mounts; add linux/nnp to isolators"]

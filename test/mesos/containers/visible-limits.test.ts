@@ -110,5 +110,7 @@ test.each([XENIAL, { flags: { launcher: Launcher.POSIX } }, { flags: { launcherD
 );
 
 test("finds the containers below cgroupsRoot", () => {
-  expect(contentOf(agent({ flags: { cgroupsRoot: "company/tasks" } }), SCRIPT)).toMatch(/ root='?\/sys\/fs\/cgroup\/company\/tasks'?\n/);
+  expect(contentOf(agent({ flags: { cgroupsRoot: "company/tasks" } }), SCRIPT)).toMatch(
+    / root='?\/sys\/fs\/cgroup\/company\/tasks'?\n/,
+  );
 });

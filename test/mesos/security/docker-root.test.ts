@@ -28,7 +28,11 @@ const image = (parameters: Record<string, string> = {}) => ({
 
 function bypasses(options: object, props?: object): boolean {
   const { stack, masters } = withDocker(props);
-  new MarathonApplication(stack, "App", { marathon: new MarathonService(stack, "Marathon", { masters }), id: "/web", ...options });
+  new MarathonApplication(stack, "App", {
+    marathon: new MarathonService(stack, "Marathon", { masters }),
+    id: "/web",
+    ...options,
+  });
   return findings(stack, "App").some((text) => text.startsWith("warning:") && text.includes(`the application /web ${BYPASS}`));
 }
 
@@ -36,7 +40,11 @@ test.each<[string, boolean, object]>([
   ["no network", true, { container: { docker: image() } }],
   ["a user that Docker ignores", true, { container: { docker: image() }, user: "tasks" }],
   ["root as a parameter", true, { container: { docker: image({ user: "0:100" }) } }],
-  ["a bridge that a parameter overrides", true, { container: { docker: image({ net: "host" }) }, networks: [MarathonNetwork.bridge()] }],
+  [
+    "a bridge that a parameter overrides",
+    true,
+    { container: { docker: image({ net: "host" }) }, networks: [MarathonNetwork.bridge()] },
+  ],
   ["a bridge", false, { container: { docker: image() }, networks: [MarathonNetwork.bridge()] }],
   ["a user as a parameter", false, { container: { docker: image({ user: "1000" }) } }],
   ["no image", false, { cmd: "sleep infinity" }],
@@ -64,5 +72,7 @@ test("warns about templates of Jenkins", () => {
     { label: "host", dockerImage: "maven", networking: JenkinsAgentNetworking.HOST },
   ];
   new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST, agentTemplates });
-  expect(findings(stack, "Jenkins").filter((text) => text.includes(BYPASS))).toEqual([expect.stringContaining("the template host ")]);
+  expect(findings(stack, "Jenkins").filter((text) => text.includes(BYPASS))).toEqual([
+    expect.stringContaining("the template host "),
+  ]);
 });
