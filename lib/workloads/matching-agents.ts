@@ -114,7 +114,7 @@ function featureFilters({ subject, image, cniNetworks = [], diskTypes = [], avoi
   return [
     needs(
       "with the Docker engine",
-      "set `docker` of a pool to DockerEngine.distribution(), or let Mesos run the image in a pool with `imageProviders`",
+      "set `docker` of a pool to DockerEngine.vendor(), or let Mesos run the image in a pool with `imageProviders`",
       (pool) => image === "docker" && lacksDocker(pool),
     ),
     needs(

@@ -1,4 +1,5 @@
 import { Construct, IConstruct } from "constructs";
+import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
 import type { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
@@ -6,6 +7,7 @@ import { RemovalPolicy } from "../../core/removal-policy";
 import { Annotations, ITerraformDependable, TerraformResource } from "../../core/terraform";
 import { readJsonFile } from "../../core/user-file";
 import { Secret } from "../../machine/secret";
+import { dockerRootWarning } from "../../mesos/security/docker-root";
 import { requires } from "../../settings/check-value";
 import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definition-catalogue";
@@ -211,6 +213,9 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const roles = { names: ["*", options.mesosRole ?? "*"], fix: "set options.mesosRole of the MetronomeService" };
     const requirements = { ...jobRequirements(props, options.mesosUser), roles: isImported ? undefined : roles };
     validatePlacement(this, metronome.masters, requirements, principal);
+    const hasOwnNetwork = (props.networks?.[0]?._mode ?? "host") !== "host";
+    const dockerTask = props.docker && { hasOwnNetwork, parameters: props.docker.parameters };
+    checkLater(this, () => ({ warnings: [dockerRootWarning(metronome.masters._security, requirements.subject, dockerTask)] }));
   }
 }
 

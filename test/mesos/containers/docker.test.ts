@@ -1,4 +1,5 @@
 import { DockerEngine, Duration, PackageRepository, RepositoryKey } from "../../../lib";
+import { output } from "../../support/tools";
 import { agent, CENTOS, contentOf, flagFiles, XENIAL } from "./agents";
 
 const ORDER = "/etc/systemd/system/mesos-agent.service.d/docker.conf";
@@ -106,4 +107,19 @@ test("rejects a mirror with a different package format", () => {
   expect(() => agent({ docker: DockerEngine.vendor({ repository }) })).toThrow(
     /the repository must have packages for Ubuntu 24.04/,
   );
+});
+
+test("errors, guides, and examples recommend the vendor's engine", () => {
+  const found = output("grep", [
+    "-rlF",
+    "--exclude-dir=reference",
+    "--exclude=upgrading.md",
+    "DockerEngine.distribution()",
+    "README.md",
+    "docs",
+    "examples",
+    "lib",
+  ]);
+  // These two warn about the distribution's engine.
+  expect(found.trimEnd().split("\n").sort()).toEqual(["docs/containers.md", "lib/mesos/containers/docker-feature.ts"]);
 });

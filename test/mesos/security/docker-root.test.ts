@@ -3,13 +3,15 @@ import {
   DockerEngine,
   JenkinsAgentNetworking,
   JenkinsMesos,
+  JenkinsPackages,
   MarathonApplication,
   MarathonNetwork,
   MarathonService,
   MetronomeJob,
   MetronomeService,
 } from "../../../lib";
-import { LEAST } from "../../jenkins/jenkinses";
+import { LEAST, plugin } from "../../jenkins/jenkinses";
+import { LIBRARY } from "../../marathon/marathons";
 import { cluster, findings } from "../scaling/clusters";
 
 const CLOSED = { security: ClusterSecurity.closed({ parameters: "/c" }) };
@@ -71,7 +73,14 @@ test("warns about templates of Jenkins", () => {
     { label: "bridged", dockerImage: "maven" },
     { label: "host", dockerImage: "maven", networking: JenkinsAgentNetworking.HOST },
   ];
-  new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST, agentTemplates });
+  new JenkinsMesos(stack, "Jenkins", {
+    masters,
+    ...LEAST,
+    agentTemplates,
+    nativeJavaLibrary: LIBRARY,
+    plugins: ["mesos", "credentials", "metrics"].map((name) => plugin(name, "1.0.0")),
+    packages: JenkinsPackages.stable({ version: "2.190.3" }),
+  });
   expect(findings(stack, "Jenkins").filter((text) => text.includes(BYPASS))).toEqual([
     expect.stringContaining("the template host "),
   ]);
