@@ -23,6 +23,7 @@ export const LIBRARY = program(
   "update/packages.sh",
   "update/downloads.sh",
   "update/services.sh",
+  "update/docker-tasks.sh",
   "installed/trust-in-system.sh",
   "installed/trust-in-java.sh",
   "update/outbound.sh",
@@ -79,6 +80,11 @@ export function withHealthTimeout(script: string, seconds: number): string {
   return `HEALTH_SECONDS=${seconds}\n${script}`;
 }
 
+/** Changes a script for an agent that masters drain before Docker restarts. It then refuses to end Docker tasks that were not drained. */
+export function afterDrain(script: string): string {
+  return `DRAINED=yes\n${script}`;
+}
+
 /**
  * Changes a script for the first setup of a machine. It does not wait for other machines. If a service with a health check already runs on
  * the machine, it changes nothing.
@@ -97,8 +103,8 @@ function variables(machine: MachineConfig): string {
     `EXCLUSIVE=${words(machine.directories.filter(({ purge }) => purge === true).map(({ path }) => path))}`,
     `SECRETS=${SECRETS_FILE}`,
     `WRITE_SECRETS=${SECRETS_SCRIPT}`,
-    // The defaults of initialSetupScript() and withHealthTimeout().
-    ': "${FIRST:=}"',
+    // The defaults of initialSetupScript(), afterDrain(), and withHealthTimeout().
+    ': "${FIRST:=}" "${DRAINED:=}"',
     ': "${HEALTH_SECONDS:=300}"',
     "",
   ].join("\n");
@@ -201,8 +207,11 @@ function work(machine: MachineConfig): string {
     "skip_setup_if_running",
     ...comparing,
     "show_differences",
+    "confirm_restarts",
     ...machine.health.flatMap((check) => ("members" in check ? [`check_membership ${check.service}`] : [])),
+    "check_docker_tasks",
     "check_restarts",
+    "schedule_restarts",
     "save_changes",
     ...machine.users.map(({ name, home }) => `user ${name} ${shellQuote(home)} ${operatingSystem._facts.nologinShell}`),
     "update_outbound",

@@ -16,6 +16,8 @@ unhealthy() {
 # changed_secrets [PATH...]
 changed_secrets() {
   step="fetching the secrets"
+  # Earlier restarts do not count for the files that this call writes.
+  [ "$#" -eq 0 ] || rm -f "$STATE"/restarted/*
   "$PYTHON" "$NEW/changed-secrets.py" "$SECRETS" "$WRITE_SECRETS" "$STATE" "$@"
 }
 
@@ -28,7 +30,6 @@ restart_marked() {
   ls "$STATE/restart" > "$NEW/affected"
   for unit in $(grep -vxF -f "$STATE/services" "$NEW/affected" || true); do
     rerun "$unit"
-    rm "$STATE/restart/$unit"
   done
   for name in $(grep -xF -f "$NEW/affected" "$STATE/services" || true); do
     # shellcheck disable=SC2046 # the names contain no spaces

@@ -1,7 +1,7 @@
 # The start and end of an update script, in POSIX sh. Requires the variables HOST, PYTHON, SERVICES, MASKED, and EXCLUSIVE.
 #
 # The script records pending changes and restarts before it makes them, and clears the records after they succeed. This lets the next run
-# resume an interrupted update.
+# resume an interrupted update, without restarting a service twice.
 
 set -eu
 umask 022
@@ -56,7 +56,7 @@ begin() {
   free=$(stat -f -c '%f %S' "$STATE" | awk '{ printf "%d", $1 * $2 / 1024 }')
   [ "$free" -ge "$MIN_FREE_KIB" ] || fail "only $free KiB are free in $STATE, and the update needs $MIN_FREE_KIB; free some disk space and apply again"
   rm -rf "$NEW"
-  mkdir -p "$STATE/restart" "$STATE/downloads" "$STATE/contents" "$NEW/root"
+  mkdir -p "$STATE/restart" "$STATE/restarted" "$STATE/downloads" "$STATE/contents" "$NEW/root"
   chmod 0700 "$NEW"
   : > "$NEW/files"
   touch "$STATE/directories" "$STATE/places" "$STATE/inputs"
@@ -64,6 +64,8 @@ begin() {
   # Resume the pending changes of an interrupted run.
   CHANGED=$NEW/changed
   cat "$STATE/changed" > "$CHANGED" 2> /dev/null || : > "$CHANGED"
+  # The changes that have no scheduled restarts yet. Scripts of older versions saved changes before they scheduled the restarts.
+  if [ -e "$STATE/scheduled" ]; then : > "$NEW/unscheduled"; else cp "$CHANGED" "$NEW/unscheduled"; fi
   # Secret files of the previous configuration are managed files too.
   [ ! -e "$SECRETS" ] || sed -n 's/^{"path":"\([^"]*\)".*/\1/p' "$SECRETS" > "$NEW/fetched-before"
   [ ! -e "$SECRETS" ] || while read -r path; do track files "$path"; done < "$NEW/fetched-before"
@@ -107,6 +109,7 @@ ADOPT
 # mark_changed NAME: records that an item differs from the configuration
 mark_changed() {
   grep -qxF -e "$1" "$CHANGED" || echo "$1" >> "$CHANGED"
+  echo "$1" >> "$NEW/unscheduled"
 }
 
 is_changed() {
@@ -134,5 +137,5 @@ finish() {
   cp "$NEW/health.json" "$STATE/health.json"
   if [ -s "$CHANGED" ]; then log "changed"; else log "nothing to change"; fi
   : > "$STATE/changed"
-  rm -f "$STATE/first"
+  rm -f "$STATE/first" "$STATE/scheduled" "$STATE"/restart/* "$STATE"/restarted/*
 }

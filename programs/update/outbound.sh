@@ -12,10 +12,17 @@ update_outbound() {
   trust_in_system
 }
 
+SYSTEMS_MANAGER='amazon-ssm-agent snap.amazon-ssm-agent.amazon-ssm-agent'
+
+# Prints the inputs of the image's services, as the file `inputs` does for the library's.
+outbound_inputs() {
+  for service in docker snapd $SYSTEMS_MANAGER; do echo "$service /etc/systemd/system/$service.service.d/10-outbound.conf"; done
+}
+
 # has_new_outbound SERVICE: whether a running service of the image has new settings
 has_new_outbound() {
   case " $SERVICES " in *" $1 "*) return 1 ;; esac
-  is_changed "/etc/systemd/system/$1.service.d/10-outbound.conf" && systemctl --quiet is-active "$1.service"
+  [ -e "$STATE/restart/$1" ] && systemctl --quiet is-active "$1.service"
 }
 
 update_outbound_of_services() {
@@ -25,14 +32,14 @@ update_outbound_of_services() {
   fi
   for service in docker snapd; do
     step="restarting $service"
-    ! has_new_outbound $service || systemctl restart $service.service
+    ! has_new_outbound $service || { systemctl restart $service.service; rm "$STATE/restart/$service"; }
   done
 }
 
 # The agent can be running this script, so it restarts later.
 restart_systems_manager() {
-  for service in amazon-ssm-agent snap.amazon-ssm-agent.amazon-ssm-agent; do
+  for service in $SYSTEMS_MANAGER; do
     step="scheduling the restart of $service"
-    ! has_new_outbound $service || systemd-run --on-active=30 /bin/systemctl try-restart $service.service
+    ! has_new_outbound "$service" || systemd-run --on-active=30 /bin/systemctl try-restart "$service.service"
   done
 }

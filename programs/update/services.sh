@@ -11,18 +11,33 @@ skip_setup_if_running() {
   : > "$STATE/first"
 }
 
-# Finds services with a changed or removed input, stopped services, and pending restarts. Each line of `inputs` has a service and one input.
+# Finds services with a changed or removed input, and stopped services. Each line of `inputs` has a service and one input.
 find_affected() {
   step="finding the affected services"
-  cat "$STATE/inputs" "$NEW/inputs" | awk 'NR == FNR { changed[$0]; next }
+  { cat "$STATE/inputs" "$NEW/inputs" && outbound_inputs; } | awk 'FILENAME != "-" { changed[$0]; next }
     { service = $1; input = substr($0, length($1) + 2) }
     input in changed { print service; next }
     input ~ /\/$/ { for (name in changed) if (index(name, input) == 1) { print service; next } }' \
-    "$CHANGED" - > "$NEW/affected"
+    "$NEW/unscheduled" - > "$NEW/affected"
   for service in $SERVICES; do
-    if [ -e "$STATE/restart/$service" ] || ! systemctl --quiet is-active "$service.service"; then
-      echo "$service" >> "$NEW/affected"
+    systemctl --quiet is-active "$service.service" || echo "$service" >> "$NEW/affected"
+  done
+}
+
+# needs_restart SERVICE: whether this run or an interrupted one has affected a service
+needs_restart() {
+  grep -qxF "$1" "$NEW/affected" || [ -e "$STATE/restart/$1" ]
+}
+
+# An interrupted run can have restarted a service without seeing it healthy. If it is healthy by now, it needs no second restart.
+confirm_restarts() {
+  for service in $SERVICES; do
+    [ -e "$STATE/restarted/$service" ] || continue
+    step="checking whether $service is healthy after its last restart"
+    if ! grep -qxF "$service" "$NEW/affected" && "$PYTHON" "$NEW/health.py" wait "$service" 20 "$STATE/health.json" < "$NEW/health.json" 2> /dev/null; then
+      rm -f "$STATE/restart/$service"
     fi
+    rm "$STATE/restarted/$service"
   done
 }
 
@@ -36,14 +51,13 @@ check_membership() {
 # Checks that all affected services can restart, before anything changes.
 check_restarts() {
   for service in $SERVICES; do
-    ! grep -qxF "$service" "$NEW/affected" || check_can_restart "$service"
+    ! needs_restart "$service" || check_can_restart "$service"
   done
 }
 
 schedule_restarts() {
-  for service in $SERVICES; do
-    ! grep -qxF "$service" "$NEW/affected" || : > "$STATE/restart/$service"
-  done
+  while read -r service; do : > "$STATE/restart/$service"; done < "$NEW/affected"
+  : > "$STATE/scheduled"
 }
 
 # check_can_restart SERVICE: waits until the cluster has a quorum without this service
@@ -89,7 +103,8 @@ mount_volume() {
 # rerun SERVICE: stops an affected service that others require. They keep running until their restart, which starts it again.
 rerun() {
   step="stopping $1"
-  ! grep -qxF "$1" "$NEW/affected" || systemctl --job-mode=ignore-dependencies stop "$1.service"
+  [ ! -e "$STATE/restart/$1" ] || systemctl --job-mode=ignore-dependencies stop "$1.service"
+  rm -f "$STATE/restart/$1"
 }
 
 # restart SERVICE UNIT...: restarts an affected service, and reruns its setup units
@@ -113,8 +128,9 @@ restart() {
   else
     timeout "$HEALTH_SECONDS" systemctl restart "$service.service" || unhealthy "$service"
   fi
+  : > "$STATE/restarted/$service"
   healthy "$service"
-  rm "$STATE/restart/$service"
+  rm "$STATE/restart/$service" "$STATE/restarted/$service"
 }
 
 healthy() {
@@ -124,9 +140,13 @@ healthy() {
   : > "$NEW/healthy-$1"
 }
 
-# Prints the service's log since its restart. The pipe disables colors, because Terraform allocates a terminal.
+# Lines that name the cause of a failed start. Stack traces and systemd's own lines push them out of the log's end.
+CAUSES='^Caused by|^[a-z][A-Za-z0-9_.$]*(Exception|Error)(:|$)|^F[0-9]{4,8} |already in use|FATAL|level=(error|fatal)'
+
+# Prints the causes in the service's log since its restart, and the log's end. The pipe disables colors, because Terraform allocates a terminal.
 unhealthy() {
   since=$(cat "$NEW/restarted-$1" 2> /dev/null || echo 0)
+  journalctl --no-pager --since "@$since" -n 2000 -o cat -u "$1.service" 2>&1 | grep -aE "$CAUSES" | cut -c 1-300 | awk '!seen[$0]++' | tail -n 10 >&2
   journalctl --no-pager --since "@$since" -n 20 -u "$1.service" 2>&1 | cat >&2
   exit 1
 }
