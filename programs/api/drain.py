@@ -1,6 +1,6 @@
-# Drains agents that will get new IDs with their next configuration. Mesos 1.9 and later can drain agents. With older masters, an immediate
-# maintenance window asks frameworks to move their tasks. After the update, `undrain` reactivates the agents and removes the window.
-# Both wait for Marathon's applications, see recovery.py.
+# Drains agents that will get new IDs with their next configuration, or that would lose tasks otherwise, see ended-tasks.py. Mesos 1.9 and
+# later can drain agents. With older masters, an immediate maintenance window asks frameworks to move their tasks. After the update, `undrain`
+# reactivates the agents and removes the window. Both wait for Marathon's applications, see recovery.py.
 #
 # Masters report an agent's registered port, domain, and attributes. Only the agent's flags distinguish configured from auto-detected
 # resources. The program also drains an agent if it cannot read these flags, or if earlier additive changes hide the original registration.
@@ -103,29 +103,39 @@ def plan_maintenance(changing, since):
       span = {"start": {"nanoseconds": int(now) * 10 ** 9 + UPDATE_MARK * 1000}, "duration": {"nanoseconds": (grace + 3600) * 10 ** 9}}
       added.append({"machine_ids": [machine], "unavailability": span})
     elif busy and start > (now + grace) * 10 ** 9:
-      fail("%s needs a new ID (%s), but cannot be drained because it already has a maintenance window from %s; remove it from that window until it is updated" % (name, reason, format_time(start)))
+      fail("%s must be drained (%s), but it already has a maintenance window from %s; remove it from that window until it is updated" % (name, reason, format_time(start)))
     elif busy and now < since.setdefault(agent["id"], now) + grace: pending.append(name)
   if changes: changes[-1] = changes[-1][0], lambda: call_leader("POST", "/maintenance/schedule", {"windows": windows + added})
   elif pending: raise RetryableError("tasks are still running on %s" % ", ".join(pending))
   return changes
 
 def drain():
-  reasons, since, admitted = {}, {}, set()
+  reasons, since, admitted, updates = {}, {}, set(), last_updates()
+
+  def may_change(agent, *fields):
+    return any(differs(updates[agent["hostname"]], field) for field in fields)
 
   def plan():
     listed = call_leader("GET", "/slaves")
     known, missing, holding = of_batch(listed["slaves"]), listed.get("recovered_slaves", []), []
     if not missing: since.pop("election", None)
-    wait_for_registration(of_batch(missing), since)
-    for agent in known:
-      if agent["id"] not in reasons and (agent["active"] or "drain_info" in agent): reasons[agent["id"]] = drain_reason(agent)
+    wait_for_registration([agent for agent in of_batch(missing) if may_change(agent, "identity", "docker")], since)
+    present = [agent for agent in known if agent["active"] or "drain_info" in agent]
+    for agent in present:
+      if agent["id"] not in reasons: reasons[agent["id"]] = may_change(agent, "identity") and drain_reason(agent)
+    undecided, frameworks = [agent for agent in present if not reasons[agent["id"]] and may_change(agent, "agent", "docker")], None
+    if undecided:
+      frameworks = read_frameworks()
+      reasons.update(restart_reasons(undecided, updates, frameworks))
     changing = [(agent, reasons[agent["id"]]) for agent in known if reasons.get(agent["id"])]
     admitted.update(agent["id"] for agent, _ in changing if drain_state(agent) or not used_resources(agent))
     candidates = [agent for agent, _ in changing if agent["id"] not in admitted]
     if candidates:
       # The master knows only the tasks of registered agents.
       wait_for_registration(missing, since)
-      free, holding = admit(candidates)
+      frameworks = frameworks or read_frameworks()
+      check_jobs(job_runs(candidates, frameworks), since)
+      free, holding = admit(candidates, frameworks)
       admitted.update(free)
     changing = [(agent, reason) for agent, reason in changing if agent["id"] in admitted]
     changes = plan_drain(changing) if params["drains"] else plan_maintenance(changing, since)
@@ -134,7 +144,8 @@ def drain():
       raise Recovering(holding, "Draining %s would stop the last healthy instances; if no other agent can run new ones, lower batchSize. " % held)
     return changes
 
-  wait_for_applications(lambda: reconcile(plan, lock_file=lock()), lambda: len(admitted))
+  wait_for_jobs(lambda: wait_for_applications(lambda: reconcile(plan, lock_file=lock()), lambda: len(admitted)))
+  record_update(False)
 
 def has_same_id(agent):
   """Whether an agent still has the ID that the master lists."""
@@ -181,6 +192,7 @@ def undrain():
       if own: return [("removing the maintenance window", lambda: call_leader("POST", "/maintenance/schedule", {"windows": [window for window in windows if window not in own]}))]
     return changes
 
+  record_update(True)
   reconcile(plan, lock_file=lock())
   wait_for_applications(lambda: check_recovery(active))
 

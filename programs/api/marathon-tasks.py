@@ -55,9 +55,19 @@ class Application(object):
     # Marathon also kills tasks that are unhealthy, or that never start.
     return any(each["state"] == "TASK_RUNNING" for each in task["statuses"]) and all(each.get("healthy", True) for each in task["statuses"])
 
-def read_applications():
+def read_frameworks():
+  # type: () -> dict
+  return call_leader("GET", "/frameworks")
+
+def running_tasks(listed):
+  # type: (dict) -> list
+  """Each task that has not ended, with its framework."""
+  return [(framework, task) for framework in listed.get("frameworks", []) for task in framework.get("tasks", []) if task["state"] not in ENDED]
+
+def applications_in(listed):
+  # type: (dict) -> tuple
   """Returns the applications by framework ID and path, the IDs of removed frameworks, and the IDs of agents with visible tasks."""
-  listed, applications, visible = call_leader("GET", "/frameworks"), {}, set()
+  applications, visible = {}, set()
   for framework in listed.get("frameworks", []):
     for task in framework.get("tasks", []) + framework.get("completed_tasks", []):
       if task["state"] not in ENDED: visible.add(task["slave_id"])

@@ -32,7 +32,6 @@ def log(text, stream=sys.stdout):
   stream.flush()
 
 def fail(text):
-  # Terraform does not retry removals, so print the manual command.
   for line in [text] + ([params["ifLeft"]] if "ifLeft" in params else []): log(line, sys.stderr)
   sys.exit(1)
 
@@ -155,8 +154,8 @@ def reconcile(plan, advice=lambda status: "see the log of the leading master", l
     except RetryableError as error: reason, wait = str(error), True
     except ApiError as error:
       reason, wait, conflicts = "%s: Mesos returned %s: %s; %s" % (error.args + (advice(error.args[1]),)), True, conflicts + 1
-      # Retry conflicts, because resources in an offer can become available soon.
-      if error.args[1] != 409 or conflicts > 4: fail(reason)
+      # Retry conflicts, because resources in an offer can become available soon. In a destroy, their tasks can still be ending.
+      if error.args[1] != 409 or (conflicts > 4 and not removing): fail(reason)
     finally:
       if lock_file: fcntl.flock(lock_file, fcntl.LOCK_UN)
     if time.time() > end: fail("%s; timed out after %s seconds%s" % (reason, params["seconds"], "" if removing else "; apply again to retry"))

@@ -20,21 +20,21 @@ def listing(names):
   return "; ".join(sorted(names)[:20]) + ("; and %d more" % (len(names) - 20) if len(names) > 20 else "")
 
 @contextlib.contextmanager
-def locked_record():
+def locked_record(path=RECORD):
   with open("/run/mesos-constructs-recovery.lock", "w") as lock_file:
     fcntl.flock(lock_file, fcntl.LOCK_EX)
     record = {}
-    if os.path.exists(RECORD):
-      with open(RECORD) as stream: record = json.load(stream)
+    if os.path.exists(path):
+      with open(path) as stream: record = json.load(stream)
     yield record
     if record:
-      if not os.path.isdir(os.path.dirname(RECORD)): os.makedirs(os.path.dirname(RECORD))
-      with open(RECORD + ".new", "w") as stream:
+      if not os.path.isdir(os.path.dirname(path)): os.makedirs(os.path.dirname(path))
+      with open(path + ".new", "w") as stream:
         json.dump(record, stream)
         stream.flush()
         os.fsync(stream.fileno())
-      os.rename(RECORD + ".new", RECORD)
-    elif os.path.exists(RECORD): os.remove(RECORD)
+      os.rename(path + ".new", path)
+    elif os.path.exists(path): os.remove(path)
 
 def serving(application, entry):
   # type: (Application, dict) -> list
@@ -57,12 +57,12 @@ def forget_recovered(record, applications, removed_frameworks):
     else: continue
     log("%s %s" % (record.pop(key)["name"], outcome))
 
-def admit(candidates):
-  # type: (list) -> tuple
+def admit(candidates, frameworks):
+  # type: (list, dict) -> tuple
   """Returns the IDs of the agents that can be drained now, and descriptions of the applications that hold the other agents back."""
   admitted, holding, stopping, unchecked = [], set(), [], set()
   with locked_record() as record:
-    applications, removed_frameworks, visible = read_applications()
+    applications, removed_frameworks, visible = applications_in(frameworks)
     forget_recovered(record, applications, removed_frameworks)
     entries, places = {}, {}
     for key, application in applications.items():
@@ -96,7 +96,7 @@ def check_recovery(active):
     own = [key for key, entry in record.items() if set(entry["drained"].values()) & set(params["agents"].split())]
     if not own: return
     for key in own: record[key]["back"] = sorted(set(record[key]["back"] + active) & set(record[key]["drained"]))
-    applications, removed_frameworks, _ = read_applications()
+    applications, removed_frameworks, _ = applications_in(read_frameworks())
     forget_recovered(record, applications, removed_frameworks)
     waiting = [progress(applications.get(key), record[key]) for key in own if key in record]
   if waiting: raise Recovering(waiting, "")

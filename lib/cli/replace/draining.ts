@@ -42,8 +42,8 @@ export async function changeAgents(command: DrainCommand, survey: Survey, batch:
     acls: drains === true ? ["drainAgents", "reactivateAgents"] : ["getMaintenanceSchedules", "updateMaintenanceSchedules"],
   };
   const text = `${command === "drain" ? "draining" : "reactivating"} ${namesOf(agents)}`;
-  // Agents that share an application are drained one at a time.
-  const options = { seconds: (seconds + healthSeconds) * agents.length + 60, showsProgress: true };
+  // Jobs can finish first. Then agents that share an application are drained one at a time.
+  const options = { seconds: grace + (seconds + healthSeconds) * agents.length + 60, showsProgress: true };
   await withReminders(text, () => runProgram(master, { program: agentsProgram(command), input: () => input }, options)).catch(
     ({ message }: Error) => {
       throw new Failure(

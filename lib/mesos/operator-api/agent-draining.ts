@@ -11,6 +11,7 @@ import { ZONE } from "../agents/agent-zones";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 import { IMesosMasters } from "../cluster";
 import { isAtLeast } from "../flags/mesos-build";
+import { agentRestarts } from "./agent-restarts";
 import { MasterApi } from "./master-api";
 
 /** Long enough for an agent to restart, find the leading master, and register. */
@@ -31,7 +32,7 @@ export interface DrainedAgents {
 }
 
 /**
- * Steps around each batch of a rolling update. Before the update, masters drain the agents that will get new IDs. After it, they reactivate the
+ * Steps around each batch of a rolling update. Before the update, masters drain the agents that would lose tasks. After it, they reactivate the
  * agents, and wait until Marathon's applications are healthy again. There are no steps if this stack has no access to the masters.
  */
 export function drainDuringRollout(scope: Construct, { masters, nodes, model, maxGracePeriod }: DrainedAgents): RolloutHooks {
@@ -54,7 +55,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
     if (nodes._machines.rollout !== undefined) {
       Annotations.of(scope).addWarning(
         `rolling updates do not drain the agents, because ${obstacle}; tasks are lost if the port, domain, default role, attributes, or ` +
-          "resources change. Put agents and masters with `access` into one stack",
+          "resources change, or if Docker restarts. Put agents and masters with `access` into one stack",
       );
     }
     return {};
@@ -71,7 +72,8 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
   const identity = identityOf(model);
   const hasZones = JSON.stringify(identity).includes(ZONE_MARK);
   const healthSeconds = nodes._machines.access?._healthSeconds ?? SECONDS_TO_RECOVER;
-  const input = { identity, grace, drains, healthSeconds };
+  const restarts = agentRestarts(nodes, model, identity);
+  const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts() });
   const actions = drains ? ["drain_agents", "reactivate_agents"] : ["get_maintenance_schedules", "update_maintenance_schedules"];
   const needs = actions.map((action) => ({ action }));
   const { port, attributes, resources, domain, default_role, additive } = identity;
@@ -86,24 +88,27 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
     reconfiguration_policy: additive ? "additive" : "equal",
   };
   const triggers = Object.fromEntries(Object.entries(settings).map(([name, text]) => [name, renderTemplate(text)]));
+  const restartTriggers = () => ({ agent: restarts().agent, docker: restarts().docker });
   return {
     at: masters._nodes,
+    drains,
     before: (batch) =>
       api.runForAgents("drain", {
         command: "drain",
         batch,
-        triggers,
-        input: hasZones ? { ...input, zones: batch.zones } : input,
+        triggers: () => ({ ...triggers, ...restartTriggers() }),
+        input: () => (hasZones ? { ...input(), zones: batch.zones } : input()),
         seconds: grace + SECONDS_TO_REGISTER,
-        // Agents that share an application are drained one at a time.
-        totalSeconds: (grace + SECONDS_TO_REGISTER + healthSeconds) * 10,
+        // Jobs can finish first. Then agents that share an application are drained one at a time.
+        totalSeconds: grace + (grace + SECONDS_TO_REGISTER + healthSeconds) * 10,
         needs,
       }),
     after: (batch) =>
       api.runForAgents("active", {
         command: "undrain",
         batch,
-        triggers: { run: batch.run },
+        // Every drain must be followed by this step, even if the batch itself has no change.
+        triggers: () => ({ run: batch.run, ...restartTriggers() }),
         input,
         seconds: SECONDS_TO_REGISTER,
         totalSeconds: SECONDS_TO_REGISTER + healthSeconds,

@@ -47,8 +47,8 @@ export interface AgentStep {
   readonly command: DrainCommand;
   readonly batch: BatchContext;
   /** Values in plans. A different value runs the step again. */
-  readonly triggers: Record<string, string>;
-  readonly input: object;
+  readonly triggers: () => Record<string, string>;
+  readonly input: () => object;
   /** Timeout of one change of the agents. */
   readonly seconds: number;
   /** Timeout of the whole step, which can change agents several times, and waits for applications. */
@@ -170,8 +170,8 @@ export class MasterApi {
       access,
       target,
       seconds: totalSeconds,
-      triggers: () => triggers,
-      run: { program: agentsProgram(command), input: () => ({ ...common, ...input }) },
+      triggers,
+      run: { program: agentsProgram(command), input: () => ({ ...common, ...input() }) },
       dependsOn: batch.dependsOn,
     }).resource;
   }

@@ -24,8 +24,8 @@ export function settingProgram(kind: SettingKind): string {
 export type DrainCommand = "drain" | "undrain";
 
 export function agentsProgram(command: DrainCommand): string {
-  const parts = ["installed/agent-info.py", "api/schedule.py", "api/marathon-tasks.py", "api/recovery.py", "api/drain.py"];
-  return `${program(CLIENT, ...parts)}\n${command}()\n`;
+  const parts = ["installed/agent-info.py", "api/schedule.py", "api/marathon-tasks.py", "api/recovery.py"];
+  return `${program(CLIENT, ...parts, "api/ended-tasks.py", "api/job-runs.py", "api/drain.py")}\n${command}()\n`;
 }
 
 /** The program that removes settings of all kinds except logging levels, which expire. */

@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { ITerraformIterator, TerraformResource } from "../../core/terraform";
-import { withHealthTimeout } from "../../in-place-update/render-script";
+import { afterDrain, withHealthTimeout } from "../../in-place-update/render-script";
 import { MachineAccess } from "../../remote/machine-access";
 import { RemoteTarget } from "../../remote/management-host";
 import { RemoteScript } from "../../remote/remote-script";
@@ -48,6 +48,8 @@ export interface CompletedBatch extends BatchContext {
 export interface RolloutHooks {
   /** The other machines. They are updated first, unless this would be a cycle. */
   readonly at?: INodes;
+  /** Whether `before` ends all tasks of the agents whose update would end some. */
+  readonly drains?: boolean;
   readonly before?: (update: BatchContext) => TerraformResource;
   readonly after?: (update: CompletedBatch) => TerraformResource;
 }
@@ -79,6 +81,7 @@ export class Rollout {
   private readonly batches: Batch[] = [];
   /** Rollouts that must finish before. */
   private readonly others = new Set<Rollout>();
+  private drains = false;
 
   public constructor(public readonly access: MachineAccess) {}
 
@@ -94,7 +97,8 @@ export class Rollout {
     const steps = machines.map(({ scope, id, dependsOn, ...update }) => {
       const run = () => {
         const script = update.script();
-        return seconds === undefined ? script : { ...script, text: withHealthTimeout(script.text, seconds) };
+        const text = this.drains ? afterDrain(script.text) : script.text;
+        return { ...script, text: seconds === undefined ? text : withHealthTimeout(text, seconds) };
       };
       return new RemoteStep(scope, id, {
         ...update,
@@ -138,7 +142,8 @@ export class Rollout {
     return this === rollout || [...this.others].some((other) => other.isAfter(rollout));
   }
 
-  private addHooks({ before, after }: RolloutHooks): void {
+  private addHooks({ before, after, drains = false }: RolloutHooks): void {
+    this.drains ||= drains;
     this.batches.forEach((update, index) => {
       const { steps, fqdns, zones, needs } = update;
       const [scope] = steps;

@@ -78,7 +78,7 @@ test("Systems Manager does not stop scripts that can still wait", () => {
       Number(all[path].provisioner?.[0]["local-exec"].environment.SECONDS_TO_RUN),
     );
   };
-  expect(ends(MachineAccess.systemsManager())).toEqual([3600, 4500, 18_600]);
+  expect(ends(MachineAccess.systemsManager())).toEqual([3600, 4500, 19_200]);
   const patient = MachineAccess.systemsManager({ healthTimeout: Duration.hours(2) });
   expect(ends(patient, { maxGracePeriod: Duration.hours(8) })).toEqual([75_600, 10_800, 172_800]);
   // Systems Manager accepts at most two days.

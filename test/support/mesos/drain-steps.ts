@@ -24,8 +24,11 @@ export const OTHER_PORT = { port: 5052 };
 export const DOMAIN = { fault_domain: { region: { name: "r" }, zone: { name: "z" } } };
 
 /** The scripts before and after the first batch of a pool, and the values that a plan shows for the first script. */
-export function stepsOf(props: Partial<MesosAgentPoolProps>, { operatingSystem, packages }: Partial<typeof OLD> = {}) {
-  const stack = newStack();
+export function stepsOf(
+  props: Partial<MesosAgentPoolProps>,
+  { operatingSystem, packages }: Partial<typeof OLD> = {},
+  stack = newStack(),
+) {
   const network = newNetwork(stack);
   const machines = { ...current, operatingSystem };
   const nodes = new NodeGroup(stack, "Nodes", { network, ...machines, size: 1, hostnamePrefix: "masters" });
@@ -43,5 +46,10 @@ export function stepsOf(props: Partial<MesosAgentPoolProps>, { operatingSystem, 
     withPlainReferences(step(name).provisioner.slice(-1)[0]["remote-exec"].inline[0])
       .replace(/\$\{join[^\n]*?\)\}/, FIRST)
       .replace(/"zones":"\$\{join.*?\]\)\}"/, `"zones":"${ZONES.join(" ")}"`);
-  return { drain: script("drain"), undrain: script("active"), triggers: step("drain").triggers };
+  return {
+    drain: script("drain"),
+    undrain: script("active"),
+    triggers: step("drain").triggers,
+    triggersAfter: step("active").triggers,
+  };
 }

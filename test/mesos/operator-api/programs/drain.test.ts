@@ -243,7 +243,7 @@ describe("masters that cannot drain", () => {
       1,
       [
         expect.stringMatching(
-          /^127\.0\.0\.1 needs a new ID \(port.*\), .* already has a maintenance window from 2096-10-02T07:06:40Z; remove it/,
+          /^127\.0\.0\.1 must be drained \(port.*\), but it already has a maintenance window from 2096-10-02T07:06:40Z; remove it/,
         ),
       ],
     ]);
@@ -272,7 +272,8 @@ test("passes on the settings that determine an agent's ID, and shows them in pla
     default_role: "prod",
     domain: expect.stringMatching(/^\{"fault_domain":.*"z"/) as unknown,
   };
-  expect(triggers).toEqual({ ...told, attributes: "disk:ssd;rack:a", reconfiguration_policy: "additive" });
+  const digests = { agent: expect.stringMatching(/^[0-9a-f]+$/) as unknown, docker: "" };
+  expect(triggers).toEqual({ ...told, ...digests, attributes: "disk:ssd;rack:a", reconfiguration_policy: "additive" });
   expect(partsOf(drain).told).toMatchObject({
     grace: 300,
     identity: { ...told, attributes: { rack: "a", disk: "ssd" }, additive: true },

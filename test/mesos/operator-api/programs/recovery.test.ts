@@ -126,7 +126,6 @@ describe("after a batch", () => {
       () => [unchecked(FIRST, 5), task(FIRST, true, { state: "TASK_FAILED" })],
     ],
     ["an application on other agents", () => [task(SECOND, true), task(FIRST, true, { id: "other" })]],
-    ["a job of Metronome", () => [task(FIRST, true, { id: `backup_20240110120000aB3xZ.instance-${uuid(1)}._app.1` })]],
     ["a task of a different framework", () => [task(FIRST, true, { id: `worker.${uuid(1)}`, name: "Task 1" })]],
   ])("does not wait for %s", async (_, before) => {
     tasks = before();
@@ -134,10 +133,16 @@ describe("after a batch", () => {
     expect([(await run(undrain, [FIRST])).status, looks]).toEqual([0, 0]);
   });
 
-  test("asks for no tasks if the agents keep their IDs", async () => {
+  test("does not wait for a replacement of a job's run", async () => {
+    tasks = [task(FIRST, true, { id: `backup_20240110120000aB3xZ.instance-${uuid(1)}._app.1` })];
+    expect((await run(drain, [FIRST])).lines.at(-1)).toBe(draining(FIRST));
+    expect([(await run(undrain, [FIRST])).status, looks]).toEqual([0, 0]);
+  });
+
+  test("asks for no tasks if the agents stay as they are", async () => {
     const same = stepsOf({});
-    expect([(await run(same.drain, [FIRST])).status, looks]).toEqual([0, 0]);
     expect([(await run(same.undrain, [FIRST])).status, looks]).toEqual([0, 0]);
+    expect([(await run(same.drain, [FIRST])).status, looks]).toEqual([0, 0]);
   });
 
   test("recognizes the tasks of Marathon before 1.8, and checks that old masters do not list", async () => {

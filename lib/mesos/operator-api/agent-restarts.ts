@@ -1,0 +1,40 @@
+import { createHash } from "node:crypto";
+import { ref, Token } from "../../core/terraform";
+import { TOKEN } from "../../core/tokens";
+import { serviceInputs } from "../../in-place-update/service-inputs";
+import { MachineConfig } from "../../machine/merge";
+import { INodes } from "../../nodes/nodes";
+import { quotedTemplate } from "../../terraform/template";
+import { MesosAgentModel } from "../agents/mesos-agent-model";
+
+/** What masters compare to decide whether an update ends tasks. `programs/api/ended-tasks.py` describes the fields. */
+type AgentRestarts = Readonly<Record<"identity" | "agent" | "docker" | "executorKey" | "requiredKey", string>>;
+
+/** Returns a function for synthesis, because other constructs can still add to the machines. */
+export function agentRestarts(nodes: INodes, model: MesosAgentModel, identity: object): () => AgentRestarts {
+  const flag = (wanted: string) => model.flags.find(({ name }) => name === wanted)?.value;
+  const key = flag("jwt_secret_key") ?? "none";
+  const restartsOf = (machine: MachineConfig): AgentRestarts => ({
+    identity: digest(JSON.stringify(identity)),
+    agent: digest(serviceInputs(machine, model.packages.agentServiceName)),
+    docker: model.containerizers.includes("docker") ? digest(serviceInputs(machine, "docker")) : "",
+    executorKey: flag("http_command_executor") === "true" ? key : "",
+    requiredKey: flag("authenticate_http_executors") === "true" ? key : "",
+  });
+  // Every step of every batch reads the result several times.
+  let cached: { readonly revision: number; readonly restarts: AgentRestarts } | undefined;
+  return () => {
+    const [{ revision, config }] = nodes._machines.builders;
+    if (cached?.revision !== revision) {
+      cached = { revision, restarts: restartsOf(config) };
+    }
+    return cached.restarts;
+  };
+}
+
+/** The numbers in tokens depend on the rest of the app, so Terraform adds their values. */
+function digest(text: string): string {
+  const known = createHash("sha256").update(text.replace(TOKEN, "token")).digest("hex").slice(0, 16);
+  const tokens = text.match(TOKEN) ?? [];
+  return tokens.length === 0 ? known : Token.asString(ref(`sha256(${quotedTemplate([known, ...tokens].join(" "))})`));
+}

@@ -1,0 +1,183 @@
+import { TerraformVariable } from "cdktf";
+import { mkdtempSync, rmSync } from "fs";
+import { tmpdir } from "os";
+import { join } from "path";
+import { CniNetwork, DockerEngine, MachineDefaults, MesosAgentPoolProps } from "../../../../lib";
+import { newStack } from "../../../support/cluster";
+import { AGENT, FIRST, FLAGS, OTHER_PORT, SECOND, stepsOf } from "../../../support/mesos/drain-steps";
+import { DrainingMaster } from "../../../support/mesos/draining-master";
+import { runHere } from "../../../support/mesos/told";
+import { PYTHONS } from "../../../support/pythons";
+
+type Steps = ReturnType<typeof stepsOf>;
+
+const vendor = (version: string) => ({ docker: DockerEngine.vendor({ version }) });
+const LOGGING = { flags: { quiet: true } };
+const DOCKER = stepsOf(vendor("28.5.1"));
+const NEWER_DOCKER = stepsOf(vendor("28.5.2"));
+const NEW_FLAG = stepsOf({ ...vendor("28.5.1"), ...LOGGING });
+const UUID = "00000001-b2f1-11ee-9d6a-0242ac110002";
+
+let master: DrainingMaster;
+let files: string;
+let frameworks: object[];
+
+const task = (host: string, more: object = {}) => ({
+  ...{ id: `task on ${host}`, name: "task", slave_id: `id of ${host}`, state: "TASK_RUNNING" },
+  ...more,
+});
+const framework = (tasks: object[], more: object = {}) => ({
+  id: "f",
+  name: "batch",
+  active: true,
+  checkpoint: true,
+  tasks,
+  ...more,
+});
+const IN_DOCKER = { container: { type: "DOCKER" } };
+
+beforeEach(async () => {
+  files = mkdtempSync(join(tmpdir(), "ended-tasks-"));
+  master = await DrainingMaster.start({ [FIRST]: AGENT, [SECOND]: AGENT });
+  frameworks = [framework([task(FIRST, IN_DOCKER), task(SECOND)])];
+  master.listFrameworks = () => ({ frameworks });
+});
+
+afterEach(async () => {
+  await master.stop();
+  rmSync(files, { recursive: true });
+});
+
+async function run(script: string, python?: string, told: object = {}): Promise<string[]> {
+  const { status, lines } = await runHere(script, master.port, {
+    python,
+    files,
+    told: { agents: `${FIRST} ${SECOND}`, ...told },
+  });
+  expect([status, lines]).toEqual([0, lines]);
+  return lines;
+}
+
+/** What the drain prints on the way from one configuration to another. */
+async function change(from: Steps, to: Steps, python?: string): Promise<string[]> {
+  await run(from.undrain, python);
+  return run(to.drain, python);
+}
+
+const both = (reason: string) => [FIRST, SECOND].map((host) => `draining ${host}: ${reason}`);
+const RESTARTS_DOCKER = both("the update restarts Docker");
+const NOTHING = ["agents: nothing to change"];
+
+describe("Docker", () => {
+  test.each(PYTHONS)("a new version drains the whole batch, and reactivates it afterward, with %s", async (python) => {
+    expect(await change(DOCKER, NEWER_DOCKER, python)).toEqual(RESTARTS_DOCKER);
+    expect(await run(NEWER_DOCKER.undrain, python)).toEqual([`reactivating ${FIRST}`, `reactivating ${SECOND}`]);
+    expect(await run(NEWER_DOCKER.drain, python)).toEqual(NOTHING);
+  });
+
+  test.each<[string, Partial<MesosAgentPoolProps>]>([
+    [
+      "the first CNI network",
+      { ...vendor("28.5.1"), cniNetworks: [CniNetwork.bridge("a", { ipam: { subnet: "172.20.0.0/16" } })] },
+    ],
+    ["a different engine", { docker: DockerEngine.installed() }],
+    ["its removal", {}],
+  ])("%s drains too", async (_, props) => {
+    expect(await change(DOCKER, stepsOf(props))).toEqual(RESTARTS_DOCKER);
+  });
+
+  test("a new proxy drains the agents, also if the image has the engine", async () => {
+    const stack = newStack();
+    new MachineDefaults(stack, "Defaults", { proxy: { url: "http://10.0.0.9:3128" } });
+    const installed = { docker: DockerEngine.installed() };
+    expect(await change(stepsOf(installed), stepsOf(installed, {}, stack))).toEqual(RESTARTS_DOCKER);
+  });
+
+  test("other changes drain nothing, and neither does the first installation", async () => {
+    expect([await change(DOCKER, NEW_FLAG), await change(stepsOf({}), DOCKER)]).toEqual([NOTHING, NOTHING]);
+  });
+
+  test("going back after a failed update drains an agent that has become active again", async () => {
+    await change(DOCKER, NEWER_DOCKER);
+    master.agents.forEach((agent) => Object.assign(agent, { active: true, drain_info: undefined }));
+    expect(await run(DOCKER.drain)).toEqual(RESTARTS_DOCKER);
+  });
+
+  test.each<[string, object, string[]]>([
+    ["a Docker task", framework([task(FIRST, IN_DOCKER), task(SECOND)]), both("the update can restart Docker")],
+    [
+      "an executor in Docker",
+      framework([task(FIRST, { executor_id: "e" }), task(SECOND)], { executors: [{ executor_id: "e", ...IN_DOCKER }] }),
+      both("the update can restart Docker"),
+    ],
+    ["only other tasks", framework([task(FIRST), task(SECOND, { ...IN_DOCKER, state: "TASK_FINISHED" })]), NOTHING],
+  ])("without a record, as after an upgrade of the library, the tasks decide: %s", async (_, running, lines) => {
+    frameworks = [running];
+    expect(await run(DOCKER.drain)).toEqual(lines);
+  });
+
+  test("a change runs the drain and the reactivation again, also if only Terraform knows the value", () => {
+    for (const step of ["triggers", "triggersAfter"] as const) {
+      expect([NEWER_DOCKER[step].docker === DOCKER[step].docker, NEW_FLAG[step].docker === DOCKER[step].docker]).toEqual([
+        false,
+        true,
+      ]);
+    }
+    const stack = newStack();
+    const dockerRegistry = new TerraformVariable(stack, "registry", { type: "string" }).stringValue;
+    expect(stepsOf({ flags: { dockerRegistry } }, {}, stack).triggers.agent).toMatch(/^\$\{sha256\(.*var\.registry/);
+  });
+});
+
+describe("a restart of the agent", () => {
+  beforeEach(() => {
+    frameworks = [framework([task(FIRST)], { checkpoint: false }), framework([task(SECOND)], { id: "g" })];
+  });
+
+  test("drains the agents with tasks of frameworks without checkpoints", async () => {
+    expect(await change(DOCKER, DOCKER)).toEqual(NOTHING);
+    expect(await change(DOCKER, NEW_FLAG)).toEqual([
+      `draining ${FIRST}: a restart of the agent ends the tasks of frameworks without checkpoints: batch`,
+    ]);
+  });
+
+  test("neither waits for agents nor needs their flags, if their registration stays the same", async () => {
+    await master.stop();
+    master = await DrainingMaster.start({ [FIRST]: { ...AGENT, own: { flags: FLAGS, refusal: 401 } }, [SECOND]: AGENT });
+    expect(await change(DOCKER, NEW_FLAG)).toEqual(NOTHING);
+    [master.looks, master.asksUntilBack] = [0, 100];
+    expect([await run(NEW_FLAG.drain), master.looks]).toEqual([NOTHING, 1]);
+  });
+
+  test("drains all agents if they will reject the tokens of their executors", async () => {
+    frameworks = [framework([task(FIRST), task(SECOND)])];
+    const key = (jwtSecretKey: string, authenticateHttpExecutors: boolean) =>
+      stepsOf({ flags: { jwtSecretKey, authenticateHttpExecutors, httpCredentials: "/etc/logins" } });
+    expect(await change(key("/a", false), key("/b", false))).toEqual(NOTHING);
+    expect(await change(key("/a", false), key("/a", true))).toEqual(NOTHING);
+    expect(await change(key("/a", true), key("/b", true))).toEqual(both("the agent will reject the tokens of running executors"));
+  });
+});
+
+describe("a running job", () => {
+  const { drain } = stepsOf(OTHER_PORT);
+  const job = task(SECOND, { id: `db_backup_20261226120000aB3dE.instance-${UUID}._app.1` });
+  const others = [task(FIRST), task(SECOND)];
+  const waiting = `waiting for jobs to finish: db.backup of metronome on ${SECOND}`;
+
+  test.each(PYTHONS)("finishes before the drain, with %s", async (python) => {
+    let looks = 0;
+    master.listFrameworks = () => ({ frameworks: [framework(++looks < 20 ? [job] : others, { name: "metronome" })] });
+    expect(await run(drain, python)).toEqual([waiting, ...both("port 5051 -> 5052")]);
+    expect(looks).toBe(20);
+  });
+
+  test("is named if it outlasts the grace period", async () => {
+    frameworks = [framework([job, ...others], { name: "metronome" })];
+    expect(await run(drain, undefined, { grace: 30 })).toEqual([
+      waiting,
+      `warning: the drain has waited 30 seconds, and now ends these jobs: db.backup of metronome on ${SECOND}. To let them finish, raise maxGracePeriod`,
+      ...both("port 5051 -> 5052"),
+    ]);
+  });
+});
