@@ -96,7 +96,8 @@ export function resolveMetronome(
       ["METRONOME_FRAMEWORK_NAME", framework.frameworkName],
       ["METRONOME_PLAY_SERVER_HTTP_PORT", tls === undefined ? String(port) : "disabled"],
       ...(framework.zkAuthentication === undefined ? [[ZK_URL, zkUrl] as const] : []),
-      ...(tls === undefined ? [] : [["METRONOME_PLAY_SERVER_HTTPS_PORT", String(port)] as const]),
+      // Metronome always opens this port, by default 9942, and exits if it is `disabled`. With 0, it takes a free one, which serves nothing.
+      ["METRONOME_PLAY_SERVER_HTTPS_PORT", String(tls === undefined ? 0 : port)],
       ...authenticationVariables(path, version, framework),
       ...(statsd === undefined ? [] : statsdVariables(path, version, statsd)),
     ],

@@ -130,7 +130,7 @@ export interface MetronomeServiceProps extends FrameworkProps {
   /**
    * Port of the API with TLS.
    *
-   * @default - 9942 with `tls`, otherwise none
+   * @default - 9942 with `tls`. Without it, Metronome still opens a random free port, which serves nothing
    */
   readonly httpsPort?: number;
 

@@ -1,5 +1,4 @@
 import { Construct, IConstruct } from "constructs";
-import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { Annotations, ITerraformDependable } from "../core/terraform";
 import { closedFramework } from "../frameworks/closed-framework";
@@ -155,13 +154,6 @@ export class MetronomeService extends Construct implements IMetronomeService {
     const { masters, allowedSecrets } = props;
     const hasPlugin = props.options?.pluginConf !== undefined;
     const secrets = FrameworkSecrets.of(this).define({ nodes: this.nodes, masters, allowedSecrets, hasPlugin });
-    const { level } = model.logback;
-    const verbose = {
-      what: "logback.level makes Metronome log the values of secretEnv",
-      got: level,
-      fix: "use INFO or a higher level",
-    };
-    checkLater(this, () => ({ warnings: secrets.isUsed && ["DEBUG", "TRACE", "ALL"].includes(level) ? [verbose] : [] }));
     const { archive, directory } = model;
     const metronome = archive === undefined ? deployment.installer.metronome(directory) : unpackedArchive(archive, directory);
     const role = deployment.install(this.connections, (software) =>

@@ -49,6 +49,8 @@ describe("a Metronome", () => {
       METRONOME_MESOS_MASTER_URL: `${zk}/mesos`,
       METRONOME_MESOS_USER: "root",
       METRONOME_PLAY_SERVER_HTTP_PORT: "9000",
+      // Otherwise, it would take 9942, and a second Metronome on the machine could not start.
+      METRONOME_PLAY_SERVER_HTTPS_PORT: "0",
       METRONOME_ZK_URL: `${zk}/metronome`,
     });
   });
