@@ -103,7 +103,7 @@ function withScriptInParts(settings: Record<string, string>, compressed: string)
   return `\${merge({${fields.join(", ")}}, {${parts}})}`;
 }
 
-/** Runs the script when Terraform destroys the resource. An unreachable machine must not prevent the destruction of a stack. */
+/** Runs the script when Terraform destroys the resource. A failure does not prevent the destruction. */
 export function asDestroyProvisioner<P>(provisioner: P): P {
   // cdktf passes these on, but its types lack them.
   return { ...provisioner, when: "destroy", onFailure: "continue" };

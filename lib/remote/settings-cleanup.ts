@@ -1,15 +1,16 @@
 import { Construct } from "constructs";
+import { escapeTemplate, quoteLiteral } from "../core/template-text";
 import { Fn, ref, TerraformIterator, TerraformLocal, TerraformResource, Token } from "../core/terraform";
-import { asciiJson } from "../machine/formats";
+import { asciiJson, shellQuote } from "../machine/formats";
 import { placeholder } from "../machine/placeholders";
 import { isUnresolved } from "../machine/unresolved";
-import { addDependency, addInstanceDependency } from "../terraform/dependencies";
+import { addDependency, addInstanceDependency, terraformAddress } from "../terraform/dependencies";
 import { shareParts } from "../terraform/shared-texts";
 import { lazyValue, referencesInJson, renderTemplate } from "../terraform/template";
 import { AwsCredentials, awsCredentials } from "./aws-credentials";
 import { ManagementHost, RemoteTarget } from "./management-host";
 import { scriptFor } from "./program-call";
-import { asDestroyProvisioner, provisioners } from "./provisioner";
+import { provisioners } from "./provisioner";
 import { fieldsText } from "./step-script";
 import { storedSsh } from "./stored-ssh";
 
@@ -38,7 +39,10 @@ const MAX_INLINE = 10;
  * Terraform runs no provisioner for a resource whose block is removed. So this resource exists as long as the cluster, and has one instance for
  * each setting. A changed setting updates its instance in place. Only the destruction of an instance resets its setting.
  *
- * If a reset fails, Terraform removes the instance anyway. Otherwise, an unreachable machine would prevent the destruction of the whole stack.
+ * If a reset fails, the apply fails, and the instance stays in the state, so that the next apply tries again. A provisioner cannot tell a destroy from
+ * an apply, so the user gives up a reset with `terraform state rm`.
+ *
+ * Terraform takes the program from the current stack, and its input from the state. Programs must therefore accept the input of older versions.
  */
 export class SettingsCleanup extends Construct {
   public readonly resource: TerraformResource;
@@ -117,10 +121,18 @@ export class SettingsCleanup extends Construct {
     const credentials = this.credentials();
     return Object.fromEntries(
       entries.map(([key, { input, common, seconds, manualCommand }]) => {
-        const json = referencesInJson(asciiJson({ ...input(), seconds, ifLeft: ifLeft(key, manualCommand), ...credentials }));
+        const json = referencesInJson(
+          asciiJson({ ...input(), seconds, ifLeft: this.ifLeft(key, manualCommand), ...credentials }),
+        );
         return [renderTemplate(key), renderTemplate(isShared ? shareParts(this, json, fieldsText(common)) : json)];
       }),
     );
+  }
+
+  /** This text is in the state of deployed stacks. A new text updates their resources in place. */
+  private ifLeft(key: string, manualCommand: string): string {
+    const forget = `terraform state rm ${shellQuote(`${terraformAddress(this.resource)}["${quoteLiteral(escapeTemplate(key))}"]`)}`;
+    return `${key} was not removed, and the next apply tries again; to remove it now, send ${manualCommand}, or to give up, run ${forget}`;
   }
 }
 
@@ -135,7 +147,7 @@ class CleanupResource extends TerraformResource {
   }
 
   public override toTerraform(): unknown {
-    this.provisioners = this.onDestroy().map(asDestroyProvisioner);
+    this.provisioners = this.onDestroy().map((provisioner) => ({ ...provisioner, when: "destroy" }));
     return super.toTerraform();
   }
 }
@@ -157,11 +169,6 @@ function storedInput(name: string) {
 
 function optionalStoredInput(name: string): string {
   return Token.asString(ref(`lookup(jsondecode(self.output.input), "${name}", "")`));
-}
-
-/** This text is in the state of deployed stacks. A new text updates their resources in place. */
-function ifLeft(key: string, manualCommand: string): string {
-  return `${key} was not removed, and Terraform will not retry; send ${manualCommand}, or add the construct back, apply, and remove it again`;
 }
 
 /** @param only the stored value that replaces the candidates in states that have none */

@@ -32,7 +32,6 @@ def log_once(text):
 
 def fail(text):
   log("mesos-constructs: %s%s" % ("[%s] " % config["path"] if config.get("path") else "", text), sys.stderr)
-  # Terraform does not retry a removal.
   if "ifLeft" in config: log("mesos-constructs: " + config["ifLeft"], sys.stderr)
   sys.exit(1)
 

@@ -23,7 +23,7 @@ with open(told["log"], "a") as log: log.write("%s %s\n" % (told["verb"], told["o
 `;
 
 const IF_LEFT =
-  "weight was not removed, and Terraform will not retry; send DELETE /weight, or add the construct back, apply, and remove it again";
+  /weight was not removed, and the next apply tries again; to remove it now, send DELETE \/weight, or to give up, run terraform state rm '\S+'/;
 
 /** Settings by name. */
 type Settings = Readonly<Record<string, string>>;
@@ -36,7 +36,7 @@ const WITH_SYSTEMS_MANAGER: (scope: TerraformStack) => MachineAccess = () => Mac
 
 function stack(
   settings: Settings,
-  { folder = "/nowhere", instance = "i-1", accessIn = WITH_SYSTEMS_MANAGER } = {},
+  { folder = "/nowhere", instance = "i-1", accessIn = WITH_SYSTEMS_MANAGER, removalProgram = PROGRAM } = {},
 ): TerraformStack {
   const made = new TerraformStack(Testing.app(), "test");
   const access = accessIn(made);
@@ -57,7 +57,7 @@ function stack(
   };
   const log = join(folder, "log");
   const known = new TerraformLocal(made, "known", WITH_QUOTES.replace(/\$/g, "$$$$")).asString;
-  const removable = new SettingsCleanup(made, "Settings", host, PROGRAM);
+  const removable = new SettingsCleanup(new Construct(made, "Masters"), "settings", host, removalProgram);
   Object.entries(settings).forEach(([name, value], index) => {
     new ClusterSetting(new Construct(made, `Setting${index}`), "setting", {
       host,
@@ -79,7 +79,7 @@ function stack(
 
 test("rejects two settings with the same key", () => {
   const made = stack({ weight: "1" });
-  const settings = made.node.findChild("Settings") as SettingsCleanup;
+  const settings = made.node.findChild("Masters").node.findChild("settings") as SettingsCleanup;
   expect(settings.add({ path: "other", key: "weight", input: () => ({}), seconds: 1, manualCommand: "" })).toBe("test/Setting0");
   expect(settings.add({ path: "other", key: "quota", input: () => ({}), seconds: 1, manualCommand: "" })).toBeUndefined();
 });
@@ -91,7 +91,10 @@ test("applies a setting after its cleanup resource, and plans show its values", 
   const [[, kept]] = Object.entries(synthesized.resources("terraform_data"));
   expect(kept).toMatchObject({
     input: { host: "${local.address}" },
-    for_each: { weight: `{"log":"/nowhere/log","verb":"forget","of":"weight","seconds":10000,"ifLeft":"${IF_LEFT}"}` },
+  });
+  expect(JSON.parse((kept.for_each as Settings).weight)).toEqual({
+    ...{ log: "/nowhere/log", verb: "forget", of: "weight", seconds: 10000 },
+    ifLeft: expect.stringMatching(IF_LEFT),
   });
 });
 
@@ -111,9 +114,19 @@ describe("Terraform", () => {
   });
   afterEach(() => rmSync(folder, { recursive: true }));
 
-  const terraform = (...args: string[]) => {
+  const run = (command: string, args: string[]) => {
     const env = { ...terraformEnvironment(), PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":") };
-    const { status, stdout, stderr } = spawnSync(terraformProgram().command, args, { cwd: folder, env, encoding: "utf8" });
+    return spawnSync(command, args, { cwd: folder, env, encoding: "utf8" });
+  };
+
+  /** Runs a command as users copy it. */
+  const paste = (command: string) => {
+    const result = run("sh", ["-ec", `terraform() { command '${terraformProgram().command}' "$@"; }\n${command}`]);
+    expect([command, result.status]).toEqual([command, 0]);
+  };
+
+  const terraform = (...args: string[]) => {
+    const { status, stdout, stderr } = run(terraformProgram().command, args);
     if (status !== 0) {
       throw new Error(`terraform ${args.join(" ")}: ${stdout.slice(-2000)}\n${stderr}`);
     }
@@ -215,14 +228,64 @@ describe("Terraform", () => {
     expect(apply({})).toEqual(["at i-1 for 33600", "forget weight"]);
   });
 
-  test("completes the apply and reports settings that it could not remove", () => {
+  /** Returns the output of a command that must fail. */
+  const failureOf = (command: string) => {
+    const { status, stdout, stderr } = run(terraformProgram().command, [command, "-auto-approve", "-no-color"]);
+    expect(status).toBe(1);
+    return stdout + stderr;
+  };
+  const denyAccess = () =>
+    writeFileSync(join(folder, "aws"), "#!/bin/sh\necho 'An error occurred (AccessDeniedException)' >&2\nexit 254\n");
+
+  test("fails if it cannot remove a setting, and the next plan and apply know of it", () => {
     apply({ weight: "1" });
     write({});
-    writeFileSync(join(folder, "aws"), "#!/bin/sh\necho 'An error occurred (AccessDeniedException)' >&2\nexit 254\n");
-    const said = terraform("apply", "-auto-approve", "-no-color");
+    denyAccess();
+    const said = failureOf("apply");
     expect(said).toMatch(/AccessDeniedException[^]*Systems Manager did not accept the command for i-1; see the error above/);
-    expect(said).toContain(`mesos-constructs: ${IF_LEFT}\n`);
-    expect(said).toContain("Apply complete! Resources: 0 added, 0 changed, 2 destroyed.");
+    expect(said).toMatch(new RegExp(`mesos-constructs: ${IF_LEFT.source}\n`));
+    // The command `status` lists this plan.
+    expect(terraform("plan", "-no-color", "-refresh=false")).toContain('["weight"] will be destroyed');
+    writeFileSync(join(folder, "aws"), FAKE_SYSTEMS_MANAGER);
+    expect(apply({})).toEqual(["at i-1 for 13600", "forget weight"]);
+  });
+
+  test("fails if the removal's program fails, and accepts the setting again without a reset", () => {
+    apply({ weight: "1" });
+    write({}, { removalProgram: "raise SystemExit(1)" });
+    expect(failureOf("apply")).toContain("ended with Failed");
+    expect(apply({ weight: "1" })).toEqual(["at i-1 for 23600", "weight = 1"]);
+  });
+
+  test("gives up a removal with the command in its error", () => {
+    apply({ "it's ${a}": "1" });
+    write({});
+    denyAccess();
+    paste(/mesos-constructs: .* to give up, run (.*)/.exec(failureOf("apply"))?.[1] ?? "false");
+    expect(terraform("plan", "-no-color")).toContain("No changes");
+  });
+
+  test("destroys an unreachable cluster as the manual says", () => {
+    apply({ weight: "1", "quota of role dev": "1" });
+    denyAccess();
+    failureOf("destroy");
+    const manual = readFileSync(join(__dirname, "../../docs/troubleshooting.md"), "utf8");
+    paste(/^terraform state rm .*/m.exec(manual)?.[0] ?? "false");
+    terraform("destroy", "-auto-approve", "-no-color");
+    expect(terraform("state", "list")).toBe("");
+  });
+
+  test("keeps a removal over SSH that cannot connect, although the choice of a machine may fail", () => {
+    write({ weight: "1" }, { instance: "i-1 i-2", accessIn: () => MachineAccess.ssh() });
+    const { resource } = JSON.parse(readFileSync(join(folder, "cdk.tf.json"), "utf8"));
+    const [{ provisioner }] = Object.values<{ provisioner: Array<Record<string, object>> }>(resource.terraform_data);
+    expect(provisioner[0]["local-exec"]).toMatchObject({ when: "destroy", on_failure: "continue" });
+    expect(provisioner[1]["remote-exec"]).not.toHaveProperty("on_failure");
+  });
+
+  test("runs the new removal program if one apply upgrades the library and removes a setting", () => {
+    apply({ weight: "1" }, { removalProgram: "raise SystemExit(1)" });
+    expect(apply({})).toEqual(["at i-1 for 13600", "forget weight"]);
   });
 
   test("applies a setting again without a reset if its step is replaced", () => {

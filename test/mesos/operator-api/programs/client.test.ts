@@ -54,9 +54,10 @@ describe("programs", () => {
     mesos.weights.services = 2;
     const remove = (told: object) => runHere(weightScripts().remove, mesos.port, { told });
     mesos.instead["GET /redirect"] = Array.from({ length: 9 }, () => [503, "No leader elected"] as const);
-    const left =
-      "weight of role services was not removed, and Terraform will not retry; " +
-      'send PUT /weights [{"role":"services","weight":1}] to the leading master, or add the construct back, apply, and remove it again';
+    const left = expect.stringContaining(
+      "weight of role services was not removed, and the next apply tries again; " +
+        'to remove it now, send PUT /weights [{"role":"services","weight":1}] to the leading master, or to give up, run terraform state rm',
+    );
     expect(await remove({ seconds: 1 })).toEqual({
       status: 1,
       lines: ["found no leading master: 127.0.0.1 reports no leader; timed out after 1 seconds", left],
