@@ -115,7 +115,8 @@ export interface MetronomeSchedule {
 
   /**
    * Cron expression: minute, hour, day of the month, month, day of the week, and optionally the year. If both days are set, both must match. `L`, `W`,
-   * and `#` are supported: `0 4 L * *` means 4:00 on the last day of each month.
+   * and `#` are supported: `0 4 L * *` means 4:00 on the last day of each month. A run can start up to a minute late, because Metronome waits at
+   * least 60 seconds after a change, a new leader, or the previous run.
    */
   readonly cron: string;
 

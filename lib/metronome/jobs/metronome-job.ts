@@ -18,6 +18,7 @@ import { validatePlacement } from "../../workloads/placement-checks";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import { JOB_WITH_SECRETS } from "../metronome-api";
 import type { IMetronomeService } from "../metronome-service";
+import { dependentsOf } from "./dependents";
 import { readJob } from "./job-file";
 import { jobComparison, jobRequirements, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
@@ -60,7 +61,7 @@ export interface MetronomeDeploymentOptions {
   /**
    * Whether to stop running instances of the job when you remove it from the stack.
    *
-   * @default false - the removal waits for them, up to `timeout`
+   * @default false - the removal ends the schedule, and waits for them. After `timeout`, the apply fails, and the next one continues
    */
   readonly stopCurrentJobRuns?: boolean;
 
@@ -204,8 +205,12 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
         comparison: comparingAllFields(jobComparison(version), definition),
       }),
       seconds,
-      removal: { input: { id: jobId, stopCurrentJobRuns }, path: `/v1/jobs/${jobId}?stopCurrentJobRuns=${stopCurrentJobRuns}` },
+      removal: {
+        input: { id: jobId, stopCurrentJobRuns, dependents: dependentsOf(this, api, jobId) },
+        path: `/v1/jobs/${jobId}?stopCurrentJobRuns=true`,
+      },
     });
+    jobIds.forEach((parent) => dependentsOf(this, api, parent).push(jobId));
     this._step = step;
     if (hasCycle || jobIds.includes(jobId)) {
       throw new ConfigurationError(path, { what: "dependencies must not form a cycle", got: jobIds, fix: "remove one of them" });

@@ -1,8 +1,17 @@
 import gte from "semver/functions/gte";
-import { Duration, MetronomeConstraint, MetronomeNetwork, MetronomeRestartPolicy, MetronomeVolumeMode, Size } from "../../../lib";
+import {
+  Duration,
+  MetronomeConstraint,
+  MetronomeJob,
+  MetronomeNetwork,
+  MetronomeRestartPolicy,
+  MetronomeVolumeMode,
+  Size,
+} from "../../../lib";
 import { StubMetronome } from "../../support/metronome/stub-metronome";
 import { PYTHONS, pythonNamed } from "../../support/pythons";
-import { Options, remove, tell, VEGETA } from "./jobs";
+import { removalsOf, runScript } from "../../support/run-step";
+import { ENDPOINT, job, Options, remove, tell, VEGETA } from "./jobs";
 
 let metronome: StubMetronome;
 let address: string;
@@ -37,8 +46,8 @@ describe.each(PYTHONS)("with %s", (command) => {
   test("updates a job and its schedule, and lists the changes", async () => {
     await tell(address, VEGETA, undefined, python);
     metronome.writes.length = 0;
-    const job = await tell(address, { ...VEGETA, mem: Size.mebibytes(64), env: { RATE: "\u00fc" } }, undefined, python);
-    expect(job.stdout).toBe(`vegeta.run.env.RATE: added\nvegeta.run.mem: 32 -> 64\n${UP_TO_DATE}`);
+    const changed = await tell(address, { ...VEGETA, mem: Size.mebibytes(64), env: { RATE: "\u00fc" } }, undefined, python);
+    expect(changed.stdout).toBe(`vegeta.run.env.RATE: added\nvegeta.run.mem: 32 -> 64\n${UP_TO_DATE}`);
     const timed = await tell(
       address,
       {
@@ -71,13 +80,14 @@ describe.each(PYTHONS)("with %s", (command) => {
     ]);
   });
 
-  test("removes a job after its runs have ended", async () => {
+  test("removes a job whose runs overlap after they have ended", async () => {
     await tell(address, VEGETA, undefined, python);
     metronome.activeRuns = 3;
     expect(await remove(address, VEGETA, python)).toEqual({
       status: 0,
       stderr: "",
-      stdout: "There are active job runs. Override with stopCurrentJobRuns=true (HTTP 409)\nremoved vegeta\n",
+      stdout:
+        "removed the schedule every-5-minutes of vegeta\nThere are active job runs. Override with stopCurrentJobRuns=true (HTTP 409)\nremoved vegeta\n",
     });
     expect(metronome.jobs.size).toBe(0);
     expect(await remove(address, VEGETA, python)).toMatchObject({ status: 0, stdout: "vegeta is already removed\n" });
@@ -210,12 +220,50 @@ describe("failures", () => {
     await tell(address);
     metronome.activeRuns = 1_000_000;
     const impatient = { ...VEGETA, timeout: Duration.seconds(1) };
-    expect(await remove(address, impatient)).toMatchObject({
-      status: 1,
-      stderr: expect.stringMatching(
-        /cannot remove vegeta: There are active job runs[^]*\nmesos-constructs: job vegeta was not removed, .* send DELETE http:\S+\/v1\/jobs\/vegeta\?stopCurrentJobRuns=false, or/,
-      ),
-    });
+    const { status, stderr } = await remove(address, impatient);
+    expect([status, stderr]).toEqual([1, expect.stringMatching(/There are active job runs[^]*job vegeta was not removed/)]);
+    expect(metronome.jobs.get("vegeta")?.schedules).toEqual([]);
+    // The advice works.
+    await fetch(/send DELETE (\S+),/.exec(stderr)?.[1] ?? "", { method: "DELETE" });
+    expect(metronome.jobs.size).toBe(0);
+    await tell(address);
     expect(await remove(address, { ...impatient, stopCurrentJobRuns: true })).toMatchObject({ status: 0 });
+  });
+});
+
+describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
+  const run = { cpus: 1, mem: 128, disk: 0, cmd: "true && true" };
+  const add = (id: string, ...parents: string[]) =>
+    metronome.reply("POST", "/v1/jobs", new URLSearchParams(), { id, run, dependencies: parents.map((each) => ({ id: each })) });
+  /** Removes a job of a stack in which `child` depends on `vegeta`. */
+  const removeFromStack = (id: string) => {
+    const { stack, metronome: service, job: parent } = job({ ...VEGETA, timeout: Duration.seconds(1) });
+    new MetronomeJob(stack, "Child", { metronome: service, id: "child", cmd: run.cmd, dependencies: [parent] });
+    return runScript(removalsOf(stack, "Metronome/Told/Resource")[`job ${id}`], python, { [ENDPOINT]: address });
+  };
+
+  beforeEach(async () => {
+    await start();
+    add("vegeta");
+    add("other");
+    add("child", "vegeta", "other");
+  });
+
+  test("releases its dependents in the stack, which Terraform updates only afterward", async () => {
+    expect(await removeFromStack("vegeta")).toMatchObject({ status: 0, stderr: "" });
+    expect([...metronome.jobs.keys()]).toEqual(["other", "child"]);
+    expect(metronome.jobs.get("child")?.definition).toMatchObject({ run, dependencies: [{ id: "other" }] });
+  });
+
+  test("fails for a dependent of somebody else, and leaves it unchanged", async () => {
+    add("theirs", "vegeta");
+    expect(await removeFromStack("vegeta")).toMatchObject({ status: 1, stderr: expect.stringContaining("children=[theirs]") });
+    expect(metronome.writes).not.toContain("PUT /v1/jobs/theirs");
+  });
+
+  test("ends overlapping runs that its dependencies start", async () => {
+    metronome.activeRuns = 3;
+    expect(await removeFromStack("child")).toMatchObject({ status: 0, stderr: "" });
+    expect(metronome.jobs.has("child")).toBe(false);
   });
 });

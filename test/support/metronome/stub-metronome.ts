@@ -23,7 +23,7 @@ export class StubMetronome {
   public readonly writes: string[] = [];
   /** The ways in which requests violated Metronome's documented API. */
   public readonly violations: string[] = [];
-  /** How many attempts to delete a job fail because it is still running. */
+  /** How many attempts to delete a job fail because it is still running. Runs overlap, so they end only if nothing starts new ones. */
   public activeRuns = 0;
   public hook?: Hook;
   private readonly server: Server;
@@ -87,7 +87,7 @@ export class StubMetronome {
     }
     switch (method) {
       case "GET":
-        return [200, this.shown(job, query)];
+        return [200, this.shown(job)];
       case "PUT":
         return this.checked("job", body) ?? this.updateJob(job, { ...body, id });
       case "DELETE":
@@ -131,18 +131,20 @@ export class StubMetronome {
   }
 
   private deleteJob(id: string, query: URLSearchParams): Reply {
+    const job = this.jobs.get(id) as StubJob;
+    if (this.activeRuns > 0 && query.get("stopCurrentJobRuns") !== "true") {
+      this.activeRuns -= job.schedules.length + dependenciesOf(job.definition).length === 0 ? 1 : 0;
+      return [409, { message: "There are active job runs. Override with stopCurrentJobRuns=true" }];
+    }
     const children = [...this.jobs]
       .filter(([, { definition }]) => dependenciesOf(definition).includes(id))
       .map(([child]) => child);
     if (children.length > 0) {
       return [409, { message: `There are jobs with a dependency on ${id}. children=[${children.join(", ")}]` }];
     }
-    if (this.activeRuns > 0 && query.get("stopCurrentJobRuns") !== "true") {
-      this.activeRuns -= 1;
-      return [409, { message: "There are active job runs. Override with stopCurrentJobRuns=true" }];
-    }
     this.jobs.delete(id);
-    return [200, {}];
+    // The response has the whole job, including its secrets.
+    return [200, this.shown(job)];
   }
 
   private changeSchedules(job: StubJob, method: string, id: string | undefined, body: Json): Reply {
@@ -187,14 +189,15 @@ export class StubMetronome {
     return dependenciesOf(job).some(reachesJob) ? ["/: Dependencies have a cycle."] : [];
   }
 
-  /** The job as Metronome returns it: with defaults, and with its schedules if the query asks for them. */
-  private shown({ definition, schedules }: StubJob, query: URLSearchParams): Json {
+  /** The job as Metronome returns it: with defaults, and with its schedules. */
+  private shown({ definition, schedules }: StubJob): Json {
     const run = definition.run as Json;
     const list = (value: unknown) => (value as Json[] | undefined) ?? [];
     const isNew = gte(this.version, "0.6.10");
     const told = (constraint: Json) => ({ ...constraint, ...(isNew && constraint.operator === "EQ" ? { operator: "IS" } : {}) });
     return {
       labels: {},
+      ...(gte(this.version, "0.6.70") ? { dependencies: [] } : {}),
       ...definition,
       run: {
         env: {},
@@ -213,9 +216,7 @@ export class StubMetronome {
           ? {}
           : { ucr: { privileged: false, image: { kind: "docker", forcePull: false, ...((run.ucr as Json).image as Json) } } }),
       },
-      ...(query.get("embed") === "schedules"
-        ? { schedules: schedules.map((one) => ({ ...one, nextRunAt: "2030-01-01T00:00:00Z" })) }
-        : {}),
+      schedules: schedules.map((one) => ({ ...one, nextRunAt: "2030-01-01T00:00:00Z" })),
     };
   }
 }
