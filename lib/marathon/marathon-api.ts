@@ -115,10 +115,12 @@ function apiOn(service: DeployingService, machine: DeploymentMachine, facts: Fra
   };
 }
 
-const CLIENT = ["api/api-client.py", "api/marathon-client.py", "api/comparison.py", "api/deployment-status.py"];
+const CLIENT = ["api/api-client.py", "api/marathon-counts.py", "api/marathon-client.py"];
 
-export const DEPLOY_PROGRAM = program(...CLIENT, "api/deploy.py");
+const DEPLOY_PARTS = [...CLIENT, "api/comparison.py", "api/deployment-status.py"];
 
-export const DEPLOY_WITH_SECRETS = program(...CLIENT, ...SECRET_PROGRAMS, "api/deploy.py");
+export const DEPLOY_PROGRAM = program(...DEPLOY_PARTS, "api/deploy.py");
 
-export const REMOVAL_PROGRAM = program("api/api-client.py", "api/marathon-client.py", "api/remove-application.py");
+export const DEPLOY_WITH_SECRETS = program(...DEPLOY_PARTS, ...SECRET_PROGRAMS, "api/deploy.py");
+
+export const REMOVAL_PROGRAM = program(...CLIENT, "api/remove-application.py");

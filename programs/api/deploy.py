@@ -60,6 +60,15 @@ def request_body(current):
       body[field] = default
   return body
 
+# Whether a running deployment does work that the new one would not take over.
+def must_finish(current, deployment):
+  # type: (dict, dict) -> bool
+  # The deployment still stops the instances of a removed definition.
+  if current is None: return True
+  # A pod that is only scaled keeps its old instances, and Marathon has no request to restart it.
+  if not restarts_pod(deployment, resource_id) or definition.get("scaling", {}).get("instances") == 0: return False
+  return comparable(dict(current, scaling={})) == comparable(dict(definition, scaling={}))
+
 def deploy():
   while True:
     current = read()
@@ -70,17 +79,38 @@ def deploy():
       return
     for line in lines: log_once(line)
     update = "&partialUpdate=false" if kind == "apps" and not config["merges"] else ""
-    try:
-      status, response = call_api("PUT", "%s?force=%s%s" % (resource_path, force, update), request_body(current))
-    except Unavailable as reason:
-      wait_or_fail(str(reason))
-      continue
-    if status in (200, 201):
-      log("started deployment %s" % response.get("deploymentId"))
-      return
-    if not wait_if_blocked(status, response): fail("Marathon rejected %s: %s" % (resource_id, error_text(status, response)))
+    answer = send_change("PUT", update, request_body(current), lambda deployment, current=current: must_finish(current, deployment))
+    if answer is None: continue
+    status, response = answer
+    if status not in (200, 201): fail("Marathon rejected %s: %s" % (resource_id, error_text(status, response)))
+    log("started deployment %s" % response.get("deploymentId"))
+    return
+
+# Marathon deploys only what a request changes. After a canceled deployment, the other applications would keep their old instances.
+left_behind, restarted = set(), set()
+def restart_left_behind(pending):
+  # type: (list) -> None
+  is_idle = kind != "pods" and not any(app.get("deployments") for app in pending)
+  found = set(app["id"] for app in pending if is_idle and (counts(app)[2] or app["id"] in interrupted)) - restarted
+  # Two polls must agree, because Marathon reads instances and deployments at different moments.
+  for app_id in sorted(found & left_behind):
+    try: status, _ = call_api("POST", "/v2/apps%s/restart?force=false" % app_id, {})
+    except Unavailable: continue
+    if status == 200:
+      log("restarting %s, because a canceled deployment did not finish it" % app_id)
+      restarted.add(app_id)
+  left_behind.clear()
+  left_behind.update(found)
+
+def progress():
+  # type: () -> list
+  current = read()
+  if current is None: return ["%s no longer exists in Marathon" % resource_id]
+  pending = [app for app in statuses(current) if not is_ready(app)]
+  restart_left_behind(pending)
+  return pending_lines(pending) if pending else []
 
 deploy()
-wait_until_done(pending_lines)
+wait_until_done(progress)
 log("%s is deployed and healthy" % resource_id)
 log_addresses()

@@ -19,35 +19,13 @@ def applications(group):
   for child in group.get("groups") or []: result.update(applications(child))
   return result
 
-# Converts the status of a pod to the fields of an application's status.
-def pod_as_application(pod):
-  # type: (dict) -> dict
-  running = [item for item in pod.get("instances", []) if item["status"] in ("STABLE", "DEGRADED")]
-  ports = lambda instance: [endpoint["allocatedHostPort"] for container in instance.get("containers", [])
-                            for endpoint in container.get("endpoints", []) if "allocatedHostPort" in endpoint]
-  history = pod.get("terminationHistory")
-  return {
-    "id": pod["id"],
-    "instances": pod["spec"]["scaling"]["instances"],
-    "healthChecks": True,
-    "tasksRunning": len(running),
-    "tasksHealthy": len([item for item in running if item["status"] == "STABLE"]),
-    "tasks": [{"host": item.get("agentHostname"), "ports": ports(item)} for item in running],
-    "deployments": [item for item in running_deployments() if pod["id"] in item.get("affectedPods", [])],
-    "lastTaskFailure": history and max(history, key=lambda item: item["terminatedAt"]),
-  }
-
 def statuses(current):
   # type: (dict) -> list
   if kind == "groups": return [app for _, app in sorted(applications(current).items())]
-  return [pod_as_application(current) if kind == "pods" else current]
-
-def counts(app):
-  running = app.get("tasksRunning", 0)
-  return running, app.get("tasksHealthy", 0) if app.get("healthChecks") else running
+  return [pod_as_application(current, running_deployments()) if kind == "pods" else current]
 
 def is_ready(app):
-  return counts(app) == (app["instances"],) * 2 and not app.get("tasksStaged") and not app.get("deployments")
+  return counts(app) == (app["instances"], app["instances"], 0) and not app.get("tasksStaged") and not app.get("deployments")
 
 def offer_status(summary):
   # type: (dict) -> str
@@ -59,8 +37,8 @@ def offer_status(summary):
 
 def status_lines(app, queued):
   # type: (dict, dict) -> list
-  running, healthy = counts(app)
-  lines = ["%d of %d instances started, %d healthy" % (running, app["instances"], healthy)]
+  running, healthy, outdated = counts(app)
+  lines = ["%d of %d instances started, %d healthy%s" % (running, app["instances"], healthy, ", and %d of an older version" % outdated if outdated else "")]
   timed_out, delay, failure = time.time() >= deadline, queued.get("delay", {}).get("timeLeftSeconds", 0), app.get("lastTaskFailure")
   if timed_out or healthy >= app["instances"]: lines += ["deployment %s is still running" % item["id"] for item in app.get("deployments") or []]
   # Without a delay, the failure can be from an earlier deployment.
@@ -71,18 +49,17 @@ def status_lines(app, queued):
   elif queued.get("count"): lines.append(offer_status(queued.get("processedOffersSummary", {})))
   return ["%s: %s" % (app["id"], line) for line in lines]
 
-def pending_lines():
-  # type: () -> list
-  current = read()
-  if current is None: return ["%s no longer exists in Marathon" % resource_id]
-  pending = [app for app in statuses(current) if not is_ready(app)]
-  if not pending: return []
+def pending_lines(pending):
+  # type: (list) -> list
   items = call_api("GET", "/v2/queue")[1].get("queue", [])
   queue = dict(((item.get("app") or item["pod"])["id"], item) for item in items)
   # List queued applications first, because the others may only be waiting for them.
   pending.sort(key=lambda app: app["id"] not in queue)
   lines = [line for app in pending[:MAX_LISTED] for line in status_lines(app, queue.get(app["id"], {}))]
-  return lines + (["and %d more applications" % (len(pending) - MAX_LISTED)] if pending[MAX_LISTED:] else [])
+  if pending[MAX_LISTED:]: lines.append("and %d more applications" % (len(pending) - MAX_LISTED))
+  if time.time() >= deadline and any(app.get("deployments") for app in pending):
+    lines.append("the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and apply again")
+  return lines
 
 def log_addresses():
   # type: () -> None

@@ -20,14 +20,15 @@ import { checkWorkload } from "./workload-checks";
 export interface MarathonDeploymentOptions {
   /**
    * How long to wait until every instance is healthy, in whole seconds. After this time, the apply fails and lists unhealthy instances. The deployment
-   * continues, and the next apply waits for it.
+   * continues with its new instances. The next apply waits for it, or replaces it if the definition has changed.
    *
    * @default Duration.minutes(5)
    */
   readonly timeout?: Duration;
 
   /**
-   * Whether to cancel a running deployment, for example one that is stuck. Marathon does not undo its changes.
+   * Whether to cancel a running deployment that also affects other applications or pods. Marathon does not undo its changes. A deployment that
+   * affects nothing else is always replaced.
    *
    * @default false - the new deployment waits for it, up to `timeout`
    */
@@ -133,6 +134,6 @@ export function deploy(
       addresses: Object.fromEntries(parts.map((part) => [part.id, urlsOf(part.workload)])),
     }),
     seconds,
-    removal: { input: common, path: `/v2/${kind}${id}` },
+    removal: { input: common, path: `/v2/${kind}${id}?force=true` },
   }).step;
 }

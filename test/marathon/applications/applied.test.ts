@@ -168,4 +168,14 @@ describe("Terraform", () => {
     marathon.progress = () => ({ running: 1, healthy: 0, done: true });
     expect(await apply(impatient)).toEqual([]);
   });
+
+  test("goes back after a release that never becomes healthy, and removes what that release added", async () => {
+    await apply({ Web: WEB });
+    const { progress } = marathon;
+    marathon.progress = (app, looks) => (app.cmd === "broken" ? { running: 0, healthy: 0, done: false } : progress(app, looks));
+    const broken = { cmd: "broken", timeout: Duration.seconds(1) };
+    await expect(apply({ Web: { ...WEB, ...broken }, New: { id: "/new", ...broken } })).rejects.toThrow(/to\s+go\s+back/);
+    await apply({ Web: WEB });
+    expect([...marathon.apps.values()]).toMatchObject([{ definition: { cmd: WEB.cmd }, deployment: undefined }]);
+  });
 });

@@ -40,7 +40,7 @@ describe("another deployment that locks the application", () => {
     const { status, stdout } = await deployTo(address, WEB);
     expect([status, stdout]).toEqual([
       0,
-      expect.stringContaining("locked by the deployment theirs of /web/server, /web/db; wait"),
+      expect.stringContaining("locked by the deployment theirs of /web/db, /web/server; wait"),
     ]);
     expect(marathon.writes.length).toBeGreaterThan(1);
   });
@@ -51,7 +51,7 @@ describe("another deployment that locks the application", () => {
     expect(await deployTo(address, SOON)).toMatchObject({
       status: 1,
       stderr: expect.stringContaining(
-        "timed out after 1 s: /web/server is locked by the deployment theirs of /web/server, /web/db; " +
+        "timed out after 1 s: /web/server is locked by the deployment theirs of /web/db, /web/server; " +
           "wait for it, or set force: true to cancel it\n",
       ),
     });
@@ -213,20 +213,22 @@ describe.each(PYTHONS)("with %s", (command) => {
   });
 });
 
-test("a removal waits for other deployments until the timeout", async () => {
+test("a removal waits for deployments of other applications until the timeout", async () => {
   await start();
-  marathon.has({ id: "/web/server", cmd: "server" });
-  marathon.deployments.push({ id: "theirs", affectedApps: ["/web/server"], looks: 4 });
+  const lock = (looks: number) => {
+    marathon.has({ id: "/web/server", cmd: "server" });
+    marathon.deployments.push({ id: "theirs", affectedApps: ["/web/server", "/web/db"], looks });
+  };
+  lock(4);
   expect(await removeFrom(address)).toMatchObject({
     status: 0,
     stdout: expect.stringContaining("locked by the deployment theirs"),
   });
-  marathon.has({ id: "/web/server", cmd: "server" });
-  marathon.deployments.push({ id: "theirs", affectedApps: ["/web/server"], looks: Infinity });
-  expect(await removeFrom(address, SOON)).toMatchObject({
-    status: 1,
-    stderr: expect.stringMatching(
-      /locked by the deployment theirs[^]*\nmesos-constructs: application \/web\/server was not removed, and Terraform will not retry; send DELETE http:\S+\/v2\/apps\/web\/server, or add the construct/,
-    ),
-  });
+  lock(Infinity);
+  const { status, stderr } = await removeFrom(address, SOON);
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/locked by the deployment theirs[^]*server was not removed/)]);
+  // The advice works.
+  const [, url] = /send DELETE (\S+),/.exec(stderr) ?? [];
+  await fetch(url, { method: "DELETE" });
+  expect(marathon.apps.size).toBe(0);
 });

@@ -8,6 +8,7 @@ import { isObject, refusal, Reply, schemaErrors } from "../tolerant-json";
 import { MarathonSettings } from "./app-definition";
 import { isIn } from "./app-rules";
 import { appSchema, groupSchema } from "./app-schema";
+import { changed, deploymentsOf, StubApp, versionTime } from "./deployments";
 import { Definition, normalized } from "./normalized-app";
 import { normalizedPod, podInstance, podSchema } from "./pods";
 import { Content, contentErrors, Kind, readRequest } from "./read-request";
@@ -28,13 +29,6 @@ export interface Progress {
   readonly done: boolean;
   /** Whether Marathon lists the deployment with the application. @default true */
   readonly isListed?: boolean;
-}
-
-interface StubApp {
-  readonly definition: Definition;
-  version: number;
-  looks: number;
-  deployment?: string;
 }
 
 /** Sees each request first. If it returns true, it has handled the request. Otherwise, the stub responds as usual. */
@@ -101,7 +95,7 @@ export class StubMarathon {
 
   /** Adds an application that is already deployed and healthy. */
   public has(definition: Definition): void {
-    this.apps.set(definition.id as string, { definition, version: ++this.count, looks: 100 });
+    this.apps.set(definition.id as string, { definition, version: ++this.count, looks: 100, outdated: 0, isDone: true });
   }
 
   private answer(request: IncomingMessage, response: ServerResponse): void {
@@ -140,6 +134,9 @@ export class StubMarathon {
       this.violations.push(`${method} ${path} is no endpoint`);
       return [404, { message: `no ${path}` }];
     }
+    if (method === "POST" && kind === "apps" && id.endsWith("/restart")) {
+      return this.restart(id.slice(0, -"/restart".length), query);
+    }
     const reserved = this.reservedRoute(kind, id, method);
     if (reserved !== undefined) {
       return reserved;
@@ -157,8 +154,8 @@ export class StubMarathon {
     return [
       200,
       kind === "apps"
-        ? { app: this.shown(id, embed.includes("app.tasks")) }
-        : this.shownGroup(id, embed.includes("group.apps.tasks")),
+        ? { app: this.shown(id, (name) => embed.includes(`app.${name}`)) }
+        : this.shownGroup(id, (name) => embed.includes(`group.apps.${name}`)),
     ];
   }
 
@@ -180,7 +177,9 @@ export class StubMarathon {
   /** Advances a deployment by one poll. */
   private advance(app: StubApp, definition: Definition): Progress & { readonly hosts: string[] } {
     const progress = this.progress(definition, ++app.looks);
-    if (progress.done) {
+    if (progress.done && app.deployment !== undefined) {
+      app.isDone = true;
+      app.outdated = app.deployment.action === "Restart" ? 0 : app.outdated;
       app.deployment = undefined;
     }
     return {
@@ -193,38 +192,54 @@ export class StubMarathon {
     const pod = this.pods.get(id) as StubApp;
     const spec = normalizedPod(pod.definition, this.version);
     const { hosts, healthy } = this.advance(pod, { ...spec, instances: (spec.scaling as Definition).instances });
-    const instances = hosts.map((host, index) => podInstance(spec, host, index < healthy));
-    return { id, spec, instances, terminationHistory: this.lastTaskFailure === undefined ? [] : [this.lastTaskFailure] };
+    const instance = (host: string, isHealthy: boolean, version: number) => ({
+      ...podInstance(spec, host, isHealthy),
+      specReference: `/v2/pods${id}::versions/${versionTime(version)}`,
+    });
+    return {
+      id,
+      spec: { ...spec, version: versionTime(pod.version) },
+      instances: [
+        ...hosts.map((host, index) => instance(host, index < healthy, pod.version)),
+        ...Array.from({ length: pod.outdated }, () => instance("agent-0001", true, 0)),
+      ],
+      terminationHistory: this.lastTaskFailure === undefined ? [] : [this.lastTaskFailure],
+    };
   }
 
-  private shown(id: string, withTasks: boolean): Definition {
+  private shown(id: string, embeds: (name: string) => boolean): Definition {
     const app = this.apps.get(id) as StubApp;
     const full = normalized(app.definition, this.version, this.settings.role);
     const { running, healthy, hosts, isListed = true } = this.advance(app, full);
     const ports = ((full.portDefinitions ?? (full.container as Definition | undefined)?.portMappings ?? []) as unknown[]).map(
       (_, index) => 31_000 + index,
     );
+    const hasChecks = Boolean((full.healthChecks as unknown[] | undefined)?.length);
+    const old = { running: app.outdated, healthy: hasChecks ? app.outdated : 0 };
     return {
       ...full,
-      version: `2020-01-01T00:00:00.${String(app.version).padStart(3, "0")}Z`,
+      version: versionTime(app.version),
       tasksStaged: (full.instances as number) - running,
-      tasksRunning: running,
-      tasksHealthy: (full.healthChecks as unknown[] | undefined)?.length ? healthy : 0,
+      tasksRunning: running + old.running,
+      tasksHealthy: (hasChecks ? healthy : 0) + old.healthy,
+      taskStats: embeds("taskStats")
+        ? { withOutdatedConfig: old.running > 0 ? { stats: { counts: old } } : undefined }
+        : undefined,
       tasksUnhealthy: 0,
-      tasks: withTasks ? hosts.map((host) => ({ host, ports, state: "TASK_RUNNING" })) : undefined,
-      deployments: app.deployment === undefined || !isListed ? [] : [{ id: app.deployment }],
+      tasks: embeds("tasks") ? hosts.map((host) => ({ host, ports, state: "TASK_RUNNING" })) : undefined,
+      deployments: app.deployment === undefined || !isListed ? [] : [{ id: app.deployment.id }],
       lastTaskFailure: this.lastTaskFailure,
     };
   }
 
-  private shownGroup(id: string, withTasks: boolean): Definition {
+  private shownGroup(id: string, embeds: (name: string) => boolean): Definition {
     const children = (ids: Iterable<string>) => [...ids].filter((one) => one.slice(0, one.lastIndexOf("/")) === id).reverse();
     return {
       id,
       version: "2020-01-01T00:00:00.000Z",
       dependencies: [...(this.groups.get(id) ?? [])].reverse(),
-      apps: children(this.apps.keys()).map((one) => this.shown(one, withTasks)),
-      groups: children(this.groups.keys()).map((one) => this.shownGroup(one, withTasks)),
+      apps: children(this.apps.keys()).map((one) => this.shown(one, embeds)),
+      groups: children(this.groups.keys()).map((one) => this.shownGroup(one, embeds)),
     };
   }
 
@@ -260,23 +275,26 @@ export class StubMarathon {
 
   /** Replaces an application, a group, or a pod. Unchanged applications of a group keep running. */
   private deploy(kind: Kind, id: string, { method, query }: Asked, content: Content): Reply {
-    const lock = this.lockOf(id);
-    if (lock !== undefined && query.get("force") !== "true") {
-      return [409, { message: "App is locked by one or more deployments.", deployments: [{ id: lock }] }];
+    const services = kind === "pods" ? this.pods : this.apps;
+    const before = new Map(services);
+    const definitions = new Map([...content.apps, ...content.pods].map((each) => [each.id as string, each]));
+    const isSame = (one: string) =>
+      kind === "groups" && JSON.stringify(before.get(one)?.definition) === JSON.stringify(definitions.get(one));
+    const affected = [...before.keys(), ...definitions.keys()].filter((one) => isIn(one, id) && !isSame(one));
+    const locked = this.takeLocks(affected, query);
+    if (locked !== undefined) {
+      return locked;
     }
     const deployment = `deployment-${++this.count}`;
     const status = method === "POST" || (kind === "apps" && !this.apps.has(id)) ? 201 : 200;
     if (method === "DELETE") {
       this.deployments.push({ id: deployment, affectedApps: [id], looks: 3 });
     }
-    const services = kind === "pods" ? this.pods : this.apps;
-    const before = new Map(services);
     [services, this.groups].forEach((all) => [...all.keys()].filter((one) => isIn(one, id)).forEach((one) => all.delete(one)));
     content.groups.forEach((group) => this.groups.set(group.id as string, group.dependencies as string[]));
-    for (const definition of [...content.apps, ...content.pods]) {
-      const old = kind === "groups" ? before.get(definition.id as string) : undefined;
-      const isSame = old !== undefined && JSON.stringify(old.definition) === JSON.stringify(definition);
-      services.set(definition.id as string, isSame ? old : { definition, version: this.count, looks: 0, deployment });
+    for (const [one, definition] of definitions) {
+      const old = before.get(one);
+      services.set(one, old !== undefined && isSame(one) ? old : changed(old, definition, this.count));
     }
     return kind === "pods"
       ? [method === "DELETE" ? 202 : status, content.pods[0], { "Marathon-Deployment-Id": deployment }]
@@ -291,18 +309,40 @@ export class StubMarathon {
     }
   }
 
-  private lockOf(id: string): string | undefined {
-    const own = [...this.apps, ...this.pods].find(([app, { deployment }]) => isIn(app, id) && deployment !== undefined)?.[1]
-      .deployment;
-    return own ?? this.deployments.find(({ affectedApps }) => affectedApps.some((app) => isIn(app, id)))?.id;
+  private restart(id: string, query: URLSearchParams): Reply {
+    this.checkQuery(query, ["force"]);
+    const app = this.apps.get(id);
+    if (app === undefined) {
+      return [404, { message: `'${id}' does not exist` }];
+    }
+    const locked = this.takeLocks([id], query);
+    if (locked !== undefined) {
+      return locked;
+    }
+    const deployment = { id: `deployment-${++this.count}`, action: "Restart" as const, started: new Date() };
+    this.apps.set(id, { ...app, version: this.count, looks: 0, deployment });
+    return [200, { deploymentId: deployment.id }];
+  }
+
+  /** Refuses a change of what other deployments affect, or cancels all of their work if the request has `force`. */
+  private takeLocks(ids: readonly string[], query: URLSearchParams): Reply | undefined {
+    const affected = new Set(ids);
+    const locks = [...deploymentsOf(this.apps, this.pods), ...this.deployments.map((each) => ({ ...each, affectedPods: [] }))]
+      .filter(({ affectedApps, affectedPods }) => [...affectedApps, ...affectedPods].some((id) => affected.has(id)))
+      .map(({ id }) => id);
+    if (locks.length > 0 && query.get("force") !== "true") {
+      return [409, { message: "App is locked by one or more deployments.", deployments: locks.map((id) => ({ id })) }];
+    }
+    this.deployments.splice(0, Infinity, ...this.deployments.filter(({ id }) => !locks.includes(id)));
+    [...this.apps.values(), ...this.pods.values()]
+      .filter(({ deployment }) => locks.includes(deployment?.id ?? ""))
+      .forEach((app) => (app.deployment = undefined));
+    return undefined;
   }
 
   private running(): object[] {
     this.deployments.forEach((deployment) => (deployment.looks -= 1));
-    this.deployments.splice(0, this.deployments.length, ...this.deployments.filter(({ looks }) => looks > 0));
-    const own = [...this.apps, ...this.pods].flatMap(([id, { deployment }]) =>
-      deployment === undefined ? [] : [{ id: deployment, [this.pods.has(id) ? "affectedPods" : "affectedApps"]: [id] }],
-    );
-    return [...own, ...this.deployments.map(({ id, affectedApps }) => ({ id, affectedApps }))];
+    this.deployments.splice(0, Infinity, ...this.deployments.filter(({ looks }) => looks > 0));
+    return [...deploymentsOf(this.apps, this.pods), ...this.deployments.map(({ id, affectedApps }) => ({ id, affectedApps }))];
   }
 }

@@ -1,0 +1,144 @@
+import { DEPLOY_PROGRAM, REMOVAL_PROGRAM } from "../../../lib/marathon/marathon-api";
+import catalogue from "../../../lib/marathon/pods/catalogue.json";
+import { DefinitionCatalogue, DefinitionField } from "../../../lib/workloads/definition-catalogue";
+import { FAKE_CLOCK } from "../../support/fake-clock";
+import { Definition } from "../../support/marathon/normalized-app";
+import { StubMarathon } from "../../support/marathon/stub-marathon";
+import { PYTHONS } from "../../support/pythons";
+import { runEach } from "../../support/run-each";
+
+let marathon: StubMarathon;
+let endpoints: string[];
+
+beforeEach(async () => {
+  marathon = new StubMarathon("1.11.24");
+  endpoints = [`http://127.0.0.1:${await marathon.listen()}`];
+  // Instances with the command "broken" start, but never become healthy. The last step of a deployment waits for them.
+  marathon.progress = (definition, looks) => {
+    const isBroken = (each: unknown) => JSON.stringify(each).includes("broken");
+    const all = [...marathon.apps.values(), ...marathon.pods.values()].map((each) => each.definition);
+    const running = definition.instances as number;
+    return { running, healthy: isBroken(definition) ? 0 : running, done: looks > 1 && !all.some(isBroken) };
+  };
+});
+
+afterEach(async () => {
+  await marathon.close();
+  expect(marathon.violations).toEqual([]);
+});
+
+function run(inputs: object[], python = "python3", program = DEPLOY_PROGRAM) {
+  const common = { endpoints, seconds: 60, id: "/web", merges: false, decided: { "/web": ["role"] } };
+  return runEach(
+    python,
+    FAKE_CLOCK + program,
+    inputs.map((input) => ({ input: JSON.stringify({ ...common, ...input }) })),
+  );
+}
+
+const comparison = { cmd: null, instances: null };
+const fields = (cmd: string, instances = 2) => ({ cmd, instances, healthChecks: [{ protocol: "MESOS_HTTP", path: "/" }] });
+
+const app = (cmd: string, instances = 2) => ({ kind: "apps", comparison, definition: fields(cmd, instances) });
+const group = (cmd: string, other = cmd) => ({
+  kind: "groups",
+  comparison,
+  definition: {
+    id: "/web",
+    groups: [],
+    dependencies: [],
+    apps: [
+      { id: "/web/a", ...fields(cmd) },
+      { id: "/web/b", ...fields(other) },
+    ],
+  },
+});
+const pod = (shell: string, instances = 2) => ({
+  kind: "pods",
+  comparison: new DefinitionCatalogue(catalogue as DefinitionField[]).comparison("1.11.24"),
+  definition: {
+    id: "/web",
+    scaling: { kind: "fixed", instances },
+    containers: [{ name: "web", resources: { cpus: 0.1, mem: 32 }, exec: { command: { shell } } }],
+  } as Definition,
+});
+
+const outdated = () => [...marathon.apps.values(), ...marathon.pods.values()].reduce((sum, each) => sum + each.outdated, 0);
+
+describe.each([
+  ["an application", app],
+  ["a group", group],
+  ["a pod", pod],
+])("after a release of %s that never becomes healthy", (_, release: (cmd: string) => object) => {
+  test.each(PYTHONS)("%s says how to go back, and goes back", async (python) => {
+    const [, broken, again, reverted] = await run(
+      ["good", "broken", "broken", "good"].map((cmd) => release(cmd)),
+      python,
+    );
+    expect(broken.stderr).toContain(": 2 of 2 instances started, 0 healthy, and 2 of an older version\n");
+    expect(broken.stderr).toContain("the new instances stay, and Marathon keeps trying; to go back, restore the last good");
+    expect([broken.status, again.status]).toEqual([1, 1]);
+    expect(reverted).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining("replacing the unfinished deployment deployment-2"),
+    });
+    expect(outdated()).toBe(0);
+  });
+
+  test("a removal works", async () => {
+    await run([release("broken")]);
+    expect(await run([release("broken")], "python3", REMOVAL_PROGRAM)).toMatchObject([{ status: 0, stderr: "" }]);
+    expect(marathon.apps.size + marathon.pods.size).toBe(0);
+  });
+});
+
+test.each([
+  ["a deployment", DEPLOY_PROGRAM],
+  ["a removal", REMOVAL_PROGRAM],
+])("%s of a group does not cancel a deployment that affects a neighbor with a similar ID", async (_, program) => {
+  await run([group("good")]);
+  marathon.deployments.push({ id: "theirs", affectedApps: ["/web/a", "/website"], looks: Infinity });
+  expect(await run([group("better")], "python3", program)).toMatchObject([
+    { status: 1, stderr: expect.stringContaining("locked by the deployment theirs of /web/a, /website") },
+  ]);
+  expect(marathon.deployments).toHaveLength(1);
+});
+
+test.each(PYTHONS)("%s finishes the rest of a group's release after the repair of one application", async (python) => {
+  const [, , repaired] = await run([group("good"), group("broken", "better"), group("better")], python);
+  expect(repaired).toMatchObject({ status: 0, stdout: expect.stringContaining("restarting /web/b, because a canceled") });
+  expect(marathon.writes.filter((write) => write.startsWith("POST"))).toEqual(["POST /v2/apps/web/b/restart"]);
+  expect(outdated()).toBe(0);
+});
+
+describe("scaling during a slow release", () => {
+  /** Lets a release time out, although its instances are healthy. */
+  async function slowRelease(release: (cmd: string) => object) {
+    await run([release("good")]);
+    marathon.progress = ({ instances }, looks) => ({ running: Number(instances), healthy: Number(instances), done: looks > 9 });
+    expect(await run([{ ...release("better"), seconds: 2 }])).toMatchObject([{ status: 1 }]);
+  }
+
+  test("leaves no old instances of an application", async () => {
+    await slowRelease(app);
+    expect(await run([app("better", 3)])).toMatchObject([{ status: 0 }]);
+    expect(outdated()).toBe(0);
+  });
+
+  test("leaves no old instances of a pod", async () => {
+    await slowRelease(pod);
+    expect(await run([pod("better", 3)])).toMatchObject([{ status: 0, stdout: expect.stringContaining("is locked by") }]);
+    expect(outdated()).toBe(0);
+  });
+});
+
+test("a pod goes back from a size that does not fit", async () => {
+  marathon.progress = ({ instances }) => ({ running: 2, healthy: 2, done: instances === 2 });
+  expect(await run([pod("good"), pod("good", 9), pod("good")])).toMatchObject([{ status: 0 }, { status: 1 }, { status: 0 }]);
+});
+
+test("a new application waits for the removal of its predecessor", async () => {
+  marathon.deployments.push({ id: "stopping", affectedApps: ["/web"], looks: 3 });
+  expect(await run([app("good")])).toMatchObject([{ status: 0 }]);
+  expect(marathon.asked.filter(({ query }) => query.get("force") === "true")).toEqual([]);
+});
