@@ -1,4 +1,9 @@
-# Reports the leader of Marathon, and its applications and pods with fewer healthy instances than it wants. Requires api-client.py and report.py.
+# Reports the leader of Marathon, its running deployments, and its applications and pods with fewer healthy instances of their current version
+# than it wants. Requires api-client.py, marathon-counts.py, and report.py.
+
+import calendar
+
+MAX_DEPLOYMENTS = 20
 
 def get(path):
   # type: (str) -> object
@@ -6,15 +11,27 @@ def get(path):
   if status != 200: fail("GET %s: %s" % (path, error_text(status, document)))
   return document
 
-counts = [(app["id"], app.get("tasksHealthy" if app.get("healthChecks") else "tasksRunning", 0), app["instances"]) for app in get("/v2/apps?embed=apps.counts")["apps"]]
+def health(app):
+  # type: (dict) -> dict
+  _, healthy, outdated = counts(app)
+  return {"id": app["id"], "healthy": healthy, "wanted": app["instances"], "outdated": outdated}
+
+# The version of a deployment is the time of its start.
+def summary(deployment):
+  # type: (dict) -> dict
+  started = calendar.timegm(time.strptime(deployment["version"][:19], "%Y-%m-%dT%H:%M:%S"))
+  return {"first": affected(deployment)[0], "count": len(affected(deployment)), "minutes": max(int(time.time() - started) // 60, 0)}
+
+deployments = [item for item in get("/v2/deployments") if affected(item)]
+apps = get("/v2/apps?embed=apps.counts&embed=apps.taskStats")["apps"]
 # Marathon has pods since 1.4.
 status, pods = call_api("GET", "/v2/pods/::status")
-for pod in pods if status == 200 else []:
-  counts.append((pod["id"], len([each for each in pod.get("instances", []) if each["status"] == "STABLE"]), pod["spec"]["scaling"]["instances"]))
-unhealthy = [{"id": name, "healthy": healthy, "wanted": wanted} for name, healthy, wanted in sorted(counts) if healthy < wanted]
+if status == 200: apps += [pod_as_application(pod, deployments) for pod in pods]
+unhealthy = sorted((item for item in map(health, apps) if item["healthy"] < item["wanted"]), key=lambda item: item["id"])
 report({
   "leader": get("/v2/leader")["leader"].split(":")[0],
-  "applications": len(counts),
+  "applications": len(apps),
   "unhealthy": unhealthy[:MAX_LISTED],
   "unhealthyCount": len(unhealthy),
+  "deployments": [summary(item) for item in sorted(deployments, key=lambda item: item["version"])[:MAX_DEPLOYMENTS]],
 })

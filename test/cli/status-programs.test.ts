@@ -52,6 +52,7 @@ const pod = (id: string, ...states: string[]) => ({
   spec: { scaling: { instances: 2 } },
   instances: states.map((status) => ({ status })),
 });
+const deployment = (minutes: number, fields: object) => ({ version: new Date(Date.now() - minutes * 60_000), ...fields });
 const DOCUMENTS: Record<string, object> = {
   "/api/v1": {
     get_frameworks: {
@@ -67,6 +68,7 @@ const DOCUMENTS: Record<string, object> = {
   },
   "/state-summary": { frameworks: [{ name: "batch", id: "f-1", active: false, connected: false }] },
   "/v2/leader": { leader: `node-3.${DOMAIN}:8080` },
+  "/v2/deployments": [],
   "/v2/apps": {
     apps: [
       { id: "/checked", instances: 2, tasksRunning: 2, tasksHealthy: 1, healthChecks: [{}] },
@@ -148,6 +150,50 @@ test.each(PYTHONS)("%s reports 600 agents with their disks, frameworks, applicat
   // Systems Manager returns 24,000 characters.
   expect(Math.max(...lengths)).toBeLessThan(12_000);
 });
+
+test.each(PYTHONS)(
+  "%s counts only the new version during a release, and reports deployments that do not finish",
+  async (python) => {
+    usePython(python);
+    const original = { ...DOCUMENTS };
+    const taskStats = { withOutdatedConfig: { stats: { counts: { running: 2, healthy: 2 } } } };
+    const instance = (status: string, version: string) => ({ status, specReference: `/v2/pods/pod::versions/${version}` });
+    const podWith = (id: string, ...instances: object[]) => ({
+      id,
+      spec: { version: "2030-01-01T00:00:00.000Z", scaling: { instances: 1 } },
+      instances,
+    });
+    const ofPod = (id: string, action: string) => ({ affectedPods: [id], steps: [{ actions: [{ action, pod: id }] }] });
+    const [old, current] = ["2029-01-01T00:00:00.120Z", "2030-01-01T00:00Z"];
+    Object.assign(DOCUMENTS, {
+      "/v2/apps": { apps: [{ id: "/web", instances: 2, tasksRunning: 4, tasksHealthy: 2, healthChecks: [{}], taskStats }] },
+      "/v2/pods/::status": [
+        podWith("/broken", instance("STABLE", old), instance("DEGRADED", current)),
+        podWith("/good", instance("STABLE", old), instance("STABLE", current)),
+        podWith("/scaled", instance("STABLE", old)),
+      ],
+      "/v2/deployments": [
+        deployment(0, ofPod("/good", "RestartPod")),
+        deployment(0, ofPod("/scaled", "ScalePod")),
+        deployment(60, ofPod("/broken", "RestartPod")),
+        deployment(90, { affectedApps: ["/web", "/never-ready"] }),
+      ],
+    });
+    const { problems } = await cluster.status().finally(() => Object.assign(DOCUMENTS, original));
+    expect(
+      problems
+        .map(({ severity, subject, what }) => `${severity}: ${subject}: ${what.replace(/\d+ minutes/, "N minutes")}`)
+        .filter((line) => line.includes(" /")),
+    ).toEqual([
+      "failed: application /broken: 0 of 1 instances are healthy, not counting 1 of an older version",
+      "failed: application /web: 0 of 2 instances are healthy, not counting 2 of an older version",
+      "failed: deployment of /never-ready and 1 more: has not finished after N minutes",
+      "failed: deployment of /broken: has not finished after N minutes",
+      "warning: deployment of /good: is running",
+      "warning: deployment of /scaled: is running",
+    ]);
+  },
+);
 
 test("finds the frameworks that have tasks and no checkpoints", () => {
   const masters = { hosts: [`node-2.${DOMAIN}`], port: 5050, scheme: "http" };

@@ -26,6 +26,9 @@ export interface ListedProblem extends Pick<Problem, "severity" | "what"> {
 /** Commands name at most this many machines or ranges, so that they fit on the screen. */
 const MAX_ARGUMENTS = 5;
 
+/** The default `timeout` of a deployment. */
+const STUCK_MINUTES = 5;
+
 export const failed = (subject: Problem["subject"], what: string, next: Problem["next"]): Problem => ({
   severity: "failed",
   subject,
@@ -198,9 +201,21 @@ function serviceProblems(survey: Survey): Problem[] {
       }
       const leader =
         answer.nodes.machines.find(({ fqdn, address }) => [fqdn, address].includes(answer.report.leader)) ?? answer.from;
-      return answer.report.unhealthy.map(({ id, healthy, wanted }) =>
-        failed(`application ${id}`, `${healthy} of ${wanted} instances are healthy`, log(leader, `${service} | grep ${id}`)),
-      );
+      const { unhealthy, deployments = [] } = answer.report;
+      const inLog = (id: string) => log(leader, `${service} | grep ${id}`);
+      return [
+        ...unhealthy.map(({ id, healthy, wanted, outdated = 0 }) => {
+          const older = outdated === 0 ? "" : `, not counting ${outdated} of an older version`;
+          return failed(`application ${id}`, `${healthy} of ${wanted} instances are healthy${older}`, inLog(id));
+        }),
+        ...deployments.map(({ first, count, minutes }) => {
+          const subject = `deployment of ${first}${count > 1 ? ` and ${count - 1} more` : ""}`;
+          const goBack = () => `to go back, deploy the last good definition; for the cause, run ${inLog(first)()}`;
+          return minutes < STUCK_MINUTES
+            ? warning(subject, "is running", () => survey.cluster.command("status --wait"))
+            : failed(subject, `has not finished after ${minutes} minutes`, goBack);
+        }),
+      ];
     }),
   ];
 }
