@@ -10,6 +10,7 @@ import {
   MachineAccess,
   MachineDefaults,
   MarathonApplication,
+  MarathonConstraint,
   MarathonService,
   MesosAgentPool,
   MesosMasters,
@@ -104,10 +105,11 @@ export class Platform extends TerraformStack {
     new MarathonApplication(this, "WebServer", {
       marathon,
       id: "/web/server",
-      cmd: "mkdir site && echo Hello > site/index.html && python3 -m http.server --directory site $PORT0",
+      cmd: "mkdir site && echo Hello > site/index.html && exec python3 -m http.server --directory site $PORT0",
       cpus: 0.1,
       mem: Size.mebibytes(64),
       instances: 2,
+      constraints: [MarathonConstraint.unique("hostname")],
       healthChecks: [{ path: "/" }],
       routes: [{ internetFacing: false }, { internetFacing: true }],
     });
