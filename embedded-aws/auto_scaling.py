@@ -1,7 +1,7 @@
 """Repairs moto's Auto Scaling for groups with a mixed instances policy, and adds instance refreshes and scaling activities.
 
 Emulated instances do not boot. They are in service at once, without lifecycle hooks, and a refresh replaces all of them in one batch. A launch
-fails only if the KMS key of its disk is disabled.
+fails only if the KMS key of its disk is disabled, or if the group has suspended its launches.
 """
 
 import ipaddress
@@ -49,9 +49,26 @@ def history(group: FakeAutoScalingGroup, kind: str) -> list[Record]:
     return vars(group).setdefault(f"history_of_{kind}", [])
 
 
+def check_base(request: AutoScalingResponse) -> None:
+    """AWS is known to refuse this at creation. The emulator assumes that it also refuses every such update."""
+    group = request.autoscaling_backend.autoscaling_groups.get(request.params["AutoScalingGroupName"])
+    policy = merged_policy(group and group.mixed_instances_policy, request.params.get("MixedInstancesPolicy"))
+    base = int(policy["InstancesDistribution"].get("OnDemandBaseCapacity", 0))
+    maximum = int(request.params.get("MaxSize", group and group.max_size))
+    if maximum < base:
+        raise AutoscalingClientError("ValidationError", f"Max bound, {maximum}, must be greater than or equal to OnDemandBaseCapacity, {base}.")
+
+
+def merged_policy(old: Record | None, new: Record | None) -> Record:
+    """An update keeps the parts of a mixed instances policy that it omits."""
+    old, new = old or {}, new or {}
+    return {**old, **new, "InstancesDistribution": {**old.get("InstancesDistribution", {}), **new.get("InstancesDistribution", {})}}
+
+
 @repair(AutoScalingResponse, "create_auto_scaling_group")
 @repair(AutoScalingResponse, "update_auto_scaling_group")
 def group_keeps_its_settings(change: Function, self: AutoScalingResponse) -> ActionResult:
+    check_base(self)
     result = change(self)
     vars(group_of(self)).update({attribute: self.params[name] for name, attribute in SETTINGS.items() if name in self.params})
     return result
@@ -59,11 +76,11 @@ def group_keeps_its_settings(change: Function, self: AutoScalingResponse) -> Act
 
 @repair(FakeAutoScalingGroup, "update")
 def update_keeps_the_policy(update: Function, self: FakeAutoScalingGroup, **settings: Any) -> None:
-    """moto erases the mixed instances policy if an update has none."""
-    if self.mixed_instances_policy and not settings["mixed_instances_policy"]:
+    """moto erases whatever an update omits of the mixed instances policy."""
+    if self.mixed_instances_policy:
         # moto rejects a template with both an ID and a name. It adds the name back itself.
         del self.mixed_instances_policy["LaunchTemplate"]["LaunchTemplateSpecification"]["LaunchTemplateName"]
-        settings["mixed_instances_policy"] = self.mixed_instances_policy
+        settings["mixed_instances_policy"] = merged_policy(self.mixed_instances_policy, settings["mixed_instances_policy"])
     update(self, **settings)
 
 
@@ -117,6 +134,8 @@ def launch(original: Function, self: FakeAutoScalingGroup, count: int, tags: dic
     """moto ignores the policy's types, the template's version and interface, and all subnets but the first."""
     if not self.mixed_instances_policy:
         original(self, count, tags)
+        return
+    if any(process["ProcessName"] == "Launch" for process in self.suspended_processes):
         return
     data = self.ec2_launch_template.get_version(self.launch_template_version).data
     disabled = {key.arn for key in kms_backends[self.account_id][self.region].keys.values() if not key.enabled}

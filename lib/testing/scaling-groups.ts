@@ -28,6 +28,7 @@ const LEFT_OUT = [
   "//",
   "depends_on",
   "dynamic",
+  "lifecycle",
   "mixed_instances_policy",
   "name_prefix",
   "tag_specifications",
@@ -52,9 +53,16 @@ export function scalingGroupIn(stacks: SynthesizedStacks, { scaling, resources }
   const policies = stacks
     .ofType("aws_autoscaling_policy")
     .filter(({ args }) => args.autoscaling_group_name === `\${${group.label}.name}`);
+  // A group with an on-demand base is created empty, and a step sets these values.
+  const record = stacks.ofType("terraform_data").find(({ args }) => args.triggers_replace === `\${${group.label}.arn}`);
+  const base = Number((record?.args.input as { BASE: string } | undefined)?.BASE ?? 0);
   const lines = [
-    ...[group, template].flatMap(linesOf),
-    ...argumentLines("group", { ...distribution, instance_types: launch.override.map((each) => each.instance_type) }),
+    ...[{ ...group, args: { ...group.args, min_size: scaling.min } }, template].flatMap(linesOf),
+    ...argumentLines("group", {
+      ...distribution,
+      on_demand_base_capacity: base,
+      instance_types: launch.override.map((each) => each.instance_type),
+    }),
     ...policies.flatMap(({ args }) => targetLine(args.target_tracking_configuration as TargetTracking | undefined)),
   ];
   return {

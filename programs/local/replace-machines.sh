@@ -1,8 +1,11 @@
 # Brings an Auto Scaling group to the current version of its launch template, on the computer that runs Terraform. Requires aws-cli.sh, and the
-# variables GROUP, TEMPLATE, VERSION, TYPES, MIN, HOOK, and PATIENCE_MINUTES. All state is in AWS, so another run continues an interrupted one.
+# variables GROUP, TEMPLATE, VERSION, TYPES, MIN, HOOK, and PATIENCE_MINUTES. With BASE and MAX, it also sets the group's size and on-demand base.
+# All state is in AWS, so another run continues an interrupted one.
 
 PAUSE=15
 PREFERENCES='{"MinHealthyPercentage":100,"MaxHealthyPercentage":110,"SkipMatching":true,"ScaleInProtectedInstances":"Refresh","StandbyInstances":"Ignore"}'
+# For an AWS CLI from before November 2023. The percentages then come from the group's maintenance policy, which has the same ones.
+OLD_PREFERENCES='{"SkipMatching":true}'
 # The group tries other zones and types after these errors.
 SHORTAGE='[Ss]ufficient.*[Cc]apacity|no Spot capacity|UnfulfillableCapacity|SpotMaxPriceTooLow|requested Availability Zone|[Ff]ree ?[Aa]ddresses|Server[.]'
 
@@ -62,17 +65,36 @@ add_to() {
   sort -u -o "$work/$1" - "$work/$1"
 }
 
+# update_group TEMPLATE VERSION TYPES DISTRIBUTION ARGUMENT...
+update_group() {
+  # shellcheck disable=SC2086
+  overrides=$(printf '{"InstanceType":"%s"},' $3)
+  policy="{\"InstancesDistribution\":$4,
+    \"LaunchTemplate\":{\"LaunchTemplateSpecification\":{\"LaunchTemplateId\":\"$1\",\"Version\":\"$2\"},\"Overrides\":[${overrides%,}]}}"
+  shift 4
+  auto_scaling update-auto-scaling-group --auto-scaling-group-name "$GROUP" "$@" --mixed-instances-policy "$policy"
+}
+
 # point_at TEMPLATE VERSION TYPES: sets what the group launches
 point_at() {
   distribution=$(auto_scaling describe-auto-scaling-groups --auto-scaling-group-names "$GROUP" --output json \
     --query 'AutoScalingGroups[0].MixedInstancesPolicy.InstancesDistribution') || return
-  # shellcheck disable=SC2086
-  overrides=$(printf '{"InstanceType":"%s"},' $3)
-  auto_scaling update-auto-scaling-group --auto-scaling-group-name "$GROUP" --mixed-instances-policy "{\"InstancesDistribution\":$distribution,
-    \"LaunchTemplate\":{\"LaunchTemplateSpecification\":{\"LaunchTemplateId\":\"$1\",\"Version\":\"$2\"},\"Overrides\":[${overrides%,}]}}"
+  update_group "$@" "$distribution"
 }
 
-# Lets the group heal and grow with the configuration that most of its old agents run. The next plan shows the difference.
+# configure_group CURRENT_VERSION
+configure_group() {
+  if [ -n "${BASE:-}" ]; then
+    # In one call, because AWS refuses a maximum below the base.
+    update_group "$TEMPLATE" "$VERSION" "$TYPES" "{\"OnDemandBaseCapacity\":$BASE,\"OnDemandPercentageAboveBaseCapacity\":0}" \
+      --min-size "$MIN" --max-size "$MAX"
+  elif [ "$1" != "$VERSION" ]; then
+    # A plan without a refresh misses that a failed run has pointed the group back.
+    point_at "$TEMPLATE" "$VERSION" "$TYPES"
+  fi
+}
+
+# Lets the group heal and grow with the configuration that most of its old agents run. The next apply undoes this.
 point_back() {
   awk '$1 == "outdated" && $3 == "InService" { print $5, $6 }' "$work/machines" | sort | uniq -c | sort -rn > "$work/versions"
   read -r _ old_template old_version < "$work/versions" || return 0
@@ -107,6 +129,22 @@ give_up() {
   fail "$1"
 }
 
+# AWS suspends the launches of a group after they have failed for a day. Only a plan with a refresh resumes them.
+check_processes() {
+  needed=Launch
+  [ "$outdated" = 0 ] || needed='Launch|Terminate|InstanceRefresh'
+  [ "$outdated" -gt 0 ] || [ "$ready" -lt "$MIN" ] || return 0
+  fetch_group suspended 'SuspendedProcesses[].[ProcessName]'
+  suspended=$(grep -xE "$needed" "$work/suspended" | tr '\n' ' ')
+  [ -z "$suspended" ] || give_up "$GROUP has suspended processes; resume them with: aws autoscaling resume-processes \
+--auto-scaling-group-name $GROUP --scaling-processes $suspended--region $REGION${PROFILE:+ --profile $PROFILE}"
+}
+
+# start_refresh PREFERENCES
+start_refresh() {
+  auto_scaling start-instance-refresh --auto-scaling-group-name "$GROUP" --preferences "$1" --query InstanceRefreshId
+}
+
 # Starts, adopts, or cancels a refresh. Succeeds if none is running or needed.
 steer_refresh() {
   case $status in
@@ -128,7 +166,7 @@ steer_refresh() {
   fi
   # An adopted refresh skips the machines that were current when it began.
   [ "$refreshes" -lt 2 ] || give_up "$outdated machines of $GROUP are still outdated after two instance refreshes; terminate them"
-  if watched=$(auto_scaling start-instance-refresh --auto-scaling-group-name "$GROUP" --preferences "$PREFERENCES" --query InstanceRefreshId); then
+  if watched=$(start_refresh "$PREFERENCES" || { grep -q 'Unknown parameter' "$work/error" && start_refresh "$OLD_PREFERENCES"; }); then
     refreshes=$((refreshes + 1))
   elif ! grep -qE 'InstanceRefreshInProgress|Throttling|ResourceContention' "$work/error"; then
     give_up "cannot start an instance refresh of $GROUP: $(cat "$work/error")"
@@ -218,13 +256,11 @@ replace_machines() {
   for set in started registered failed forgiven; do : > "$work/$set"; done
   watched='' reason='' error='' shown='' last_percent='' refreshes=0 batch=0
   fetch_group version 'MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification.Version'
-  case $(cat "$work/version") in
-    None) fail "cannot find the group $GROUP in $REGION; check that the AWS CLI uses the same account as Terraform" ;;
-    "$VERSION") ;;
-    # A plan without a refresh misses that a failed run has pointed the group back.
-    *) point_at "$TEMPLATE" "$VERSION" "$TYPES" || fail "cannot update the group $GROUP: $(cat "$work/error")" ;;
-  esac
+  current=$(cat "$work/version")
+  [ "$current" != None ] || fail "cannot find the group $GROUP in $REGION; check that the AWS CLI uses the same account as Terraform"
+  configure_group "$current" || fail "cannot update the group $GROUP: $(cat "$work/error")"
   read_machines
+  check_processes
   read_launches
   # By AWS's clock. Earlier launches can have an earlier version.
   since=$(awk -F '\t' 'NF > 1 && $1 > latest { latest = $1 } END { print latest }' "$work/launches")

@@ -53,6 +53,17 @@ Replaced the old machines of workers.
   });
 });
 
+test("ends no machine of a group that has suspended its launches", async () => {
+  cluster.deploy(withWorkers({ access: undefined }));
+  const { group } = cluster;
+  group.suspended.push("Launch", "ScheduledActions");
+  group.members[0].version = 0;
+  for (const names of [[], [group.members[1].hostname]]) {
+    expect(await replace(...names)).toMatch(/^error: .* has suspended Launch; run aws .* --scaling-processes Launch --region/);
+  }
+  expect(cluster.events).toEqual([]);
+});
+
 describe("a named machine", () => {
   test("ends through its group, and the next one only after its replacement is in service", async () => {
     cluster.deploy(withWorkers({ access: undefined }));

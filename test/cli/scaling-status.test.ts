@@ -58,6 +58,16 @@ test("names the next command for agents, launches, disks, certificates, the maxi
   ]);
 });
 
+test("fails for suspended processes, also while the pool has its size", async () => {
+  cluster.deploy(withWorkers());
+  cluster.group.suspended.push("Launch", "HealthCheck");
+  expect(await problems()).toEqual([
+    expect.stringMatching(
+      /^failed: workers: .* suspended Launch, HealthCheck => aws autoscaling resume-processes .* --scaling-processes Launch HealthCheck --region/,
+    ),
+  ]);
+});
+
 test("reports a running instance refresh, and a stopped one until no outdated machine is left", async () => {
   cluster.deploy(withWorkers());
   const { group, terraform } = cluster;

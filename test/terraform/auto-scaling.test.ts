@@ -25,10 +25,15 @@ import { output } from "../support/tools";
 
 interface Group {
   readonly AutoScalingGroupName: string;
+  readonly MinSize: number;
+  readonly MaxSize: number;
   readonly DesiredCapacity: number;
   readonly Instances: ReadonlyArray<{ InstanceId: string; AvailabilityZone: string; LaunchTemplate: { Version: string } }>;
   readonly Tags: ReadonlyArray<{ Key: string; Value: string }>;
-  readonly MixedInstancesPolicy: { LaunchTemplate: { LaunchTemplateSpecification: { Version: string } } };
+  readonly MixedInstancesPolicy: {
+    LaunchTemplate: { LaunchTemplateSpecification: { Version: string } };
+    InstancesDistribution: { OnDemandBaseCapacity: number };
+  };
 }
 
 interface Settings extends Partial<MesosAgentPoolProps> {
@@ -41,6 +46,9 @@ const ZONES = ["eu-west-1a", "eu-west-1b"];
 const LARGE = Array.from({ length: 4000 }, (_, index) => Math.sin(index)).join("\n");
 const idsOf = ({ Instances }: Group) => Instances.map(({ InstanceId }) => InstanceId).sort();
 const versionsOf = ({ Instances }: Group) => Instances.map(({ LaunchTemplate }) => LaunchTemplate.Version).join(" ");
+const sizesOf = ({ MinSize, MaxSize, MixedInstancesPolicy: policy }: Group) =>
+  `${MinSize} to ${MaxSize}, base ${policy.InstancesDistribution.OnDemandBaseCapacity}`;
+const spot = (onDemandBase: number) => Capacity.spot({ instanceTypes: ["t3.large", "t3a.large"], onDemandBase });
 
 // Real Terraform and the real AWS CLI. Each test continues with the stack of the previous one.
 describeWithAws("a closed spot pool", (aws) => {
@@ -96,7 +104,7 @@ describeWithAws("a closed spot pool", (aws) => {
     const pool = new MesosAgentPool(stack, "Workers", {
       masters,
       scaling: AgentScaling.between(3, 100),
-      capacity: Capacity.spot({ instanceTypes: ["t3.large", "t3a.large"], onDemandBase: 1 }),
+      capacity: spot(10),
       image: MachineImage.lookup({ owner: "self", name: "base-*" }),
       tags: { "cost.center": "7" },
       ...props,
@@ -115,6 +123,7 @@ describeWithAws("a closed spot pool", (aws) => {
     const result = await apply({});
     expect(result).toMatchObject({ status: 0, output: expect.stringContaining("has 3 current agents (minimum 3)") });
     expect(await terraform.plannedChanges()).toEqual([]);
+    expect(sizesOf(group())).toBe("3 to 100, base 10");
     expect([...new Set(group().Instances.map(({ AvailabilityZone }) => AvailabilityZone))].sort()).toEqual(ZONES);
     const records = (await valuesOf("aws_route53_record")).filter(({ name }) => String(name).startsWith("*"));
     expect(records.map(({ name, records: targets }) => `${name} ${targets}`).sort()).toEqual(
@@ -138,6 +147,7 @@ describeWithAws("a closed spot pool", (aws) => {
     expect((await apply({ team: "b", scaling: AgentScaling.between(3, 200) })).errors).toBe("");
     const after = group();
     expect([after.DesiredCapacity, idsOf(after), versionsOf(after)]).toEqual([5, before, "1 1 1 1 1"]);
+    expect(sizesOf(after)).toBe("3 to 200, base 10");
     expect(after.Tags).toContainEqual(expect.objectContaining({ Key: "Team", Value: "b" }));
   });
 
@@ -161,9 +171,13 @@ describeWithAws("a closed spot pool", (aws) => {
     expect(policy).toContain("/files-*");
   });
 
-  test("replaces all machines after a changed attribute, on the new image", async () => {
-    expect((await apply({ rootVolumeKmsKeyId: undefined, attributes: { rack: "b" } })).errors).toBe("");
+  test("resumes its launches, and takes a changed attribute, the new image, and a maximum below its old base at once", async () => {
+    const name = group().AutoScalingGroupName;
+    cli("autoscaling", "suspend-processes", "--auto-scaling-group-name", name, "--scaling-processes", "AZRebalance", "Launch");
+    const size = { scaling: AgentScaling.between(3, 8), capacity: spot(7) };
+    expect((await apply({ rootVolumeKmsKeyId: undefined, attributes: { rack: "b" }, ...size })).errors).toBe("");
     const after = group();
+    expect(sizesOf(after)).toBe("3 to 8, base 7");
     expect(versionsOf(after)).toBe("4 4 4 4 4");
     const refreshes = ["describe-instance-refreshes", "--auto-scaling-group-name", after.AutoScalingGroupName];
     expect(cli("autoscaling", ...refreshes, "--query", "InstanceRefreshes[].Status")).toEqual([
@@ -174,6 +188,15 @@ describeWithAws("a closed spot pool", (aws) => {
     expect(await ec2("DescribeInstances", { "InstanceId.1": idsOf(after)[0] }, "imageId")).toBe(newerImage);
     expect(await storedKeys()).toHaveLength(1);
     expect(await terraform.plannedChanges()).toEqual([]);
+  });
+
+  test("keeps its machines when it loses its base and gets one again, each with a new maximum", async () => {
+    const before = idsOf(group());
+    expect((await apply({ scaling: AgentScaling.between(2, 6), capacity: spot(0) })).errors).toBe("");
+    expect(sizesOf(group())).toBe("2 to 6, base 0");
+    expect((await apply({ scaling: AgentScaling.between(4, 20), capacity: spot(15) })).errors).toBe("");
+    const after = group();
+    expect([sizesOf(after), idsOf(after)]).toEqual(["4 to 20, base 15", before]);
   });
 
   test("is destroyed before its masters and their rules", async () => {

@@ -1,5 +1,6 @@
 import { Failure } from "../failure";
 import { callAws, checkAccount } from "./aws";
+import { awsCommand } from "./remote";
 import { PoolMember, ScalingPool } from "./scaling-pool";
 
 /** A running machine is in service, so its agent has registered. One in standby runs too, but does not count for the size. */
@@ -13,12 +14,15 @@ export interface GroupState {
   readonly phases: ReadonlyMap<PoolMember, Phase>;
   /** The running machines that booted an older version of the launch template than the last deployment created. */
   readonly outdated: readonly PoolMember[];
+  /** Suspended processes, such as `Launch`, without the one that the library suspends. */
+  readonly suspended: readonly string[];
 }
 
 interface GroupJson {
   readonly MinSize: number;
   readonly MaxSize: number;
   readonly DesiredCapacity: number;
+  readonly SuspendedProcesses: ReadonlyArray<{ readonly ProcessName: string }>;
   readonly Instances: ReadonlyArray<{
     readonly InstanceId: string;
     readonly LifecycleState: string;
@@ -45,7 +49,7 @@ export async function describeGroup(pool: ScalingPool): Promise<GroupState> {
     ...["--query", "Reservations[].Instances[].[InstanceId,State.Name,PrivateIpAddress]"],
   ]);
   const inEc2 = new Map(instances.map(([id, state, address]) => [id, { state, address: address ?? undefined }]));
-  const [{ MinSize: min, MaxSize: max, DesiredCapacity: desired, Instances: listed }] = groups;
+  const [{ MinSize: min, MaxSize: max, DesiredCapacity: desired, Instances: listed, SuspendedProcesses: processes }] = groups;
   const current = pool.templateVersion;
   const members = listed.map((instance) => {
     const { state, address } = inEc2.get(instance.InstanceId) ?? {};
@@ -60,7 +64,14 @@ export async function describeGroup(pool: ScalingPool): Promise<GroupState> {
     desired,
     phases: new Map(members.map(({ member, phase }) => [member, phase])),
     outdated: members.filter(({ isOutdated }) => isOutdated).map(({ member }) => member),
+    suspended: processes.map(({ ProcessName: name }) => name).filter((name) => name !== "AZRebalance"),
   };
+}
+
+/** The command that resumes these processes. Without their names, it would also resume `AZRebalance`. */
+export function resumeCommand(pool: ScalingPool, processes: readonly string[]): string {
+  const words = `autoscaling resume-processes --auto-scaling-group-name ${pool.groupName} --scaling-processes`;
+  return awsCommand(pool, [words, ...processes].join(" "));
 }
 
 /** @param power the state in EC2, which knows first if AWS has taken a spot instance back */

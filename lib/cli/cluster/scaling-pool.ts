@@ -31,7 +31,9 @@ export class ScalingPool {
   }
 
   public get minimum(): number {
-    return Number(this.attributes?.min_size);
+    // With an on-demand base, the step sets the minimum, and the group's state lags until the next refresh.
+    const triggers = this.nodes.stack.state.get(this.manifest.steps[0])?.triggers_replace as { value?: Attributes } | undefined;
+    return Number(triggers?.value?.MIN ?? this.attributes?.min_size);
   }
 
   public get location(): Location | undefined {

@@ -6,7 +6,7 @@ import { columns, print, printError } from "../output";
 import { finish, replaceInstances } from "../replace/applying";
 import { changeAgents } from "../replace/draining";
 import { Batch, batchesOf, checkStep, leadersOn, quorumsOf } from "../replace/order";
-import { checkMasters, renewPool, replaceMembers } from "../replace/pools";
+import { checkCanReplace, renewPool, replaceMembers } from "../replace/pools";
 import { select, Selection } from "../replace/selection";
 import { lacksMembers, waitForCluster, waitForMachines } from "../replace/waiting";
 import { StackOptions } from "../stacks";
@@ -63,7 +63,7 @@ export function replaceCommand(): Command {
       // Later steps are checked again in their turn.
       batches.forEach((batch, index) => checkStep(survey, batch, volumes, [...resumed, ...batches.slice(0, index).flat()]));
       if (batches.length + resumed.length === 0) {
-        [...members.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkMasters(survey, pool));
+        [...members.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(survey, pool));
       }
       await confirm(planText(selection, batches, volumes), yes);
       await replaceAll(selection, volumes);

@@ -1,4 +1,4 @@
-import { describeGroup, launchFailure, membersIn, terminate } from "../cluster/auto-scaling";
+import { describeGroup, launchFailure, membersIn, resumeCommand, terminate } from "../cluster/auto-scaling";
 import { Cluster } from "../cluster/cluster";
 import { namesOf, shortList } from "../cluster/names";
 import { describeChange } from "../cluster/plan";
@@ -10,6 +10,8 @@ import { failed } from "../status/problems";
 import { agentsOf, Survey } from "../status/survey";
 import { batchesOf } from "./order";
 import { waitFor, waitForCluster } from "./waiting";
+
+const REPLACING_PROCESSES = ["Launch", "Terminate", "InstanceRefresh"];
 
 /** Whether a name can only belong to a machine of an Auto Scaling group. */
 export function isMemberName({ pools, machines }: Cluster, name: string): boolean {
@@ -49,8 +51,16 @@ export function membersNamed(survey: Survey, names: readonly string[]): { member
   return { members: [...new Set(matches.flat())], missing: names.filter((_, index) => matches[index].length === 0) };
 }
 
-/** Throws an error if new agents could not register. */
-export function checkMasters(survey: Survey, { name, nodes }: ScalingPool): void {
+/** Throws an error if the group would replace no machine, or if new agents could not register. */
+export function checkCanReplace(survey: Survey, pool: ScalingPool): void {
+  const { name, nodes } = pool;
+  const suspended = survey.groupOf(pool)?.suspended.filter((process) => REPLACING_PROCESSES.includes(process)) ?? [];
+  if (suspended.length > 0) {
+    throw new Failure(
+      `the Auto Scaling group of ${name} cannot replace machines, because it has suspended ${suspended.join(", ")}`,
+      `run ${resumeCommand(pool, suspended)}`,
+    );
+  }
   const masters = survey.mastersOf(nodes);
   if (masters?.error !== undefined && masters.nodes.access !== undefined) {
     throw new Failure(
@@ -70,7 +80,7 @@ export async function replaceMembers(first: Survey, members: readonly PoolMember
   for (const batch of batchesOf(first, members) as PoolMember[][]) {
     const [{ pool }] = batch;
     const before = resumes ? await waitForReplacements(survey, batch, []) : survey;
-    checkMasters(before, pool);
+    checkCanReplace(before, pool);
     printError(`terminating ${namesOf(batch)}`);
     for (const member of batch.filter((each) => before.phaseOf(each) !== "leaving")) {
       await terminate(member);
@@ -122,7 +132,7 @@ export async function renewPool(cluster: Cluster, pool: ScalingPool, { hasNewIma
         `deploy ${nodes.stack.name} first, or undo these changes`,
       );
     }
-    checkMasters(await Survey.of(cluster), pool);
+    checkCanReplace(await Survey.of(cluster), pool);
     await withReminders(`Terraform replaces the machines of ${name}`, apply);
   });
   await nodes.stack.readState();

@@ -1,4 +1,4 @@
-import { GroupState, lastRefresh, launchFailure, membersIn, MissingGroup } from "../cluster/auto-scaling";
+import { GroupState, lastRefresh, launchFailure, membersIn, MissingGroup, resumeCommand } from "../cluster/auto-scaling";
 import { awsCommand } from "../cluster/remote";
 import { ScalingPool } from "../cluster/scaling-pool";
 import { failed, notChecked, Problem, warning } from "./problems";
@@ -6,7 +6,7 @@ import { Survey } from "./survey";
 
 const RUNNING_REFRESH = /^(Pending|InProgress|Baking|Cancelling|RollbackInProgress)$/;
 
-/** Groups that are missing, that lack machines because their launches fail, or that are below their minimum. */
+/** Groups that are missing or suspended, that lack machines because their launches fail, or that are below their minimum. */
 export function capacityProblems(survey: Survey): Promise<Problem[]> {
   return ofEachGroup(
     survey,
@@ -14,11 +14,12 @@ export function capacityProblems(survey: Survey): Promise<Problem[]> {
       const { length: count } = membersIn(group, "running");
       const launches =
         count < group.desired ? await launchProblems(pool, failed).catch((error: Error) => [notChecked(pool.name, error)]) : [];
-      const isExplained = launches.some(({ severity }) => severity === "failed");
+      const causes = [...suspensionProblems(pool, group), ...launches];
+      const isExplained = causes.some(({ severity }) => severity === "failed");
       const what = `${count} of at least ${group.min} machines are in service`;
       return count >= group.min || isExplained
-        ? launches
-        : [failed(pool.name, what, () => survey.cluster.command("status --wait")), ...launches];
+        ? causes
+        : [failed(pool.name, what, () => survey.cluster.command("status --wait")), ...causes];
     },
     (pool, error) =>
       error instanceof MissingGroup ? failed(pool.name, error.what, () => error.fix) : notChecked(pool.name, error),
@@ -46,6 +47,12 @@ async function ofEachGroup(
       : problemsOf(pool, group).catch((error: Error) => notChecked(pool.name, error)),
   );
   return (await Promise.all(all)).flat();
+}
+
+/** AWS suspends the launches of a group after they have failed for a day, and never resumes them. */
+function suspensionProblems(pool: ScalingPool, { suspended }: GroupState): Problem[] {
+  const what = `its Auto Scaling group has suspended ${suspended.join(", ")}`;
+  return suspended.length === 0 ? [] : [failed(pool.name, what, () => resumeCommand(pool, suspended))];
 }
 
 async function launchProblems(pool: ScalingPool, severity: typeof failed): Promise<Problem[]> {

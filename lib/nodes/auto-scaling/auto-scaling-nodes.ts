@@ -1,10 +1,11 @@
 import { Construct } from "constructs";
 import { asJinjaTemplate } from "../../cloud-init/jinja";
 import { checkLater } from "../../core/check-later";
-import { ConfigurationError } from "../../core/errors";
+import { ConfigurationError, ErrorDetails } from "../../core/errors";
 import { Size } from "../../core/size";
 import { volumesAsDirectories } from "../../machine/data-volume";
 import { OperatingSystem } from "../../machine/operating-system";
+import { isUnresolved } from "../../machine/unresolved";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { checkPrefix } from "../../network/host-names";
 import { networkContextOf } from "../../network/network-context";
@@ -73,6 +74,7 @@ export class AutoScalingNodes extends Construct implements INodes {
       });
     }
     this.operatingSystem = spec.operatingSystem;
+    checkLater(this, () => ({ warnings: [keyPolicyWarning(options)] }));
     const instanceTypes = capacity?._instanceTypes ?? [spec.instanceType];
     if (instanceTypes.length === 1) {
       checkInstanceType(this, spec.instanceType, network.availabilityZones);
@@ -105,23 +107,26 @@ export class AutoScalingNodes extends Construct implements INodes {
 
     // Two VPCs can have the same domain.
     const name = `${facts.shared.name.slice(0, MAX_NAME_LENGTH)}-${network.vpcId}`;
-    const group: ScalingGroup = { name, min: scaling._min, max: scaling._max };
+    const group: ScalingGroup = {
+      name,
+      min: scaling._min,
+      max: scaling._max,
+      instanceTypes,
+      onDemandBase: capacity?._onDemandBase,
+    };
     const template = new MachineTemplate(this, { aws, name: facts.shared.name, instanceTypes, builder, userData });
     const resource = createGroup(this, {
       group,
       scaling,
       template,
       subnetIds: network.subnetIds,
-      instanceTypes,
-      onDemandBase: capacity?._onDemandBase,
       drainSeconds,
     });
     this.node.defaultChild = resource;
     const lastStep = addReplacementStep(this, {
-      group: resource,
+      group,
+      resource,
       template: template.resource,
-      instanceTypes,
-      min: group.min,
       drainSeconds,
       access: options.access,
     });
@@ -159,4 +164,17 @@ export class AutoScalingNodes extends Construct implements INodes {
     }
     return [];
   }
+}
+
+/** Auto Scaling launches machines with its own role. The default policy of a key excludes that role, and synthesis cannot read the policy. */
+function keyPolicyWarning({ rootVolumeKmsKeyId, kmsKeyArn }: MachineOptions): ErrorDetails | undefined {
+  const key = rootVolumeKmsKeyId ?? kmsKeyArn;
+  if (key === undefined || key.endsWith("alias/aws/ebs")) {
+    return undefined;
+  }
+  return {
+    what: `with scaling, every launch fails unless the key policy of ${rootVolumeKmsKeyId === undefined ? "kmsKeyArn" : "rootVolumeKmsKeyId"} allows the role AWSServiceRoleForAutoScaling`,
+    got: isUnresolved(key) ? undefined : key,
+    fix: "let that role use the key and create grants, which a default key policy does not",
+  };
 }

@@ -3,16 +3,13 @@ import { AutoscalingGroup, AutoscalingPolicy } from "../../core/aws";
 import { Token } from "../../core/terraform";
 import { AgentScaling } from "./agent-scaling";
 import { MachineTemplate } from "./launch-template";
-import { allocationMetric, HOOKS, ScalingGroup } from "./scaling-group";
+import { allocationMetric, hasOnDemandBase, HOOKS, ScalingGroup } from "./scaling-group";
 
 export interface GroupResourcesProps {
   readonly group: ScalingGroup;
   readonly scaling: AgentScaling;
   readonly template: MachineTemplate;
   readonly subnetIds: string[];
-  readonly instanceTypes: readonly string[];
-  /** Number of on-demand machines. Undefined if all of them are. */
-  readonly onDemandBase?: number;
   /** Time that a machine can take to end its tasks. */
   readonly drainSeconds: number;
 }
@@ -22,12 +19,13 @@ const WARMUP_SECONDS = 120;
 
 /** Creates the Auto Scaling group and its scaling policy. */
 export function createGroup(nodes: Construct, props: GroupResourcesProps): AutoscalingGroup {
-  const { group, template, onDemandBase } = props;
-  const isSpot = onDemandBase !== undefined;
+  const { group, template } = props;
+  const isSpot = group.onDemandBase !== undefined;
+  const hasBase = hasOnDemandBase(group);
   // Without desiredCapacity, because every apply would reset it.
   const resource = new AutoscalingGroup(nodes, "group", {
     name: group.name,
-    minSize: group.min,
+    minSize: hasBase ? 0 : group.min,
     maxSize: group.max,
     vpcZoneIdentifier: props.subnetIds,
     mixedInstancesPolicy: {
@@ -36,10 +34,10 @@ export function createGroup(nodes: Construct, props: GroupResourcesProps): Autos
           launchTemplateId: template.resource.id,
           version: Token.asString(template.resource.latestVersion),
         },
-        override: props.instanceTypes.map((instanceType) => ({ instanceType })),
+        override: group.instanceTypes.map((instanceType) => ({ instanceType })),
       },
       instancesDistribution: {
-        onDemandBaseCapacity: onDemandBase ?? 0,
+        onDemandBaseCapacity: 0,
         onDemandPercentageAboveBaseCapacity: isSpot ? 0 : 100,
         spotAllocationStrategy: "price-capacity-optimized",
       },
@@ -54,6 +52,7 @@ export function createGroup(nodes: Construct, props: GroupResourcesProps): Autos
     // The provider would wait for an exact size, which a scaling group can miss.
     waitForCapacityTimeout: "0",
     timeouts: { delete: `${props.drainSeconds + HOOKS.termination.heartbeatTimeout + 600}s` },
+    lifecycle: hasBase ? { ignoreChanges: ["min_size", "max_size", "mixed_instances_policy"] } : undefined,
   });
   // Unlike the template's tags, these change without a new version.
   resource.addOverride("dynamic.tag", {

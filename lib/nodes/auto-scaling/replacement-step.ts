@@ -8,16 +8,16 @@ import { MachineAccess } from "../../remote/machine-access";
 import { sharedText } from "../../terraform/shared-texts";
 import { renderTemplate } from "../../terraform/template";
 import { regionOf } from "../aws/location";
-import { HOOKS } from "./scaling-group";
+import { addBaseRecord } from "./on-demand-base";
+import { hasOnDemandBase, HOOKS, ScalingGroup } from "./scaling-group";
 
 /** Shell functions for the computer that runs Terraform. */
 export const REPLACE_MACHINES = program("local/aws-cli.sh", "local/replace-machines.sh");
 
 export interface ReplacementStepProps {
-  readonly group: AutoscalingGroup;
+  readonly group: ScalingGroup;
+  readonly resource: AutoscalingGroup;
   readonly template: LaunchTemplate;
-  readonly instanceTypes: readonly string[];
-  readonly min: number;
   /** Time that a machine can take to end its tasks. */
   readonly drainSeconds: number;
   readonly access?: MachineAccess;
@@ -32,25 +32,26 @@ const LAUNCH_SECONDS = 2 * HOOKS.launch.heartbeatTimeout + 600;
  * The provider's `instance_refresh` does not wait. After a failed refresh, the apply would have succeeded, and the next plan would be empty.
  */
 export function addReplacementStep(nodes: Construct, props: ReplacementStepProps): TerraformResource {
-  const { group, template, access } = props;
+  const { group, resource, template, access } = props;
   if ((access?._aws?.profile ?? access?._aws?.roleArn) === undefined) {
-    warnAboutProvider(nodes, [group], {
+    warnAboutProvider(nodes, [resource], {
       what: "the step that replaces machines could use a different account",
       fix: "set access to MachineAccess.systemsManager() with profile or roleArn",
     });
   }
-  const wanted = {
-    GROUP: group.name,
-    TEMPLATE: template.id,
-    VERSION: Token.asString(template.latestVersion),
-    TYPES: props.instanceTypes.join(" "),
-    MIN: String(props.min),
+  const account = awsCliVariables(regionOf(nodes), () => awsCredentials(nodes, access ?? {}, resource));
+  const capacity = {
+    GROUP: resource.name,
+    TYPES: group.instanceTypes.join(" "),
+    MIN: String(group.min),
+    ...(hasOnDemandBase(group) ? { MAX: String(group.max), BASE: String(group.onDemandBase) } : {}),
   };
+  const wanted = { ...capacity, TEMPLATE: template.id, VERSION: Token.asString(template.latestVersion) };
   const step = new TerraformResource(nodes, "replacement", {
     terraformResourceType: "terraform_data",
     provisioners: [
       localStep(Lazy.stringValue({ produce: () => sharedText(nodes, REPLACE_MACHINES) }), "replace_machines", {
-        ...awsCliVariables(regionOf(nodes), () => awsCredentials(nodes, access ?? {}, group)),
+        ...account,
         ...wanted,
         HOOK: HOOKS.launch.name,
         PATIENCE_MINUTES: String(Math.ceil((LAUNCH_SECONDS + props.drainSeconds) / 60)),
@@ -58,7 +59,8 @@ export function addReplacementStep(nodes: Construct, props: ReplacementStepProps
       }),
     ],
   });
+  const record = hasOnDemandBase(group) ? addBaseRecord(nodes, resource, { ...account, ...capacity }) : undefined;
   // A replaced group has the same name, but a new ARN.
-  step.addOverride("triggers_replace", { ...wanted, GROUP: group.arn });
+  step.addOverride("triggers_replace", { ...wanted, GROUP: resource.arn, RECORD: record?.getStringAttribute("id") });
   return step;
 }

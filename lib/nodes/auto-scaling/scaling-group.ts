@@ -6,6 +6,19 @@ export interface ScalingGroup {
   readonly name: string;
   readonly min: number;
   readonly max: number;
+  readonly instanceTypes: readonly string[];
+  /** Number of on-demand machines. Undefined if all of them are. */
+  readonly onDemandBase?: number;
+}
+
+/**
+ * Whether the replacement step sets the group's size and what it launches, and Terraform creates the group empty.
+ *
+ * AWS refuses a maximum below the base, and the provider creates a group with hooks with a maximum of 0. Later, the base and the maximum must
+ * change in one call, and the provider would send an ignored base again with every new template.
+ */
+export function hasOnDemandBase({ onDemandBase = 0 }: ScalingGroup): boolean {
+  return onDemandBase > 0;
 }
 
 /**

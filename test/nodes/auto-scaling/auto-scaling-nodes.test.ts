@@ -37,13 +37,37 @@ describe("the group", () => {
 
   test("buys spot instances above the on-demand base", () => {
     const capacity = Capacity.spot({ instanceTypes: ["m6i.2xlarge", "m5.2xlarge"], onDemandBase: 3 });
-    expect(pool({ capacity }).group()).toMatchObject({
+    const { group, resource } = pool({ capacity });
+    // AWS refuses a base with the provider's initial maximum of 0. No machine starts before the step has set the base.
+    expect(group()).toMatchObject({
+      min_size: 0,
+      lifecycle: { ignore_changes: ["min_size", "max_size", "mixed_instances_policy"] },
       capacity_rebalance: true,
       mixed_instances_policy: {
-        instances_distribution: { on_demand_base_capacity: 3, on_demand_percentage_above_base_capacity: 0 },
+        instances_distribution: { on_demand_base_capacity: 0, on_demand_percentage_above_base_capacity: 0 },
         launch_template: { override: [{ instance_type: "m6i.2xlarge" }, { instance_type: "m5.2xlarge" }] },
       },
     });
+    expect(resource("terraform_data", "replacement").triggers_replace).toMatchObject({ MIN: "3", MAX: "500", BASE: "3" });
+  });
+
+  test("stays with Terraform without an on-demand base", () => {
+    const { group, resource } = pool({ capacity: spot("m6i.large") });
+    expect([group().min_size, group().lifecycle]).toEqual([3, undefined]);
+    const triggers = resource("terraform_data", "replacement").triggers_replace as object;
+    expect(Object.keys(triggers).sort()).toEqual(["GROUP", "MIN", "TEMPLATE", "TYPES", "VERSION"]);
+  });
+
+  test.each(["kmsKeyArn", "rootVolumeKmsKeyId"])("warns about the key policy of %s", (property) => {
+    const key = "arn:aws:kms:eu-west-1:123456789012:key/1234abcd-12ab-34cd-56ef-1234567890ab";
+    const about = (props: object) => {
+      const { stack } = pool(props);
+      stack.runAllValidations();
+      return warnings(stack).filter((text) => text.includes("AWSServiceRoleForAutoScaling"));
+    };
+    expect(about({ [property]: key })).toEqual([expect.stringMatching(`key policy of ${property} .*${key}.*create grants`)]);
+    expect(about({ [property]: key, scaling: undefined })).toEqual([]);
+    expect(about({ kmsKeyArn: key, rootVolumeKmsKeyId: "alias/aws/ebs" })).toEqual([]);
   });
 
   test("keeps its hooks, because a change would replace deployed groups", () => {

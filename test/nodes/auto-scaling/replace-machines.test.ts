@@ -55,6 +55,7 @@ latest() {
 case "$*" in
   ${answers}
   *Specification.Version*) echo 2 ;;
+  *SuspendedProcesses*) echo AZRebalance ;;
   *.InstancesDistribution*) echo '{"OnDemandBaseCapacity": 1}' ;;
   *describe-auto-scaling-groups*) latest machines ;;
   *describe-instance-refreshes*) latest refresh ;;
@@ -134,6 +135,31 @@ describe("a good configuration", () => {
   test("points the group at the new version if the plan has missed that", () => {
     const result = replace([{ machines: OLD }, DONE], "*Specification.Version*) echo 1 ;;");
     expect(result).toMatchObject({ status: 0, changes: ["update", "start"], policy: policyOf("2", "m5.large", "m6i.large") });
+  });
+
+  test("sets the size and the on-demand base in one call", () => {
+    const { calls, ...result } = replace([{ machines: NEW }], "", "BASE=2 MAX=4");
+    const InstancesDistribution = { OnDemandBaseCapacity: 2, OnDemandPercentageAboveBaseCapacity: 0 };
+    const policy = { ...policyOf("2", "m5.large", "m6i.large"), InstancesDistribution };
+    expect(result).toMatchObject({ status: 0, changes: ["update"], policy });
+    expect(calls.join()).toContain("--min-size 3 --max-size 4 --mixed-instances-policy");
+  });
+
+  test("replaces machines with an AWS CLI that lacks the newer preferences", () => {
+    const answers = `*MaxHealthyPercentage* | *StandbyInstances* | *ScaleInProtectedInstances*)
+      echo 'Unknown parameter in Preferences: "MaxHealthyPercentage"' >&2; exit 252 ;;`;
+    const { status, calls } = replace([{ machines: OLD }, { refresh: RUNNING }, DONE], answers);
+    expect(status).toBe(0);
+    // A least percentage alone could override the group's policy of starting new machines first.
+    expect(calls.join()).toContain('--preferences {"SkipMatching":true} ');
+  });
+
+  test.each([
+    ["Launch", [{ machines: NEW }]],
+    ["InstanceRefresh", [{}, { machines: NEW }]],
+    ["AlarmNotification", [{ machines: OLD }, DONE]],
+  ])("ignores a suspended %s that it does not need", (process, rounds) => {
+    expect(replace(rounds, `*SuspendedProcesses*) echo ${process} ;;`).status).toBe(0);
   });
 
   test.each([
@@ -266,6 +292,16 @@ describe("a bad configuration", () => {
     const { stderr } = replace(rounds, '*update-auto*) refuse "(ValidationError)" ;;');
     expect(stderr).toMatch(/g still launches the new version: .*ValidationError.*\n.*do not start/);
   });
+});
+
+test.each([
+  ["Launch", NEW.slice(1)],
+  ["Terminate", OLD],
+  ["InstanceRefresh", OLD],
+])("names the command that resumes %s, and starts no refresh", (process, running) => {
+  const result = replace([{ machines: running }], `*SuspendedProcesses*) printf 'AZRebalance\\n${process}\\n' ;;`);
+  expect(result).toMatchObject({ status: 1, rounds: 0, changes: expect.not.arrayContaining(["start"]) });
+  expect(result.stderr).toContain(`resume-processes --auto-scaling-group-name g --scaling-processes ${process} --region r\n`);
 });
 
 test.each([

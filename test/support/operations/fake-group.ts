@@ -29,6 +29,7 @@ export class FakeGroup {
   /** Scaling activities, newest first. */
   public activities: object[] = [];
   public refresh?: object;
+  public suspended = ["AZRebalance"];
   /** Runs before each response that describes the group's machines. */
   public onDescribe: () => void = () => undefined;
 
@@ -108,6 +109,7 @@ export class FakeGroup {
       MinSize: this.manifest.scaling?.min,
       MaxSize: this.manifest.scaling?.max,
       DesiredCapacity: this.desired,
+      SuspendedProcesses: this.suspended.map((ProcessName) => ({ ProcessName })),
       Instances: this.members.map(({ instanceId, lifecycle, version }) => ({
         InstanceId: instanceId,
         LifecycleState: lifecycle,

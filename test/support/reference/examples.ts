@@ -69,9 +69,9 @@ function billedItems(stack: TerraformStack): Map<string, number> {
   add("aws_instance", (instance) => [instance.instance_type, 1]);
   add("aws_instance", (instance) => [GIB, (instance.root_block_device as Record<string, unknown>).volume_size]);
   // A pool with `scaling` counts with its minimum size, at the on-demand price of its first type.
-  for (const [path, { min_size: size, mixed_instances_policy: policy }] of Object.entries(
-    synthesized.resources("aws_autoscaling_group"),
-  )) {
+  for (const [path, { mixed_instances_policy: policy }] of Object.entries(synthesized.resources("aws_autoscaling_group"))) {
+    const step = synthesized.resource("terraform_data", path.replace(/group$/, "replacement"));
+    const { MIN: size } = step.triggers_replace as { MIN: string };
     const template = synthesized.resource("aws_launch_template", path.replace(/group$/, "template"));
     const [{ ebs }] = template.block_device_mappings as Array<{ ebs: { volume_size: number } }>;
     const [first] = (policy as { launch_template: { override: Array<{ instance_type: string }> } }).launch_template.override;
