@@ -1,4 +1,5 @@
 import { Construct, IConstruct } from "constructs";
+import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
@@ -19,6 +20,7 @@ import { checkValue } from "../settings/check-value";
 import { DaemonProcessProps } from "../settings/process-props";
 import { text } from "../settings/value-types";
 import { withConfigFile } from "./config-file";
+import { idleElectionWarning } from "./idle-elections";
 import { checkStaysClosed } from "./pass-through";
 import { quorumOf, warnAboutFewVoters } from "./quorum";
 import { QuorumAuthentication, resolveQuorumAuthentication } from "./quorum-authentication";
@@ -246,6 +248,9 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     const packages = props.packages ?? ZooKeeperPackages._default(operatingSystem);
     const model = resolveZooKeeper(path, nodes, packages._installOn(path, operatingSystem), props);
     riskySettings(model).forEach((warning) => Annotations.of(this).addWarning(warning));
+    if (networkContext.network !== undefined) {
+      checkLater(this, () => ({ warnings: [idleElectionWarning(operatingSystem, model)] }));
+    }
     const { voters, leaving } = model;
     this.nodes = nodes;
     this.network = networkContext.network;

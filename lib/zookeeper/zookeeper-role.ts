@@ -6,6 +6,7 @@ import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/sandbox";
 import { CONFIGURATION_DIRECTORY } from "../packages/zookeeper-packages";
 import { processFragment } from "../settings/pass-through";
+import { electionKeepAlive } from "./idle-elections";
 import { quorumOf } from "./quorum";
 import { JAAS_FILE, jaasFile, quorumAuthenticationSettings } from "./quorum-authentication";
 import { DEFAULT_DATA_DIR, ELECTION_PORT, QUORUM_PORT, ZooKeeperMember, ZooKeeperModel } from "./zookeeper-model";
@@ -18,7 +19,11 @@ export function zooKeeperRole(name: string, os: OperatingSystem, model: ZooKeepe
   return {
     name,
     configure: (machine) =>
-      combineFragments(configure(os, model, machine, hasVolume), processFragment("zookeeper", model.process)),
+      combineFragments(
+        configure(os, model, machine, hasVolume),
+        electionKeepAlive(os, model).fragment,
+        processFragment("zookeeper", model.process),
+      ),
   };
 }
 
@@ -34,7 +39,7 @@ function configure(os: OperatingSystem, model: ZooKeeperModel, machine: MachineF
       { path: LOG_DIRECTORY, mode: "0750", owner: USER },
     ],
     files: [
-      { path: `${CONFIGURATION_DIRECTORY}/zoo.cfg`, content: zooCfg(model) },
+      { path: `${CONFIGURATION_DIRECTORY}/zoo.cfg`, content: zooCfg(os, model) },
       { path: `${CONFIGURATION_DIRECTORY}/myid`, content: `${member.myId}\n` },
       hasLogback
         ? { path: `${CONFIGURATION_DIRECTORY}/logback.xml`, content: LOGBACK }
@@ -84,7 +89,7 @@ export function memberIds(members: readonly ZooKeeperMember[]): string[] {
 }
 
 /** Returns the configuration file, which is the same on all members. */
-function zooCfg(model: ZooKeeperModel): string {
+function zooCfg(os: OperatingSystem, model: ZooKeeperModel): string {
   // A different order would restart running members.
   const [tickTime, initLimit, syncLimit, ...others] = model.settings;
   return javaProperties([
@@ -98,6 +103,7 @@ function zooCfg(model: ZooKeeperModel): string {
     ["admin.enableServer", false],
     // ZooKeeper before 3.4.10 answers all commands and ignores this key.
     ["4lw.commands.whitelist", model.fourLetterWords.includes("*") ? "*" : model.fourLetterWords.join(", ")],
+    ...electionKeepAlive(os, model).settings,
     ...quorumAuthenticationSettings(model.quorumAuthentication),
     ...model.members.map(({ fqdn, myId }) => [`server.${myId}`, `${fqdn}:${QUORUM_PORT}:${ELECTION_PORT}`] as const),
     ...weights(model),
@@ -112,7 +118,8 @@ function weights({ members, leaving }: ZooKeeperModel): Array<readonly [string, 
     : [["group.1", members.map(({ myId }) => myId).join(":")], ...leaving.map(({ myId }) => [`weight.${myId}`, 0] as const)];
 }
 
-function unit(os: OperatingSystem, { dataDir, heapSize, installed, javaOpts, quorumAuthentication }: ZooKeeperModel): string {
+function unit(os: OperatingSystem, model: ZooKeeperModel): string {
+  const { dataDir, heapSize, installed, javaOpts, quorumAuthentication } = model;
   const heap = heapSize.toJvm();
   const java = [
     "/usr/bin/java",
@@ -141,7 +148,10 @@ function unit(os: OperatingSystem, { dataDir, heapSize, installed, javaOpts, quo
       Group: USER,
       WorkingDirectory: dataDir,
       // ZooKeeper reads its ID from the data directory, and the volume can be new.
-      ExecStartPre: `/usr/bin/install -m 0644 ${CONFIGURATION_DIRECTORY}/myid ${dataDir}/myid`,
+      ExecStartPre: [
+        `/usr/bin/install -m 0644 ${CONFIGURATION_DIRECTORY}/myid ${dataDir}/myid`,
+        ...electionKeepAlive(os, model).execStartPre,
+      ],
       ExecStart: java.join(" "),
       // The JVM's exit status after SIGTERM.
       SuccessExitStatus: 143,

@@ -32,6 +32,7 @@ test("zoo.cfg contains all settings and members", () => {
     "autopurge.purgeInterval": "24",
     "admin.enableServer": "false",
     "4lw.commands.whitelist": "mntr, ruok, srvr",
+    tcpKeepAlive: "true",
     "server.70": "zk-1.mesos.example.internal:2888:3888",
     "server.71": "zk-2.mesos.example.internal:2888:3888",
     "server.72": "zk-3.mesos.example.internal:2888:3888",
@@ -101,6 +102,7 @@ test("systemd restarts the server and sets its limits", () => {
       ["SuccessExitStatus", "143"],
       ["LimitNOFILE", "16384"],
       ["ExecStartPre", "/usr/bin/install -m 0644 /etc/zookeeper/conf/myid /var/lib/zookeeper/myid"],
+      ["ExecStartPre", expect.stringContaining("tcp_keepalive_time")],
     ]),
     Install: [["WantedBy", "multi-user.target"]],
   });

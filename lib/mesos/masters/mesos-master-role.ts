@@ -1,3 +1,4 @@
+import { keepAlive } from "../../machine/keep-alive";
 import { combineFragments, MachineFragment, MachineRole } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
@@ -35,6 +36,8 @@ function configure(name: string, os: OperatingSystem, model: MesosMasterModel, m
     daemonSoftware(name, os, model.packages, MASTER_SERVICE),
     files,
     logLimit(os, MASTER_SERVICE, model.logDir),
+    // The connections of the replicated log are idle until an agent joins or leaves, and those of frameworks can be too.
+    keepAlive(os, MASTER_SERVICE),
     ...features,
     {
       directories: [

@@ -3,6 +3,7 @@ import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
 import { Size } from "../../core/size";
 import { Annotations, ITerraformDependable } from "../../core/terraform";
+import { idleWarning } from "../../machine/keep-alive";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { ConnectionRule } from "../../network/connection-rule";
 import { Connections } from "../../network/connections";
@@ -127,6 +128,10 @@ export class MesosMasters extends Construct implements IMesosMasters {
       },
       { ...props, workDir: chooseWorkDir(this, this.nodes, "/var/lib/mesos-master", props.workDir) },
     );
+    if (this.network !== undefined && this.nodes.hostnames.length > 1) {
+      const effect = "the leading master can fail over after 5 days without a new agent";
+      checkLater(this, () => ({ warnings: [idleWarning(this.nodes.operatingSystem, effect, "use a newer operatingSystem")] }));
+    }
     registerZkPath(this, props.zooKeeper, model.zkUrl, model.zkPath);
     this._packages = model.packages;
     this._security = {

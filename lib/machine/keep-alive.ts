@@ -1,0 +1,36 @@
+import { ErrorDetails } from "../core/errors";
+import { program } from "../core/program";
+import { systemdUnit } from "./formats";
+import { MachineFragment } from "./machine-fragment";
+import { OperatingSystem } from "./operating-system";
+
+const SCRIPT = "/usr/local/sbin/mesos-keep-alive";
+const PROGRAM = program("installed/keep-alive.py");
+
+/** Whether the system has Linux 5.6 or later, as all systems with this systemd do. */
+export function canKeepAlive(os: OperatingSystem): boolean {
+  return os._facts.systemdVersion >= 249;
+}
+
+/**
+ * Turns on TCP keep-alive for a service that has no setting for it. Security groups forget a connection that is idle for 5 days, or for 350
+ * seconds on Nitro v6. Only rules for 0.0.0.0/0 would turn that tracking off.
+ */
+export function keepAlive(os: OperatingSystem, service: string): MachineFragment {
+  if (!canKeepAlive(os)) {
+    return {};
+  }
+  // The program stays in the service's control group, and ends with it.
+  const content = systemdUnit({ Service: { ExecStartPost: `-+${SCRIPT} $MAINPID` } });
+  return {
+    files: [{ path: SCRIPT, mode: "0755", content: `#!${os._facts.python}\n${PROGRAM}`, isOptional: true }],
+    dropIns: [{ unit: `${service}.service`, name: "keep-alive.conf", content, isOptional: true }],
+  };
+}
+
+/** The warning for machines in AWS on which `keepAlive()` does nothing. */
+export function idleWarning(os: OperatingSystem, effect: string, fix: string): ErrorDetails | undefined {
+  return canKeepAlive(os)
+    ? undefined
+    : { what: `security groups forget idle connections, which ${os.toString()} cannot keep alive, so ${effect}`, fix };
+}

@@ -1,0 +1,53 @@
+import satisfies from "semver/functions/satisfies";
+import { ErrorDetails } from "../core/errors";
+import { canKeepAlive, idleWarning, keepAlive } from "../machine/keep-alive";
+import { MachineFragment } from "../machine/machine-fragment";
+import { OperatingSystem } from "../machine/operating-system";
+import { ZooKeeperModel } from "./zookeeper-model";
+
+const KEY = "tcpKeepAlive";
+
+/** The kernel's first probe comes after two hours, which is too late on Nitro v6. Any other value is the user's, and stays. */
+const EARLIER_PROBES = `-+/bin/sh -c "cd /proc/sys/net/ipv4; ! grep -qx 7200 tcp_keepalive_time || echo 240 > tcp_keepalive_time"`;
+
+interface ElectionKeepAlive {
+  /** Lines of zoo.cfg. */
+  readonly settings: ReadonlyArray<readonly [string, boolean]>;
+  readonly execStartPre: readonly string[];
+  readonly fragment: MachineFragment;
+}
+
+/** The connections for elections are idle until a leader fails. If a firewall has forgotten them by then, the votes get lost. */
+export function electionKeepAlive(os: OperatingSystem, model: ZooKeeperModel): ElectionKeepAlive {
+  const own = usersValue(model);
+  const isWanted = model.members.length > 1 && (own ?? "true").toLowerCase() === "true";
+  const usesSetting = isWanted && hasSetting(model);
+  return {
+    settings: usesSetting && own === undefined ? [[KEY, true]] : [],
+    // Older systems lack the prefix for root, and a driver for Nitro v6.
+    execStartPre: usesSetting && canKeepAlive(os) ? [EARLIER_PROBES] : [],
+    fragment: isWanted && !usesSetting ? keepAlive(os, "zookeeper") : {},
+  };
+}
+
+/** For members in AWS. */
+export function idleElectionWarning(os: OperatingSystem, model: ZooKeeperModel): ErrorDetails | undefined {
+  return model.members.length === 1 || hasSetting(model)
+    ? undefined
+    : idleWarning(
+        os,
+        `an election of ZooKeeper ${model.installed.version} can stall after 5 quiet days`,
+        "set packages to ZooKeeperPackages.archive() with 3.4.14 or 3.9, or use a newer operatingSystem",
+      );
+}
+
+function hasSetting({ installed }: ZooKeeperModel): boolean {
+  return satisfies(installed.version, "~3.4.11 || >=3.5.4");
+}
+
+/** zoo.cfg overrides the system property. */
+function usersValue({ extraConfig, javaOpts }: ZooKeeperModel): string | undefined {
+  const option = `-Dzookeeper.${KEY}=`;
+  const value = extraConfig.find(([key]) => key === KEY)?.[1];
+  return value === undefined ? javaOpts.find((each) => each.startsWith(option))?.slice(option.length) : String(value);
+}
