@@ -44,7 +44,7 @@ test("only pools with scaling get the service", () => {
 test("the machines' role allows exactly the calls of the program", () => {
   const text = fileOf(scalingPool(), LIFECYCLE_SCRIPT) ?? "";
   const called = [...text.matchAll(/call\([^,]+, "(\w+)"(.*"monitoring")?/g)];
-  const allowed = groupPermissions({ name: "a", min: 1, max: 1 }, "aws").flatMap(({ action }) => action);
+  const allowed = groupPermissions({ name: "a", min: 1, max: 1, instanceTypes: [] }, "aws").flatMap(({ action }) => action);
   expect(called.map(([, name, isMetric]) => `${isMetric ? "cloudwatch" : "autoscaling"}:${name}`).sort()).toEqual(allowed.sort());
 });
 
