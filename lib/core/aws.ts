@@ -49,6 +49,7 @@ export { VolumeAttachment } from "@cdktf/provider-aws/lib/volume-attachment";
 export { Vpc } from "@cdktf/provider-aws/lib/vpc";
 export { VpcDhcpOptions } from "@cdktf/provider-aws/lib/vpc-dhcp-options";
 export { VpcDhcpOptionsAssociation } from "@cdktf/provider-aws/lib/vpc-dhcp-options-association";
+export { VpcEndpoint } from "@cdktf/provider-aws/lib/vpc-endpoint";
 export { VpcIpv4CidrBlockAssociation } from "@cdktf/provider-aws/lib/vpc-ipv4-cidr-block-association";
 export { VpcSecurityGroupEgressRule } from "@cdktf/provider-aws/lib/vpc-security-group-egress-rule";
 export { VpcSecurityGroupIngressRule } from "@cdktf/provider-aws/lib/vpc-security-group-ingress-rule";

@@ -42,6 +42,14 @@ export interface ClusterNetworkProps {
   readonly ntpServers?: string[];
 
   /**
+   * Whether machines reach S3 through a free gateway endpoint, instead of the NAT gateways. Bucket policies must then allow `aws:SourceVpc`,
+   * because the requests no longer come from the NAT gateways' addresses.
+   *
+   * @default - true, unless the app has its own S3 endpoint in this VPC, or an older version of the library created the VPC
+   */
+  readonly s3Endpoint?: boolean;
+
+  /**
    * Tags for all resources of the network. Each resource also gets its own `Name`.
    *
    * @default - only `Name`

@@ -19,6 +19,7 @@ import { hasRulesForEach24, splitCidr } from "./addresses";
 import { ClusterNetworkAttributes, ClusterNetworkProps } from "./cluster-network-props";
 import { createReverseZone, createZone, furtherReverseZones } from "./dns-zones";
 import { checkNetwork, checkNewBlocks, checkNewZones, checkRegion, chooseSubnets, MAX_ZONES } from "./network-checks";
+import { addS3Endpoint } from "./s3-endpoint";
 import { ZoneSubnets } from "./zone-subnets";
 
 /** The network of a cluster: a VPC with private subnets and DNS zones. */
@@ -173,7 +174,8 @@ export class ClusterNetwork extends Construct implements IClusterNetwork {
     this.subnetIds = zones.map(({ subnetId }) => subnetId);
     this.publicSubnetIds = zones.map(({ publicSubnetId }) => publicSubnetId);
 
-    checkRegion(this, availabilityZones);
+    const region = checkRegion(this, availabilityZones);
+    addS3Endpoint(this, { vpc, region, zones, isWanted: props.s3Endpoint, tags: tags("s3") });
     this.zoneId = createZone(this, vpcId, domainName, props.tags);
     this.reverseZoneId = createReverseZone(this, vpcId, cidrBlock, props.tags);
     if (hasRulesForEach24(cidrBlock)) {

@@ -139,11 +139,11 @@ function checkBlocks(path: string, attributes: ClusterNetworkAttributes): void {
   }
 }
 
-/** Makes the plan fail if the region of the AWS provider does not have the availability zones of a network. */
-export function checkRegion(network: Construct, zones: readonly string[]): void {
+/** Makes the plan fail if the region of the AWS provider does not have the availability zones of a network. Returns the region. */
+export function checkRegion(network: Construct, zones: readonly string[]): string {
   const present = Token.asList(ref("self.names"));
   const missing = Token.asList(Fn.setsubtract([...zones], present));
-  new DataAwsAvailabilityZones(network, "region-zones", {
+  const { id: region } = new DataAwsAvailabilityZones(network, "region-zones", {
     lifecycle: {
       postcondition: [
         {
@@ -155,4 +155,5 @@ export function checkRegion(network: Construct, zones: readonly string[]): void 
       ],
     },
   });
+  return region;
 }

@@ -29,7 +29,7 @@ export class NetworkLoadBalancer extends Construct implements IConnectable {
 
   public constructor(scope: Construct, id: string, { network, name, ports, healthCheck, tags }: NetworkLoadBalancerProps) {
     super(scope, id);
-    const what = `${name} load balancer`;
+    const what = `${readableName(name)} load balancer`;
     this.connections = new ComponentSecurityGroup(this, "SecurityGroup", {
       networkContext: networkContextOf(network),
       name: `${name}-lb`,

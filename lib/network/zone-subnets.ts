@@ -21,6 +21,12 @@ export class ZoneSubnets extends Construct {
   /** ID of the public subnet. Resources that use it wait for its route to the internet. */
   public readonly publicSubnetId: string;
 
+  /** Route table of the private subnet. */
+  public readonly routeTable: RouteTable;
+
+  /** Connects the private subnet to its route table. Machines wait for it. */
+  public readonly association: RouteTableAssociation;
+
   public constructor(scope: Construct, id: string, props: NetworkZoneProps) {
     super(scope, id);
     const { vpcId, availabilityZone, tags } = props;
@@ -50,18 +56,18 @@ export class ZoneSubnets extends Construct {
       cidrBlock: props.privateBlock,
       tags: tags("private"),
     });
-    const routes = new RouteTable(this, "PrivateRouteTable", { vpcId, tags: tags("private") });
+    this.routeTable = new RouteTable(this, "PrivateRouteTable", { vpcId, tags: tags("private") });
     const natRoute = new Route(this, "PrivateRoute", {
-      routeTableId: routes.id,
+      routeTableId: this.routeTable.id,
       destinationCidrBlock: "0.0.0.0/0",
       natGatewayId: gateway.id,
     });
-    const association = new RouteTableAssociation(this, "PrivateRoutes", {
+    this.association = new RouteTableAssociation(this, "PrivateRoutes", {
       subnetId: subnet.id,
       routeTableId: natRoute.routeTableId,
       dependsOn: [props.dhcpOptions],
     });
     // Taken from the association, because a machine that boots before the NAT gateway and the DHCP options exist cannot install packages.
-    this.subnetId = association.subnetId;
+    this.subnetId = this.association.subnetId;
   }
 }

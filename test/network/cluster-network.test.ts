@@ -1,3 +1,4 @@
+import { VpcEndpoint } from "@cdktf/provider-aws/lib/vpc-endpoint";
 import { Fn, Token, type TerraformElement, type TerraformStack } from "cdktf";
 import type { IConstruct } from "constructs";
 import { ClusterNetwork, type ClusterNetworkAttributes, type ClusterNetworkProps } from "../../lib/network";
@@ -103,7 +104,25 @@ describe("a new network", () => {
     );
     expect(resolved(stack, network.subnetIds)).toEqual([`\${aws_route_table_association.${association[0]}.subnet_id}`]);
     const [dhcp] = Object.keys(resources(stack, "aws_vpc_dhcp_options_association"));
-    expect(association[1].depends_on).toEqual([`aws_vpc_dhcp_options_association.${dhcp}`]);
+    const [endpoint] = Object.keys(resources(stack, "aws_vpc_endpoint"));
+    expect(association[1].depends_on).toEqual([`aws_vpc_dhcp_options_association.${dhcp}`, `aws_vpc_endpoint.${endpoint}`]);
+  });
+
+  test("routes the private subnets to S3 through a gateway endpoint, unless it is turned off", () => {
+    const { vpc_endpoint_type: type, route_table_ids: tables, count } = only(create().stack, "aws_vpc_endpoint");
+    expect([type, count]).toEqual(["Gateway", undefined]);
+    expect(String(tables).match(/P[a-z]+(?=RouteTable)/g)).toEqual(["Private", "Private", "Private"]);
+    expect(list(create({ s3Endpoint: false }).stack, "aws_vpc_endpoint")).toEqual([]);
+  });
+
+  test.each([
+    ["s3", undefined, 0],
+    ["s3", "Interface", undefined],
+    ["dynamodb", undefined, undefined],
+  ])("leaves S3 to the app's own endpoint for %s of type %s only if they would conflict", (service, vpcEndpointType, count) => {
+    const { stack, network } = create();
+    new VpcEndpoint(stack, "Own", { vpcId: network.vpcId, serviceName: `com.amazonaws.eu-west-1.${service}`, vpcEndpointType });
+    expect(Synthesized.of(stack).resource("aws_vpc_endpoint", "Network/S3GatewayEndpoint").count).toBe(count);
   });
 
   test("creates a NAT gateway after its route to the internet", () => {
@@ -159,9 +178,12 @@ describe("a new network", () => {
       ),
     ];
     const taggable = types.filter((type) => type in Synthesized.of(stack).json.resource && !untagged.includes(type));
-    expect(taggable).toHaveLength(9);
+    expect(taggable).toHaveLength(10);
     for (const tags of taggable.flatMap((type) => list(stack, type).map((resource) => resource.tags))) {
-      expect(tags).toEqual({ team: "data", Name: expect.stringMatching(/^(mesos\.example\.internal|20\.10\.in-addr\.arpa)/) });
+      expect(tags).toMatchObject({
+        team: "data",
+        Name: expect.stringMatching(/^(mesos\.example\.internal|20\.10\.in-addr\.arpa)/),
+      });
     }
   });
 

@@ -1,0 +1,52 @@
+import { Construct } from "constructs";
+import { Vpc, VpcEndpoint } from "../core/aws";
+import { Lazy, ref, TerraformResource, Token } from "../core/terraform";
+import { addDependency, terraformAddress } from "../terraform/dependencies";
+import { ZoneSubnets } from "./zone-subnets";
+
+/** Only VPCs that were created with this tag have it, because Terraform ignores its changes. */
+const NEW_VPC = "mesos-constructs:s3-endpoint";
+
+export interface S3EndpointProps {
+  readonly vpc: Vpc;
+  readonly region: string;
+  readonly zones: readonly ZoneSubnets[];
+  /** The user's choice. */
+  readonly isWanted?: boolean;
+  readonly tags: Record<string, string>;
+}
+
+/**
+ * Routes the private subnets' requests to S3 past the NAT gateways, which bill them.
+ *
+ * By default, a VPC of an older version gets no routes. It can have an endpoint already, and bucket policies can name its NAT addresses.
+ */
+export function addS3Endpoint(network: Construct, { vpc, region, zones, isWanted, tags }: S3EndpointProps): void {
+  vpc.tags = { ...vpc.tagsInput, [NEW_VPC]: "default" };
+  vpc.lifecycle = { ignoreChanges: [`tags["${NEW_VPC}"]`] };
+  if (isWanted === false) {
+    return;
+  }
+  const tables = zones.map(({ routeTable }) => `${terraformAddress(routeTable)}.id`).join(", ");
+  const isRouted = isWanted ?? `can(${terraformAddress(vpc)}.tags["${NEW_VPC}"])`;
+  const endpoint = new VpcEndpoint(network, "S3GatewayEndpoint", {
+    vpcId: vpc.id,
+    serviceName: `com.amazonaws.${region}.s3`,
+    vpcEndpointType: "Gateway",
+    routeTableIds: Token.asList(ref(isRouted === true ? `[${tables}]` : `${isRouted} ? [${tables}] : []`)),
+    tags,
+  });
+  // A route table can have only one route to S3.
+  const hasRival = () => network.node.root.node.findAll().some((each) => each !== endpoint && isS3Gateway(each, endpoint));
+  endpoint.addOverride("count", Lazy.anyValue({ produce: () => (isWanted === undefined && hasRival() ? 0 : undefined) }));
+  // A new route ends open connections, such as the downloads of a first boot.
+  zones.forEach(({ association }) => addDependency(association, [endpoint]));
+}
+
+function isS3Gateway(construct: Construct, { vpcIdInput: vpcId }: VpcEndpoint): boolean {
+  if (!TerraformResource.isTerraformResource(construct) || construct.terraformResourceType !== "aws_vpc_endpoint") {
+    return false;
+  }
+  const { vpcIdInput, vpcEndpointTypeInput: type = "Gateway", serviceNameInput: service } = construct as VpcEndpoint;
+  return vpcIdInput === vpcId && type === "Gateway" && service?.endsWith(".dynamodb") !== true;
+}
