@@ -4,6 +4,8 @@ import { Lazy, ref, TerraformResource, Token } from "../core/terraform";
 import { addDependency, terraformAddress } from "../terraform/dependencies";
 import { ZoneSubnets } from "./zone-subnets";
 
+const ID = "S3GatewayEndpoint";
+
 /** Only VPCs that were created with this tag have it, because Terraform ignores its changes. */
 const NEW_VPC = "mesos-constructs:s3-endpoint";
 
@@ -29,7 +31,7 @@ export function addS3Endpoint(network: Construct, { vpc, region, zones, isWanted
   }
   const tables = zones.map(({ routeTable }) => `${terraformAddress(routeTable)}.id`).join(", ");
   const isRouted = isWanted ?? `can(${terraformAddress(vpc)}.tags["${NEW_VPC}"])`;
-  const endpoint = new VpcEndpoint(network, "S3GatewayEndpoint", {
+  const endpoint = new VpcEndpoint(network, ID, {
     vpcId: vpc.id,
     serviceName: `com.amazonaws.${region}.s3`,
     vpcEndpointType: "Gateway",
@@ -37,16 +39,17 @@ export function addS3Endpoint(network: Construct, { vpc, region, zones, isWanted
     tags,
   });
   // A route table can have only one route to S3.
-  const hasRival = () => network.node.root.node.findAll().some((each) => each !== endpoint && isS3Gateway(each, endpoint));
+  const hasRival = () => network.node.root.node.findAll().some(isRival);
   endpoint.addOverride("count", Lazy.anyValue({ produce: () => (isWanted === undefined && hasRival() ? 0 : undefined) }));
   // A new route ends open connections, such as the downloads of a first boot.
   zones.forEach(({ association }) => addDependency(association, [endpoint]));
 }
 
-function isS3Gateway(construct: Construct, { vpcIdInput: vpcId }: VpcEndpoint): boolean {
+/** Whether it is the user's gateway endpoint for S3. Any reference can be this network's VPC. */
+function isRival(construct: Construct): boolean {
   if (!TerraformResource.isTerraformResource(construct) || construct.terraformResourceType !== "aws_vpc_endpoint") {
     return false;
   }
-  const { vpcIdInput, vpcEndpointTypeInput: type = "Gateway", serviceNameInput: service } = construct as VpcEndpoint;
-  return vpcIdInput === vpcId && type === "Gateway" && service?.endsWith(".dynamodb") !== true;
+  const { node, vpcIdInput, vpcEndpointTypeInput: type = "Gateway", serviceNameInput: service } = construct as VpcEndpoint;
+  return node.id !== ID && Token.isUnresolved(vpcIdInput) && type === "Gateway" && service?.endsWith(".dynamodb") !== true;
 }
