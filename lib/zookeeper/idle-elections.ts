@@ -8,7 +8,7 @@ import { ZooKeeperModel } from "./zookeeper-model";
 const KEY = "tcpKeepAlive";
 
 /** The kernel's first probe comes after two hours, which is too late on Nitro v6. Any other value is the user's, and stays. */
-const EARLIER_PROBES = `-+/bin/sh -c "cd /proc/sys/net/ipv4; ! grep -qx 7200 tcp_keepalive_time || echo 240 > tcp_keepalive_time"`;
+const EARLIER_PROBES = `-+/bin/sh -c '! grep -qx 7200 /proc/sys/net/ipv4/tcp_keepalive_time || sysctl -q net.ipv4.tcp_keepalive_time=240'`;
 
 interface ElectionKeepAlive {
   /** Lines of zoo.cfg. */

@@ -24,7 +24,7 @@ test("masters start the program, and ZooKeeper uses its own setting", () => {
   expect(master).toContain(STARTS_PROGRAM);
   expect(member).not.toContain(STARTS_PROGRAM);
   expect(member).toContain("tcpKeepAlive=true");
-  expect(member).toContain("! grep -qx 7200 tcp_keepalive_time || echo 240 > tcp_keepalive_time");
+  expect(member).toContain("! grep -qx 7200 /proc/sys/net/ipv4/tcp_keepalive_time || sysctl -q net.ipv4.tcp_keepalive_time=240");
 });
 
 test.each(["3.4.10", "3.5.3"])("ZooKeeper %s lacks the setting, and starts the program", (version) => {
@@ -36,10 +36,10 @@ test.each(["3.4.10", "3.5.3"])("ZooKeeper %s lacks the setting, and starts the p
 test.each<[Partial<ZooKeeperEnsembleProps>, string[]]>([
   [{ extraConfig: { tcpKeepAlive: "false" } }, ["tcpKeepAlive=false"]],
   [{ javaOpts: ["-Dzookeeper.tcpKeepAlive=false"] }, ["tcpKeepAlive=false"]],
-  [{ extraConfig: { tcpKeepAlive: "true" } }, ["echo 240", "tcpKeepAlive=true"]],
+  [{ extraConfig: { tcpKeepAlive: "true" } }, ["tcpKeepAlive=true", "time=240"]],
   [{ size: 1 }, []],
 ])("ZooKeeper with %j has %j", (props, expected) => {
-  expect([...(cluster(props).member.match(/tcpKeepAlive=\w+|echo 240/g) ?? [])].sort()).toEqual(expected);
+  expect([...(cluster(props).member.match(/tcpKeepAlive=\w+|time=240/g) ?? [])].sort()).toEqual(expected);
 });
 
 test("synthesis warns about ZooKeeper only if neither it nor its system can keep connections alive", () => {
