@@ -4,6 +4,7 @@ import re
 import secrets
 from typing import Any
 
+from botocore.session import Session
 from flask import Flask, request
 
 application = Flask(__name__)
@@ -22,6 +23,16 @@ def arn_of(policy_id: str) -> str:
 @application.errorhandler(KeyError)
 def not_found(error: KeyError) -> Answer:
     return {"Message": f"{error} was not found"}, 404, {"x-amzn-ErrorType": "ResourceNotFoundException"}
+
+
+@application.before_request
+def tags_fit_the_model() -> Answer | None:
+    keys = (request.get_json(force=True, silent=True) or {}).get("Tags") or {}
+    pattern = keys and Session().get_service_model("dlm").shape_for("TagKey").metadata["pattern"]
+    refused = [key for key in keys if not re.fullmatch(pattern, key)]
+    if refused:
+        return {"Message": f"the tag keys {refused} must match {pattern}"}, 400, {"x-amzn-ErrorType": "InvalidRequestException"}
+    return None
 
 
 @application.post("/policies")

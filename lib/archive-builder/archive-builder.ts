@@ -45,7 +45,8 @@ export class ArchiveBuilder extends Construct {
     const { network, tags } = props;
     followNetwork(this, network);
     checkStackOf(this);
-    checkTags(this, tags);
+    // The instance also gets the tag Archive.
+    checkTags(this, { ...tags, Archive: "" });
     const build = resolveBuild(this.node.path, props, networkContextOf(network));
     const bucket = props.bucketName ?? privateBucket(this, "mesos-archives-", tags);
     const key = archiveKey(build);

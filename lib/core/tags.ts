@@ -1,5 +1,5 @@
 import { IConstruct } from "constructs";
-import { ConfigurationError } from "./errors";
+import { ConfigurationError, ErrorDetails } from "./errors";
 import { isTemplate, protectLazyText, textOrTemplate } from "./template-text";
 import { Annotations } from "./terraform";
 import { NUMBER_TOKEN, TOKEN, TOKEN_WORD } from "./tokens";
@@ -10,8 +10,33 @@ const MAX_TAGS = 50;
 const MAX_KEY_LENGTH = 128;
 const MAX_VALUE_LENGTH = 256;
 
-/** EC2 accepts every character. IAM, the Parameter Store, load balancers, and S3 refuse these. */
+/** The characters that a service refuses in tags, by its API model. EC2, Auto Scaling, Route 53, and CloudWatch accept all printable ones. */
+interface Alphabet {
+  readonly inKey: RegExp;
+  readonly inValue?: RegExp;
+  /** Completes "must have". */
+  readonly allowed: string;
+}
+
 const REFUSED = /[^\p{L}\p{Z}\p{N}_.:/=+@-]/u;
+
+/** IAM, the Parameter Store, load balancers, certificates, and S3. */
+const COMMON: Alphabet = { inKey: REFUSED, inValue: REFUSED, allowed: "only letters, digits, spaces, and _.:/=+-@" };
+
+/** The model has `+-=`, which is a range. */
+const LIFECYCLE_MANAGER: Alphabet = { inKey: /[^a-zA-Z+-=_]/u, allowed: "a key of only ASCII letters, digits, and _.,:;/=+-<" };
+
+const ALPHABETS: Readonly<Partial<Record<string, Alphabet>>> = {
+  aws_acm_certificate: COMMON,
+  aws_dlm_lifecycle_policy: LIFECYCLE_MANAGER,
+  aws_iam_instance_profile: COMMON,
+  aws_iam_role: COMMON,
+  aws_lb: COMMON,
+  aws_lb_listener: COMMON,
+  aws_lb_target_group: COMMON,
+  aws_s3_bucket: COMMON,
+  aws_ssm_parameter: COMMON,
+};
 
 /** Converts users' tags to Terraform templates. A second call changes nothing. */
 export function escapeTags(tags: object): object {
@@ -61,32 +86,67 @@ export function checkTags(scope: IConstruct, tags: Tags = {}): void {
  * @param resource such as `the IAM role`
  */
 export function restrictedTags<T extends Tags | undefined>(scope: IConstruct, resource: string, tags: T): T {
-  for (const { key, knownKey, knownValue } of knownTags(tags ?? {})) {
-    const refused = REFUSED.exec(knownKey + knownValue)?.[0];
-    if (refused !== undefined) {
-      throw new ConfigurationError(scope.node.path, {
-        what: `tags.${key} must have only letters, digits, spaces, and _.:/=+-@, because AWS refuses other characters on ${resource}`,
-        got: refused,
-        fix: "remove this character",
-      });
-    }
+  const [problem] = refusedCharacters("tags", resource, COMMON, tags);
+  if (problem !== undefined) {
+    throw new ConfigurationError(scope.node.path, problem);
   }
   return tags;
 }
 
 /** Like `restrictedTags()`. IAM also ignores the letter case of keys. */
 export function roleTags<T extends Tags | undefined>(scope: IConstruct, tags: T): T {
-  const keys = knownTags(tags ?? {}).map(({ key }) => key);
-  for (const key of keys) {
-    const first = keys.find((other) => other.toLowerCase() === key.toLowerCase());
-    if (first !== key) {
-      throw new ConfigurationError(scope.node.path, {
-        what: `tags.${key} and tags.${first} must differ in more than letter case, because they are one tag on the IAM role`,
-        fix: "remove one of them",
-      });
-    }
+  const [problem] = sameKeys(tags, (key) => `tags.${key}`);
+  if (problem !== undefined) {
+    throw new ConfigurationError(scope.node.path, problem);
   }
   return restrictedTags(scope, "the IAM role", tags);
+}
+
+/** The tags whose keys Data Lifecycle Manager accepts on a policy. Snapshots get all tags from their volume. */
+export function snapshotPolicyTags(tags: Tags | undefined): Tags | undefined {
+  return tags && Object.fromEntries(Object.entries(tags).filter(([key]) => !LIFECYCLE_MANAGER.inKey.test(knownText(key))));
+}
+
+/**
+ * Why AWS would refuse a resource because of its provider's default tags. No resource can leave them out.
+ *
+ * @param type such as `aws_iam_role`
+ */
+export function defaultTagProblems(type: string, own: Tags, defaults: Tags): ErrorDetails[] {
+  const added = Object.fromEntries(Object.entries(defaults).filter(([key]) => !Object.hasOwn(own, key)));
+  const all = { ...own, ...added };
+  const alphabet = ALPHABETS[type];
+  const count = knownTags(all).length;
+  const tooMany = {
+    what: `tags and defaultTags must have at most ${MAX_TAGS} entries together with the library's own`,
+    got: count,
+    fix: "remove some of them",
+  };
+  return [
+    ...(alphabet === undefined ? [] : refusedCharacters("defaultTags", type, alphabet, added)).map((problem) => ({
+      ...problem,
+      fix: "remove this character, or move the tag to `tags` of the constructs that accept it",
+    })),
+    ...(type === "aws_iam_role" ? sameKeys(all, (key) => `${Object.hasOwn(own, key) ? "tags" : "defaultTags"}.${key}`) : []),
+    ...(count > MAX_TAGS ? [tooMany] : []),
+  ];
+}
+
+function refusedCharacters(property: string, resource: string, alphabet: Alphabet, tags: Tags = {}): ErrorDetails[] {
+  return knownTags(tags).flatMap(({ key, knownKey, knownValue }) => {
+    const [got] = alphabet.inKey.exec(knownKey) ?? alphabet.inValue?.exec(knownValue) ?? [];
+    const what = `${property}.${key} must have ${alphabet.allowed}, because AWS refuses other characters on ${resource}`;
+    return got === undefined ? [] : { what, got, fix: "remove this character" };
+  });
+}
+
+function sameKeys(tags: Tags | undefined, nameOf: (key: string) => string): ErrorDetails[] {
+  const keys = Object.keys(sentTags(tags));
+  return keys.flatMap((key) => {
+    const first = keys.find((other) => other.toLowerCase() === key.toLowerCase()) ?? key;
+    const what = `${nameOf(key)} and ${nameOf(first)} must differ in more than letter case, because they are one tag on the IAM role`;
+    return first === key ? [] : { what, fix: "remove one of them" };
+  });
 }
 
 /** The AWS provider does not send such tags. */

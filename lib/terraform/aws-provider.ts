@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { Aspects, TerraformDataSource, TerraformProvider, TerraformResource, TerraformStack, Token } from "../core/terraform";
+import { defaultTagWarnings } from "./default-tags";
 import { StackProviders } from "./stack-providers";
 
 /** A network. Everything in a VPC has the VPC's account and region, so the network chooses the provider. */
@@ -96,6 +97,9 @@ function checkFollowers(network: ProviderOwner, scopes: readonly Construct[]) {
     warnings: [
       provider === undefined && byName.has(DEFAULT) ? withoutDefault(network, providers) : undefined,
       byName.size > 1 ? mixed(network, byName) : undefined,
+      ...[...byName.keys()].flatMap((name) =>
+        defaultTagWarnings(providers.named(name), () => elements.filter((each) => providerName(each) === name)),
+      ),
     ],
   };
 }

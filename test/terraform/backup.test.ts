@@ -15,8 +15,10 @@ describeWithAws("a running ensemble", (aws) => {
   function write({ dataVolume, ...props }: Partial<ZooKeeperEnsembleProps>): void {
     const stack = project.synthesize((scope) => {
       const network = newNetwork(scope, { availabilityZones: ["eu-west-1a"] });
+      // The snapshot policy cannot have this tag.
+      const tags = { "Cost Center": "4711" };
       const volume = { volumeType: "gp2", ...dataVolume };
-      new ZooKeeperEnsemble(scope, "ZooKeeper", { network, hostnamePrefix: "zk", dataVolume: volume, ...props });
+      new ZooKeeperEnsemble(scope, "ZooKeeper", { network, hostnamePrefix: "zk", tags, dataVolume: volume, ...props });
     });
     terraform.write(stack);
   }
@@ -50,6 +52,7 @@ describeWithAws("a running ensemble", (aws) => {
     expect((await changes()).sort()).toEqual([
       "create aws_dlm_lifecycle_policy.Backup_policy",
       "create aws_iam_role.Backup_role",
+      "create aws_iam_role_policy.Backup_own-snapshots",
       "create aws_iam_role_policy.Backup_snapshots",
       ...[1, 2, 3].map((n) => `update aws_ebs_volume.zk-${n}_zookeeper-volume`),
     ]);
@@ -98,7 +101,9 @@ describeWithAws("a running ensemble", (aws) => {
     await terraform.apply();
     expect((await volumes()).map(({ values }) => values.snapshot_id)).toEqual(Object.values(snapshotIds));
     expect(aws().machines()).toHaveLength(3);
-    const kept = JSON.parse(project.aws("ec2", "describe-volumes", "--volume-ids", ...old, "--query", "Volumes[].Tags[].Value"));
+    const kept = JSON.parse(
+      project.aws("ec2", "describe-volumes", "--volume-ids", ...old, "--query", "Volumes[].Tags[?Key=='Name'][].Value"),
+    );
     expect(kept).toEqual(Array(3).fill(expect.stringMatching(/ zookeeper, replaced /)));
     expect((await project.run("restore")).stdout).toContain("All volumes come from their snapshots.");
     // The plan's refusal of single volumes must also work without a refresh.

@@ -2,8 +2,8 @@ import { Construct } from "constructs";
 import { DataAwsCallerIdentity, DataAwsPartition, DlmLifecyclePolicy, IamRole, IamRolePolicy } from "../../core/aws";
 import { BACKUP_TAG } from "../../core/backup-tag";
 import { Duration } from "../../core/duration";
-import { checkTags, restrictedTags, roleTags } from "../../core/tags";
-import { Lazy, TerraformResource } from "../../core/terraform";
+import { checkTags, roleTags, snapshotPolicyTags } from "../../core/tags";
+import { Lazy } from "../../core/terraform";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
 import { addDependency } from "../../terraform/dependencies";
@@ -45,6 +45,12 @@ export function checkBackup(path: string, { interval, retention, executionRoleAr
   checkValue(path, { "backup.executionRoleArn": executionRoleArn }, ROLE_ARN);
 }
 
+interface ExecutionRole {
+  readonly arn: string;
+  /** Gives the library's role the permissions for a policy. */
+  readonly allow?: (policy: DlmLifecyclePolicy) => void;
+}
+
 /** The snapshot policy of a group of machines, and its role. */
 export class Backup extends Construct {
   public readonly intervalHours: number;
@@ -61,7 +67,7 @@ export class Backup extends Construct {
     checkTags(nodes, { ...options.tags, [BACKUP_TAG]: "" });
     this.intervalHours = hoursOf(interval);
     this.target = `${zoneId}/${this.node.addr}`;
-    const role = executionRoleArn === undefined ? this.createRole(nodes, options) : { arn: executionRoleArn, policies: [] };
+    const role: ExecutionRole = executionRoleArn === undefined ? this.createRole(nodes, options) : { arn: executionRoleArn };
     const policy = new DlmLifecyclePolicy(this, "policy", {
       description: `Data volumes of ${nodes.node.path.replace(/[^\w-]+/g, " ").slice(-400)}`,
       executionRoleArn: role.arn,
@@ -79,9 +85,9 @@ export class Backup extends Construct {
           },
         ],
       },
-      tags: restrictedTags(nodes, "the snapshot policy", options.tags),
+      tags: snapshotPolicyTags(options.tags),
     });
-    addDependency(policy, role.policies);
+    role.allow?.(policy);
   }
 
   /** Lets the role use the key of a volume, and returns the tags that select the volume. */
@@ -92,7 +98,7 @@ export class Backup extends Construct {
     return { [BACKUP_TAG]: this.target };
   }
 
-  private createRole(nodes: Construct, options: MachineOptions): { arn: string; policies: TerraformResource[] } {
+  private createRole(nodes: Construct, options: MachineOptions): ExecutionRole {
     const { partition } = new DataAwsPartition(this, "partition");
     const { accountId } = new DataAwsCallerIdentity(this, "account");
     const region = regionOf(nodes);
@@ -108,18 +114,26 @@ export class Backup extends Construct {
       permissionsBoundary: options.permissionsBoundary,
       tags: roleTags(nodes, options.tags),
     });
-    const produce = () => policyOf(this.statements(`arn:${partition}:ec2:${region}`, accountId));
-    const policy = new IamRolePolicy(this, "snapshots", {
-      name: "snapshots",
-      role: role.name,
-      policy: Lazy.stringValue({ produce }),
-    });
-    return { arn: role.arn, policies: [policy] };
+    const ec2 = `arn:${partition}:ec2:${region}`;
+    const addPolicy = (name: string, statements: () => object[]) =>
+      new IamRolePolicy(this, name, {
+        name,
+        role: role.name,
+        policy: Lazy.stringValue({ produce: () => policyOf(statements()) }),
+      });
+    const allow = (policy: DlmLifecyclePolicy) => {
+      addDependency(policy, [addPolicy("snapshots", () => this.statements(ec2, accountId))]);
+      // A snapshot can get AWS's tags before those of its volume. This statement needs the policy's ID, so the policy cannot wait for it.
+      const Condition = { StringEquals: { [`aws:ResourceTag/${POLICY_TAG}`]: policy.id } };
+      addPolicy("own-snapshots", () => [{ Action: "ec2:CreateTags", Resource: `${ec2}::snapshot/*`, Condition }]);
+    };
+    return { arn: role.arn, allow };
   }
 
   private statements(ec2: string, accountId: string): object[] {
     // Without the zone's ID, the first plan of a cluster can show the policy.
-    const Condition = { StringLike: { [`aws:ResourceTag/${BACKUP_TAG}`]: `*/${this.node.addr}` } };
+    const target = `*/${this.node.addr}`;
+    const Condition = { StringLike: { [`aws:ResourceTag/${BACKUP_TAG}`]: target } };
     const snapshots = `${ec2}::snapshot/*`;
     const keys = {
       Action: ["CreateGrant", "Decrypt", "DescribeKey", "GenerateDataKeyWithoutPlaintext", "ReEncryptFrom", "ReEncryptTo"].map(
@@ -139,6 +153,10 @@ export class Backup extends Construct {
       ...[
         { StringEquals: { "ec2:CreateAction": "CreateSnapshot" } },
         { Null: { [`aws:RequestTag/${POLICY_TAG}`]: "false" } },
+        {
+          StringLike: { [`aws:RequestTag/${BACKUP_TAG}`]: target },
+          Null: { [`aws:ResourceTag/${BACKUP_TAG}`]: "true", [`aws:ResourceTag/${POLICY_TAG}`]: "true" },
+        },
       ].map((isNew) => ({ Action: "ec2:CreateTags", Resource: snapshots, Condition: isNew })),
       { Action: "ec2:CreateTags", Resource: snapshots, Condition },
       // Final snapshots have the volume's tags too.

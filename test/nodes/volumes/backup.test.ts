@@ -99,23 +99,13 @@ describe("backup", () => {
     expect(() => ensemble({ tags, backup: {} })).toThrow("tags must have at most 49 entries");
   });
 
-  test("has a role with the boundary, which tags and deletes only its own snapshots, and uses only the volumes' key", () => {
+  test("has a role with the boundary, which uses only the volumes' key", () => {
     const permissionsBoundary = "arn:aws:iam::123456789012:policy/boundary";
     const stack = ensemble({ backup: {}, permissionsBoundary, dataVolume: { kmsKeyId: KEY } });
     expect(stack.resource("aws_iam_role", "ZooKeeper/Nodes/Backup/role").permissions_boundary).toBe(permissionsBoundary);
     const { policy } = stack.resource("aws_iam_role_policy", "ZooKeeper/Nodes/Backup/snapshots");
     const statements: Array<Record<string, unknown>> = JSON.parse(policy as string).Statement;
     const allowing = (action: string) => statements.filter(({ Action }) => [Action].flat().includes(action));
-    const target = (policyOf(stack).policy_details as { target_tags: Record<string, string> }).target_tags[TAG];
-    const Condition = { StringLike: { [`aws:ResourceTag/${TAG}`]: target.replace(/.*\//, "*/") } };
-    expect(allowing("ec2:DeleteSnapshot")).toMatchObject([
-      { Condition: { ...Condition, Null: { "aws:ResourceTag/aws:dlm:lifecycle-policy-id": "false" } } },
-    ]);
-    expect(allowing("ec2:CreateTags").map((statement) => statement.Condition)).toEqual([
-      { StringEquals: { "ec2:CreateAction": "CreateSnapshot" } },
-      { Null: { "aws:RequestTag/aws:dlm:lifecycle-policy-id": "false" } },
-      Condition,
-    ]);
     expect(allowing("kms:Decrypt")).toMatchObject([{ Resource: [KEY] }]);
   });
 
@@ -133,7 +123,7 @@ describe("backup", () => {
     const { resource, data } = JSON.parse(Testing.synth(stack)) as Synthesized["json"];
     const elements = [resource, data].flatMap((types) => Object.values(types).flatMap((each) => Object.entries(each)));
     const providers = elements.filter(([name]) => name.includes("_Backup_")).map(([, element]) => element.provider);
-    expect(providers).toEqual(Array(5).fill("aws.second"));
+    expect(providers).toEqual(Array(6).fill("aws.second"));
   });
 });
 

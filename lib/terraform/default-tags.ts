@@ -1,0 +1,35 @@
+import { IConstruct } from "constructs";
+import { ErrorDetails } from "../core/errors";
+import { isPlainObject } from "../core/plain-object";
+import { defaultTagProblems } from "../core/tags";
+import { TerraformProvider, TerraformResource } from "../core/terraform";
+import { isMapToken } from "../core/tokens";
+
+type Tags = Readonly<Record<string, string>>;
+
+/**
+ * Warns once about each default tag of a provider that AWS refuses on one of these resources.
+ *
+ * @param elements called only if the provider has default tags
+ */
+export function defaultTagWarnings(
+  provider: TerraformProvider | undefined,
+  elements: () => readonly IConstruct[],
+): ErrorDetails[] {
+  const { defaultTagsInput: blocks } = (provider ?? {}) as { defaultTagsInput?: ReadonlyArray<{ tags?: unknown }> };
+  const defaults = knownMap(blocks?.[0]?.tags);
+  if (Object.keys(defaults).length === 0) {
+    return [];
+  }
+  const problems = elements()
+    .filter(TerraformResource.isTerraformResource)
+    .filter((resource) => "tagsInput" in resource)
+    .flatMap(({ terraformResourceType: type, tagsInput }) => defaultTagProblems(type, knownMap(tagsInput), defaults));
+  const subjectOf = ({ what }: ErrorDetails) => what.split(", because")[0];
+  return problems.filter((problem, index) => problems.findIndex((other) => subjectOf(other) === subjectOf(problem)) === index);
+}
+
+/** A map that only Terraform knows counts as empty. */
+function knownMap(tags: unknown): Tags {
+  return isPlainObject(tags) && !isMapToken(tags) ? (tags as Tags) : {};
+}
