@@ -118,6 +118,14 @@ test("names the next command for agents, applications, disks, certificates, back
   ]);
 });
 
+test.each(["Name", "mesos-constructs:backup"])("counts no snapshot with only the tag %s as a backup", async (tag) => {
+  cluster.deploy(deployed(BACKUP));
+  Object.assign(cluster, { snapshot: new Date(), snapshotTags: [tag] });
+  expect(await problems()).toEqual([
+    expect.stringMatching(/^warning: node-1, node-2, node-3: the snapshots .* lack the tags .* => allow ec2:CreateTags/),
+  ]);
+});
+
 test("reads the root disks of the three agents with the fullest workDir", async () => {
   cluster.deploy(deployed());
   Object.assign(cluster.machine("agents-0004"), { workDirPercent: 30, diskPercent: 96 });

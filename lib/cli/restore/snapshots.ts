@@ -17,12 +17,16 @@ export interface Snapshot {
 
 export const UNTAGGED = "untagged";
 
-interface SnapshotJson {
+export interface SnapshotJson {
   readonly SnapshotId: string;
   readonly VolumeId: string;
   readonly StartTime: string;
   readonly VolumeSize: number;
   readonly Tags?: ReadonlyArray<{ readonly Key: string; readonly Value: string }>;
+}
+
+export function tagsOf({ Tags = [] }: SnapshotJson): Record<string, string | undefined> {
+  return Object.fromEntries(Tags.map(({ Key, Value }) => [Key, Value]));
 }
 
 /** The cluster of a volume or a snapshot with these tags. */
@@ -39,8 +43,9 @@ export async function listSnapshots(aws: AwsCli, filter: string, values: readonl
   const owner = filter === "snapshot-id" ? [] : ["--owner-ids", "self"];
   const args = ["ec2", "describe-snapshots", ...owner, "--filters", filters];
   const { Snapshots: all } = await aws.json<{ Snapshots: SnapshotJson[] }>(args);
-  const snapshots = all.map(({ SnapshotId: id, VolumeId: volumeId, StartTime, VolumeSize: gibibytes, Tags = [] }) => {
-    const tags = Object.fromEntries(Tags.map(({ Key, Value }) => [Key, Value]));
+  const snapshots = all.map((snapshot) => {
+    const { SnapshotId: id, VolumeId: volumeId, StartTime, VolumeSize: gibibytes } = snapshot;
+    const tags = tagsOf(snapshot);
     const [, fqdn = "", name = ""] = /^(\S+) (\S+)$/.exec(tags.Name ?? "") ?? [];
     const hostname = fqdn.split(".")[0];
     return { id, volumeId, time: Date.parse(StartTime), gibibytes, fqdn, hostname, name, cluster: clusterOf(tags) };

@@ -5,6 +5,7 @@ import { shortList } from "../cluster/names";
 import { outdatedImage, outdatedMachines } from "../cluster/outdated";
 import { describeChange } from "../cluster/plan";
 import { awsCommand } from "../cluster/remote";
+import { SnapshotJson, tagsOf } from "../restore/snapshots";
 import { unfinishedRestores } from "../restore/unfinished";
 import { mapConcurrently } from "../run";
 import { failed, inShell, notChecked, Problem, replacing, warning } from "./problems";
@@ -165,27 +166,38 @@ export async function pendingChanges(cluster: Cluster): Promise<{ changes?: stri
   };
 }
 
-/** The time from which all volumes that `backup` covers have a snapshot. */
+/** The time from which all volumes that `backup` covers have a snapshot that `restore` finds. */
 export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; problems: Problem[] }> {
   const volumesOf = (machine: ClusterMachine) =>
     machine.volumes.filter(({ name }) => machine.nodes.restorable?.some((each) => each.name === name));
   const machines = cluster.machines.filter(
     (machine) => volumesOf(machine).length > 0 && unfinishedRestores(machine.nodes).length === 0,
   );
-  const newest = new Map<string | undefined, number>();
+  const snapshots: SnapshotJson[] = [];
   try {
     for (const group of byLocation(machines)) {
       const ids = group.flatMap(volumesOf).flatMap(({ id }) => id ?? []);
-      const snapshots = await callAws<Array<[volume: string, time: string]>>(group[0], [
-        ...["ec2", "describe-snapshots", "--filters", `Name=volume-id,Values=${ids.join(",")}`, "Name=status,Values=completed"],
-        ...["--query", "Snapshots[].[VolumeId,StartTime]"],
+      const filters = [`Name=volume-id,Values=${ids.join(",")}`, "Name=status,Values=completed"];
+      const answer = await callAws<{ Snapshots: SnapshotJson[] }>(group[0], [
+        "ec2",
+        "describe-snapshots",
+        "--filters",
+        ...filters,
       ]);
-      snapshots.forEach(([volume, time]) => newest.set(volume, Math.max(newest.get(volume) ?? 0, Date.parse(time))));
+      snapshots.push(...answer.Snapshots);
     }
   } catch (error) {
     return { problems: [notChecked("backup", error as Error)] };
   }
-  const timeOf = (machine: ClusterMachine) => Math.min(...volumesOf(machine).map(({ id }) => newest.get(id) ?? 0));
+  const timeOf = (machine: ClusterMachine, { needsTags = true } = {}) => {
+    const times = volumesOf(machine).map(({ id, name }) =>
+      snapshots
+        .filter(({ VolumeId }) => VolumeId === id)
+        .filter((snapshot) => !needsTags || hasTags(snapshot, `${machine.fqdn} ${name}`, machine.nodes.backup?.tag))
+        .reduce((newest, { StartTime }) => Math.max(newest, Date.parse(StartTime)), 0),
+    );
+    return Math.min(...times);
+  };
   const problems = machines.flatMap((machine) => {
     const { backup } = machine.nodes;
     if (backup === undefined) {
@@ -193,11 +205,24 @@ export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; probl
     }
     // AWS starts a snapshot within an hour of its time, and then needs time to complete it.
     const hours = backup.intervalHours + 2;
-    const isLate = Date.now() - timeOf(machine) > hours * HOUR;
-    return isLate
+    const isLate = (time: number) => Date.now() - time > hours * HOUR;
+    if (!isLate(timeOf(machine))) {
+      return [];
+    }
+    return isLate(timeOf(machine, { needsTags: false }))
       ? warning(machine, `no snapshot of the last ${hours} hours`, () => awsCommand(machine, "dlm get-lifecycle-policies"))
-      : [];
+      : warning(
+          machine,
+          `the snapshots of the last ${hours} hours lack the tags Name and ${backup.tag} of their volume, which \`restore\` needs`,
+          () => "allow ec2:CreateTags on snapshots in the backup's role and its permissions boundary",
+        );
   });
-  const time = Math.min(...machines.map(timeOf));
+  const time = Math.min(...machines.map((machine) => timeOf(machine)));
   return { time: time > 0 && Number.isFinite(time) ? new Date(time) : undefined, problems };
+}
+
+/** `restore` searches by `Name`, and tells clusters apart by the tag of their backup. */
+function hasTags(snapshot: SnapshotJson, name: string, backupTag: string | undefined): boolean {
+  const tags = tagsOf(snapshot);
+  return tags.Name === name && (backupTag === undefined || backupTag in tags);
 }

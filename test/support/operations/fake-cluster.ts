@@ -11,6 +11,8 @@ import { FakeMachine } from "./fake-machine";
 import { FakeSecrets } from "./fake-secrets";
 import { FakeTerraform } from "./fake-terraform";
 
+const VOLUME_TAGS = ["Name", "mesos-constructs:backup"];
+
 const encoded = (report: object) => `report ${deflateSync(JSON.stringify(report)).toString("base64")}`;
 
 /** A deployed cluster as the commands see it through Terraform, the AWS CLI, and SSH. */
@@ -40,6 +42,8 @@ export class FakeCluster {
   public withoutCheckpoints: string[] = [];
   /** The time of a snapshot of every volume. */
   public snapshot?: Date;
+  /** The keys of the tags that these snapshots got from their volumes. */
+  public snapshotTags = VOLUME_TAGS;
   /** Requests to AWS and to machines. */
   public requests: string[] = [];
   /** The changes to the cluster, in order. */
@@ -87,6 +91,7 @@ export class FakeCluster {
       unhealthyApplications: [],
       withoutCheckpoints: [],
       snapshot: undefined,
+      snapshotTags: VOLUME_TAGS,
       awsOutput: undefined,
       requests: [],
       events: [],
@@ -125,6 +130,16 @@ export class FakeCluster {
 
   private get all(): FakeMachine[] {
     return [...this.machines, ...(this.terraform.group?.members ?? []), ...this.otherAgents];
+  }
+
+  private get snapshots() {
+    return (this.snapshot === undefined ? [] : this.machines).flatMap(({ fqdn, volumeIds }) =>
+      Object.entries(volumeIds).map(([name, VolumeId]) => ({
+        VolumeId,
+        StartTime: this.snapshot,
+        Tags: this.snapshotTags.map((Key) => ({ Key, Value: Key === "Name" ? `${fqdn} ${name}` : "Z1/group" })),
+      })),
+    );
   }
 
   private newTerraform(): FakeTerraform {
@@ -173,9 +188,7 @@ export class FakeCluster {
           ),
         );
       case "describe-snapshots":
-        return JSON.stringify(
-          this.snapshot === undefined ? [] : (value("--filters").match(/vol-\w+/g) ?? []).map((id) => [id, this.snapshot]),
-        );
+        return JSON.stringify({ Snapshots: this.snapshots.filter(({ VolumeId }) => value("--filters").includes(VolumeId)) });
       case "get-console-output":
         return JSON.stringify({
           Output: "-----BEGIN SSH HOST KEY KEYS-----\r\nssh-ed25519 AAAAnew root@host\r\n-----END SSH HOST KEY KEYS-----",
