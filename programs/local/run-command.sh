@@ -1,6 +1,6 @@
 # Runs a script on a machine with Systems Manager. Requires aws-cli.sh, choose-instance.sh, and the variables INSTANCE, SECONDS_TO_RUN, and SCRIPT,
 # which has the compressed script in base64. If SCRIPT is empty, the script is in SCRIPT_PART_0, SCRIPT_PART_1, and so on. INSTANCE can list several
-# candidates, separated by spaces.
+# candidates, separated by spaces. If ACCEPTED_FILE is set, that file exists as soon as the machine's agent has the command.
 
 work=$(mktemp -d)
 {
@@ -54,7 +54,10 @@ run() {
     waited=$(($(date +%s) - sent))
     case $status in
       Pending | Delayed) ;;
-      InProgress | Cancelling) started=yes ;;
+      InProgress | Cancelling)
+        started=yes
+        [ -z "${ACCEPTED_FILE:-}" ] || : > "$ACCEPTED_FILE"
+        ;;
       *) break ;;
     esac
     [ -n "$started" ] || [ "$waited" -lt 300 ] ||
@@ -116,9 +119,10 @@ while [ $# -gt 1 ]; do
   shift
 done
 write="f=\$(mktemp /run/mesos-constructs.XXXXXX) && (umask 077 && : > \$f.out && : > \$f.log) && { ${earlier}echo $(cat "$1"); } | base64 -d | gunzip > \$f"
+keep=${place:+"if [ -e $place ]; then exec 8< $place; flock 8; fi; "}
 # GetCommandInvocation returns only the first 24,000 characters of stdout and 8,000 of stderr, but the result is at the end. The script times
 # out before Systems Manager kills it, so that its output still appears.
-run "trap 'rm -rf $parts \${f:+\$f \$f.out \$f.log}' EXIT; trap 'exit 1' TERM; f=; $write || exit; timeout $((SECONDS_TO_RUN - 60)) sh \$f > \$f.out 2> \$f.log; s=\$?; tail -c 23900 \$f.out; tail -c 7900 \$f.log >&2; exit \$s" "$SECONDS_TO_RUN"
+run "${keep}trap 'rm -rf $parts $place \${f:+\$f \$f.out \$f.log}' EXIT; trap 'exit 1' TERM; f=; $write || exit; timeout $((SECONDS_TO_RUN - 60)) sh \$f > \$f.out 2> \$f.log 8<&-; s=\$?; tail -c 23900 \$f.out; tail -c 7900 \$f.log >&2; exit \$s" "$SECONDS_TO_RUN"
 case $status in Success | Failed) rm -f "$work/uploaded" ;; esac
 show_output
 # A failed script has already printed this advice.

@@ -186,6 +186,8 @@ esac`,
     ["the next if the first does not answer", "Pending", "Success", "i-2"],
     ["the next if the first is not set up", "Failed", "Success", "i-2"],
     ["one that answers if none is set up", "Pending", "Failed", "i-2"],
+    ["the next if the first has a queue", "InProgress", "Success", "i-2"],
+    ["one with a queue if no other answers", "Pending", "InProgress", "i-2"],
     ["the first if none answers", "Pending", "Pending", "i-1"],
   ])("runs once, on %s", (_, first, second, expected) => {
     expect(chosen("i-1 i-2", { "i-1": first, "i-2": second })).toEqual([expected]);

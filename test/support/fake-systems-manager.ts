@@ -42,3 +42,35 @@ basename "$ran"
 
 /** Runs the commands on this computer. */
 export const FAKE_SYSTEMS_MANAGER = fakeSystemsManager('sed -i "s#/run/#$dir/#g" "$ran" && sh "$ran"');
+
+/**
+ * Runs the commands in the background, with a folder next to it as each instance's root. Like the real agent, an instance runs five commands at
+ * once, and reports the waiting ones as `InProgress` too.
+ */
+export const FIVE_WORKERS = String.raw`#!/bin/sh
+verb=$2
+while [ $# -gt 0 ]; do
+  case $1 in
+    --instance-ids | --instance-id) root=$(dirname "$0")/$2 ;;
+    --parameters) parameters=$2 ;;
+    --command-id) id=$2 ;;
+    --query) query=$2 ;;
+  esac
+  shift
+done
+case $verb in
+  cancel-command) exit 0 ;;
+  get-command-invocation) exec cat "$root/$id.$query" ;;
+esac
+ran=$root/command-$$
+printf %s "$parameters" | sed -E "s#.*\"commands\":\[\"(.*)\"\],.*#\1#; s#/(run|var/lib)/#$root/#g" > "$ran"
+echo InProgress > "$ran.Status"
+(
+  until for worker in 1 2 3 4 5; do exec 7> "$root/worker-$worker"; flock -n 7 && break; done; do
+    [ -d "$root" ] && sleep 1 || exit
+  done
+  if ROOT=$root sh "$ran" > "$ran.StandardOutputContent" 2> "$ran.StandardErrorContent"; then status=Success; else status=Failed; fi
+  echo $status > "$ran.new" && mv "$ran.new" "$ran.Status"
+) > /dev/null 2>&1 9>&- &
+basename "$ran"
+`;

@@ -1,15 +1,21 @@
+import { existsSync } from "node:fs";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { OperatingSystem } from "../../machine/operating-system";
+import type { AwsCredentials } from "../../remote/aws-credentials";
 import { ProgramCall, scriptFor } from "../../remote/program-call";
 import { MAX_COMMAND_SECONDS, RUN_COMMAND } from "../../remote/systems-manager-command";
 import { Failure } from "../failure";
-import { attempt } from "../run";
+import { attempt, Outcome, withFolder } from "../run";
 import { awsVariables, Located } from "./aws";
 import { ClusterMachine } from "./cluster-machine";
 import { runOverSsh, sshCommand } from "./ssh";
 
 /** What the agent of Systems Manager and `programs/local/run-command.sh` add to the errors of every script that fails. */
 const SCRIPT_FAILED = /failed to run commands: exit status \d+$|^the command \S+ on \S+ ended with Failed$/;
+
+/** The agent of Systems Manager has the command. It runs five at once, and does not say whether one runs or waits. */
+export class MachineBusy extends Error {}
 
 export interface RemoteOptions {
   /** The time after which the command gives up. */
@@ -32,16 +38,7 @@ export async function runScript(machine: ClusterMachine, script: string, options
     );
   }
   const { status, stdout, stderr } = await (access.ssh === undefined
-    ? attempt("sh", () => ["-c", RUN_COMMAND], {
-        ...options,
-        env: {
-          ...awsVariables(machine, access.credentials),
-          INSTANCE: machine.instanceId ?? "",
-          SCRIPT: gzipSync(script).toString("base64"),
-          // The machine stops the script one minute earlier.
-          SECONDS_TO_RUN: String(Math.min(options.seconds + 60, MAX_COMMAND_SECONDS)),
-        },
-      })
+    ? runCommand(machine, access.credentials, script, options)
     : runOverSsh(machine, access.ssh, loginOf(machine), script, options));
   if (status !== 0) {
     const lines = stderr.split(/\r?\n/).map((line) =>
@@ -56,6 +53,29 @@ export async function runScript(machine: ClusterMachine, script: string, options
     throw new Error([...reasons, ...timeout].join("; ") || `exit status ${status}`);
   }
   return stdout.toString();
+}
+
+function runCommand(
+  machine: ClusterMachine,
+  credentials: AwsCredentials | undefined,
+  script: string,
+  options: RemoteOptions,
+): Promise<Outcome> {
+  return withFolder(async (folder) => {
+    const env = {
+      ...awsVariables(machine, credentials),
+      INSTANCE: machine.instanceId ?? "",
+      SCRIPT: gzipSync(script).toString("base64"),
+      // The machine stops the script one minute earlier.
+      SECONDS_TO_RUN: String(Math.min(options.seconds + 60, MAX_COMMAND_SECONDS)),
+      ACCEPTED_FILE: join(folder, "accepted"),
+    };
+    const outcome = await attempt("sh", () => ["-c", RUN_COMMAND], { ...options, env });
+    if (outcome.status === null && existsSync(env.ACCEPTED_FILE)) {
+      throw new MachineBusy(`its SSM agent answers, but has not finished the command within ${options.seconds} seconds`);
+    }
+    return outcome;
+  });
 }
 
 /** Runs a Python program on a machine, and returns its output. */
