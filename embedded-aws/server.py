@@ -35,6 +35,7 @@ os.environ["MOTO_ACM_VALIDATION_WAIT"] = "0"
 boto3.Session = functools.cache(boto3.Session)
 
 import auto_scaling
+import service_quotas
 from moto import backends
 from moto.core import responses
 from moto.ec2.exceptions import EC2ClientError
@@ -56,6 +57,7 @@ from werkzeug.wrappers import Response
 from werkzeug.wsgi import get_input_stream
 
 auto_scaling.install()
+service_quotas.install()
 
 # moto looks up both for each request, which takes a third of its time.
 MODULES = list(backends.list_of_moto_modules())

@@ -3,6 +3,7 @@ import { DataAwsDefaultTags, SecurityGroup } from "../core/aws";
 import { program } from "../core/program";
 import { ref, TerraformLocal, TerraformResource, Token } from "../core/terraform";
 import { regionOf } from "../nodes/aws/location";
+import { addBuildManifest } from "../nodes/manifest";
 import { awsCredentials, warnAboutProvider } from "../remote/aws-credentials";
 import { awsCliVariables, localStep } from "../remote/local-step";
 import { asDestroyProvisioner } from "../remote/provisioner";
@@ -35,7 +36,10 @@ export function addBuildSteps(scope: Construct, props: BuildStepsProps): Terrafo
   const { image, rootVolumeGibibytes } = build.spec;
   const url = `s3://${bucket}/${key}`;
   const steps = renderTemplate(BUILD_STEPS);
-  const shared = sharedVariables(scope, props);
+  // The instance starts in the account of its security group.
+  const group = scope.node.findAll().find((construct) => construct instanceof SecurityGroup) as SecurityGroup;
+  addBuildManifest(scope, build.spec.instanceType, group);
+  const shared = sharedVariables(scope, props, group);
   // The instance of an interrupted apply would block the deletion of its security group and subnet.
   const stored = Object.fromEntries(Object.keys(shared).map((name) => [name, `\${self.input.${name}}`]));
   new TerraformResource(scope, "cancel", {
@@ -71,9 +75,11 @@ export function addBuildSteps(scope: Construct, props: BuildStepsProps): Terrafo
   return step;
 }
 
-function sharedVariables(scope: Construct, { profile, securityGroupId }: BuildStepsProps): Record<string, string> {
-  // The instance starts in the account of its security group.
-  const group = scope.node.findAll().find((construct) => construct instanceof SecurityGroup);
+function sharedVariables(
+  scope: Construct,
+  { profile, securityGroupId }: BuildStepsProps,
+  group: SecurityGroup,
+): Record<string, string> {
   if (profile === undefined) {
     warnAboutProvider(scope, [group], { what: "the build could use a different account", fix: "set profile" });
   }

@@ -1,18 +1,27 @@
 import type { MirrorLocal } from "../nodes/defaults/software-mirror";
-import type { ManifestLocal, NodesManifest } from "../nodes/manifest";
+import type { BuildLocal, ManifestLocal, NodesManifest } from "../nodes/manifest";
 import { Failure } from "./failure";
 import { Stack } from "./stacks";
 
 /** The descriptions of a stack's groups, pools, and existing hosts. */
 export function manifestsOf(stack: Stack): NodesManifest[] {
   const manifests = localsOf<ManifestLocal>(stack).flatMap(({ mesosConstructsNodes }) => mesosConstructsNodes ?? []);
-  if (manifests.some(({ version, operations }) => version !== 1 || operations === undefined)) {
+  if (manifests.some(isOutdated)) {
     throw new Failure(
       `a different version of mesos-constructs synthesized ${stack.name}`,
       "run cdktn synth or cdktf synth again",
     );
   }
   return manifests.map(withoutEscapes);
+}
+
+function isOutdated({ version, operations, scaling }: NodesManifest): boolean {
+  return version !== 1 || operations === undefined || (scaling !== undefined && scaling.instanceTypes === undefined);
+}
+
+/** The descriptions of a stack's `ArchiveBuilder`s. */
+export function buildsOf(stack: Stack): Array<BuildLocal["mesosConstructsBuild"]> {
+  return withoutEscapes(localsOf<BuildLocal>(stack).flatMap(({ mesosConstructsBuild }) => mesosConstructsBuild ?? []));
 }
 
 /** The lock file of the stack's `SoftwareMirror`, if it has one. */

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { REJECTED_STACKS } from "../mirror/rejected-stacks";
 import type { SecretList } from "../nodes/aws/secret-list";
-import type { ManifestLocal } from "../nodes/manifest";
+import type { BuildLocal, ManifestLocal } from "../nodes/manifest";
 import { Failure } from "./failure";
 
 /** Settings of the AWS provider that choose the account and the region. */
@@ -112,13 +112,13 @@ function partReader(folder: string): (names: readonly string[]) => Part[] {
 /** Groups the locals that describe machines by the alias of the machines' provider. Each group also gets all other locals. */
 function localsByAlias({ locals = {} }: StackJson): Map<string | undefined, StackJson["locals"]> {
   const entries = Object.entries(locals).map(
-    ([key, value]) => [key, (value ?? {}) as Partial<ManifestLocal & SecretList>] as const,
+    ([key, value]) => [key, (value ?? {}) as Partial<ManifestLocal & BuildLocal & SecretList>] as const,
   );
-  const manifests = entries.flatMap(([, { mesosConstructsNodes }]) => mesosConstructsNodes ?? []);
+  const manifests = entries.flatMap(([, local]) => local.mesosConstructsNodes ?? local.mesosConstructsBuild ?? []);
   const aliases = new Map(manifests.map(({ path, alias }) => [path, alias]));
   const localsOf = (alias: string | undefined) =>
-    entries.filter(([, { mesosConstructsNodes, mesosConstructsSecrets, nodes }]) => {
-      const path = mesosConstructsNodes?.path ?? (mesosConstructsSecrets && nodes);
+    entries.filter(([, { mesosConstructsNodes, mesosConstructsBuild, mesosConstructsSecrets, nodes }]) => {
+      const path = (mesosConstructsNodes ?? mesosConstructsBuild)?.path ?? (mesosConstructsSecrets && nodes);
       return path === undefined || aliases.get(path) === alias;
     });
   const used = aliases.size === 0 ? [undefined] : [...aliases.values()];

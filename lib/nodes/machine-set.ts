@@ -123,7 +123,7 @@ export class MachineSet {
     this.startAfter(this.records);
     addManifest(
       nodes,
-      { kind, pool, scaling: scaling && { min: scaling.min, max: scaling.max } },
+      { kind, pool, scaling },
       machines.map(({ resource }) => resource),
       () => ({
         software: this.software,

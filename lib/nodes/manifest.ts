@@ -6,6 +6,7 @@ import { KNOWN_AFTER_APPLY, SoftwareList } from "../mirror/software-list";
 import { providerName } from "../terraform/aws-provider";
 import { terraformAddress } from "../terraform/dependencies";
 import { renderTemplate } from "../terraform/template";
+import type { ScalingGroup } from "./auto-scaling/scaling-group";
 import { OperationsManifest } from "./updates/operations-manifest";
 
 /** Describes a group, a pool, or existing hosts to the readers of a synthesized stack: commands and snapshots. */
@@ -17,8 +18,7 @@ export interface NodesManifest {
   readonly kind: "group" | "pool" | "hosts" | "scaling";
   /** Machines of a pool are named from `<prefix>-0001` to the number `size`. */
   readonly pool?: { readonly prefix: string; readonly size: number };
-  /** Limits of an Auto Scaling group. */
-  readonly scaling?: { readonly min: number; readonly max: number };
+  readonly scaling?: ScalingGroup;
   /** Terraform addresses of the instances, of the steps that set up existing hosts, or of the Auto Scaling group. A pool has one, with `for_each`. */
   readonly resources: readonly string[];
   /** Alias of the instances' AWS provider, if it has one. */
@@ -74,8 +74,9 @@ export function addManifest(
         version: 1,
         path: renderTemplate(nodes.node.path),
         ...description,
+        scaling: description.scaling && asLiteral(description.scaling),
         resources: resources.map(terraformAddress),
-        alias: /^aws\.(.+)/.exec(providerName(resources[0]))?.[1],
+        alias: aliasOf(resources[0]),
         ...asLiteral({ software, secrets: secretNames(secrets), ...volumes }),
         operations,
       },
@@ -83,6 +84,23 @@ export function addManifest(
   };
   // Members of a group have their host name as ID, which contains no space.
   new TerraformLocal(nodes, "cluster manifest", Lazy.anyValue({ produce }));
+}
+
+/** Describes an `ArchiveBuilder` to `check`. */
+export interface BuildLocal {
+  readonly mesosConstructsBuild: Pick<NodesManifest, "path" | "alias"> & { readonly instanceType: string };
+}
+
+/** @param resource has the provider of the build's instance */
+export function addBuildManifest(builder: Construct, instanceType: string, resource: TerraformResource): void {
+  const produce = (): BuildLocal => ({
+    mesosConstructsBuild: asLiteral({ path: builder.node.path, alias: aliasOf(resource), instanceType }),
+  });
+  new TerraformLocal(builder, "build manifest", Lazy.anyValue({ produce }));
+}
+
+function aliasOf(resource: TerraformResource): string | undefined {
+  return /^aws\.(.+)/.exec(providerName(resource))?.[1];
 }
 
 /** Generated secrets have their own list. */

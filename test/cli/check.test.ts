@@ -64,14 +64,16 @@ describeUnless(missingForVendors(), "check", () => {
     const { status, stdout } = await project.run("check");
     expect(stdout.split("\n").map((line) => line.split(/ {2,}/))).toEqual([
       ["Result", "Kind", "Name", "Details"],
+      ["ok", "tool", "AWS CLI", "2.9.19"],
       ["ok", "account", "mesos", "account 123456789012, eu-west-1"],
       ["ok", "key", KEY_URL, `${key.fingerprint} does not expire`],
       ["ok", "index", INDEX, `signed by ${key.fingerprint}`],
       ["ok", "package", "mesos", "1.11.0, with helper"],
       ["ok", "download", "tool-1.2", "the checksum matches"],
+      ["ok", "quota", "on-demand vCPUs of standard instances in eu-west-1", "the machines need 2, and the quota is 64"],
       ["not tried", "package", "packages of Ubuntu 24.04", "curl: the image decides their repositories"],
       [""],
-      ["ok: 5, not tried: 1, warning: 0, failed: 0"],
+      ["ok: 7, not tried: 1, warning: 0, failed: 0"],
       [""],
     ]);
     expect([status, readdirSync(project.environment.TMPDIR)]).toEqual([0, []]);
@@ -198,7 +200,7 @@ describeUnless(missingForVendors(), "check", () => {
     const repository = PackageRepository.apt({ ...APT, key: RepositoryKey.fromText(key.valid) });
     const { program: _, ...telegraf } = TelegrafPackages.repository({ version: "1.39.3" })._installOn("Role", UBUNTU, "amd64");
     machine(DockerEngine.vendor({ repository })._installOn("Role", UBUNTU), Sysdig.vendor()._installOn("Role", UBUNTU), telegraf);
-    expect((await project.check()).filter((line) => !/^ok (key|index|account)/.test(line)).sort()).toEqual([
+    expect((await project.check()).filter((line) => !/^ok (key|index|account|tool|quota)/.test(line)).sort()).toEqual([
       "not tried package packages of Ubuntu 24.04: dkms: the image decides their repositories",
       "ok package containerd.io: 1.7",
       "ok package docker-ce 5:28.* or *: 5:28.5.2-1~noble",
@@ -225,7 +227,7 @@ describeUnless(missingForVendors(), "check", () => {
       nodes._machines.add({ role: { name: "Built", configure: () => ({ downloads }) } });
     });
     const lines = await project.check();
-    expect(lines.filter((line) => !line.startsWith("ok "))).toEqual([
+    expect(lines.filter((line) => !/^(ok|not tried quota) /.test(line))).toEqual([
       expect.stringMatching(/^not tried index https:\/\/<known after apply>\/apt .* known only after apply/),
       "not tried package later: it needs the index",
       expect.stringMatching(/^not tried index file:\/srv\/apt .* only http and https/),

@@ -225,7 +225,7 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
       });
       new SsmParameter(stack, "Parameter", { name: "/in-stack", type: "String", value: "x" });
     });
-    expect((await project.check()).filter((line) => !line.includes("Ubuntu"))).toEqual([
+    expect((await project.check()).filter((line) => !/Ubuntu|^ok (tool|quota) /.test(line))).toEqual([
       "ok account mesos: account 123456789012, eu-west-1",
       "ok secret /present: exists",
       expect.stringMatching(/^ok download own: .* not with the machines' role/),

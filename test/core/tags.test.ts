@@ -35,7 +35,7 @@ function platform(tags: Tags, defaultTags?: (stack: TerraformStack) => Tags): Te
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
   new mesos.MesosAgentPool(stack, "Agents", { masters, scaling: mesos.AgentScaling.between(1, 2) });
-  new mesos.TraefikDiscovery(stack, "Traefik", {
+  new mesos.TraefikDiscovery(stack, "Traefik (internal)", {
     marathon: new mesos.MarathonService(stack, "Marathon", { masters }),
     domain: "marathon",
     clientCidrs: ["10.20.0.0/16"],

@@ -12,6 +12,17 @@ import { output } from "./tools";
 
 const ROOT = join(__dirname, "../..");
 
+/** An AWS CLI for an account without instances. */
+const EMPTY_ACCOUNT = `#!/bin/sh
+case "$*" in
+  --version) echo "aws-cli/2.9.19 Python/3.11.2" ;;
+  *describe-instances*) echo '[]' ;;
+  *describe-instance-types*) echo '[["t3.medium", 2]]' ;;
+  *get-service-quota*) echo '{"Quota": {"Value": 64.0}}' ;;
+  *) echo '{"Account": "123456789012"}' ;;
+esac
+`;
+
 export interface Ended {
   readonly status: number;
   readonly stdout: string;
@@ -38,8 +49,8 @@ export class Project {
     symlinkSync(join(ROOT, "programs"), join(this.folder, "programs"));
     const options = ["--bundle", "--platform=node", "--log-level=error", `--outfile=${this.program}`];
     output(join(ROOT, "node_modules/.bin/esbuild"), [join(ROOT, "lib/cli/main.ts"), ...options]);
-    // The real AWS CLI takes a second to start, so software tests use a fake that only returns an account ID.
-    writeFileSync(join(this.folder, "aws"), `#!/bin/sh\necho '{"Account": "123456789012"}'\n`, { mode: 0o755 });
+    // The real AWS CLI takes a second to start, so software tests use a fake.
+    writeFileSync(join(this.folder, "aws"), EMPTY_ACCOUNT, { mode: 0o755 });
   }
 
   /** Replaces the fake AWS CLI with the real one. */

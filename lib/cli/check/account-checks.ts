@@ -13,7 +13,7 @@ type Row = Subject & Verdict;
 const NAMES_SHOWN = 3;
 
 /** Names the AWS account of a stack, and looks for the secrets that its machines read. It decrypts no secret. */
-export async function checkAccount(stack: Stack, aws: AwsCli): Promise<Finding[]> {
+export async function checkAccount(stack: Stack, aws: AwsCli): Promise<{ findings: Finding[]; location?: string }> {
   const account =
     stack.provider === undefined
       ? notTried("the stack has no AWS provider")
@@ -46,7 +46,10 @@ export async function checkAccount(stack: Stack, aws: AwsCli): Promise<Finding[]
           );
     return { kind: "secret", name, ...verdict };
   });
-  return [...rows, ...ofUser].map((row) => ({ ...row, neededBy: [stack.name] }));
+  return {
+    findings: [...rows, ...ofUser].map((row) => ({ ...row, neededBy: [stack.name] })),
+    location: account.result === "ok" ? account.detail : undefined,
+  };
 }
 
 async function checkParameters(store: ParameterStore, names: readonly string[], fix: string): Promise<Verdict> {

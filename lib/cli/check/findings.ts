@@ -11,7 +11,7 @@ export interface Verdict {
 }
 
 export interface Subject {
-  readonly kind: "account" | "secret" | "key" | "index" | "package" | "download" | "mirror" | "launch";
+  readonly kind: "tool" | "account" | "quota" | "secret" | "key" | "index" | "package" | "download" | "mirror" | "launch";
   readonly name: string;
 }
 

@@ -2,22 +2,26 @@ import { Command } from "commander";
 import { readLock } from "../../mirror/lock-file";
 import { AwsCli } from "../aws-cli";
 import { checkAccount } from "../check/account-checks";
+import { checkAwsCli } from "../check/aws-cli-check";
 import { arrange, Finding, notTried, table } from "../check/findings";
 import { checkMirror, unmirrored } from "../check/mirror-checks";
+import { checkQuotas, PlannedInstances } from "../check/quota-checks";
 import { SoftwareChecks } from "../check/software-checks";
+import { instanceNeeds } from "../check/vcpu-needs";
 import { Failure } from "../failure";
-import { lockFileOf, manifestsOf } from "../manifests";
+import { buildsOf, lockFileOf, manifestsOf } from "../manifests";
 import { print } from "../output";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../stacks";
 
 const LAUNCHES =
-  "every launch needs the pool's software and secrets in this table. Only a launch tries quotas, capacity, and KMS keys, and `status` shows its error";
+  "every launch needs the pool's software and secrets in this table. Only a launch tries capacity, KMS keys, and other quotas, and `status` shows its error";
 
 export function checkCommand(): Command {
   return new Command("check")
-    .summary("try the keys, packages, downloads, and secrets that machines need")
+    .summary("try the keys, packages, downloads, secrets, and quotas that machines need")
     .description(
       "Tries from this computer every key, index, package, and download that the machines need, and looks for their secrets. " +
+        "Compares the account's vCPU quotas with the machines, and checks the version of the AWS CLI. " +
         "Exits with 1 if something fails. Changes nothing. Needs the AWS CLI, curl, and gpg.",
     )
     .argument(...STACKS_ARGUMENT)
@@ -32,18 +36,25 @@ export function checkCommand(): Command {
 }
 
 async function check(all: readonly Stack[]): Promise<Finding[]> {
-  const stacks = all.filter((stack) => manifestsOf(stack).length > 0);
+  const stacks = all.filter((stack) => manifestsOf(stack).length + buildsOf(stack).length > 0);
   if (stacks.length === 0) {
     throw new Failure(`found no machines in ${all.map(({ name }) => name).join(", ")}`, "run cdktn synth or cdktf synth again");
   }
   const origins = new SoftwareChecks();
   const findings: Finding[] = [];
+  const instances: PlannedInstances[] = [];
+  const onAws = stacks.filter(({ provider }) => provider !== undefined);
+  if (onAws.length > 0) {
+    findings.push({ kind: "tool", name: "AWS CLI", ...(await checkAwsCli()), neededBy: onAws.map(({ name }) => name) });
+  }
   for (const stack of stacks) {
     const aws = new AwsCli(stack);
     const manifests = manifestsOf(stack);
     const lockFile = lockFileOf(stack);
     const mirrored = manifests.filter(({ kind }) => lockFile !== undefined && kind !== "hosts");
-    findings.push(...(await checkAccount(stack, aws)));
+    const account = await checkAccount(stack, aws);
+    findings.push(...account.findings);
+    instances.push({ needs: instanceNeeds(stack), aws, location: account.location });
     if (lockFile !== undefined) {
       findings.push(...(await checkMirror(mirrored, readLock("check", lockFile), aws)));
     }
@@ -55,5 +66,5 @@ async function check(all: readonly Stack[]): Promise<Finding[]> {
       }
     }
   }
-  return arrange(findings);
+  return arrange([...findings, ...(await checkQuotas(instances))]);
 }

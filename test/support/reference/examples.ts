@@ -2,6 +2,8 @@ import { readFileSync } from "fs";
 import { join } from "path";
 import { TerraformStack } from "cdktf";
 import { NodePool, SynthesizedCluster } from "../../../lib";
+import { instanceNeeds, vcpuNeeds } from "../../../lib/cli/check/vcpu-needs";
+import { cpusOf } from "../../../lib/nodes/aws/instance-type";
 import { Synthesized } from "../cluster";
 import { EXAMPLES } from "../scenarios/examples";
 import { blocks, code, section, table } from "./markdown";
@@ -51,7 +53,19 @@ function costs(stack: TerraformStack): string {
       ["item", "number", "price", "sum"],
       rows.map(({ item, count, price, sum }) => [item, ...[count, price, sum].map((value) => value.toLocaleString("en"))]),
     ),
+    `The account's [quotas](../../docs/company.md#quotas) must allow ${vcpus(stack)}.`,
   );
+}
+
+/** What `check` compares with the quotas. */
+export function vcpus(stack: TerraformStack): string {
+  const { json } = Synthesized.of(stack);
+  const needs = instanceNeeds({ name: stack.node.id, json, hasAmbiguousRegion: false, synthesized: new Date() });
+  const texts = vcpuNeeds(needs, (type) => cpusOf(type) ?? NaN).map(
+    ({ name, least, most }) =>
+      `**${least} ${name.replace(" of standard instances", "")}**${most > least ? ` (${most} at the peak)` : ""}`,
+  );
+  return texts.join(" and ");
 }
 
 function billedItems(stack: TerraformStack): Map<string, number> {
