@@ -40,7 +40,10 @@ export interface Settings {
 
 /** The simulated Marathon, and the real Traefik. */
 export function downloads(stubs: StubServices) {
-  const programs = ["marathon", "applications.py", "scheduler.py"].map((name) => [name, `simulated-marathon/${name}`]);
+  const programs = ["marathon", "applications.py", "logback.py", "scheduler.py"].map((name) => [
+    name,
+    `simulated-marathon/${name}`,
+  ]);
   const [traefik] = realTraefikRelease().values();
   return {
     marathon: stubs.archive("marathon", Object.fromEntries(programs)),
@@ -93,8 +96,15 @@ export const clusterStack =
     return stack;
   };
 
+/** A version of the public application. It answers with its name, and the name `broken` never becomes healthy. */
+export interface Release {
+  readonly name: string;
+  readonly startSeconds: number;
+  readonly timeout?: Duration;
+}
+
 /** A public application with a secret and two instances that start slowly, and a private one. */
-export function applicationStack(cluster: TerraformStack): TerraformStack {
+export function applicationStack(cluster: TerraformStack, release: Release = { name: "shop", startSeconds: 25 }): TerraformStack {
   const marathon = cluster.node.findChild("Marathon") as MarathonService;
   const stack = new TerraformStack(App.of(cluster), "applications");
   const second = Duration.seconds(1);
@@ -104,10 +114,12 @@ export function applicationStack(cluster: TerraformStack): TerraformStack {
     cmd: 'exec python3 -c "$SERVER"',
     cpus: 0.2,
     env: { SERVER: stub("web-server.py"), NAME: name, START_SECONDS: String(startSeconds) },
-    healthChecks: [{ path: "/", delay: second, interval: Duration.seconds(2), timeout: second }],
+    healthChecks: [{ path: "/health", delay: second, interval: Duration.seconds(2), timeout: second }],
   });
   new MarathonApplication(stack, "Shop", {
-    ...server("shop", 25),
+    ...server(release.name, release.startSeconds),
+    id: "/shop",
+    timeout: release.timeout,
     instances: 2,
     constraints: [MarathonConstraint.unique("hostname")],
     secretEnv: { PASSWORD: Secret.fromParameter(PASSWORD_PARAMETER) },

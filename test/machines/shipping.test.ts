@@ -2,6 +2,7 @@ import { execFile } from "child_process";
 import { createHash, randomBytes } from "crypto";
 import { setTimeout as sleep } from "timers/promises";
 import { promisify } from "util";
+import { Duration } from "../../lib";
 import { describeWithTerraform } from "../support/embedded-aws";
 import { eventually } from "../support/eventually";
 import { describeMachines, Machine, vendorRepository } from "../support/machine";
@@ -15,7 +16,16 @@ import { awsCertificate, DOMAIN } from "./closed-cluster";
 import { printFigure } from "./figures";
 import { connections } from "./ports";
 import { BeforeBoot, RunningCluster } from "./running-cluster";
-import { applicationStack, clusterStack, downloads, PASSWORD_PARAMETER, PUBLIC_DOMAIN, Settings } from "./shipping-stacks";
+import { placesWithSecret } from "./secret-search";
+import {
+  applicationStack,
+  clusterStack,
+  downloads,
+  PASSWORD_PARAMETER,
+  PUBLIC_DOMAIN,
+  Release,
+  Settings,
+} from "./shipping-stacks";
 import { StubServices } from "./stub-services";
 
 /** A part of the password that no format escapes. */
@@ -24,7 +34,8 @@ const PASSWORD = `${MARK} "$HOME" \\ \${a} \u00fc`;
 
 const digest = (text: string) => createHash("sha256").update(text).digest("hex");
 const SHOP = `shop.${PUBLIC_DOMAIN}`;
-const SHOP_ANSWER = `shop ${digest(PASSWORD)} 200`;
+const answerOf = (release: string) => `${release} ${digest(PASSWORD)} 200`;
+const SHOP_ANSWER = answerOf("shop");
 const AGENTS = ["agents-0001", "agents-0002"];
 
 describeWithTerraform("with Terraform", () => describeMachines("applications in their own stack", describeCluster));
@@ -74,6 +85,22 @@ function describeCluster(): void {
     const command = [`--net=${running.bench.namespaces.internet}`, ...curl, "-H", `Host: ${host}`, ...options, url];
     return (await promisify(execFile)("nsenter", command).catch((error: { stdout: string }) => error)).stdout;
   }
+
+  /** Sends requests to the shop until the work has ended. Returns its result, and the different answers. */
+  async function during<T>(what: string, work: Promise<T>): Promise<[T, string[]]> {
+    let isDone = false;
+    const answers: string[] = [];
+    const done = () => (isDone = true);
+    for (work.then(done, done); !isDone; await sleep(100)) {
+      answers.push(await request(SHOP));
+    }
+    printFigure(`sent ${answers.length} requests during ${what}`);
+    return [await work, [...new Set(answers)].sort()];
+  }
+
+  /** Returns the output of the apply, or its error. */
+  const release = (version: Release) =>
+    running.applySecondStack({ rack: "b" }, (cluster) => applicationStack(cluster, version)).then(({ output }) => output, String);
 
   observe("deploy without their secret in a configuration, plan, state, or output", async () => {
     const written = await running.applySecondStack({ rack: "a" }, applicationStack);
@@ -133,20 +160,56 @@ except Exception as error: print(error.read())'`;
   });
 
   observe("answer every request during an update that drains all agents", async () => {
-    const update = running.apply({ rack: "b" });
-    let isDone = false;
-    const answers: string[] = [];
-    const done = () => (isDone = true);
-    for (update.then(done, done); !isDone; await sleep(200)) {
-      answers.push(await request(SHOP));
-    }
-    const { status, output } = await update;
+    const [{ status, output }, answers] = await during("the update", running.apply({ rack: "b" }));
     expect(status === 0 ? "" : output.slice(-4000)).toBe("");
-    printFigure(`sent ${answers.length} requests during the update`);
-    expect(answers.filter((answer) => answer !== SHOP_ANSWER)).toEqual([]);
+    expect(answers).toEqual([SHOP_ANSWER]);
     expect(output.match(/(?<=mesos-constructs: )(draining .*|\/shop of .*)/g)).toEqual(
       AGENTS.flatMap((name) => [`draining ${name}.${DOMAIN}: attribute rack: a -> b`, "/shop of marathon is healthy again"]),
     );
     expect(output).toMatch(/warning: these applications stop until .*: \/backoffice of marathon \(1 on agents-000/);
+  });
+
+  const GOOD = { name: "good", startSeconds: 2 };
+
+  observe("answer every request during a release", async () => {
+    const [output, answers] = await during("the release", release(GOOD));
+    expect(output).toContain("/shop is deployed and healthy");
+    expect(answers).toEqual([answerOf("good"), SHOP_ANSWER]);
+  });
+
+  observe("send no request to a release that never becomes healthy, and lose none in its revert", async () => {
+    const broken = { name: "broken", startSeconds: 0, timeout: Duration.seconds(10) };
+    const [error, answers] = await during("the broken release", release(broken));
+    expect([error, answers]).toEqual([expect.stringMatching(/terraform apply plan failed/), [answerOf("good")]]);
+    // The broken tasks listen, so only their health keeps requests away from them.
+    const login = `admin:${parameters["/c/frameworks/marathon/admin"]}`;
+    await eventually(120, async () => {
+      const { app } = JSON.parse(
+        await node.run(`curl -sk -u '${login}' 'https://node-1.${DOMAIN}:8443/v2/apps/shop?embed=app.tasks'`),
+      );
+      const urls = app.tasks.map(({ host, ports }: { host: string; ports: number[] }) => `${host}:${ports[0]}`);
+      expect((await traefik.run(`curl -s -w '\\n' ${urls.join(" ")}`)).match(/^\w+/gm)).toEqual([
+        "good",
+        "good",
+        "broken",
+        "broken",
+      ]);
+    });
+    expect(await Promise.all(Array.from({ length: 8 }, () => request(SHOP)))).toEqual(Array(8).fill(answerOf("good")));
+    expect(await during("the revert", release(GOOD))).toEqual([
+      expect.stringContaining("/shop is deployed and healthy"),
+      [answerOf("good")],
+    ]);
+  });
+
+  observe("have left their secret in no journal or file of any machine", async () => {
+    expect(await placesWithSecret(running.bench.machines, MARK)).toEqual([]);
+    expect(await node.run("journalctl -u marathon -o cat")).toMatch(/Operations on [^]*\(variables hidden\)/);
+    await traefik.run(`head -c 2000 /dev/zero | tr '\\0' x | sed 's/$/ canary42/' | tee /var/tmp/canary | systemd-cat`);
+    await eventually(30, async () =>
+      expect(await placesWithSecret([traefik], "canary42")).toEqual(
+        expect.arrayContaining(["traefik-1: the journal, 1 times", "traefik-1: /var/tmp/canary"]),
+      ),
+    );
   });
 }

@@ -1,4 +1,7 @@
-"""An application that starts slowly. It responds with its name and the digest of its password, and finishes its requests before it ends."""
+"""An application that starts slowly. It responds with its name and the digest of its password, and finishes its requests before it ends.
+
+With the name `broken`, only its health check fails.
+"""
 import hashlib
 import http.server
 import os
@@ -11,7 +14,7 @@ ANSWER = f"{os.environ['NAME']} {hashlib.sha256(os.environb.get(b'PASSWORD', b''
 
 class Handler(http.server.BaseHTTPRequestHandler):
     def do_GET(self) -> None:
-        self.send_response(200)
+        self.send_response(404 if (os.environ["NAME"], self.path) == ("broken", "/health") else 200)
         self.end_headers()
         self.wfile.write(ANSWER.encode())
 

@@ -1,8 +1,11 @@
 """Applications, their tasks, and their deployments. Like Marathon, it replaces a task only after Mesos has reported its end."""
+import datetime
 import itertools
+import queue
 import threading
-import time
 import uuid
+
+import logback
 
 DEFAULTS = {"cmd": None, "env": {}, "labels": {}, "instances": 1, "cpus": 1.0, "mem": 128.0, "constraints": [], "healthChecks": [],
             "portDefinitions": [{"port": 0}], "networks": [{"mode": "host"}]}
@@ -15,38 +18,51 @@ class Unsupported(Exception):
     pass
 
 
+class Locked(Exception):
+    """Its argument is the ID of the deployment that holds the lock."""
+
+
 class Applications:
     def __init__(self) -> None:
         self.definitions, self.tasks, self.deployments, self.subscribers = {}, {}, {}, []
+        # The IDs of the tasks that must end.
+        self.doomed, self.kills = set(), queue.Queue()
         self.lock = threading.Lock()
         # No port is used twice, so that a stale route fails.
         self.ports = itertools.count(31000)
 
-    def create(self, definition: dict) -> dict:
-        app = {**DEFAULTS, **definition, "version": _now()}
+    def put(self, definition: dict, force: bool) -> dict:
+        """Every change restarts the application, with the default upgrade strategy: all new tasks start at once, and each replaces an old one."""
+        version = _now()
+        app = {**DEFAULTS, **definition, "version": version, "versionInfo": {"lastConfigChangeAt": version, "lastScalingAt": version}}
         app["healthChecks"] = [{**CHECK_DEFAULTS, **check} for check in app["healthChecks"]]
         unsupported = [*(definition.keys() - {"id", *DEFAULTS}), *(each for each in app["constraints"] if each != UNIQUE),
                        *(check["protocol"] for check in app["healthChecks"] if check["protocol"] != "MESOS_HTTP")]
-        if unsupported or app["id"] in self.definitions:
-            raise Unsupported(unsupported or "an update")
+        if unsupported:
+            raise Unsupported(unsupported)
+        if app["id"] in self.deployments and not force:
+            raise Locked(self.deployments[app["id"]]["id"])
         self.definitions[app["id"]] = app
-        self.deployments[app["id"]] = str(uuid.uuid4())
+        self.deployments[app["id"]] = {"id": str(uuid.uuid4()), "version": version, "affectedApps": [app["id"]], "affectedPods": [], "steps": []}
         self.publish("api_post_event", appDefinition=app)
-        return {"version": app["version"], "deploymentId": self.deployments[app["id"]]}
+        self.proceed(app)
+        return {"version": version, "deploymentId": self.deployments[app["id"]]["id"]}
 
-    def tasks_of(self, app: dict) -> list[dict]:
-        return [task for task in self.tasks.values() if task["appId"] == app["id"]]
+    def tasks_of(self, app: dict, current: bool | None = None) -> list[dict]:
+        return [task for task in self.tasks.values() if task["appId"] == app["id"] and current in (None, task["version"] == app["version"])]
 
     def missing(self, app: dict) -> int:
-        return app["instances"] - len(self.tasks_of(app))
+        return app["instances"] - len(self.tasks_of(app, current=True))
 
     def wants(self, app: dict, host: str) -> bool:
-        return self.missing(app) > 0 and not (UNIQUE in app["constraints"] and any(task["host"] == host for task in self.tasks_of(app)))
+        """Constraints count only the tasks of one version."""
+        return self.missing(app) > 0 and not (UNIQUE in app["constraints"] and any(task["host"] == host for task in self.tasks_of(app, current=True)))
 
     def add_task(self, app: dict, host: str, agent_id: str) -> dict:
         task_id = f"{app['id'][1:].replace('/', '_')}.instance-{uuid.uuid1()}._app.1"
         self.tasks[task_id] = {"id": task_id, "appId": app["id"], "host": host, "slaveId": agent_id, "state": "TASK_STAGING", "version": app["version"],
                                "ports": [next(self.ports) for _ in app["portDefinitions"]], "stagedAt": _now(), "healthCheckResults": []}
+        logback.info("core.launchqueue.impl.TaskLauncherActor", f"Synced single {task_id} from InstanceTracker: {logback.definition_text(app)}")
         return self.tasks[task_id]
 
     def update(self, status: dict) -> None:
@@ -61,20 +77,29 @@ class Applications:
             if task["state"] not in LIVE:
                 del self.tasks[task["id"]]
             self.publish("status_update_event", appId=app["id"], taskId=task["id"], taskStatus=task["state"], host=task["host"], ports=task["ports"])
-        if "healthy" in status and task["healthCheckResults"] != [{"alive": status["healthy"]}]:
-            task["healthCheckResults"] = [{"alive": status["healthy"]}]
+        if "healthy" in status and status["healthy"] != _is_healthy(task):
+            task["healthCheckResults"] = [{"alive": status["healthy"], "consecutiveFailures": 0 if status["healthy"] else 1}]
             self.publish("health_status_changed_event", appId=app["id"], alive=status["healthy"])
-        ready = self.shown(app["id"], set())["tasksHealthy" if app["healthChecks"] else "tasksRunning"]
-        if app["id"] in self.deployments and ready == app["instances"]:
-            self.publish("deployment_success", id=self.deployments.pop(app["id"]))
+        if app["id"] in self.deployments:
+            self.proceed(app)
+
+    def proceed(self, app: dict) -> None:
+        """Kills the old tasks that the application can spare, the unhealthy ones first. It waits for no load balancer."""
+        ready = _counts(self.tasks_of(app, current=True))["healthy" if app["healthChecks"] else "running"]
+        old = self.tasks_of(app, current=False)
+        kept = sorted((task for task in old if task["id"] not in self.doomed), key=_is_healthy, reverse=True)
+        for task in kept[app["instances"] - ready:]:
+            self.doomed.add(task["id"])
+            self.kills.put(task)
+        if ready == app["instances"] and not old:
+            self.publish("deployment_success", id=self.deployments.pop(app["id"])["id"])
 
     def shown(self, app_id: str, embed: set) -> dict:
         app = self.definitions[app_id]
-        tasks = self.tasks_of(app)
-        running = [task for task in tasks if task["state"] == "TASK_RUNNING"]
-        results = [result["alive"] for task in running for result in task["healthCheckResults"]]
-        return {**app, "tasksStaged": len(tasks) - len(running), "tasksRunning": len(running), "tasksHealthy": results.count(True),
-                "tasksUnhealthy": results.count(False), "deployments": [{"id": self.deployments[app_id]}] if app_id in self.deployments else [],
+        tasks, old = self.tasks_of(app), self.tasks_of(app, current=False)
+        return {**app, **{f"tasks{name.title()}": count for name, count in _counts(tasks).items()},
+                "deployments": [{"id": self.deployments[app_id]["id"]}] if app_id in self.deployments else [],
+                **({"taskStats": {"withOutdatedConfig": {"stats": {"counts": _counts(old)}}} if old else {}} if "taskStats" in embed else {}),
                 **({"tasks": [dict(task) for task in tasks]} if "tasks" in embed else {})}
 
     def publish(self, kind: str, **fields: object) -> None:
@@ -82,5 +107,15 @@ class Applications:
             subscriber.put({"eventType": kind, "timestamp": _now(), **fields})
 
 
+def _is_healthy(task: dict) -> bool:
+    return any(result["alive"] for result in task["healthCheckResults"])
+
+
+def _counts(tasks: list[dict]) -> dict:
+    running = [task for task in tasks if task["state"] == "TASK_RUNNING"]
+    results = [result["alive"] for task in running for result in task["healthCheckResults"]]
+    return {"staged": len(tasks) - len(running), "running": len(running), "healthy": results.count(True), "unhealthy": results.count(False)}
+
+
 def _now() -> str:
-    return time.strftime("%Y-%m-%dT%H:%M:%S.000Z", time.gmtime())
+    return datetime.datetime.now(datetime.timezone.utc).isoformat(timespec="milliseconds").replace("+00:00", "Z")

@@ -7,6 +7,7 @@ import pathlib
 import re
 import ssl
 
+import logback
 from applications import Applications
 from kazoo.client import KazooClient
 
@@ -68,6 +69,10 @@ class Scheduler:
         if "uuid" in status:
             self.call("acknowledge", {name: status[name] for name in ("agent_id", "task_id", "uuid")})
 
+    def kill_tasks(self) -> None:
+        for task in iter(self.applications.kills.get, None):
+            self.call("kill", {"task_id": {"value": task["id"]}, "agent_id": {"value": task["slaveId"]}})
+
     def answer(self, offer: dict) -> None:
         """Starts at most one task."""
         free = {each["name"]: each.get("scalar", {}).get("value") for each in offer["resources"]}
@@ -78,7 +83,9 @@ class Scheduler:
             task = app and self.applications.add_task(app, offer["hostname"], offer["agent_id"]["value"])
         if task:
             launch = {"task_infos": [task_info(app, task, "ports" in free)]}
-            self.call("accept", {**arguments, "operations": [{"type": "LAUNCH", "launch": launch}]})
+            operation = {"type": "LAUNCH", "launch": launch}
+            logback.info("core.launcher.impl.TaskLauncherImpl", f"Operations on {offer['id']['value']}:\n{logback.protobuf_text(operation)}")
+            self.call("accept", {**arguments, "operations": [operation]})
         else:
             self.call("decline", arguments)
 
