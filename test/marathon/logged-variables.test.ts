@@ -49,7 +49,7 @@ describeUnless([...missingTools("java"), ...JARS.filter((jar) => !existsSync(jar
       return output("java", ["-cp", JARS.join(":"), "-Dlogback.configurationFile=logback.xml", "Log.java"], { cwd });
     });
     expect(log).not.toMatch(/hunter2|nopex|PARSER_ERROR/);
-    expect(log.match(/(A -> |  |"\/web",|Job\(|Scale )\(variables hidden\)|outer|Killing overdue|Last message/g)).toEqual([
+    expect(log.match(/(A -> | {2}|"\/web",|Job\(|Scale )\(variables hidden\)|outer|Killing overdue|Last message/g)).toEqual([
       ...["A -> (variables hidden)", "  (variables hidden)", '"/web",(variables hidden)', "outer", "Job((variables hidden)"],
       ...verbose,
       "Last message",
