@@ -3,6 +3,7 @@ import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { SecretReference } from "../machine/secret";
+import { secretsInAgentLogs } from "../mesos/agents/verbose-agents";
 import { IMesosMasters } from "../mesos/cluster";
 import { INodes } from "../nodes/nodes";
 import { addDependency } from "../terraform/dependencies";
@@ -53,7 +54,7 @@ export class FrameworkSecrets {
     const { nodes, masters, allowedSecrets } = holder;
     this.holder = holder;
     this.waitFor(nodes._machines.grantSecrets(this.allow(allowedSecrets, masters._security.closed?.options.parameters)));
-    checkLater(this.service, () => ({ warnings: this.isUsed ? [agentsShareRole(holder)] : [] }));
+    checkLater(this.service, () => ({ warnings: this.isUsed ? [agentsShareRole(holder), ...secretsInAgentLogs(masters)] : [] }));
     return this;
   }
 

@@ -34,6 +34,7 @@ import { resolveAgents } from "./mesos-agent-model";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
 import { mesosAgentRole } from "./mesos-agent-role";
 import { withMountDisks } from "./mount-disks";
+import { addVerboseAgents } from "./verbose-agents";
 
 const WORK_VOLUME = Size.gibibytes(50);
 
@@ -195,6 +196,9 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     checkLater(this, () => ({ errors: roleErrors(model.roles, masters._security) }));
     checkFaultDomain(this, masters, props.flags?.domain !== undefined);
     warnAboutOneSidedTls(this, masters, props.libprocess);
+    if ((props.libprocess?.glogV ?? 0) !== 0) {
+      addVerboseAgents(masters, `libprocess.glogV of ${path}`);
+    }
     masters._pools.add(this, this);
   }
 

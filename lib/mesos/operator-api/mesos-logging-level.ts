@@ -4,6 +4,7 @@ import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { checkValue } from "../../settings/check-value";
 import { integer, literal, POSITIVE_DURATION } from "../../settings/value-types";
+import { addVerboseAgents } from "../agents/verbose-agents";
 import { IMesosMasters, IMesosAgentPool } from "../cluster";
 import { isAtLeast } from "../flags/mesos-build";
 import { MasterApi } from "./master-api";
@@ -59,6 +60,9 @@ export class MesosLoggingLevel extends Construct {
         what: `cannot configure the imported pool ${node.path}, because its machines are unknown`,
         fix: "use a MesosAgentPool in this app",
       });
+    }
+    if (agents !== undefined) {
+      addVerboseAgents(masters, path);
     }
     const action = isAtLeast(api.build, "1.4.0")
       ? { action: "set_log_level" }
