@@ -27,6 +27,7 @@ import { newNetwork, newStack } from "../support/cluster";
 import { eventually } from "../support/eventually";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../support/machine";
 import { CompanyNetwork } from "../support/machine/company-network";
+import { plannedObjects } from "../support/plan/planned-objects";
 import { plannedRoles } from "../support/plan/planned-roles";
 import { plannedVpc } from "../support/plan/planned-vpc";
 import { connect } from "../support/secrets/aws-on-bench";
@@ -121,7 +122,7 @@ function describeCluster(): void {
     const stack = stackWith(company);
     await generateSecrets(stack, parameters);
     aws = await FakeAws.start();
-    await aws.setUp({ parameters, instances: plannedRoles(stack) });
+    await aws.setUp({ parameters, instances: plannedRoles(stack), s3: { objects: plannedObjects(stack) } });
     const image = join(folder, "image");
     addSystemsManager(image);
     const vpc = CompanyNetwork.withoutInternet(plannedVpc(stack));
@@ -158,6 +159,10 @@ function describeCluster(): void {
     }
     // 28 is a timeout.
     expect((await agent.try(`curl -m 2 ${SERVER}`)).status).toBe(28);
+  });
+
+  observe("has got the programs that do not fit into its user data from S3", async () => {
+    expect(await node.run("cat /var/lib/mesos-constructs/stored-files")).toContain("/usr/local/sbin/write-secrets\n");
   });
 
   observe("gives the proxy to agents, Java, and the Systems Manager agent", async () => {
@@ -329,6 +334,7 @@ function describeCluster(): void {
       "CONNECT autoscaling.eu-west-1.amazonaws.com:443",
       "CONNECT monitoring.eu-west-1.amazonaws.com:443",
       "CONNECT packages.example.com:443",
+      "CONNECT s3.eu-west-1.amazonaws.com:443",
       "CONNECT ssm.eu-west-1.amazonaws.com:443",
       "GET packages.example.com",
     ]);

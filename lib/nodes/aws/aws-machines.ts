@@ -26,8 +26,12 @@ import { reportPendingChanges } from "./pending-configuration";
 import { checkSubnets } from "./plan-checks";
 import { listSecrets, SecretList } from "./secret-list";
 import { reportStoppedInstances } from "./stopped-instances";
+import { storablePrograms } from "./storable-programs";
 
 type Booted = Pick<MachineResources, "builder" | "userData">;
+
+/** About what the download of stored files adds to the user data, in characters. Shorter programs are not worth moving. */
+const DOWNLOAD_LENGTH = 6000;
 
 /** What the machines of a group or a pool share in AWS: instance type, image, IAM role, and security groups. */
 export class AwsMachines {
@@ -43,6 +47,8 @@ export class AwsMachines {
   public readonly machines: MachineResources[] = [];
 
   private readonly userFiles = new Map<string, MachineFile>();
+  /** The library's programs that have moved to the store. */
+  private programs?: readonly MachineFile[];
   private store?: FileStore;
   private template?: Booted;
 
@@ -103,21 +109,19 @@ export class AwsMachines {
     }
   }
 
-  /** Moves the user's files to S3 as soon as the user data of a machine is too large. Call it after every change of the machines. */
+  /**
+   * Moves the user's files to S3 as soon as the user data of a machine is too large. If that is not enough, the library's programs follow. Call it
+   * after every change of the machines.
+   */
   public fitUserData(userFiles: readonly MachineFile[] = []): void {
     userFiles.forEach((file) => this.userFiles.set(file.path, file));
-    const { template } = this;
-    const booted = template === undefined ? this.machines : [template];
-    if (this.store === undefined && this.userFiles.size > 0 && booted.some(({ userData }) => !userData.hasRetries)) {
-      const store = new FileStore(this.nodes, this.spec.options, this.userFiles, template !== undefined);
-      booted.forEach(({ builder }) => builder.storeFiles(store));
-      this.store = store;
-      const { access } = this.spec.options;
-      if (access !== undefined && access._ssh === undefined && template === undefined) {
-        // An update names every file that restarts a service, even if the file is stored.
-        const fix = "pack many files into one archive for `downloads`";
-        checkLater(this.nodes, () => ({ errors: [commandSizeError(this.machines[0].builder.shortScript, fix)] }));
-      }
+    const isTight = () => this.booted.some(({ userData }) => !userData.hasRetries);
+    if (this.store === undefined && this.userFiles.size > 0 && isTight()) {
+      this.useStore();
+    }
+    if (this.programs !== undefined || (isTight() && this.canStorePrograms)) {
+      this.programs = storablePrograms(this.booted.map(({ builder }) => builder.config));
+      this.useStore();
     }
   }
 
@@ -127,6 +131,40 @@ export class AwsMachines {
       pool === undefined ? secrets : secrets.map((secret) => ofEveryMachine(secret, pool.prefix)),
     );
     listSecrets(this.nodes, secrets, pool);
+  }
+
+  private get booted(): readonly Booted[] {
+    return this.template === undefined ? this.machines : [this.template];
+  }
+
+  private get canStorePrograms(): boolean {
+    if (this.store !== undefined) {
+      return true;
+    }
+    const programs = storablePrograms(this.booted.map(({ builder }) => builder.config));
+    // The user's own role cannot read a new bucket, so its machines go without retries for as long as they fit.
+    const hasOwnRole = this.spec.options.instanceProfileName !== undefined;
+    return (
+      programs.reduce((sum, { content }) => sum + content.length, 0) > DOWNLOAD_LENGTH &&
+      (!hasOwnRole || this.booted.some(({ userData }) => userData.validate().length > 0))
+    );
+  }
+
+  private useStore(): void {
+    const store = (this.store ??= this.createStore());
+    this.booted.forEach(({ builder }) => builder.storeFiles(store));
+  }
+
+  private createStore(): FileStore {
+    const { options } = this.spec;
+    const forTemplate = this.template !== undefined;
+    if (options.access !== undefined && options.access._ssh === undefined && !forTemplate) {
+      // An update names every file that restarts a service, even if the file is stored.
+      const fix = "pack many files into one archive for `downloads`";
+      checkLater(this.nodes, () => ({ errors: [commandSizeError(this.machines[0].builder.shortScript, fix)] }));
+    }
+    const files = () => [...this.userFiles.values(), ...(this.programs ?? []).filter(({ path }) => !this.userFiles.has(path))];
+    return new FileStore(this.nodes, options, files, forTemplate);
   }
 }
 

@@ -14,8 +14,8 @@ import { privateBucket } from "./private-bucket";
 const NEEDED_EARLY = /^\/etc\/(apt|yum[\w.]*|dnf|pki|ssl)(\/|$)/;
 
 /**
- * Stores the user's files for all machines of a group or a pool in one private object of S3. The object is not specific to a machine, because
- * these files contain no placeholders.
+ * Stores the user's files, and if necessary the library's programs, for all machines of a group or a pool in one private object of S3. The object
+ * is not specific to a machine, because these files contain no placeholders.
  */
 export class FileStore extends Construct implements StoredFiles {
   public readonly url: string;
@@ -23,13 +23,13 @@ export class FileStore extends Construct implements StoredFiles {
   public readonly sha256: string;
 
   /**
-   * @param userFiles the list grows while the user adds contents
+   * @param candidates returns the files to store. The list grows while the user adds components and contents
    * @param forTemplate whether an Auto Scaling group boots the files. It needs the previous ones until the new configuration has succeeded
    */
   public constructor(
     scope: Construct,
     { tags, access }: MachineOptions,
-    private readonly userFiles: ReadonlyMap<string, MachineFile>,
+    private readonly candidates: () => readonly MachineFile[],
     forTemplate: boolean,
   ) {
     // Members of a group have their host name as ID, which contains no space.
@@ -71,6 +71,8 @@ export class FileStore extends Construct implements StoredFiles {
   }
 
   private get files(): MachineFile[] {
-    return [...this.userFiles.values()].filter(({ path }) => !NEEDED_EARLY.test(path)).sort((a, b) => (a.path < b.path ? -1 : 1));
+    return this.candidates()
+      .filter(({ path }) => !NEEDED_EARLY.test(path))
+      .sort((a, b) => (a.path < b.path ? -1 : 1));
   }
 }

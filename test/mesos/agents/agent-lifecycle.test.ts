@@ -31,7 +31,7 @@ const fileOf = (pool: MesosAgentPool, path: string) =>
 /** The user data that Terraform gives to the launch template. */
 function userData(pool: MesosAgentPool, variables: Record<string, string> = {}): Buffer {
   const [template] = Object.values(Synthesized.of(TerraformStack.of(pool)).resources("aws_launch_template"));
-  const references = /(?<![\w./-])(data\.)?aws_\w+\.[\w-]+\.\w+/g;
+  const references = /(?<![\w./-])((data\.)?(aws_\w+|terraform_data)\.[\w-]+\.\w+|local\.[\w-]+)/g;
   const filled = String(template.user_data).replace(references, '"vpc-0123456789abcdef0"');
   return Buffer.from(evaluate<string>(filled, variables), "base64");
 }
@@ -84,6 +84,8 @@ test.each([OperatingSystem.UBUNTU_24_04, OperatingSystem.DEBIAN_12])(
     const compressed = userData(pool);
     expect(compressed.length).toBeLessThanOrEqual(16_384);
     expect(gunzipSync(compressed).toString()).toMatch(/telegraf[^]*attempt\.log/);
+    // It reports a failed download of the other programs.
+    expect(gunzipSync(compressed).toString()).toContain(`path: ${LIFECYCLE_SCRIPT}`);
     expect(warnings(stack).join()).not.toContain("no room");
   },
 );

@@ -1,3 +1,4 @@
+import { createHash } from "crypto";
 import { joinParts, templateParts } from "../../../lib/testing/terraform-template";
 
 /** A parsed expression: a string, a reference, a list, or a call such as `replace(aws_ebs_volume.a.id, "-", "")`. */
@@ -14,6 +15,8 @@ const FUNCTIONS: Readonly<Record<string, (...args: Value[]) => Value>> = {
   replace: (text, search, replacement) => String(text).replaceAll(String(search), String(replacement)),
   trimprefix: (text, prefix) => (String(text).startsWith(String(prefix)) ? String(text).slice(prefix.length) : text),
   split: (separator, text) => String(text).split(String(separator)),
+  sensitive: (value) => value,
+  sha256: (text) => createHash("sha256").update(String(text)).digest("hex"),
   reverse: (list) => [...list].reverse(),
   join: (separator, list) => (list as readonly string[]).join(String(separator)),
 };

@@ -35,14 +35,15 @@ const DATA: Readonly<Record<string, string>> = {
 };
 
 /** Attributes that AWS generates. Here, all of them have the same value for a given resource. */
-const MADE_UP = ["id", "zone_id", "name"];
+const MADE_UP = ["id", "zone_id", "name", "bucket"];
 
 /**
  * A synthesized stack with its references resolved as Terraform would. IDs and free addresses are invented, but deterministic.
  */
 export class Plan {
   public static of(stack: TerraformStack): Plan {
-    return new Plan(Synthesized.of(stack).json.resource);
+    const { resource, locals } = Synthesized.of(stack).json;
+    return new Plan(resource, locals);
   }
 
   /** Wraps an applied state, which has no references left to resolve. */
@@ -58,7 +59,10 @@ export class Plan {
 
   private readonly addresses = new Map<string, string>();
 
-  private constructor(private readonly resources: Readonly<Record<string, Readonly<Record<string, Arguments>>>>) {}
+  private constructor(
+    private readonly resources: Readonly<Record<string, Readonly<Record<string, Arguments>>>>,
+    private readonly locals: Arguments = {},
+  ) {}
 
   public ofType(type: string): PlannedResource[] {
     return Object.entries(this.resources[type] ?? {}).flatMap(([name, args]) =>
@@ -141,6 +145,9 @@ export class Plan {
       return pool === null
         ? this.attribute(forEach.slice(2, -1), key, each[1])
         : this.reference(elementOf(pool[3], key), args, key);
+    }
+    if (reference.startsWith("local.")) {
+      return this.filled({ address: reference, args }, String(this.locals[reference.slice("local.".length)]));
     }
     const data = DATA[reference.replace(/^data\.(\w+)\.[\w-]+\./, "$1.")];
     if (data !== undefined) {

@@ -21,8 +21,8 @@ export interface Setup {
   readonly secrets?: Record<string, string | { readonly binary: string }>;
   /** The ARNs of the customer managed KMS keys that encrypt some secrets, keyed by the secret's name or ARN. */
   readonly kmsKeys?: Record<string, string>;
-  /** The embedded AWS that stores the objects of S3, and the region of its buckets. */
-  readonly s3?: { readonly endpoint: string; readonly region?: string };
+  /** The embedded AWS that stores the objects of S3 and the region of its buckets, or the objects by bucket and key. */
+  readonly s3?: { readonly endpoint: string; readonly region?: string } | { readonly objects: Record<string, string> };
   /** Instance roles, keyed by IP address. All other instances have full access. */
   readonly instances?: Record<string, Role>;
   /** Responses, as status and body, that AWS sends before it behaves normally. With `forEver`, it always sends the first. */

@@ -131,11 +131,13 @@ def signer(request: Request) -> Role | None:
 
 
 def s3_object(request: Request) -> Response:
-    """The embedded AWS stores the objects, so that Terraform sees them."""
+    """Unless the setup has the objects, the embedded AWS stores them, so that Terraform sees them."""
     s3 = state["s3"]
     refused = s3_refusal(request, signer(request), s3.get("region", "eu-west-1"))
     if refused is not None:
         return refused
+    if "objects" in s3:
+        return Response(s3["objects"][request.path[1:]])
     headers = {**request.headers, "Authorization": f"AWS4-HMAC-SHA256 Credential=AKIA0000{ACCOUNT}/20200101/eu-west-1/s3/aws4_request"}
     del headers["Host"]
     connection = HTTPConnection(s3["endpoint"].removeprefix("http://"))
