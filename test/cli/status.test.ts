@@ -1,3 +1,5 @@
+import { writeFileSync } from "fs";
+import { join } from "path";
 import { Instance } from "@cdktf/provider-aws/lib/instance";
 import { App, TerraformVariable, Token } from "cdktf";
 import { Duration, MachineAccess } from "../../lib";
@@ -208,6 +210,29 @@ describe("access", () => {
     cluster.deploy(deployed({ access: MachineAccess.systemsManager({ profile: "operator" }) }));
     expect((await cluster.status()).healthy).toBe(true);
     expect(cluster.requests).toEqual(expect.arrayContaining(["aws send-command as operator", "aws describe-instances"]));
+  });
+
+  test("calls a machine busy whose agent has accepted the command", async () => {
+    cluster.deploy(deployed({ nodes: 1, access: MachineAccess.systemsManager() }));
+    const { folder, environment } = cluster.project;
+    // The time limit of a report ends when the file exists.
+    const [preload, expired] = ["timers.js", "expired"].map((name) => join(folder, name));
+    writeFileSync(
+      preload,
+      `const original = setTimeout;
+      const whenExpired = (run) => setInterval(() => require("fs").existsSync(${JSON.stringify(expired)}) && run(), 100);
+      globalThis.setTimeout = (run, ms, ...rest) => (ms === 60_000 ? whenExpired(run) : original(run, ms, ...rest));`,
+    );
+    let polls = 0;
+    cluster.awsOutput = (args) => {
+      if (args.includes("Status") && ++polls === 2) {
+        writeFileSync(expired, "");
+      }
+      return args.includes("Status") ? "InProgress" : undefined;
+    };
+    environment.NODE_OPTIONS = `--require ${preload}`;
+    const found = await problems().finally(() => delete environment.NODE_OPTIONS);
+    expect(found).toContainEqual(expect.stringMatching(/^failed: node-1: is busy: its SSM agent answers, .* status --wait$/));
   });
 
   test("shows the error of a script, without the lines that Systems Manager adds", async () => {

@@ -1,6 +1,6 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, rangesOf } from "../cluster/names";
-import { awsCommand, connectionTest, shellCommand } from "../cluster/remote";
+import { awsCommand, connectionTest, MachineBusy, shellCommand } from "../cluster/remote";
 import { PoolMember } from "../cluster/scaling-pool";
 import { Failure } from "../failure";
 import { unfinishedRestores } from "../restore/unfinished";
@@ -54,7 +54,10 @@ export function notChecked(subject: Problem["subject"], error: Error): Problem {
  */
 export function connectionFailure({ reports }: Survey, booting: readonly ClusterMachine[] = []): Failure | undefined {
   const first = [...reports].find(([machine]) => !booting.includes(machine));
-  if (first === undefined || [...reports.values()].some((report) => !(report instanceof Error))) {
+  if (
+    first === undefined ||
+    [...reports.values()].some((report) => !(report instanceof Error) || report instanceof MachineBusy)
+  ) {
     return undefined;
   }
   const [machine, error] = first;
@@ -135,6 +138,9 @@ export function machineProblems(survey: Survey, machine: ClusterMachine, { allow
     return [failed(machine, `the instance is ${power}`, { stopped: ec2("start"), terminated: replace }[String(power)] ?? wait)];
   }
   const report = survey.reports.get(machine);
+  if (report instanceof MachineBusy) {
+    return [failed(machine, `is busy: ${report.message}`, () => survey.cluster.command("status --wait"))];
+  }
   if (report instanceof Error) {
     return [failed(machine, `cannot be reached: ${report.message}`, inspect("systemctl --failed"))];
   }
