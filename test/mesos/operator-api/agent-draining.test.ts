@@ -8,7 +8,7 @@ import {
   NodeGroup,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { newNetwork, newStack, warnings } from "../../support/cluster";
+import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
 
 interface Reached {
   /** Whether the masters have `access`. */
@@ -19,7 +19,7 @@ interface Reached {
 
 const access = (is: boolean) => (is ? { access: MachineAccess.ssh() } : {});
 
-function drainWarnings(
+function agentsStack(
   { masters = true, agents = true, ofAnotherStack = false }: Reached,
   props: Partial<MesosAgentPoolProps> = {},
 ) {
@@ -29,8 +29,11 @@ function drainWarnings(
   const made = new MesosMasters(stack, "Masters", { nodes, zooKeeper });
   const scope = ofAnotherStack ? new TerraformStack(stack.node.root, "other") : stack;
   new MesosAgentPool(scope, "Agents", { masters: made, ...access(agents), ...props });
-  return warnings(scope).filter((warning) => warning.includes("do not drain"));
+  return scope;
 }
+
+const drainWarnings = (reached: Reached, props?: Partial<MesosAgentPoolProps>) =>
+  warnings(agentsStack(reached, props)).filter((warning) => warning.includes("do not drain"));
 
 const NO_ACCESS = "the masters test/Masters have no `access`";
 const OTHER_STACK = "the masters test/Masters are in a different stack";
@@ -48,6 +51,14 @@ test.each<[string, Reached, string]>([
 
 test("does not warn if masters can drain agents, or without rolling updates", () => {
   expect([drainWarnings({}), drainWarnings({ masters: false, agents: false })]).toEqual([[], []]);
+});
+
+test("only the updates of drained agents refuse to end Docker tasks", () => {
+  const refuses = (reached: Reached) =>
+    JSON.stringify(Synthesized.of(agentsStack(reached)).resource("null_resource", "Agents/Nodes/rollout-0001/Resource")).includes(
+      "DRAINED=yes",
+    );
+  expect([refuses({}), refuses({ masters: false })]).toEqual([true, false]);
 });
 
 describe("rejects maxGracePeriod", () => {
