@@ -41,7 +41,7 @@ const placesOf = (id: string) => join(folder, id, "mesos-constructs-steps");
 const age = (id: string) => readdirSync(placesOf(id)).forEach((name) => utimesSync(join(placesOf(id), name), 0, 0));
 
 test("Terraform's ten steps start at once, and leave each master a worker for `status`", async () => {
-  const steps = Promise.all(Array.from({ length: 10 }, () => step(MASTERS, WAITS)));
+  const steps = Promise.all(Array.from({ length: 10 }, () => step(MASTERS, WAITS).catch(String)));
   await eventually(120, async () => expect(started()).toEqual([4, 4, 2]));
   expect(await step(["i-1"], "echo healthy")).toBe("healthy\n");
   // A step keeps its place for as long as it runs.
