@@ -7,6 +7,9 @@
 #   empty without Docker
 # - `executorKey`: the key that signs the tokens of HTTP executors, or "none". It is empty if commands use the old executor
 # - `requiredKey`: the key that the tokens must match, or empty if the agent checks no tokens
+#
+# New agents have no record, and neither have any after an upgrade of the library or on a new master. For them, `firstDocker` is the first value
+# of `docker` that Terraform has seen.
 
 UPDATED = "/var/lib/mesos-constructs/updated-agents.json"
 # Matches no digest. The update can fail halfway, and then going back restarts the services too.
@@ -14,7 +17,9 @@ UNFINISHED = "unfinished"
 
 def last_updates():
   # type: () -> dict
-  with locked_record(UPDATED) as record: return dict((name, record.get(name, {})) for name in params["agents"].split())
+  is_first = "firstDocker" in params and params["firstDocker"] == params["restarts"]["docker"]
+  unrecorded = {"docker": params["firstDocker"]} if is_first else {}
+  with locked_record(UPDATED) as record: return dict((name, record.get(name, unrecorded)) for name in params["agents"].split())
 
 def differs(before, field):
   # type: (dict, str) -> bool

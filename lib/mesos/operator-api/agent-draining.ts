@@ -11,7 +11,7 @@ import { ZONE } from "../agents/agent-zones";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 import { IMesosMasters } from "../cluster";
 import { isAtLeast } from "../flags/mesos-build";
-import { agentRestarts } from "./agent-restarts";
+import { agentRestarts, firstDocker } from "./agent-restarts";
 import { MasterApi } from "./master-api";
 
 /** Long enough for an agent to restart, find the leading master, and register. */
@@ -73,7 +73,8 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
   const hasZones = JSON.stringify(identity).includes(ZONE_MARK);
   const healthSeconds = nodes._machines.access?._healthSeconds ?? SECONDS_TO_RECOVER;
   const restarts = agentRestarts(nodes, model, identity);
-  const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts() });
+  const first = model.containerizers.includes("docker") ? { firstDocker: firstDocker(scope, restarts) } : {};
+  const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts(), ...first });
   const actions = drains ? ["drain_agents", "reactivate_agents"] : ["get_maintenance_schedules", "update_maintenance_schedules"];
   const needs = actions.map((action) => ({ action }));
   const { port, attributes, resources, domain, default_role, additive } = identity;

@@ -1,10 +1,11 @@
 import { createHash } from "node:crypto";
-import { ref, Token } from "../../core/terraform";
+import { Construct } from "constructs";
+import { ref, TerraformResource, Token } from "../../core/terraform";
 import { TOKEN } from "../../core/tokens";
 import { serviceInputs } from "../../in-place-update/service-inputs";
 import { MachineConfig } from "../../machine/merge";
 import { INodes } from "../../nodes/nodes";
-import { quotedTemplate } from "../../terraform/template";
+import { lazyValue, quotedTemplate } from "../../terraform/template";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 
 /** What masters compare to decide whether an update ends tasks. `programs/api/ended-tasks.py` describes the fields. */
@@ -30,6 +31,19 @@ export function agentRestarts(nodes: INodes, model: MesosAgentModel, identity: o
     }
     return cached.restarts;
   };
+}
+
+/** Keeps the first digest of Docker in Terraform's state. While it is current, agents need no drain for Docker, even if the masters have no record. */
+export function firstDocker(scope: Construct, restarts: () => AgentRestarts): string {
+  const first = new TerraformResource(scope, "first-docker", {
+    terraformResourceType: "terraform_data",
+    lifecycle: { ignoreChanges: ["input"] },
+  });
+  first.addOverride(
+    "input",
+    lazyValue(() => restarts().docker),
+  );
+  return first.getStringAttribute("output");
 }
 
 /** The numbers in tokens depend on the rest of the app, so Terraform adds their values. */

@@ -111,9 +111,16 @@ describe("Docker", () => {
       both("the update can restart Docker"),
     ],
     ["only other tasks", framework([task(FIRST), task(SECOND, { ...IN_DOCKER, state: "TASK_FINISHED" })]), NOTHING],
-  ])("without a record, as after an upgrade of the library, the tasks decide: %s", async (_, running, lines) => {
+  ])("without a record of the last update, the tasks decide: %s", async (_, running, lines) => {
     frameworks = [running];
     expect(await run(DOCKER.drain)).toEqual(lines);
+  });
+
+  test("an upgrade of the library drains nothing, although the masters have no record", async () => {
+    const told = { firstDocker: DOCKER.triggers.docker };
+    expect(DOCKER.drain).toMatch(/"firstDocker":"\$\{[^"]*terraform_data\.Agents_first-docker_\w+\.output/);
+    expect(await run(DOCKER.drain, undefined, told)).toEqual(NOTHING);
+    expect(await run(NEWER_DOCKER.drain, undefined, told)).toEqual(both("the update can restart Docker"));
   });
 
   test("a change runs the drain and the reactivation again, also if only Terraform knows the value", () => {
