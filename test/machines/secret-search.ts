@@ -6,6 +6,8 @@ const STATE = [
   /\/version-2\/(log|snapshot)\.[0-9a-f]+$/,
   // An agent's checkpoints.
   /\/meta\/slaves\/.*\/(task|executor)\.info$/,
+  // The same in the simulated Mesos.
+  /\/meta\/slaves\/[^/]+\/tasks\/[^/]+\.json$/,
   /\/run\/mesos\/containers\/.*\/(launch_info|config)$/,
 ];
 

@@ -114,7 +114,8 @@ export function applicationStack(cluster: TerraformStack, release: Release = { n
     cmd: 'exec python3 -c "$SERVER"',
     cpus: 0.2,
     env: { SERVER: stub("web-server.py"), NAME: name, START_SECONDS: String(startSeconds) },
-    healthChecks: [{ path: "/health", delay: second, interval: Duration.seconds(2), timeout: second }],
+    // As with the default of 15 seconds, a quick release is healthy before its first check. Traefik needs that lead on a busy computer.
+    healthChecks: [{ path: "/health", delay: Duration.seconds(8), interval: Duration.seconds(2), timeout: second }],
   });
   new MarathonApplication(stack, "Shop", {
     ...server(release.name, release.startSeconds),
