@@ -3,6 +3,7 @@ import { systemdUnit } from "../machine/formats";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { jsonText } from "../machine/reference-escapes";
+import { UNITS } from "../machine/restart-triggers";
 import { sandbox } from "../machine/sandbox";
 import { CA_FILE } from "./marathon-options";
 import { isVersion2 } from "./traefik-binary";
@@ -68,7 +69,9 @@ export function taskFilter(os: OperatingSystem, user: string, model: TraefikMode
       { path: file, content: `${jsonText(settings)}\n` },
     ],
     units: [{ name: `${FILTER_SERVICE}.service`, content: unit }],
-    services: [{ name: FILTER_SERVICE, state: "started" }],
+    // It remembers the health of tasks, so changes of Traefik do not restart it. A new authority restarts both.
+    services: [{ name: FILTER_SERVICE, state: "started", inputs: [script, file, `${UNITS}/${FILTER_SERVICE}.service`] }],
+    serviceInputs: ca === undefined ? [] : [{ service: FILTER_SERVICE, inputs: [CA_FILE, `secret ${CA_FILE}`] }],
     ports: [{ port: PORT, what: "Traefik's filter for tasks" }],
   };
 }
