@@ -82,8 +82,8 @@ function withoutPrograms(machine: SynthesizedMachine): string {
   return machineText({ ...machine, files }, { withFiles: true });
 }
 
-function isProgram({ mode, content }: SynthesizedFile): boolean {
-  return mode === "0755" && content.startsWith("#!");
+function isProgram({ path, mode, content }: SynthesizedFile): boolean {
+  return (mode === "0755" && content.startsWith("#!")) || path.endsWith(".py");
 }
 
 function goldenProgram({ path, content }: SynthesizedFile): string {
