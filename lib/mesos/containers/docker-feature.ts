@@ -13,12 +13,14 @@ const CLIENT_PROGRAM = program("installed/mesos-docker.sh");
 /** The property `docker`. */
 export function dockerFeature(
   context: FeatureContext,
-  { docker, containerDiskQuota, flags = {} }: ContainerSettings,
+  { docker, containerDiskQuota, cniNetworks = [], flags = {} }: ContainerSettings,
 ): AgentFeature[] {
   if (docker === undefined) {
     return [];
   }
-  const { path, os, service } = context;
+  const { path, os, packages, service } = context;
+  const hasCni = cniNetworks.length > 0 || flags.networkCniConfigDir !== undefined;
+  const cni = packages._distribution === "clusterd" && !hasCni ? emptyCni(service) : {};
   const engine = `${docker._service}.service`;
   // With Requires=, systemd would not start the agent again after Docker failed once. The agent itself retries.
   const order = systemdUnit({ Unit: { Wants: engine, After: engine } });
@@ -34,7 +36,7 @@ export function dockerFeature(
         dockerRemoveDelay: Duration.hours(1),
       },
       configure: () =>
-        combineFragments(docker._installOn(path, os), limitingClient(service, flags), {
+        combineFragments(docker._installOn(path, os), limitingClient(service, flags), cni, {
           dropIns: [{ unit: `${service}.service`, name: "docker.conf", content: order }],
         }),
     },
@@ -53,6 +55,20 @@ function limitingClient(service: string, { docker, dockerMesosImage }: MesosAgen
   return {
     files: [{ path: CLIENT, mode: "0755", content: `#!/bin/sh\n${CLIENT_PROGRAM}`, isOptional: true }],
     dropIns: (docker ?? dockerMesosImage) === undefined ? [dropIn] : [],
+  };
+}
+
+const NO_CNI = "/var/lib/mesos-no-cni";
+
+/**
+ * clusterd's Docker executor aborts unless its agent has both directories of CNI. Variables leave the flags unset, which synthesis would
+ * take for the user's own networks.
+ */
+function emptyCni(service: string): MachineFragment {
+  const Environment = `MESOS_NETWORK_CNI_CONFIG_DIR=${NO_CNI} MESOS_NETWORK_CNI_PLUGINS_DIR=${NO_CNI}`;
+  return {
+    directories: [{ path: NO_CNI, mode: "0755", owner: "root" }],
+    dropIns: [{ unit: `${service}.service`, name: "no-cni.conf", content: systemdUnit({ Service: { Environment } }) }],
   };
 }
 

@@ -1,4 +1,4 @@
-import { DockerEngine, Duration, PackageRepository, RepositoryKey } from "../../../lib";
+import { CniNetwork, DockerEngine, Duration, PackageRepository, RepositoryKey } from "../../../lib";
 import { output } from "../../support/tools";
 import { agent, CENTOS, contentOf, flagFiles, XENIAL } from "./agents";
 
@@ -32,6 +32,26 @@ test("only orders an installed engine before the agent", () => {
   expect(machine.packages.filter((name) => name.includes("docker"))).toEqual([]);
   expect(machine.services).not.toHaveProperty("docker");
   expect(contentOf(machine, ORDER)).toContain("After=docker.service");
+});
+
+describe("clusterd's Docker executor, which aborts without the directories of CNI,", () => {
+  const docker = DockerEngine.vendor();
+
+  test("gets an empty one", () => {
+    const machine = agent({ docker });
+    expect(contentOf(machine, "/etc/systemd/system/mesos-agent.service.d/no-cni.conf")).toBe(
+      "[Service]\nEnvironment=MESOS_NETWORK_CNI_CONFIG_DIR=/var/lib/mesos-no-cni MESOS_NETWORK_CNI_PLUGINS_DIR=/var/lib/mesos-no-cni\n",
+    );
+    expect(machine.text).toContain("/var/lib/mesos-no-cni: 0755 root:root");
+  });
+
+  test.each([
+    ["networks", { cniNetworks: [CniNetwork.bridge("tasks", { ipam: { subnet: "172.16.28.0/24" } })] }],
+    ["flags for CNI", { flags: { networkCniConfigDir: "/etc/cni", networkCniPluginsDir: "/opt/cni" } }],
+    ["Mesosphere's packages", CENTOS],
+  ])("needs none in a pool with %s", (_, props) => {
+    expect(agent({ docker, ...props }).text).not.toContain("mesos-no-cni");
+  });
 });
 
 describe("Docker packages", () => {
