@@ -32,7 +32,7 @@ def pod_as_application(pod, deployments):
     "healthChecks": True,
     "tasksRunning": len(running),
     "tasksHealthy": stable(running),
-    "taskStats": {"withOutdatedConfig": {"stats": {"counts": {"running": len(old), "healthy": stable(old)}}}},
+    "tasksStats": {"withOutdatedConfig": {"stats": {"counts": {"running": len(old), "healthy": stable(old)}}}},
     "tasks": [{"host": item.get("agentHostname"), "ports": ports(item)} for item in running],
     "deployments": own,
     "lastTaskFailure": history and max(history, key=lambda item: item["terminatedAt"]),
@@ -41,6 +41,7 @@ def pod_as_application(pod, deployments):
 # Returns how many instances of the current version run, how many of those are healthy, and how many of older versions run.
 def counts(app):
   # type: (dict) -> tuple
-  old = app.get("taskStats", {}).get("withOutdatedConfig", {}).get("stats", {}).get("counts", {})
+  # Marathon 1.9 renamed this field, but not the value of `embed` that requests it.
+  old = app.get("tasksStats", app.get("taskStats", {})).get("withOutdatedConfig", {}).get("stats", {}).get("counts", {})
   running = app.get("tasksRunning", 0) - old.get("running", 0)
   return running, app.get("tasksHealthy", 0) - old.get("healthy", 0) if app.get("healthChecks") else running, old.get("running", 0)

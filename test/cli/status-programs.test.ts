@@ -156,7 +156,7 @@ test.each(PYTHONS)(
   async (python) => {
     usePython(python);
     const original = { ...DOCUMENTS };
-    const taskStats = { withOutdatedConfig: { stats: { counts: { running: 2, healthy: 2 } } } };
+    const tasksStats = { withOutdatedConfig: { stats: { counts: { running: 2, healthy: 2 } } } };
     const instance = (status: string, version: string) => ({ status, specReference: `/v2/pods/pod::versions/${version}` });
     const podWith = (id: string, ...instances: object[]) => ({
       id,
@@ -166,7 +166,7 @@ test.each(PYTHONS)(
     const ofPod = (id: string, action: string) => ({ affectedPods: [id], steps: [{ actions: [{ action, pod: id }] }] });
     const [old, current] = ["2029-01-01T00:00:00.120Z", "2030-01-01T00:00Z"];
     Object.assign(DOCUMENTS, {
-      "/v2/apps": { apps: [{ id: "/web", instances: 2, tasksRunning: 4, tasksHealthy: 2, healthChecks: [{}], taskStats }] },
+      "/v2/apps": { apps: [{ id: "/web", instances: 2, tasksRunning: 4, tasksHealthy: 2, healthChecks: [{}], tasksStats }] },
       "/v2/pods/::status": [
         podWith("/broken", instance("STABLE", old), instance("DEGRADED", current)),
         podWith("/good", instance("STABLE", old), instance("STABLE", current)),

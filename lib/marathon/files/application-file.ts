@@ -17,7 +17,7 @@ import { inCurrentForm, inPlaceOf } from "./old-forms";
 
 /** What exports report about a running application. */
 const STATUS =
-  "version versionInfo deployments tasks tasksStaged tasksRunning tasksHealthy tasksUnhealthy taskStats lastTaskFailure readinessCheckResults".split(
+  "version versionInfo deployments tasks tasksStaged tasksRunning tasksHealthy tasksUnhealthy taskStats tasksStats lastTaskFailure readinessCheckResults".split(
     " ",
   );
 

@@ -65,6 +65,12 @@ const pod = (shell: string, instances = 2) => ({
 
 const outdated = () => [...marathon.apps.values(), ...marathon.pods.values()].reduce((sum, each) => sum + each.outdated, 0);
 
+test("counts the instances of an older version also before Marathon 1.9, which has a different name for them", async () => {
+  Object.assign(marathon, { version: "1.8.222" });
+  const [, broken] = await run([app("good"), app("broken")]);
+  expect(broken.stderr).toContain(": 2 of 2 instances started, 0 healthy, and 2 of an older version\n");
+});
+
 describe.each([
   ["an application", app],
   ["a group", group],

@@ -222,7 +222,7 @@ export class StubMarathon {
       tasksStaged: (full.instances as number) - running,
       tasksRunning: running + old.running,
       tasksHealthy: (hasChecks ? healthy : 0) + old.healthy,
-      taskStats: embeds("taskStats")
+      [lt(this.version, "1.9.0") ? "taskStats" : "tasksStats"]: embeds("taskStats")
         ? { withOutdatedConfig: old.running > 0 ? { stats: { counts: old } } : undefined }
         : undefined,
       tasksUnhealthy: 0,

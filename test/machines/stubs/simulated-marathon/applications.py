@@ -99,7 +99,7 @@ class Applications:
         tasks, old = self.tasks_of(app), self.tasks_of(app, current=False)
         return {**app, **{f"tasks{name.title()}": count for name, count in _counts(tasks).items()},
                 "deployments": [{"id": self.deployments[app_id]["id"]}] if app_id in self.deployments else [],
-                **({"taskStats": {"withOutdatedConfig": {"stats": {"counts": _counts(old)}}} if old else {}} if "taskStats" in embed else {}),
+                **({"tasksStats": {"withOutdatedConfig": {"stats": {"counts": _counts(old)}}} if old else {}} if "taskStats" in embed else {}),
                 **({"tasks": [dict(task) for task in tasks]} if "tasks" in embed else {})}
 
     def publish(self, kind: str, **fields: object) -> None:
