@@ -30,6 +30,8 @@ export interface RunningClusterProps<Settings> {
   readonly vendor: VendorRepository;
   /** Size of the machines' root disks. @default - half of the memory */
   readonly rootSizeMiB?: number;
+  /** A folder with additional files for the machines' image. */
+  readonly image?: string;
   /** `Cluster` has no credentials, so the start of a closed cluster waits only for its machines. */
   readonly isClosed?: boolean;
   readonly beforeBoot?: BeforeBoot;
@@ -63,7 +65,7 @@ export class RunningCluster<Settings> {
       terraform.write(stack(settings, { publicKey }));
       await terraform.apply();
       const made = seconds();
-      const image = await buildPackagesLayer();
+      const image = [props.image, await buildPackagesLayer()].filter(Boolean).join(":");
       bench = await Bench.start(appliedVpc(await terraform.resources(), aws.machines()), { vendor, rootSizeMiB, image });
       await aws.listenIn(bench.namespaces.internet);
       const cluster = new RunningCluster(folder, aws, new Cluster(bench, members), stack);
