@@ -63,7 +63,7 @@ test.each([
   ["the ports 31000-32768", resources("ports:[31000-32768]")],
   ["without a Docker engine", { flags: { containerizers: ["docker", "mesos"] } }],
   ["installs Docker 29 on Ubuntu 24.04, with which clusterd 0.9.0 cannot run", { docker: DockerEngine.distribution() }],
-  ["remove its version to get Docker 28", { docker: DockerEngine.vendor({ version: "29.1.3" }) }],
+  ["remove it to get Docker 28", { docker: DockerEngine.vendor({ version: "29.1.3" }) }],
   ["containerDiskQuota does not limit tasks of the Docker engine", { docker: DockerEngine.vendor(), containerDiskQuota: {} }],
   ["network/ports finds no tasks on Ubuntu 24.04", { packages: WITH_PORTS_ISOLATOR, isolators: ["network/ports"] }],
   ["without Nvidia's driver", { nvidiaGpus: {} }],

@@ -28,9 +28,9 @@ export interface MarathonDeploymentOptions {
 
   /**
    * Whether to cancel a running deployment that also affects other applications or pods. Marathon does not undo its changes. A deployment that
-   * affects nothing else is always replaced.
+   * affects nothing else is always replaced, so going back after a broken release needs no `force`.
    *
-   * @default false - the new deployment waits for it, up to `timeout`
+   * @default false - the new deployment waits for one that affects others, up to `timeout`
    */
   readonly force?: boolean;
 

@@ -92,5 +92,7 @@ function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerE
       `DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`,
     ];
   }
-  return major >= 29 ? [`DockerEngine.vendor() installs Docker ${major}, ${problem}; remove its version to get Docker 28`] : [];
+  return major >= 29
+    ? [`the version of DockerEngine.vendor() selects Docker ${major}, ${problem}; remove it to get Docker 28`]
+    : [];
 }

@@ -16,7 +16,7 @@ export function dockerRootWarning(
   { closed }: SecurityModel,
   subject: string,
   task: DockerTask | undefined,
-  fix = "use a bridge network, or add the Docker parameter `user` with a user other than root",
+  fix = "use a bridge network with portMappings, or add the Docker parameter `user` with a user other than root",
 ): ErrorDetails | undefined {
   if (closed?.isEnforced !== true || task === undefined) {
     return undefined;
