@@ -22,6 +22,8 @@ export interface Candidates {
   readonly list: string;
   /** Host names in the same order, for the machines' host keys. */
   readonly hostnames: readonly string[];
+  /** Whether a step waits for a busy machine instead of trying the next one. @default false */
+  readonly isSticky?: boolean;
 }
 
 /** The machines of which one runs each step for a whole cluster, after they are up to date. */
@@ -30,6 +32,12 @@ export interface ManagementHost {
   readonly target: RemoteTarget;
   /** Resources that must exist before. */
   readonly dependsOn: readonly TerraformResource[];
+}
+
+/** For steps that share locks and records on their machine. They use a different machine only if the usual one is down. */
+export function sticky(host: ManagementHost): ManagementHost {
+  const { candidates } = host.target;
+  return candidates === undefined ? host : { ...host, target: { ...host.target, candidates: { ...candidates, isSticky: true } } };
 }
 
 /** A target for steps that can run on any of these machines. A local has the list, so that each step needs only one reference. */

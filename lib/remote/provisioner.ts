@@ -86,6 +86,7 @@ function commandSettings({
     return {
       IF_FAILED: ifFailed,
       INSTANCE: target.candidates?.list ?? target.instance?.id ?? "",
+      ...(target.candidates?.isSticky === true && { STICKY: "yes" }),
       REGION: target.instance?.region ?? "",
       PROFILE: profile,
       ROLE_ARN: roleArn,

@@ -1,5 +1,6 @@
 # Sets INSTANCE to one machine of a list: the first that is set up and has room for a step, or else the first that answers. Requires aws-cli.sh, the
 # functions send and invocation, and the variable parts. Only a harmless probe goes to several machines, so a step never runs twice.
+# If STICKY is set, the step waits for a busy machine instead of trying the next one.
 
 # Other stacks name a machine by its network interface, which outlives its instances.
 instance_of() {
@@ -36,7 +37,7 @@ try_candidates() {
     case $candidate in eni-*) INSTANCE=$(instance_of "$candidate" 2> /dev/null) || INSTANCE=None ;; esac
     case $([ "$INSTANCE" = None ] || probe) in
       Success) return 0 ;;
-      Busy) busy=${busy:-$INSTANCE} ;;
+      Busy) busy=${busy:-$INSTANCE} && [ -z "${STICKY:-}" ] || return 1 ;;
       Failed) answering=${answering:-$INSTANCE} && echo "mesos-constructs: $candidate is not set up yet" ;;
       *) echo "mesos-constructs: $candidate does not answer" ;;
     esac

@@ -4,7 +4,9 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { promisify } from "util";
 import { gzipSync } from "zlib";
+import { MachineAccess, MesosAgentPool, MesosMasters, MesosRoleWeight, ZooKeeperEnsemble } from "../../lib";
 import { RUN_COMMAND } from "../../lib/remote/systems-manager-command";
+import { newNetwork, newStack, Synthesized } from "../support/cluster";
 import { eventually } from "../support/eventually";
 import { FIVE_WORKERS } from "../support/fake-systems-manager";
 
@@ -28,8 +30,9 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(folder, { recursive: true, force: true, maxRetries: 5 }));
 
-async function step(instances: readonly string[], script: string): Promise<string> {
+async function step(instances: readonly string[], script: string, more: object = {}): Promise<string> {
   const env = {
+    ...more,
     ...{ PATH: `${folder}:${process.env.PATH}`, TMPDIR: folder, REGION: "eu-west-1", PROFILE: "", ROLE_ARN: "", IF_FAILED: "" },
     ...{ INSTANCE: instances.join(" "), SCRIPT: gzipSync(script).toString("base64"), SECONDS_TO_RUN: "3600" },
   };
@@ -50,6 +53,35 @@ test("Terraform's ten steps start at once, and leave each master a worker for `s
   rmSync(join(folder, "unhealthy"));
   expect(await steps).toEqual(Array(10).fill("deployed\n"));
   expect(MASTERS.flatMap((id) => readdirSync(placesOf(id)))).toEqual([]);
+});
+
+test("a step with records on its master waits for that master", async () => {
+  mkdirSync(placesOf("i-1"));
+  ["a", "b", "c", "d"].forEach((name) => writeFileSync(join(placesOf("i-1"), name), ""));
+  const output = step(MASTERS, 'basename "$ROOT"', { STICKY: "yes" });
+  await eventually(120, async () =>
+    expect(readdirSync(join(folder, "i-1")).filter((name) => name.endsWith(".Status")).length).toBeGreaterThan(1),
+  );
+  age("i-1");
+  expect(await output).toMatch(/waits\ni-1\n$/);
+});
+
+test("drains, settings, and their removals are such steps", () => {
+  const stack = newStack();
+  const access = MachineAccess.systemsManager();
+  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), access });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, access });
+  new MesosAgentPool(stack, "Agents", { masters, access });
+  new MesosRoleWeight(stack, "Weight", { masters, role: "a", weight: 2 });
+  const synthesized = Synthesized.of(stack);
+  const steps = ["null_resource", "terraform_data"].flatMap((type) => Object.entries(synthesized.resources(type)));
+  const names = steps.filter(([, each]) => JSON.stringify(each).includes("STICKY")).map(([name]) => name);
+  expect(names.map((name) => /drain|active|Weight|settings/.exec(name)?.[0]).sort()).toEqual([
+    "Weight",
+    "active",
+    "drain",
+    "settings",
+  ]);
 });
 
 test("a step waits while all places are taken, and gets that of a step that was killed", async () => {

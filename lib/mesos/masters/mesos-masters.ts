@@ -16,6 +16,7 @@ import { QuorumGuard } from "../../nodes/updates/quorum-guard";
 import { ReadinessProbe } from "../../nodes/updates/readiness-probe";
 import { MesosPackages } from "../../packages/mesos-packages";
 import { warnAboutDiscontinuedRepository } from "../../packages/package-repository";
+import { sticky } from "../../remote/management-host";
 import { SettingsCleanup } from "../../remote/settings-cleanup";
 import { warnAboutFewVoters } from "../../zookeeper/quorum";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
@@ -184,7 +185,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this._security.authentication.onCredentialAdded(() => nodes._machines.refresh());
     this._security.frameworkRoles.onAclAdded(() => nodes._machines.refresh());
     const host = nodes._machines.managementHost;
-    this._settings = host && new SettingsCleanup(this, "settings", behindBarrier(this, host, this), REMOVAL_PROGRAM);
+    this._settings = host && new SettingsCleanup(this, "settings", behindBarrier(this, sticky(host), this), REMOVAL_PROGRAM);
     if (security.closed !== undefined) {
       closeMasters(this, nodes, security.closed);
     }

@@ -4,7 +4,7 @@ import { TerraformResource, TerraformStack } from "../../core/terraform";
 import { isUnresolved } from "../../machine/unresolved";
 import { BatchContext } from "../../nodes/updates/rollout";
 import { ClusterSetting } from "../../remote/cluster-setting";
-import { ManagementHost } from "../../remote/management-host";
+import { ManagementHost, sticky } from "../../remote/management-host";
 import { RemoteStep } from "../../remote/remote-step";
 import { SettingsCleanup } from "../../remote/settings-cleanup";
 import { checkValue, ValueType } from "../../settings/check-value";
@@ -111,7 +111,7 @@ export class MasterApi {
     this.api = api;
     this.build = packages._build;
     this.principal = api.requiresLogin ? operator?.principal : undefined;
-    this.host = nodes._machines.managementHost;
+    this.host = sticky(nodes._machines.managementHost);
     this.settings = settings;
   }
 
