@@ -44,16 +44,18 @@ def identity_of(agent):
   zone = params["zones"].split(" ")[params["agents"].split().index(agent["hostname"])]
   return json.loads(json.dumps(params["identity"]).replace("<zone>", zone))
 
-def drain_reason(agent):
-  """The reason why an agent may get a new ID, or None. The command `replace` drains all agents, with its own `reason`."""
-  if "reason" in params: return params["reason"]
+def drain_reason(agent, may_differ):
+  """The reason why an agent may get a new ID, or None. Doubts count only with `may_differ`.
+
+  The command `replace` drains all agents, with its own `reason`. `rotate` changes no `identity`."""
+  if "identity" not in params: return params.get("reason")
   desired, additive = configured(identity_of(agent)), params["identity"]["additive"]
   reason = conflict(dict(desired, **registered(agent)), desired, additive)
   if reason: return reason
   try: own = query_agent(agent, "/flags")["flags"]
-  except AgentQueryError as error: return "cannot determine which resources it auto-detected: %s" % error
+  except AgentQueryError as error: return "cannot determine which resources it auto-detected: %s" % error if may_differ else None
   reason = conflict(dict(desired, resources=resources(own.get("resources"), own.get("default_role") or "*")), desired, additive)
-  if not reason and own.get("reconfiguration_policy") == "additive" and not additive: reason = "cannot determine its additive changes since it registered"
+  if not reason and may_differ and own.get("reconfiguration_policy") == "additive" and not additive: reason = "cannot determine its additive changes since it registered"
   return reason
 
 def of_batch(agents):
@@ -122,7 +124,7 @@ def drain():
     wait_for_registration([agent for agent in of_batch(missing) if may_change(agent, "identity", "docker")], since)
     present = [agent for agent in known if agent["active"] or "drain_info" in agent]
     for agent in present:
-      if agent["id"] not in reasons: reasons[agent["id"]] = may_change(agent, "identity") and drain_reason(agent)
+      if agent["id"] not in reasons: reasons[agent["id"]] = drain_reason(agent, may_change(agent, "identity"))
     undecided, frameworks = [agent for agent in present if not reasons[agent["id"]] and may_change(agent, "agent", "docker")], None
     if undecided:
       frameworks = read_frameworks()

@@ -34,7 +34,8 @@ def uses_docker(framework, task):
 def restart_reasons(agents, updates, frameworks):
   # type: (list, dict, dict) -> dict
   """Why the update would end tasks, by agent ID."""
-  now, ids, reasons = params["restarts"], set(agent["id"] for agent in agents), {}
+  # The command `rotate` has no `restarts`. It restarts only the agent.
+  now, ids, reasons = params.get("restarts"), set(agent["id"] for agent in agents), {}
   tasks = [(framework, task) for framework, task in running_tasks(frameworks) if task["slave_id"] in ids]
   has_docker_tasks, without_checkpoints = any(uses_docker(*each) for each in tasks), {}
   for framework, task in tasks:
@@ -42,9 +43,9 @@ def restart_reasons(agents, updates, frameworks):
   for agent in agents:
     before, fragile = updates[agent["hostname"]], without_checkpoints.get(agent["id"])
     # An agent without Docker tasks can get some before its update, for example from the other agents of its batch.
-    if differs(before, "docker") and before.get("docker", has_docker_tasks):
+    if now and differs(before, "docker") and before.get("docker", has_docker_tasks):
       reasons[agent["id"]] = "the update %s Docker" % ("restarts" if before else "can restart")
-    elif now["requiredKey"] and before.get("executorKey") and before["executorKey"] != now["requiredKey"]:
+    elif now and now["requiredKey"] and before.get("executorKey") and before["executorKey"] != now["requiredKey"]:
       reasons[agent["id"]] = "the agent will reject the tokens of running executors"
     elif fragile and differs(before, "agent"):
       reasons[agent["id"]] = "a restart of the agent ends the tasks of frameworks without checkpoints: %s" % listing(fragile)

@@ -72,6 +72,18 @@ test("names the frameworks that lose their tasks before it starts", async () => 
   expect(cluster.events).toEqual([]);
 });
 
+test("drains agents around their restart if a framework uses no checkpoints", async () => {
+  await deploy();
+  cluster.withoutCheckpoints = ["batch"];
+  expect(await rotate("--certificates")).toMatch(/^exit 0/);
+  const { hostname } = cluster.group.members[0];
+  expect(cluster.events.filter((event) => event.includes(hostname))).toEqual([
+    `drain ${hostname}`,
+    expect.not.stringContaining("drain"),
+    `undrain ${hostname}`,
+  ]);
+});
+
 test("replaces an expired authority, and restarts all machines together although one fails", async () => {
   await deploy();
   const { secrets, machines, group } = cluster;

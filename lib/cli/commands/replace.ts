@@ -125,7 +125,7 @@ async function replaceAll(
     checkStep(before, batch, volumes);
     printError(`planning the replacement of ${namesOf(batch)}`);
     await replaceInstances(before, batch, volumes, async () => {
-      await changeAgents("drain", before, batch);
+      await changeAgents("drain", before, batch, "its instance is replaced");
       // A member can have failed during the plan or the drain.
       if (quorumsOf(before, batch[0]).length > 0) {
         checkStep(await Survey.of(cluster), batch, volumes);

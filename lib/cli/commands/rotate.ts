@@ -9,7 +9,7 @@ import { batchesOf, leadersOn } from "../replace/order";
 import { Reports } from "../rotate/machine-secrets";
 import { Fleet, replaceAuthority } from "../rotate/new-authority";
 import { changedPasswords, checkChanges } from "../rotate/passwords";
-import { interruptionBy, rollOut, servicesOf, staleMachines } from "../rotate/rollout";
+import { interruptionBy, restartsAgent, rollOut, servicesOf, staleMachines } from "../rotate/rollout";
 import { RunningMachines } from "../rotate/running-machines";
 import { checkComplete, checkPools, findScope } from "../rotate/scope";
 import { StoredCertificates } from "../rotate/stored-certificates";
@@ -178,9 +178,7 @@ function restartPlan(survey: Survey, reports: Reports, changing: ReadonlySet<str
 
 /** Mesos ends the tasks of a framework without checkpoints when their agent restarts. */
 function taskLosses(survey: Survey, planned: Reports): string[] {
-  const agents = [...planned].filter(([{ checks }, { services }]) =>
-    checks.some(({ kind, service }) => kind === "mesos-agent" && services.includes(service)),
-  );
+  const agents = [...planned].filter(([machine, { services }]) => restartsAgent(machine, services));
   const reports = [...new Set(agents.map(([{ nodes }]) => survey.mastersOf(nodes)?.report))];
   const names = reports.flatMap((report) => report?.withoutCheckpoints ?? []);
   return [

@@ -14,8 +14,15 @@ const SECONDS_TO_RECOVER = 300;
  * Drains or reactivates the registered agents among machines of one group or pool, like a rolling update. Both wait for Marathon's applications.
  *
  * One master records the applications that lost tasks, so both commands use the first healthy master that stays.
+ *
+ * @param reason why all tasks end. Without it, only the agents restart, and only those with tasks without checkpoints are drained
  */
-export async function changeAgents(command: DrainCommand, survey: Survey, batch: readonly ClusterMachine[]): Promise<void> {
+export async function changeAgents(
+  command: DrainCommand,
+  survey: Survey,
+  batch: readonly ClusterMachine[],
+  reason?: string,
+): Promise<void> {
   const agents = batch.filter((machine) => {
     const state = survey.agentState(machine);
     // An agent can register again after the survey. The drain looks for itself, and skips those that are still away.
@@ -36,7 +43,7 @@ export async function changeAgents(command: DrainCommand, survey: Survey, batch:
       masters: mastersInput(master, survey.checksOf(master)),
       agents: agents.map(({ fqdn }) => fqdn).join(" "),
       what: "agents",
-      reason: "its instance is replaced",
+      reason,
     },
     ...{ grace, drains, seconds, healthSeconds },
     acls: drains === true ? ["drainAgents", "reactivateAgents"] : ["getMaintenanceSchedules", "updateMaintenanceSchedules"],

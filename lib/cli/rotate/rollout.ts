@@ -2,6 +2,7 @@ import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { withReminders } from "../progress";
+import { changeAgents } from "../replace/draining";
 import { batchesOf } from "../replace/order";
 import { waitForCluster, waitForMachines } from "../replace/waiting";
 import { mapConcurrently } from "../run";
@@ -41,7 +42,7 @@ export async function rollOut(cluster: Cluster, reports: Reports): Promise<Clust
   }
   const onEach = (machines: readonly ClusterMachine[], action: typeof update) =>
     mapConcurrently(machines, (machine) => action(machine, reports.get(machine) as SecretsReport), CONNECTIONS);
-  let survey = await Survey.of(cluster);
+  let survey = await Survey.of(cluster, { checkpoints: true });
   if (interruptionBy(survey, reports) !== undefined) {
     await withReminders(`writing the secrets of ${namesOf(stale)}`, () => onEach(stale, writeFiles));
     await withReminders(`restarting ${servicesOf(reports, stale)} together`, () => restartAll(stale));
@@ -49,6 +50,7 @@ export async function rollOut(cluster: Cluster, reports: Reports): Promise<Clust
     await waitForCluster(survey, stale);
     return stale;
   }
+  const toDrain = new Set(stale.filter((machine) => losesTasks(survey, machine, reports)));
   // Leaders can change, so the order is chosen again for each step.
   for (let remaining = stale; remaining.length > 0;) {
     const [batch] = batchesOf(survey, remaining);
@@ -56,10 +58,28 @@ export async function rollOut(cluster: Cluster, reports: Reports): Promise<Clust
     const text = `restarting ${servicesOf(reports, batch)} on ${namesOf(batch)} (${stale.length - remaining.length} of ${stale.length})`;
     // Systems Manager would try for minutes to reach a machine that has ended.
     const staying = batch.filter((machine) => survey.powerOf(machine) !== "leaving");
+    const agents = staying.filter((machine) => toDrain.has(machine));
+    if (agents.length > 0) {
+      await changeAgents("drain", survey, agents);
+    }
     await withReminders(text, () => onEach(staying, update));
+    if (agents.length > 0) {
+      await changeAgents("undrain", survey, agents);
+    }
     survey = await waitForCluster(survey, batch);
   }
   return stale;
+}
+
+/** Whether the restarts of a machine include its agent. */
+export function restartsAgent({ checks }: ClusterMachine, services: readonly string[] = []): boolean {
+  return checks.some(({ kind, service }) => kind === "mesos-agent" && services.includes(service));
+}
+
+/** Whether a restart of the machine's agent can end the tasks of a framework without checkpoints. */
+function losesTasks(survey: Survey, machine: ClusterMachine, reports: Reports): boolean {
+  const frameworks = survey.mastersOf(machine.nodes)?.report?.withoutCheckpoints ?? [];
+  return frameworks.length > 0 && restartsAgent(machine, reports.get(machine)?.services);
 }
 
 /** Continues after a failure, because a machine with the old secrets cannot work with those that have restarted. */

@@ -156,6 +156,19 @@ describe("a restart of the agent", () => {
     expect([await run(NEW_FLAG.drain), master.looks]).toEqual([NOTHING, 1]);
   });
 
+  test("drains an agent that gets a new ID, even if the master's record is outdated", async () => {
+    master.agents[1].attributes = { rack: "b" };
+    expect(await change(DOCKER, DOCKER)).toEqual([`draining ${SECOND}: attribute rack: b -> none`]);
+  });
+
+  test("by `rotate` drains only the agents with such tasks", async () => {
+    frameworks.push(framework([task(SECOND, IN_DOCKER)], { id: "h" }));
+    const told = { identity: undefined, restarts: undefined, firstDocker: undefined };
+    expect(await run(DOCKER.drain, undefined, told)).toEqual([
+      expect.stringMatching(`^draining ${FIRST}: a restart of the agent`),
+    ]);
+  });
+
   test("drains all agents if they will reject the tokens of their executors", async () => {
     frameworks = [framework([task(FIRST), task(SECOND)])];
     const key = (jwtSecretKey: string, authenticateHttpExecutors: boolean) =>
