@@ -6,7 +6,7 @@ import { NUMBER_TOKEN, TOKEN, TOKEN_WORD } from "./tokens";
 
 type Tags = Readonly<Record<string, string>>;
 
-const MAX_TAGS = 50;
+export const MAX_TAGS = 50;
 const MAX_KEY_LENGTH = 128;
 const MAX_VALUE_LENGTH = 256;
 

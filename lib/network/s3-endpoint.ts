@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { Vpc, VpcEndpoint } from "../core/aws";
+import { MAX_TAGS } from "../core/tags";
 import { Lazy, ref, TerraformResource, Token } from "../core/terraform";
 import { addDependency, terraformAddress } from "../terraform/dependencies";
 import { ZoneSubnets } from "./zone-subnets";
@@ -24,7 +25,10 @@ export interface S3EndpointProps {
  * By default, a VPC of an older version gets no routes. It can have an endpoint already, and bucket policies can name its NAT addresses.
  */
 export function addS3Endpoint(network: Construct, { vpc, region, zones, isWanted, tags }: S3EndpointProps): void {
-  vpc.tags = { ...vpc.tagsInput, [NEW_VPC]: "default" };
+  // A VPC without room for the tag counts as an older one.
+  if (Object.keys(vpc.tagsInput ?? {}).length < MAX_TAGS) {
+    vpc.tags = { ...vpc.tagsInput, [NEW_VPC]: "default" };
+  }
   vpc.lifecycle = { ignoreChanges: [`tags["${NEW_VPC}"]`] };
   if (isWanted === false) {
     return;

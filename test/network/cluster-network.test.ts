@@ -420,3 +420,12 @@ describe("an imported network is an error if", () => {
     );
   });
 });
+
+test("a VPC with the most tags gets no further one", () => {
+  const stack = newStack();
+  new ClusterNetwork(stack, "Network", {
+    ...PROPS,
+    tags: Object.fromEntries(Array.from({ length: 49 }, (_, index) => [`tag${index}`, "a"])),
+  });
+  expect(Object.keys(Object.values(Synthesized.of(stack).resources("aws_vpc"))[0].tags as object)).toHaveLength(50);
+});
