@@ -1,5 +1,13 @@
 import { TerraformStack } from "cdktf";
-import { ClusterSecurity, MachineAccess, MachineImage, MesosAgentPoolProps, MesosMasters, ZooKeeperEnsemble } from "../../lib";
+import {
+  ClusterSecurity,
+  MachineAccess,
+  MachineImage,
+  MesosAgentPool,
+  MesosAgentPoolProps,
+  MesosMasters,
+  ZooKeeperEnsemble,
+} from "../../lib";
 import { run } from "../../lib/cli/run";
 import { certificatesIn, isSignedBy } from "../../lib/cli/secrets/certificates";
 import { newNetwork } from "../support/cluster";
@@ -24,13 +32,17 @@ afterAll(() => cluster.stop());
 
 const daemons = () => [...cluster.machines, ...cluster.group.members];
 
-async function deploy(props: Partial<MesosAgentPoolProps> = {}): Promise<void> {
+async function deploy(props: Partial<MesosAgentPoolProps> = {}, withFixedAgent = false): Promise<void> {
   const stacks: TerraformStack[] = [];
   cluster.deploy((stack) => {
     const options = { size: 1, access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
     const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), ...options });
     const security = ClusterSecurity.closed({ parameters: "/c" });
-    addWorkers(new MesosMasters(stack, "Masters", { zooKeeper, nodes: zooKeeper.nodes, security }), props);
+    const masters = new MesosMasters(stack, "Masters", { zooKeeper, nodes: zooKeeper.nodes, security });
+    addWorkers(masters, props);
+    if (withFixedAgent) {
+      new MesosAgentPool(stack, "Agents", { masters, ...options });
+    }
     stacks.push(stack);
   });
   await generateSecrets(stacks[0], generated);
@@ -70,18 +82,6 @@ test("names the frameworks that lose their tasks before it starts", async () => 
   cluster.withoutCheckpoints = ["batch"];
   expect((await cluster.project.run("rotate", "--certificates")).stdout).toMatch(/^TASKS END .* no checkpoints: batch\.$/m);
   expect(cluster.events).toEqual([]);
-});
-
-test("drains agents around their restart if a framework uses no checkpoints", async () => {
-  await deploy();
-  cluster.withoutCheckpoints = ["batch"];
-  expect(await rotate("--certificates")).toMatch(/^exit 0/);
-  const { hostname } = cluster.group.members[0];
-  expect(cluster.events.filter((event) => event.includes(hostname))).toEqual([
-    `drain ${hostname}`,
-    expect.not.stringContaining("drain"),
-    `undrain ${hostname}`,
-  ]);
 });
 
 test("replaces an expired authority, and restarts all machines together although one fails", async () => {
@@ -171,4 +171,15 @@ test("refuses a new authority beside the agents of a different group, but not fo
   expect(await rotate("--authority")).toContain("would lock out ip-10-0-1-4.eu-west-1.compute.internal");
   stranger.agent = "inactive";
   expect((await cluster.project.run("rotate", "--authority")).stdout).toContain("Replaces the authority");
+});
+
+test("drains fixed agents around their restart if a framework uses no checkpoints", async () => {
+  await deploy({}, true);
+  cluster.withoutCheckpoints = ["batch"];
+  expect(await rotate("--certificates")).toMatch(/^exit 0/);
+  expect(cluster.events.filter((event) => /drain|agents-0001/.test(event))).toEqual([
+    "drain agents-0001",
+    expect.not.stringContaining("drain"),
+    "undrain agents-0001",
+  ]);
 });

@@ -50,7 +50,8 @@ export async function rollOut(cluster: Cluster, reports: Reports): Promise<Clust
     await waitForCluster(survey, stale);
     return stale;
   }
-  const toDrain = new Set(stale.filter((machine) => losesTasks(survey, machine, reports)));
+  // Masters never drain the machines of an Auto Scaling group.
+  const toDrain = new Set(cluster.machines.filter((machine) => losesTasks(survey, machine, reports)));
   // Leaders can change, so the order is chosen again for each step.
   for (let remaining = stale; remaining.length > 0;) {
     const [batch] = batchesOf(survey, remaining);
