@@ -13,6 +13,9 @@ export function useRealInstaller(folder: string, selected = process.env.DCOS_INS
   if (statSync(selected, { throwIfNoEntry: false })?.isFile() !== true) {
     throw new Error(`DCOS_INSTALLER must name ${NAME} or a file in its layout, got "${selected}"`);
   }
+  if (!process.env.MESOS_DEBS) {
+    throw new Error("DCOS_INSTALLER requires MESOS_DEBS, because the real frameworks cannot register with the simulated Mesos");
+  }
   symlinkSync(resolve(selected), join(folder, NAME));
   jest.replaceProperty(DCOS_INSTALLER, "sha1", createHash("sha1").update(readFileSync(selected)).digest("hex"));
   return `http://packages.example.com/vendor/${NAME}`;

@@ -102,7 +102,7 @@ function describePlatform(): void {
       await apply({ shop: "second" });
       await eventually(60, async () => expect(await platform.request()).toBe(answerOf("second")));
     });
-    expect(Object.keys(answers)).toEqual([answerOf("first"), answerOf("second")]);
+    expect(answers).toEqual([answerOf("first"), answerOf("second")]);
   });
 
   observe("keeps serving through a release that never becomes healthy, and through its revert", async () => {
@@ -115,7 +115,7 @@ function describePlatform(): void {
       expect(await platform.marathon("/v2/deployments")).toEqual([]);
       expect(await status()).toMatchObject({ healthy: true });
     });
-    expect(Object.keys(answers)).toEqual([answerOf("second")]);
+    expect(answers).toEqual([answerOf("second")]);
   });
 
   observe("fails the apply for a crashing application and for refused definitions", async () => {
@@ -162,7 +162,7 @@ function describePlatform(): void {
       const output = await apply({ rack: "b" });
       expect(output.match(/(?<=mesos-constructs: draining )[\w-]+/g)).toEqual(AGENTS);
     });
-    expect(Object.keys(answers)).toEqual([answerOf("second")]);
+    expect(answers).toEqual([answerOf("second")]);
   });
 
   observe("removes the application and the jobs", async () => {

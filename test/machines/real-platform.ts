@@ -1,15 +1,11 @@
-import { execFile } from "child_process";
-import { setTimeout as sleep } from "timers/promises";
-import { promisify } from "util";
 import { Machine, vendorRepository } from "../support/machine";
-import { INTERNET } from "../support/machine/internet";
 import { appliedRoles } from "../support/plan/planned-roles";
 import { realTraefikRelease } from "../support/real-traefik";
 import { connect, trust } from "../support/secrets/aws-on-bench";
 import { FakeAws } from "../support/secrets/fake-aws";
 import { generateSecrets } from "../support/secrets/generated";
 import { awsCertificate, DOMAIN } from "./closed-cluster";
-import { printFigure } from "./figures";
+import { answersDuring, publicRequest, publicTarget } from "./public-entry";
 import { useRealInstaller } from "./real-installer";
 import { PASSWORD, PASSWORD_PARAMETER, platformStack, PUBLIC_DOMAIN, Settings } from "./real-platform-stack";
 import { BeforeBoot, RunningCluster } from "./running-cluster";
@@ -36,12 +32,9 @@ export class RealPlatform {
       const image = `${folder}/image`;
       trust(image, certificate);
       let target = "";
-      const beforeBoot: BeforeBoot = async (bench, _, state) => {
-        const [group, attachment] = ["aws_lb_target_group", "aws_lb_target_group_attachment"].map(
-          (wanted) => state.find(({ type }) => type === wanted)?.values,
-        );
-        target = `http://${attachment?.target_id}:${group?.port}`;
-        await aws.setUp({ parameters, instances: appliedRoles(state) });
+      const beforeBoot: BeforeBoot = async (bench, { endpoint }, state) => {
+        target = publicTarget(state);
+        await aws.setUp({ parameters, instances: appliedRoles(state), s3: { endpoint } });
         await connect(aws, bench, certificate.file);
       };
       const members = { ensemble: MASTERS, masters: MASTERS, agents: Object.fromEntries(AGENTS.map((name) => [name, {}])) };
@@ -63,32 +56,15 @@ export class RealPlatform {
     private readonly parameters: Readonly<Record<string, string>>,
   ) {}
 
-  /** Requests the shop in place of the load balancer. Returns the body and the status, which is 000 without a response. */
-  public async request(): Promise<string> {
-    const curl = ["curl", "-q", "-s", "--noproxy", "*", "--interface", INTERNET.loadBalancer, "-m", "20", "-w", " %{http_code}"];
-    const command = [
-      `--net=${this.running.bench.namespaces.internet}`,
-      ...curl,
-      "-H",
-      `Host: shop.${PUBLIC_DOMAIN}`,
-      this.target,
-    ];
-    return (await promisify(execFile)("nsenter", command).catch((error: { stdout: string }) => error)).stdout;
+  /** Requests the shop from the internet. */
+  public request(): Promise<string> {
+    return publicRequest(this.running.bench, `shop.${PUBLIC_DOMAIN}`, this.target);
   }
 
-  /** Requests the shop until an action has ended. Returns how often each answer came. */
-  public async answersDuring(what: string, action: () => Promise<unknown>): Promise<Record<string, number>> {
-    const acting = action();
-    const counts: Record<string, number> = {};
-    let isDone = false;
-    const done = () => (isDone = true);
-    for (acting.then(done, done); !isDone; await sleep(100)) {
-      const answer = await this.request();
-      counts[answer] = (counts[answer] ?? 0) + 1;
-    }
-    printFigure(`answers during ${what}: ${JSON.stringify(counts)}`);
-    await acting;
-    return counts;
+  /** Requests the shop until an action has ended. Returns the different answers. */
+  public async answersDuring(what: string, action: () => Promise<void>): Promise<string[]> {
+    const [, answers] = await answersDuring(what, action(), () => this.request());
+    return answers;
   }
 
   /** @param options further options of curl */

@@ -27,6 +27,7 @@ import { VendorRepository } from "../support/machine";
 import { INTERNET } from "../support/machine/internet";
 import { realTraefikRelease } from "../support/real-traefik";
 import { mirror } from "./mirror";
+import { useRealInstaller } from "./real-installer";
 import { SshAccess } from "./running-cluster";
 import { stub, StubServices } from "./stub-services";
 
@@ -38,17 +39,24 @@ export interface Settings {
   readonly rack: string;
 }
 
-/** The simulated Marathon, and the real Traefik. */
+/** The real Traefik, and Marathon, which is simulated unless DCOS_INSTALLER is set. */
 export function downloads(stubs: StubServices) {
+  const [traefik] = realTraefikRelease().values();
+  return {
+    marathon: process.env.DCOS_INSTALLER ? { dcosInstallerUrl: useRealInstaller(stubs.folder) } : simulatedMarathon(stubs),
+    traefik: stubs.file("traefik.tar.gz", traefik),
+  };
+}
+
+function simulatedMarathon(stubs: StubServices) {
   const programs = ["marathon", "applications.py", "logback.py", "scheduler.py"].map((name) => [
     name,
     `simulated-marathon/${name}`,
   ]);
-  const [traefik] = realTraefikRelease().values();
   return {
-    marathon: stubs.archive("marathon", Object.fromEntries(programs)),
-    library: stubs.archive("libmesos", {}, { "lib/libmesos.so": "" }),
-    traefik: stubs.file("traefik.tar.gz", traefik),
+    java: JavaRuntime.distribution(17),
+    packages: MarathonPackages.archive({ version: "1.11.24", ...stubs.archive("marathon", Object.fromEntries(programs)) }),
+    nativeJavaLibrary: NativeJavaLibrary.archive(stubs.archive("libmesos", {}, { "lib/libmesos.so": "" })),
   };
 }
 
@@ -79,9 +87,7 @@ export const clusterStack =
     new MesosAgentPool(stack, "Agents", { masters, packages, size: 2, attributes: { rack }, ...ssh });
     const marathon = new MarathonService(stack, "Marathon", {
       masters,
-      java: JavaRuntime.distribution(17),
-      packages: MarathonPackages.archive({ version: "1.11.24", ...files.marathon }),
-      nativeJavaLibrary: NativeJavaLibrary.archive(files.library),
+      ...files.marathon,
       allowedSecrets: { parameterPaths: ["/apps"] },
     });
     new TraefikDiscovery(stack, "Traefik", {

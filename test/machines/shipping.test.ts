@@ -1,7 +1,4 @@
-import { execFile } from "child_process";
 import { createHash, randomBytes } from "crypto";
-import { setTimeout as sleep } from "timers/promises";
-import { promisify } from "util";
 import { Duration } from "../../lib";
 import { describeWithTerraform } from "../support/embedded-aws";
 import { eventually } from "../support/eventually";
@@ -13,8 +10,8 @@ import { FakeAws } from "../support/secrets/fake-aws";
 import { generateSecrets } from "../support/secrets/generated";
 import { temporaryFolder } from "../support/tools";
 import { awsCertificate, DOMAIN } from "./closed-cluster";
-import { printFigure } from "./figures";
 import { connections } from "./ports";
+import { answersDuring, publicRequest, publicTarget } from "./public-entry";
 import { BeforeBoot, RunningCluster } from "./running-cluster";
 import { placesWithSecret } from "./secret-search";
 import {
@@ -48,7 +45,6 @@ function describeCluster(): void {
   let running: RunningCluster<Settings>;
   let traefik: Machine;
   let node: Machine;
-  /** Where the public load balancer sends requests, according to Terraform's state. */
   let target: string;
 
   beforeAll(async () => {
@@ -59,12 +55,9 @@ function describeCluster(): void {
     const settings = { rack: "a" };
     await generateSecrets(stack(settings, { publicKey: "unused" }), parameters);
     aws = await FakeAws.start();
-    const beforeBoot: BeforeBoot = async (bench, _, state) => {
-      const [group, attachment] = ["aws_lb_target_group", "aws_lb_target_group_attachment"].map(
-        (wanted) => state.find(({ type }) => type === wanted)?.values,
-      );
-      target = `http://${attachment?.target_id}:${group?.port}`;
-      await aws.setUp({ parameters, instances: appliedRoles(state) });
+    const beforeBoot: BeforeBoot = async (bench, { endpoint }, state) => {
+      target = publicTarget(state);
+      await aws.setUp({ parameters, instances: appliedRoles(state), s3: { endpoint } });
       await connect(aws, bench, file);
     };
     const members = { ensemble: ["node-1"], masters: ["node-1"], agents: Object.fromEntries(AGENTS.map((name) => [name, {}])) };
@@ -75,28 +68,13 @@ function describeCluster(): void {
     await running?.stop();
     await aws?.stop();
     stubs.remove();
+    jest.restoreAllMocks();
   });
 
   const observe = (name: string, body: () => Promise<void>) => test(name, () => running.bench.keepingLogs(name, body));
 
-  /** Sends a request in place of the load balancer. Returns the body and the status, which is 000 without a response. */
-  async function request(host: string, url = target, ...options: string[]): Promise<string> {
-    const curl = ["curl", "-q", "-s", "--noproxy", "*", "--interface", INTERNET.loadBalancer, "-m", "20", "-w", " %{http_code}"];
-    const command = [`--net=${running.bench.namespaces.internet}`, ...curl, "-H", `Host: ${host}`, ...options, url];
-    return (await promisify(execFile)("nsenter", command).catch((error: { stdout: string }) => error)).stdout;
-  }
-
-  /** Sends requests to the shop until the work has ended. Returns its result, and the different answers. */
-  async function during<T>(what: string, work: Promise<T>): Promise<[T, string[]]> {
-    let isDone = false;
-    const answers: string[] = [];
-    const done = () => (isDone = true);
-    for (work.then(done, done); !isDone; await sleep(100)) {
-      answers.push(await request(SHOP));
-    }
-    printFigure(`sent ${answers.length} requests during ${what}`);
-    return [await work, [...new Set(answers)].sort()];
-  }
+  const request = (host: string, url = target, ...options: string[]) => publicRequest(running.bench, host, url, ...options);
+  const during = <T>(what: string, work: Promise<T>) => answersDuring(what, work, () => request(SHOP));
 
   /** Returns the output of the apply, or its error. */
   const release = (version: Release) =>
