@@ -25,7 +25,8 @@ interface Engine {
 /** Calls the agent's client as Mesos does, with a fake engine. The client's files are in `folder`. */
 function client(folder: string, call: string, { driver = "json-file", answers = "", free = "echo 90", ...engine }: Engine = {}) {
   const script = machine.file(CLIENT).content.replaceAll(/\/var\/lib|\/etc\/docker/g, folder);
-  const ran = runWithFakes(`${engine.redirect ?? ""}\n${script}`, {
+  // The client's background process inherits descriptor 3, so the run lasts until that process has ended too.
+  const ran = runWithFakes(`exec 3>&1\n${engine.redirect ?? ""}\n${script}`, {
     args: `${SOCKET} ${call}`.split(" "),
     commands: {
       docker: `shift 2; case "$*" in info) printf ' Logging Driver: ${driver}\\n Docker Root Dir: /store\\n' ;; ${answers} esac`,
