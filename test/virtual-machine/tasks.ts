@@ -8,7 +8,7 @@ import { VirtualMachine } from "./virtual-machine";
 
 /** Waits for something that takes a moment on a real machine. Attempts are rare, because they slow the machine down. */
 export function soon<T>(attempt: () => Promise<T>): Promise<T> {
-  return eventually(300, () =>
+  return eventually(600, () =>
     attempt().catch(async (error: unknown) => {
       await setTimeout(3000);
       throw error;
