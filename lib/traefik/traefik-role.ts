@@ -11,6 +11,7 @@ import { Secret } from "../machine/secret";
 import { processFragment } from "../settings/pass-through";
 import { CA_FILE, TEMPLATE_FILE } from "./marathon-options";
 import { PublicModel } from "./public-model";
+import { spareCertificate } from "./spare-certificate";
 import { FILTER_SERVICE, taskFilter } from "./task-filter";
 import { isVersion2, TRAEFIK } from "./traefik-binary";
 import { TraefikModel } from "./traefik-model";
@@ -83,13 +84,16 @@ function daemon(
 ): MachineFragment {
   const [file, dynamicFile] = [`${DIRECTORY}/${service}.toml`, `${DIRECTORY}/${service}-dynamic.toml`];
   const providers = { ...(settings.providers as Section), file: { filename: dynamicFile, watch: false } };
+  // With older versions of systemd, commands before the start run as root.
+  const spare =
+    dynamic !== undefined && dynamic.tls === undefined && hasAmbientCapabilities(os) ? spareCertificate(service) : undefined;
   return combineFragments(
     {
-      units: [{ name: `${service}.service`, content: unit(service, os, model, file) }],
+      units: [{ name: `${service}.service`, content: unit(service, os, model, file, spare?.unit) }],
       services: [{ name: service, state: "started" }],
     },
     tomlFile(service, file, dynamic === undefined ? settings : { ...settings, providers }),
-    dynamic === undefined ? {} : tomlFile(service, dynamicFile, dynamic),
+    dynamic === undefined ? {} : tomlFile(service, dynamicFile, { ...dynamic, tls: spare?.tls ?? dynamic.tls }),
     processFragment(service, model.process),
   );
 }
@@ -122,7 +126,13 @@ function secretFile(path: string, content: SecretFile["content"], before: readon
   return { path, mode: "0400", owner: USER, content, before };
 }
 
-function unit(service: string, os: OperatingSystem, { version, ca, flags, publicHttps }: TraefikModel, file: string): string {
+function unit(
+  service: string,
+  os: OperatingSystem,
+  { version, ca, flags, publicHttps }: TraefikModel,
+  file: string,
+  more: Record<string, string> = {},
+): string {
   // The file of Traefik 2 contains the flags.
   const args = isVersion2(version) ? [] : flags.map(([name, value]) => (value === "" ? `--${name}` : `--${name}=${value}`));
   // A program with a file capability cannot start without it.
@@ -139,6 +149,7 @@ function unit(service: string, os: OperatingSystem, { version, ca, flags, public
       ...(needsLowPorts ? lowPorts(os) : {}),
       // Go trusts this file in addition to the directory of the system.
       ...(ca !== undefined ? { Environment: `SSL_CERT_FILE=${CA_FILE}` } : {}),
+      ...more,
       ExecStart: [TRAEFIK, `--configFile=${file}`, ...args.map(systemdArgument)].join(" "),
       Restart: "always",
       // systemd gives up after five starts in ten seconds.

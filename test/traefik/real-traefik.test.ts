@@ -1,5 +1,5 @@
 import { ChildProcess } from "child_process";
-import { Duration, Secret, SynthesizedCluster, TraefikDiscoveryProps } from "../../lib";
+import { Duration, Secret, SynthesizedCluster, TraefikDiscoveryProps, TraefikLogLevel } from "../../lib";
 import { TraefikContext } from "../../lib/traefik/traefik-model";
 import { newCertificate } from "../support/certificate";
 import { describeUnless } from "../support/describe-unless";
@@ -216,6 +216,23 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11", () => {
       await cluster.installRole(role);
       cluster.start(role.units?.[0].content ?? "");
     }
+
+    test("generates no key when its routes change", async () => {
+      const port = await freePorts(2);
+      const endpoints = [`http://127.0.0.1:${await cluster.marathon()}`];
+      cluster.applications = [{ id: "/web", ports: [await cluster.task("web")] }];
+      await start({ domain: "marathon", httpPort: port, apiPort: port + 1, logLevel: TraefikLogLevel.DEBUG }, { endpoints });
+      await eventually(60, async () => expect((await get(port, "web.marathon")).body).toBe("web"));
+      // The first configuration is Traefik's own, and comes before the file with the certificate.
+      cluster.log = "";
+      cluster.applications = [{ id: "/web", ports: [await cluster.task("new")] }];
+      await eventually(60, async () => {
+        cluster.announce();
+        expect((await get(port, "web.marathon")).body).toBe("new");
+      });
+      expect(cluster.log).toContain("Configuration received");
+      expect(cluster.log).not.toMatch(/generated certificate|level=error/);
+    });
 
     test("serves https, redirects to it, and logs in to the second Marathon of a closed cluster", async () => {
       const [own, ofMarathon] = [newCertificate(["*.apps.internal"]), newCertificate(["localhost"])];

@@ -1,4 +1,4 @@
-import { ChildProcess, spawn } from "child_process";
+import { ChildProcess, execFileSync, spawn } from "child_process";
 import { once } from "events";
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "fs";
 import { createServer, IncomingHttpHeaders, IncomingMessage, request, RequestListener, Server, ServerResponse } from "http";
@@ -91,7 +91,12 @@ export class LoopbackCluster {
     python?: string,
   ): Promise<void> {
     this.filterPort = await freePorts(1);
-    const local = { 'address = ":': 'address = "127.0.0.1:', ":18088": `:${this.filterPort}`, "/etc/traefik": this.path("") };
+    const local = {
+      'address = ":': 'address = "127.0.0.1:',
+      ":18088": `:${this.filterPort}`,
+      "/etc/traefik": this.path(""),
+      "/run/traefik": this.path("/run-traefik"),
+    };
     const replacements = Object.entries({ ...texts, ...local });
     for (const [path, content] of Object.entries(files).filter(([name]) => name.startsWith("/etc/traefik/"))) {
       const target = this.path(path.slice("/etc/traefik".length));
@@ -114,9 +119,16 @@ export class LoopbackCluster {
     return this.install(Object.fromEntries(contents), {}, python);
   }
 
-  /** Runs the command of a systemd unit. */
+  /** Runs the commands of a systemd unit. */
   public start(unit: string): ChildProcess {
-    const text = unit.replaceAll("/etc/traefik", this.path(""));
+    const text = unit.replaceAll("/etc/traefik", this.path("")).replaceAll("/run/traefik", this.path("/run-traefik"));
+    for (const [, name] of text.matchAll(/^RuntimeDirectory=(.*)/gm)) {
+      mkdirSync(this.path(`/run-${name}`), { recursive: true });
+    }
+    for (const [, command] of text.matchAll(/^ExecStartPre=(.*)/gm)) {
+      const [program, ...words] = command.split(" ");
+      execFileSync(program, words, { stdio: "pipe" });
+    }
     const [, ...args] = /^ExecStart=(.*)/m.exec(text)?.[1].split(" ") ?? [];
     const env = Object.fromEntries([...text.matchAll(/^Environment=(\w+)=(.*)/gm)].map(([, name, value]) => [name, value]));
     return this.run(realTraefik(), args, env);
