@@ -92,6 +92,7 @@ function daemon(
       units: [{ name: `${service}.service`, content: unit(service, os, model, file, spare?.unit) }],
       services: [{ name: service, state: "started" }],
     },
+    spare === undefined ? {} : { packages: [{ name: "openssl" }] },
     tomlFile(service, file, dynamic === undefined ? settings : { ...settings, providers }),
     dynamic === undefined ? {} : tomlFile(service, dynamicFile, { ...dynamic, tls: spare?.tls ?? dynamic.tls }),
     processFragment(service, model.process),
