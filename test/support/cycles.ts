@@ -43,7 +43,8 @@ function addresses(blocks: Blocks, prefix: string): Array<[string, unknown]> {
 /** The addresses that a block refers to. Skips comments and `lifecycle`, whose `ignore_changes` lists argument names. */
 function references(block: unknown): string[] {
   if (typeof block === "string") {
-    return block.match(ADDRESS) ?? [];
+    // The message of a failed removal names its own resource, as plain text.
+    return block.replace(/terraform state rm \S+/g, "").match(ADDRESS) ?? [];
   }
   if (typeof block !== "object" || block === null) {
     return [];
