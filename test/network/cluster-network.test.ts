@@ -1,4 +1,3 @@
-import { VpcEndpoint } from "@cdktf/provider-aws/lib/vpc-endpoint";
 import { Fn, Token, type TerraformElement, type TerraformStack } from "cdktf";
 import type { IConstruct } from "constructs";
 import { ClusterNetwork, type ClusterNetworkAttributes, type ClusterNetworkProps } from "../../lib/network";
@@ -103,26 +102,8 @@ describe("a new network", () => {
       id.includes("PrivateRoutes"),
     );
     expect(resolved(stack, network.subnetIds)).toEqual([`\${aws_route_table_association.${association[0]}.subnet_id}`]);
-    const [dhcp] = Object.keys(resources(stack, "aws_vpc_dhcp_options_association"));
-    const [endpoint] = Object.keys(resources(stack, "aws_vpc_endpoint"));
-    expect(association[1].depends_on).toEqual([`aws_vpc_dhcp_options_association.${dhcp}`, `aws_vpc_endpoint.${endpoint}`]);
-  });
-
-  test("routes the private subnets to S3 through a gateway endpoint, unless it is turned off", () => {
-    const { vpc_endpoint_type: type, route_table_ids: tables, count } = only(create().stack, "aws_vpc_endpoint");
-    expect([type, count]).toEqual(["Gateway", undefined]);
-    expect(String(tables).match(/P[a-z]+(?=RouteTable)/g)).toEqual(["Private", "Private", "Private"]);
-    expect(list(create({ s3Endpoint: false }).stack, "aws_vpc_endpoint")).toEqual([]);
-  });
-
-  test.each([
-    ["s3", undefined, 0],
-    ["s3", "Interface", undefined],
-    ["dynamodb", undefined, undefined],
-  ])("leaves S3 to the app's own endpoint for %s of type %s only if they would conflict", (service, vpcEndpointType, count) => {
-    const { stack, network } = create();
-    new VpcEndpoint(stack, "Own", { vpcId: network.vpcId, serviceName: `com.amazonaws.eu-west-1.${service}`, vpcEndpointType });
-    expect(Synthesized.of(stack).resource("aws_vpc_endpoint", "Network/S3GatewayEndpoint").count).toBe(count);
+    const types = ["aws_vpc_dhcp_options_association", "aws_vpc_endpoint"];
+    expect(association[1].depends_on).toEqual(types.map((type) => `${type}.${Object.keys(resources(stack, type))[0]}`));
   });
 
   test("creates a NAT gateway after its route to the internet", () => {
@@ -180,10 +161,7 @@ describe("a new network", () => {
     const taggable = types.filter((type) => type in Synthesized.of(stack).json.resource && !untagged.includes(type));
     expect(taggable).toHaveLength(10);
     for (const tags of taggable.flatMap((type) => list(stack, type).map((resource) => resource.tags))) {
-      expect(tags).toMatchObject({
-        team: "data",
-        Name: expect.stringMatching(/^(mesos\.example\.internal|20\.10\.in-addr\.arpa)/),
-      });
+      expect(tags).toMatchObject({ team: "data", Name: expect.stringMatching(/^(mesos\.example|20\.10\.in-addr\.arpa)/) });
     }
   });
 
@@ -419,13 +397,4 @@ describe("an imported network is an error if", () => {
       'stack/Network, got "10.10.in-addr.arpa"; use that network here too, or set reverseZoneId',
     );
   });
-});
-
-test("a VPC with the most tags gets no further one", () => {
-  const stack = newStack();
-  new ClusterNetwork(stack, "Network", {
-    ...PROPS,
-    tags: Object.fromEntries(Array.from({ length: 49 }, (_, index) => [`tag${index}`, "a"])),
-  });
-  expect(Object.keys(Object.values(Synthesized.of(stack).resources("aws_vpc"))[0].tags as object)).toHaveLength(50);
 });

@@ -61,7 +61,7 @@ describe("the book's cluster", () => {
         "instance.instance_type: t3.medium",
         "instance.key_name: ops",
         "instance.metadata_options.http_tokens: required",
-        "instance.user_data: text",
+        "instance.user_data: compressed",
         "interface.private_ips: 10.10.0.70",
         "interface.security_groups: ${Nodes/Ssh/Resource.id}, ${ZooKeeper/SecurityGroup/Resource.id}, ${Masters/SecurityGroup/Resource.id}",
         "mesos-master-volume.size: 10",
@@ -281,6 +281,7 @@ describe("user data that Terraform compresses", () => {
   test("is decompressed", () => {
     const machine = pool({ "/etc/long": TEXT, "/etc/short": "" }).machine("agent-0002");
     expect(machine.resources).toContain("instance.user_data: compressed");
+    expect(pool({ "/etc/short": "" }).machine("agent-0002").resources).toContain("instance.user_data: text");
     expect(machine.file("/etc/long").content).toBe(`${TEXT}\${each.value.private_ip}\n`);
     expect(pool({ "/etc/short": "" }).machine("agent-0002").file("/etc/short")).toEqual(machine.file("/etc/short"));
   });

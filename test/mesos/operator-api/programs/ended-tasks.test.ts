@@ -1,7 +1,7 @@
-import { TerraformVariable } from "cdktf";
 import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
+import { TerraformVariable } from "cdktf";
 import { CniNetwork, DockerEngine, MachineDefaults, MesosAgentPoolProps } from "../../../../lib";
 import { newStack } from "../../../support/cluster";
 import { AGENT, FIRST, FLAGS, OTHER_PORT, SECOND, stepsOf } from "../../../support/mesos/drain-steps";
