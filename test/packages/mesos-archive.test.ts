@@ -59,7 +59,13 @@ test.each([
 ])("agents have the same configuration, services, and volumes as with %s packages", (_, packages, built, system) => {
   const [expected, actual] = [packages, built].map((each) => {
     const { files, services, volumes } = cluster(each, { ...system, attributes: { rack: "a" } }).machine();
-    return { services, volumes, files: files.filter(({ path }) => /^\/etc\/(?!apt|ld\.so)/.test(path)) };
+    const settings = files.filter(({ path }) => /^\/etc\/(?!apt|ld\.so)/.test(path));
+    // An archive has its helper programs below /usr/local.
+    return {
+      services,
+      volumes,
+      files: settings.map((file) => ({ ...file, content: file.content.replace("/usr/local/libexec", "/usr/libexec") })),
+    };
   });
   expect(actual).toEqual(expected);
 });
