@@ -4,7 +4,7 @@ import { once } from "events";
 import { createServer } from "http";
 import { AddressInfo } from "net";
 import { promisify } from "util";
-import { parseReport, STATUS_PROGRAMS } from "../../lib/cli/status/reports";
+import { parseReport, STATUS_PROGRAMS } from "../../lib/cli/health/reports";
 import { FakeCluster } from "../support/operations/fake-cluster";
 import { pythonPath, PYTHONS } from "../support/pythons";
 import { withWorkers } from "./deployed-stack";

@@ -1,6 +1,6 @@
 import { buildUserData, resolveBuild } from "../../lib/archive-builder/build";
 import { BUILD_STEPS } from "../../lib/archive-builder/build-steps";
-import { STATUS_PROGRAMS } from "../../lib/cli/status/reports";
+import { STATUS_PROGRAMS } from "../../lib/cli/health/reports";
 import { program } from "../../lib/core/program";
 import { HEALTH_PROGRAM } from "../../lib/in-place-update/health";
 import { renderScript } from "../../lib/in-place-update/render-script";

@@ -2,16 +2,16 @@ import { Command } from "commander";
 import { Cluster } from "../cluster/cluster";
 import { namesOf, shortList } from "../cluster/names";
 import { confirm, YES_OPTION } from "../confirm";
+import { connectionFailure } from "../health/problems";
+import { agentsOf, Survey } from "../health/survey";
 import { columns, print, printError } from "../output";
 import { finish, replaceInstances } from "../replace/applying";
-import { changeAgents } from "../replace/draining";
-import { Batch, batchesOf, checkStep, leadersOn, quorumsOf } from "../replace/order";
 import { checkCanReplace, renewPool, replaceMembers } from "../replace/pools";
 import { select, Selection } from "../replace/selection";
-import { lacksMembers, waitForCluster, waitForMachines } from "../replace/waiting";
+import { changeAgents } from "../rolling/draining";
+import { Batch, batchesOf, checkStep, leadersOn, quorumsOf } from "../rolling/order";
+import { lacksMembers, waitForCluster, waitForMachines } from "../rolling/waiting";
 import { StackOptions } from "../stacks";
-import { connectionFailure } from "../status/problems";
-import { agentsOf, Survey } from "../status/survey";
 
 interface ReplaceOptions extends StackOptions {
   readonly stack?: readonly string[];

@@ -1,6 +1,7 @@
 import { Command, InvalidArgumentError } from "commander";
 import { AwsCli } from "../aws-cli";
 import { checkLocation, locationOf } from "../cluster/location";
+import { clusterOf } from "../cluster/snapshots";
 import { State } from "../cluster/state";
 import { Terraform } from "../cluster/terraform";
 import { confirm, YES_OPTION } from "../confirm";
@@ -10,7 +11,6 @@ import { withReminders } from "../progress";
 import { Component, componentsOf, passwordWarnings } from "../restore/components";
 import { findSnapshots, programText, SearchOptions } from "../restore/find";
 import { checkedChoice, checkOrigin, isRestored, Obstacles } from "../restore/set-aside";
-import { clusterOf } from "../restore/snapshots";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../stacks";
 
 interface RestoreOptions extends StackOptions, SearchOptions {

@@ -3,9 +3,11 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, shortList } from "../cluster/names";
 import { confirm, YES_OPTION } from "../confirm";
 import { Failure } from "../failure";
+import { connectionFailure } from "../health/problems";
+import { Survey } from "../health/survey";
 import { columns, print } from "../output";
 import { withReminders } from "../progress";
-import { batchesOf, leadersOn } from "../replace/order";
+import { batchesOf, leadersOn } from "../rolling/order";
 import { Reports } from "../rotate/machine-secrets";
 import { Fleet, replaceAuthority } from "../rotate/new-authority";
 import { changedPasswords, checkChanges } from "../rotate/passwords";
@@ -14,8 +16,6 @@ import { RunningMachines } from "../rotate/running-machines";
 import { checkComplete, checkPools, findScope } from "../rotate/scope";
 import { StoredCertificates } from "../rotate/stored-certificates";
 import { StackOptions, STACKS_ARGUMENT } from "../stacks";
-import { connectionFailure } from "../status/problems";
-import { Survey } from "../status/survey";
 import { dateOf } from "../status/upkeep";
 
 interface RotateOptions extends StackOptions {

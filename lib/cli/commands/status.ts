@@ -2,14 +2,15 @@ import { setTimeout } from "node:timers/promises";
 import { Command, InvalidArgumentError } from "commander";
 import { Cluster } from "../cluster/cluster";
 import { shortList } from "../cluster/names";
+import { connectionFailure, healthProblems, listProblems, Problem } from "../health/problems";
+import { disksOf } from "../health/readings";
+import { Survey } from "../health/survey";
 import { print, printError } from "../output";
 import { StackOptions, STACKS_ARGUMENT } from "../stacks";
 import { capacityProblems, groupWarnings } from "../status/pool-problems";
-import { connectionFailure, healthProblems, listProblems, Problem } from "../status/problems";
 import { screen, screenWithoutMachines } from "../status/screen";
 import { statusOf } from "../status/status";
-import { Survey } from "../status/survey";
-import { disksOf, lastBackup, pendingChanges, sampledRootDisks, upkeepProblems } from "../status/upkeep";
+import { lastBackup, pendingChanges, sampledRootDisks, upkeepProblems } from "../status/upkeep";
 
 const NOT_HEALTHY = 2;
 const PAUSE_MILLISECONDS = 5000;

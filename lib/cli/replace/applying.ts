@@ -3,10 +3,10 @@ import { namesOf, shortList } from "../cluster/names";
 import { Change, describeChange } from "../cluster/plan";
 import { newHostKeys, pinnedKeys } from "../cluster/ssh";
 import { Failure } from "../failure";
+import { machineProblems } from "../health/problems";
+import { Survey } from "../health/survey";
 import { withReminders } from "../progress";
-import { machineProblems } from "../status/problems";
-import { Survey } from "../status/survey";
-import { Batch, quorumsOf } from "./order";
+import { Batch, quorumsOf } from "../rolling/order";
 
 /**
  * Replaces instances with a saved plan that changes nothing else. A volume must be in the same plan as its instance: Terraform never detaches

@@ -4,12 +4,12 @@ import { namesOf, shortList } from "../cluster/names";
 import { describeChange } from "../cluster/plan";
 import { PoolMember, ScalingPool } from "../cluster/scaling-pool";
 import { Failure } from "../failure";
+import { failed } from "../health/problems";
+import { agentsOf, Survey } from "../health/survey";
 import { printError } from "../output";
 import { withReminders } from "../progress";
-import { failed } from "../status/problems";
-import { agentsOf, Survey } from "../status/survey";
-import { batchesOf } from "./order";
-import { waitFor, waitForCluster } from "./waiting";
+import { batchesOf } from "../rolling/order";
+import { waitFor, waitForCluster } from "../rolling/waiting";
 
 const REPLACING_PROCESSES = ["Launch", "Terminate", "InstanceRefresh"];
 

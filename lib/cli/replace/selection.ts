@@ -3,13 +3,13 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { machinesNamed, namesOf } from "../cluster/names";
 import { outdatedImage, outdatedMachines } from "../cluster/outdated";
 import { PoolMember, ScalingPool } from "../cluster/scaling-pool";
+import { unfinishedRestores } from "../cluster/unfinished-restores";
 import { Failure } from "../failure";
+import { isStray, machineProblems } from "../health/problems";
+import { Survey } from "../health/survey";
 import { withReminders } from "../progress";
-import { unfinishedRestores } from "../restore/unfinished";
-import { isStray, machineProblems } from "../status/problems";
-import { Survey } from "../status/survey";
+import { bootSeconds, isUp } from "../rolling/waiting";
 import { isMemberName, membersNamed, rejectPoolNames, Renewal } from "./pools";
-import { bootSeconds, isUp } from "./waiting";
 
 /** The work of one run. It comes from the state and the running cluster, so a run continues where the previous one stopped. */
 export interface Selection {

@@ -1,10 +1,10 @@
 import type { RestorableVolumes } from "../../nodes/manifest";
 import { AwsCli } from "../aws-cli";
+import { Snapshot, timeText } from "../cluster/snapshots";
 import { manifestsOf } from "../manifests";
 import { secretsOf } from "../secrets/generated";
 import { ParameterStore } from "../secrets/parameter-store";
 import { Stack } from "../stacks";
-import { Snapshot, timeText } from "./snapshots";
 
 /** A component whose volumes can be restored. */
 export interface Component extends RestorableVolumes {

@@ -1,10 +1,10 @@
 import { AwsCli } from "../aws-cli";
 import { shortList } from "../cluster/names";
+import { listSnapshots, Snapshot, timeText, UNTAGGED } from "../cluster/snapshots";
 import { Failure } from "../failure";
 import { literal } from "../stacks";
 import { Choice, Component, timesOf } from "./components";
 import { assign, candidatesFor, completeSets, matchingSet, ONE_RUN } from "./matching";
-import { listSnapshots, Snapshot, timeText, UNTAGGED } from "./snapshots";
 
 export interface SearchOptions {
   /** Domains or patterns of the old machines' names. */

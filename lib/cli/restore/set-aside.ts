@@ -1,5 +1,6 @@
 import { BACKUP_TAG } from "../../core/backup-tag";
 import { AwsCli } from "../aws-cli";
+import { clusterOf, listSnapshots, Snapshot, timeText, UNTAGGED } from "../cluster/snapshots";
 import { State } from "../cluster/state";
 import { Terraform } from "../cluster/terraform";
 import { Failure } from "../failure";
@@ -7,7 +8,6 @@ import { withReminders } from "../progress";
 import { literal } from "../stacks";
 import { Choice, Component, timesOf } from "./components";
 import { ONE_RUN, spanOf } from "./matching";
-import { clusterOf, listSnapshots, Snapshot, timeText, UNTAGGED } from "./snapshots";
 
 /** Looks up the snapshots in a component's `snapshotIds`. Throws an error unless they match. */
 export async function checkedChoice(aws: AwsCli, component: Component): Promise<Choice> {

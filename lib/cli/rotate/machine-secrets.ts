@@ -10,8 +10,8 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { connectionTest, runScript, systemOf } from "../cluster/remote";
 import { PoolMember } from "../cluster/scaling-pool";
 import { Failure } from "../failure";
+import { parseReport } from "../health/reports";
 import { mapConcurrently } from "../run";
-import { parseReport } from "../status/reports";
 
 export const CONNECTIONS = 10;
 

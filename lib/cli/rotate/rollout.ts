@@ -1,13 +1,13 @@
 import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
+import { certificatesOf } from "../health/readings";
+import { Survey } from "../health/survey";
 import { withReminders } from "../progress";
-import { changeAgents } from "../replace/draining";
-import { batchesOf } from "../replace/order";
-import { waitForCluster, waitForMachines } from "../replace/waiting";
+import { changeAgents } from "../rolling/draining";
+import { batchesOf } from "../rolling/order";
+import { waitForCluster, waitForMachines } from "../rolling/waiting";
 import { mapConcurrently } from "../run";
-import { Survey } from "../status/survey";
-import { certificatesOf } from "../status/upkeep";
 import { CONNECTIONS, Reports, restartAtOnce, SecretsReport, update, writeFiles } from "./machine-secrets";
 import { changedPasswords } from "./passwords";
 

@@ -2,10 +2,10 @@ import { describeGroup, membersIn } from "../cluster/auto-scaling";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { PoolMember, ScalingPool } from "../cluster/scaling-pool";
+import { failed } from "../health/problems";
+import { Survey } from "../health/survey";
 import { withReminders } from "../progress";
-import { waitFor } from "../replace/waiting";
-import { failed } from "../status/problems";
-import { Survey } from "../status/survey";
+import { waitFor } from "../rolling/waiting";
 import { inspect, Reports } from "./machine-secrets";
 
 /** A launch that never completes its hook ends a little after the time for a boot. */

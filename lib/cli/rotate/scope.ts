@@ -4,11 +4,11 @@ import { Cluster } from "../cluster/cluster";
 import { checkLocation } from "../cluster/location";
 import { namesOf, shortList } from "../cluster/names";
 import { Failure } from "../failure";
+import { Survey } from "../health/survey";
 import { withReminders } from "../progress";
 import { secretsOf } from "../secrets/generated";
 import { ParameterStore } from "../secrets/parameter-store";
 import { Stack, StackOptions, stackReader } from "../stacks";
-import { Survey } from "../status/survey";
 import { hasSecrets } from "./running-machines";
 import { StoredCertificates } from "./stored-certificates";
 

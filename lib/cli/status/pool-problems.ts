@@ -1,8 +1,8 @@
 import { GroupState, lastRefresh, launchFailure, membersIn, MissingGroup, resumeCommand } from "../cluster/auto-scaling";
 import { awsCommand } from "../cluster/remote";
 import { ScalingPool } from "../cluster/scaling-pool";
-import { failed, notChecked, Problem, warning } from "./problems";
-import { Survey } from "./survey";
+import { failed, notChecked, Problem, warning } from "../health/problems";
+import { Survey } from "../health/survey";
 
 const RUNNING_REFRESH = /^(Pending|InProgress|Baking|Cancelling|RollbackInProgress)$/;
 

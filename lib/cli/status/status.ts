@@ -1,9 +1,9 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { rangesOf } from "../cluster/names";
 import { ScalingPool } from "../cluster/scaling-pool";
-import { ListedProblem, listProblems, Problem } from "./problems";
-import { agentsOf, areAsked, Survey } from "./survey";
-import { certificatesOf, Disk } from "./upkeep";
+import { ListedProblem, listProblems, Problem } from "../health/problems";
+import { certificatesOf, Disk } from "../health/readings";
+import { agentsOf, areAsked, Survey } from "../health/survey";
 
 /** The output of `status --json`. Unknown values are omitted. */
 export interface Status {

@@ -5,48 +5,18 @@ import { shortList } from "../cluster/names";
 import { outdatedImage, outdatedMachines } from "../cluster/outdated";
 import { describeChange } from "../cluster/plan";
 import { awsCommand } from "../cluster/remote";
-import { SnapshotJson, tagsOf } from "../restore/snapshots";
-import { unfinishedRestores } from "../restore/unfinished";
+import { SnapshotJson, tagsOf } from "../cluster/snapshots";
+import { unfinishedRestores } from "../cluster/unfinished-restores";
+import { failed, inShell, notChecked, Problem, replacing, warning } from "../health/problems";
+import { certificatesOf, Disk, ofAgents } from "../health/readings";
+import { askMachine } from "../health/reports";
+import { areAsked, Survey } from "../health/survey";
 import { mapConcurrently } from "../run";
-import { failed, inShell, notChecked, Problem, replacing, warning } from "./problems";
-import { askMachine } from "./reports";
-import { areAsked, Survey } from "./survey";
 
 const DISK_PERCENT = { warning: 80, failed: 95 };
 const CERTIFICATE_DAYS = { warning: 30, failed: 7 };
 const SAMPLED_AGENTS = 3;
 const HOUR = 3600_000;
-
-export interface Disk {
-  readonly machine: ClusterMachine;
-  readonly path: string;
-  readonly percent: number;
-}
-
-export interface Certificate {
-  readonly machine: ClusterMachine;
-  readonly path: string;
-  readonly expires: Date;
-}
-
-/** What the masters report of agents that the survey did not ask. */
-function ofAgents(survey: Survey, field: "disks" | "certificates"): Array<{ machine: ClusterMachine; value: number }> {
-  const values = new Map(survey.masters.map(({ nodes, report }) => [nodes, new Map(report?.[field])]));
-  return survey.machines.flatMap((machine) => {
-    const masters = survey.mastersOf(machine.nodes);
-    const value = masters && values.get(masters.nodes)?.get(machine.fqdn);
-    return value === undefined || survey.reportOf(machine) !== undefined ? [] : { machine, value };
-  });
-}
-
-export function disksOf(survey: Survey): Disk[] {
-  return [
-    ...[...survey.reports.keys()].flatMap(
-      (machine) => survey.reportOf(machine)?.disks.map((disk) => ({ machine, ...disk })) ?? [],
-    ),
-    ...ofAgents(survey, "disks").map(({ machine, value }) => ({ machine, path: "workDir", percent: value })),
-  ];
-}
 
 /**
  * The root disks of the agents with the fullest `workDir` in each group or pool. The masters cannot see these disks, and each agent costs a
@@ -73,15 +43,6 @@ export async function sampledRootDisks(survey: Survey): Promise<{ disks: Disk[];
     ),
   );
   return { disks: disks.flat(), problems };
-}
-
-export function certificatesOf(survey: Survey): Certificate[] {
-  return [
-    ...[...survey.reports.keys()].flatMap(
-      (machine) => survey.reportOf(machine)?.certificates.map((each) => ({ machine, ...each })) ?? [],
-    ),
-    ...ofAgents(survey, "certificates").map(({ machine, value }) => ({ machine, path: "the agent", expires: value })),
-  ].map((certificate) => ({ ...certificate, expires: new Date(certificate.expires * 1000) }));
 }
 
 export const dateOf = (time: Date) => time.toISOString().slice(0, 10);

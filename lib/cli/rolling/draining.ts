@@ -3,9 +3,9 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { runProgram } from "../cluster/remote";
 import { Failure } from "../failure";
+import { mastersInput } from "../health/reports";
+import { agentsOf, Survey } from "../health/survey";
 import { withReminders } from "../progress";
-import { mastersInput } from "../status/reports";
-import { agentsOf, Survey } from "../status/survey";
 
 const SECONDS_TO_REGISTER = 600;
 const SECONDS_TO_RECOVER = 300;

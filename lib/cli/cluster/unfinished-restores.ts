@@ -1,4 +1,4 @@
-import type { Nodes } from "../cluster/cluster";
+import type { Nodes } from "./cluster";
 
 /** The construct paths of components that have `snapshotIds`, and lack volumes in the state. Only a deployment completes their restore. */
 export function unfinishedRestores({ restorable = [], machines, stack }: Nodes): string[] {

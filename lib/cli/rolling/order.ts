@@ -2,8 +2,8 @@ import { Nodes } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { Failure } from "../failure";
-import { machineProblems, replacing } from "../status/problems";
-import { agentsOf, areServers, Quorum, Survey } from "../status/survey";
+import { machineProblems, replacing } from "../health/problems";
+import { agentsOf, areServers, Quorum, Survey } from "../health/survey";
 
 /** Machines of one group or pool that are replaced together. */
 export type Batch = readonly ClusterMachine[];

@@ -1,9 +1,9 @@
 import { setTimeout } from "node:timers/promises";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { Failure } from "../failure";
+import { failed, healthProblems, listProblems, machineProblems, Problem } from "../health/problems";
+import { Survey } from "../health/survey";
 import { printError } from "../output";
-import { failed, healthProblems, listProblems, machineProblems, Problem } from "../status/problems";
-import { Survey } from "../status/survey";
 
 const PAUSE_MILLISECONDS = 5000;
 

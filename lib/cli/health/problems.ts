@@ -2,8 +2,8 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, rangesOf } from "../cluster/names";
 import { awsCommand, connectionTest, MachineBusy, shellCommand } from "../cluster/remote";
 import { PoolMember } from "../cluster/scaling-pool";
+import { unfinishedRestores } from "../cluster/unfinished-restores";
 import { Failure } from "../failure";
-import { unfinishedRestores } from "../restore/unfinished";
 import { Survey } from "./survey";
 
 export interface Problem {
