@@ -51,12 +51,7 @@ export function renderCloudConfig(machine: MachineConfig, stored?: StoredFiles, 
     // cloud-init's line in /etc/hosts would map the machine's own name to the loopback address.
     manage_etc_hosts: false,
     ...(machine.users.length > 0 ? { users: ["default", ...users(machine)] } : {}),
-    bootcmd: [
-      ...outboundBootCommands(machine),
-      ...centosRepositories(machine.operatingSystem),
-      ...maskServices(machine),
-      ...keyDownloads(machine).map(downloadKey),
-    ],
+    bootcmd: bootCommands(machine),
     write_files: outboundFirst(machine, files).map(cloudConfigFile),
     package_update: true,
     packages: allPackages(machine)
@@ -65,6 +60,21 @@ export function renderCloudConfig(machine: MachineConfig, stored?: StoredFiles, 
     runcmd: runCommands(machine, files, retries, stored),
   };
   return cloudConfigText(config);
+}
+
+/** What the first boot runs before it downloads the stored files. The programs that this text names must stay in the user data. */
+export function beforeStoredFiles(machine: MachineConfig): string {
+  const units = machine.units.filter(({ startsFirst }) => startsFirst === true).map(({ content }) => content);
+  return [...bootCommands(machine).flat(), ...units, ...firstCommands(machine, true), S3_COPY].join("\n");
+}
+
+function bootCommands(machine: MachineConfig): ReadonlyArray<readonly string[]> {
+  return [
+    ...outboundBootCommands(machine),
+    ...centosRepositories(machine.operatingSystem),
+    ...maskServices(machine),
+    ...keyDownloads(machine).map(downloadKey),
+  ];
 }
 
 function users(machine: MachineConfig) {
@@ -93,18 +103,20 @@ function cloudConfigFile({ path, content, mode, encoding, encoded }: MachineFile
   return { ...file, encoding: "b64", content: encoding === "b64" ? content : Buffer.from(content).toString("base64") };
 }
 
-function runCommands(machine: MachineConfig, files: readonly MachineFile[], retries: boolean, stored?: StoredFiles): string[] {
-  const retry = retries ? RETRY : SINGLE_ATTEMPT;
-  const started = namesOf(machine.services, "started").map((name) => `${name}.service`);
-  const exclusive = machine.directories.filter((directory) => directory.purge === true).map(({ path }) => shellQuote(path));
-  const volumes = machine.volumes.map(dataVolumeUnit);
-  const withSecrets = machine.secretFiles.length > 0;
-  const step = (name: string, commands: readonly string[]) =>
-    commands.length === 0 ? [] : [`step=${shellQuote(name)}`, ...commands];
+function step(name: string, commands: readonly string[]): string[] {
+  return commands.length === 0 ? [] : [`step=${shellQuote(name)}`, ...commands];
+}
+
+function retryFunction(retries: boolean): string {
+  return retries ? RETRY : SINGLE_ATTEMPT;
+}
+
+/** The start of `runcmd`, until all packages are installed. */
+function firstCommands(machine: MachineConfig, retries: boolean): string[] {
   return [
     "set -eu",
     ...readProxy(machine),
-    ...reportFailure(["cloud-final", "'data-volume-*'", ...(withSecrets ? ["secrets"] : [])]),
+    ...reportFailure(["cloud-final", "'data-volume-*'", ...(machine.secretFiles.length > 0 ? ["secrets"] : [])]),
     ...step(
       "starting the first services",
       machine.units.flatMap(({ name, startsFirst }) =>
@@ -113,17 +125,30 @@ function runCommands(machine: MachineConfig, files: readonly MachineFile[], retr
     ),
     ...step(
       "checking the installed packages",
-      allPackages(machine).length === 0 ? [] : [retry, ...retryPackages(machine, retries)],
+      allPackages(machine).length === 0 ? [] : [retryFunction(retries), ...retryPackages(machine, retries)],
     ),
     ...keyChecks(keyDownloads(machine)),
     ...packageChecks(machine),
+  ];
+}
+
+function runCommands(machine: MachineConfig, files: readonly MachineFile[], retries: boolean, stored?: StoredFiles): string[] {
+  const started = namesOf(machine.services, "started").map((name) => `${name}.service`);
+  const exclusive = machine.directories.filter((directory) => directory.purge === true).map(({ path }) => shellQuote(path));
+  const volumes = machine.volumes.map(dataVolumeUnit);
+  const withSecrets = machine.secretFiles.length > 0;
+  return [
+    ...firstCommands(machine, retries),
     ...step("writing the configuration", [
       ...(exclusive.length === 0 ? [] : [`find ${exclusive.join(" ")} -mindepth 1 -delete`]),
       "cloud-init single --name write_files --frequency always",
       // cloud-init first writes the files before their owners exist.
       ...files.flatMap(({ path, owner }) => (owner === undefined ? [] : `chown ${owner}:${owner} ${shellQuote(path)}`)),
     ]),
-    ...step("downloading the stored files", stored === undefined ? [] : writeStoredFiles(machine, retry, stored)),
+    ...step(
+      "downloading the stored files",
+      stored === undefined ? [] : writeStoredFiles(machine, retryFunction(retries), stored),
+    ),
     ...sysctlCommands(machine),
     ...step("mounting the data volumes", ["systemctl daemon-reload", ...volumes.map((unit) => `systemctl start ${unit}`)]),
     // After the volumes, because directories below a mount point belong on the volume.

@@ -1,9 +1,9 @@
+import { beforeStoredFiles } from "../../cloud-init/render";
 import { hasToken } from "../../core/tokens";
 import { machineFiles } from "../../machine/machine-contents";
 import { MachineFile } from "../../machine/machine-fragment";
 import { MachineConfig } from "../../machine/merge";
 import { fillPlaceholders } from "../../machine/placeholders";
-import { S3_COPY } from "../../machine/s3-downloads";
 
 /** Shorter scripts are mostly settings, which stay readable in the user data. */
 const MIN_LENGTH = 1000;
@@ -11,11 +11,10 @@ const MIN_LENGTH = 1000;
 /** The library's programs that can move from the user data to S3. All machines have them, and the first boot needs them only later. */
 export function storablePrograms([first, ...others]: readonly MachineConfig[]): MachineFile[] {
   const contents = others.map((machine) => new Map(machineFiles(machine).map(({ path, content }) => [path, content])));
-  const earlyUnits = first.units.filter(({ startsFirst }) => startsFirst === true);
-  const isEarly = (path: string) => path === S3_COPY || earlyUnits.some(({ content }) => content.includes(path));
+  const early = beforeStoredFiles(first);
   return machineFiles(first)
     .filter(isProgram)
-    .filter(({ path, content }) => !isEarly(path) && contents.every((other) => other.get(path) === content));
+    .filter(({ path, content }) => !early.includes(path) && contents.every((other) => other.get(path) === content));
 }
 
 function isProgram({ path, content }: MachineFile): boolean {
