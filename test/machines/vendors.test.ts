@@ -24,10 +24,11 @@ import { renderTemplate } from "../../lib/terraform/template";
 import { addMachine, fromYum, HOST, KEY_URL, YUM } from "../cli/vendor-stack";
 import { newCertificate } from "../support/certificate";
 import { newNetwork } from "../support/cluster";
-import { putParameter } from "../support/embedded-aws";
+import { putObjects, putParameter } from "../support/embedded-aws";
 import { Bench, buildPackagesLayer, describeMachines, Machine, openVpc } from "../support/machine";
 import { INTERNET } from "../support/machine/internet";
 import { Plan } from "../support/plan/plan";
+import { plannedObjects } from "../support/plan/planned-objects";
 import { plannedRoles } from "../support/plan/planned-roles";
 import { plannedVpc } from "../support/plan/planned-vpc";
 import { Project } from "../support/project";
@@ -91,8 +92,11 @@ describeMachines("all seven constructs with their defaults", () => {
   let image: string;
   let certificate: string;
 
-  const useRoles = (stack: TerraformStack) =>
-    aws.setUp({ parameters: PARAMETERS, s3: { endpoint: store.endpoint }, instances: plannedRoles(stack) });
+  /** Gives AWS the roles and the stored files of a stack. */
+  async function applyToAws(stack: TerraformStack): Promise<void> {
+    await putObjects(store, plannedObjects(stack));
+    await aws.setUp({ parameters: PARAMETERS, s3: { endpoint: store.endpoint }, instances: plannedRoles(stack) });
+  }
 
   const withMirror = (jenkins?: JenkinsPackages) =>
     project.synthesize((stack) => {
@@ -132,7 +136,7 @@ describeMachines("all seven constructs with their defaults", () => {
       { image: `${image}:${await buildPackagesLayer()}` },
     );
     await Promise.all([
-      useRoles(stack),
+      applyToAws(stack),
       connect(aws, bench, certificate),
       servers.listenIn(bench.namespaces.internet, INTERNET.webServer),
     ]);
@@ -212,7 +216,7 @@ describeMachines("all seven constructs with their defaults", () => {
 
   observe("without the vendors, turning the mirror on restarts nothing", async () => {
     const stack = withMirror();
-    await useRoles(stack);
+    await applyToAws(stack);
     for (const machine of bench.machines) {
       const processes = () => machine.run(`systemctl show -p MainPID ${SERVICES[machine.hostname].join(" ")}`);
       const before = await processes();
@@ -245,7 +249,7 @@ describeMachines("all seven constructs with their defaults", () => {
     const stack = onCentos("2");
     const [{ hostname, privateIp, userData }] = plannedVpc(stack).machines;
     bench = await Bench.start(openVpc([{ hostname, privateIp, userData }]), { format: "yum", image });
-    await Promise.all([useRoles(stack), connect(aws, bench, certificate)]);
+    await Promise.all([applyToAws(stack), connect(aws, bench, certificate)]);
     await bench.keepingLogs("vendors yum", async () => {
       const [machine] = bench.machines;
       await machine.powerOn();

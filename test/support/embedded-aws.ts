@@ -16,6 +16,21 @@ export async function putParameter(aws: EmbeddedAws, name: string, value: string
   }
 }
 
+/** Creates objects, and their buckets, as an apply does. The keys have the form `bucket/key`. */
+export async function putObjects(aws: EmbeddedAws, objects: Readonly<Record<string, string>>): Promise<void> {
+  const headers = { authorization: `AWS4-HMAC-SHA256 Credential=${aws.accessKeyId}/20200101/us-east-1/s3/aws4_request` };
+  const put = async (path: string, body?: string) => {
+    const answer = await fetch(`${aws.endpoint}/${path}`, { method: "PUT", headers, body });
+    if (!answer.ok) {
+      throw new Error(`${path}: ${answer.status} ${await answer.text()}`);
+    }
+  };
+  for (const [path, content] of Object.entries(objects)) {
+    await put(path.split("/")[0]);
+    await put(path, content);
+  }
+}
+
 /** `describe` for tests that start Terraform and an emulated AWS. */
 export function describeWithTerraform(name: string, body: () => void): void {
   describe(name, () => {
