@@ -161,11 +161,16 @@ export class LoopbackCluster {
   }
 }
 
-/** Returns the first of several consecutive free ports. They are below the range that the system assigns to other tests. */
+/**
+ * Returns the first of several consecutive free ports, below the range that the system assigns. A socket with each port's name reserves it among all tests
+ * until this process ends, because the program that will listen there starts only later.
+ */
 export async function freePorts(count: number): Promise<number> {
   const first = 20_000 + Math.floor(Math.random() * 9000);
-  const servers = Array.from({ length: count }, (_, index) => createServer().listen(first + index, "127.0.0.1"));
-  const results = await Promise.allSettled(servers.map((server) => once(server, "listening")));
+  const ports = Array.from({ length: count }, (_, index) => first + index);
+  const reservations = ports.map((port) => createServer().listen(`\0test-port-${port}`).unref());
+  const servers = ports.map((port) => createServer().listen(port, "127.0.0.1"));
+  const results = await Promise.allSettled([...reservations, ...servers].map((server) => once(server, "listening")));
   await Promise.all(servers.map((server) => new Promise((resolve) => server.close(resolve))));
   return results.every(({ status }) => status === "fulfilled") ? first : freePorts(count);
 }
