@@ -4,12 +4,13 @@ const { availableParallelism } = require("node:os");
 const { join } = require("node:path");
 const { missingFor } = require("../embedded-aws/setup-error");
 const { setUpFullRun, setUpQuickRun } = require("./set-up");
-const { BASE, LOAD_DEPENDENT, PATIENT, SAMPLES, SLOW, UNDISTURBED, WITH_PROVIDER_21 } = require("./suites");
+const { BASE, PATIENT, SAMPLES, SLOW, UNDISTURBED, WITH_PROVIDER_21 } = require("./suites");
 const { TestRun } = require("./test-run");
 const { saveTimes } = require("./test-times");
 
 const IS_FULL = process.argv.includes("--all");
-const MOST_MINUTES = IS_FULL ? 40 : 10;
+const HAS_SAMPLES = process.env.SAMPLES !== undefined;
+const MOST_MINUTES = IS_FULL ? 60 : 10;
 
 /** More workers than cores, because tests that boot machines or run Terraform wait half of the time. */
 const WORKERS = Math.ceil(availableParallelism() * (IS_FULL ? 2.5 : 2));
@@ -17,11 +18,16 @@ const WORKERS = Math.ceil(availableParallelism() * (IS_FULL ? 2.5 : 2));
 /** This compiler takes a tenth of the time of the version that jsii needs. */
 const TSC = "node_modules/typescript-7/bin/tsc";
 
-const run = new TestRun(join(__dirname, ".."), LOAD_DEPENDENT);
+const run = new TestRun(join(__dirname, ".."));
 const lowPriority = (title, ...command) => run.check(title, "nice", "-n", "19", ...command);
 const tool = (title, name, ...args) => lowPriority(title, `node_modules/.bin/${name}`, ...args);
 const alone = (file) => run.suite(file, ["--runInBand", file]);
-const allExcept = (...files) => [`--maxWorkers=${WORKERS}`, "--testPathIgnorePatterns", SAMPLES, ...files];
+const allExcept = (...files) => [
+  `--maxWorkers=${WORKERS}`,
+  "--testPathIgnorePatterns",
+  ...(HAS_SAMPLES ? [] : [SAMPLES]),
+  ...files,
+];
 
 /** Tests and benchmarks read the output of the build. */
 const build = () => lowPriority("build", "npm", "run", "--silent", "build");
@@ -68,7 +74,7 @@ async function main() {
     process.exit(1);
   }
   await (IS_FULL ? fullRun() : quickRun());
-  await run.repeatFailed();
+  await run.repeatLate();
 
   if (process.env.UPDATE_TIMES === "1") {
     saveTimes(run.seconds);
@@ -77,9 +83,11 @@ async function main() {
   const { minutes, lines: times } = run.times;
   const slow = minutes > MOST_MINUTES ? [`SLOW: ${Math.round(minutes)} minutes instead of at most ${MOST_MINUTES}`] : [];
   const more = IS_FULL ? [] : ["scripts/test --all adds the slow suites, and the tests that need root or Debian's packages."];
+  const samples =
+    IS_FULL && !HAS_SAMPLES ? [`There were no samples, so ${SAMPLES} did not run; see docs/development/tests.md.`] : [];
   // Skipped tests count as failed, because the setup has installed everything that they need.
   const counts = `${passed} passed, ${failed + skipped} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
-  console.log(["", "== times", ...times, "", ...more, ...lines, ...slow, counts].join("\n"));
+  console.log(["", "== times", ...times, "", ...more, ...samples, ...lines, ...slow, counts].join("\n"));
   process.exitCode = failed + skipped > 0 ? 1 : 0;
 }
 

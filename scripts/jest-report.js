@@ -3,15 +3,19 @@ const { relative } = require("node:path");
 const { stripVTControlCharacters } = require("node:util");
 
 /**
- * Result of a test file or a check: the number of passed tests, a line for each test that failed or was skipped, and the duration.
+ * Result of a test file or a check: the number of passed tests, a line for each test that failed or was skipped, and the duration. `isLate` means that
+ * tests failed, and that all of them ran out of time.
  *
- * @typedef {{ name: string, passed: number, failures: string[], skipped: string[], seconds?: number }} Result
+ * @typedef {{ name: string, passed: number, failures: string[], skipped: string[], seconds?: number, isLate?: boolean }} Result
  */
 
 const WIDTH = 400;
 
 /** Name suffix of the placeholders that replace the tests of `scripts/test --all` in the quick run. */
 const FULL_RUN_ONLY = "(full run only)";
+
+/** How a failure begins if a test, a program, or a script on a machine has exceeded its time limit. */
+const OUT_OF_TIME = /^(Error: )?(thrown: "Exceeded timeout of |spawnSync \S+ ETIMEDOUT|on \S+, exit status 124:)/;
 
 /**
  * The reason as one line, without the stack trace.
@@ -41,8 +45,10 @@ function resultsOf(report, root) {
       // The file did not start, or failed after its tests.
       failures.push(`FAILED ${name}: ${reason(message)}`);
     }
+    const messages = ended("failed").flatMap(({ failureMessages }) => failureMessages);
     return {
       name,
+      isLate: messages.length > 0 && messages.every((each) => OUT_OF_TIME.test(reason(each))),
       passed: ended("passed").length,
       failures,
       skipped: ended("pending")

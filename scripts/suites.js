@@ -24,10 +24,7 @@ const PATIENT = [
 /** Tests that depend on the version of the AWS provider. */
 const WITH_PROVIDER_21 = ["test/golden.test.ts", "test/nodes/attached-interface.test.ts"];
 
-/** Their timeouts, or those of the programs that they start, can expire on a busy computer. Only these files get a second attempt. */
-const LOAD_DEPENDENT = /^test\/(machines\/|terraform\/|embedded-aws\/|demo\.test|node-versions\.test)/;
-
-/** `scripts/check-samples` runs them, because their files are not part of the project. */
+/** These tests load files that are not part of the project, from the folder in the variable `SAMPLES`. */
 const SAMPLES = "test/samples/";
 
-module.exports = { BASE, LOAD_DEPENDENT, PATIENT, SAMPLES, SLOW, UNDISTURBED, WITH_PROVIDER_21 };
+module.exports = { BASE, PATIENT, SAMPLES, SLOW, UNDISTURBED, WITH_PROVIDER_21 };

@@ -28,10 +28,20 @@ function minutes(milliseconds) {
   return `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, "0")}`;
 }
 
+/**
+ * One fault can fail all tests of a file, whose lines would push the other files out of view.
+ *
+ * @param {Result} result
+ * @returns {string[]}
+ */
+function firstFailures({ name, failures }) {
+  return failures.length > 3 ? [...failures.slice(0, 2), `FAILED ${name}: ${failures.length - 2} more tests`] : failures;
+}
+
 class TestRun {
   /** @type {Result[]} */
   #results = [];
-  /** @type {{ result: Result, env?: NodeJS.ProcessEnv }[]} Failed files that get a second attempt. */
+  /** @type {{ result: Result, env?: NodeJS.ProcessEnv }[]} Files that ran out of time. */
   #toRepeat = [];
   /** @type {string[]} */
   #repeated = [];
@@ -39,13 +49,9 @@ class TestRun {
   #times = [];
   #begun = Math.round(performance.timeOrigin);
 
-  /**
-   * @param {string} root the project's folder
-   * @param {RegExp} loadDependent test files that can fail because the machine is busy
-   */
-  constructor(root, loadDependent) {
+  /** @param {string} root the project's folder */
+  constructor(root) {
     this.root = root;
-    this.loadDependent = loadDependent;
   }
 
   /**
@@ -70,7 +76,7 @@ class TestRun {
    */
   async suite(title, args, options = {}) {
     for (const result of await this.#jest(title, args, options)) {
-      if (result.failures.length > 0 && this.loadDependent.test(result.name)) {
+      if (result.isLate) {
         this.#toRepeat.push({ result, env: options.env });
       } else {
         this.#results.push(result);
@@ -78,8 +84,8 @@ class TestRun {
     }
   }
 
-  /** Runs the load-dependent files that failed a second time, one at a time. Only the second result counts. */
-  async repeatFailed() {
+  /** Runs the files that ran out of time again, one at a time, because the computer can have been busy. A file with any other failure is never repeated. */
+  async repeatLate() {
     for (const {
       result: { name, failures },
       env,
@@ -99,7 +105,7 @@ class TestRun {
       passed: this.#results.reduce((sum, result) => sum + result.passed, 0),
       failed: failures.length,
       skipped: skipped.length,
-      lines: [...skipped, ...this.#repeated, ...failures],
+      lines: [...skipped, ...this.#repeated, ...this.#results.flatMap(firstFailures)],
     };
   }
 

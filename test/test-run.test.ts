@@ -6,6 +6,9 @@ import { longestFirst } from "../scripts/test-times";
 
 const project = join(__dirname, "..");
 
+const isFirstAttempt = (name: string) =>
+  `const isFirst = !require("fs").existsSync("${name}"); require("fs").writeFileSync("${name}", "");`;
+
 const SUITES = {
   "fails.test.js": `
     describe("a thing", () => {
@@ -23,18 +26,18 @@ const SUITES = {
     afterAll(() => { throw new Error("cannot stop"); });
     test("is fine", () => {});`,
   "passes.test.js": `test("is fine", () => {});`,
+  "many.test.js": `test.each([1, 2, 3, 4])("is %d", () => { throw new Error("no"); });`,
   "slow-once.test.js": `
-    const { existsSync, writeFileSync } = require("fs");
+    ${isFirstAttempt("slow")}
     test("is fine", () => {});
-    test("is in time", () => {
-      if (!existsSync("attempted")) {
-        writeFileSync("attempted", "");
-        throw new Error("too late");
-      }
-    });`,
+    test("is in time", () => new Promise((resolve) => isFirst || resolve()), isFirst ? 1 : 60_000);`,
   "slow-always.test.js": `
-    test("is in time", () => { throw new Error("still too late"); });
+    test("is in time", () => { throw new Error("on node-1, exit status 124: sleep 999"); });
     test("is fine", () => {});`,
+  "slow-and-wrong-once.test.js": `
+    ${isFirstAttempt("wrong")}
+    test("is in time", () => new Promise((resolve) => isFirst || resolve()), isFirst ? 1 : 60_000);
+    test("loses no write", () => expect(isFirst && "on node-1, exit status 124:").toBe(false));`,
 };
 
 describe("a test run", () => {
@@ -46,19 +49,19 @@ describe("a test run", () => {
     symlinkSync(join(project, "node_modules"), join(folder, "node_modules"));
     writeFileSync(join(folder, "package.json"), "{}");
     Object.entries(SUITES).forEach(([name, content]) => writeFileSync(join(folder, "test", name), content));
-    run = new TestRun(folder, /^test\/slow-/);
+    run = new TestRun(folder);
     const log = jest.spyOn(console, "log").mockImplementation();
     await run.suite("all", ["--runInBand", "--color"]);
     await run.suite("none", ["no-such-file"]);
     await run.check("a check", "sh", "-c", "echo first; echo last >&2; exit 1");
     await run.check("another check", "true");
-    await run.repeatFailed();
+    await run.repeatLate();
     log.mockRestore();
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
   test("counts checks, tests, and files that fail outside of tests, and each repeated file once", () => {
-    expect(run.summary).toMatchObject({ passed: 7, failed: 8, skipped: 1 });
+    expect(run.summary).toMatchObject({ passed: 7, failed: 14, skipped: 1 });
   });
 
   test("names everything that failed or was skipped, with the reason in the same line", () => {
@@ -75,16 +78,21 @@ describe("a test run", () => {
       expect.stringMatching(
         /^FAILED test\/fails\.test\.js: a thing is two: Error: expect\(received\)[^\n]* \| - +"a": 2, \| \+ +"a": 3,[^\n]*$/,
       ),
+      "FAILED test/many.test.js: 2 more tests",
+      "FAILED test/many.test.js: is 1: Error: no",
+      "FAILED test/many.test.js: is 2: Error: no",
       "SKIPPED test/fails.test.js: a thing is for later",
     ]);
   });
 
-  test("repeats only load-dependent files, and shows the first reason even if the second attempt passes", () => {
+  test("repeats a file only if nothing but time limits failed, and shows the first reason even if the second attempt passes", () => {
     const lines = run.summary.lines.filter((line) => /REPEATED|test\/slow-/.test(line));
     expect(lines.sort()).toEqual([
-      "FAILED test/slow-always.test.js: is in time: Error: still too late",
-      "REPEATED test/slow-always.test.js: failed on the second attempt; the first: FAILED test/slow-always.test.js: is in time: Error: still too late",
-      "REPEATED test/slow-once.test.js: passed on the second attempt; the first: FAILED test/slow-once.test.js: is in time: Error: too late",
+      "FAILED test/slow-always.test.js: is in time: Error: on node-1, exit status 124: sleep 999",
+      expect.stringMatching(/^FAILED test\/slow-and-wrong-once.test.js: is in time: .*Exceeded timeout/),
+      expect.stringMatching(/^FAILED test\/slow-and-wrong-once.test.js: loses no write: /),
+      expect.stringMatching(/^REPEATED test\/slow-always.test.js: failed on the second attempt; the first: .*sleep 999$/),
+      expect.stringMatching(/^REPEATED test\/slow-once.test.js: passed on the second attempt; the first: .*Exceeded timeout/),
     ]);
   });
 
@@ -95,7 +103,7 @@ describe("a test run", () => {
       "none",
       "a check",
       "another check",
-      ...["once", "always"].map((how) => expect.stringContaining(`test/slow-${how}.test.js`)),
+      ...Array<unknown>(2).fill(expect.stringMatching(/^second attempt of test\/slow-(once|always)/)),
     ]);
   });
 

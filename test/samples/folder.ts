@@ -1,5 +1,5 @@
 if (process.env.SAMPLES === undefined) {
-  throw new Error("these tests need a folder with samples; run scripts/check-samples FOLDER");
+  throw new Error("these tests need a folder with samples; name it in the variable SAMPLES");
 }
 
 /** Public files of other people's clusters. They have their own licenses, and are not part of the project. */
