@@ -137,8 +137,7 @@ export class DataVolumes extends TerraformElement {
         }
       });
     }
-    const removed = removedBlocks(left);
-    return { ...(moved.length === 0 ? {} : { moved }), ...(removed.length === 0 ? {} : { removed }) };
+    return { ...(moved.length === 0 ? {} : { moved }), ...removedBlocks(this.machine, left) };
   }
 
   /** The ID and address of a resource, even if it does not exist. */
