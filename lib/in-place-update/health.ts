@@ -21,5 +21,7 @@ export function healthChecks({ hostname, health }: Pick<MachineConfig, "hostname
  * - `change SERVICE SECONDS FILE`: the members of the cluster can change from those in the file to those in the input
  *
  * Otherwise, the commands fail after the seconds (by default 300), and print the last request and its response.
+ *
+ * `goes-last SERVICE 0 FILE` does not wait. It prints `yes` if the service leads, and the other members can be updated before its machine.
  */
 export const HEALTH_PROGRAM = `${program("update/health.py")}\nmain(*sys.argv[1:])\n`;

@@ -1,5 +1,5 @@
 import { program } from "../core/program";
-import { dataVolumeUnit, mountCommand } from "../machine/data-volume";
+import { dataVolumeUnit, mountCommand, volumeDevice } from "../machine/data-volume";
 import { isYamlSafe, shellQuote } from "../machine/formats";
 import { allPackages, keyDownloads, machineFiles, namesOf, sysctlCommands } from "../machine/machine-contents";
 import { MachineFile } from "../machine/machine-fragment";
@@ -23,6 +23,7 @@ export const LIBRARY = program(
   "update/packages.sh",
   "update/downloads.sh",
   "update/services.sh",
+  "update/volumes.sh",
   "update/docker-tasks.sh",
   "installed/trust-in-system.sh",
   "installed/trust-in-java.sh",
@@ -85,6 +86,21 @@ export function afterDrain(script: string): string {
   return `DRAINED=yes\n${script}`;
 }
 
+/** Changes a script so that it waits until the volumes have these sizes in GiB, by their names, before it grows their file systems. */
+export function withVolumeSizes(script: string, sizes: ReadonlyMap<string, number>): string {
+  return `VOLUME_SIZES='${[...sizes].map(([name, size]) => `${name}=${size}`).join(" ")}'\n${script}`;
+}
+
+/** Changes a script so that it leaves a leader's machine unchanged. A later step must run `ifDeferred()`. */
+export function deferringLeader(script: string): string {
+  return `MAY_DEFER=yes\n${script}`;
+}
+
+/** Changes a script so that it runs only on a machine that has deferred its update. */
+export function ifDeferred(script: string): string {
+  return `[ -e /var/lib/mesos-constructs/deferred ] || exit 0\n${script}`;
+}
+
 /**
  * Changes a script for the first setup of a machine. It does not wait for other machines. If a service with a health check already runs on
  * the machine, it changes nothing.
@@ -103,8 +119,8 @@ function variables(machine: MachineConfig): string {
     `EXCLUSIVE=${words(machine.directories.filter(({ purge }) => purge === true).map(({ path }) => path))}`,
     `SECRETS=${SECRETS_FILE}`,
     `WRITE_SECRETS=${SECRETS_SCRIPT}`,
-    // The defaults of initialSetupScript(), afterDrain(), and withHealthTimeout().
-    ': "${FIRST:=}" "${DRAINED:=}"',
+    // The defaults of initialSetupScript(), afterDrain(), deferringLeader(), withVolumeSizes(), and withHealthTimeout().
+    ': "${FIRST:=}" "${DRAINED:=}" "${MAY_DEFER:=}" "${VOLUME_SIZES:=}"',
     ': "${HEALTH_SECONDS:=300}"',
     "",
   ].join("\n");
@@ -196,6 +212,7 @@ function work(machine: MachineConfig): string {
   const unitsOf = new Map(machine.restartTriggers.map(({ service, setupUnits }) => [service, setupUnits]));
   const hasSecrets = machine.secretFiles.length > 0;
   const { operatingSystem } = machine;
+  const voters = machine.health.flatMap((check) => ("members" in check ? [check.service] : []));
   const comparing = [
     "compare_files",
     "compare_packages",
@@ -205,10 +222,14 @@ function work(machine: MachineConfig): string {
   ];
   return [
     "skip_setup_if_running",
+    ...growVolumes(machine),
     ...comparing,
+    "skip_waiting_after_growth",
+    // Masters come before ZooKeeper, because their election takes much longer.
+    ...(voters.length === 0 ? [] : [`defer_if_leader ${[...voters].sort().join(" ")}`]),
     "show_differences",
     "confirm_restarts",
-    ...machine.health.flatMap((check) => ("members" in check ? [`check_membership ${check.service}`] : [])),
+    ...voters.map((service) => `check_membership ${service}`),
     "check_docker_tasks",
     "check_restarts",
     "schedule_restarts",
@@ -247,6 +268,13 @@ function work(machine: MachineConfig): string {
     "finish",
     "",
   ].join("\n");
+}
+
+function growVolumes({ volumes, health }: MachineConfig): string[] {
+  return volumes.map((volume) => {
+    const changesId = health.some((check) => check.kind === "mesos-agent" && check.detectedDisk === volume.mountPoint);
+    return `${changesId ? "report_growth" : "grow_volume"} ${volume.name} ${volumeDevice(volume)} ${volume.mountPoint}`;
+  });
 }
 
 /** Services that other services need: containers before agents, ZooKeeper before masters, masters before frameworks. */

@@ -12,10 +12,14 @@ export function dataVolumeUnit(volume: DataVolume): string {
   return `data-volume-${volume.name}.service`;
 }
 
+export function volumeDevice({ name }: DataVolume): string {
+  return `/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_${placeholder(volumeIdPlaceholder(name))}`;
+}
+
 /** The command that mounts a volume. It can run again while the volume is mounted. */
-export function mountCommand({ name, mountPoint, owner = "-", mode = "-" }: DataVolume): string {
-  const device = `/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_${placeholder(volumeIdPlaceholder(name))}`;
-  return `${SCRIPT} ${device} ${mountPoint} ${owner} ${mode}`;
+export function mountCommand(volume: DataVolume): string {
+  const { mountPoint, owner = "-", mode = "-" } = volume;
+  return `${SCRIPT} ${volumeDevice(volume)} ${mountPoint} ${owner} ${mode}`;
 }
 
 /** The unit that mounts a volume, and the drop-ins that make services require it. */
@@ -39,7 +43,7 @@ export function volumeMountUnit(volume: DataVolume): { readonly unit: Unit; read
 }
 
 /**
- * Formats a disk without data, mounts it, and grows its file system to the size of the disk.
+ * Formats a disk without data, mounts it, and grows its file system to the size of the disk. If that fails, the volume keeps its size.
  *
  * Terraform attaches disks one by one after all machines have started, so the wait has no limit. A signature counts only if there are runs of
  * equal bytes around it: real metadata has some, noise has none.

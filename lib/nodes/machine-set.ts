@@ -36,6 +36,8 @@ export interface NodeComponent {
   readonly volumes?: readonly VolumeRequest[];
   /** Name of a component with a quorum or a leader, such as `ZooKeeper`, whose machines are updated one at a time. */
   readonly serialUpdates?: string;
+  /** Whether a rolling update takes the machine of the component's leader last. */
+  readonly leaderLast?: boolean;
   /** Steps on other machines during a rolling update. */
   readonly hooks?: RolloutHooks;
   /** Machines in this app that the component connects to. Their DNS records are created first, and they are updated first. */
@@ -210,6 +212,7 @@ export class MachineSet {
     connections,
     volumes = [],
     serialUpdates,
+    leaderLast = false,
     hooks = {},
     connectsTo = [],
     permissions = [],
@@ -231,6 +234,9 @@ export class MachineSet {
     this.startAfter(servers.flatMap(({ records }) => records));
     // A new configuration reaches the servers first, and they are still there when a destroy ends the tasks.
     this.startAfter(this.scaling === undefined ? [] : servers.flatMap(({ lastSteps }) => lastSteps));
+    if (leaderLast) {
+      this.rollout?.updateLeaderLast();
+    }
     this.rollout?.waitFor(attachments);
     this.rollout?.order(
       [...servers, hooks.at?._machines].flatMap((other) => other?.rollout ?? []),

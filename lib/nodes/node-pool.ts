@@ -162,7 +162,8 @@ export class NodePool extends Construct implements INodes {
     warnAboutUnknownHostKeys(this, access);
     checkValue(this.node.path, { batchSize }, BATCH_SIZE);
     const { prefix, size } = this;
-    const [{ builder, resource: instance }] = aws.machines;
+    const [resources] = aws.machines;
+    const { builder, resource: instance } = resources;
     const instanceId = Token.asString(ref(`${instance.fqn}[each.key].id`));
     const target = {
       host: eachItem("value.private_ip"),
@@ -171,7 +172,8 @@ export class NodePool extends Construct implements INodes {
     };
     // cdktf's own class for terraform_data runs `terraform version` for each one, and does not synthesize without Terraform.
     const configuration = new TerraformResource(this, "configuration", { terraformResourceType: "terraform_data" });
-    configuration.addOverride("input", Lazy.anyValue({ produce: () => builder.triggersWith((name) => `<${name}>`) }));
+    const contents = () => ({ ...builder.triggersWith((name) => `<${name}>`), ...resources.sizeTriggers });
+    configuration.addOverride("input", Lazy.anyValue({ produce: contents }));
     const rollout = new Rollout(access);
     for (let first = 1; first <= size; first += batchSize) {
       const name = `format("${prefix}-%04d", i)`;
@@ -179,7 +181,7 @@ export class NodePool extends Construct implements INodes {
       const machines = ref(`{${numbers} : ${name} => ${interfaces.fqn}[${name}]}`);
       rollout.add(this, `rollout-${String(first).padStart(4, "0")}`, {
         target,
-        script: () => (target.instance === undefined ? builder.script : builder.shortScript),
+        script: () => resources.updateScript(target),
         triggers: () => ({ instance: instanceId, configuration: `\${sha256(jsonencode(${configuration.fqn}.input))}` }),
         dependsOn: [instance],
         fqdns: Token.asString(ref(`join(" ", [${numbers} : format("${prefix}-%04d.${this.network.domainName}", i)])`)),

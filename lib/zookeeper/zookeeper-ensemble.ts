@@ -291,6 +291,7 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     nodes._machines.add({
       role,
       serialUpdates: "members of ZooKeeper",
+      leaderLast: true,
       connections: this.connections,
       volumes: [{ name: "zookeeper", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(20) }],
     });

@@ -34,10 +34,15 @@ if ! mountpoint -q "$mount_point"; then
   fi
   mkdir -p "$mount_point"
   mount -t ext4 "$device" "$mount_point" || fail "cannot be mounted"
+  # growing in use is safer, but the kernel can refuse it
+  if ! resize2fs "$device" && umount "$mount_point"; then
+    e2fsck -fp "$device" || :
+    resize2fs "$device" || echo "data volume of $mount_point: file system cannot grow" >&2
+    mount -t ext4 "$device" "$mount_point" || fail "cannot be mounted"
+  fi
 fi
 [ "$(mountpoint -d "$mount_point")" = "$(mountpoint -x "$device")" ] ||
   fail "another volume is mounted there. Run umount $mount_point and apply again"
-resize2fs "$device" || fail "file system cannot grow"
 # a new image may have another number for the same user
 [ "$owner" = - ] || [ "$(stat -c %U "$mount_point")" = "$owner" ] || chown -R "$owner:$owner" "$mount_point"
 ! command -v restorecon >/dev/null || restorecon "$mount_point"

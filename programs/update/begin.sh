@@ -135,7 +135,7 @@ finish() {
   # shellcheck disable=SC2086 # the names contain no spaces
   printf '%s\n' $SERVICES $MASKED > "$STATE/services"
   cp "$NEW/health.json" "$STATE/health.json"
-  if [ -s "$CHANGED" ]; then log "changed"; else log "nothing to change"; fi
+  if [ -s "$CHANGED" ]; then log "changed"; elif [ ! -e "$NEW/grown" ]; then log "nothing to change"; fi
   : > "$STATE/changed"
-  rm -f "$STATE/first" "$STATE/scheduled" "$STATE"/restart/* "$STATE"/restarted/*
+  rm -f "$STATE/first" "$STATE/deferred" "$STATE/scheduled" "$STATE"/restart/* "$STATE"/restarted/*
 }

@@ -190,6 +190,10 @@ class ZooKeeper(Service):
 
   def runs(self, host): return listens(host, self.check["port"])
 
+  def leads(self):
+    # type: () -> bool
+    return self.serves() == "leader"
+
   # Without a volume, the data does not follow dataDir. A copy would be outdated.
   def check_data_dir(self, before):
     # type: (dict) -> None
@@ -261,6 +265,10 @@ class Master(Service):
     if self.others: self.leader()
 
   def runs(self, url): return listens(host(url), int(url.split(":")[-1]))
+
+  def leads(self):
+    # type: () -> bool
+    return get_json(self.check, self.check["url"], "/metrics/snapshot").get("master/elected") == 1
 
   # Old and new masters all hold replicas of the log during a change.
   def change(self, before):
@@ -344,10 +352,21 @@ def recorded(file, name):
   if not os.path.exists(file): return []
   with open(file) as text: return [check for check in json.load(text)["checks"] if check["service"] == name]
 
+# Whether a leader's machine can be updated last. The other members could wait for a broken voter on it, or for its new list of members.
+def goes_last(service, checks, record):
+  # type: (Service, list, str) -> bool
+  try:
+    for check in [each for each in checks if "members" in each]:
+      KINDS[check["kind"]](check["service"], check).serves()
+      if any(before.get(key) != check.get(key) for before in recorded(record, check["service"]) for key in ("members", "leaving", "quorum")): return False
+    return service.leads()
+  except CheckError: return False
+
 def main(command, name, seconds="300", record=None):
   params = json.load(sys.stdin)
   check = ([check for check in params["checks"] if check["service"] == name] or [{}])[0]
   service = KINDS.get(check.get("kind"), Service)(name, check)
+  if command == "goes-last": return sys.stdout.write("yes\n" if goes_last(service, params["checks"], record) else "no\n")
   if command == "wait" and record and "registration" in check:
     if check["registration"] not in [before.get("registration") for before in recorded(record, name)]:
       sys.stdout.write("mesos-constructs: checking %s later, when all masters know its role and credential\n" % name)

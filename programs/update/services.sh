@@ -41,6 +41,20 @@ confirm_restarts() {
   done
 }
 
+# defer_if_leader SERVICE...: leaves the update to a later step if it would restart a leader. Otherwise, leadership could pass to a member that
+# has yet to restart. Only the first affected service counts, because two machines that wait would restart in the order of their names again.
+defer_if_leader() {
+  [ -n "$MAY_DEFER" ] && [ ! -s "$STATE/changed" ] || return 0
+  for service in "$@"; do
+    needs_restart "$service" || continue
+    step="checking whether $service leads"
+    [ "$("$PYTHON" "$NEW/health.py" goes-last "$service" 0 "$STATE/health.json" < "$NEW/health.json")" = yes ] || return 0
+    : > "$STATE/deferred"
+    log "$service is the leader, so this machine is updated last"
+    exit 0
+  done
+}
+
 # check_membership SERVICE: checks that the cluster can safely change to the new members in one step
 check_membership() {
   [ -z "$FIRST" ] || return 0
@@ -90,14 +104,6 @@ mask_services() {
       systemctl --quiet mask "$service.service"
     }
   done
-}
-
-# mount_volume UNIT_FILE COMMAND...: mounts a data volume. If the mount point has changed, the volume gets a second one until the next boot.
-# A restart of the unit would stop its service without a check of the quorum.
-mount_volume() {
-  unit=$1
-  shift
-  if is_changed "$unit" && systemctl --quiet is-active "${unit##*/}"; then "$@"; else systemctl start "${unit##*/}"; fi
 }
 
 # rerun SERVICE: stops an affected service that others require. They keep running until their restart, which starts it again.

@@ -242,3 +242,10 @@ describe.each(PYTHONS)("with %s, an agent", (python) => {
 function uptime(): number {
   return Number(process.hrtime.bigint() / 1000n) / 1e6;
 }
+
+test("a machine is updated last only if its master leads, and its other voters work", async () => {
+  await masters({}, { elected: 0 });
+  const down = { ...MASTER, service: "other", url: urls[2] };
+  const answers = [ask("goes-last"), ask("goes-last", {}, { url: urls[1] }), health("goes-last", [MASTER, down], "mesos-master")];
+  expect(await Promise.all(answers)).toEqual(["yes\n", "no\n", "no\n"]);
+});

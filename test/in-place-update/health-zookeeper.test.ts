@@ -164,3 +164,18 @@ function drip(_: string, socket: Socket): undefined {
   const timer = setInterval(() => socket.write("x"), 500);
   socket.on("close", () => clearInterval(timer));
 }
+
+describe.each(PYTHONS)("with %s, the machine of a member", (python) => {
+  test("is updated last only if the member leads", async () => {
+    await fake.start([leader, follower]);
+    const answers = fake.hosts.slice(0, 3).map((host) => ask("goes-last", { python, before: [CHECK] }, { host }));
+    expect(await Promise.all(answers)).toEqual(["yes\n", "no\n", "no\n"]);
+  });
+
+  test("keeps its place if the members change", async () => {
+    await fake.start([leader]);
+    const changes = [{ members: [...CHECK.members, "zk-4 4"] }, { leaving: ["zk-3"] }, { quorum: 3 }];
+    const answers = changes.map((check) => ask("goes-last", { python, before: [CHECK] }, check));
+    expect(await Promise.all(answers)).toEqual(["no\n", "no\n", "no\n"]);
+  });
+});

@@ -16,6 +16,7 @@ const BLANK = {
   chmod: "",
   chown: "",
   dumpe2fs: "exit 1",
+  e2fsck: "",
   grep: "",
   head: "",
   mkdir: "",
@@ -28,18 +29,20 @@ const BLANK = {
   sleep: "",
   stat: "echo root",
   tail: "",
+  umount: "",
 };
 
 const PROBE = `blkid -p -s TYPE -o value ${device}`;
 const FIND_EXT4 = `blkid -p -n ext4 -s TYPE -o value ${device}`;
 const FIND_BACKUP = `dumpe2fs -h -o superblock=32768 -o blocksize=4096 ${device}`;
 const FORMAT = `mkfs.ext4 -qF ${device}`;
-const MOUNT = ["mkdir -p /var/lib/zookeeper", `mount -t ext4 ${device} /var/lib/zookeeper`];
+const GROW = `resize2fs ${device}`;
+const MOUNT = ["mkdir -p /var/lib/zookeeper", `mount -t ext4 ${device} /var/lib/zookeeper`, GROW];
 const OWNER = "stat -c %U /var/lib/zookeeper";
 const CHANGE_OWNER = "chown -R zookeeper:zookeeper /var/lib/zookeeper";
 const ACCESS = ["restorecon /var/lib/zookeeper", "chmod 0750 /var/lib/zookeeper"];
 const SAME_VOLUME = ["mountpoint -d /var/lib/zookeeper", `mountpoint -x ${device}`];
-const FINISH = [...SAME_VOLUME, `resize2fs ${device}`, OWNER, CHANGE_OWNER, ...ACCESS];
+const FINISH = [...SAME_VOLUME, OWNER, CHANGE_OWNER, ...ACCESS];
 
 const mount = (commands: Partial<typeof BLANK> = {}, shell?: string, disk = device as string) => {
   const { calls, ...ran } = runWithFakes(MOUNT_SCRIPT.content, {
@@ -73,7 +76,6 @@ describeUnless(device === undefined ? ["a block device in /dev"] : [], "mount-da
       FIND_EXT4,
       ...MOUNT,
       ...SAME_VOLUME,
-      `resize2fs ${device}`,
       OWNER,
       ...ACCESS,
     ]);
@@ -84,10 +86,16 @@ describeUnless(device === undefined ? ["a block device in /dev"] : [], "mount-da
     expect(calls).toContain(CHANGE_OWNER);
   });
 
-  test("only grows a mounted disk", () => {
+  test("only sets the owner and the mode of a mounted disk", () => {
     const { status, calls } = mount({ mountpoint: "" });
     expect(status).toBe(0);
     expect(calls).toEqual(["mountpoint -q /var/lib/zookeeper", ...FINISH]);
+  });
+
+  test("tries to grow a file system while it is unmounted, and mounts it again even if that fails", () => {
+    const { status, stderr, calls } = mount({ blkid: "echo ext4", resize2fs: "exit 1", e2fsck: "exit 4" });
+    expect([status, stderr]).toEqual([0, "data volume of /var/lib/zookeeper: file system cannot grow\n"]);
+    expect(calls.slice(2)).toEqual([...MOUNT, "umount /var/lib/zookeeper", `e2fsck -fp ${device}`, GROW, MOUNT[1], ...FINISH]);
   });
 
   test("does not change a different mounted volume", () => {
@@ -113,7 +121,6 @@ describeUnless(device === undefined ? ["a block device in /dev"] : [], "mount-da
     ["it cannot be formatted", { "mkfs.ext4": "exit 1" }, "cannot be formatted", "mkfs.ext4"],
     ["there is no room for the mount point", { mkdir: "echo no room >&2; exit 1" }, "no room", "mkdir"],
     ["it cannot be mounted", { mount: "exit 32" }, "cannot be mounted", "mount"],
-    ["its file system cannot grow", { resize2fs: "exit 1" }, "file system cannot grow", "resize2fs"],
     ["its owner does not exist", { chown: "echo invalid user >&2; exit 1" }, "invalid user", "chown"],
     ["its mode cannot be set", { chmod: "echo read-only >&2; exit 1" }, "read-only", "chmod"],
   ])("stops if %s", (_, commands, message, last) => {

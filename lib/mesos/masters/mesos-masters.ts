@@ -175,6 +175,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     nodes._machines.add({
       role,
       serialUpdates: "Mesos masters",
+      leaderLast: true,
       connections: this.connections,
       volumes: [{ name: "mesos-master", props: props.workDirVolume ?? {}, defaultSize: Size.gibibytes(10) }],
       connectsTo: [props.zooKeeper._nodes],

@@ -2,8 +2,11 @@ import { Construct } from "constructs";
 import { EbsVolume, Instance, LbTargetGroupAttachment, NetworkInterface, Route53Record, VolumeAttachment } from "../../core/aws";
 import { checkLater } from "../../core/check-later";
 import { Fn, ref, ResourceTerraformIterator, TerraformIterator, Token } from "../../core/terraform";
+import { withVolumeSizes } from "../../in-place-update/render-script";
 import { placeholder, volumeIdPlaceholder } from "../../machine/placeholders";
 import { HostRecords } from "../../network/host-records";
+import { RemoteTarget } from "../../remote/management-host";
+import { RemoteScript } from "../../remote/remote-script";
 import { terraformAddress } from "../../terraform/dependencies";
 import { eachItem, lazyTemplate } from "../../terraform/template";
 import { IP_LENGTH, MachineBuilder } from "../machine-builder";
@@ -47,6 +50,9 @@ export class MachineResources implements Machine {
 
   /** Availability zone of a named machine. */
   public readonly availabilityZone?: string;
+
+  /** Sizes of the volumes in GiB, by their names on the machine. */
+  private readonly sizes = new Map<string, number>();
 
   public constructor(
     private readonly scope: Construct,
@@ -107,6 +113,17 @@ export class MachineResources implements Machine {
     return this.props.each === undefined ? address : `values(${address})[0]`;
   }
 
+  /** The sizes of the data volumes, as plans show them. A new size runs the update, which grows the file system. */
+  public get sizeTriggers(): Record<string, string> {
+    return Object.fromEntries([...this.sizes].map(([name, size]) => [`size of the volume ${name}`, `${size} GiB`]));
+  }
+
+  /** The script of a rolling update. */
+  public updateScript({ instance }: RemoteTarget): RemoteScript {
+    const script = instance === undefined ? this.builder.script : this.builder.shortScript;
+    return { ...script, text: withVolumeSizes(script.text, this.sizes) };
+  }
+
   /** Terraform reference to the zone of the interface, for resources that iterate over the interfaces. */
   private get zone(): string {
     const { aws, networkInterface, each } = this.props;
@@ -133,8 +150,10 @@ export class MachineResources implements Machine {
     const { aws, tags, each } = this.props;
     const { name, roleName = name } = request;
     const kmsKeyId = request.props.kmsKeyId ?? aws.spec.options.kmsKeyArn;
+    const settings = ebsVolume(scope.node.path, request);
+    this.sizes.set(roleName, settings.size);
     const volume = new EbsVolume(scope, `${name}-volume`, {
-      ...ebsVolume(scope.node.path, request),
+      ...settings,
       kmsKeyId,
       forEach: each,
       availabilityZone: this.zone,

@@ -71,8 +71,8 @@ export class Member extends Construct {
       fqdns: this.fqdn,
       zones: builder.reference("zone"),
       target: this.target,
-      script: () => (this.target.instance === undefined ? builder.script : builder.shortScript),
-      triggers: () => ({ instance: instance.id, ...builder.triggers }),
+      script: () => this.resources.updateScript(this.target),
+      triggers: () => ({ instance: instance.id, ...builder.triggers, ...this.resources.sizeTriggers }),
       dependsOn: instances,
     });
   }

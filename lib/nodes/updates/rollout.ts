@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { ITerraformIterator, TerraformResource } from "../../core/terraform";
-import { afterDrain, withHealthTimeout } from "../../in-place-update/render-script";
+import { afterDrain, deferringLeader, ifDeferred, withHealthTimeout } from "../../in-place-update/render-script";
 import { MachineAccess } from "../../remote/machine-access";
 import { RemoteTarget } from "../../remote/management-host";
 import { RemoteScript } from "../../remote/remote-script";
@@ -62,6 +62,7 @@ export interface BatchMember extends MachineUpdate {
 }
 
 interface Batch {
+  readonly machines: readonly BatchMember[];
   readonly steps: readonly RemoteStep[];
   readonly fqdns: string;
   readonly zones: string;
@@ -81,7 +82,10 @@ export class Rollout {
   private readonly batches: Batch[] = [];
   /** Rollouts that must finish before. */
   private readonly others = new Set<Rollout>();
+  /** The second round, which updates only a machine that has deferred its update. */
+  private readonly leaderSteps: TerraformResource[] = [];
   private drains = false;
+  private hasHooks = false;
 
   public constructor(public readonly access: MachineAccess) {}
 
@@ -92,27 +96,39 @@ export class Rollout {
 
   /** Adds a batch of machines that are updated at the same time. */
   public addBatch(machines: readonly BatchMember[]): void {
-    const { access, lastSteps } = this;
-    const { _healthSeconds: seconds } = access;
-    const steps = machines.map(({ scope, id, dependsOn, ...update }) => {
-      const run = () => {
-        const script = update.script();
-        const text = this.drains ? afterDrain(script.text) : script.text;
-        return { ...script, text: seconds === undefined ? text : withHealthTimeout(text, seconds) };
-      };
-      return new RemoteStep(scope, id, {
-        ...update,
-        run,
-        access,
-        // The script can wait for several services, before and after their restart.
-        seconds: (seconds ?? 0) * 10,
-        dependsOn: [...dependsOn, ...lastSteps],
-      });
-    });
+    const { lastSteps, batches } = this;
+    const index = batches.length;
+    // Hooks surround only the first round, so a later update would restart an agent that nobody has drained.
+    const adapt = (script: string) => (index < this.leaderSteps.length && !this.hasHooks ? deferringLeader(script) : script);
+    const steps = machines.map((machine) => this.addStep({ ...machine, dependsOn: [...machine.dependsOn, ...lastSteps] }, adapt));
     const fqdns = machines.map((machine) => machine.fqdns).join(" ");
     const zones = machines.map((machine) => machine.zones ?? "").join(" ");
     const needs = [...new Set(machines.flatMap(({ dependsOn }) => dependsOn))];
-    this.batches.push({ steps, fqdns, zones, needs, ends: steps.map(({ resource }) => resource) });
+    batches.push({ machines, steps, fqdns, zones, needs, ends: steps.map(({ resource }) => resource) });
+  }
+
+  /**
+   * Lets the machine of a leader wait until all others are updated, so that the update costs one election. A plan cannot know the leader, so
+   * every machine but the last gets a second step. Call it after all batches are added, with one machine each.
+   */
+  public updateLeaderLast(): void {
+    for (const { machines, steps } of this.batches.slice(this.leaderSteps.length, -1)) {
+      const triggers = () => ({ rollout: steps[0].runId });
+      const step = this.addStep({ ...machines[0], id: "leader", triggers, dependsOn: this.lastSteps }, ifDeferred);
+      this.leaderSteps.push(step.resource);
+    }
+  }
+
+  private addStep({ scope, id, ...update }: BatchMember, adapt: (script: string) => string): RemoteStep {
+    const { access } = this;
+    const { _healthSeconds: seconds } = access;
+    const run = () => {
+      const script = update.script();
+      const text = adapt(this.drains ? afterDrain(script.text) : script.text);
+      return { ...script, text: seconds === undefined ? text : withHealthTimeout(text, seconds) };
+    };
+    // The script can wait for several services, before and after their restart.
+    return new RemoteStep(scope, id, { ...update, run, access, seconds: (seconds ?? 0) * 10 });
   }
 
   /**
@@ -144,6 +160,7 @@ export class Rollout {
 
   private addHooks({ before, after, drains = false }: RolloutHooks): void {
     this.drains ||= drains;
+    this.hasHooks ||= before !== undefined || after !== undefined;
     this.batches.forEach((update, index) => {
       const { steps, fqdns, zones, needs } = update;
       const [scope] = steps;
@@ -156,14 +173,15 @@ export class Rollout {
         const run = steps.map((step) => step.runId).join(" ");
         const hook = after({ scope, fqdns, zones, run, dependsOn: steps.map((step) => step.resource) });
         update.ends.push(hook);
-        this.batches[index + 1]?.steps.forEach((step) => addDependency(step.resource, [hook]));
+        const next = this.batches[index + 1]?.steps.map(({ resource }) => resource) ?? this.leaderSteps.slice(0, 1);
+        next.forEach((step) => addDependency(step, [hook]));
       }
     });
   }
 
   /** The last steps. After them, all machines are up to date. */
   public get lastSteps(): TerraformResource[] {
-    return this.batches.at(-1)?.ends ?? [];
+    return this.leaderSteps.length > 0 ? this.leaderSteps.slice(-1) : (this.batches.at(-1)?.ends ?? []);
   }
 
   /** References that change whenever a batch runs again. */

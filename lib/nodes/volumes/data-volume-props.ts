@@ -3,7 +3,8 @@ import { Size } from "../../core/size";
 /**
  * An encrypted EBS volume for data that must persist when the machine is replaced.
  *
- * At the first boot, the machine formats the volume if it is empty. A larger size takes effect at the next boot. EBS volumes cannot shrink.
+ * At the first boot, the machine formats the volume if it is empty. With `access`, an apply grows its file system to a larger size, unless an
+ * agent would get a new ID. Otherwise, the file system grows at the next boot. EBS volumes cannot shrink.
  */
 export interface DataVolumeProps {
   /**

@@ -78,7 +78,7 @@ test("checks an ensemble and masters on their first machine, after all machines 
       hostname: "host-1",
       checks: [{ kind: "zookeeper", host: "10.10.0.1", others: ["host-2.example.internal", "host-3.example.internal"] }],
     },
-    dependsOn: ["null_resource.MasterHosts_host-3_rollout"],
+    dependsOn: ["null_resource.MasterHosts_host-2_leader"],
   });
   expect(step(stack, "Masters")).toMatchObject({
     command: "/usr/bin/python3 /dev/fd/3 ready mesos-master 900",
@@ -116,7 +116,7 @@ test("checks agents on the machine of a master", () => {
     },
     triggers: { agents: "host-4.example.internal host-5.example.internal" },
     dependsOn: [
-      "null_resource.MasterHosts_host-3_rollout",
+      "null_resource.MasterHosts_host-2_leader",
       "null_resource.AgentHosts_host-5_rollout",
       "null_resource.AgentHosts_host-5_rollout_active",
     ],
@@ -187,7 +187,7 @@ test("shows only the first and last name of a large pool", () => {
   expect(asked.input.agents?.split(" ")).toHaveLength(30);
   expect(asked.triggers.agents).toBe("30 from agents-0001.mesos.example.internal to agents-0030.mesos.example.internal");
   // Pools without access have no rolling update.
-  expect(asked.dependsOn).toEqual(["null_resource.Masters_Nodes_masters-3_rollout", "aws_instance.Agents_Nodes_instance"]);
+  expect(asked.dependsOn).toEqual(["null_resource.Masters_Nodes_masters-2_leader", "aws_instance.Agents_Nodes_instance"]);
 });
 
 test("refers only to resources of its own stack", () => {

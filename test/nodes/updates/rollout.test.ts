@@ -8,12 +8,13 @@ import {
   MesosAgentPoolProps,
   MesosMasters,
   NodePool,
+  Size,
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { NullResource } from "../../../lib/core/null-provider";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { emptyStack, newHosts } from "../../support/hosts";
-import { steps } from "../../support/steps";
+import { Step, steps } from "../../support/steps";
 
 const machines = {
   image: MachineImage.ami("ami-1"),
@@ -33,7 +34,7 @@ test("updates voters one at a time, ZooKeeper first and agents last", () => {
   const before = Object.fromEntries(
     Object.entries(steps(cluster()))
       .filter(([path]) => path.includes("rollout"))
-      .map(([path, step]) => [path, step.before.filter((other) => /rollout[^/]*$/.test(other))]),
+      .map(([path, step]) => [path, step.before.filter((other) => /(rollout[^/]*|leader)$/.test(other))]),
   );
   const zk = [1, 2, 3].map((n) => `Zk/Nodes/zk-${n}/rollout`);
   const masters = [1, 2, 3].map((n) => `Masters/Nodes/masters-${n}/rollout`);
@@ -41,12 +42,50 @@ test("updates voters one at a time, ZooKeeper first and agents last", () => {
     [zk[0]]: [],
     [zk[1]]: [zk[0]],
     [zk[2]]: [zk[1]],
-    [masters[0]]: [zk[2]],
+    [masters[0]]: ["Zk/Nodes/zk-2/leader"],
     [masters[1]]: [masters[0]],
     [masters[2]]: [masters[1]],
-    "Agents/Nodes/rollout-0001": [masters[2], zk[2]],
+    "Agents/Nodes/rollout-0001": ["Masters/Nodes/masters-2/leader", "Zk/Nodes/zk-2/leader"],
     "Agents/Nodes/rollout-0002": ["Agents/Nodes/rollout-0001"],
   });
+});
+
+describe("a leader", () => {
+  const scriptOf = ({ provisioner }: Step) => provisioner[0]["remote-exec"].inline[0];
+  const deferring = (all: Record<string, Step>) =>
+    Object.keys(all).filter((path) => path.endsWith("/rollout") && /^MAY_DEFER=yes$/m.test(scriptOf(all[path])));
+
+  test("is updated in a second round, before the components that connect to it", () => {
+    const all = steps(cluster());
+    const [first, second, third] = [1, 2, 3].map((n) => `Zk/Nodes/zk-${n}`);
+    const twice = [first, second, "Masters/Nodes/masters-1", "Masters/Nodes/masters-2"];
+    expect(deferring(all).sort()).toEqual(twice.map((machine) => `${machine}/rollout`).sort());
+    expect(all[`${third}/leader`]).toBeUndefined();
+    expect(all[`${first}/leader`].before).toEqual([`${third}/rollout`]);
+    expect(all[`${second}/leader`].before).toContain(`${first}/leader`);
+    expect(all["Masters/Nodes/masters-1/rollout"].before).toContain(`${second}/leader`);
+    expect(all["Agents/Nodes/rollout-0001/drain"].before).toContain("Masters/Nodes/masters-2/leader");
+    expect(all[`${first}/leader`].triggers).toEqual({ rollout: expect.stringMatching(/zk-1_rollout_\w+\.id\}$/) });
+    const [one, other] = ["rollout", "leader"].map((id) => scriptOf(all[`${first}/${id}`]));
+    expect(other).toBe(one.replace("MAY_DEFER=yes", "[ -e /var/lib/mesos-constructs/deferred ] || exit 0"));
+  });
+
+  test("keeps its place if its machine has an agent, which only the first round drains", () => {
+    const stack = emptyStack();
+    const nodes = newHosts(stack, [1, 2, 3]);
+    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
+    new MesosAgentPool(stack, "Agents", { masters, nodes });
+    expect(deferring(steps(stack))).toEqual([]);
+  });
+});
+
+test("a larger volume runs the update of members and pools again", () => {
+  const stack = cluster({ workDirVolume: { size: Size.gibibytes(77) } });
+  const { input } = Synthesized.of(stack).resource("terraform_data", "Agents/Nodes/configuration");
+  expect(input).toMatchObject({ "size of the volume mesos-agent": "77 GiB" });
+  const all = steps(stack);
+  expect(all["Agents/Nodes/rollout-0001"].provisioner[0]["remote-exec"].inline[0]).toContain("VOLUME_SIZES='mesos-agent=77'\n");
+  expect(all["Zk/Nodes/zk-1/rollout"].triggers["size of the volume zookeeper"]).toMatch(/^\d+ GiB$/);
 });
 
 test("scripts wait for healthTimeout", () => {

@@ -6,6 +6,8 @@ import { FakeServer } from "./fake-server";
 export interface FakeMaster {
   /** The value of the metric `registrar/log/recovered`. */
   readonly recovered?: number | string;
+  /** The value of the metric `master/elected`. */
+  readonly elected?: number;
   /** The target of /redirect. If omitted, /redirect returns 503. */
   readonly leader?: string;
   /** Status of GET_HEALTH. */
@@ -43,7 +45,7 @@ function answers(master: FakeMaster, asked: Asked): RequestListener {
       }
       switch (`${request.method} ${request.url}`) {
         case "GET /metrics/snapshot":
-          return json({ "master/elected": 1, "registrar/log/recovered": master.recovered ?? 1 });
+          return json({ "master/elected": master.elected ?? 1, "registrar/log/recovered": master.recovered ?? 1 });
         case "POST /api/v1":
           return master.health === undefined &&
             body === '{"type":"GET_HEALTH"}' &&

@@ -1,0 +1,59 @@
+import { withVolumeSizes } from "../../lib/in-place-update/render-script";
+import { MachineFragment } from "../../lib/machine/machine-fragment";
+import { fillPlaceholders } from "../../lib/machine/placeholders";
+import { describeUnless } from "../support/describe-unless";
+import { missingForSandbox, Sandbox } from "../support/sandbox";
+import { exists, file, scriptOf, service } from "../support/sandbox/changed";
+import { inFolder } from "../support/tools";
+
+const DAEMON: MachineFragment = {
+  services: [service("daemon")],
+  volumes: [{ name: "data", mountPoint: "/data", before: "daemon" }],
+};
+
+/** A file system of 1 GiB. EC2 enlarges its volume to 2 GiB during the first wait. */
+const DISK = `findmnt() { :; }
+sleep() { : > /fake/modified; }
+blockdev() { if [ -e /fake/modified ]; then echo $((2 << 30)); else echo $((1 << 30)); fi; }
+dumpe2fs() { printf 'Block count: 262144\\nBlock size: 4096\\n'; }
+resize2fs() { : > /fake/resized; }
+`;
+
+/** Raises the size to 2 GiB, while the daemon cannot become healthy. */
+function enlarge({ before = {}, after = before, commands = "" }: { before?: object; after?: object; commands?: string }) {
+  const script = (more: MachineFragment, size: number) =>
+    DISK + commands + fillPlaceholders(withVolumeSizes(scriptOf({ ...DAEMON, ...more }), new Map([["data", size]])), () => "id");
+  return inFolder((folder) => {
+    const machine = new Sandbox(`${folder}/machine`);
+    expect([machine.apply(script(before, 1)).status, exists(machine, "/fake/resized")]).toEqual([0, false]);
+    machine.takeLog();
+    machine.write("/fake/unhealthy/daemon", "");
+    const run = machine.apply(script(after, 2));
+    const restarted = machine.takeLog().filter((line) => line.startsWith("restart "));
+    return { ...run, restarted, hasGrown: exists(machine, "/fake/resized") };
+  });
+}
+
+describeUnless(missingForSandbox, "an update with a larger volume", () => {
+  test("waits for EC2, grows the file system, and continues although the service still lacks its quorum", () => {
+    const stdout = "mesos-constructs: zk-1: the file system on /data has grown\n";
+    expect(enlarge({})).toEqual({ status: 0, stdout, stderr: "", restarted: [], hasGrown: true });
+  });
+
+  test("still waits for a healthy service if something else has changed", () => {
+    expect(enlarge({ after: { files: [file("/etc/daemon")] } })).toMatchObject({ status: 1, hasGrown: true });
+  });
+
+  test.each([
+    ["EC2 does not enlarge the volume", "sleep() { :; }\nHEALTH_SECONDS=2\n", "still has 1 GiB instead of 2; apply again"],
+    ["the kernel refuses", "resize2fs() { false; }\n", "cannot grow while it is in use; reboot this machine"],
+  ])("fails without a restart if %s", (_, commands, message) => {
+    expect(enlarge({ commands })).toMatchObject({ status: 1, stderr: expect.stringContaining(message), restarted: [] });
+  });
+
+  test("says what to do for an agent that would get a new ID", () => {
+    const health = [{ kind: "mesos-agent", service: "daemon", url: "", hostname: "", masters: [], detectedDisk: "/data" }];
+    const stdout = expect.stringMatching(/\/data keeps its size, .* replace zk-1`, or drain and reboot it\n/);
+    expect(enlarge({ before: { health } })).toMatchObject({ stdout, hasGrown: false });
+  });
+});
