@@ -71,14 +71,7 @@ describeUnless(device === undefined ? ["a block device in /dev"] : [], "mount-da
   test("mounts a disk with file system and owner unchanged", () => {
     const { status, calls } = mount({ blkid: "echo ext4", stat: "echo zookeeper" });
     expect(status).toBe(0);
-    expect(calls).toEqual([
-      "mountpoint -q /var/lib/zookeeper",
-      FIND_EXT4,
-      ...MOUNT,
-      ...SAME_VOLUME,
-      OWNER,
-      ...ACCESS,
-    ]);
+    expect(calls).toEqual(["mountpoint -q /var/lib/zookeeper", FIND_EXT4, ...MOUNT, ...SAME_VOLUME, OWNER, ...ACCESS]);
   });
 
   test("changes the owner of all files if the user's ID differs on this machine", () => {

@@ -1,6 +1,7 @@
 import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { newCertificate } from "../support/certificate";
+import { eventually } from "../support/eventually";
 import { Machine } from "../support/machine";
 import { AWS_NAMES } from "../support/secrets/aws-on-bench";
 import { stub } from "./stub-services";
@@ -42,6 +43,19 @@ export function execute(name: string, command: string, identity?: Identity, cpus
   return identity === undefined
     ? plain
     : `${TLS} ${withTaskUser(identity.user ?? "tasks")} ${plain} --principal=${identity.principal} --secret=${identity.secret}`;
+}
+
+/** Starts a task. Returns a check that its process still runs, and that the leading master knows it. */
+export async function startTask(agent: Machine, name: string, adminSecret: string, identity?: Identity) {
+  // systemd-run makes one of two dollars.
+  await agent.run(`systemd-run --quiet ${execute(name, `echo $$$$ > /var/tmp/${name}; exec sleep infinity`, identity)}`);
+  const pid = await eventually(300, () => agent.run(`grep . /var/tmp/${name}`));
+  return () =>
+    eventually(300, async () => {
+      await agent.run(`kill -0 ${pid}`);
+      const answer = await agent.run(`curl -skL --location-trusted -u admin:${adminSecret} https://node-1.${DOMAIN}:5050/tasks`);
+      expect(JSON.parse(answer).tasks).toContainEqual(expect.objectContaining({ name, state: "TASK_RUNNING" }));
+    });
 }
 
 /** Runs a task on the only agent of a cluster, and returns what it could do. */

@@ -23,7 +23,7 @@ import { INTERNET } from "../support/machine/internet";
 import { connect } from "../support/secrets/aws-on-bench";
 import { FakeAws } from "../support/secrets/fake-aws";
 import { generateSecrets } from "../support/secrets/generated";
-import { awsCertificate, documented, DOMAIN, execute, Identity, isElectionOpen, lookAround } from "./closed-cluster";
+import { awsCertificate, documented, isElectionOpen, lookAround, startTask } from "./closed-cluster";
 import { mirror } from "./mirror";
 import { describeReplacement } from "./replacement";
 import { describeRotation } from "./rotation";
@@ -88,42 +88,22 @@ function describeCluster(): void {
   const observe = (name: string, body: () => Promise<void>) => test(name, () => running.bench.keepingLogs(name, body));
   const admin = () => ({ principal: "admin", secret: parameters["/c/principals/admin"] });
 
-  const apply = async (settings: Settings) => {
-    const { status, output } = await running.apply(settings);
-    expect(status === 0 ? "" : output.slice(-4000)).toBe("");
-  };
-
-  /** Starts a task. Returns a check that its process still runs, and that the leading master knows it. */
-  const startTask = async (name: string, identity?: Identity) => {
-    // systemd-run makes one of two dollars.
-    await agent.run(`systemd-run --quiet ${execute(name, `echo $$$$ > /var/tmp/${name}; exec sleep infinity`, identity)}`);
-    const pid = await eventually(120, () => agent.run(`grep . /var/tmp/${name}`));
-    return () =>
-      eventually(60, async () => {
-        await agent.run(`kill -0 ${pid}`);
-        const { tasks } = JSON.parse(
-          await agent.run(`curl -skL --location-trusted -u admin:${admin().secret} https://node-1.${DOMAIN}:5050/tasks`),
-        );
-        expect(tasks).toContainEqual(expect.objectContaining({ name, state: "TASK_RUNNING" }));
-      });
-  };
-
   observe("lets a task do everything in the manual's table by default", async () => {
     expect(await lookAround(agent)).toEqual(documented("default"));
     expect(await isElectionOpen(running.machine("node-1"))).toBe(true);
   });
 
   observe("keeps its tasks during the steps that prepare it", async () => {
-    const oldTaskRuns = await startTask("old");
-    await apply({ step: ClosingStep.ACCEPT });
-    await apply({ step: ClosingStep.AUTHENTICATE, openFrameworks: [] });
+    const oldTaskRuns = await startTask(agent, "old", admin().secret);
+    await running.deploy({ step: ClosingStep.ACCEPT });
+    await running.deploy({ step: ClosingStep.AUTHENTICATE, openFrameworks: [] });
     await oldTaskRuns();
   });
 
   observe("keeps the tasks of new frameworks when it closes, and loses those that started without TLS", async () => {
-    const newTaskRuns = await startTask("new", admin());
+    const newTaskRuns = await startTask(agent, "new", admin().secret, admin());
     await agent.run('kill -0 "$(cat /var/tmp/old)"');
-    await apply({});
+    await running.deploy({});
     await newTaskRuns();
     await eventually(60, () => agent.run('! kill -0 "$(cat /var/tmp/old)"'));
   });
@@ -139,5 +119,5 @@ function describeCluster(): void {
     afterPowerOn: trust,
   }));
 
-  describeRotation(() => ({ running, aws, parameters }));
+  describeRotation(() => ({ running, parameters }));
 }

@@ -98,6 +98,17 @@ export class Cluster {
     return this.ensemble[modes.indexOf(mode)];
   }
 
+  /** Makes a master the leader. A restarted master becomes the last candidate, so this restarts all others. */
+  public async elect(master: Machine): Promise<void> {
+    if ((await this.leadingMaster()) !== master) {
+      await Promise.all(
+        this.masters.filter((other) => other !== master).map((other) => other.run("systemctl restart mesos-master")),
+      );
+      await eventually(300, async () => expect((await this.leadingMaster())?.hostname).toBe(master.hostname));
+      await this.formed(300);
+    }
+  }
+
   /** Between two leaders nobody can be asked. */
   private async askLeader<T>(path: string): Promise<T> {
     return eventually(60, async () => {

@@ -30,6 +30,8 @@ export interface Settings {
   readonly weigher?: string;
   readonly heapSize?: Size;
   readonly maxClientCnxns?: number;
+  /** Size of ZooKeeper's volumes. */
+  readonly volumeSize?: Size;
   /** Whether ZooKeeper has a different dataDir, and both daemons have settings without a typed property. */
   readonly isCustomized?: boolean;
   readonly packageVersion?: string;
@@ -51,7 +53,7 @@ const CUSTOM_ENSEMBLE = {
 };
 
 /** Far enough from the 3 seconds that Mesos gives a task by default. */
-export const GRACE_SECONDS = 10;
+export const GRACE_SECONDS = 25;
 
 export const MEMBERS = {
   ensemble: ["node-1", "node-2", "node-3"],
@@ -87,6 +89,7 @@ export function dayTwoStack(vendor: VendorRepository, own: OwnContent) {
       nodes,
       heapSize,
       maxClientCnxns,
+      dataVolume: { size: settings.volumeSize },
       ...(settings.isCustomized && CUSTOM_ENSEMBLE),
     });
     const updateWeights =

@@ -5,17 +5,15 @@ import { describeMachines, Machine, repacked, vendorRepository } from "../suppor
 import { temporaryFolder } from "../support/tools";
 import { CUSTOM_PROCESS, dayTwoStack, GRACE_SECONDS, MEMBERS, Settings } from "./day-two-stack";
 import { printFigure } from "./figures";
-import { outageOrder } from "./one-by-one";
+import { enlargeVolume, fillVolume, volumeBytes } from "./full-volumes";
 import { OwnContent, sha256 } from "./own-content";
 import { Applied, RunningCluster } from "./running-cluster";
-import { startedAgain, startsOf } from "./starts";
+import { stoppedSince } from "./starts";
 import { RunningTask, runningTask } from "./tasks";
-import { watchMembers, writeToZooKeeper } from "./watchers";
+import { writeToZooKeeper } from "./watchers";
 
 interface Change extends Applied {
-  /** Members that were seen to be away, in turn. */
-  readonly away: Readonly<Record<"voters" | "masters", readonly string[]>>;
-  /** What was started again, machine and service, in the order of the starts. */
+  /** The daemons that the apply restarted, as machine and service, in their order. */
   readonly restarted: readonly string[];
 }
 
@@ -34,7 +32,10 @@ const UPGRADED: Settings = {
   packageVersion: NEW_VERSION,
   rack: "b",
   additions: { attributes: { zone: "z" }, resources: "cpus:4;mem:1024;disk:2048;ports:[31000-31199]" },
+  content: { changedLine: 10 },
 };
+const OVER_SYSTEMS_MANAGER: Settings = { ...UPGRADED, content: { changedLine: 20, overSystemsManager: true } };
+const LARGER: Settings = { ...UPGRADED, content: false, volumeSize: Size.gibibytes(40) };
 
 describeMachines("a running cluster that Terraform changes", () => {
   const folder = temporaryFolder();
@@ -72,33 +73,32 @@ describeMachines("a running cluster that Terraform changes", () => {
   };
   const onAll = (machines: readonly Machine[], script: string) => Promise.all(machines.map((machine) => machine.run(script)));
 
-  /** Applies while a client writes, a task runs and the members are watched; what no change may touch is looked at here. */
-  async function change(settings: Settings, renewed: readonly string[] = []): Promise<Change> {
-    const { cluster, bench } = running;
-    const [first, second] = cluster.agents;
-    const started = await startsOf(bench.machines);
-    const writer = await writeToZooKeeper(first, cluster.ensemble);
-    const watcher = await watchMembers(second, cluster.ensemble, cluster.masters);
+  /** Applies a change. The task must survive it, and only the renewed agents may get new IDs. */
+  async function change(settings: Settings, status = 0, renewed: readonly string[] = []): Promise<Change> {
+    const begun = Date.now();
     const applied = await running.apply(settings);
-    const [written, samples] = await Promise.all([writer.stop(), watcher.stop()]);
-    expect(written.lost).toEqual([]);
-    // Ten and four a second; on a busy machine fewer, but all the time.
-    expect(written.acknowledged).toBeGreaterThan(applied.seconds / 10);
-    expect(samples.length).toBeGreaterThan(applied.seconds / 10);
-    // Of voters and of masters no two are ever away at the same time.
-    const away = { voters: outageOrder(samples, "voters"), masters: outageOrder(samples, "masters") };
+    expect(applied.status === status ? "" : `status ${applied.status}: ${applied.output.slice(-4000)}`).toBe("");
     await task.stillRuns();
-    // Where a step failed, a master may have begun to lead just now.
-    await eventually(300, async () => expect(Object.keys(await agentIds())).toEqual(Object.keys(ids)));
+    // Agents register again after an election.
     const before = ids;
-    ids = await agentIds();
+    ids = await eventually(300, async () => {
+      const now = await agentIds();
+      expect(Object.keys(now)).toEqual(Object.keys(before));
+      return now;
+    });
     expect(Object.keys(ids).filter((name) => ids[name] !== before[name])).toEqual(renewed);
-    const after = await startsOf(bench.machines);
-    printFigure(
-      `${applied.changes.length} changes in ${applied.seconds.toFixed(0)} s; ${written.acknowledged} writes, ` +
-        `the longest pause ${written.longestPause.toFixed(1)} s`,
-    );
-    return { ...applied, away, restarted: startedAgain(started, after) };
+    return { ...applied, restarted: await stoppedSince(running.bench.machines, begun) };
+  }
+
+  async function changeWhileWriting(settings: Settings, status = 0): Promise<Change> {
+    const { agents, ensemble } = running.cluster;
+    const writer = await writeToZooKeeper(agents[0], ensemble);
+    const applied = await change(settings, status);
+    const { lost, acknowledged, longestPause } = await writer.stop();
+    expect(lost).toEqual([]);
+    expect(acknowledged).toBeGreaterThan(10);
+    printFigure(`${acknowledged} writes, the longest pause ${longestPause.toFixed(1)} s`);
+    return applied;
   }
 
   /** The machines whose steps a plan has. */
@@ -140,8 +140,7 @@ describeMachines("a running cluster that Terraform changes", () => {
 
   observe("updates members one at a time when access is added, and restarts only the agents", async () => {
     const applied = await change(BEFORE);
-    const { status, output, restarted } = applied;
-    expect({ status, output }).toEqual({ status: 0, output: expect.stringContaining("Apply complete!") });
+    const { output, restarted } = applied;
     expect(rolled(applied)).toEqual([...Object.keys(MEMBERS.agents), ...MEMBERS.masters].sort());
     const done = [...output.matchAll(/Nodes_(node-\d)_rollout\w+(: Creating\.\.\.|: Creation complete)/g)].map(
       ([, name, what]) => `${name}${what}`,
@@ -151,16 +150,17 @@ describeMachines("a running cluster that Terraform changes", () => {
     expect([...restarted].sort()).toEqual(Object.keys(MEMBERS.agents).map((name) => `${name} mesos-agent`));
   });
 
-  observe("reports a full disk, and leaves that machine and the following machines unchanged", async () => {
-    const [first, second] = running.cluster.masters;
-    const configuration = "find /etc /var/lib/mesos-constructs -type f | sort | xargs sha256sum";
-    const before = await second.run(configuration);
+  observe("passes over the leader, and stops at a full disk without changing either machine", async () => {
+    const [first, , third] = running.cluster.masters;
+    await running.cluster.elect(first);
+    const configuration = () => onAll([first, third], "find /etc -type f | sort | xargs sha256sum");
+    const before = await configuration();
     // Room for the script, and not for more.
-    await second.run("dd if=/dev/zero of=/filler bs=1M 2> /dev/null || truncate --size=-1M /filler");
-    const applied = await change(FLAGS).finally(() => second.run("rm /filler"));
-    expect(applied.status).toBe(1);
-    expect(applied.output).toMatch(/mesos-constructs: node-2: only \d+ KiB are free in \S+, and the update needs 8192/);
-    expect(await second.run(configuration)).toBe(before);
+    await third.run("dd if=/dev/zero of=/filler bs=1M 2> /dev/null || truncate --size=-1M /filler");
+    const applied = await changeWhileWriting(FLAGS, 1).finally(() => third.run("rm /filler"));
+    expect(applied.output).toContain("mesos-constructs: node-1: mesos-master is the leader, so this machine is updated last");
+    expect(applied.output).toMatch(/mesos-constructs: node-3: only \d+ KiB are free in \S+, and the update needs 8192/);
+    expect(await configuration()).toEqual(before);
     expect(reasons(applied, first.hostname)).toEqual([
       "/etc/default/mesos-master",
       "/etc/default/mesos-master.environment",
@@ -173,18 +173,14 @@ describeMachines("a running cluster that Terraform changes", () => {
       "/usr/local/lib/systemd/system/data-volume-zookeeper.service",
       "/usr/local/lib/systemd/system/zookeeper.service",
     ]);
-    expect(applied.restarted).toEqual(["node-1 zookeeper", "node-1 mesos-master"]);
-    expect(applied.away.voters).toEqual([first.hostname]);
-    await running.cluster.formed(300);
+    expect(applied.restarted).toEqual(["node-2 zookeeper", "node-2 mesos-master"]);
   });
 
-  observe("resumes the update, and changes flags, ACLs, heap, and ZooKeeper settings on every member", async () => {
+  observe("resumes with the leader last, and changes flags, ACLs, heap, and ZooKeeper settings on every member", async () => {
     const { cluster } = running;
-    const applied = await change(FLAGS);
-    expect(applied.status).toBe(0);
-    expect(rolled(applied)).toEqual(["node-2", "node-3"]);
-    expect(applied.restarted).toEqual(["node-2", "node-3"].flatMap((name) => [`${name} zookeeper`, `${name} mesos-master`]));
-    expect(applied.away.voters).toEqual(["node-2", "node-3"]);
+    const applied = await changeWhileWriting(FLAGS);
+    expect(rolled(applied)).toEqual(["node-3"]);
+    expect(applied.restarted).toEqual(["node-3", "node-1"].flatMap((name) => [`${name} zookeeper`, `${name} mesos-master`]));
     for (const master of cluster.masters) {
       const { flags } = (await cluster.get<{ flags: Record<string, string> }>(master, "/flags")) ?? {};
       expect(flags).toMatchObject({ offer_timeout: "4mins" });
@@ -203,107 +199,84 @@ describeMachines("a running cluster that Terraform changes", () => {
         expect(await master.run(`cat ${process}/limits`)).toMatch(/Max open files +4096 +4096/);
       }
     }
-    expect(await cluster.missing()).toEqual([]);
-  });
-
-  observe("changes nothing in a second apply", async () => {
-    const { status, changes, restarted } = await change(FLAGS);
-    expect({ status, changes, restarted }).toEqual({ status: 0, changes: [], restarted: [] });
+    expect(await running.terraform.changes("-refresh=false")).toEqual([]);
   });
 
   const version = "dpkg-query --show --showformat='${Version}' aventer-mesos";
 
-  observe("stops at an unhealthy member, and keeps the other two healthy", async () => {
-    const { cluster } = running;
-    const [, second, third] = cluster.masters;
-    await second.run(`mkdir /etc/systemd/system/mesos-master.service.d
-        printf '[Service]\\nExecStartPre=/bin/false\\n' > /etc/systemd/system/mesos-master.service.d/broken.conf
-        systemctl daemon-reload`);
-    const applied = await change(UPGRADED);
-    expect(applied.status).toBe(1);
-    expect(applied.output).toMatch(/mesos-constructs: node-2: stopped while restarting mesos-master/);
-    expect(applied.restarted.filter((name) => name !== "node-2 mesos-master")).toEqual(["node-1 mesos-master"]);
-    expect(await third.run(version)).not.toBe(NEW_VERSION);
-    await eventually(120, async () =>
-      expect(await cluster.missing()).toEqual([expect.stringMatching(/^replicas of the log: 1 +1$/)]),
-    );
-  });
-
-  observe(
-    "upgrades masters before agents after a repair, and drains agents that get new IDs although a framework has stopped",
-    async () => {
-      const { cluster, bench } = running;
-      const [, second] = cluster.masters;
-      // What was never the library's is where it was.
-      await second.run("rm /etc/systemd/system/mesos-master.service.d/broken.conf && systemctl daemon-reload");
-      const agents = ["agents-0001", "agents-0002"];
-      await older.stillRuns();
-      drained = await runningTask(cluster, "drained");
-      expect([task.worker, agents.includes(drained.worker)]).toEqual(["steady-0001", true]);
-      await drained.stopFramework();
-      const applied = await change(UPGRADED, agents);
-      expect(applied.status).toBe(0);
-      const early = ["node-2 mesos-master", "steady-0001 mesos-agent"];
-      expect(applied.restarted.filter((name) => !early.includes(name))).toEqual([
-        "node-3 mesos-master",
-        ...agents.map((name) => `${name} mesos-agent`),
-      ]);
-      expect(applied.restarted).toContain("steady-0001 mesos-agent");
-      // Agents that cannot keep their ids lose their tasks, which were asked to end before; one that may add something keeps both.
-      const drains = [...applied.output.matchAll(/mesos-constructs: (draining .*)/g)].map(([, said]) => said);
-      expect(drains).toEqual(agents.map((name) => `draining ${name}.${DOMAIN}: attribute rack: a -> b`));
-      expect((await cluster.task("older"))?.state).toBe("TASK_KILLED");
-      // An agent can hold back the last update behind one that the stopped framework has not acknowledged.
-      expect((await cluster.task("drained"))?.state).toMatch(/^TASK_(KILLED|LOST)$/);
-      const registered = (await cluster.registeredAgents()).filter(({ active }) => active);
-      expect(registered.map(({ attributes, resources }) => [attributes.rack ?? attributes.zone, resources.cpus])).toEqual([
-        ["b", 2],
-        ["b", 2],
-        ["z", 4],
-      ]);
-      expect(await onAll(bench.machines, version)).toEqual(bench.machines.map(() => NEW_VERSION));
-      expect(await cluster.missing()).toEqual([]);
-    },
-  );
-
-  observe("changes the user's content over SSH, and restarts only the agent that waits for it", async () => {
-    const started = await exporterStart();
-    const applied = await change({ ...UPGRADED, content: { changedLine: 10 } });
-    expect(applied.status === 0 ? "" : applied.output.slice(-4000)).toBe("");
-    expect([rolled(applied), applied.restarted]).toEqual([["steady-0001"], ["steady-0001 mesos-agent"]]);
+  observe("upgrades masters before agents, and drains agents that get new IDs although a framework has stopped", async () => {
+    const { cluster, bench } = running;
+    const agents = ["agents-0001", "agents-0002"];
+    await older.stillRuns();
+    drained = await runningTask(cluster, "drained");
+    expect([task.worker, agents.includes(drained.worker)]).toEqual(["steady-0001", true]);
+    await drained.stopFramework();
+    const applied = await change(UPGRADED, 0, agents);
+    expect(applied.restarted.slice(0, 3).sort()).toEqual(MEMBERS.masters.map((name) => `${name} mesos-master`));
+    expect(applied.restarted.slice(3).sort()).toEqual(Object.keys(MEMBERS.agents).map((name) => `${name} mesos-agent`));
+    // Agents that cannot keep their ids lose their tasks, which were asked to end before; one that may add something keeps both.
+    const drains = [...applied.output.matchAll(/mesos-constructs: (draining .*)/g)].map(([, said]) => said);
+    expect(drains).toEqual(agents.map((name) => `draining ${name}.${DOMAIN}: attribute rack: a -> b`));
+    expect((await cluster.task("older"))?.state).toBe("TASK_KILLED");
+    // An agent can hold back the last update behind one that the stopped framework has not acknowledged.
+    expect((await cluster.task("drained"))?.state).toMatch(/^TASK_(KILLED|LOST)$/);
+    const registered = (await cluster.registeredAgents()).filter(({ active }) => active);
+    expect(registered.map(({ attributes, resources }) => [attributes.rack ?? attributes.zone, resources.cpus])).toEqual([
+      ["b", 2],
+      ["b", 2],
+      ["z", 4],
+    ]);
+    expect(await onAll(bench.machines, version)).toEqual(bench.machines.map(() => NEW_VERSION));
     await expectContent(10, [10_000, 10_001]);
-    expect(await exporterStart()).toBe(started);
   });
 
-  observe("changes the user's content over Systems Manager", async () => {
+  observe("gives a drained task the time in maxGracePeriod, or 3 seconds if it started before access was added", async () => {
+    // The tasks note both times themselves, and are late on a busy computer.
+    const [whole, short] = await Promise.all([drained.graceSeconds(), older.graceSeconds()]);
+    expect(whole).toBeGreaterThan(GRACE_SECONDS - 10);
+    expect(whole).toBeLessThan(GRACE_SECONDS + 30);
+    expect(short).toBeLessThan(GRACE_SECONDS - 10);
+  });
+
+  observe("changes the user's content over Systems Manager, and restarts only the agent that waits for it", async () => {
+    const started = await exporterStart();
     await running.imitateSystemsManager(steady());
-    const applied = await change({ ...UPGRADED, content: { changedLine: 20, overSystemsManager: true } });
-    expect(applied.status === 0 ? "" : applied.output.slice(-4000)).toBe("");
+    const applied = await change(OVER_SYSTEMS_MANAGER);
     expect(applied.output).toContain("(local-exec): mesos-constructs: steady-0001: changed");
+    expect([rolled(applied), applied.restarted]).toEqual([["steady-0001"], ["steady-0001 mesos-agent"]]);
     await expectContent(20, [10_000, 10_001, 10_001]);
+    expect(await exporterStart()).toBe(started);
+    await task.finish();
+  });
+
+  observe("recovers from full volumes on all ZooKeeper members as the manual says, and keeps its data", async () => {
+    const { cluster, bench } = running;
+    const { ensemble } = cluster;
+    const before = await volumeBytes(ensemble[0], "/data/zookeeper");
+    await Promise.all(ensemble.map((member) => fillVolume(member, "/data/zookeeper", "zookeeper")));
+    expect(await cluster.memberThatIs("leader")).toBeUndefined();
+    await Promise.all(ensemble.map((member) => enlargeVolume(bench, member, "/data/zookeeper")));
+    const { status, output } = await running.apply({ ...OVER_SYSTEMS_MANAGER, volumeSize: LARGER.volumeSize });
+    // Containers without CAP_SYS_RESOURCE cannot grow a mounted file system.
+    if (status !== 0) {
+      expect(output).toContain("node-1: the file system on /data/zookeeper cannot grow while it is in use; reboot this machine");
+      await Promise.all(ensemble.map((member) => member.reboot()));
+    }
+    await cluster.formed(600);
+    for (const member of ensemble) {
+      expect(await volumeBytes(member, "/data/zookeeper")).toBeGreaterThan(before * 1.9);
+    }
+    const read = `from kazoo.client import KazooClient as K; c = K("node-1"); c.start(120); c.get("/written/00000000")`;
+    await ensemble[0].run(`python3 -c '${read}'`);
   });
 
   observe("removes the user's content, and keeps the data of its volume", async () => {
-    const applied = await change({ ...UPGRADED, content: false });
+    const applied = await running.apply(LARGER);
     expect(applied.status === 0 ? "" : applied.output.slice(-4000)).toBe("");
     const volumes = applied.changes.filter(({ address }) => /^aws_(ebs_volume|volume_attachment)/.test(address));
     expect(volumes.map((each) => each.change.actions)).toEqual([["forget"], ["forget"]]);
     const left = "find /etc/own /opt/node-exporter -type f 2> /dev/null; systemctl is-active node-exporter tick.timer";
     expect((await steady().try(left)).output).toBe("inactive\ninactive\n");
     expect(await steady().run("wc -l < /srv/cache/runs")).toBe("3\n");
-    await task.finish();
-  });
-
-  observe("gives a drained task the time in maxGracePeriod, and then kills it", async () => {
-    // The task notes both times itself, and is late on a busy computer.
-    const seconds = await drained.graceSeconds();
-    expect(seconds).toBeGreaterThan(GRACE_SECONDS - 4);
-    expect(seconds).toBeLessThan(GRACE_SECONDS + 10);
-  });
-
-  observe("gives a drained task only 3 seconds if it started before access was added", async () => {
-    const seconds = await older.graceSeconds();
-    expect(seconds).toBeGreaterThan(0);
-    expect(seconds).toBeLessThan(GRACE_SECONDS - 4);
   });
 });

@@ -114,7 +114,7 @@ function describeChanges(): void {
   });
 
   observe("starts when it is added", async () => {
-    expect(await apply({ Added: {} })).toEqual(["mesos-master", "framework-added", "mesos-master", "mesos-master"]);
+    expect((await apply({ Added: {} })).sort()).toEqual(["framework-added", ...NODES.map(() => "mesos-master")]);
     expect(await schedulers()).toEqual(["framework-added", "", ""]);
   });
 }

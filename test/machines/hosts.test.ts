@@ -34,7 +34,7 @@ import { printFigure } from "./figures";
 import { mirror } from "./mirror";
 import { plainVpc } from "./plain-vpc";
 import { hostKey } from "./running-cluster";
-import { startedAgain, startsOf } from "./starts";
+import { stoppedSince } from "./starts";
 import { writeToZooKeeper } from "./watchers";
 
 const hosts = (...numbers: readonly number[]) => numbers.map((n) => ({ hostname: `plain-${n}`, address: `10.20.0.${n}` }));
@@ -141,9 +141,8 @@ describeMachines("existing hosts with SSH access", () => {
   async function tryApply(trial: Trial = {}, ...flags: string[]): Promise<Applied> {
     const begun = Date.now();
     written(trial);
-    const before = await startsOf(bench.machines);
     const { status, output: said, errors } = await terraform.try("apply", "-auto-approve", ...flags);
-    const restarted = startedAgain(before, await startsOf(bench.machines));
+    const restarted = await stoppedSince(bench.machines, begun);
     printFigure(`plain machines: applied in ${((Date.now() - begun) / 1000).toFixed(1)} s`);
     const line =
       /^null_resource\.(?:\w*Nodes_(plain-\d+)_(setup|rollout)|(\w+)_(ready)|(After\w+?))(?:_[0-9A-F]{8})?: (Creating\.\.\.|Creation complete)/gm;
@@ -206,11 +205,11 @@ describeMachines("existing hosts with SSH access", () => {
   });
 
   observe("change nothing in a second apply", async () => {
-    const starts = await startsOf(bench.machines);
+    const begun = Date.now();
     expect(await terraform.changes()).toEqual([]);
     await terraform.run("apply", "-auto-approve", `-replace=${await addressOf(/plain-12_setup/)}`);
     // A machine on which services run is not set up: Terraform was told to, and nothing happened.
-    expect(await startsOf(bench.machines)).toEqual(starts);
+    expect(await stoppedSince(bench.machines, begun)).toEqual([]);
     // On a busy host, a daemon can miss a single request.
     await cluster.formed(300);
   });
@@ -266,7 +265,9 @@ describeMachines("existing hosts with SSH access", () => {
   });
 
   observe("time out at a member that runs but does not respond", async () => {
-    const [, second] = cluster.masters;
+    const [, second, third] = cluster.masters;
+    // The leader is updated last.
+    await cluster.elect(third);
     await second.run(`mkdir -p /etc/systemd/system/mesos-master.service.d
         printf '[Service]\\nExecStart=\\nExecStart=/bin/sleep infinity\\n' > /etc/systemd/system/mesos-master.service.d/zz-silent.conf
         systemctl daemon-reload`);

@@ -1,6 +1,6 @@
 import { ChildProcess, spawn } from "child_process";
 import { once } from "events";
-import { mkdirSync, renameSync, symlinkSync, writeFileSync } from "fs";
+import { mkdirSync, renameSync, statSync, symlinkSync, writeFileSync } from "fs";
 import { join } from "path";
 import { text } from "stream/consumers";
 import { setTimeout } from "timers/promises";
@@ -15,7 +15,7 @@ import { RunningCluster } from "./running-cluster";
 /** What a test does while Terraform replaces a machine. */
 export interface ReplacementHooks {
   /** Runs when Terraform has destroyed the instance, before the machine loses power. */
-  readonly onDestroy?: (machine: Machine, command: ChildProcess) => void | Promise<void>;
+  readonly onDestroy?: (machine: Machine) => void | Promise<void>;
   /** A shell script for the new machine. */
   readonly afterPowerOn?: string;
 }
@@ -71,7 +71,7 @@ export class Operator {
         return { status: status ?? -1, stdout, stderr };
       }),
     );
-    const following = this.follow(done.signal, hooks, () => this.command as ChildProcess);
+    const following = this.follow(done.signal, hooks);
     try {
       await Promise.race([working, following]);
     } finally {
@@ -91,25 +91,24 @@ export class Operator {
   }
 
   /** Does to the machines what Terraform's state says about their instances. */
-  private async follow(
-    done: AbortSignal,
-    { onDestroy, afterPowerOn }: ReplacementHooks,
-    command: () => ChildProcess,
-  ): Promise<void> {
-    const { terraform, bench, aws } = this.running;
+  private async follow(done: AbortSignal, { onDestroy, afterPowerOn }: ReplacementHooks): Promise<void> {
+    const { terraform, bench, aws, folder } = this.running;
     const booted = await terraform.resources();
     const current = new Map(bench.machines.map((machine) => [machine, partsOf(booted, machine)]));
     const off = new Set<Machine>();
+    let seen = 0;
     while (!done.aborted) {
       await setTimeout(500);
+      const written = statSync(join(folder, "terraform.tfstate")).mtimeMs;
       // Terraform can be in the middle of writing the file.
-      const state = await terraform.resources().catch(() => undefined);
+      const state = written === seen ? undefined : await terraform.resources().catch(() => undefined);
+      seen = state === undefined ? seen : written;
       for (const [machine, old] of state === undefined ? [] : current) {
         const now = partsOf(state ?? [], machine);
         if (now.instance !== old.instance && !off.has(machine)) {
           off.add(machine);
           this.replaced.push(machine.hostname);
-          await onDestroy?.(machine, command());
+          await onDestroy?.(machine);
           await machine.cutPower();
         }
         if (off.has(machine) && now.instance !== undefined && now.volumes.length === old.volumes.length) {

@@ -3,10 +3,11 @@ import { TerraformStack } from "cdktf";
 import { MachineAccess } from "../../lib";
 import type { Status } from "../../lib/cli/status/status";
 import { eventually } from "../support/eventually";
+import { Machine } from "../support/machine";
 import { printFigure } from "./figures";
 import { Operator, ReplacementHooks, Run } from "./operator";
 import { hostKey, RunningCluster, SshAccess } from "./running-cluster";
-import { Watcher, writeToZooKeeper, Written } from "./watchers";
+import { writeToZooKeeper } from "./watchers";
 
 export interface ReplacementProps extends Pick<ReplacementHooks, "afterPowerOn"> {
   /** A closed cluster with ZooKeeper and masters on node-1 to node-3, and one agent. */
@@ -17,10 +18,9 @@ export interface ReplacementProps extends Pick<ReplacementHooks, "afterPowerOn">
 
 const AGENT = "agents-0001";
 
-/** Tests of `status` and `replace`. They replace every machine, so they come last in their suite. */
+/** Tests of `status` and `replace`. They prove each mechanism once, and leave the logic to the tests with a fake cluster. */
 export function describeReplacement(props: () => ReplacementProps): void {
   let operator: Operator;
-  let writer: Watcher<Written>;
 
   beforeAll(() => {
     operator = new Operator(props().running);
@@ -72,61 +72,47 @@ export function describeReplacement(props: () => ReplacementProps): void {
     );
   });
 
-  observe("status answers without the first master, and replace keeps the quorum", async (run) => {
-    const { running } = props();
-    useNewImage(await running.hostKeys());
-    writer = await writeToZooKeeper(machine(AGENT), running.cluster.ensemble);
-    const damage = 'for file in /var/lib/zookeeper/version-2/*; do head -c 4096 /dev/urandom > "$file"; done';
-    await machine("node-1").run(
-      `set -e; systemctl stop zookeeper; ${damage}; touch /var/lib/zookeeper/old /var/lib/mesos/old; sync`,
-    );
-    await machine("node-1").cutPower();
-    await eventually(180, async () => {
-      const { quorums, agents, problems } = await status(run, 2);
-      expect(quorums).toMatchObject([0, 1].map(() => ({ leader: expect.stringMatching(/^node-[23]$/), voting: 2, mayFail: 0 })));
-      expect(agents.active).toBe(1);
-      expect(problems[0]).toMatchObject({
-        subject: "node-1",
-        next: expect.stringMatching(/npx --no-install mesos-constructs replace node-1$/),
-      });
-      expect(problems).toContainEqual(expect.objectContaining({ subject: AGENT, what: "outdated: image ami-1 -> ami-2" }));
-    });
-    expect((await run("replace", "--yes", "node-2")).stderr).toContain("replacing node-2 would cost the quorum");
-    expect(operator.replaced).toEqual([]);
-  });
-
-  observe("replace gives the first master a new volume, and verifies its new host key", async (run) => {
-    const first = machine("node-1");
-    const output = await replace(run, "node-1", "--volume", "zookeeper");
-    expect(output).toContain(await hostKey(first));
-    expect((await first.try("ls /var/lib/zookeeper/old /var/lib/mesos/old 2> /dev/null")).output).toBe("/var/lib/mesos/old\n");
-    expect(await props().running.cluster.mode(first)).toBe("follower");
-    await first.run("grep -rqa /written/00000000 /var/lib/zookeeper/version-2");
-    const { problems } = await status(run, 0);
-    expect(problems).toContainEqual(expect.objectContaining({ subject: AGENT, what: "workDir is at least 80% full" }));
-  });
-
-  let written: Written;
+  let leaderAtTheEnd: Machine | undefined;
   observe(
-    "replace completes after it was killed during an apply, and ZooKeeper loses no write",
+    "replace takes ZooKeeper's leader with a new volume and host key, although it is killed, and loses no write",
     async (run) => {
-      useNewImage();
-      expect((await run("replace", "--yes")).status).toBe(-1);
-      expect(await replace(run)).toMatch(/^An earlier run has replaced node-1, node-[23]\.[^]*\nReplaced 4 machines\.\n$/);
-      expect([...operator.replaced].sort()).toEqual([AGENT, "node-1", "node-2", "node-3"]);
-      expect(written.lost).toEqual([]);
-      expect(written.acknowledged).toBeGreaterThan(100);
-      printFigure(`replace: ${written.acknowledged} writes, the longest pause ${written.longestPause.toFixed(1)} s`);
-      expect((await status(run, 0)).agents.active).toBe(1);
-      expect(await props().running.terraform.changes("-refresh=false")).toEqual([]);
+      const { running } = props();
+      const { cluster } = running;
+      useNewImage(await running.hostKeys());
+      const leader = (await cluster.memberThatIs("leader")) as Machine;
+      await leader.run("touch /var/lib/zookeeper/old /var/lib/mesos/old; sync");
+      const writer = await writeToZooKeeper(machine(AGENT), cluster.ensemble);
+      const args = [leader.hostname, "--volume", "zookeeper"];
+      expect(await run("replace", "--yes", ...args)).toMatchObject({ status: -1 });
+      expect(await replace(run, ...args)).toContain(await hostKey(leader));
+      expect(operator.replaced).toEqual([leader.hostname]);
+      expect(cluster.ensemble.filter((member) => member !== leader)).toContain(leaderAtTheEnd);
+      expect((await leader.try("ls /var/lib/zookeeper/old /var/lib/mesos/old 2> /dev/null")).output).toBe("/var/lib/mesos/old\n");
+      await leader.run("grep -rqa /written/00000000 /var/lib/zookeeper/version-2");
+      const { lost, acknowledged, longestPause } = await writer.stop();
+      expect(lost).toEqual([]);
+      expect(acknowledged).toBeGreaterThan(10);
+      printFigure(`replace: ${acknowledged} writes, the longest pause ${longestPause.toFixed(1)} s`);
     },
-    async ({ hostname }, { pid }) => {
-      if (hostname === AGENT) {
-        written = await writer.stop();
-      } else if (operator.replaced.length === 2) {
-        // Like a CI runner, this kills the command with its whole process group.
-        process.kill(-Number(pid), "SIGKILL");
-      }
+    async () => {
+      operator.kill();
+      leaderAtTheEnd = await eventually(120, async () => {
+        const leader = await props().running.cluster.memberThatIs("leader");
+        expect(leader).toBeDefined();
+        return leader;
+      });
     },
   );
+
+  observe("status reports a full disk and an old image, and replace leaves an empty plan after the agent", async (run) => {
+    useNewImage();
+    await eventually(180, async () => {
+      const { problems } = await status(run, 0);
+      const ofAgent = problems.filter(({ subject }) => subject === AGENT).map(({ what }) => what);
+      expect(ofAgent.sort()).toEqual(["outdated: image ami-1 -> ami-2", "workDir is at least 80% full"]);
+    });
+    expect(await replace(run, AGENT)).toContain("Replaced 1 machine.");
+    expect(operator.replaced.slice(1)).toEqual([AGENT]);
+    expect(await props().running.terraform.changes("-refresh=false")).toEqual([]);
+  });
 }

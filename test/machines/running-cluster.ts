@@ -88,10 +88,7 @@ export class RunningCluster<Settings> {
   public static async startUpdated<S>(props: RunningClusterProps<S>): Promise<RunningCluster<S>> {
     const running = await RunningCluster.start(props);
     try {
-      await running.bench.keepingLogs("first update", async () => {
-        const { status, output } = await running.apply(props.settings);
-        expect(status === 0 ? "" : output.slice(-4000)).toBe("");
-      });
+      await running.bench.keepingLogs("first update", () => running.deploy(props.settings));
       return running;
     } catch (error) {
       await running.stop();
@@ -100,7 +97,6 @@ export class RunningCluster<Settings> {
   }
 
   public readonly terraform: Terraform;
-  private initialized = false;
 
   private constructor(
     public readonly folder: string,
@@ -148,10 +144,6 @@ export class RunningCluster<Settings> {
   public async apply(settings: Settings, ssh: SshAccessOptions = {}): Promise<Applied> {
     const start = Date.now();
     this.terraform.write(await this.withAccess(settings, ssh));
-    if (!this.initialized) {
-      await this.terraform.run("init");
-      this.initialized = true;
-    }
     // What stands in the AWS on this machine changes by itself as little as it takes long to look at.
     const changes = await this.terraform.changes("-refresh=false");
     const planned = (Date.now() - start) / 1000;
@@ -159,6 +151,12 @@ export class RunningCluster<Settings> {
     const seconds = (Date.now() - start) / 1000;
     printFigure(`planned ${changes.length} changes in ${planned.toFixed(1)} s, applied after ${seconds.toFixed(1)} s`);
     return { status, output: output + errors, changes, seconds };
+  }
+
+  /** Like `apply`, but it must succeed. It saves no plan, so Terraform starts once instead of three times. */
+  public async deploy(settings: Settings): Promise<string> {
+    this.terraform.write(await this.withAccess(settings));
+    return this.terraform.apply("-refresh=false");
   }
 
   /**

@@ -1,21 +1,26 @@
 import { Machine } from "../support/machine";
 
-const DAEMONS = ["zookeeper", "mesos-master", "mesos-agent"];
+/** systemd logs this message when it is asked to stop or restart a running unit, but not when a daemon exits by itself. */
+const STOPPING = "de5b426a63be47a7b6ac3eaac82e2f6f";
 
-/** When the daemons of machines were started last, by machine and service, in microseconds of the one clock that they share; of those that run. */
-export async function startsOf(machines: readonly Machine[]): Promise<Record<string, number>> {
-  const show = (name: string) =>
-    `systemctl is-active --quiet ${name} && echo ${name} $(systemctl show -p ExecMainStartTimestampMonotonic --value ${name})`;
-  const starts = machines.map(async (machine) => {
-    const { output } = await machine.try(DAEMONS.map(show).join("\n"));
-    const lines = output.trim().split("\n").filter(Boolean);
-    return lines.map((line): [string, number] => [`${machine.hostname} ${line.split(" ")[0]}`, Number(line.split(" ")[1])]);
+const UNITS = ["zookeeper", "mesos-master", "mesos-agent"].map((name) => `UNIT=${name}.service`).join(" ");
+
+/**
+ * The daemons that were told to stop since a time, as machine and service, in their order. A master that loses its session on a busy computer
+ * does not count.
+ *
+ * @param since milliseconds since 1970
+ */
+export async function stoppedSince(machines: readonly Machine[], since: number): Promise<string[]> {
+  const stops = machines.map(async (machine) => {
+    const lines = await machine.run(`journalctl --quiet --output=json --since=@${since / 1000} MESSAGE_ID=${STOPPING} ${UNITS}`);
+    return (lines.match(/^\{.*/gm) ?? []).map((line) => {
+      const { UNIT: unit, __REALTIME_TIMESTAMP: time } = JSON.parse(line) as Record<string, string>;
+      return { name: `${machine.hostname} ${unit.replace(".service", "")}`, time: Number(time) };
+    });
   });
-  return Object.fromEntries((await Promise.all(starts)).flat());
-}
-
-/** What was started again between two looks, in the order of the starts. */
-export function startedAgain(before: Record<string, number>, after: Record<string, number>): string[] {
-  const again = Object.keys(after).filter((name) => before[name] !== undefined && after[name] !== before[name]);
-  return again.sort((a, b) => after[a] - after[b]);
+  return (await Promise.all(stops))
+    .flat()
+    .sort((a, b) => a.time - b.time)
+    .map(({ name }) => name);
 }

@@ -12,14 +12,6 @@ export interface Written {
   readonly longestPause: number;
 }
 
-/** What the members of a cluster were at one moment, by their names. */
-export interface Sample {
-  /** Seconds since 1970. */
-  readonly time: number;
-  readonly voters: Readonly<Record<string, "leader" | "follower" | "electing" | "down">>;
-  readonly masters: Readonly<Record<string, "leading" | "standby" | "down">>;
-}
-
 export interface Watcher<T> {
   /** Ends it; what it saw. */
   stop(): Promise<T>;
@@ -31,27 +23,10 @@ export async function writeToZooKeeper(on: Machine, servers: readonly Machine[])
   return { stop: async () => JSON.parse((await program.end()).split("\n").filter((line) => line.startsWith("{"))[0]) as Written };
 }
 
-/** Looks at the members of a cluster from a machine that may connect to them, several times a second. */
-export async function watchMembers(
-  on: Machine,
-  voters: readonly Machine[],
-  masters: readonly Machine[],
-): Promise<Watcher<Sample[]>> {
-  const names = (machines: readonly Machine[]) => machines.map(({ hostname }) => hostname).join(",");
-  const program = await started(on, "watch-members", [names(voters), names(masters)]);
-  return {
-    stop: async () => {
-      await program.end();
-      const lines = (await on.run(`cat ${program.log}`)).trim().split("\n");
-      return lines.map((line) => JSON.parse(line) as Sample);
-    },
-  };
-}
-
 let programs = 0;
 
 /** Starts a program of this folder as a service, with its log and the file that ends it as its last arguments. */
-async function started(on: Machine, name: string, args: readonly string[]): Promise<{ log: string; end(): Promise<string> }> {
+async function started(on: Machine, name: string, args: readonly string[]): Promise<{ end(): Promise<string> }> {
   const unit = `${name}-${++programs}`;
   const [log, stop] = [`/var/tmp/${unit}.log`, `/var/tmp/${unit}.stop`];
   const program = readFileSync(join(__dirname, `${name}.py`), "utf8");
@@ -60,7 +35,6 @@ async function started(on: Machine, name: string, args: readonly string[]): Prom
       python3 /var/tmp/${unit}.py ${args.join(" ")} ${log} ${stop}
     until [ -s ${log} ] || systemctl is-failed --quiet ${unit}; do sleep 0.1; done`);
   return {
-    log,
     end: () =>
       on.run(`touch ${stop}; until [ "$(systemctl show -p SubState --value ${unit})" != running ]; do sleep 0.1; done
         systemctl is-active --quiet ${unit} || { journalctl --no-pager -n 20 -u ${unit}; exit 1; }

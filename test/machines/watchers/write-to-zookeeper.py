@@ -32,7 +32,7 @@ with open(log, "w", 1) as acknowledged:
             continue
         times.append(time.time())
         acknowledged.write("%d %f\n" % (number, times[-1]))
-        time.sleep(0.05)
+        time.sleep(0.2)
 
 client.sync("/written")
 there = set(client.get_children("/written"))
