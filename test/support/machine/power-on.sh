@@ -16,7 +16,7 @@ if ! [ -e "$here" ]; then
 fi
 
 ip netns add "$name"
-# Containers behind a bridge need forwarding, and /proc/sys is read-only inside a machine.
+# Containers behind a bridge need forwarding.
 ip netns exec "$name" sysctl -qe net.ipv4.ip_forward=1 net.ipv6.conf.all.forwarding=1
 ip link add "$WIRE" type veth peer name ens5 netns "$name"
 wire "$WIRE"
@@ -44,10 +44,11 @@ while read -r group; do
 done < "$job/groups"
 
 export SYSTEMD_NSPAWN_UNIFIED_HIERARCHY=$((CGROUP_VERSION - 1))
-# A machine loads its firewall into its own network namespace, which requires CAP_NET_ADMIN.
+# A machine loads its firewall and sets kernel parameters in its own network namespace. mesos-keep-alive copies sockets with pidfd_getfd.
+export SYSTEMD_NSPAWN_API_VFS_WRITABLE=network
 boot() {
   systemd-nspawn --quiet --register=no --keep-unit --link-journal=no --resolv-conf=off --timezone=off --capability=CAP_NET_ADMIN \
-    --network-namespace-path="/run/netns/$name" --machine="$name" --directory="$root" "${options[@]}" --boot &
+    --system-call-filter=pidfd_getfd --network-namespace-path="/run/netns/$name" --machine="$name" --directory="$root" "${options[@]}" --boot &
   echo $! > "$here/nspawn"
   wait $!
 }
