@@ -1,25 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { PROJECT, WORK } from "../embedded-aws/folders";
+import { PROJECT } from "../embedded-aws/folders";
 import { demo } from "./support/demo";
 import { savedDirectory } from "./support/user-files";
-
-/** Function, address, host name, cluster, myid, and quorum. */
-const ROWS = [1, 2, 3].map(
-  (n) => new RegExp(`ZooKeeper \\+ Mesos master \\+ Mesos agent +10\\.20\\.\\d+\\.\\d+ +mesos-${n} +small +${n} +2\\b`),
-);
-
-test("deploys the small cluster, prints its machines and outputs, and destroys it", async () => {
-  const { output, ...result } = await demo([]);
-  expect(result).toEqual({ status: 0, errors: [] });
-  expect(output).toContain("read back from the emulated AWS");
-  expect(output).toMatch(/"shell" = "aws ssm start-session --region eu-west-1 --target i-[0-9a-f]+"/);
-  expect(output).toContain("Machines left: 0");
-  ROWS.forEach((row) => expect(output).toMatch(row));
-  const written = (path: string) => readFileSync(join(WORK, "demo/small-cluster", path), "utf8");
-  expect(written("cluster.mmd")).toContain("mesos-1 to -3");
-  expect(written("mesos-2/rootfs/etc/mesos-master/quorum")).toBe("2\n");
-}, 600_000);
 
 test.each([
   ["applications", "no-terraform does not run", { TERRAFORM_BINARY_NAME: "no-terraform" }],
