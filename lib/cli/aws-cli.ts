@@ -1,64 +1,143 @@
-import { accountsOf, roleOf } from "./account";
-import { locationText } from "./cluster/location";
+import type { AwsCredentials } from "../remote/aws-credentials";
 import { Failure } from "./failure";
 import { parseOutput } from "./json";
-import { Arguments, attempt } from "./run";
-import { literal, Stack } from "./stacks";
+import { printError } from "./output";
+import { Arguments, attempt, RunOptions, TimedOut } from "./run";
 
-/** The AWS CLI with the region and the profile of a stack's provider. If they are known after apply, the environment decides. */
+/** Long enough for the AWS CLI's own retries. */
+const CALL_SECONDS = 180;
+
+/** The time limit for copying files to or from S3. */
+export const TRANSFER_SECONDS = 2 * 3600;
+
+/** The default of `sts assume-role`, and the maximum for a role that a different role assumes. */
+const SESSION_SECONDS = 3600;
+
+/** Each call can use a role's credentials for at least this long. */
+const RESERVE_SECONDS = SESSION_SECONDS / 2;
+
+/** What makes the AWS CLI use certain credentials. */
+interface Session {
+  readonly profile?: string;
+  readonly env?: RunOptions["env"];
+  /** The time from which new calls need a new session. */
+  readonly renewal: number;
+}
+
+/** By profile and role, so that a command assumes each role once. */
+const sessions = new Map<string, Promise<Session>>();
+
+export interface CallOptions extends Pick<RunOptions, "seconds" | "showsProgress"> {
+  readonly region?: string;
+}
+
+/** The commands' only client of AWS. Without a region or credentials, the environment decides. */
 export class AwsCli {
-  public readonly region?: string;
-  private readonly profile?: string;
+  public constructor(
+    public readonly region?: string,
+    private readonly credentials: AwsCredentials = {},
+  ) {}
 
-  public constructor(private readonly stack: Stack) {
-    const { provider = {} } = stack;
-    this.region = literal(provider.region) ?? process.env.AWS_REGION;
-    // With a role, the provider's profile belongs to the account that assumes it.
-    this.profile = roleOf(provider) === undefined ? literal(provider.profile) : undefined;
-  }
-
-  /** Returns the account and the region in words. Throws an error if they are unclear, or if the stack deploys to a different account. */
-  public async location(): Promise<string> {
-    if (this.stack.hasAmbiguousRegion) {
-      throw new Failure(
-        "several AWS providers have no literal region",
-        "choose one with --provider, and set AWS_REGION to its region",
-      );
-    }
-    if (this.region === undefined) {
-      throw new Failure("the AWS provider has no literal region", "set AWS_REGION to the region of the stack");
-    }
-    return locationText({ account: await this.account(accountsOf(this.stack)), region: this.region });
-  }
-
-  /** Returns the ID of the account. Throws an error if it is not among the expected accounts. */
-  public async account(expected?: readonly string[]): Promise<string> {
-    const { Account: account } = await this.json<{ Account: string }>(["sts", "get-caller-identity"]);
-    if (expected?.includes(account) === false) {
-      throw new Failure(
-        `the AWS CLI uses the account ${account}, but the stack deploys to ${expected.join(" or ")}`,
-        "set AWS_PROFILE to a profile of that account, and add --provider if the stack has several accounts",
-      );
-    }
-    return account;
+  /** The ID of the account. */
+  public async account(): Promise<string> {
+    return (await this.json<{ Account: string }>(["sts", "get-caller-identity"])).Account;
   }
 
   /** Runs a command, and returns its result. */
-  public async json<Result>(args: readonly string[], { region = this.region } = {}): Promise<Result> {
-    return parseAwsOutput(await this.run(() => args, { region }), args);
+  public async json<Result>(args: readonly string[], options?: CallOptions): Promise<Result> {
+    return parseAwsOutput(await this.run(() => args, options), args);
   }
 
-  /** Runs a command, and returns its output. */
-  public async run(args: Arguments, { region = this.region, showsProgress = false } = {}): Promise<string> {
-    const options = [...(region ? ["--region", region] : []), ...(this.profile ? ["--profile", this.profile] : [])];
-    const { status, stdout, stderr } = await attempt("aws", (file) => [...options, "--output", "json", ...args(file)], {
-      showsProgress,
-    });
-    if (status !== 0) {
-      throw new Failure(`aws failed: ${stderr.replace(/\s+/g, " ").replace(/\.$/, "")}`, fixFor(stderr));
-    }
-    return stdout.toString();
+  /** Runs a command, and returns its output. The arguments start with the service and the operation. */
+  public async run(args: Arguments, options: CallOptions = {}): Promise<string> {
+    return call(args, await this.session(), { region: this.region, ...options });
   }
+
+  /** The variables of a script with `programs/local/aws-cli.sh`. If it can outlast the session, it assumes the role itself. */
+  public async variables(seconds: number): Promise<NonNullable<RunOptions["env"]>> {
+    const session = await this.session();
+    const { profile = "", roleArn = "" } = this.credentials;
+    const common = { REGION: this.region ?? "", IF_FAILED: "" };
+    return session.env !== undefined && seconds >= RESERVE_SECONDS
+      ? { ...common, PROFILE: profile, ROLE_ARN: roleArn }
+      : { ...common, ...session.env, PROFILE: session.profile ?? "", ROLE_ARN: "" };
+  }
+
+  private session(): Promise<Session> {
+    const { profile, roleArn } = this.credentials;
+    if (roleArn === undefined) {
+      return Promise.resolve({ profile, renewal: Infinity });
+    }
+    const key = JSON.stringify([profile, roleArn]);
+    const assume = () => assumeRole(roleArn, profile, this.region);
+    const last = sessions.get(key);
+    // Concurrent calls wait for each other, so only the first one finds an old session.
+    const next =
+      last?.then((session) => (Date.now() < session.renewal ? session : assume())) ??
+      assume().catch((error: Error) => ownSession(roleArn, this.region, error));
+    sessions.set(key, next);
+    next.catch(() => sessions.get(key) === next && sessions.delete(key));
+    return next;
+  }
+}
+
+async function assumeRole(roleArn: string, profile?: string, region?: string): Promise<Session> {
+  const renewal = Date.now() + (SESSION_SECONDS - RESERVE_SECONDS) * 1000;
+  const args = [
+    ...["sts", "assume-role", "--role-arn", roleArn, "--role-session-name", "mesos-constructs"],
+    ...["--query", "Credentials.[AccessKeyId,SecretAccessKey,SessionToken]"],
+  ];
+  const refusal = (reason: string, fix: string) => new Failure(`cannot assume the role ${roleArn}: ${reason}`, fix);
+  const output = await call(() => args, { profile }, { region }, "text").catch((error: Error) => {
+    const fix = /AccessDenied/.test(error.message) ? "use the credentials that deploy the stack" : undefined;
+    throw error instanceof Failure ? refusal(error.what, fix ?? error.fix) : error;
+  });
+  const values = output.trim().split(/\s+/);
+  if (values.length !== 3) {
+    throw refusal("the AWS CLI printed no credentials", "repair or reinstall it");
+  }
+  const [AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN] = values;
+  // The AWS CLI prefers the older name of the token.
+  const unset = { AWS_PROFILE: undefined, AWS_SECURITY_TOKEN: undefined, AWS_CREDENTIAL_EXPIRATION: undefined };
+  return { env: { ...unset, AWS_ACCESS_KEY_ID, AWS_SECRET_ACCESS_KEY, AWS_SESSION_TOKEN }, renewal };
+}
+
+/** Often only a pipeline may assume the role, and operators have their own credentials for its account. */
+async function ownSession(roleArn: string, region: string | undefined, refusal: Error): Promise<Session> {
+  const account = await new AwsCli(region).account().catch(() => undefined);
+  if (account === undefined || account !== accountOfRole(roleArn)) {
+    throw refusal;
+  }
+  printError(`cannot assume the role ${roleArn}, so the command uses your own credentials for that account`);
+  return { renewal: Infinity };
+}
+
+export function accountOfRole(roleArn = ""): string | undefined {
+  return /^arn:[\w-]+:iam::(\d{12}):/.exec(roleArn)?.[1];
+}
+
+async function call(
+  args: Arguments,
+  { profile, env }: Pick<Session, "profile" | "env">,
+  { region, seconds = CALL_SECONDS, showsProgress }: CallOptions,
+  format = "json",
+): Promise<string> {
+  const options = [...(region ? ["--region", region] : []), ...(profile ? ["--profile", profile] : []), "--output", format];
+  const [service, operation] = args(() => "");
+  const name = `aws ${service} ${operation}`;
+  // Systems Manager allows few writes per second. Other calls keep the default, because ten attempts at an unreachable AWS take minutes.
+  const attempts = service === "ssm" && { AWS_MAX_ATTEMPTS: process.env.AWS_MAX_ATTEMPTS ?? "10" };
+  const { status, stdout, stderr } = await attempt("aws", (file) => [service, operation, ...options, ...args(file).slice(2)], {
+    env: { ...attempts, ...env },
+    seconds,
+    showsProgress,
+  }).catch((error: Error) => {
+    throw error instanceof TimedOut ? new Failure(`${name} did not finish within ${seconds} seconds`, CHECK_CONNECTION) : error;
+  });
+  if (status !== 0) {
+    throw new Failure(`${name} failed: ${stderr.replace(/\s+/g, " ").replace(/\.$/, "") || "no answer"}`, fixFor(stderr));
+  }
+  return stdout.toString();
 }
 
 /** @param args the arguments of the call, which start with the service and the operation */
@@ -68,8 +147,10 @@ export function parseAwsOutput<Result>(output: string, [service, operation]: rea
   return parseOutput(output, `aws ${service} ${operation}`, fix);
 }
 
+const CHECK_CONNECTION = "check your connection, https_proxy, and the region";
+
 const FIXES: ReadonlyArray<readonly [RegExp, string]> = [
-  [/Could not connect|timeout on endpoint|connect to proxy/, "check your connection, https_proxy, and the region"],
+  [/Could not connect|timeout on endpoint|connect to proxy/, CHECK_CONNECTION],
   [/SSL validation failed/, "set AWS_CA_BUNDLE to the certificates of your proxy"],
   [/NoSuchBucket/, "create the bucket with `aws s3 mb`, or correct its name"],
   [/\(404\)|NotFound/, "create it, or correct its name"],

@@ -1,9 +1,9 @@
-import { spawn } from "node:child_process";
+import { ChildProcess, spawn } from "node:child_process";
 import { once, setMaxListeners } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { buffer, text } from "node:stream/consumers";
+import { Readable } from "node:stream";
 import { Failure } from "./failure";
 
 const folders = new Set<string>();
@@ -59,10 +59,29 @@ export interface RunOptions {
   /** Its standard input. */
   readonly input?: string;
   readonly cwd?: string;
-  /** Additional variables. */
-  readonly env?: Readonly<Record<string, string>>;
-  /** The time after which it is stopped. Its status is then `null`. */
+  /** Additional variables. `undefined` removes one. */
+  readonly env?: Readonly<Record<string, string | undefined>>;
+  /** The time limit. The default is long enough for Terraform to plan a large stack, or to wait for its lock. */
   readonly seconds?: number;
+}
+
+const DEFAULT_SECONDS = 1800;
+
+/** The time in which a stopped program can still release a lock, or cancel a remote command. */
+const SECONDS_TO_STOP = 5;
+
+/** A program was stopped at its time limit. */
+export class TimedOut extends Failure {
+  public constructor(
+    program: string,
+    seconds: number,
+    public readonly stderr: string,
+  ) {
+    super(
+      `${program} did not finish within ${seconds} seconds`,
+      `check that ${program} works on this computer, and run the command again`,
+    );
+  }
 }
 
 /** Explains an error of `spawn()`. */
@@ -71,9 +90,9 @@ export function startFailure(program: string, error: unknown): unknown {
   return isMissing ? new Failure(`${program} is not in the PATH`, HOW_TO_INSTALL[program] ?? "install it") : error;
 }
 
-/** Runs a program that can fail. */
+/** Runs a program that can fail. Throws `TimedOut` at the time limit, even if the program ignores signals or has children. */
 export function attempt(program: string, args: Arguments, options: RunOptions = {}): Promise<Outcome> {
-  const { showsProgress = false, input, cwd, seconds } = options;
+  const { showsProgress = false, input, cwd, env, seconds = DEFAULT_SECONDS } = options;
   return withFolder(async (folder) => {
     let count = 0;
     const file = (content: string | Buffer) => {
@@ -81,30 +100,50 @@ export function attempt(program: string, args: Arguments, options: RunOptions = 
       writeFileSync(path, content, { mode: 0o600 });
       return path;
     };
-    const words = args(file);
-    // Systems Manager allows few writes per second. Other calls keep the default, because ten attempts at an unreachable AWS take minutes.
-    const env = { ...(words.includes("ssm") && { AWS_MAX_ATTEMPTS: "10" }), ...process.env, ...options.env };
-    const child = spawn(program, words, { env, cwd, signal: ending.signal });
-    const timer = seconds === undefined ? undefined : setTimeout(() => child.kill(), seconds * 1000);
+    // In its own process group, the AWS CLI would lose the terminal on which it asks for an MFA code.
+    const child = spawn(program, args(file), { env: { ...process.env, ...env }, cwd, signal: ending.signal });
+    const [stdout, stderr] = [chunksOf(child.stdout), chunksOf(child.stderr)];
+    let isLate = false;
+    let timer = setTimeout(() => {
+      isLate = true;
+      child.kill();
+      timer = setTimeout(() => abandon(child), SECONDS_TO_STOP * 1000);
+    }, seconds * 1000);
     // A program can exit before it reads its input.
     child.stdin.on("error", () => undefined).end(input);
     if (showsProgress) {
       child.stdout.on("data", (data) => process.stderr.write(data));
     }
-    try {
-      const [[status], stdout, stderr] = await Promise.all([once(child, "close"), buffer(child.stdout), text(child.stderr)]);
-      return { status: child.killed ? null : status, stdout, stderr: stderr.trim() };
-    } catch (error) {
-      throw startFailure(program, error);
-    } finally {
-      clearTimeout(timer);
+    const [status] = await once(child, "close")
+      .catch((error) => Promise.reject(startFailure(program, error)))
+      .finally(() => clearTimeout(timer));
+    const errors = Buffer.concat(stderr).toString().trim();
+    if (isLate) {
+      throw new TimedOut(program, seconds, errors);
     }
+    return { status, stdout: Buffer.concat(stdout), stderr: errors };
   });
 }
 
-/** Runs a program that must succeed, and returns its output. */
+/** The list grows until the stream closes. */
+function chunksOf(stream: Readable): Buffer[] {
+  const chunks: Buffer[] = [];
+  stream.on("data", (chunk) => chunks.push(chunk));
+  return chunks;
+}
+
+/** Its children can keep its pipes open. */
+function abandon(child: ChildProcess): void {
+  child.kill("SIGKILL");
+  child.stdio.forEach((pipe) => pipe?.destroy());
+}
+
+/** The time limit of programs that only compute, such as openssl and gpg. */
+export const LOCAL_SECONDS = 120;
+
+/** Runs a program that needs no network and must succeed. Returns its output. */
 export async function run(program: string, args: Arguments): Promise<string> {
-  const { status, stdout, stderr } = await attempt(program, args);
+  const { status, stdout, stderr } = await attempt(program, args, { seconds: LOCAL_SECONDS });
   if (status !== 0) {
     throw new Error(`${program} failed: ${stderr}`);
   }

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ErrorDetails } from "../core/errors";
-import { FOREIGN_CREDENTIALS } from "../core/provider-credentials";
+import { notFollowed, ProviderSettings } from "../core/provider-credentials";
 import { TerraformProvider, TerraformStack } from "../core/terraform";
 import { AwsElement, providerFor } from "../terraform/aws-provider";
 import { MachineAccess } from "./machine-access";
@@ -10,13 +10,6 @@ import { MachineAccess } from "./machine-access";
 export interface AwsCredentials {
   readonly profile?: string;
   readonly roleArn?: string;
-}
-
-/** Settings of the AWS provider that choose its credentials. */
-interface ProviderSettings {
-  readonly [name: string]: unknown;
-  readonly profile?: string;
-  readonly assume_role?: ReadonlyArray<Readonly<Record<string, unknown>>>;
 }
 
 /**
@@ -74,15 +67,6 @@ export function warnAboutProvider(
       return setting === undefined ? undefined : { what: `the AWS CLI cannot use ${setting} of ${name}, so ${what}`, fix };
     }),
   }));
-}
-
-function notFollowed(settings: ProviderSettings): string[] {
-  const { assume_role: roles = [] } = settings;
-  return [
-    ...FOREIGN_CREDENTIALS.filter((name) => settings[name] !== undefined),
-    ...(roles.length > 1 ? ["several roles in assume_role"] : []),
-    ...(roles[0]?.external_id === undefined ? [] : ["external_id"]),
-  ];
 }
 
 function settingsOf(provider: TerraformProvider | undefined): ProviderSettings {

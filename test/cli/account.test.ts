@@ -4,8 +4,7 @@ import { join } from "path";
 import { AwsProvider, AwsProviderConfig } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";
 import { NodeGroup } from "../../lib";
-import { accountsOf } from "../../lib/cli/account";
-import { AwsCli } from "../../lib/cli/aws-cli";
+import { accountsOf, awsOf, checkedLocation } from "../../lib/cli/account";
 import { readStacks, StackOptions } from "../../lib/cli/stacks";
 import { newNetwork } from "../support/cluster";
 
@@ -56,13 +55,13 @@ test("rejects an account that contradicts the provider", () => {
 
 test("--provider selects the machines of one provider", () => {
   const read = synthesize([{}, { alias: "virginia", region: "us-east-1" }]);
-  const regions = (provider?: string) => read({ provider }).map((stack) => new AwsCli(stack).region);
+  const regions = (provider?: string) => read({ provider }).map((stack) => awsOf(stack).region);
   expect([undefined, "aws", "aws.virginia"].map(regions)).toEqual([["eu-west-1", "us-east-1"], ["eu-west-1"], ["us-east-1"]]);
   expect(() => regions("virginia")).toThrow("no machines use the provider virginia; use one of aws, aws.virginia");
 });
 
 test("asks for one provider if AWS_REGION would apply to several", async () => {
   const read = synthesize([{ region: VARIABLE }, { alias: "second", region: "${var.other}" }]);
-  await expect(new AwsCli(read()[0]).location()).rejects.toThrow("choose one with --provider");
+  await expect(checkedLocation(read()[0])).rejects.toThrow("choose one with --provider");
   expect(read({ provider: "aws.second" })[0].hasAmbiguousRegion).toBe(false);
 });

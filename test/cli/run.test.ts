@@ -1,5 +1,6 @@
 import { setImmediate } from "timers/promises";
-import { mapConcurrently } from "../../lib/cli/run";
+import { attempt, mapConcurrently } from "../../lib/cli/run";
+import { libraryGlobals } from "./library-globals";
 
 test("mapConcurrently starts nothing after a failure, and waits for the running actions", async () => {
   const finished: number[] = [];
@@ -12,4 +13,39 @@ test("mapConcurrently starts nothing after a failure, and waits for the running 
   };
   await expect(mapConcurrently([1, 2, 3, 4], action, 2)).rejects.toThrow("broken");
   expect(finished).toEqual([2]);
+});
+
+describe("attempt", () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  /** Returns a function that runs the library's timers, also those that they set. */
+  function holdTimers(): () => void {
+    const held: Array<() => void> = [];
+    jest.spyOn(libraryGlobals, "setTimeout").mockImplementation(((action: () => void) => void held.push(action)) as never);
+    return () => {
+      for (const action of held) {
+        action();
+      }
+    };
+  }
+
+  test("ends at its time limit, although the program ignores signals and its child keeps the pipes open", async () => {
+    const runTimers = holdTimers();
+    const started = new Promise((resolve) =>
+      jest.spyOn(libraryGlobals.process.stderr, "write").mockImplementation((data) => (resolve(data), true)),
+    );
+    // The child ends when it can no longer write.
+    const script = "trap '' TERM; (while echo running; do sleep 1; done) & wait";
+    const ended = attempt("sh", () => ["-c", script], { seconds: 60, showsProgress: true });
+    await started;
+    runTimers();
+    await expect(ended).rejects.toThrow("sh did not finish within 60 seconds");
+  });
+
+  test("has a time limit by default", async () => {
+    const runTimers = holdTimers();
+    const ended = attempt("sleep", () => ["30"]);
+    runTimers();
+    await expect(ended).rejects.toThrow("sleep did not finish within 1800 seconds");
+  });
 });

@@ -1,4 +1,5 @@
 import { KNOWN_AFTER_APPLY } from "../../mirror/software-list";
+import { checkedLocation } from "../account";
 import { AwsCli } from "../aws-cli";
 import { manifestsOf } from "../manifests";
 import { mapConcurrently } from "../run";
@@ -17,7 +18,7 @@ export async function checkAccount(stack: Stack, aws: AwsCli): Promise<{ finding
   const account =
     stack.provider === undefined
       ? notTried("the stack has no AWS provider")
-      : await verdictOf(async () => ok(await aws.location()));
+      : await verdictOf(async () => ok(await checkedLocation(stack)));
   const ifReachable = (attempt: () => Promise<Verdict>) =>
     account.result === "ok" ? verdictOf(attempt) : Promise.resolve(notTried("it needs the account"));
   const store = new ParameterStore(aws);

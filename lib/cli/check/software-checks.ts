@@ -13,7 +13,7 @@ import {
   SoftwareList,
   withoutLogin,
 } from "../../mirror/software-list";
-import { AwsCli } from "../aws-cli";
+import { AwsCli, TRANSFER_SECONDS } from "../aws-cli";
 import { withProgress } from "../progress";
 import { mapConcurrently, withFolder } from "../run";
 import { downloadVerified, fetchBytes, RemoteFile, verifyChecksum } from "../software/download";
@@ -141,7 +141,7 @@ export class SoftwareChecks {
         );
       }
       await withFolder(async (folder) => {
-        await aws.run(() => ["s3", "cp", "--only-show-errors", url, join(folder, "file")]);
+        await aws.run(() => ["s3", "cp", "--only-show-errors", url, join(folder, "file")], { seconds: TRANSFER_SECONDS });
         await verifyChecksum(remote, join(folder, "file"), "restore the object, or set its new checksum");
       });
       return ok("the checksum matches; read with your credentials, not with the machines' role");

@@ -1,33 +1,13 @@
-import { program } from "../../core/program";
-import type { AwsCredentials } from "../../remote/aws-credentials";
-import { fixFor, parseAwsOutput } from "../aws-cli";
-import { Failure } from "../failure";
-import { attempt } from "../run";
+import { AwsCli } from "../aws-cli";
 import { ClusterMachine } from "./cluster-machine";
 import { checkLocation, locationText } from "./location";
 
 /** A machine or a pool, with its region and the credentials of its provider. */
 export type Located = Pick<ClusterMachine, "location" | "nodes">;
 
-/** The variables of `programs/local/aws-cli.sh`. */
-export function awsVariables({ location }: Located, { profile = "", roleArn = "" }: AwsCredentials = {}) {
-  return { REGION: location?.region ?? "", PROFILE: profile, ROLE_ARN: roleArn, IF_FAILED: "" };
-}
-
 /** Runs the AWS CLI in the region of a machine, with the profile and the role of its provider. */
-export async function callAws<Result>(machine: Located, args: readonly string[]): Promise<Result> {
-  const script = `${program("local/aws-cli.sh")}\naws_cli "$@" --region "$REGION" --output json`;
-  const env = awsVariables(machine, machine.nodes.credentials);
-  const { status, stdout, stderr } = await attempt("sh", () => ["-c", script, "sh", ...args], { env, seconds: 120 });
-  if (status !== 0) {
-    const reason =
-      stderr
-        .replace(/^mesos-constructs: /gm, "")
-        .replace(/\s+/g, " ")
-        .replace(/\.$/, "") || "no answer";
-    throw new Failure(`aws ${args[0]} ${args[1]} failed: ${reason}`, fixFor(stderr));
-  }
-  return parseAwsOutput(stdout.toString(), args);
+export function callAws<Result>({ location, nodes }: Located, args: readonly string[]): Promise<Result> {
+  return new AwsCli(location?.region, nodes.credentials).json(args);
 }
 
 /** Groups instances by their region and credentials, so that one request covers each group. */

@@ -5,9 +5,10 @@ import { OperatingSystem } from "../../machine/operating-system";
 import type { AwsCredentials } from "../../remote/aws-credentials";
 import { ProgramCall, scriptFor } from "../../remote/program-call";
 import { MAX_COMMAND_SECONDS, RUN_COMMAND } from "../../remote/systems-manager-command";
+import { AwsCli } from "../aws-cli";
 import { Failure } from "../failure";
-import { attempt, Outcome, withFolder } from "../run";
-import { awsVariables, Located } from "./aws";
+import { attempt, Outcome, TimedOut, withFolder } from "../run";
+import { Located } from "./aws";
 import { ClusterMachine } from "./cluster-machine";
 import { runOverSsh, sshCommand } from "./ssh";
 
@@ -37,22 +38,31 @@ export async function runScript(machine: ClusterMachine, script: string, options
       "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
     );
   }
-  const { status, stdout, stderr } = await (access.ssh === undefined
-    ? runCommand(machine, access.credentials, script, options)
-    : runOverSsh(machine, access.ssh, loginOf(machine), script, options));
+  const running =
+    access.ssh === undefined
+      ? runCommand(machine, access.credentials, script, options)
+      : runOverSsh(machine, access.ssh, loginOf(machine), script, options);
+  const { status, stdout, stderr } = await running.catch((error: Error) => {
+    throw error instanceof TimedOut
+      ? new Error([...reasonsIn(error.stderr), `no answer within ${options.seconds} seconds`].join("; "))
+      : error;
+  });
   if (status !== 0) {
-    const lines = stderr.split(/\r?\n/).map((line) =>
-      line
-        .replace(/^mesos-constructs: /, "")
-        .replace(/\.$/, "")
-        .trim(),
-    );
-    const own = lines.map((line) => line.replace(SCRIPT_FAILED, "").trim()).filter(Boolean);
-    const reasons = [...new Set(own.length > 0 ? own : lines.filter(Boolean))].slice(-2);
-    const timeout = status === null ? [`no answer within ${options.seconds} seconds`] : [];
-    throw new Error([...reasons, ...timeout].join("; ") || `exit status ${status}`);
+    throw new Error(reasonsIn(stderr).join("; ") || `exit status ${status}`);
   }
   return stdout.toString();
+}
+
+/** The last two errors, preferably those of the script itself. */
+function reasonsIn(stderr: string): string[] {
+  const lines = stderr.split(/\r?\n/).map((line) =>
+    line
+      .replace(/^mesos-constructs: /, "")
+      .replace(/\.$/, "")
+      .trim(),
+  );
+  const own = lines.map((line) => line.replace(SCRIPT_FAILED, "").trim()).filter(Boolean);
+  return [...new Set(own.length > 0 ? own : lines.filter(Boolean))].slice(-2);
 }
 
 function runCommand(
@@ -63,18 +73,18 @@ function runCommand(
 ): Promise<Outcome> {
   return withFolder(async (folder) => {
     const env = {
-      ...awsVariables(machine, credentials),
+      ...(await new AwsCli(machine.location?.region, credentials).variables(options.seconds)),
       INSTANCE: machine.instanceId ?? "",
       SCRIPT: gzipSync(script).toString("base64"),
       // The machine stops the script one minute earlier.
       SECONDS_TO_RUN: String(Math.min(options.seconds + 60, MAX_COMMAND_SECONDS)),
       ACCEPTED_FILE: join(folder, "accepted"),
     };
-    const outcome = await attempt("sh", () => ["-c", RUN_COMMAND], { ...options, env });
-    if (outcome.status === null && existsSync(env.ACCEPTED_FILE)) {
-      throw new MachineBusy(`its SSM agent answers, but has not finished the command within ${options.seconds} seconds`);
-    }
-    return outcome;
+    return attempt("sh", () => ["-c", RUN_COMMAND], { ...options, env }).catch((error: Error) => {
+      throw error instanceof TimedOut && existsSync(env.ACCEPTED_FILE)
+        ? new MachineBusy(`its SSM agent answers, but has not finished the command within ${options.seconds} seconds`)
+        : error;
+    });
   });
 }
 

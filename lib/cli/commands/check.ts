@@ -1,6 +1,6 @@
 import { Command } from "commander";
 import { readLock } from "../../mirror/lock-file";
-import { AwsCli } from "../aws-cli";
+import { awsOf } from "../account";
 import { checkAccount } from "../check/account-checks";
 import { checkAwsCli } from "../check/aws-cli-check";
 import { arrange, Finding, notTried, table } from "../check/findings";
@@ -48,7 +48,7 @@ async function check(all: readonly Stack[]): Promise<Finding[]> {
     findings.push({ kind: "tool", name: "AWS CLI", ...(await checkAwsCli()), neededBy: onAws.map(({ name }) => name) });
   }
   for (const stack of stacks) {
-    const aws = new AwsCli(stack);
+    const aws = awsOf(stack);
     const manifests = manifestsOf(stack);
     const lockFile = lockFileOf(stack);
     const mirrored = manifests.filter(({ kind }) => lockFile !== undefined && kind !== "hosts");

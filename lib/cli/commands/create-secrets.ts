@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import { AwsCli } from "../aws-cli";
+import { awsOf, checkedLocation } from "../account";
 import { print } from "../output";
 import { createSecrets } from "../secrets/create-secrets";
 import { closedStacks, parameterNames } from "../secrets/generated";
@@ -14,9 +14,8 @@ export function createSecretsCommand(): Command {
       const stacks = closedStacks(readStacks(command.optsWithGlobals<StackOptions>(), names));
       for (const stack of stacks) {
         const { name, secrets, synthesized } = stack;
-        const aws = new AwsCli(stack);
-        print(`${name}: checking ${parameterNames(secrets).length} parameters in ${await aws.location()}`);
-        await createSecrets(new ParameterStore(aws), secrets, (line) => print(`  ${line}`));
+        print(`${name}: checking ${parameterNames(secrets).length} parameters in ${await checkedLocation(stack)}`);
+        await createSecrets(new ParameterStore(awsOf(stack)), secrets, (line) => print(`  ${line}`));
         print(`${name}: all generated parameters exist for the synthesis of ${synthesized.toLocaleString()}`);
       }
     });

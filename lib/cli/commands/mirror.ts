@@ -3,7 +3,7 @@ import { dirname, join } from "node:path";
 import { Command } from "commander";
 import { DEFAULT_LOCK_FILE, LOCATION, Lock, readLock, requirementsOf } from "../../mirror/lock-file";
 import { WORK_FOLDER } from "../../mirror/rejected-stacks";
-import { AwsCli } from "../aws-cli";
+import { awsOf, checkedAccount } from "../account";
 import { Failure } from "../failure";
 import { lockFileOf, manifestsOf } from "../manifests";
 import { Bucket } from "../mirror/bucket";
@@ -46,9 +46,10 @@ async function run(location: string, names: readonly string[], options: MirrorOp
   if (instances.length === 0) {
     throw new Failure(`found no instances in ${stacks.map(({ name }) => name).join(", ")}`, "name a stack with a cluster on AWS");
   }
-  const aws = new AwsCli(stacks.find((stack) => manifestsOf(stack).some(({ kind }) => kind !== "hosts")) ?? stacks[0]);
-  // The bucket can belong to a different account than the stack, so only --account restricts the credentials.
-  print(`Using account ${await aws.account(options.account === undefined ? undefined : [options.account])}.`);
+  const first = stacks.find((stack) => manifestsOf(stack).some(({ kind }) => kind !== "hosts")) ?? stacks[0];
+  // The bucket can belong to a different account than the stack and its role, so only --account restricts the credentials.
+  const aws = awsOf(first, { assumesRole: false });
+  print(`Using account ${await checkedAccount(aws, options.account === undefined ? undefined : [options.account])}.`);
   const bucket = new Bucket(aws, location);
   const staging = await Staging.open(bucket, join(options.output, WORK_FOLDER, "mirror"));
   mkdirSync(dirname(file), { recursive: true });

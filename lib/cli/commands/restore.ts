@@ -1,4 +1,5 @@
 import { Command, InvalidArgumentError } from "commander";
+import { awsOf, checkedLocation } from "../account";
 import { AwsCli } from "../aws-cli";
 import { checkLocation, locationOf } from "../cluster/location";
 import { clusterOf } from "../cluster/snapshots";
@@ -59,7 +60,7 @@ export function restoreCommand(): Command {
       const isSearch = [options.before, options.from, options.cluster, options.member].some((value) => value !== undefined);
       const isReady = prepared.length > 0 && !isSearch;
       for (const target of isReady ? prepared : targets) {
-        const location = await target.aws.location();
+        const location = await checkedLocation(target.stack);
         print(`${target.stack.name}: ${location}`);
         const state = await target.terraform.state();
         const volumes = target.components.flatMap(({ resources }) => Object.values(resources));
@@ -84,9 +85,7 @@ function targetOf(stack: Stack): Target[] {
     throw new Failure("the last synthesis failed", "correct its errors, and run cdktn synth or cdktf synth again");
   }
   const components = componentsOf(stack);
-  return components.length === 0
-    ? []
-    : [{ stack, components, aws: new AwsCli(stack), terraform: new Terraform(stack.directory) }];
+  return components.length === 0 ? [] : [{ stack, components, aws: awsOf(stack), terraform: new Terraform(stack.directory) }];
 }
 
 async function search({ stack, components, aws }: Target, state: State, options: SearchOptions): Promise<void> {

@@ -1,5 +1,5 @@
 import { LockedFile, objectUrl } from "../../mirror/lock-file";
-import { AwsCli, parseAwsOutput } from "../aws-cli";
+import { AwsCli, parseAwsOutput, TRANSFER_SECONDS } from "../aws-cli";
 
 /** The prefix in the user's bucket. One call of the AWS CLI handles many files, because each start takes a second. */
 export class Bucket {
@@ -20,22 +20,16 @@ export class Bucket {
   /** Uploads a folder with the layout of the bucket. */
   public async upload(folder: string): Promise<void> {
     const progress = process.stderr.isTTY ? [] : ["--no-progress"];
-    await this.aws.run(() => ["s3", "cp", "--recursive", ...progress, folder, `${this.location}/`], { showsProgress: true });
+    await this.aws.run(() => ["s3", "cp", "--recursive", ...progress, folder, `${this.location}/`], {
+      showsProgress: true,
+      seconds: TRANSFER_SECONDS,
+    });
   }
 
   /** Downloads those of the files that exist to a folder, with the layout of the bucket. */
   public async download(files: readonly LockedFile[], folder: string): Promise<void> {
     const filters = files.flatMap((file) => ["--include", objectUrl("", file).slice(1)]);
-    await this.aws.run(() => [
-      "s3",
-      "cp",
-      "--recursive",
-      "--only-show-errors",
-      `${this.location}/`,
-      folder,
-      "--exclude",
-      "*",
-      ...filters,
-    ]);
+    const args = ["s3", "cp", "--recursive", "--only-show-errors", `${this.location}/`, folder, "--exclude", "*", ...filters];
+    await this.aws.run(() => args, { seconds: TRANSFER_SECONDS });
   }
 }

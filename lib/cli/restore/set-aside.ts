@@ -9,6 +9,9 @@ import { literal } from "../stacks";
 import { Choice, Component, timesOf } from "./components";
 import { ONE_RUN, spanOf } from "./matching";
 
+/** `aws ec2 wait` gives up after ten minutes. */
+const WAIT_SECONDS = 720;
+
 /** Looks up the snapshots in a component's `snapshotIds`. Throws an error unless they match. */
 export async function checkedChoice(aws: AwsCli, component: Component): Promise<Choice> {
   const { path, name, snapshotIds = {}, gibibytes } = component;
@@ -120,7 +123,9 @@ export class Obstacles {
       // A restored member would copy the data of a member that still runs.
       await withReminders("terminating the machines", async () => {
         await ec2("terminate-instances", "--instance-ids", ...this.instances);
-        await ec2("wait", "instance-terminated", "--instance-ids", ...this.instances);
+        await this.aws.run(() => ["ec2", "wait", "instance-terminated", "--instance-ids", ...this.instances], {
+          seconds: WAIT_SECONDS,
+        });
       });
     }
     for (const { id, name } of this.volumes) {

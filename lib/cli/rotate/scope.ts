@@ -1,5 +1,5 @@
 import { basename } from "node:path";
-import { AwsCli } from "../aws-cli";
+import { awsOf, checkedLocation } from "../account";
 import { Cluster } from "../cluster/cluster";
 import { checkLocation } from "../cluster/location";
 import { namesOf, shortList } from "../cluster/names";
@@ -26,7 +26,7 @@ export async function findScope(
   const sharing = read([]).filter(({ json }) => [...secretsOf(json).keys()].some((name) => own.has(name)));
   const locations = new Map<Stack, string>();
   for (const stack of sharing) {
-    locations.set(stack, await new AwsCli(stack).location());
+    locations.set(stack, await checkedLocation(stack));
   }
   const wanted = new Set(
     sharing.filter(({ name }) => chosen.some((each) => each.name === name)).map((stack) => locations.get(stack)),
@@ -57,7 +57,7 @@ export async function findScope(
     String([...wanted][0]),
   );
   secrets.set(authority, secrets.get(authority) ?? { kind: "authority" });
-  return { cluster, stored: await StoredCertificates.read(new ParameterStore(new AwsCli(stacks[0])), secrets, authority) };
+  return { cluster, stored: await StoredCertificates.read(new ParameterStore(awsOf(stacks[0])), secrets, authority) };
 }
 
 /**

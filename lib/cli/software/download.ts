@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { withoutLogin } from "../../mirror/software-list";
 import { Failure } from "../failure";
-import { attempt, withFolder } from "../run";
+import { Arguments, attempt, TimedOut, withFolder } from "../run";
 
 /** A file on a server, and the checksum that it must have. */
 export interface RemoteFile {
@@ -21,6 +21,9 @@ const CURL = [
   ...["--retry", "2", "--connect-timeout", "20", "--speed-limit", "1", "--speed-time", "60"],
 ];
 
+/** curl gives up on a server that stalls. This limit is for one that sends a few bytes at a time. */
+const DOWNLOAD_SECONDS = 3600;
+
 /** Exit statuses of curl. */
 const [HTTP_ERROR, CANNOT_RESUME, UNTRUSTED_CERTIFICATE] = [22, 33, 60];
 
@@ -30,11 +33,16 @@ export class NotServed extends Failure {}
 /** Downloads to a file, and continues after the bytes that the file already has. */
 async function download(url: string, path: string): Promise<void> {
   const resumes = existsSync(path);
-  const { status, stdout, stderr } = await attempt("curl", (file) => [
+  const args: Arguments = (file) => [
     ...[...CURL, ...(resumes ? ["--continue-at", "-"] : []), "--output", path],
     // The URL can contain a password.
     ...["--config", file(`url = ${JSON.stringify(url)}\n`)],
-  ]);
+  ];
+  const { status, stdout, stderr } = await attempt("curl", args, { seconds: DOWNLOAD_SECONDS }).catch((error: Error) => {
+    throw error instanceof TimedOut
+      ? new Failure(`cannot download ${withoutLogin(url)}: ${error.what}`, "run the command again, or set the address of a copy")
+      : error;
+  });
   const code = stdout.toString().slice(-3);
   if (resumes && (status === CANNOT_RESUME || code === "416")) {
     rmSync(path);
