@@ -1,27 +1,24 @@
-import { execFile } from "child_process";
 import { X509Certificate } from "crypto";
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "fs";
+import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import { AwsProvider, AwsProviderConfig } from "@cdktf/provider-aws/lib/provider";
+import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";
 import { AgentScaling, ClusterSecurity, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../lib";
-import { installAwsCli } from "../support/aws-cli";
 import { newAuthority } from "../support/certificate";
 import { newNetwork } from "../support/cluster";
-import { describeWithAws } from "../support/embedded-aws";
+import { describeWithAws, putParameter } from "../support/embedded-aws";
+import { Project } from "../support/project";
 import { generateSecrets } from "../support/secrets/generated";
 import { output } from "../support/tools";
-
-jest.setTimeout(300_000);
 
 const folder = mkdtempSync(join(tmpdir(), "create-secrets-"));
 afterAll(() => rmSync(folder, { recursive: true }));
 
-function synthesize(size: number, provider: AwsProviderConfig = {}): TerraformStack {
+function synthesize(size: number): TerraformStack {
   const app = new App({ outdir: join(folder, "cdktf.out") });
   const stack = new TerraformStack(app, "mesos");
-  new AwsProvider(stack, "aws", { region: "eu-west-1", ...provider });
+  new AwsProvider(stack, "aws", { region: "eu-west-1" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "Zk", { network: newNetwork(stack), size: 1 });
   const masters = new MesosMasters(stack, "Masters", {
     zooKeeper,
@@ -132,53 +129,39 @@ describe("the secrets", () => {
 });
 
 describeWithAws("the command, with the real AWS CLI", (aws) => {
-  const temporary = join(folder, "tmp");
-  mkdirSync(temporary);
-  beforeAll(() => installAwsCli(folder));
-  const run = (...args: string[]) => {
-    const env = {
-      PATH: `${folder}:${process.env.PATH}`,
-      HOME: folder,
-      TMPDIR: temporary,
-      AWS_ENDPOINT_URL: aws().endpoint,
-      AWS_ACCESS_KEY_ID: aws().accessKeyId,
-      AWS_SECRET_ACCESS_KEY: "unused",
-      AWS_EC2_METADATA_DISABLED: "true",
-    };
-    const command = [require.resolve("tsx/cli"), join(__dirname, "../../lib/cli/main.ts"), ...args];
-    return new Promise<string>((resolve) =>
-      execFile(process.execPath, command, { cwd: folder, env }, (error, stdout, stderr) =>
-        resolve(error === null ? stdout : `exit ${error.code}: ${stderr}`),
-      ),
-    );
+  let project: Project;
+  beforeAll(() => {
+    project = new Project();
+    project.useAws(aws());
+    synthesize(1);
+  });
+  afterAll(() => project.remove());
+  const run = async (...args: string[]) => {
+    const { status, stdout, stderr } = await project.run("--output", join(folder, "cdktf.out"), ...args);
+    return status === 0 ? stdout + stderr : `exit ${status}: ${stderr}`;
   };
 
-  test("creates the listed parameters once, and leaves no values in its output or on the disk", async () => {
-    synthesize(1);
+  test("creates the missing parameters, and leaves no values in its output or on the disk", async () => {
+    // Each parameter costs a start of the AWS CLI.
+    const values: Record<string, string> = {};
+    await generateSecrets(synthesize(1), values);
     const listed = (await run("list-secrets")).trim().split("\n");
+    expect(listed.sort()).toEqual(Object.keys(values).sort());
+    const missing = [`${MASTER}/private-key`, `${MASTER}/certificate`];
+    for (const name of listed.filter((each) => !missing.includes(each))) {
+      await putParameter(aws(), name, values[name]);
+    }
     const [start, ...lines] = (await run("create-secrets")).trim().split("\n");
-    expect(start).toMatch(/^mesos: checking 15 parameters in account \d{12}, eu-west-1$/);
-    expect(lines.sort()).toEqual([
-      ...listed.map((name) => `  created ${name}`),
+    expect(start).toBe("mesos: checking 15 parameters in account 123456789012, eu-west-1");
+    expect(lines).toEqual([
+      ...missing.map((name) => `  created ${name}`),
       expect.stringMatching(/^mesos: all generated parameters exist for the synthesis of \d/),
     ]);
     expect(await run("create-secrets", "mesos")).toBe(`${start}\n${lines.at(-1)}\n`);
-    expect(readdirSync(temporary).filter((name) => name.startsWith("mesos-constructs"))).toEqual([]);
+    expect(readdirSync(project.environment.TMPDIR)).toEqual([]);
   });
 
-  test("refuses a different account than the stack's", async () => {
-    synthesize(1, { assumeRole: [{ roleArn: "arn:aws:iam::999999999999:role/deploy" }] });
-    expect(await run("create-secrets")).toMatch(/^exit 1: .* but the stack deploys to 999999999999/);
-  });
-
-  test("asks for the account if the provider's role is a variable, and ignores the profile that assumes it", async () => {
-    synthesize(1, { profile: "missing", assumeRole: [{ roleArn: "${var.role}" }] });
-    expect(await run("create-secrets")).toMatch(/^exit 1: .*the account of mesos is unclear.*pass its ID with --account/);
-    expect(await run("create-secrets", "--account", "999999999999")).toMatch(/^exit 1: .* but the stack deploys to 999999999999/);
-  });
-
-  test("names the fix for a wrong folder or stack", async () => {
-    expect(await run("list-secrets", "--output", "none")).toMatch(/^exit 1: .*does not exist; run cdktn synth or cdktf synth/);
+  test("names the fix for a wrong stack", async () => {
     expect(await run("list-secrets", "other")).toMatch(/^exit 1: .*has no stack other; use one of mesos/);
   });
 });

@@ -220,7 +220,10 @@ describe("access", () => {
     writeFileSync(
       preload,
       `const original = setTimeout;
-      const whenExpired = (run) => setInterval(() => require("fs").existsSync(${JSON.stringify(expired)}) && run(), 100);
+      const whenExpired = (run) => {
+        const timer = setInterval(() => require("fs").existsSync(${JSON.stringify(expired)}) && (clearInterval(timer), run()), 100);
+        return timer;
+      };
       globalThis.setTimeout = (run, ms, ...rest) => (ms === 60_000 ? whenExpired(run) : original(run, ms, ...rest));`,
     );
     let polls = 0;
