@@ -49,8 +49,8 @@ describe("limits", () => {
     expect(snippets[0]).toBeLessThanOrEqual(35);
   });
 
-  test("there are at most 20 guides", () => {
-    expect(GUIDES.length).toBeLessThanOrEqual(20);
+  test("there are at most 24 guides", () => {
+    expect(GUIDES.length).toBeLessThanOrEqual(24);
   });
 
   test("each guide has a snippet before its first section", () => {

@@ -43,7 +43,7 @@ export interface MarathonApplicationOptions extends ApplicationFields {
   readonly secretEnv?: Record<string, Secret>;
 
   /**
-   * Environment variables with secrets: the name of a secret in `secrets` for each variable.
+   * Most users want `secretEnv` instead. This property needs a secret store of Mesos, and names an entry of `secrets` for each variable.
    *
    * @default - none
    */

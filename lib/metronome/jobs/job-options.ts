@@ -23,7 +23,8 @@ export interface MetronomeJobOptions extends JobFields {
   readonly schedule?: MetronomeSchedule;
 
   /**
-   * Environment variables with secrets: the name of a secret in `secrets` for each variable. Since Metronome 0.4.2.
+   * Most users want `secretEnv` instead. This property needs a secret store of Mesos, and names an entry of `secrets` for each variable.
+   * Since Metronome 0.4.2.
    *
    * @default - none
    */

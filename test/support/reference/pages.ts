@@ -10,6 +10,7 @@ import { commandsPage } from "./commands";
 import { Layout, SUBJECTS } from "./layout";
 import { blocks, code, section, table } from "./markdown";
 import { prose, Tables } from "./tables";
+import { byTask } from "./tasks";
 import { vendorsPage } from "./vendors";
 
 const ROOT = join(__dirname, "../../..");
@@ -48,7 +49,9 @@ function indexPage(layout: Layout): string {
   return blocks(
     "# Reference",
     "The page of a construct also describes the types that only this construct uses. [Commands](commands.md) has the help of `mesos-constructs`, and [vendors](vendors.md) the addresses that machines install from.",
-    section("Constructs", table(["construct", "what it is"], layout.heads.filter(isConstruct).map(row))),
+    ...byTask(layout.heads.filter(isConstruct)).map(([task, types]) =>
+      section(task, table(["construct", "what it is"], types.map(row))),
+    ),
     section("Flags and options", table(["type", "what it is"], layout.heads.filter((type) => !isConstruct(type)).map(row))),
     section("Shared types", table(["subject", "types"], subjects)),
   );
