@@ -26,6 +26,24 @@ const lessToParse = {
   },
 };
 
+/** @type {import("esbuild").Plugin} Loads each class of a provider on first use. A stack needs about half of them. */
+const lazyProviders = {
+  name: "lazy providers",
+  setup({ onLoad }) {
+    onLoad({ filter: /lib[\\/]core[\\/](aws|null-provider)\.ts$/ }, ({ path }) => {
+      const contents = readFileSync(path, "utf8").replace(
+        /^export \{ (\w+)(?: as (\w+))? \} from (".*");$/gm,
+        (_, name, alias = name, file) =>
+          `let ${alias}; Object.defineProperty(exports, "${alias}", { get: () => (${alias} ??= require(${file}).${name}) });`,
+      );
+      if (/^export /m.test(contents)) {
+        throw new Error(`${path} must export one class on each line`);
+      }
+      return { contents };
+    });
+  },
+};
+
 /** @type {import("esbuild").BuildOptions & { metafile: true }} */
 const COMMON = { absWorkingDir: ROOT, bundle: true, metafile: true, platform: "node", target: "node20" };
 
@@ -39,7 +57,7 @@ async function bundleLibrary() {
     // Removes comments too, which Node would read at each start.
     minifyWhitespace: true,
     write: false,
-    plugins: [lessToParse],
+    plugins: [lessToParse, lazyProviders],
     // Use yaml's ES modules, from which the bundler can remove unused code.
     alias: { yaml: "./node_modules/yaml/browser/index.js" },
   });

@@ -39,9 +39,8 @@ function templateOf(text: string, quote = (literal: string) => literal, brace = 
 /** Escapes text for a quoted string of Terraform, which lacks JSON's `\b` and `\f`. */
 export function quoteLiteral(text: string): string {
   const escapes: Readonly<Record<string, string>> = { "\\b": "\\u0008", "\\f": "\\u000c" };
-  return JSON.stringify(text)
-    .slice(1, -1)
-    .replace(/\\./g, (escape) => escapes[escape] ?? escape);
+  const quoted = JSON.stringify(text).slice(1, -1);
+  return /[\b\f]/.test(text) ? quoted.replace(/\\./g, (escape) => escapes[escape] ?? escape) : quoted;
 }
 
 /**

@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { TOKEN } from "../core/tokens";
+import { stableDigest } from "../core/stable-digest";
 import { MachineFile } from "./machine-fragment";
 
 /** Plans show shorter files as one value. */
@@ -34,7 +34,7 @@ function contentTriggers({ path, content, encoding }: MachineFile): string[][] {
   for (const line of content.split(/(?<=\n)/)) {
     const part = (parts.get(name) ?? "") + line;
     parts.set(name, part);
-    const id = digest(line).slice(0, 8);
+    const id = stableDigest(line).slice(0, 8);
     if (parseInt(id, 16) % LINES === 0 || part.length > MAX_LENGTH / 4) {
       const count = (counts.get(id) ?? 0) + 1;
       counts.set(id, count);
@@ -42,10 +42,5 @@ function contentTriggers({ path, content, encoding }: MachineFile): string[][] {
     }
   }
   // The digest covers the order of the parts.
-  return [[path, `digest ${digest(content)}`], ...parts];
-}
-
-/** The numbers in tokens depend on the rest of the app. */
-function digest(text: string): string {
-  return createHash("sha256").update(text.replace(TOKEN, "token")).digest("hex");
+  return [[path, `digest ${stableDigest(content)}`], ...parts];
 }

@@ -11,9 +11,8 @@ import { UNITS } from "./restart-triggers";
 import { renderSecrets } from "./secret-files";
 
 /** The units and drop-ins of the roles, and those for volumes and secrets. */
-export function allUnits(machine: MachineConfig): Pick<MachineConfig, "units" | "dropIns"> {
+export function allUnits(machine: MachineConfig, secrets = renderSecrets(machine)): Pick<MachineConfig, "units" | "dropIns"> {
   const volumes = machine.volumes.map(volumeMountUnit);
-  const secrets = renderSecrets(machine);
   const units = [...machine.units, ...volumes.map(({ unit }) => unit), ...secrets.units];
   const dropIns = [...machine.dropIns, ...volumes.flatMap((volume) => volume.dropIns), ...secrets.dropIns];
   return { units, dropIns };
@@ -22,8 +21,9 @@ export function allUnits(machine: MachineConfig): Pick<MachineConfig, "units" | 
 /** Every file of a machine, sorted by path: the files of the roles, and those for repositories, units, volumes, and secrets. */
 export function machineFiles(machine: MachineConfig): MachineFile[] {
   const { operatingSystem } = machine;
+  const secrets = renderSecrets(machine);
   // withUpstartJobs() has added the units to the files.
-  const { units, dropIns } = operatingSystem._hasUpstart ? { units: [], dropIns: [] } : allUnits(machine);
+  const { units, dropIns } = operatingSystem._hasUpstart ? { units: [], dropIns: [] } : allUnits(machine, secrets);
   const files: MachineFile[] = [
     ...machine.repositories.flatMap((repository) => renderRepository(repository, operatingSystem).files),
     ...(usesApt(operatingSystem) ? aptPreferences(machine.packages, machine.unwantedPackages) : []),
@@ -32,7 +32,7 @@ export function machineFiles(machine: MachineConfig): MachineFile[] {
     ...sysctlFile(machine),
     ...unitFiles({ units, dropIns }),
     ...(machine.volumes.length > 0 ? [MOUNT_SCRIPT] : []),
-    ...renderSecrets(machine).files,
+    ...secrets.files,
   ];
   return files.sort((a, b) => (a.path < b.path ? -1 : 1));
 }

@@ -84,9 +84,13 @@ export class MachineBuilder {
     return this.stored;
   }
 
+  /** Call it again whenever the store has different files. */
   public storeFiles(stored: StoredFiles): void {
+    const isFirst = this.stored === undefined;
     this.stored = stored;
-    this.refresh();
+    // The merge only adds the program that downloads the files.
+    this.sum = isFirst ? this.merge(this.roles) : this.sum;
+    this.changes++;
   }
 
   /** Increases with every possible change of the machine. */

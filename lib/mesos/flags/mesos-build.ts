@@ -22,10 +22,19 @@ export function mesosVersion(build: MesosBuild): string {
   return build.version.split("-")[0];
 }
 
+/** The catalogues ask about the same few versions hundreds of times, and parsing versions is slow. */
+const ANSWERS = new Map<string, boolean>();
+
 /** Whether the packages have what a version of Mesos introduced. */
 export function isAtLeast(build: MesosBuild, since: string): boolean {
-  const version = mesosVersion(build);
-  return gte(build.distribution === "clusterd" && lt(version, HEAD) ? HEAD : version, since);
+  const question = `${build.distribution} ${build.version} ${since}`;
+  let answer = ANSWERS.get(question);
+  if (answer === undefined) {
+    const version = mesosVersion(build);
+    answer = gte(build.distribution === "clusterd" && lt(version, HEAD) ? HEAD : version, since);
+    ANSWERS.set(question, answer);
+  }
+  return answer;
 }
 
 /** The packages that have a flag or an isolator. */

@@ -1,5 +1,5 @@
-import { createHash } from "node:crypto";
 import { Construct } from "constructs";
+import { stableDigest } from "../../core/stable-digest";
 import { ref, TerraformResource, Token } from "../../core/terraform";
 import { TOKEN } from "../../core/tokens";
 import { MachineConfig } from "../../machine/merge";
@@ -48,7 +48,7 @@ export function firstDocker(scope: Construct, restarts: () => AgentRestarts): st
 
 /** The numbers in tokens depend on the rest of the app, so Terraform adds their values. */
 function digest(text: string): string {
-  const known = createHash("sha256").update(text.replace(TOKEN, "token")).digest("hex").slice(0, 16);
+  const known = stableDigest(text).slice(0, 16);
   const tokens = text.match(TOKEN) ?? [];
   return tokens.length === 0 ? known : Token.asString(ref(`sha256(${quotedTemplate([known, ...tokens].join(" "))})`));
 }

@@ -119,9 +119,12 @@ export class AwsMachines {
     if (this.store === undefined && this.userFiles.size > 0 && isTight()) {
       this.useStore();
     }
-    if (this.programs !== undefined || (isTight() && this.canStorePrograms)) {
-      this.programs = storablePrograms(this.booted.map(({ builder }) => builder.config));
-      this.useStore();
+    if (this.programs !== undefined || isTight()) {
+      const programs = storablePrograms(this.booted.map(({ builder }) => builder.config));
+      if (this.store !== undefined || this.isWorthAStore(programs)) {
+        this.programs = programs;
+        this.useStore();
+      }
     }
   }
 
@@ -137,11 +140,7 @@ export class AwsMachines {
     return this.template === undefined ? this.machines : [this.template];
   }
 
-  private get canStorePrograms(): boolean {
-    if (this.store !== undefined) {
-      return true;
-    }
-    const programs = storablePrograms(this.booted.map(({ builder }) => builder.config));
+  private isWorthAStore(programs: readonly MachineFile[]): boolean {
     // The user's own role cannot read a new bucket, so its machines go without retries for as long as they fit.
     const hasOwnRole = this.spec.options.instanceProfileName !== undefined;
     return (

@@ -1,7 +1,7 @@
-import { createHash } from "node:crypto";
 import { Construct } from "constructs";
 import { Instance } from "../../core/aws";
 import { COMMAND } from "../../core/command";
+import { stableDigest } from "../../core/stable-digest";
 import { escapeTemplate } from "../../core/template-text";
 import { Lazy, TerraformIterator, TerraformLocal, TerraformResource, TerraformStack, Token } from "../../core/terraform";
 import { TOKEN } from "../../core/tokens";
@@ -44,7 +44,7 @@ export class BootRecord {
    */
   public addChanges(list: string, key: string): string {
     const input = `${terraformAddress(this.resource)}${key}.input`;
-    const names = Object.entries(this.settings).map(([digest, name]) => `"${digest}" = ${quotedTemplate(name)}`);
+    const names = Object.entries(this.settings).map(([digest, name]) => `"${digest}" = ${name}`);
     const changed = `[for digest, setting in {${names.join(", ")}} : setting if !strcontains(try(${input}.settings, digest), digest)]`;
     return `${input}.digest == "${this.userData.digest}" ? ${list} : coalescelist(concat(${list}, ${changed}), ["configuration"])`;
   }
@@ -61,6 +61,7 @@ export class BootRecord {
 /** Files with one setting on each line. */
 const LISTS_OF_SETTINGS = /^\/etc\/default\/|\/zoo\.cfg$/;
 
+/** The quoted names of the settings, by a digest of their name and value. */
 function settingsByDigest(config: MachineConfig): Record<string, string> {
   const settings = Object.entries(rolloutTriggers(config)).flatMap(([name, value]) =>
     LISTS_OF_SETTINGS.test(name)
@@ -69,9 +70,10 @@ function settingsByDigest(config: MachineConfig): Record<string, string> {
   );
   return Object.fromEntries(
     settings.map(([name, value]) => [
-      // The numbers in tokens depend on the rest of the app.
-      createHash("sha256").update(`${name}\n${value}`.replace(TOKEN, "token")).digest("base64url").slice(0, 6),
-      fillPlaceholders(name, (placeholder) => `<${placeholder}>`).replace(TOKEN, "<token>"),
+      Buffer.from(stableDigest(`${name}\n${value}`), "hex")
+        .toString("base64url")
+        .slice(0, 6),
+      quotedTemplate(fillPlaceholders(name, (placeholder) => `<${placeholder}>`).replace(TOKEN, "<token>")),
     ]),
   );
 }

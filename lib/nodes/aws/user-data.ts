@@ -2,6 +2,7 @@ import { createHash } from "node:crypto";
 import { constants, gzipSync } from "node:zlib";
 import { renderCloudConfig } from "../../cloud-init/render";
 import { ErrorDetails } from "../../core/errors";
+import { stableDigest } from "../../core/stable-digest";
 import { TOKEN } from "../../core/tokens";
 import { machineFiles } from "../../machine/machine-contents";
 import { OptionalPart } from "../../machine/machine-fragment";
@@ -23,14 +24,16 @@ const LEAST_GZIP_MARGIN = 1.02;
 /** Assumed length of a value that is known after apply. */
 const MAX_TOKEN_LENGTH = 64;
 
-/** User data as arguments of aws_instance: `plain` or `compressed`. */
+/** A cloud-config with its size. Every change of a machine needs the size, but only synthesis needs the output. */
 interface RenderedUserData {
-  readonly plain?: string;
-  readonly compressed?: string;
-  readonly digest: string;
+  readonly config: MachineConfig;
+  readonly text: string;
+  readonly isPlain: boolean;
   readonly retries: boolean;
   /** Size after compression, if it exceeds the limit. */
   readonly excess?: number;
+  template?: string;
+  digest?: string;
 }
 
 /** The user data of one machine, or of all machines in a pool. If the text is too long, Terraform compresses it. */
@@ -50,17 +53,18 @@ export class UserData {
 
   /** Value for `user_data`, unless the text is too long. */
   public get plain(): string | undefined {
-    return this.current.plain;
+    return this.current.isPlain ? this.template : undefined;
   }
 
   /** Value for `user_data_base64` if the text is too long. Terraform fills in the references before it compresses the text. */
   public get compressed(): string | undefined {
-    return this.current.compressed;
+    return this.current.isPlain ? undefined : this.template;
   }
 
   /** Digest of everything that defines a new instance. */
   public get digest(): string {
-    return this.current.digest;
+    const { current } = this;
+    return (current.digest ??= stableDigest(this.completeText(current), this.instanceInput));
   }
 
   /** Whether the text fits with the retries of the first boot. */
@@ -121,23 +125,32 @@ export class UserData {
     const decoded = text.replace(TOKEN, (token) =>
       encoded.has(token) ? Buffer.from(withLongest(encoded.get(token) ?? "")).toString("base64") : token,
     );
-    const hidden = config.files.filter((file) => file.encoded !== undefined).map(({ content }) => content);
-    const paths = storedFiles?.paths;
-    const stored = paths === undefined ? [] : machineFiles(config).filter(({ path }) => paths.has(path));
-    const complete = [text, ...hidden, ...stored.map((file) => JSON.stringify(file))].join("");
-    const filled = fillPlaceholders(decoded, (name) => filler(name, this.machine.longest(name)));
-    const { asTemplate = (cloudConfig: string) => cloudConfig } = this;
-    const longest = asTemplate(withLongest(filled));
-    const reference = (name: string) => this.machine.reference(name);
+    const filled = withLongest(fillPlaceholders(decoded, (name) => filler(name, this.machine.longest(name))));
+    const longest = this.asTemplate?.(filled) ?? filled;
     return {
-      ...(Buffer.byteLength(longest) <= LIMIT && this.asTemplate === undefined
-        ? { plain: renderTemplate(text, reference) }
-        : { compressed: `\${base64gzip(${quotedTemplate(asTemplate(text), reference)})}` }),
-      // The numbers in tokens depend on the rest of the app.
-      digest: createHash("sha256").update(this.instanceInput).update(complete.replace(TOKEN, "token")).digest("hex"),
+      config,
+      text,
+      isPlain: Buffer.byteLength(longest) <= LIMIT && this.asTemplate === undefined,
       retries,
       excess: excessOf(longest, retries ? GZIP_MARGIN : LEAST_GZIP_MARGIN),
     };
+  }
+
+  /** The text with the content of the files that it only refers to. */
+  private completeText({ config, text }: RenderedUserData): string {
+    const hidden = config.files.filter((file) => file.encoded !== undefined).map(({ content }) => content);
+    const paths = this.machine.storedFiles?.paths;
+    const stored = paths === undefined ? [] : machineFiles(config).filter(({ path }) => paths.has(path));
+    return [text, ...hidden, ...stored.map((file) => JSON.stringify(file))].join("");
+  }
+
+  private get template(): string {
+    const { current } = this;
+    const reference = (name: string) => this.machine.reference(name);
+    current.template ??= current.isPlain
+      ? renderTemplate(current.text, reference)
+      : `\${base64gzip(${quotedTemplate(this.asTemplate?.(current.text) ?? current.text, reference)})}`;
+    return current.template;
   }
 }
 
