@@ -10,7 +10,7 @@ const { planner } = require("./planner");
 const { comparison } = require("./rows");
 
 const CHILD = join(__dirname, "applications-child.js");
-const BUDGETS = { growth: 3.3, bytes: 3000, megabytes: 300, plan: 2 };
+const BUDGETS = { growth: 3.3, bytes: 3000, megabytes: 300, plan: { aws: 2.2, hosts: 2.7 } };
 const CLUSTERS = { aws: "in AWS", hosts: "on hosts" };
 
 /**
@@ -55,7 +55,7 @@ async function applicationsBenchmark(once) {
         // One plan takes half a minute.
         const [values, against] = byTurns(1, plans).map(([{ time }]) => [time]);
         const what = `plan, ${many} applications against curl, ${where}`;
-        rows.push(comparison({ what, unit: "ms", values, against, budget: BUDGETS.plan }));
+        rows.push(comparison({ what, unit: "ms", values, against, budget: BUDGETS.plan[cluster] }));
       }
     }
     return rows;

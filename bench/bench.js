@@ -30,15 +30,24 @@ async function measure() {
       process.exitCode = 1;
       continue;
     }
-    const rows = (await run(once)).map(({ cells, met, isTime }) => [
-      ...cells,
-      once && isTime ? "not judged" : met ? "met" : "NOT MET",
-    ]);
-    print([["", "measured", "against", "ratio", "budget", ""], ...rows]);
-    if (rows.some((row) => row.includes("NOT MET"))) {
+    let missed = report(await run(once));
+    if (missed.length > 0 && missed.every(({ isTime }) => isTime)) {
+      console.log("\n  Other programs can distort a time, so it fails only if it misses its budget again.\n");
+      const names = missed.map(({ cells }) => cells[0]);
+      missed = report((await run(once)).filter(({ cells }) => names.includes(cells[0])));
+    }
+    if (missed.length > 0) {
       process.exitCode = 1;
     }
   }
+}
+
+/** Prints the rows, and returns those that miss their budget. */
+function report(rows) {
+  const isJudged = ({ isTime }) => !(once && isTime);
+  const verdict = (row) => (!isJudged(row) ? "not judged" : row.met ? "met" : "NOT MET");
+  print([["", "measured", "against", "ratio", "budget", ""], ...rows.map((row) => [...row.cells, verdict(row)])]);
+  return rows.filter((row) => isJudged(row) && !row.met);
 }
 
 function print(table) {

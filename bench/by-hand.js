@@ -4,22 +4,10 @@ const { camelCase, textCode, variableOf } = require("./references");
  * Generates the plain cdktf program that a user would write for a synthesized stack: `new Class(this, id, config)` for each resource. It
  * contains the user data as literal text, which costs it nothing to build.
  *
- * @param synthesized the result of `toTerraform()` for the stack
+ * @param synthesized the stack's cdk.tf.json
  * @returns text of a module that exports the stack as `Cluster`
  */
-function byHand({
-  "//": _metadata,
-  terraform: _terraform,
-  provider,
-  data,
-  resource,
-  check,
-  moved,
-  removed,
-  output,
-  locals,
-  ...others
-}) {
+function byHand({ "//": _metadata, terraform, provider, data, resource, check, moved, removed, output, locals, ...others }) {
   if (Object.keys(others).length > 0) {
     throw new Error(`no form by hand for: ${Object.keys(others).join(", ")}`);
   }
@@ -27,6 +15,7 @@ function byHand({
   const program = new Program((address) => resources.has(address));
   provider.aws.forEach((config) => program.create("provider", "aws", config));
   [...inOrder(resources)].forEach(([address, { id, config }]) => program.create(address, id, config));
+  program.add(`this.addOverride("terraform.required_version", ${JSON.stringify(terraform.required_version)});`);
   // Terraform's checks have no class in cdktf.
   Object.entries(check).forEach(([id, block]) => program.add(`this.addOverride("check.${id}", ${JSON.stringify(block)});`));
   for (const [name, blocks] of Object.entries({ moved, removed, output, locals }).filter(([, value]) => value !== undefined)) {

@@ -1,27 +1,18 @@
-const { readFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { byTurns, inFreshProcess } = require("./measure");
 const { comparison } = require("./rows");
 
 const BUILD = join(__dirname, "..", "build");
-const ROUNDS = 21;
+const ROUNDS = 15;
 
 /**
- * Compares loading the package with loading only its dependencies: cdktf and the provider's files.
+ * Compares loading the package with loading only cdktf. The package loads the AWS provider's files on first use, so `synth` measures those.
  *
  * @param {boolean} once
  */
 function importBenchmark(once) {
-  const rows = measure(once ? 1 : ROUNDS);
-  // On shared hardware, the ratio of a short measurement can be off by 0.1. If it misses the budget, a longer one decides.
-  return once || rows.every(({ met }) => met) ? rows : measure(5 * ROUNDS);
-}
-
-/** @param {number} rounds */
-function measure(rounds) {
-  const provider = readFileSync(join(__dirname, "..", "lib/core/aws.ts"), "utf8").match(/@cdktf\/provider-aws\/lib\/[\w-]+/g);
-  const load = (...modules) => inFreshProcess(join(__dirname, "import-child.js"), ...modules);
-  const [ours, theirs] = byTurns(rounds, [() => load(BUILD), () => load("constructs", "cdktf", ...new Set(provider))]);
+  const load = (name) => inFreshProcess(join(__dirname, "import-child.js"), name);
+  const [ours, theirs] = byTurns(once ? 1 : ROUNDS, [() => load(BUILD), () => load("cdktf")]);
   const compare = (what, unit, budget) =>
     comparison({
       what,
@@ -30,10 +21,7 @@ function measure(rounds) {
       against: theirs.map((load) => load[unit]),
       budget,
     });
-  return [compare("time", "ms", 1.2), compare("memory", "MiB", 1.5)];
+  return [compare("time", "ms", 1.5), compare("memory", "MiB", 1.8)];
 }
 
-module.exports = {
-  title: "require() of the package against cdktf and the provider's files, in fresh processes",
-  run: importBenchmark,
-};
+module.exports = { title: "require() of the package against cdktf alone, in fresh processes", run: importBenchmark };

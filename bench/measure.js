@@ -24,10 +24,34 @@ function milliseconds(run) {
   return (user + system) / 1000;
 }
 
+/**
+ * Runs a program. Returns its output, and its CPU time in milliseconds from start to exit, including all processes that it starts.
+ *
+ * @param {string[]} command
+ * @param {import("node:child_process").ExecFileSyncOptions} options
+ */
+function timedProcess(command, options) {
+  const output = execFileSync("sh", ["-ec", '"$@"; times', "sh", ...command], {
+    ...options,
+    encoding: "utf8",
+    maxBuffer: 2 ** 30,
+  });
+  // The last line has the user time and the system time of the shell's children.
+  const times = [
+    ...output
+      .trimEnd()
+      .split("\n")
+      .at(-1)
+      .matchAll(/(\d+)m([\d.,]+)s/g),
+  ];
+  const seconds = times.reduce((sum, [, minutes, rest]) => sum + Number(minutes) * 60 + Number(rest.replace(",", ".")), 0);
+  return { output, time: seconds * 1000 };
+}
+
 function median(values) {
   const sorted = [...values].sort((a, b) => a - b);
   const middle = Math.floor(sorted.length / 2);
   return sorted.length % 2 === 1 ? sorted[middle] : (sorted[middle - 1] + sorted[middle]) / 2;
 }
 
-module.exports = { byTurns, inFreshProcess, median, milliseconds };
+module.exports = { byTurns, inFreshProcess, median, milliseconds, timedProcess };

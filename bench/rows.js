@@ -1,8 +1,11 @@
 const { median } = require("./measure");
 
-/** A table row with the median, minimum, and maximum of two programs, and whether the ratio of the medians is within budget. */
+/**
+ * A table row with the median, minimum, and maximum of two programs that took turns. Runs of the same round had about the same load, so the budget
+ * applies to the median of the rounds' ratios.
+ */
 function comparison({ what, unit, values, against, budget }) {
-  const ratio = median(values) / median(against);
+  const ratio = median(values.map((value, round) => value / against[round]));
   return {
     cells: [what, spread(values, unit), spread(against, unit), ratio.toFixed(2), `at most ${budget}`],
     met: ratio <= budget,

@@ -1,56 +1,62 @@
 const assert = require("node:assert/strict");
 const { mkdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
-const { ModuleKind, ScriptTarget, transpile } = require("typescript");
+const { transformSync } = require("esbuild");
 const { byHand } = require("./by-hand");
-const { byTurns, inFreshProcess } = require("./measure");
+const { byTurns, timedProcess } = require("./measure");
 const { comparison } = require("./rows");
-const { synthesized } = require("./synthesized");
 
 const PROJECT = join(__dirname, "..");
-const WORK = join(PROJECT, ".work", "bench");
-const CHILD = join(__dirname, "synth-child.js");
-const BUDGET = 1.2;
-const FRESH_ROUNDS = 15;
-const WARM_ROUNDS = 40;
-const WARM_UP = 10;
+
+/** Programs in this folder find cdktf as fast as those in a user's project. */
+const WORK = join(PROJECT, "node_modules", ".cache", "bench");
+
+const BUDGET = 1.7;
+const ROUNDS = 21;
 
 /**
- * Compares the production example with a plain cdktf program that has the same resources.
+ * Compares the production example with a plain cdktf program that writes the same stack. Both are JavaScript, because the start of a compiler
+ * would hide their difference.
  *
  * @param {boolean} once
  */
 function synthBenchmark(once) {
-  const [warmUp, warmRounds, freshRounds] = once ? [0, 1, 1] : [WARM_UP, WARM_ROUNDS, FRESH_ROUNDS];
-  mkdirSync(WORK, { recursive: true });
-  const example = join(WORK, "production.js");
   const source = readFileSync(join(PROJECT, "examples", "production", "stack.ts"), "utf8");
-  const compiled = transpile(source, { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 });
-  writeFileSync(example, compiled.replace("../../lib", join(PROJECT, "build")));
-  const ours = synthesized(require(example).ProductionCluster);
-
-  const hand = join(WORK, "by-hand.js");
-  writeFileSync(hand, byHand(ours));
-  assert.deepEqual(withoutMetadata(synthesized(require(hand).Cluster)), withoutMetadata(ours));
-
-  const programs = [`${example}#ProductionCluster`, `${hand}#Cluster`];
-  const warm = inFreshProcess(CHILD, warmUp + warmRounds, ...programs).map((values) => values.slice(warmUp));
-  const fresh = byTurns(
-    freshRounds,
-    programs.map((program) => () => inFreshProcess(CHILD, 1, program)[0][0]),
-  );
-  return [
-    ["in fresh processes", fresh],
-    ["after warming up", warm],
-  ].map(([what, [values, against]]) => comparison({ what, unit: "ms", values, against, budget: BUDGET }));
+  const example = transformSync(source.replace("../../lib", join(PROJECT, "build")), { loader: "ts", format: "cjs" }).code;
+  const ours = app("production", example, "ProductionCluster");
+  const first = ours.run();
+  const theirs = app("by-hand", byHand(ours.stack()), "Cluster");
+  const firstByHand = theirs.run();
+  assert.deepEqual(theirs.stack(), ours.stack());
+  const [values, against] = once ? [[first], [firstByHand]] : byTurns(ROUNDS, [ours.run, theirs.run]);
+  return [comparison({ what: "from start to exit", unit: "ms", values, against, budget: BUDGET })];
 }
 
-/** Removes cdktf's construct metadata, which is not part of the resources. */
-function withoutMetadata(json) {
-  return JSON.parse(JSON.stringify(json, (key, value) => (key === "//" ? undefined : value)));
+/**
+ * Saves a module that exports a stack as a program that synthesizes it.
+ *
+ * @param {string} name
+ * @param {string} source
+ * @param {string} stackClass
+ */
+function app(name, source, stackClass) {
+  const [file, outdir] = [join(WORK, `${name}.js`), join(WORK, name)];
+  const main = [
+    `const app = new (require("cdktf").App)({ outdir: ${JSON.stringify(outdir)} });`,
+    `new module.exports.${stackClass}(app, "production");`,
+    "app.synth();",
+  ];
+  mkdirSync(WORK, { recursive: true });
+  writeFileSync(file, [source, ...main].join("\n"));
+  // cdktf's metadata of constructs is not part of the resources.
+  const withoutMetadata = (key, value) => (key === "//" ? undefined : value);
+  return {
+    run: () => timedProcess([process.execPath, "--no-deprecation", file], { cwd: WORK }).time,
+    stack: () => JSON.parse(readFileSync(join(outdir, "stacks", "production", "cdk.tf.json"), "utf8"), withoutMetadata),
+  };
 }
 
 module.exports = {
-  title: "construct and synthesize the production example against the same resources by hand in cdktf",
+  title: "the production example against the same resources by hand in cdktf, in processor time of the whole process",
   run: synthBenchmark,
 };

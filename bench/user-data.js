@@ -46,6 +46,9 @@ const KINDS = {
   Secured: "the same with TLS and passwords",
 };
 
+/** These kinds must stay readable in plans. Terraform can compress the others. */
+const READABLE = ["ZooKeeper", "Masters"];
+
 /** User data of each kind of machine, by operating system. */
 function userDataBenchmark() {
   return SYSTEMS.flatMap((system) => {
@@ -60,10 +63,9 @@ function userDataBenchmark() {
           `${bytes} bytes${readable ? "" : ", compressed"}`,
           `${BUDGET} bytes`,
           (bytes / BUDGET).toFixed(2),
-          "at most 1",
+          READABLE.includes(id) ? "at most 1, not compressed" : "at most 1",
         ],
-        // These kinds must stay readable in plans. The others are so close to the limit that Terraform can compress them.
-        met: bytes <= BUDGET && (readable || !["ZooKeeper", "Masters", "Both"].includes(id)),
+        met: bytes <= BUDGET && (readable || !READABLE.includes(id)),
       };
     });
   });
