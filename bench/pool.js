@@ -14,7 +14,7 @@ const { synthesized } = require("./synthesized");
 const BUDGETS = { size: 1.3, scaling: 1.1 };
 const WARM_UP = 10;
 const ROUNDS = 40;
-const PLANS = 7;
+const PLANS = 5;
 const SCALING = "10,000 agents with scaling against 10";
 
 /**

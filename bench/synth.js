@@ -11,7 +11,9 @@ const PROJECT = join(__dirname, "..");
 /** Programs in this folder find cdktf as fast as those in a user's project. */
 const WORK = join(PROJECT, "node_modules", ".cache", "bench");
 
-const BUDGET = 1.7;
+const EXAMPLE = join(PROJECT, "examples", "production");
+
+const BUDGET = 1.6;
 const ROUNDS = 21;
 
 /**
@@ -21,7 +23,7 @@ const ROUNDS = 21;
  * @param {boolean} once
  */
 function synthBenchmark(once) {
-  const source = readFileSync(join(PROJECT, "examples", "production", "stack.ts"), "utf8");
+  const source = readFileSync(join(EXAMPLE, "stack.ts"), "utf8");
   const example = transformSync(source.replace("../../lib", join(PROJECT, "build")), { loader: "ts", format: "cjs" }).code;
   const ours = app("production", example, "ProductionCluster");
   const first = ours.run();
@@ -41,8 +43,9 @@ function synthBenchmark(once) {
  */
 function app(name, source, stackClass) {
   const [file, outdir] = [join(WORK, `${name}.js`), join(WORK, name)];
+  const { context } = require(join(EXAMPLE, "cdktf.json"));
   const main = [
-    `const app = new (require("cdktf").App)({ outdir: ${JSON.stringify(outdir)} });`,
+    `const app = new (require("cdktf").App)(${JSON.stringify({ outdir, context })});`,
     `new module.exports.${stackClass}(app, "production");`,
     "app.synth();",
   ];

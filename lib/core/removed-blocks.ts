@@ -1,56 +1,80 @@
-import { basename } from "node:path";
+import { spawnSync } from "node:child_process";
 import { IConstruct } from "constructs";
 import { ConfigurationError } from "./errors";
 import { Annotations, TerraformStack } from "./terraform";
 
 /** The context key that names the program that applies the stack. */
-const PROGRAM = "mesos-constructs:terraformVersion";
+const SETTING = "mesos-constructs:terraformVersion";
 
-/** OpenTofu 1.10 and later accept the same blocks. */
-const DEFAULT_PROGRAM = "Terraform 1.7";
+/** Terraform and OpenTofu before 1.7 reject the blocks. */
+const FIRST_MINOR = 7;
 
-const OLD_OPENTOFU =
-  "OpenTofu before 1.10 rejects the `lifecycle` of this stack's `removed` blocks; " +
-  `add your version to the context in cdktf.json, such as "${PROGRAM}": "OpenTofu 1.8"`;
+interface Program {
+  /** Such as `Terraform 1.7`. */
+  readonly name: string;
+  readonly isOpenTofu: boolean;
+  readonly minor: number;
+}
 
 /**
- * The part of a stack that removes resources from Terraform's state without destroying them. It depends only on the context, so that every computer
- * synthesizes the same stack.
+ * The part of a stack that removes resources from Terraform's state without destroying them. No form suits all programs and versions, so the
+ * context names the program. Without the setting, this asks the installed program, and says so.
  */
 export function removedBlocks(scope: IConstruct, addresses: readonly string[]): Record<string, unknown> {
-  const { isOpenTofu, minor } = programOf(scope);
-  if (minor < 7 || addresses.length === 0) {
+  const chosen = chosenProgram(scope);
+  const program = chosen ?? installedProgram(TerraformStack.of(scope));
+  if (!acceptsBlocks(program) || addresses.length === 0) {
     return {};
   }
-  // OpenTofu before 1.10 rejects `lifecycle`, and never destroys the resource.
-  const lifecycle = isOpenTofu && minor < 10 ? {} : { lifecycle: { destroy: false } };
-  warnAboutOpenTofu(scope);
-  return {
-    // Older versions then ask for an upgrade. Otherwise, they would report a syntax error.
-    terraform: { required_version: ">= 1.7" },
-    removed: addresses.map((from) => ({ from, ...lifecycle })),
-  };
+  // OpenTofu before 1.10 rejects `lifecycle` here. Without it, no version of OpenTofu destroys the resource.
+  const removed = addresses.map((from) => (program.isOpenTofu ? { from } : { from, lifecycle: { destroy: false } }));
+  // If the setting is wrong, an older version then asks for an upgrade instead of reporting a syntax error.
+  return chosen === undefined ? { removed } : { removed, terraform: { required_version: `>= 1.${FIRST_MINOR}` } };
 }
 
-function programOf({ node }: IConstruct): { readonly isOpenTofu: boolean; readonly minor: number } {
-  const value: unknown = node.tryGetContext(PROGRAM) ?? DEFAULT_PROGRAM;
-  const match = typeof value === "string" ? /^(?:Terraform|(OpenTofu)) v?1\.(\d+)(?:\.\d+)?$/i.exec(value) : null;
-  if (match === null) {
+function acceptsBlocks(program: Program | undefined): program is Program {
+  return program !== undefined && program.minor >= FIRST_MINOR;
+}
+
+/** Reads the setting, or the output of the command `version`. */
+function parse(text: string): Program | undefined {
+  const [, name, minor] = /^(Terraform|OpenTofu) v?1\.(\d+)(?:\.|$)/im.exec(text) ?? [];
+  return name === undefined ? undefined : { name: `${name} 1.${minor}`, isOpenTofu: /tofu/i.test(name), minor: Number(minor) };
+}
+
+function chosenProgram({ node }: IConstruct): Program | undefined {
+  const value: unknown = node.tryGetContext(SETTING) ?? undefined;
+  const program = typeof value === "string" ? parse(value) : undefined;
+  if (value !== undefined && program === undefined) {
     throw new ConfigurationError(node.path, {
-      what: `the context ${PROGRAM} must be a program and its version`,
+      what: `the context ${SETTING} must be a program and its version`,
       got: value,
-      fix: 'use a value such as "Terraform 1.5" or "OpenTofu 1.8"',
+      fix: 'use a value such as "Terraform 1.7" or "OpenTofu 1.8"',
     });
   }
-  return { isOpenTofu: match[1] !== undefined, minor: Number(match[2]) };
+  return program;
 }
 
-/** `required_version` cannot tell OpenTofu from Terraform. cdktf runs OpenTofu only if this variable names it. */
-function warnAboutOpenTofu(scope: IConstruct): void {
-  const stack = TerraformStack.of(scope);
-  const usesOpenTofu = basename(process.env.TERRAFORM_BINARY_NAME ?? "").includes("tofu");
-  const hasWarned = stack.node.metadata.some(({ data }) => data === OLD_OPENTOFU);
-  if (usesOpenTofu && scope.node.tryGetContext(PROGRAM) === undefined && !hasWarned) {
-    Annotations.of(stack).addWarning(OLD_OPENTOFU);
+/** The output of `version` for each command. */
+const versions = new Map<string, string>();
+
+function installedProgram(stack: TerraformStack): Program | undefined {
+  const command = process.env.TERRAFORM_BINARY_NAME ?? "terraform";
+  const ask = () => spawnSync(command, ["version"], { encoding: "utf8", env: { ...process.env, CHECKPOINT_DISABLE: "1" } });
+  const output = versions.get(command) ?? ask().stdout ?? "";
+  versions.set(command, output);
+  const program = parse(output);
+  report(stack, command, program);
+  return program;
+}
+
+function report(stack: TerraformStack, command: string, program: Program | undefined): void {
+  const found = `\`${command} version\` reports ${program?.name ?? "no known version"}`;
+  const setting = `add "${SETTING}": "${program?.name ?? "Terraform 1.7"}" to the context in cdktf.json`;
+  const message = acceptsBlocks(program)
+    ? `${found}, so the stack is written for it; to get the same stack on every computer, ${setting}`
+    : `${found}, so removing a component from running machines deletes its volume; use version 1.${FIRST_MINOR} or later, or ${setting}`;
+  if (!stack.node.metadata.some(({ data }) => data === message)) {
+    Annotations.of(stack)[acceptsBlocks(program) ? "addInfo" : "addWarning"](message);
   }
 }

@@ -1,54 +1,60 @@
-import childProcess from "child_process";
-import { readFileSync } from "fs";
+import { chmodSync, existsSync, readFileSync } from "fs";
 import { join } from "path";
 import { runInThisContext } from "vm";
 import { App } from "cdktf";
 import { SmallCluster } from "../../examples/small-cluster/stack";
-import { savedDirectory } from "../support/user-files";
+import { savedDirectory, savedFile } from "../support/user-files";
 
 const KEY = "mesos-constructs:terraformVersion";
 const from = expect.stringMatching(/^aws_ebs_volume\./);
+const FOR_TERRAFORM = { from, lifecycle: { destroy: false } };
 
 /** The library runs outside Jest's sandbox, which has a copy of `process`. */
 const libraryProcess: NodeJS.Process = runInThisContext("process");
 
-/** Synthesizes as `cdktf synth` does, with a value for the context and one for `TERRAFORM_BINARY_NAME`. */
-function synthesize(version?: unknown, program?: string) {
-  jest.replaceProperty(libraryProcess, "env", { ...process.env, TERRAFORM_BINARY_NAME: program });
-  const app = new App({ outdir: savedDirectory({}), context: version === undefined ? {} : { [KEY]: version } });
+/** Synthesizes as `cdktf synth` does, on a computer whose program prints a version, or is missing. */
+function synthesize(setting: unknown, installed?: string) {
+  const program = savedFile("terraform", `#!/bin/sh\ntouch "$0.ran"\necho '${installed}'\necho on linux_amd64\n`);
+  chmodSync(program, 0o755);
+  const command = installed === undefined ? `${program}-missing` : program;
+  jest.replaceProperty(libraryProcess, "env", { ...process.env, TERRAFORM_BINARY_NAME: command });
+  const app = new App({ outdir: savedDirectory({}), context: setting === undefined ? {} : { [KEY]: setting } });
   new SmallCluster(app, "cluster");
   app.synth();
-  const text = readFileSync(join(app.outdir, "stacks/cluster/cdk.tf.json"), "utf8");
-  const { removed, terraform } = JSON.parse(text);
-  const { annotations } = JSON.parse(readFileSync(join(app.outdir, "manifest.json"), "utf8")).stacks.cluster;
-  const warnings = (annotations as Array<{ message: string }>).filter(({ message }) => message.includes(KEY));
-  return { text, block: removed?.[0], required: terraform.required_version, warnings };
+  const read = (file: string) => JSON.parse(readFileSync(join(app.outdir, file), "utf8"));
+  const { removed, terraform } = read("stacks/cluster/cdk.tf.json");
+  const annotations: Array<{ level: string; message: string }> = read("manifest.json").stacks.cluster.annotations;
+  return {
+    block: removed?.[0],
+    required: terraform.required_version,
+    hasRun: existsSync(`${program}.ran`),
+    messages: annotations.filter(({ message }) => message.includes(KEY)).map(({ level, message }) => `${level} ${message}`),
+  };
 }
 
 afterEach(() => jest.restoreAllMocks());
 
 test.each([
-  [undefined, { from, lifecycle: { destroy: false } }, ">= 1.7"],
+  ["Terraform 1.7", FOR_TERRAFORM, ">= 1.7"],
   ["Terraform v1.6.6", undefined, undefined],
-  ["OpenTofu 1.6", undefined, undefined],
-  ["opentofu 1.9", { from }, ">= 1.7"],
-  ["OpenTofu 1.10", { from, lifecycle: { destroy: false } }, ">= 1.7"],
-])("writes the removed blocks that %s accepts", (version, block, required) => {
-  const { text: _, ...result } = synthesize(version);
-  expect(result).toEqual({ block, required, warnings: [] });
+  ["opentofu 1.10", { from }, ">= 1.7"],
+])("writes the removed blocks for the setting %s, and starts no process", (setting, block, required) => {
+  expect(synthesize(setting, "OpenTofu v1.8.0")).toEqual({ block, required, hasRun: false, messages: [] });
 });
 
-test.each(["1.5", 1.5, "Terraform"])("rejects the version %j", (version) => {
-  expect(() => synthesize(version)).toThrow(`the context ${KEY} must be a program and its version`);
+test.each(["1.5", 1.5])("rejects the setting %j", (setting) => {
+  expect(() => synthesize(setting)).toThrow(`the context ${KEY} must be a program and its version`);
 });
 
-test("starts no process, and writes the same stack whatever program the computer has", () => {
-  const starts = (["spawnSync", "execSync", "execFileSync"] as const).map((name) => jest.spyOn(childProcess, name));
-  expect(synthesize(undefined, "/missing/tofu").text).toBe(synthesize().text);
-  expect(starts.flatMap(({ mock }) => mock.calls)).toEqual([]);
-});
-
-test("asks users of OpenTofu once for their version", () => {
-  expect(synthesize(undefined, "/usr/bin/tofu").warnings).toHaveLength(1);
-  expect(synthesize("OpenTofu 1.11", "/usr/bin/tofu").warnings).toEqual([]);
+test.each([
+  ["Terraform v1.7.0", FOR_TERRAFORM, /^@cdktf\/info .* reports Terraform 1\.7, .*: "Terraform 1\.7"/],
+  ["OpenTofu v1.7.0", { from }, /^@cdktf\/info .* reports OpenTofu 1\.7, .*: "OpenTofu 1\.7"/],
+  ["OpenTofu v1.6.2", undefined, /^@cdktf\/warn .* reports OpenTofu 1\.6, .* deletes its volume/],
+  [undefined, undefined, /^@cdktf\/warn .* reports no known version, .* deletes its volume/],
+])("without the setting, follows the installed program %s, and says so once", (installed, block, message) => {
+  expect(synthesize(undefined, installed)).toMatchObject({
+    block,
+    required: undefined,
+    messages: [expect.stringMatching(message)],
+  });
 });
