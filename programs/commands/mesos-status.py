@@ -54,12 +54,16 @@ def without_checkpoints():
   busy = [each["framework_info"] for each in frameworks if each.get("allocated_resources")]
   return sorted(set(info["name"] for info in busy if not info.get("checkpoint")))[:MAX_LISTED]
 
+def state(agent):
+  # type: (dict) -> str
+  if agent["active"]: return "active"
+  return {"DRAINING": "draining", "DRAINED": "drained"}.get(agent.get("drain_info", {}).get("state"), "inactive")
+
 def cluster():
   # type: () -> dict
   # The last entry of a host counts. It can have an old ID too.
   agents = dict((agent["hostname"], agent) for agent in sorted(call_leader("GET", "/slaves")["slaves"], key=lambda agent: agent["active"]))
   frameworks = call_leader("GET", "/state-summary").get("frameworks", [])
-  state = lambda agent: "active" if agent["active"] else "drained" if "drain_info" in agent else "inactive"
   from_agents = lambda question, names: in_parallel(lambda name: question(agents[name]), [name for name in names if name in agents], 30)
 
   new = params["new"].split()
@@ -70,7 +74,7 @@ def cluster():
   disks, certificates = from_agents(disk_percent, inspected), from_agents(expiry, inspected if context else [])
   by_state = lambda shorten, of_ec2: dict(
     (each, shorten([name for name in agents if state(agents[name]) == each and bool(EC2_NAME.match(name)) == of_ec2]))
-    for each in ("active", "drained", "inactive"))
+    for each in ("active", "draining", "drained", "inactive"))
   return {
     "agents": by_state(ranges, False),
     "addresses": by_state(distances, True),

@@ -48,9 +48,9 @@ test("names the next command for agents, launches, disks, certificates, the maxi
   group.activities.unshift({ Description: "Launching a new EC2 instance: i-0def", StatusCode: "MidLifecycleAction" });
   cluster.findImage("ami-2");
   expect(await problems()).toEqual([
+    `failed: ip-10-0-1-2: workDir is at least 95% full => aws ssm start-session --target ${second.instanceId} --region eu-west-1, and there: df -h`,
     `failed: ip-10-0-1-1: the agent is not registered => ${COMMAND} replace ip-10-0-1-1`,
     "failed: workers: launches fail: Instance failed to complete user's Lifecycle Action: Lifecycle Action with token 1 was abandoned => aws ec2 get-console-output --latest --output text --instance-id i-0abc --region eu-west-1",
-    `failed: ip-10-0-1-2: workDir is at least 95% full => aws ssm start-session --target ${second.instanceId} --region eu-west-1, and there: df -h`,
     expect.stringMatching(/^warning: ip-10-0-1-2: the certificate of the agent expires on .* rotate$/),
     "warning: workers: is at its maximum of 20 machines => if tasks wait for resources, raise the maximum in `scaling`, and deploy the stack",
     `warning: ip-10-0-1-3: outdated: configuration => ${COMMAND} replace`,

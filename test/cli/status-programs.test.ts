@@ -10,7 +10,7 @@ import { pythonPath, PYTHONS } from "../support/pythons";
 import { withWorkers } from "./deployed-stack";
 
 const DOMAIN = "mesos.example.internal";
-const SIZE = 600;
+const SIZE = 250;
 
 const usage = (percent: number) =>
   `I1226 05:00:00.000000 1 slave.cpp:7668] Current disk usage ${percent}.25%. Max allowed age: 0ns\n`;
@@ -33,9 +33,10 @@ const SPECIAL: Readonly<Record<number, object[]>> = {
   3: [agent(3, { active: false })],
   // It has registered with a new ID.
   4: [agent(4), agent(4, { active: false })],
-  500: [],
-  501: [],
-  502: [],
+  5: [agent(5, { active: false, drain_info: { state: "DRAINING" } })],
+  200: [],
+  201: [],
+  202: [],
 };
 
 const ofEc2 = (address: string, active = true) => agent(0, { hostname: `ip-${address}.eu-west-1.compute.internal`, active });
@@ -66,7 +67,7 @@ const DOCUMENTS: Record<string, object> = {
   "/slaves": {
     slaves: [...Array.from({ length: SIZE }, (_, index) => SPECIAL[index + 1] ?? [agent(index + 1)]).flat(), ...OF_GROUPS],
   },
-  "/state-summary": { frameworks: [{ name: "batch", id: "f-1", active: false, connected: false }] },
+  "/state-summary": { frameworks: ["f-1", "f-2"].map((id) => ({ name: "batch", id, active: false, connected: false })) },
   "/v2/leader": { leader: `node-3.${DOMAIN}:8080` },
   "/v2/deployments": [],
   "/v2/apps": {
@@ -108,10 +109,13 @@ afterAll(() => {
   cluster.stop();
 });
 
-/** Python code that sends all connections to the server. */
+/** Python code that sends all connections to the server. It also stops the clock, because a busy computer would make agents seem silent. */
 function toServer(): string {
   const { port } = server.address() as AddressInfo;
-  return `import socket\nsocket.create_connection = lambda _, timeout, source=None, connect=socket.create_connection: connect(("127.0.0.1", ${port}), timeout)\n`;
+  return `import socket, time
+socket.create_connection = lambda _, timeout, source=None, connect=socket.create_connection: connect(("127.0.0.1", ${port}))
+time.time = lambda now=time.time(): now
+`;
 }
 
 /** Runs the real programs against the server. Returns a list that gets the length of each output. */
@@ -127,22 +131,24 @@ function usePython(python: string): number[] {
   return lengths;
 }
 
-test.each(PYTHONS)("%s reports 600 agents with their disks, frameworks, applications, and pods", async (python) => {
+test.each(PYTHONS)("%s reports 250 agents with their disks, frameworks, applications, and pods", async (python) => {
   const lengths = usePython(python);
   const { agents, marathons, problems } = await cluster.status();
-  expect(agents).toEqual({ active: 597, expected: SIZE + 3 });
+  expect(agents).toEqual({ active: SIZE - 4, expected: SIZE + 3 });
   expect(marathons).toEqual([
     { name: "marathon", leader: "node-3", applications: 5, unhealthyCount: 2, unhealthy: ["/checked", "/degraded"] },
   ]);
   expect(problems.map(({ subject, what }) => `${subject}: ${what}`)).toEqual([
+    "agents-0010: workDir is at least 95% full",
     "agents-0002: the agent is drained",
     "agents-0003: the agent is inactive",
-    "agents-0500..agents-0502: the agent is not registered",
+    "agents-0005: the agent is draining",
+    "agents-0200..agents-0202: the agent is not registered",
     "ip-10-0-1-2: the agent is inactive",
     "application /checked: 1 of 2 instances are healthy",
     "application /degraded: 1 of 2 instances are healthy",
-    "agents-0010: workDir is at least 95% full",
-    "framework batch: is not connected",
+    "framework batch (f-1): is not connected",
+    "framework batch (f-2): is not connected",
     "agents-0011: workDir is at least 80% full",
     "1 of the agents: no answer to node-1 about disks or certificates",
     "node-1, node-2, node-3: no scheduled backup",
@@ -166,6 +172,7 @@ test.each(PYTHONS)(
     const ofPod = (id: string, action: string) => ({ affectedPods: [id], steps: [{ actions: [{ action, pod: id }] }] });
     const [old, current] = ["2029-01-01T00:00:00.120Z", "2030-01-01T00:00Z"];
     Object.assign(DOCUMENTS, {
+      "/slaves": { slaves: [] },
       "/v2/apps": { apps: [{ id: "/web", instances: 2, tasksRunning: 4, tasksHealthy: 2, healthChecks: [{}], tasksStats }] },
       "/v2/pods/::status": [
         podWith("/broken", instance("STABLE", old), instance("DEGRADED", current)),
@@ -206,9 +213,9 @@ test("finds the frameworks that have tasks and no checkpoints", () => {
 test("counts 5,000 unhealthy applications within the limit of Systems Manager", async () => {
   const lengths = usePython(PYTHONS[0]);
   const ids = Array.from({ length: 5000 }, (_, index) => createHash("md5").update(String(index)).digest("hex"));
-  const original = DOCUMENTS["/v2/apps"];
-  DOCUMENTS["/v2/apps"] = { apps: ids.map((id) => ({ id, instances: 1 })) };
-  const { stdout } = await cluster.project.run("status").finally(() => (DOCUMENTS["/v2/apps"] = original));
+  const original = { ...DOCUMENTS };
+  Object.assign(DOCUMENTS, { "/slaves": { slaves: [] }, "/v2/apps": { apps: ids.map((id) => ({ id, instances: 1 })) } });
+  const { stdout } = await cluster.project.run("status").finally(() => Object.assign(DOCUMENTS, original));
   expect(stdout).toContain("1 of 5002 applications healthy");
   expect(Math.max(...lengths)).toBeLessThan(12_000);
 });

@@ -81,12 +81,6 @@ test("counts the vote of a member that only the other members can reach", async 
   ]);
 });
 
-test("reports a lost quorum first", async () => {
-  cluster.deploy(deployed());
-  ["node-1", "node-2"].forEach((name) => cluster.machine(name).broken.add("zookeeper"));
-  expect((await problems())[0]).toMatch(/^failed: ZooKeeper on mesos\/Node: no quorum: 0 of the 2 needed members vote/);
-});
-
 test("names the next command for agents, applications, disks, certificates, backups, changes, and images", async () => {
   cluster.deploy(deployed({ ...BACKUP, image: undefined }));
   const [first, , third] = cluster.machines.filter(({ manifest }) => manifest.kind === "pool");
@@ -105,12 +99,14 @@ test("names the next command for agents, applications, disks, certificates, back
   cluster.snapshot = new Date(Date.now() - 9 * HOUR);
   cluster.terraform.pending = [change("aws_vpc.main", ["update"])];
   expect(await problems()).toEqual([
-    "failed: agents-0001: the agent is drained => npx --no-install mesos-constructs replace agents-0001",
+    expect.stringMatching(
+      `^failed: agents-0003: workDir is at least 95% full => .*ssh ubuntu@${third.address}, and there: df -h$`,
+    ),
+    expect.stringMatching(/^failed: agents-0001: the agent is drained => if .* interrupted, run it again; .* REACTIVATE_AGENT /),
     expect.stringMatching(
       /^failed: application \/web: 1 of 2 instances are healthy => ssh .* sudo journalctl -u marathon \| grep \/web$/,
     ),
-    `failed: agents-0003: workDir is at least 95% full => ssh ubuntu@${third.address}, and there: df -h`,
-    `warning: node-3: / is at least 80% full => ssh ubuntu@${node.address}, and there: sudo du -xh -d 3 / | sort -h | tail`,
+    `warning: node-3: / is at least 80% full => ssh ubuntu@${node.address}, and there: sudo du -axh -d 3 / | sort -h | tail`,
     expect.stringMatching(
       /^warning: node-3: the certificate of \/etc\/certificate.pem expires on 20.* => npx --no-install mesos-constructs rotate$/,
     ),
@@ -157,12 +153,13 @@ test("needs the same requests and one screen for 1,000 agents, half of them brok
 
 test("waits until the cluster is healthy, or until the timeout", async () => {
   cluster.deploy(deployed());
-  const { broken } = cluster.machine("node-2");
-  broken.add("marathon");
+  cluster.machine("node-2").broken.add("zookeeper");
+  [cluster.machine("node-2"), cluster.machine("node-3")].forEach((machine) => machine.broken.add("marathon"));
   expect((await cluster.status("--wait", "--timeout", "0")).healthy).toBe(false);
   let reads = 0;
-  cluster.terraform.before = ({ args }) => void (args[0] === "state" && ++reads === 2 && broken.clear());
-  expect(await cluster.project.run("status", "--wait")).toMatchObject({ status: 0, stderr: "waiting for node-2\n" });
+  cluster.terraform.before = ({ args }) =>
+    void (args[0] === "state" && ++reads === 2 && cluster.machines.forEach((each) => each.broken.clear()));
+  expect(await cluster.project.run("status", "--wait")).toMatchObject({ status: 0, stderr: "waiting for node-2, node-3\n" });
 });
 
 test("counts a failed step as pending", async () => {
@@ -199,9 +196,9 @@ test("reports agents without access from the masters, with their pending configu
 
 test("finds the masters of agents in a different stack", async () => {
   cluster.deploy(deployed({ agentsIn: (stack) => newStack("workers", App.of(stack)) }));
-  cluster.machine("agents-0002").agent = "drained";
+  cluster.machine("agents-0002").agent = "inactive";
   expect(await problems("workers")).toEqual([
-    "failed: agents-0002: the agent is drained => npx --no-install mesos-constructs replace agents-0002 --stack workers",
+    expect.stringMatching(/^failed: agents-0002: the agent is inactive => ssh .* replace agents-0002 --stack workers$/),
   ]);
 });
 

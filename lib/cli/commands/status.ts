@@ -79,7 +79,8 @@ async function healthySurvey(cluster: Cluster, timeout: number): Promise<{ surve
     if (failures.length === 0 || Date.now() >= end) {
       return { survey, health };
     }
-    const text = `waiting for ${shortList([...new Set(failures.map(({ subject }) => subject))])}`;
+    const names = failures.flatMap(({ subject, machines }) => (machines.length > 0 ? machines : subject));
+    const text = `waiting for ${shortList([...new Set(names)])}`;
     if (text !== printed) {
       printError((printed = text));
     }

@@ -1,10 +1,25 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, rangesOf } from "../cluster/names";
-import { awsCommand, connectionTest, MachineBusy, shellCommand } from "../cluster/remote";
+import { awsCommand, connectionTest, MachineBusy } from "../cluster/remote";
 import { PoolMember } from "../cluster/scaling-pool";
 import { unfinishedRestores } from "../cluster/unfinished-restores";
 import { Failure } from "../failure";
+import {
+  Advice,
+  DISK_PERCENT,
+  forDisk,
+  forDrained,
+  forSurvivor,
+  fullDiskOf,
+  inShell,
+  isDown,
+  isNeeded,
+  quorumsWork,
+} from "./advice";
 import { Survey } from "./survey";
+
+/** What can fail. Each can cause failures of the later ones. */
+const LAYERS = ["machine", "disk", "certificate", "ZooKeeper", "Masters", "service", "application"] as const;
 
 export interface Problem {
   /** Only `failed` changes the exit status. */
@@ -13,7 +28,9 @@ export interface Problem {
   readonly subject: ClusterMachine | string;
   readonly what: string;
   /** The next command. Machines of a group or pool with the same problem share it. */
-  readonly next: (machines: readonly ClusterMachine[]) => string;
+  readonly next: Advice;
+  /** The default is `service`. */
+  readonly layer?: (typeof LAYERS)[number];
 }
 
 /** A problem of one or more subjects, as the user sees it. */
@@ -29,11 +46,12 @@ const MAX_ARGUMENTS = 5;
 /** The default `timeout` of a deployment. */
 const STUCK_MINUTES = 5;
 
-export const failed = (subject: Problem["subject"], what: string, next: Problem["next"]): Problem => ({
+export const failed = (subject: Problem["subject"], what: string, next: Problem["next"], layer?: Problem["layer"]): Problem => ({
   severity: "failed",
   subject,
   what,
   next,
+  layer,
 });
 export const warning = (subject: Problem["subject"], what: string, next: Problem["next"]): Problem => ({
   severity: "warning",
@@ -67,10 +85,11 @@ export function connectionFailure({ reports }: Survey, booting: readonly Cluster
   );
 }
 
-/** Merges the equal problems of a group or pool. Failures come first. */
+/** Merges the equal problems of a group or pool. Failures come first, and causes before their symptoms. */
 export function listProblems(problems: readonly Problem[]): ListedProblem[] {
   const groups = new Map<string, Problem[]>();
-  for (const problem of problems) {
+  const rankOf = ({ severity, layer = "service" }: Problem) => (severity === "failed" ? LAYERS.indexOf(layer) : LAYERS.length);
+  for (const problem of [...problems].sort((a, b) => rankOf(a) - rankOf(b))) {
     const { severity, subject, what } = problem;
     const key = JSON.stringify([severity, typeof subject === "string" ? subject : subject.nodes.path, what]);
     groups
@@ -78,7 +97,7 @@ export function listProblems(problems: readonly Problem[]): ListedProblem[] {
       .get(key)
       ?.push(problem);
   }
-  const listed = [...groups.values()].map((group) => {
+  return [...groups.values()].map((group) => {
     const [{ severity, subject, what, next }] = group;
     const machines = group.flatMap((each) => (typeof each.subject === "string" ? [] : each.subject));
     const names = machines.map(({ hostname }) => hostname);
@@ -90,19 +109,13 @@ export function listProblems(problems: readonly Problem[]): ListedProblem[] {
       next: next(machines),
     };
   });
-  return listed.sort((a, b) => a.severity.localeCompare(b.severity));
-}
-
-/** Opens a shell on the first machine, and says what to run there. */
-export function inShell(command: string): Problem["next"] {
-  return ([machine]) => `${shellCommand(machine)}, and there: ${command}`;
 }
 
 /** Everything that keeps a cluster from being healthy. */
 export function healthProblems(survey: Survey): Problem[] {
   return [
-    ...quorumProblems(survey),
     ...survey.machines.flatMap((machine) => machineProblems(survey, machine)),
+    ...quorumProblems(survey),
     ...serviceProblems(survey),
   ];
 }
@@ -116,45 +129,88 @@ export function replacing({ cluster }: Survey, machines: readonly ClusterMachine
 }
 
 export function machineProblems(survey: Survey, machine: ClusterMachine, { allowsDrained = false } = {}): Problem[] {
-  const replace = (machines: readonly ClusterMachine[]) => replacing(survey, machines);
-  const inspect = (command: string) => (machines: readonly ClusterMachine[]) =>
-    inShell(command)(machines) + (machine.nodes.kind === "hosts" ? "" : `; if the machine is broken: ${replace(machines)}`);
+  if (machine instanceof PoolMember && survey.phaseOf(machine) !== "running") {
+    return [];
+  }
+  const outage = outageOf(survey, machine);
+  if (outage !== undefined) {
+    return [failed(machine, ...outage, "machine")];
+  }
+  const { services = [] } = survey.reportOf(machine) ?? {};
+  return [
+    ...services.flatMap(({ name, problem }) => (problem === null ? [] : unhealthyService(survey, machine, name, problem))),
+    ...agentProblems(survey, machine, allowsDrained),
+  ];
+}
+
+/** Why a machine has no report. */
+function outageOf(survey: Survey, machine: ClusterMachine): [what: string, next: Advice] | undefined {
   const ec2 = (action: string) => (machines: readonly ClusterMachine[]) => {
     const ids = machines.slice(0, MAX_ARGUMENTS).map((each) => survey.instanceOf(each)?.id);
     return awsCommand(machine, `ec2 ${action}-instances --instance-ids ${ids.join(" ")}`);
   };
-  if (machine instanceof PoolMember && survey.phaseOf(machine) !== "running") {
-    return [];
-  }
-  const power = survey.powerOf(machine);
+  const wait = () => survey.cluster.command("status --wait");
   if (isStray(survey, machine)) {
-    return [failed(machine, "has an instance that is not in Terraform's state", ec2("terminate"))];
+    return ["has an instance that is not in Terraform's state", ec2("terminate")];
   }
   if (survey.isOff(machine) && unfinishedRestores(machine.nodes).length > 0) {
-    return [failed(machine, "the restore is not finished", () => `cdktf deploy ${machine.nodes.stack.name}`)];
+    return ["the restore is not finished", () => `cdktf deploy ${machine.nodes.stack.name}`];
   }
   if (survey.isOff(machine)) {
-    const wait = () => survey.cluster.command("status --wait");
-    return [failed(machine, `the instance is ${power}`, { stopped: ec2("start"), terminated: replace }[String(power)] ?? wait)];
+    const power = survey.powerOf(machine);
+    const replace: Advice = (machines) => replacing(survey, machines);
+    return [`the instance is ${power}`, { stopped: ec2("start"), terminated: replace }[String(power)] ?? wait];
   }
   const report = survey.reports.get(machine);
   if (report instanceof MachineBusy) {
-    return [failed(machine, `is busy: ${report.message}`, () => survey.cluster.command("status --wait"))];
+    return [`is busy: ${report.message}`, wait];
   }
-  if (report instanceof Error) {
-    return [failed(machine, `cannot be reached: ${report.message}`, inspect("systemctl --failed"))];
+  return report instanceof Error ? [`cannot be reached: ${report.message}`, orReplace(survey, "systemctl --failed")] : undefined;
+}
+
+/** Runs a command on the first machine, or replaces those that their quorums can spare. */
+function orReplace(survey: Survey, command: string, volume?: string): Advice {
+  return (machines) => {
+    const spare = machines.filter((machine) => machine.nodes.kind !== "hosts" && !isNeeded(survey, machine));
+    return [
+      inShell(command)(machines),
+      ...(spare.length === 0 ? [] : [`if the machine is broken: ${replacing(survey, spare)}`]),
+      ...(spare.length === 1 && volume !== undefined ? [`if its data is damaged, add --volume ${volume}`] : []),
+    ].join("; ");
+  };
+}
+
+function unhealthyService(survey: Survey, machine: ClusterMachine, service: string, problem: string): Problem {
+  const what = `${service} is not healthy: ${problem}`;
+  const disk = fullDiskOf(survey, machine);
+  if (disk !== undefined) {
+    // A new instance would get the same data volumes.
+    return failed(machine, `${what}, and ${disk} is at least ${DISK_PERCENT.failed}% full`, forDisk(disk));
   }
-  const services = (report?.services ?? []).filter(({ problem }) => problem !== null);
-  const agent = survey.agentState(machine) ?? "active";
-  const log = () => `sudo journalctl -u ${machine.checks.find(({ kind }) => kind === "mesos-agent")?.service}`;
-  const agentFix = machine.nodes.kind === "hosts" || agent !== "drained" ? inspect(log()) : replace;
+  const log = `sudo journalctl -u ${service}`;
+  const quorum = survey.quorums.find((each) => each.service === service && each.members.has(machine));
+  const volume = quorum && machine.volumes.find(({ name }) => name === service)?.name;
+  if (isDown(survey, machine, service)) {
+    return failed(machine, what, quorumsWork(survey) ? orReplace(survey, log, volume) : inShell(log), quorum?.name);
+  }
+  return failed(machine, what, forSurvivor(survey, machine) ?? orReplace(survey, log, volume));
+}
+
+function agentProblems(survey: Survey, machine: ClusterMachine, allowsDrained: boolean): Problem[] {
+  const state = survey.agentState(machine) ?? "active";
+  if (state === "active" || (state === "drained" && allowsDrained)) {
+    return [];
+  }
+  if (state === "drained") {
+    const isDraining = survey.mastersOf(machine.nodes)?.report?.draining.has(machine.fqdn) === true;
+    return [failed(machine, `the agent is ${isDraining ? "draining" : state}`, forDrained(survey, isDraining))];
+  }
+  const disk = fullDiskOf(survey, machine);
+  const log = `sudo journalctl -u ${machine.checks.find(({ kind }) => kind === "mesos-agent")?.service}`;
+  const repair: Advice = machine.nodes.access === undefined ? (machines) => replacing(survey, machines) : orReplace(survey, log);
+  // All agents register again after an election.
   return [
-    ...services.map(({ name, problem }) =>
-      failed(machine, `${name} is not healthy: ${problem}`, inspect(`sudo journalctl -u ${name}`)),
-    ),
-    ...(agent === "active" || (agent === "drained" && allowsDrained)
-      ? []
-      : [failed(machine, `the agent is ${agent}`, machine.nodes.access === undefined ? replace : agentFix)]),
+    failed(machine, `the agent is ${state}`, disk === undefined ? (forSurvivor(survey, machine) ?? repair) : forDisk(disk)),
   ];
 }
 
@@ -165,7 +221,7 @@ export function isStray(survey: Survey, machine: ClusterMachine): boolean {
 }
 
 function quorumProblems(survey: Survey): Problem[] {
-  const wait = () => `repair the members below, and run ${survey.cluster.command("status --wait")}`;
+  const wait = () => `repair its members, and run ${survey.cluster.command("status --wait")}`;
   return survey.quorums.flatMap(({ name, nodes, needed, voting, leader }) => {
     const problem =
       voting.length < needed
@@ -173,7 +229,7 @@ function quorumProblems(survey: Survey): Problem[] {
         : leader === undefined
           ? "no leader"
           : undefined;
-    return problem === undefined || nodes.access === undefined ? [] : [failed(`${name} on ${nodes.path}`, problem, wait)];
+    return problem === undefined || nodes.access === undefined ? [] : [failed(`${name} on ${nodes.path}`, problem, wait, name)];
   });
 }
 
@@ -194,7 +250,7 @@ function serviceProblems(survey: Survey): Problem[] {
             .filter(({ connected }) => !connected)
             .map(({ name, id }) =>
               warning(
-                `framework ${name}`,
+                `framework ${name} (${id})`,
                 "is not connected",
                 () => `start it, or remove it and its tasks with POST /master/teardown and frameworkId=${id}`,
               ),
@@ -212,14 +268,14 @@ function serviceProblems(survey: Survey): Problem[] {
       return [
         ...unhealthy.map(({ id, healthy, wanted, outdated = 0 }) => {
           const older = outdated === 0 ? "" : `, not counting ${outdated} of an older version`;
-          return failed(`application ${id}`, `${healthy} of ${wanted} instances are healthy${older}`, inLog(id));
+          return failed(`application ${id}`, `${healthy} of ${wanted} instances are healthy${older}`, inLog(id), "application");
         }),
         ...deployments.map(({ first, count, minutes }) => {
           const subject = `deployment of ${first}${count > 1 ? ` and ${count - 1} more` : ""}`;
           const goBack = () => `to go back, deploy the last good definition; for the cause, run ${inLog(first)()}`;
           return minutes < STUCK_MINUTES
             ? warning(subject, "is running", () => survey.cluster.command("status --wait"))
-            : failed(subject, `has not finished after ${minutes} minutes`, goBack);
+            : failed(subject, `has not finished after ${minutes} minutes`, goBack, "application");
         }),
       ];
     }),

@@ -33,11 +33,14 @@ export interface MachineReport {
   readonly certificates: ReadonlyArray<{ readonly path: string; readonly expires: number }>;
 }
 
+/** `drained` includes agents whose tasks are still ending. */
 export type AgentState = "active" | "drained" | "inactive";
 
 /** Agents have their host name with the domain. Of their disks and certificates, only the worst are listed. */
 export interface MesosReport {
   readonly agents: ReadonlyMap<string, AgentState>;
+  /** The drained agents that still have tasks or operations. */
+  readonly draining: ReadonlySet<string>;
   readonly frameworks: ReadonlyArray<{ readonly name: string; readonly id: string; readonly connected: boolean }>;
   /** Names of the frameworks with tasks that a restart of their agent ends. Empty unless `checkpoints` asks for them. */
   readonly withoutCheckpoints: readonly string[];
@@ -82,8 +85,8 @@ export async function askMesos(
   checks: readonly HealthCheck[],
   { checkpoints = false, inspect = false, replaced = [] }: MesosQuestions,
 ): Promise<MesosReport> {
-  type Ranges = Record<AgentState, Array<[first: string, following: number]>>;
-  type Distances = Record<AgentState, Record<string, number[]>>;
+  type Ranges = Record<string, Array<[first: string, following: number]>>;
+  type Distances = Record<string, Record<string, number[]>>;
   const input = {
     masters: mastersInput(master, checks),
     acls: ["getEndpoints"],
@@ -91,7 +94,7 @@ export async function askMesos(
     inspect,
     new: replaced.map(({ fqdn }) => fqdn).join(" "),
   };
-  const { addresses, ...report } = await ask<Omit<MesosReport, "agents"> & { agents: Ranges; addresses: Distances }>(
+  const { addresses, ...report } = await ask<Omit<MesosReport, "agents" | "draining"> & { agents: Ranges; addresses: Distances }>(
     master,
     "mesos",
     input,
@@ -100,15 +103,18 @@ export async function askMesos(
     first.replace(/^([^.]*-)(\d{4})\./, (_, prefix, number) => `${prefix}${String(Number(number) + offset).padStart(4, "0")}.`);
   const agents = Object.entries(report.agents).flatMap(([state, ranges]) =>
     ranges.flatMap(([first, following]) =>
-      Array.from({ length: following + 1 }, (_, offset) => [nameAfter(first, offset), state as AgentState] as const),
+      Array.from({ length: following + 1 }, (_, offset) => [nameAfter(first, offset), state] as const),
     ),
   );
   const ofEc2 = Object.entries(addresses).flatMap(([state, domains]) =>
-    Object.entries(domains).flatMap(([domain, distances]) =>
-      ec2Names(distances, domain).map((name) => [name, state as AgentState] as const),
-    ),
+    Object.entries(domains).flatMap(([domain, distances]) => ec2Names(distances, domain).map((name) => [name, state] as const)),
   );
-  return { ...report, agents: new Map([...agents, ...ofEc2]) };
+  const all = [...agents, ...ofEc2];
+  return {
+    ...report,
+    agents: new Map(all.map(([name, state]) => [name, (state === "draining" ? "drained" : state) as AgentState])),
+    draining: new Set(all.flatMap(([name, state]) => (state === "draining" ? name : []))),
+  };
 }
 
 /** Reverses `distances()` in `programs/commands/mesos-status.py`. */

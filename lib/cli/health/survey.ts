@@ -71,11 +71,12 @@ export class Survey {
       ...cluster.nodes.filter(areAsked).flatMap(({ machines }) => machines),
       ...(questions.replaced ?? []).filter(hasOtherServices),
     ]);
-    await mapConcurrently(
+    const reports = await mapConcurrently(
       [...asked].filter((machine) => machine.nodes.access !== undefined && !survey.isOff(machine)),
-      async (machine) => survey.reports.set(machine, await askMachine(machine).catch((error: Error) => error)),
+      async (machine) => [machine, await askMachine(machine).catch((error: Error) => error)] as const,
       10,
     );
+    reports.forEach(([machine, report]) => survey.reports.set(machine, report));
     survey.quorums = cluster.nodes.flatMap((nodes) => survey.quorumsOf(nodes));
     const masters = survey.quorums.filter(({ name }) => name === "Masters");
     const marathons = cluster.nodes.flatMap((nodes) =>

@@ -64,11 +64,13 @@ function summary({
   firstCertificateExpiry: expiry,
 }: Status): string[][] {
   const leading = (leader?: string) => (leader === undefined ? "no leader" : `leader ${leader}`);
+  const reserve = (mayFail: number, leader?: string) =>
+    mayFail < 0 ? ", no quorum" : leader === undefined ? "" : `, ${mayFail || "no"} more may fail`;
   const names = frameworks?.map(({ name, connected }) => (connected ? name : `${name} (not connected)`));
   return [
     ...quorums.map(({ name, nodes, leader, members, voting, mayFail }) => [
       quorums.filter((other) => other.name === name).length > 1 ? `${name} on ${nodes}` : name,
-      `${leading(leader)}, ${voting} of ${members} voting, ${mayFail < 0 ? "no quorum" : `${mayFail || "no"} more may fail`}`,
+      `${leading(leader)}, ${voting} of ${members} voting${reserve(mayFail, leader)}`,
     ]),
     ["Agents", agents.active === undefined ? `${agents.expected} expected` : `${agents.active} of ${agents.expected} active`],
     ["Frameworks", names === undefined ? "unknown" : shortList(names) || "none"],

@@ -142,11 +142,9 @@ function rowOf(survey: Survey, machines: readonly ClusterMachine[], disks: reado
   const stateOf = (service: string) => {
     if (first.checks.some((check) => check.service === service && check.kind === "mesos-agent")) {
       const active = activeAgents(survey, machines);
-      return machines.length === 1
-        ? survey.agentState(first)
-        : active === undefined
-          ? undefined
-          : `${active} of ${machines.length} active`;
+      const isDraining = survey.mastersOf(first.nodes)?.report?.draining.has(first.fqdn) === true;
+      const own = isDraining ? "draining" : survey.agentState(first);
+      return machines.length === 1 ? own : active === undefined ? undefined : `${active} of ${machines.length} active`;
     }
     const member = survey.quorums
       .find((quorum) => quorum.nodes === first.nodes && quorum.service === service)

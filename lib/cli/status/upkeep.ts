@@ -7,13 +7,13 @@ import { describeChange } from "../cluster/plan";
 import { awsCommand } from "../cluster/remote";
 import { SnapshotJson, tagsOf } from "../cluster/snapshots";
 import { unfinishedRestores } from "../cluster/unfinished-restores";
-import { failed, inShell, notChecked, Problem, replacing, warning } from "../health/problems";
+import { DISK_PERCENT, forDisk, inShell } from "../health/advice";
+import { failed, notChecked, Problem, replacing, warning } from "../health/problems";
 import { certificatesOf, Disk, ofAgents } from "../health/readings";
 import { askMachine } from "../health/reports";
 import { areAsked, Survey } from "../health/survey";
 import { mapConcurrently } from "../run";
 
-const DISK_PERCENT = { warning: 80, failed: 95 };
 const CERTIFICATE_DAYS = { warning: 30, failed: 7 };
 const SAMPLED_AGENTS = 3;
 const HOUR = 3600_000;
@@ -49,12 +49,10 @@ export const dateOf = (time: Date) => time.toISOString().slice(0, 10);
 
 /** Full disks, and certificates that expire. */
 export function upkeepProblems(survey: Survey, disks: readonly Disk[]): Problem[] {
-  const full = disks.flatMap(({ machine, path, percent }) => {
+  const full = disks.flatMap(({ machine, path, percent }): Problem | [] => {
     const level = percent >= DISK_PERCENT.failed ? "failed" : "warning";
-    const next = inShell(path === "workDir" ? "df -h" : `sudo du -xh -d 3 ${path} | sort -h | tail`);
-    return percent < DISK_PERCENT.warning
-      ? []
-      : { failed, warning }[level](machine, `${path} is at least ${DISK_PERCENT[level]}% full`, next);
+    const what = `${path} is at least ${DISK_PERCENT[level]}% full`;
+    return percent < DISK_PERCENT.warning ? [] : { severity: level, subject: machine, what, next: forDisk(path), layer: "disk" };
   });
   const certificates = certificatesOf(survey).sort((a, b) => Number(a.expires) - Number(b.expires));
   const earliest = certificates.filter(
@@ -63,11 +61,11 @@ export function upkeepProblems(survey: Survey, disks: readonly Disk[]): Problem[
   const expiring = earliest.flatMap(({ machine, path, expires }) => {
     const days = (Number(expires) - Date.now()) / (24 * HOUR);
     const what = `the certificate of ${path} ${days < 0 ? "expired" : "expires"} on ${dateOf(expires)}`;
-    return days >= CERTIFICATE_DAYS.warning
-      ? []
-      : (days < CERTIFICATE_DAYS.failed ? failed : warning)(machine, what, () =>
-          survey.cluster.command(path.endsWith("/authority.pem") ? "rotate --authority" : "rotate"),
-        );
+    const next = () => survey.cluster.command(path.endsWith("/authority.pem") ? "rotate --authority" : "rotate");
+    if (days < CERTIFICATE_DAYS.failed) {
+      return failed(machine, what, next, days < 0 ? "certificate" : undefined);
+    }
+    return days < CERTIFICATE_DAYS.warning ? warning(machine, what, next) : [];
   });
   const silent = survey.masters.flatMap(({ report, from }) =>
     report === undefined || report.silent === 0

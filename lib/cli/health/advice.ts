@@ -1,0 +1,71 @@
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { namesOf } from "../cluster/names";
+import { shellCommand } from "../cluster/remote";
+import { Survey } from "./survey";
+
+/** The next command for machines of one group or pool that have the same problem. */
+export type Advice = (machines: readonly ClusterMachine[]) => string;
+
+export const DISK_PERCENT = { warning: 80, failed: 95 };
+
+const isBoot = (path: string) => /^\/boot(\/|$)/.test(path);
+
+/** Opens a shell on the first machine, and says what to run there. */
+export function inShell(command: string): Advice {
+  return ([machine]) => `${shellCommand(machine)}, and there: ${command}`;
+}
+
+/** @param path a mount point, or `workDir` for an agent that only the masters were asked about */
+export function forDisk(path: string): Advice {
+  return (machines) => {
+    const look = inShell(path === "workDir" ? "df -h" : `sudo du -axh -d 3 ${path} | sort -h | tail`)(machines);
+    return path === "/" || isBoot(path) || machines[0].volumes.length === 0
+      ? look
+      : `enlarge the volume (see docs/troubleshooting.md#a-data-volume-is-full), or find what fills it: ${look}`;
+  };
+}
+
+/** The mount point of a disk that is full enough to stop the machine's services. */
+export function fullDiskOf(survey: Survey, machine: ClusterMachine): string | undefined {
+  return survey.reportOf(machine)?.disks.find(({ path, percent }) => percent >= DISK_PERCENT.failed && !isBoot(path))?.path;
+}
+
+/** Whether a service is a member of a quorum, and does not run at all. */
+export function isDown({ quorums }: Survey, machine: ClusterMachine, service: string): boolean {
+  return quorums.some((quorum) => quorum.service === service && quorum.members.get(machine) === "down");
+}
+
+/** Whether a quorum would end without the machine's vote. */
+export function isNeeded({ quorums }: Survey, machine: ClusterMachine): boolean {
+  return quorums.some(({ voting, needed }) => voting.includes(machine) && voting.length <= needed);
+}
+
+/** Whether every quorum that commands can see has enough voters and a leader. Otherwise, services fail on sound machines too. */
+export function quorumsWork(survey: Survey): boolean {
+  return visibleQuorums(survey).every(({ voting, needed, leader }) => voting.length >= needed && leader !== undefined);
+}
+
+/** The advice for a running service that may only suffer from an election, or from the loss of other machines. Undefined if there is neither. */
+export function forSurvivor(survey: Survey, machine: ClusterMachine): Advice | undefined {
+  const lost = visibleQuorums(survey).flatMap(({ members }) =>
+    [...members].flatMap(([member, state]) => (member !== machine && (state ?? "down") === "down" ? member : [])),
+  );
+  const wait = survey.cluster.command("status --wait");
+  if (lost.length > 0) {
+    return () => `first repair ${namesOf([...new Set(lost)])}, and then run ${wait}`;
+  }
+  return quorumsWork(survey) ? undefined : () => wait;
+}
+
+/** The masters cannot tell an operator's drain from that of an interrupted command. */
+export function forDrained({ cluster }: Survey, isDraining: boolean): Advice {
+  const reactivate = `${isDraining ? "wait until its tasks have ended, and " : ""}send REACTIVATE_AGENT to /api/v1 of the leading master`;
+  return (machines) =>
+    machines.some(({ isFresh }) => isFresh)
+      ? cluster.command("replace", machines[0].nodes.stack)
+      : `if replace, rotate, or a deployment was interrupted, run it again; otherwise, ${reactivate}`;
+}
+
+function visibleQuorums({ quorums }: Survey): Survey["quorums"] {
+  return quorums.filter(({ nodes }) => nodes.access !== undefined);
+}
