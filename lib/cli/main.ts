@@ -37,8 +37,17 @@ for (const command of [
   program.addCommand(command().copyInheritedSettings(program));
 }
 
-cleanUpOnInterrupt();
-program.parseAsync().catch(({ message }: Error) => {
+function fail({ message }: Error): void {
   printError(`mesos-constructs: ${message}`);
   process.exitCode = 1;
-});
+}
+
+/** Node.js exits with 0 if an action waits for an event that can no longer happen. */
+const failUnfinished = () => fail(new Error("the command stopped before it had finished; run it again"));
+
+cleanUpOnInterrupt();
+process.once("beforeExit", failUnfinished);
+void program
+  .parseAsync()
+  .catch(fail)
+  .finally(() => process.off("beforeExit", failUnfinished));

@@ -30,3 +30,16 @@ export async function withReminders<Result>(text: string, action: () => Promise<
     clearInterval(timer);
   }
 }
+
+/** Tells the user what an action has left behind if it fails, or if the command is interrupted. */
+export async function withStateOnFailure<Result>(state: string, action: () => Promise<Result>): Promise<Result> {
+  const onInterrupt = () => printError(state);
+  process.on("exit", onInterrupt);
+  try {
+    return await action();
+  } catch (error) {
+    throw new Error(`${(error as Error).message}\n${state}`, { cause: error });
+  } finally {
+    process.off("exit", onInterrupt);
+  }
+}

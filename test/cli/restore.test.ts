@@ -1,30 +1,51 @@
-import { writeFileSync } from "fs";
-import { join } from "path";
-import { AgentScaling, ClusterSecurity, DataVolumeProps, MesosAgentPool, MesosMasters, Size, ZooKeeperEnsemble } from "../../lib";
+import {
+  AgentScaling,
+  ClusterSecurity,
+  DataVolumeProps,
+  MachineAccess,
+  MesosAgentPool,
+  MesosMasters,
+  Size,
+  ZooKeeperEnsemble,
+} from "../../lib";
+import { SnapshotJson } from "../../lib/cli/cluster/snapshots";
+import { BACKUP_TAG } from "../../lib/core/backup-tag";
 import { newNetwork } from "../support/cluster";
-import { callEc2, describeWithAws } from "../support/embedded-aws";
-import { Project } from "../support/project";
+import { FakeCluster } from "../support/operations/fake-cluster";
 
-describeWithAws("restore for a new closed cluster with different names", (aws) => {
-  let project: Project;
-  const ids: Record<string, string> = {};
+const [MASTER, TWIN] = ["aaaaaaaa", "bbbbbbbb"];
 
-  async function snapshot(key: string, name: string, zone: string): Promise<void> {
-    const [VolumeId] = /vol-\w+/.exec(await callEc2(aws(), "CreateVolume", { AvailabilityZone: "eu-west-1a", Size: "30" })) ?? [
-      "",
-    ];
-    [ids[key]] = /snap-\w+/.exec(await callEc2(aws(), "CreateSnapshot", { VolumeId })) ?? [""];
-    const tags = {
-      "Tag.1.Key": "Name",
-      "Tag.1.Value": name,
-      "Tag.2.Key": "mesos-constructs:backup",
-      "Tag.2.Value": `${zone}/c8`,
-    };
-    await callEc2(aws(), "CreateTags", { "ResourceId.1": ids[key], ...tags });
+let cluster: FakeCluster;
+let snapshots: SnapshotJson[];
+
+beforeAll(async () => {
+  cluster = await FakeCluster.start();
+});
+afterAll(() => cluster.stop());
+
+function snapshot(id: string, Name: string, zone: string, fields: Partial<SnapshotJson> = {}): SnapshotJson {
+  const Tags = Object.entries({ Name, [BACKUP_TAG]: `${zone}/c8` }).map(([Key, Value]) => ({ Key, Value }));
+  return { SnapshotId: `snap-${id}`, VolumeId: `vol-${id}`, StartTime: "2026-03-01T06:00:00Z", VolumeSize: 30, Tags, ...fields };
+}
+
+const ensemble = (fields?: Partial<SnapshotJson>, suffix = "") =>
+  [1, 2, 3].map((n) => snapshot(`0000000${n}${suffix}`, `zk-${n}.old.internal zookeeper`, "ZOLD", fields));
+
+/** Answers `describe-snapshots` with a filter for IDs or names. */
+function describeSnapshots(args: readonly string[]): string | undefined {
+  if (args[1] !== "describe-snapshots") {
+    return undefined;
   }
+  const patterns: string[] = JSON.parse(args[args.indexOf("--filters") + 1])[1].Values;
+  const matches = (text?: string) => patterns.some((each) => new RegExp(`^${each.replace("*", ".*")}$`).test(String(text)));
+  return JSON.stringify({
+    Snapshots: snapshots.filter(({ SnapshotId, Tags }) => matches(SnapshotId) || matches(Tags?.[0].Value)),
+  });
+}
 
+describe("for a new closed cluster with different names", () => {
   function synthesize(dataVolume?: DataVolumeProps): void {
-    project.synthesize((stack) => {
+    cluster.deploy((stack) => {
       const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", {
         network: newNetwork(stack),
         hostnamePrefix: "node",
@@ -34,40 +55,36 @@ describeWithAws("restore for a new closed cluster with different names", (aws) =
       // It has nothing to restore.
       new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(1, 9) });
     });
+    Object.assign(cluster, { machines: [], awsOutput: describeSnapshots });
   }
 
-  beforeAll(async () => {
-    project = new Project();
-    project.useAws(aws());
-    // The state of a new stack is empty.
-    writeFileSync(join(project.folder, "terraform"), "#!/bin/sh\n", { mode: 0o755 });
-    for (const host of ["zk-1", "zk-2", "zk-3"]) {
-      await snapshot(host, `${host}.old.internal zookeeper`, "ZOLD");
-    }
-    await snapshot("master", "master-1.old.internal mesos-master", "ZOLD");
-    await snapshot("twin", "zk-1.old.internal zookeeper", "ZTWIN");
+  beforeAll(() => synthesize());
+  beforeEach(() => {
+    snapshots = [
+      ...ensemble(),
+      snapshot(MASTER, "master-1.old.internal mesos-master", "ZOLD"),
+      snapshot(TWIN, "zk-1.old.internal zookeeper", "ZTWIN"),
+    ];
   });
-  afterAll(() => project.remove());
 
   test("asks for the old domain, and for one of two clusters with that domain", async () => {
-    synthesize();
-    expect(await project.run("restore")).toMatchObject({
+    expect(await cluster.project.run("restore")).toMatchObject({
       status: 1,
       stderr: expect.stringContaining("set --from to the old cluster's domain"),
     });
-    expect((await project.run("restore", "--from", "old.internal")).stderr).toMatch(
+    expect((await cluster.project.run("restore", "--from", "old.internal")).stderr).toMatch(
       /several clusters: .*ZTWIN until .*; choose one with --cluster/,
     );
   });
 
   test("prints the properties, says which component has no set, and warns about new passwords", async () => {
-    const { stdout } = await project.run("restore", "--from", "old.internal", "--cluster", "ZOLD");
+    const { stdout } = await cluster.project.run("restore", "--from", "old.internal", "--cluster", "ZOLD");
     expect(stdout).toContain(
       [
         "  dataVolume: {",
         "    size: Size.gibibytes(30),",
         "    snapshotIds: {",
-        ...[1, 2, 3].map((n) => `      "node-${n}": "${ids[`zk-${n}`]}", // zk-${n}.old.internal`),
+        ...[1, 2, 3].map((n) => `      "node-${n}": "snap-0000000${n}", // zk-${n}.old.internal`),
       ].join("\n"),
     );
     expect(stdout).toContain("mesos/Masters needs 3 snapshots of one hour, and those of master-1 form no such set.");
@@ -75,19 +92,100 @@ describeWithAws("restore for a new closed cluster with different names", (aws) =
   });
 
   test("gives all members the snapshot of the one that you name", async () => {
-    const { stdout } = await project.run("restore", "--from", "old.internal", "--cluster", "ZOLD", "--member", "master-1");
-    expect(stdout.split(ids.master)).toHaveLength(4);
+    const { stdout } = await cluster.project.run(
+      "restore",
+      "--from",
+      "old.internal",
+      "--cluster",
+      "ZOLD",
+      "--member",
+      "master-1",
+    );
+    expect(stdout.split(`snap-${MASTER}`)).toHaveLength(4);
+  });
+
+  test.each<Partial<SnapshotJson>>([
+    { VolumeId: "vol-ffffffff" },
+    { VolumeId: "vol-arbitrary" },
+    { Description: "[Copied snap-1 from eu-central-1]" },
+  ])("finds a set of copies with %j, and keeps their clusters apart", async (fields) => {
+    snapshots = [...ensemble(fields), snapshot(TWIN, "zk-1.old.internal zookeeper", "ZTWIN", fields)];
+    const { stdout } = await cluster.project.run("restore", "--from", "old.internal", "--cluster", "ZOLD");
+    expect(stdout).toMatch(
+      /snap-00000001[^]*snap-00000002[^]*snap-00000003[^]*Warning: the snapshots of mesos\/ZooKeeper are copies/,
+    );
+  });
+
+  test("forms no set from two backups that were copied together", async () => {
+    snapshots = ["a", "b"].flatMap((suffix) => ensemble({ VolumeId: "vol-ffffffff" }, suffix));
+    expect(await cluster.project.run("restore", "--from", "old.internal")).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining("needs exactly one copy for each of its 3 members"),
+    });
   });
 
   test.each([
-    ["twin", 30, "mixes different times or clusters"],
-    ["master", 30, "which has the data of mesos-master"],
-    ["zk-1", 20, "needs volumes of 30 GiB, got 20"],
+    [TWIN, 30, "mixes different times or clusters"],
+    [MASTER, 30, "which has the data of mesos-master"],
+    ["00000001", 20, "needs volumes of 30 GiB, got 20"],
   ])("refuses snapshotIds with %s for %d GiB", async (first, size, message) => {
     synthesize({
       size: Size.gibibytes(size),
-      snapshotIds: { "node-1": ids[first], "node-2": ids["zk-2"], "node-3": ids["zk-3"] },
+      snapshotIds: { "node-1": `snap-${first}`, "node-2": "snap-00000002", "node-3": "snap-00000003" },
     });
-    expect(await project.run("restore")).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
+    expect(await cluster.project.run("restore")).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
+  });
+});
+
+describe("for a deployed component", () => {
+  let changes: string[];
+  let failing: string | undefined;
+
+  function record(change: string): string {
+    if (change === failing) {
+      throw new Error("Error: refused");
+    }
+    changes.push(change);
+    return "{}";
+  }
+
+  beforeEach(() => {
+    [changes, failing, snapshots] = [[], undefined, ensemble()];
+    const dataVolume = {
+      size: Size.gibibytes(30),
+      snapshotIds: { "zk-1": "snap-00000001", "zk-2": "snap-00000002", "zk-3": "snap-00000003" },
+    };
+    const machines = { access: MachineAccess.ssh(), hostnamePrefix: "zk", dataVolume };
+    cluster.deploy((stack) => new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), ...machines }));
+    cluster.awsOutput = (args) => {
+      if (/^describe-(instances|volumes)$/.test(args[1])) {
+        return JSON.stringify(args[args.indexOf("--filters") + 1].replace(/.*=/, "").split(",").slice(0, 1));
+      }
+      return describeSnapshots(args) ?? (args[0] === "ec2" ? record(args[1]) : undefined);
+    };
+    cluster.terraform.before = ({ args }) => void (args[1] === "rm" && record("state rm"));
+  });
+
+  const STEPS = ["terminate-instances", "wait", "create-tags", "delete-tags", "state rm"];
+
+  test("waits for the end of the machines before the volumes leave the stack", async () => {
+    expect(await cluster.project.run("restore", "--yes")).toMatchObject({ status: 0, stdout: expect.stringContaining("Deploy") });
+    expect(changes).toEqual(STEPS);
+  });
+
+  test.each([
+    ["wait", "zk-1, zk-2, zk-3 may be terminated or still running. No volume was deleted."],
+    ["state rm", "zk-1, zk-2, zk-3 are terminated, and their old volumes may still be in the stack."],
+  ])("stops if %s fails, and says what it has left", async (step, state) => {
+    failing = step;
+    const { status, stdout, stderr } = await cluster.project.run("restore", "--yes");
+    expect([status, stdout.includes("Deploy the stack now"), changes]).toEqual([1, false, STEPS.slice(0, STEPS.indexOf(step))]);
+    expect(stderr).toContain(`refused; correct this, and run the command again\n${state}`);
+  });
+
+  test("changes nothing if an apply has replaced a member since the plan", async () => {
+    cluster.terraform.before = ({ args }) => void (args[0] === "plan" && (cluster.machine("zk-2").instanceId = "i-new"));
+    const { status, stderr } = await cluster.project.run("restore", "--yes");
+    expect([status, changes, stderr]).toEqual([1, [], expect.stringContaining("was replaced in the meantime")]);
   });
 });

@@ -4,7 +4,9 @@ import { AwsCli } from "../aws-cli";
 /** A complete snapshot of a data volume. */
 export interface Snapshot {
   readonly id: string;
-  readonly volumeId: string;
+  /** Undefined for a copy of a snapshot. */
+  readonly volumeId?: string;
+  /** For a copy, the time of the copying. */
   readonly time: number;
   readonly gibibytes: number;
   /** The machine and the name of the volume, from its tag `Name`. */
@@ -22,6 +24,7 @@ export interface SnapshotJson {
   readonly VolumeId: string;
   readonly StartTime: string;
   readonly VolumeSize: number;
+  readonly Description?: string;
   readonly Tags?: ReadonlyArray<{ readonly Key: string; readonly Value: string }>;
 }
 
@@ -43,18 +46,37 @@ export async function listSnapshots(aws: AwsCli, filter: string, values: readonl
   const owner = filter === "snapshot-id" ? [] : ["--owner-ids", "self"];
   const args = ["ec2", "describe-snapshots", ...owner, "--filters", filters];
   const { Snapshots: all } = await aws.json<{ Snapshots: SnapshotJson[] }>(args);
+  const names = new Map<string, Set<string | undefined>>();
+  all.forEach((each) =>
+    names.set(
+      each.VolumeId,
+      (names.get(each.VolumeId) ?? new Set<string | undefined>()).add(tagsOf(each).Name?.split(/[ .]/)[0]),
+    ),
+  );
   const snapshots = all.map((snapshot) => {
-    const { SnapshotId: id, VolumeId: volumeId, StartTime, VolumeSize: gibibytes } = snapshot;
+    const { SnapshotId: id, StartTime, VolumeSize: gibibytes } = snapshot;
+    const volumeId = isCopy(snapshot, names) ? undefined : snapshot.VolumeId;
     const tags = tagsOf(snapshot);
     const [, fqdn = "", name = ""] = /^(\S+) (\S+)$/.exec(tags.Name ?? "") ?? [];
     const hostname = fqdn.split(".")[0];
     return { id, volumeId, time: Date.parse(StartTime), gibibytes, fqdn, hostname, name, cluster: clusterOf(tags) };
   });
   // A volume has the tag only while it has `backup`.
-  const clusters = new Map(snapshots.flatMap(({ volumeId, cluster }) => (cluster === UNTAGGED ? [] : [[volumeId, cluster]])));
+  const clusters = new Map(
+    snapshots.flatMap(({ volumeId, cluster }) => (cluster === UNTAGGED || volumeId === undefined ? [] : [[volumeId, cluster]])),
+  );
   return snapshots
-    .map((snapshot) => ({ ...snapshot, cluster: clusters.get(snapshot.volumeId) ?? UNTAGGED }))
+    .map((snapshot) => ({ ...snapshot, cluster: clusters.get(snapshot.volumeId ?? "") ?? snapshot.cluster }))
     .sort((a, b) => b.time - a.time);
+}
+
+/**
+ * AWS gives a copy an arbitrary volume ID, usually vol-ffffffff. Several machines never share a real one.
+ *
+ * @param names the host names in the snapshots of each volume ID
+ */
+function isCopy({ VolumeId, Description = "" }: SnapshotJson, names: ReadonlyMap<string, ReadonlySet<unknown>>): boolean {
+  return VolumeId === "vol-ffffffff" || Description.startsWith("[Copied ") || (names.get(VolumeId)?.size ?? 0) > 1;
 }
 
 /** A time as `--before` accepts it. */

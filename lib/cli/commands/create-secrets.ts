@@ -1,6 +1,7 @@
 import { Command } from "commander";
 import { awsOf, checkedLocation } from "../account";
 import { print } from "../output";
+import { withStateOnFailure } from "../progress";
 import { createSecrets } from "../secrets/create-secrets";
 import { closedStacks, parameterNames } from "../secrets/generated";
 import { ParameterStore } from "../secrets/parameter-store";
@@ -15,8 +16,12 @@ export function createSecretsCommand(): Command {
       for (const stack of stacks) {
         const { name, secrets, synthesized } = stack;
         print(`${name}: checking ${parameterNames(secrets).length} parameters in ${await checkedLocation(stack)}`);
-        await createSecrets(new ParameterStore(awsOf(stack)), secrets, (line) => print(`  ${line}`));
-        print(`${name}: all generated parameters exist for the synthesis of ${synthesized.toLocaleString()}`);
+        const missing = await withStateOnFailure(
+          `${name} can still lack parameters, so do not deploy it yet. The next run keeps those that exist, and creates the rest.`,
+          () => createSecrets(new ParameterStore(awsOf(stack)), secrets, (line) => print(`  ${line}`)),
+        );
+        const except = missing.length === 0 ? "" : `, except ${missing.join(" and ")}, which only new certificates need`;
+        print(`${name}: all generated parameters exist for the synthesis of ${synthesized.toLocaleString()}${except}`);
       }
     });
 }

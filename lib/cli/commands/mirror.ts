@@ -10,6 +10,7 @@ import { Bucket } from "../mirror/bucket";
 import { mirror, MirrorOptions } from "../mirror/mirror";
 import { Staging } from "../mirror/staging";
 import { print, printError } from "../output";
+import { withStateOnFailure } from "../progress";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../stacks";
 
 export function mirrorCommand(): Command {
@@ -53,15 +54,14 @@ async function run(location: string, names: readonly string[], options: MirrorOp
   const bucket = new Bucket(aws, location);
   const staging = await Staging.open(bucket, join(options.output, WORK_FOLDER, "mirror"));
   mkdirSync(dirname(file), { recursive: true });
-  const problems = await mirror(
-    instances.map(({ software }) => software),
-    staging,
-    { file, lock },
-    options,
+  const software = instances.map((manifest) => manifest.software);
+  const problems = await withStateOnFailure(
+    `${file} is unchanged, so machines install the same software as before. The next run continues with the remaining files.`,
+    () => mirror(software, staging, { file, lock }, options),
   );
   print(`Copied ${staging.added} ${staging.added === 1 ? "file" : "files"} to ${location}.`);
   if (problems.length > 0) {
-    throw new Error(problems.join("\n  "));
+    throw new Error(`${problems.join("\n  ")}\n${file} has everything else, and its failed entries are unchanged.`);
   }
   print(`Keep ${file} in version control.`);
   if (stacks.every((stack) => lockFileOf(stack) === undefined)) {

@@ -9,9 +9,10 @@ import { confirm, YES_OPTION } from "../confirm";
 import { Failure } from "../failure";
 import { print } from "../output";
 import { withReminders } from "../progress";
-import { Component, componentsOf, passwordWarnings } from "../restore/components";
+import { checkedChoice, checkOrigin, isRestored } from "../restore/checks";
+import { Component, componentsOf, copyWarnings, passwordWarnings } from "../restore/components";
 import { findSnapshots, programText, SearchOptions } from "../restore/find";
-import { checkedChoice, checkOrigin, isRestored, Obstacles } from "../restore/set-aside";
+import { checkUnchanged, OldMembers } from "../restore/old-members";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../stacks";
 
 interface RestoreOptions extends StackOptions, SearchOptions {
@@ -104,6 +105,7 @@ async function search({ stack, components, aws }: Target, state: State, options:
       "",
       ...choices.map((choice) => `${programText(choice)}\n`),
       ...notes,
+      ...copyWarnings(choices),
       ...(await passwordWarnings(stack, aws, choices)),
       next,
     ].join("\n"),
@@ -128,15 +130,16 @@ async function prepare(
   if (!force) {
     choices.forEach((choice) => checkOrigin(choice, state));
   }
-  const warnings = await passwordWarnings(stack, aws, choices);
-  const obstacles = await Obstacles.of(aws, choices, state);
-  if (obstacles.exist) {
+  const warnings = [...copyWarnings(choices), ...(await passwordWarnings(stack, aws, choices))];
+  const old = await OldMembers.of(aws, choices, state);
+  if (old.exist) {
     // A stack that cannot be planned could not bring the machines back. With a missing volume, the plan refuses its snapshot.
     if (choices.every(({ component }) => Object.values(component.resources).every((address) => state.has(address)))) {
       await withReminders("checking the stack", () => terraform.preview());
     }
-    await confirm([...obstacles.plan, ...warnings].join("\n"), yes);
-    await obstacles.remove(terraform);
+    await confirm([...old.plan, ...warnings].join("\n"), yes);
+    checkUnchanged(choices, state, await terraform.state());
+    await old.terminateAndSetVolumesAside(terraform);
   } else {
     warnings.forEach(print);
   }

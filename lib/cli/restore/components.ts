@@ -43,6 +43,18 @@ export function timesOf({ snapshots }: Choice): { first: number; last: number } 
   return { first: Math.min(...times), last: Math.max(...times) };
 }
 
+export const isCopy = ({ volumeId }: Snapshot) => volumeId === undefined;
+
+/** The command cannot check that copies match. */
+export function copyWarnings(choices: readonly Choice[]): string[] {
+  return choices
+    .filter(({ snapshots }) => [...snapshots.values()].some(isCopy))
+    .map(
+      ({ component }) =>
+        `Warning: the snapshots of ${component.path} are copies, so their data is older than their time. Check that their originals are from one backup.`,
+    );
+}
+
 /** The passwords in the ACLs of znodes. Those of ZooKeeper's members are not part of its data. */
 const ZNODE_PASSWORD = /\/zookeeper(\/mesos)?$/;
 

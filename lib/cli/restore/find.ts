@@ -3,7 +3,7 @@ import { shortList } from "../cluster/names";
 import { listSnapshots, Snapshot, timeText, UNTAGGED } from "../cluster/snapshots";
 import { Failure } from "../failure";
 import { literal } from "../stacks";
-import { Choice, Component, timesOf } from "./components";
+import { Choice, Component, isCopy, timesOf } from "./components";
 import { assign, candidatesFor, completeSets, matchingSet, ONE_RUN } from "./matching";
 
 export interface SearchOptions {
@@ -133,6 +133,12 @@ function domainOf(domainName: string): string {
 const hostsOf = (snapshots: readonly Snapshot[]) => shortList([...new Set(snapshots.map(({ hostname }) => hostname))].sort());
 
 function withoutSet({ path, hostnames }: Component, candidates: readonly Snapshot[]): string {
+  if (candidates.some(isCopy)) {
+    return (
+      `${path} needs exactly one copy for each of its ${hostnames.length} members within an hour, and those of ${hostsOf(candidates)} form no such set. ` +
+      "Write the copies of one backup into snapshotIds yourself, or give all members the snapshot of a healthy one with --member."
+    );
+  }
   return candidates.length === 0
     ? `${path} has no snapshots.`
     : `${path} needs ${hostnames.length} snapshots of one hour, and those of ${hostsOf(candidates)} form no such set. Choose the old machines ` +

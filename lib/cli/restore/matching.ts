@@ -44,7 +44,8 @@ export function completeSets(snapshots: readonly Snapshot[], size: number): Snap
     const set = before.filter((snapshot) => before.find(({ fqdn }) => fqdn === snapshot.fqdn) === snapshot);
     const count = (values: readonly string[]) => new Set(values).size;
     // More volumes than members belong to a larger cluster, to a second one, or to a member that has just started empty.
-    return set.length === size && count(run.map(({ volumeId }) => volumeId)) === size ? [set] : [];
+    // Each copy counts as a volume, because copies of different runs can have the same time.
+    return set.length === size && count(run.map(({ id, volumeId = id }) => volumeId)) === size ? [set] : [];
   });
 }
 

@@ -1,5 +1,6 @@
 import { randomBytes } from "node:crypto";
 import type { GeneratedSecret } from "../../nodes/aws/secret-list";
+import { mapConcurrently } from "../run";
 import { checkAuthority, expiryWarning, faultOf, newAuthority, newCertificate, newKey } from "./certificates";
 import { keyName, parameterNames, Secrets } from "./generated";
 import { ParameterStore } from "./parameter-store";
@@ -7,12 +8,16 @@ import { ParameterStore } from "./parameter-store";
 /** Systems Manager accepts three writes per second. */
 const CONCURRENCY = 3;
 
-/** Creates missing parameters, and replaces unusable certificates. It never changes a password, a key, or an authority. */
+/**
+ * Creates missing parameters, and replaces unusable certificates. It never changes a password, a key, or an authority.
+ *
+ * @returns the parameters that are still missing, which are the keys of existing authorities
+ */
 export async function createSecrets(
   store: Pick<ParameterStore, "read" | "write">,
   secrets: Secrets,
   log: (line: string) => void,
-): Promise<void> {
+): Promise<string[]> {
   const values = await store.read(parameterNames(secrets));
 
   const ensureWith =
@@ -63,13 +68,11 @@ export async function createSecrets(
 
   for (const kind of ["authority", "password", "certificate"]) {
     const pending = [...secrets].filter(([, recipe]) => recipe.kind === kind);
-    while (pending.length > 0) {
-      const batch = pending.splice(0, CONCURRENCY).map(([name, recipe]) =>
-        create(name, recipe).catch((error: Error) => {
-          throw new Error(`${name}: ${error.message}`);
-        }),
-      );
-      await Promise.all(batch);
-    }
+    const createOrName = ([name, recipe]: [string, GeneratedSecret]) =>
+      create(name, recipe).catch((error: Error) => {
+        throw new Error(`${name}: ${error.message}`);
+      });
+    await mapConcurrently(pending, createOrName, CONCURRENCY);
   }
+  return parameterNames(secrets).filter((name) => !values.has(name));
 }
