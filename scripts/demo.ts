@@ -55,9 +55,11 @@ async function synthesize(): Promise<string[]> {
     rmSync(folder, { recursive: true, force: true });
     mkdirSync(folder, { recursive: true });
   }
-  const settings = JSON.parse(readFileSync(join(EXAMPLE, "cdktf.json"), "utf8")) as { app: string };
+  const settings = JSON.parse(readFileSync(join(EXAMPLE, "cdktf.json"), "utf8")) as { app: string; context?: object };
   const app = settings.app.replace(/\S+\.[cm]?[jt]s(?!\S)/, (main) => JSON.stringify(resolve(EXAMPLE, main)));
-  writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app }));
+  // The demo uses the Terraform that it finds, whichever version the app names.
+  const context = { ...settings.context, "mesos-constructs:terraformVersion": undefined };
+  writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, context }));
   say(`Synthesizing ${NAME}: ${cli.name} synth`);
   // The library asks Terraform for its version, but also works without it.
   const terraform = missingFor(terraformProgram).length === 0 ? terraformEnvironment([]) : process.env;
