@@ -4,7 +4,7 @@ const { availableParallelism } = require("node:os");
 const { join } = require("node:path");
 const { missingFor } = require("../embedded-aws/setup-error");
 const { setUpFullRun, setUpQuickRun } = require("./set-up");
-const { BASE, PATIENT, SAMPLES, SLOW, UNDISTURBED, WITH_PROVIDER_21 } = require("./suites");
+const { BASE, MACHINES, SAMPLES, SLOW, WITH_PROVIDER_21 } = require("./suites");
 const { TestRun } = require("./test-run");
 const { saveTimes } = require("./test-times");
 
@@ -13,7 +13,7 @@ const HAS_SAMPLES = process.env.SAMPLES !== undefined;
 const MOST_MINUTES = IS_FULL ? 60 : 10;
 
 /** More workers than cores, because tests that boot machines or run Terraform wait half of the time. */
-const WORKERS = Math.ceil(availableParallelism() * (IS_FULL ? 2.5 : 2));
+const WORKERS = `--maxWorkers=${Math.ceil(availableParallelism() * 1.5)}`;
 
 /** This compiler takes a tenth of the time of the version that jsii needs. */
 const TSC = "node_modules/typescript-7/bin/tsc";
@@ -21,16 +21,10 @@ const TSC = "node_modules/typescript-7/bin/tsc";
 const run = new TestRun(join(__dirname, ".."));
 const lowPriority = (title, ...command) => run.check(title, "nice", "-n", "19", ...command);
 const tool = (title, name, ...args) => lowPriority(title, `node_modules/.bin/${name}`, ...args);
-const alone = (file) => run.suite(file, ["--runInBand", file]);
-const allExcept = (...files) => [
-  `--maxWorkers=${WORKERS}`,
-  "--testPathIgnorePatterns",
-  ...(HAS_SAMPLES ? [] : [SAMPLES]),
-  ...files,
-];
+const allExcept = (...files) => [WORKERS, "--testPathIgnorePatterns", ...(HAS_SAMPLES ? [] : [SAMPLES]), ...files];
 
 /** Tests and benchmarks read the output of the build. */
-const build = () => lowPriority("build", "npm", "run", "--silent", "build");
+const build = () => run.check("build", "npm", "run", "--silent", "build");
 
 async function types() {
   await lowPriority("types of tests and examples", "node", TSC, "-p", "tsconfig.test.json");
@@ -53,18 +47,22 @@ async function quickRun() {
   await Promise.all([tests(), types().then(style)]);
 }
 
+/** The suites that boot machines have their own workers, so that only a few clusters compete for the processors at any time. */
 async function fullRun() {
-  const base = alone(BASE);
-  await build();
-  await Promise.all([base, run.suite("tests", allExcept(BASE, UNDISTURBED, ...PATIENT), { live: true })]);
-  // These suites use the CPU time that the last machine suite leaves idle.
-  const patient = async () => {
-    await run.suite("patient tests", ["--maxWorkers=2", ...PATIENT], { isPatient: true });
-    const options = { isPatient: true, env: { AWS_PROVIDER: "21" } };
-    await run.suite("tests with version 21 of the AWS provider", ["--runInBand", ...WITH_PROVIDER_21], options);
+  const built = build();
+  const machines = async () => {
+    await Promise.all([built, run.suite("the machines' file system", ["--runInBand", BASE])]);
+    await run.suite("machines", [MACHINES, WORKERS, "--testPathIgnorePatterns", BASE], { live: true });
   };
-  const benchmarks = () => run.check("benchmarks", "node", "bench/bench.js", "--once");
-  await Promise.all([alone(UNDISTURBED).then(benchmarks), types(), style(), patient()]);
+  const others = async () => {
+    await built;
+    await run.suite("tests", allExcept(MACHINES), { live: true });
+    await run.suite("tests with version 21 of the AWS provider", ["--runInBand", ...WITH_PROVIDER_21], {
+      env: { AWS_PROVIDER: "21" },
+    });
+    await run.check("benchmarks", "node", "bench/bench.js", "--once");
+  };
+  await Promise.all([machines(), others(), built.then(types).then(style)]);
 }
 
 async function main() {

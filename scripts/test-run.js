@@ -71,8 +71,7 @@ class TestRun {
    *
    * @param {string} title
    * @param {string[]} args
-   * @param {{ live?: boolean, isPatient?: boolean, env?: NodeJS.ProcessEnv }} options `live` prints the output at once instead of at the end;
-   *   `isPatient` runs it with a low priority
+   * @param {{ live?: boolean, env?: NodeJS.ProcessEnv }} options `live` prints the output at once instead of at the end
    */
   async suite(title, args, options = {}) {
     for (const result of await this.#jest(title, args, options)) {
@@ -131,8 +130,7 @@ class TestRun {
     mkdirSync(folder, { recursive: true });
     const file = join(folder, `jest-${title.replace(/\W+/g, "-")}.json`);
     rmSync(file, { force: true });
-    const priority = options?.isPatient ? ["nice", "-n", "19"] : [];
-    const jest = [...priority, "node_modules/.bin/jest", "--ci", ...args, "--json", `--outputFile=${file}`];
+    const jest = ["node_modules/.bin/jest", "--ci", ...args, "--json", `--outputFile=${file}`];
     const { passed } = await this.#run(title, jest, options);
     const results = existsSync(file) ? resultsOf(JSON.parse(readFileSync(file, "utf8")), this.root) : [];
     // For example if jest finds no tests, or crashes.
