@@ -46,7 +46,7 @@ const MAY_IMPORT = {
   "custom-framework": ON_MESOS,
   traefik: [...ON_MESOS, "marathon"],
   monitoring: [...ON_MESOS, "marathon", "metronome"],
-  cli: ["core", "machine", "in-place-update", "mirror", "remote", "network", "nodes", "mesos"],
+  cli: ["core", "machine", "in-place-update", "mirror", "terraform", "remote", "network", "nodes", "mesos"],
   testing: ["core", "machine", "cloud-init", "nodes"],
 };
 
@@ -55,6 +55,15 @@ const layers = Object.entries(MAY_IMPORT).map(([layer, allowed]) => ({
   from: "./lib",
   except: [layer, ...allowed],
   message: `${layer}/ may import from ${["itself", ...allowed].join(", ")} only (see the layers in docs/development/architecture.md)`,
+}));
+
+/** Each of these folders in lib/cli belongs to one command. Only its own files and its file in commands/ import it. */
+const COMMANDS = ["replace", "restore", "rotate", "status"];
+
+const commands = COMMANDS.map((command) => ({
+  target: [`./lib/cli/!(${command}|commands)/**/*`, "./lib/cli/*.ts", `./lib/cli/commands/!(${command}).ts`],
+  from: `./lib/cli/${command}`,
+  message: `cli/${command}/ belongs to its command; move shared code into cli/cluster/, cli/health/, or cli/rolling/`,
 }));
 
 const seams = {
@@ -82,7 +91,7 @@ export default tseslint.config(
       "import-x/parsers": { "@typescript-eslint/parser": [".ts"] },
     },
     rules: {
-      "import-x/no-restricted-paths": ["error", { zones: layers }],
+      "import-x/no-restricted-paths": ["error", { zones: [...layers, ...commands] }],
       "import-x/order": ["error", { alphabetize: { order: "asc" }, "newlines-between": "never" }],
       "@typescript-eslint/no-extraneous-class": "off",
       "max-lines": ["error", { max: 400, skipComments: false }],

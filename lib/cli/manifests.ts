@@ -1,5 +1,6 @@
 import type { MirrorLocal } from "../nodes/defaults/software-mirror";
 import type { BuildLocal, ManifestLocal, NodesManifest } from "../nodes/manifest";
+import type { StepsLocal } from "../terraform/repeated-steps";
 import { Failure } from "./failure";
 import { Stack } from "./stacks";
 
@@ -7,12 +8,18 @@ import { Stack } from "./stacks";
 export function manifestsOf(stack: Stack): NodesManifest[] {
   const manifests = localsOf<ManifestLocal>(stack).flatMap(({ mesosConstructsNodes }) => mesosConstructsNodes ?? []);
   if (manifests.some(isOutdated)) {
-    throw new Failure(
-      `a different version of mesos-constructs synthesized ${stack.name}`,
-      "run cdktn synth or cdktf synth again",
-    );
+    throw otherVersion(stack.name);
   }
   return manifests.map(withoutEscapes);
+}
+
+export function otherVersion(stack: string): Failure {
+  return new Failure(`a different version of mesos-constructs synthesized ${stack}`, "run cdktn synth or cdktf synth again");
+}
+
+/** Terraform addresses of the library's steps that follow new instances. Undefined if an older version synthesized the stack. */
+export function repeatedStepsOf(stack: Stack): readonly string[] | undefined {
+  return localsOf<StepsLocal>(stack).find((local) => local.mesosConstructsSteps !== undefined)?.mesosConstructsSteps;
 }
 
 function isOutdated({ version, operations, scaling }: NodesManifest): boolean {

@@ -5,6 +5,7 @@ import { SecretReference } from "../machine/secret";
 import { KNOWN_AFTER_APPLY, SoftwareList } from "../mirror/software-list";
 import { providerName } from "../terraform/aws-provider";
 import { terraformAddress } from "../terraform/dependencies";
+import { listRepeatedSteps } from "../terraform/repeated-steps";
 import { renderTemplate } from "../terraform/template";
 import type { ScalingGroup } from "./auto-scaling/scaling-group";
 import { OperationsManifest } from "./updates/operations-manifest";
@@ -84,6 +85,7 @@ export function addManifest(
   };
   // Members of a group have their host name as ID, which contains no space.
   new TerraformLocal(nodes, "cluster manifest", Lazy.anyValue({ produce }));
+  listRepeatedSteps(nodes);
 }
 
 /** Describes an `ArchiveBuilder` to `check`. */

@@ -76,6 +76,7 @@ export class ClusterSetting extends Construct {
         ),
       run,
       dependsOn,
+      deploysValues: true,
     }).resource;
     removal?.settings.recordBefore(this.step, { key: removal.key, path });
   }

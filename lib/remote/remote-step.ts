@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { NullResource } from "../core/null-provider";
 import { ITerraformIterator, TerraformResource, Token } from "../core/terraform";
 import { addDependency } from "../terraform/dependencies";
+import { repeatForNewMachines } from "../terraform/repeated-steps";
 import { checkStackOf } from "../terraform/stack-checks";
 import { StackProviders } from "../terraform/stack-providers";
 import { lazyValue } from "../terraform/template";
@@ -20,6 +21,8 @@ export interface RemoteStepProps extends Omit<RemoteExecProps, "credentials" | "
   /** Resources that must exist before. */
   readonly dependsOn?: readonly TerraformResource[];
   readonly forEach?: ITerraformIterator;
+  /** Whether it deploys the user's values, such as an application. `replace` never runs such a step. */
+  readonly deploysValues?: boolean;
 }
 
 /**
@@ -43,6 +46,9 @@ export class RemoteStep extends Construct {
       provisioners: provisioners({ ...props, script, credentials: () => awsCredentials(this, access, instance) }, this),
     });
     addDependency(this.resource, props.dependsOn ?? []);
+    if (props.deploysValues !== true) {
+      repeatForNewMachines(this.resource);
+    }
   }
 
   /** Reference that changes whenever the step runs again. */

@@ -5,6 +5,7 @@ import { asciiJson, shellQuote } from "../machine/formats";
 import { placeholder } from "../machine/placeholders";
 import { isUnresolved } from "../machine/unresolved";
 import { addDependency, addInstanceDependency, terraformAddress } from "../terraform/dependencies";
+import { repeatForNewMachines } from "../terraform/repeated-steps";
 import { shareParts } from "../terraform/shared-texts";
 import { lazyValue, referencesInJson, renderTemplate } from "../terraform/template";
 import { AwsCredentials, awsCredentials } from "./aws-credentials";
@@ -144,6 +145,8 @@ class CleanupResource extends TerraformResource {
     private readonly onDestroy: () => ReturnType<typeof provisioners>,
   ) {
     super(scope, "Resource", { terraformResourceType: "terraform_data", forEach });
+    // It stores the instances that can run the removal.
+    repeatForNewMachines(this);
   }
 
   public override toTerraform(): unknown {

@@ -113,6 +113,7 @@ def main(description, script, state, *expected):
     "files": described,
     "services": sorted(services | set(service for service, _ in inputs if service in marks)),
     "isInterrupted": any(marks.values()),
+    "isDrained": os.path.exists(state + "/drained"),
     "withOldAuthority": older_than(starts, EXECUTOR_TLS + "authority.pem"),
     "withOldCertificate": older_than(starts, EXECUTOR_TLS + "certificate.pem"),
   })

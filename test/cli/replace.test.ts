@@ -1,4 +1,3 @@
-import { once } from "events";
 import { Duration, MachineAccess, MachineImage } from "../../lib";
 import { newHosts } from "../support/hosts";
 import { FakeCluster } from "../support/operations/fake-cluster";
@@ -16,19 +15,28 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
-const deploy = (props?: DeployedProps) => cluster.deploy(deployed(props));
+let hasDefaults = false;
+
+/** Most tests share one synthesis. */
+function deploy(props?: DeployedProps): void {
+  void (props === undefined && hasDefaults ? cluster.reset() : cluster.deploy(deployed(props)));
+  hasDefaults = props === undefined;
+}
+
+/** The events without the handovers, which have their own tests. */
+const changes = () => cluster.events.filter((event) => !event.startsWith("stop "));
 const withAgents = (names: string) => [`drain ${names}`, `replace ${names}`, `undrain ${names}`];
 
 /** Returns the output of a successful run. */
 async function replace(...args: string[]): Promise<string> {
-  const { status, stdout, stderr } = await cluster.project.run("replace", "--yes", ...args);
+  const { status, stdout, stderr } = await cluster.run("replace", "--yes", ...args);
   expect(status === 0 ? "" : stderr).toBe("");
   return stdout;
 }
 
 /** Returns the error of a run that fails. */
 async function failure(...args: string[]): Promise<string> {
-  const { status, stderr } = await cluster.project.run("replace", "--yes", ...args);
+  const { status, stderr } = await cluster.run("replace", "--yes", ...args);
   expect(status).toBe(1);
   return stderr.trim().replace(/^[^]*mesos-constructs: /, "");
 }
@@ -46,13 +54,14 @@ describe("order", () => {
     cluster.leaders = { "mesos-master": "node-1", zookeeper: "node-2" };
     expect(await replace()).toBe(`Step  Machines                  Reason
 1     node-3                    image ami-1 -> ami-2
-2     node-2                    image ami-1 -> ami-2  leader of ZooKeeper
-3     node-1                    image ami-1 -> ami-2  leader of Masters, Marathon
+2     node-2                    image ami-1 -> ami-2  hands over the lead of ZooKeeper first
+3     node-1                    image ami-1 -> ami-2  hands over the lead of Masters, Marathon first
 4     agents-0001..agents-0003  image ami-1 -> ami-2  drained first
 5     agents-0004               image ami-1 -> ami-2  drained first
+INTERRUPTION: ZooKeeper, Masters, Marathon will have no leader during an election. Tasks keep running.
 Replaced 7 machines.
 `);
-    expect(cluster.events).toEqual([
+    expect(changes()).toEqual([
       ...["replace node-3", "replace node-2", "replace node-1"],
       ...withAgents("agents-0001 agents-0002 agents-0003"),
       ...withAgents("agents-0004"),
@@ -63,9 +72,10 @@ Replaced 7 machines.
 
   test("follows a leader that changes", async () => {
     deploy();
-    cluster.onEvent = () => void (cluster.leaders = { "mesos-master": "node-3", zookeeper: "node-3" });
+    cluster.onEvent = (event) =>
+      void (event === "replace node-2" && (cluster.leaders = { "mesos-master": "node-3", zookeeper: "node-3" }));
     await replace("node-1..node-3");
-    expect(cluster.events).toEqual(["replace node-2", "replace node-1", "replace node-3", "update"]);
+    expect(changes()).toEqual(["replace node-2", "replace node-1", "replace node-3", "update"]);
   });
 
   test("starts with a member that is down, even the first master", async () => {
@@ -73,28 +83,28 @@ Replaced 7 machines.
     cluster.leaders = { "mesos-master": "node-3", zookeeper: "node-3" };
     cluster.machine("node-1").power = "stopped";
     await replace("node-2", "node-1");
-    expect(cluster.events).toEqual(["replace node-1", "replace node-2", "update"]);
+    expect(changes()).toEqual(["replace node-1", "replace node-2", "update"]);
   });
 
   test("replaces members that are down although there is no quorum", async () => {
     deploy();
     cluster.machines.filter(({ manifest }) => manifest.kind === "group").forEach((machine) => (machine.power = "stopped"));
     await replace("node-1..node-3");
-    expect(cluster.events).toEqual(["replace node-1", "replace node-2", "replace node-3", "update"]);
+    expect(changes()).toEqual(["replace node-1", "replace node-2", "replace node-3", "update"]);
   });
 
   test("drains agents while the first master is down, and leaves the update steps for later", async () => {
     deploy();
     cluster.machine("node-1").power = "stopped";
     expect(await replace("agents-0002")).toContain("Repair node-1 before you deploy it.");
-    expect(cluster.events).toEqual(withAgents("agents-0002"));
+    expect(changes()).toEqual(withAgents("agents-0002"));
   });
 });
 
 describe("refusals", () => {
   test("needs a confirmation", async () => {
     deploy();
-    const { status, stdout, stderr } = await cluster.project.run("replace", "node-2");
+    const { status, stdout, stderr } = await cluster.run("replace", "node-2");
     expect([status, cluster.events]).toEqual([1, []]);
     expect(stdout).toMatch(/^1 +node-2 +named$/m);
     expect(stderr).toContain("nothing was changed, because there is no terminal for a confirmation; add --yes");
@@ -149,7 +159,7 @@ describe("refusals", () => {
     deploy();
     cluster.terraform.pending = [change("aws_s3_bucket.data", ["delete"], {}, null)];
     expect(await replace("node-2")).toContain("has steps for the new machines, beside your other changes");
-    expect(cluster.events).toEqual(["replace node-2"]);
+    expect(changes()).toEqual(["replace node-2"]);
   });
 
   test("repeats the step of a failed deployment only on a new machine", async () => {
@@ -162,7 +172,7 @@ describe("refusals", () => {
     expect(await replace("node-2")).toContain("beside your other changes");
     machine.broken.add("marathon");
     await replace("node-1");
-    expect(cluster.events).toEqual(["replace node-2", "replace node-1", "update"]);
+    expect(changes()).toEqual(["replace node-2", "replace node-1", "update"]);
   });
 
   test("boots only a broken machine with an undeployed configuration", async () => {
@@ -189,6 +199,7 @@ describe("refusals", () => {
 
   test("rejects an existing host", async () => {
     cluster.deploy((stack) => newHosts(stack, [1]));
+    hasDefaults = false;
     expect(await refusal(cluster.machines[0].hostname)).toContain("is an existing host, which Terraform cannot replace");
   });
 });
@@ -199,7 +210,7 @@ describe("volumes", () => {
     const { volumeIds } = cluster.machine("node-1");
     const before = { ...volumeIds };
     expect(await replace("node-1", "--volume", "zookeeper")).toContain("node-1 copies its data from the other members.");
-    expect(cluster.events).toEqual(["replace node-1 with a volume", "update"]);
+    expect(changes()).toEqual(["replace node-1 with a volume", "update"]);
     expect(Object.keys(before).filter((name) => before[name] !== volumeIds[name])).toEqual(["zookeeper"]);
   });
 
@@ -223,13 +234,12 @@ describe("volumes", () => {
 describe("health", () => {
   test("stops at a new machine that is not healthy, also in the next run", async () => {
     deploy({ ...NEW_IMAGE, ...IMPATIENT });
-    cluster.onEvent = () => void cluster.machine("node-2").broken.add("marathon");
+    cluster.onEvent = (event) => void (event === "replace node-2" && cluster.machine("node-2").broken.add("marathon"));
     expect(await failure()).toMatch(
       /^stopped after waiting 1 seconds for node-2: marathon is not healthy: .*journalctl -u marathon/,
     );
-    cluster.machine("node-2").launched = new Date(0);
     expect(await failure()).toContain("for node-2: marathon is not healthy");
-    expect(cluster.events).toEqual(["replace node-2"]);
+    expect(changes()).toEqual(["replace node-2"]);
   });
 
   test("drains an agent that registers after the survey, and replaces a dead one", async () => {
@@ -237,18 +247,13 @@ describe("health", () => {
     const [late] = ["agents-0001", "agents-0002"].map((name) => cluster.machine(name).broken.add("mesos-agent"));
     cluster.terraform.before = ({ args }) => void (args.some((arg) => arg.startsWith("-target")) && late.clear());
     await replace("agents-0001", "agents-0002");
-    expect(cluster.events).toEqual([
-      ...withAgents("agents-0001"),
-      "drain nothing",
-      ...withAgents("agents-0002").slice(1),
-      "update",
-    ]);
+    expect(changes()).toEqual([...withAgents("agents-0001"), "drain nothing", ...withAgents("agents-0002").slice(1), "update"]);
   });
 
   test("counts the unhealthy applications that the report does not list", async () => {
     deploy(IMPATIENT);
     cluster.unhealthyApplications = Array.from({ length: 200 }, (_, index) => `/old-${index}`);
-    cluster.onEvent = () => void cluster.unhealthyApplications.push("/web");
+    cluster.onEvent = (event) => void (event === "replace node-2" && cluster.unhealthyApplications.push("/web"));
     expect(await failure("node-2")).toContain("for marathon: 1 more of its applications are unhealthy");
   });
 
@@ -257,50 +262,23 @@ describe("health", () => {
     cluster.unhealthyApplications = ["/old"];
     cluster.onEvent = (event) => void (event === "drain agents-0002" && cluster.unhealthyApplications.push("/web"));
     expect(await failure("agents-0001..agents-0003")).toContain("for application /web: 1 of 2 instances are healthy");
-    expect(cluster.events).toEqual([...withAgents("agents-0001"), ...withAgents("agents-0002")]);
+    expect(changes()).toEqual([...withAgents("agents-0001"), ...withAgents("agents-0002")]);
   });
 
   test("verifies a new machine with the host keys on its console, and prints them", async () => {
     deploy({ access: MachineAccess.ssh({ hostKeys: { "node-2": "ssh-ed25519 AAAAold" } }) });
     expect(await replace("node-2")).toContain('into `hostKeys`, and deploy mesos:\n  "node-2": "ssh-ed25519 AAAAnew",');
     expect(cluster.sshConfigurations.get("node-2")).toMatch(/^\* ssh-ed25519 AAAAnew\n[^]*^StrictHostKeyChecking yes/m);
-    expect(cluster.events).toEqual(["replace node-2"]);
+    expect(changes()).toEqual(["replace node-2"]);
   });
 });
 
 describe("after an interruption", () => {
-  const EVENTS = ["replace node-2", ...withAgents("agents-0001"), ...withAgents("agents-0002"), "update"];
-
-  test.each(EVENTS.slice(0, -1))("completes if it was killed at `%s`, and replaces no machine twice", async (last) => {
-    deploy();
-    const names = ["node-2", "agents-0001", "agents-0002"];
-    const first = cluster.project.start("replace", "--yes", ...names);
-    cluster.onEvent = (event) => void (event === last && first.kill("SIGKILL"));
-    await once(first, "exit");
-    cluster.onEvent = () => undefined;
-    await replace(...names);
-    expect(cluster.events.filter((event) => !event.includes("drain"))).toEqual(
-      EVENTS.filter((event) => !event.includes("drain")),
-    );
-    expect((await cluster.status()).problems.filter(({ what }) => !what.includes("backup"))).toEqual([]);
-  });
-
-  test("keeps the volume that it has already replaced", async () => {
-    deploy();
-    const args = ["node-1", "--volume", "zookeeper"];
-    const first = cluster.project.start("replace", "--yes", ...args);
-    cluster.onEvent = () => void first.kill("SIGKILL");
-    await once(first, "exit");
-    cluster.onEvent = () => undefined;
-    expect(await replace(...args)).toContain("This run keeps the volumes.");
-    expect(cluster.events).toEqual(["replace node-1 with a volume", "update"]);
-  });
-
   test("creates an instance that Terraform has only destroyed", async () => {
     deploy();
     Object.assign(cluster.machine("node-1"), { instanceId: undefined, power: "terminated" });
     expect(await replace()).toMatch(/^1 +node-1 +has no instance$/m);
-    expect(cluster.events).toEqual(["replace node-1", "update"]);
+    expect(changes()).toEqual(["replace node-1", "update"]);
   });
 
   test("names an instance that Terraform has lost", async () => {
@@ -316,7 +294,7 @@ describe("after an interruption", () => {
         throw new Error("Error: Error acquiring the state lock\n\nLock Info:\n  ID:        1234\n  Who:       ci@runner");
       }
     };
-    const { status, stderr } = await cluster.project.run("replace");
+    const { status, stderr } = await cluster.run("replace");
     expect(status).toBe(0);
     expect(stderr).toContain(
       "for ci@runner to unlock the state. If that Terraform no longer runs: terraform -chdir=cdktf.out/stacks/mesos force-unlock 1234",

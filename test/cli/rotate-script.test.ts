@@ -66,7 +66,7 @@ function boot(python: string): string {
 
 test.each(PYTHONS)("with %s, rotate restarts the agent of a machine that no update has reached", async (python) => {
   const path = boot(python);
-  expect(await cluster.project.run("rotate", "--yes")).toMatchObject({
+  expect(await cluster.run("rotate", "--yes")).toMatchObject({
     status: 0,
     stdout: expect.stringContaining("Updated 1 machine."),
   });
@@ -82,6 +82,31 @@ test.each(PYTHONS)("with %s, rotate restarts the agent of a machine that no upda
 test("rotate leaves a machine alone that has got a spot notice", async () => {
   const path = boot(PYTHONS[0]);
   put(leavingDropIn("mesos-agent"), "");
-  expect((await cluster.project.run("rotate", "--yes")).status).toBe(0);
+  expect((await cluster.run("rotate", "--yes")).status).toBe(0);
   expect([read(path), read("/run/calls")]).toEqual(["old", ""]);
+});
+
+test("rotate writes no secret that has changed since its comparison", async () => {
+  const path = boot(PYTHONS[0]);
+  put(path, "new");
+  put("/var/lib/mesos-constructs/restart/mesos-agent", "");
+  const { runScript } = cluster;
+  cluster.runScript = (script) => {
+    if (/^restart_marked$/m.test(script)) {
+      put(SECRETS_SCRIPT, read(SECRETS_SCRIPT).replace("printf new", "printf newer"));
+    }
+    return runScript?.(script) as Promise<string>;
+  };
+  expect(await cluster.run("rotate", "--yes")).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining(`${path} has changed since the plan`),
+  });
+  expect([read(path), read("/run/calls").includes("restart")]).toEqual(["new", false]);
+});
+
+test("rotate finds the mark of its own drain on a machine, and removes it", async () => {
+  put(boot(PYTHONS[0]), "new");
+  put("/var/lib/mesos-constructs/drained", "");
+  expect((await cluster.run("rotate", "--yes")).stdout).toContain("Reactivates ip-10-0-1-1, which an earlier run has drained.");
+  expect((await cluster.run("rotate", "--yes")).stdout).toContain("All machines have the current secrets");
 });

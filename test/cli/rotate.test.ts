@@ -36,14 +36,24 @@ const AGENT_FILE: FileReport = {
 const machine = { fqdn: "a.example", hostname: "a", nodes: {} } as ClusterMachine;
 const reports = (report: Partial<SecretsReport>): Reports =>
   new Map([
-    [machine, { files: [], services: [], isInterrupted: false, withOldAuthority: [], withOldCertificate: [], ...report }],
+    [
+      machine,
+      {
+        files: [],
+        services: [],
+        isInterrupted: false,
+        isDrained: false,
+        withOldAuthority: [],
+        withOldCertificate: [],
+        ...report,
+      },
+    ],
   ]);
 
 /** A Parameter Store, and machines that fail a test if old and new files could not work together. */
 class World implements Store, Fleet {
   public installed: ReadonlyMap<string, string>;
   public executors: string[] = [];
-  public changesUntilKill = Infinity;
 
   public constructor(public readonly values: Map<string, string>) {
     this.installed = new Map(values);
@@ -55,18 +65,15 @@ class World implements Store, Fleet {
   public stored = () => StoredCertificates.read(this, SECRETS, AUTHORITY);
 
   public async write(name: string, value: string, overwrite: boolean): Promise<void> {
-    this.change();
     expect([overwrite, value.length <= 4096]).toEqual([this.values.has(name), true]);
     this.values.set(name, value);
   }
 
   public async remove(names: readonly string[]): Promise<void> {
-    this.change();
     names.forEach((name) => this.values.delete(name));
   }
 
   public async update(): Promise<void> {
-    this.change();
     const versions = [this.installed, this.values];
     for (const name of [AGENT, API]) {
       const key = createPrivateKey(String(this.values.get(keyName(name, "certificate"))));
@@ -83,13 +90,7 @@ class World implements Store, Fleet {
     const stored = await this.stored();
     stored.checkNext();
     await stored.renew(stored.due, false);
-    return [...(await replaceAuthority(stored, this)).values()];
-  }
-
-  private change(): void {
-    if (this.changesUntilKill-- <= 0) {
-      throw new Error("killed");
-    }
+    return [...(await replaceAuthority(stored, this, () => undefined)).values()];
   }
 }
 
@@ -105,12 +106,17 @@ describe("a new authority", () => {
     expect(new X509Certificate(authority).checkPrivateKey(createPrivateKey(String(values.get(`${AUTHORITY}-key`))))).toBe(true);
   }
 
-  test.each([1, 3, 5, 9, 10, 11])("is completed by the next run after %d changes", async (changes) => {
-    const killed = Object.assign(new World(new Map(first)), { changesUntilKill: changes });
-    await expect(killed.rotate()).rejects.toThrow("killed");
-    const world = Object.assign(new World(new Map(killed.values)), { installed: killed.installed });
-    expect(await world.rotate()).toEqual([]);
-    expectReplaced(world);
+  test("signs a renewed certificate only after all machines trust it", async () => {
+    const world = new World(new Map(first));
+    const stored = await world.stored();
+    const isNew = (name: string) => isSignedBy(String(world.values.get(name)), String(world.values.get(`${AUTHORITY}-next`)));
+    await stored.begin();
+    await stored.move([API]);
+    await stored.renew([AGENT, API], false);
+    expect([AGENT, API].map(isNew)).toEqual([false, true]);
+    await stored.dropOld();
+    await stored.renew([AGENT], false);
+    expect(isNew(AGENT)).toBe(true);
   });
 
   test("leaves the old one, its key, and the agent's certificate to running executors", async () => {
@@ -131,11 +137,14 @@ describe("a new authority", () => {
     const key = await newKey();
     const own = (...args: string[]) =>
       run("openssl", (file) => ["req", "-x509", "-key", file(key), "-subj", "/CN=Company", ...args]);
-    const withNext = (certificate: string) =>
-      new World(new Map([...first, [`${AUTHORITY}-next`, certificate], [`${AUTHORITY}-next-key`, key]]));
-    await expect(withNext(await newAuthority(await newKey())).rotate()).rejects.toThrow("its unencrypted key");
+    const withNext = (certificate: string, nextKey = key) =>
+      new World(new Map([...first, [`${AUTHORITY}-next`, certificate], [`${AUTHORITY}-next-key`, nextKey]]));
+    await expect(withNext(await newAuthority(await newKey())).rotate()).rejects.toThrow("-next-key does not belong to");
     await expect(withNext(await own("-addext", `nsComment=${"x".repeat(1600)}`)).rotate()).rejects.toThrow("in 4096 bytes");
     const certificate = await own();
+    await expect(withNext(certificate + certificate).rotate()).rejects.toThrow("one certificate in PEM format, got 2");
+    await expect(withNext(String(first.get(AGENT))).rotate()).rejects.toThrow("-next is no self-signed CA certificate");
+    await expect(withNext(certificate, "text").rotate()).rejects.toThrow("-next-key is no unencrypted private key");
     const world = withNext(certificate);
     await world.rotate();
     expect(world.installed.get(AUTHORITY)).toBe(certificate);

@@ -13,9 +13,11 @@ beforeAll(async () => {
 });
 afterAll(() => cluster.stop());
 
+const changes = () => cluster.events.filter((event) => !event.startsWith("stop "));
+
 /** Returns the output of a run, or its error. */
 async function replace(...args: string[]): Promise<string> {
-  const { status, stdout, stderr } = await cluster.project.run("replace", "--yes", ...args);
+  const { status, stdout, stderr } = await cluster.run("replace", "--yes", ...args);
   return status === 0 ? stdout : `error: ${stderr.trim().replace(/^[^]*mesos-constructs: /, "")}`;
 }
 
@@ -30,7 +32,7 @@ describe("outdated machines", () => {
 Replaced 1 machine.
 Replaced the old machines of workers.
 `);
-    expect(cluster.events).toEqual(["replace node-2", "update", "renew the image of workers"]);
+    expect(changes()).toEqual(["replace node-2", "update", "renew the image of workers"]);
     expect(await replace()).toBe("No machine needs to be replaced.\n");
   });
 
@@ -39,7 +41,23 @@ Replaced the old machines of workers.
     cluster.group.members[0].version = 0;
     cluster.terraform.pending = [tainted(cluster.group.addresses.steps[0])];
     expect(await replace()).toMatch(/^1 +workers +1 with an old configuration/m);
-    expect(cluster.events).toEqual(["refresh workers"]);
+    expect(changes()).toEqual(["refresh workers"]);
+  });
+
+  test("include those that a failed change of the instance types has left", async () => {
+    cluster.deploy(withWorkers());
+    cluster.group.members[0].type = "m4.large";
+    expect(await replace()).toMatch(/^1 +workers +1 with an old configuration/m);
+    expect(changes()).toEqual(["refresh workers"]);
+  });
+
+  test("make the command fail if they must wait for a deployment", async () => {
+    cluster.deploy(withWorkers({ image: undefined }));
+    cluster.findImage("ami-2");
+    cluster.machine("node-2").image = "ami-0";
+    cluster.terraform.pending = [change("aws_s3_bucket.data", ["update"])];
+    expect(await replace()).toMatch(/^error: did not replace the machines of workers, because .*; deploy the stack/);
+    expect(changes()).toEqual(["replace node-2"]);
   });
 
   test("get no other changes of the stack", async () => {
@@ -49,7 +67,7 @@ Replaced the old machines of workers.
     expect(await replace()).toMatch(/^error: the stack has undeployed changes for workers/);
     Object.assign(cluster.terraform, { pending: [], upstream: [change("aws_subnet.a", ["update"])] });
     expect(await replace()).toMatch(/^error: replacing workers would also update aws_subnet.a; deploy mesos first/);
-    expect(cluster.events).toEqual([]);
+    expect(changes()).toEqual([]);
   });
 });
 
@@ -61,7 +79,7 @@ test("ends no machine of a group that has suspended its launches", async () => {
   for (const names of [[], [group.members[1].hostname]]) {
     expect(await replace(...names)).toMatch(/^error: .* has suspended Launch; run aws .* --scaling-processes Launch --region/);
   }
-  expect(cluster.events).toEqual([]);
+  expect(changes()).toEqual([]);
 });
 
 describe("a named machine", () => {
@@ -76,7 +94,7 @@ describe("a named machine", () => {
       group.onDescribe = () => void (++answers > 2 && (next.lifecycle = "InService"));
     };
     expect(await replace(first.fqdn, String(second.instanceId), second.hostname)).toMatch(/Replaced 2 machines.\n$/);
-    expect(cluster.events).toEqual(["terminate ip-10-0-1-1", "terminate ip-10-0-1-2"]);
+    expect(changes()).toEqual(["terminate ip-10-0-1-1", "terminate ip-10-0-1-2"]);
   });
 
   test("fails with the reason if no replacement starts, and is not terminated twice", async () => {
@@ -87,7 +105,7 @@ describe("a named machine", () => {
     );
     cluster.group.launch();
     expect(await replace("ip-10-0-1-1")).toMatch(/Replaced 1 machine.\n$/);
-    expect(cluster.events).toEqual(["terminate ip-10-0-1-1"]);
+    expect(changes()).toEqual(["terminate ip-10-0-1-1"]);
   });
 
   test("is skipped if it has left since an interruption, and the next one waits for its replacement", async () => {
@@ -103,9 +121,9 @@ describe("a named machine", () => {
       group.launch();
     };
     expect(await replace(first.hostname, second.hostname)).toMatch(
-      /^Skipping ip-10-0-1-1: .* misspelled.\nReplaced 1 machine.$/m,
+      /^Skipping ip-10-0-1-1: .* misspelled.\n.*\nReplaced 1 machine.$/m,
     );
-    expect(cluster.events).toEqual(["terminate ip-10-0-1-2"]);
+    expect(changes()).toEqual(["terminate ip-10-0-1-2"]);
   });
 
   test("must exist, has no volumes, and needs masters", async () => {
@@ -114,7 +132,7 @@ describe("a named machine", () => {
     expect(await replace("ip-10-0-1-1", "--volume", "mesos-agent")).toMatch(/^error: ip-10-0-1-1 has no data volumes/);
     ["node-1", "node-2"].forEach((name) => cluster.machine(name).broken.add("mesos-master"));
     expect(await replace("ip-10-0-1-1")).toMatch(/^error: new machines of workers could not register/);
-    expect(cluster.events).toEqual([]);
+    expect(changes()).toEqual([]);
   });
 });
 
@@ -128,20 +146,20 @@ describe("masters", () => {
       group.failLaunch("No capacity.");
     };
     await replace("node-2", "node-3");
-    expect(cluster.events).toEqual(["replace node-2", "replace node-3", "update"]);
+    expect(changes()).toEqual(["replace node-2", "replace node-3", "update"]);
   });
 
   test("wait for the group's agents", async () => {
     cluster.deploy(withWorkers({}, { access: IMPATIENT.access }));
     cluster.onEvent = () => void cluster.group.members[1].broken.add("mesos-agent");
     expect(await replace("node-2", "node-3")).toContain("for ip-10-0-1-2: the agent is not registered");
-    expect(cluster.events).toEqual(["replace node-2"]);
+    expect(changes()).toEqual(["replace node-2"]);
   });
 
   test("do not repeat the pool's failed step", async () => {
     cluster.deploy(withWorkers());
     cluster.terraform.pending = [tainted(cluster.group.addresses.steps[0])];
     expect(await replace("node-2")).toContain("has steps for the new machines, beside your other changes");
-    expect(cluster.events).toEqual(["replace node-2"]);
+    expect(changes()).toEqual(["replace node-2"]);
   });
 });

@@ -52,14 +52,16 @@ async function deploy(props: Partial<MesosAgentPoolProps> = {}, withFixedAgent =
 
 /** The machines that cannot verify the master, or that it cannot verify. */
 function lockedOut(): string[] {
-  const { secrets, machines, group } = cluster;
+  const { secrets, machines } = cluster;
   const trusts = (client: FakeMachine, server: FakeMachine) =>
     isSignedBy(secrets.filesOf(server).certificate, secrets.filesOf(client).authority);
-  return group.members.filter((each) => !trusts(each, machines[0]) || !trusts(machines[0], each)).map(({ hostname }) => hostname);
+  return daemons()
+    .filter((each) => !trusts(each, machines[0]) || !trusts(machines[0], each))
+    .map(({ hostname }) => hostname);
 }
 
 async function rotate(...args: string[]): Promise<string> {
-  const { status, stdout, stderr } = await cluster.project.run("rotate", "--yes", ...args);
+  const { status, stdout, stderr } = await cluster.run("rotate", "--yes", ...args);
   return `exit ${status}\n${stdout}${status === 1 ? stderr : ""}`;
 }
 
@@ -80,7 +82,7 @@ test("refuses a pool with undeployed changes", async () => {
 test("names the frameworks that lose their tasks before it starts", async () => {
   await deploy();
   cluster.withoutCheckpoints = ["batch"];
-  expect((await cluster.project.run("rotate", "--certificates")).stdout).toMatch(/^TASKS END .* no checkpoints: batch\.$/m);
+  expect((await cluster.run("rotate", "--certificates")).stdout).toMatch(/^TASKS END .* no checkpoints: batch\.$/m);
   expect(cluster.events).toEqual([]);
 });
 
@@ -99,7 +101,7 @@ test("replaces an expired authority, and restarts all machines together although
   master.broken.add("mesos-master");
   cluster.onEvent = (event) => (event === "restart zk-1" ? Promise.reject(new Error("Connection closed")) : undefined);
   expect(await rotate("--authority")).toMatch(/^exit 1\nReplaces the expired authority[^]*zk-1: Connection closed/);
-  expect(cluster.events).toHaveLength(daemons().length);
+  expect(cluster.events.filter((event) => event !== "store")).toHaveLength(daemons().length);
   master.broken.clear();
   cluster.onEvent = () => undefined;
   expect(await rotate()).toMatch(/^exit 0\n[^]*The cluster trusts only the new authority.\n$/);
@@ -134,26 +136,30 @@ test("stops at a machine that fails and stays", async () => {
   expect(cluster.events).not.toContain("restart ip-10-0-1-3");
 });
 
-test("replaces the authority without locking out a machine that was starting, or one that is launched meanwhile", async () => {
-  await deploy();
+test("waits for the machines that were starting with the old authority, also for fixed ones that do not answer yet", async () => {
+  await deploy({}, true);
   const { group, secrets } = cluster;
-  const late = group.launch("Pending:Wait");
-  secrets.fetch(late);
+  const fixed = Object.assign(cluster.machine("agents-0001"), { power: "pending", isReachable: false });
+  secrets.fetch(group.launch("Pending:Wait"));
   const locked: string[] = [];
-  cluster.onEvent = (event) => {
-    locked.push(...lockedOut());
-    if (event === "restart zk-1") {
-      secrets.fetch(group.launch());
-    }
-    if (event === "restart ip-10-0-1-3") {
-      late.lifecycle = "InService";
-    }
+  cluster.onEvent = () => void locked.push(...lockedOut());
+  cluster.onPause = () => {
+    group.advance();
+    Object.assign(fixed, { isReachable: fixed.power === "running", power: "running" });
   };
   expect(await rotate("--authority")).toMatch(/^exit 0\n[^]*The cluster trusts only the new authority.\n$/);
   expect(locked).toEqual([]);
   const trusted = new Set(daemons().flatMap((machine) => certificatesIn(secrets.filesOf(machine).authority)));
   expect([...trusted]).toEqual(certificatesIn(String(secrets.parameters.get(AUTHORITY))));
   expect(trusted).not.toContain(certificatesIn(generated[AUTHORITY])[0]);
+});
+
+test("stops before the new certificates if a deployment adds an agent", async () => {
+  await deploy({}, true);
+  const added = new FakeMachine("mesos", cluster.machine("agents-0001").manifest, "agents-0002", 0, 99);
+  cluster.onEvent = () => void (cluster.otherAgents = [added]);
+  expect(await rotate("--authority")).toMatch(/^exit 1\n[^]*in step 1 of 3[^]*agents-0002\S* joined the cluster during this run/);
+  expect(cluster.secrets.parameters.get(SHARED)).toBe(generated[SHARED]);
 });
 
 test("keeps the pool's certificate while one machine has executors of the old authority", async () => {
@@ -170,7 +176,7 @@ test("refuses a new authority beside the agents of a different group, but not fo
   cluster.otherAgents.push(stranger);
   expect(await rotate("--authority")).toContain("would lock out ip-10-0-1-4.eu-west-1.compute.internal");
   stranger.agent = "inactive";
-  expect((await cluster.project.run("rotate", "--authority")).stdout).toContain("Replaces the authority");
+  expect((await cluster.run("rotate", "--authority")).stdout).toContain("Replaces the authority");
 });
 
 test("drains fixed agents around their restart if a framework uses no checkpoints", async () => {
@@ -178,8 +184,13 @@ test("drains fixed agents around their restart if a framework uses no checkpoint
   cluster.withoutCheckpoints = ["batch"];
   expect(await rotate("--certificates")).toMatch(/^exit 0/);
   expect(cluster.events.filter((event) => /drain|agents-0001/.test(event))).toEqual([
-    "drain agents-0001",
-    expect.not.stringContaining("drain"),
-    "undrain agents-0001",
+    ...["mark", "drain", "restart", "undrain", "unmark"].map((event) => `${event} agents-0001`),
   ]);
+});
+
+test("leaves an agent alone that an operator has drained", async () => {
+  await deploy({}, true);
+  cluster.machine("agents-0001").agent = "drained";
+  expect(await rotate("--certificates")).toMatch(/^exit 0/);
+  expect(cluster.machine("agents-0001").agent).toBe("drained");
 });

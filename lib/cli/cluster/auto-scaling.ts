@@ -12,7 +12,7 @@ export interface GroupState {
   readonly max: number;
   readonly desired: number;
   readonly phases: ReadonlyMap<PoolMember, Phase>;
-  /** The running machines that booted an older version of the launch template than the last deployment created. */
+  /** The machines that the pool's step in Terraform would replace. */
   readonly outdated: readonly PoolMember[];
   /** Suspended processes, such as `Launch`, without the one that the library suspends. */
   readonly suspended: readonly string[];
@@ -27,7 +27,8 @@ interface GroupJson {
     readonly InstanceId: string;
     readonly LifecycleState: string;
     readonly HealthStatus: string;
-    readonly LaunchTemplate?: { readonly Version: string };
+    readonly InstanceType: string;
+    readonly LaunchTemplate?: { readonly LaunchTemplateId: string; readonly Version: string };
   }>;
 }
 
@@ -50,12 +51,10 @@ export async function describeGroup(pool: ScalingPool): Promise<GroupState> {
   ]);
   const inEc2 = new Map(instances.map(([id, state, address]) => [id, { state, address: address ?? undefined }]));
   const [{ MinSize: min, MaxSize: max, DesiredCapacity: desired, Instances: listed, SuspendedProcesses: processes }] = groups;
-  const current = pool.templateVersion;
+  const { wanted } = pool;
   const members = listed.map((instance) => {
     const { state, address } = inEc2.get(instance.InstanceId) ?? {};
-    const phase = phaseOf(instance, state);
-    const isOutdated = phase === "running" && (instance.LaunchTemplate?.Version ?? current) !== current;
-    return { member: pool.member(instance.InstanceId, address), phase, isOutdated };
+    return { member: pool.member(instance.InstanceId, address), phase: phaseOf(instance, state), instance };
   });
   members.sort((a, b) => a.member.hostname.localeCompare(b.member.hostname, "en", { numeric: true }));
   return {
@@ -63,9 +62,22 @@ export async function describeGroup(pool: ScalingPool): Promise<GroupState> {
     max,
     desired,
     phases: new Map(members.map(({ member, phase }) => [member, phase])),
-    outdated: members.filter(({ isOutdated }) => isOutdated).map(({ member }) => member),
+    outdated: members.filter(({ instance }) => isOutdated(instance, wanted)).map(({ member }) => member),
     suspended: processes.map(({ ProcessName: name }) => name).filter((name) => name !== "AZRebalance"),
   };
+}
+
+/** The same definition as that of `read_machines` in `programs/local/replace-machines.sh`. A test compares them. */
+export function isOutdated(
+  {
+    LifecycleState: state,
+    InstanceType: type,
+    LaunchTemplate: booted,
+  }: Omit<GroupJson["Instances"][number], "InstanceId" | "HealthStatus">,
+  { template, version, types }: ScalingPool["wanted"],
+): boolean {
+  const isCurrent = booted?.LaunchTemplateId === template && booted.Version === version && types.includes(type);
+  return /^(Pending|InService)/.test(state) && !isCurrent;
 }
 
 /** The command that resumes these processes. Without their names, it would also resume `AZRebalance`. */

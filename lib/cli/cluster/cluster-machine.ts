@@ -74,7 +74,7 @@ export class ClusterMachine {
     return this.steps.map((step) => this.nodes.stack.state.get(step)).find(Boolean);
   }
 
-  /** Whether its instance is newer than its last rolling update. `replace` runs these updates last, so this is its record of progress. */
+  /** Whether its instance is newer than its last rolling update. `replace` runs these updates last. */
   public get isFresh(): boolean {
     const updated = (this.step?.triggers as Attributes | undefined)?.instance;
     return updated !== undefined && this.instanceId !== undefined && updated !== this.instanceId;

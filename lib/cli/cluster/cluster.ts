@@ -4,10 +4,10 @@ import { poolHostname } from "../../network/names";
 import type { ManifestLocal, NodesManifest } from "../../nodes/manifest";
 import type { OperationsManifest } from "../../nodes/updates/operations-manifest";
 import { Failure } from "../failure";
-import { manifestsOf } from "../manifests";
+import { manifestsOf, repeatedStepsOf } from "../manifests";
 import { DEFAULT_OUTPUT, Stack, StackJson, StackOptions, stackReader } from "../stacks";
 import { ClusterMachine } from "./cluster-machine";
-import { Change, followsReplacement, isTainted, Plan } from "./plan";
+import { Change, followsReplacement, isTainted, Plan, resourceOf } from "./plan";
 import { ScalingPool } from "./scaling-pool";
 import { State, withReferences } from "./state";
 import { Terraform } from "./terraform";
@@ -21,6 +21,8 @@ export class DeployedStack {
   public constructor(
     directory: string,
     public readonly resources: StackJson["resource"],
+    /** Terraform addresses of the library's steps that follow new instances. Older versions do not list them. */
+    public readonly repeatedSteps?: readonly string[],
   ) {
     this.name = basename(directory);
     this.terraform = new Terraform(directory);
@@ -39,7 +41,7 @@ export class DeployedStack {
 /** A group, a pool, or existing hosts. */
 export interface Nodes
   extends
-    Pick<NodesManifest, "path" | "kind" | "backup" | "restorable">,
+    Pick<NodesManifest, "path" | "kind" | "scaling" | "backup" | "restorable">,
     Omit<OperationsManifest, "machines" | "newInstance" | "group"> {
   readonly stack: DeployedStack;
   /** Whether the user chose its stack. Other nodes are part of the same cluster. */
@@ -70,7 +72,7 @@ export class Cluster {
       if (directory === undefined) {
         throw new Failure("the last synthesis failed", "correct its errors, and run cdktn synth or cdktf synth again");
       }
-      const stack = stacks.get(directory) ?? new DeployedStack(directory, json.resource);
+      const stack = stacks.get(directory) ?? new DeployedStack(directory, json.resource, repeatedStepsOf(source.stack));
       if (!stacks.has(directory)) {
         stacks.set(directory, stack);
         await stack.readState();
@@ -123,17 +125,17 @@ export class Cluster {
   }
 
   /**
-   * The changes that only a deployment makes. A pool's step looks like an update step, but would replace machines. A failed step has recorded
-   * a change without completing it, unless its machine has booted with that change since.
+   * The changes that only a deployment makes: all but the listed steps that repeat for new instances. A failed step has recorded a change
+   * without completing it, unless its machine has booted with that change since.
    */
   public pendingIn({ changes }: Plan, stack: DeployedStack): Change[] {
-    const ofPools = this.pools.filter(({ nodes }) => nodes.stack === stack).flatMap(({ addresses }) => addresses);
+    const listed = new Set(stack.repeatedSteps);
     const ofFresh = new Set(
       this.machines.flatMap((machine) => (machine.nodes.stack === stack && machine.isFresh ? machine.steps : [])),
     );
     return changes.filter(
       (change) =>
-        !followsReplacement(change) || ofPools.includes(change.address) || (isTainted(change) && !ofFresh.has(change.address)),
+        !listed.has(resourceOf(change)) || !followsReplacement(change) || (isTainted(change) && !ofFresh.has(change.address)),
     );
   }
 
@@ -186,7 +188,7 @@ async function nodesOf(
   stack: DeployedStack,
   isChosen: boolean,
 ): Promise<Nodes | ScalingPool> {
-  const { path, kind, pool, resources, backup, restorable } = manifest;
+  const { path, kind, pool, scaling, resources, backup, restorable } = manifest;
   const expression = `local.${local}.mesosConstructsNodes.operations`;
   const { newInstance = {}, ...templates } = operations;
   const others = `{ for key, value in ${expression} : key => value if key != "newInstance" }`;
@@ -196,6 +198,7 @@ async function nodesOf(
     ...settings,
     path,
     kind,
+    scaling,
     backup,
     restorable,
     stack,

@@ -42,10 +42,14 @@ export function planOf({ resource_changes: changes = [], variables = {}, prior_s
   };
 }
 
-/** Whether a change only repeats a step, because an instance or a volume is new. */
-export function followsReplacement({ type, change: { before, after, after_unknown: unknown } }: Change): boolean {
-  const isStep = type === "null_resource" || type === "terraform_data";
-  return isStep && before !== null && after !== null && differsOnlyInIds(before, after, unknown);
+/** The address without the key of `for_each`. */
+export function resourceOf({ address }: Change): string {
+  return address.replace(/\[.*/s, "");
+}
+
+/** Whether the change of a step only repeats it, because an instance or a volume is new. */
+export function followsReplacement({ change: { before, after, after_unknown: unknown } }: Change): boolean {
+  return before !== null && after !== null && differsOnlyInIds(before, after, unknown);
 }
 
 /** Whether the resource's last creation failed. For a step, that is its last run. */

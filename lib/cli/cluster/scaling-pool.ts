@@ -32,8 +32,7 @@ export class ScalingPool {
 
   public get minimum(): number {
     // With an on-demand base, the step sets the minimum, and the group's state lags until the next refresh.
-    const triggers = this.nodes.stack.state.get(this.manifest.steps[0])?.triggers_replace as { value?: Attributes } | undefined;
-    return Number(triggers?.value?.MIN ?? this.attributes?.min_size);
+    return Number(this.stepInput?.MIN ?? this.attributes?.min_size);
   }
 
   public get location(): Location | undefined {
@@ -52,9 +51,11 @@ export class ScalingPool {
     return output?.value?.image as string | undefined;
   }
 
-  /** After a failed replacement, the group itself has the previous version. */
-  public get templateVersion(): string {
-    return String(this.nodes.stack.state.get(this.manifest.template)?.latest_version);
+  /** What the last deployment wanted the group to launch. After a failed replacement, the group itself has the previous values. */
+  public get wanted(): { readonly template: string; readonly version: string; readonly types: readonly string[] } {
+    const { id, latest_version: version } = this.nodes.stack.state.get(this.manifest.template) ?? {};
+    const types = (this.stepInput?.TYPES as string | undefined)?.split(" ") ?? this.nodes.scaling?.instanceTypes ?? [];
+    return { template: String(id), version: String(version), types };
   }
 
   /** Terraform addresses of the resources that change with the image. */
@@ -74,6 +75,10 @@ export class ScalingPool {
     this.members.set(instanceId, member);
     member.privateIp ??= address;
     return member;
+  }
+
+  private get stepInput(): Attributes | undefined {
+    return (this.nodes.stack.state.get(this.manifest.steps[0])?.triggers_replace as { value?: Attributes } | undefined)?.value;
   }
 
   private get attributes(): Attributes | undefined {

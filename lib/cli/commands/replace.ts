@@ -1,16 +1,18 @@
 import { Command } from "commander";
 import { Cluster } from "../cluster/cluster";
-import { namesOf, shortList } from "../cluster/names";
+import { namesOf } from "../cluster/names";
 import { confirm, YES_OPTION } from "../confirm";
+import { Failure } from "../failure";
 import { connectionFailure } from "../health/problems";
-import { agentsOf, Survey } from "../health/survey";
-import { columns, print, printError } from "../output";
-import { finish, replaceInstances } from "../replace/applying";
-import { checkCanReplace, renewPool, replaceMembers } from "../replace/pools";
+import { print } from "../output";
+import { finish } from "../replace/applying";
+import { FixedMachines } from "../replace/fixed-machines";
+import { planText } from "../replace/plan-text";
+import { checkCanReplace, renewPool, replacePoolMachines } from "../replace/pools";
 import { select, Selection } from "../replace/selection";
-import { changeAgents } from "../rolling/draining";
-import { Batch, batchesOf, checkStep, leadersOn, quorumsOf } from "../rolling/order";
-import { lacksMembers, waitForCluster, waitForMachines } from "../rolling/waiting";
+import { reactivateRest } from "../rolling/draining";
+import { Ledger } from "../rolling/ledger";
+import { batchesOf, checkStep } from "../rolling/order";
 import { StackOptions } from "../stacks";
 
 interface ReplaceOptions extends StackOptions {
@@ -25,7 +27,8 @@ export function replaceCommand(): Command {
   return new Command("replace")
     .summary("replace outdated or named machines without losing the quorum")
     .description(
-      "Replaces instances with Terraform: voters one at a time with the leader last, and agents drained and in batches. Machines keep their " +
+      "Replaces instances with Terraform: voters one at a time with the leader last, and agents drained and in batches. A leader hands over before " +
+        "its instance ends. Machines keep their " +
         "addresses and data volumes. Each step waits for the health of daemons and applications. Applies no other changes of the stack. " +
         "In a pool with scaling, the Auto Scaling group replaces the machines: all outdated ones if you name none, or those that you name by " +
         "host name or instance ID. " +
@@ -50,9 +53,9 @@ export function replaceCommand(): Command {
         cluster.requireAccess();
       }
       const selection = await select(cluster, names, volumes);
-      const { survey, reasons, resumed, members, renewals, notes } = selection;
-      if (reasons.size + resumed.length + members.length + renewals.size === 0) {
-        print([...notes, "No machine needs to be replaced."].join("\n"));
+      const { survey, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes } = selection;
+      if ([...reasons, ...resumed, ...abandoned, ...poolMachines, ...refilling, ...renewals].length === 0) {
+        print([...notes, `No ${notes.length > 0 ? "other " : ""}machine needs to be replaced.`].join("\n"));
         return;
       }
       const unreached = connectionFailure(survey, resumed);
@@ -60,110 +63,66 @@ export function replaceCommand(): Command {
         throw unreached;
       }
       const batches = batchesOf(survey, [...reasons.keys()]);
+      const first = [...abandoned, ...resumed];
       // Later steps are checked again in their turn.
-      batches.forEach((batch, index) => checkStep(survey, batch, volumes, [...resumed, ...batches.slice(0, index).flat()]));
-      if (batches.length + resumed.length === 0) {
-        [...members.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(survey, pool));
+      batches.forEach((batch, index) => checkStep(survey, batch, volumes, [...first, ...batches.slice(0, index).flat()]));
+      if (batches.length + first.length === 0) {
+        [...poolMachines.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(survey, pool));
       }
-      await confirm(planText(selection, batches, volumes), yes);
-      await replaceAll(selection, volumes);
+      await confirm(planText(selection, batches), yes);
+      await Ledger.keep((ledger) => replaceAll(selection, ledger));
     });
 }
 
-function planText(
-  { survey, reasons, resumed, members, renewals, notes }: Selection,
-  batches: readonly Batch[],
-  volumes: readonly string[],
-): string {
-  const fixed = batches.map((batch) => {
-    const led = leadersOn(survey, batch[0]);
-    const remarks = [
-      ...(agentsOf(batch[0].nodes) ? ["drained first"] : []),
-      ...(led.length > 0 ? [`leader of ${led.join(", ")}`] : []),
-    ];
-    return [namesOf(batch), shortList([...new Set(batch.map((machine) => String(reasons.get(machine))))]), remarks.join("; ")];
-  });
-  const rows = [
-    ...fixed,
-    ...batchesOf(survey, members).map((batch) => [namesOf(batch), "named", "tasks end before the new machines start"]),
-    ...[...renewals].map(([{ name }, { reason }]) => [name, reason, "a tenth at a time, new machines first"]),
-  ].map((row, index) => [String(index + 1), ...row]);
-  const losses = batches.flat().flatMap((machine) =>
-    machine.volumes
-      .filter(({ name }) => volumes.includes(name))
-      .map(({ name, volume, id }) => {
-        const snapshot =
-          machine.nodes.stack.state.get(volume)?.final_snapshot === true ? "after a final snapshot" : "without a snapshot";
-        const isCopied = quorumsOf(survey, machine).some(({ service }) => service === name);
-        return `Terraform deletes the volume ${id ?? name} ${snapshot}. ${isCopied ? `${machine.hostname} copies its data from the other members.` : "The new volume is empty."}`;
-      }),
-  );
-  return [
-    ...(resumed.length > 0 ? [`An earlier run has replaced ${namesOf(resumed)}. This run checks and finishes that.`] : []),
-    ...(rows.length > 0 ? columns([["Step", "Machines", "Reason", ""], ...rows]) : []),
-    ...losses,
-    ...notes,
-  ].join("\n");
-}
+async function replaceAll(selection: Selection, ledger: Ledger): Promise<void> {
+  const { journal, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals } = selection;
+  const { cluster } = selection.survey;
+  ledger.note(poolMachines, "not replaced");
+  renewals.forEach((_, { name }) => ledger.note(name, "not replaced"));
+  const survey = await new FixedMachines(selection, ledger).replace();
+  await reactivateRest(cluster, ledger);
+  journal.end(abandoned);
+  await replacePoolMachines(survey, selection, ledger);
 
-async function replaceAll(
-  { survey: first, stacks, reasons, resumed, members, missing, renewals }: Selection,
-  volumes: readonly string[],
-): Promise<void> {
-  const { cluster } = first;
-  for (const nodes of new Set(resumed.map((machine) => machine.nodes))) {
-    await bringBack(
-      first,
-      resumed.filter((machine) => machine.nodes === nodes),
-    );
-  }
-  let survey = await Survey.of(cluster);
-  // Leaders can change, so the order is chosen again for each step.
-  for (let remaining = [...reasons.keys()]; remaining.length > 0;) {
-    const before = survey;
-    const [batch] = batchesOf(before, remaining);
-    checkStep(before, batch, volumes);
-    printError(`planning the replacement of ${namesOf(batch)}`);
-    await replaceInstances(before, batch, volumes, async () => {
-      await changeAgents("drain", before, batch, "its instance is replaced");
-      // A member can have failed during the plan or the drain.
-      if (quorumsOf(before, batch[0]).length > 0) {
-        checkStep(await Survey.of(cluster), batch, volumes);
-      }
+  const count = reasons.size + poolMachines.length;
+  [
+    ...(abandoned.length > 0 ? [`Returned ${namesOf(abandoned)} to the cluster.`] : []),
+    ...(resumed.length > 0 ? [`Checked ${namesOf(resumed)}, which an earlier run has replaced.`] : []),
+    ...refilling.map(({ name }) => `${name} has its desired size again.`),
+    ...(count > 0 ? [`Replaced ${count} ${count === 1 ? "machine" : "machines"}.`] : []),
+  ].forEach(print);
+
+  const replaced = [...reasons.keys(), ...resumed];
+  const waiting: string[] = [];
+  for (const stack of stacks) {
+    const own = replaced.filter(({ nodes }) => nodes.stack === stack);
+    const remainder = await finish(survey, stack, async (apply) => {
+      journal.amend(own, { stage: "updating" });
+      await apply().catch((error) => {
+        // Only a deployment repeats a failed step.
+        journal.end(own);
+        throw error;
+      });
     });
-    survey = await bringBack(before, batch);
-    remaining = remaining.filter((machine) => !batch.includes(machine));
-    printError(`replaced ${namesOf(batch)} (${reasons.size - remaining.length} of ${reasons.size})`);
-  }
-  await replaceMembers(survey, members, missing.length > 0);
-  const count = reasons.size + resumed.length + members.length;
-  const lines = count === 0 ? [] : [`Replaced ${count} ${count === 1 ? "machine" : "machines"}.`];
-  try {
-    for (const stack of stacks) {
-      const obstacle = await finish(survey, stack);
-      lines.push(...(obstacle === undefined ? [] : [obstacle]));
-      for (const [pool, renewal] of [...renewals].filter(([{ nodes }]) => nodes.stack === stack)) {
-        // The group depends on the update steps of the masters.
-        if (obstacle === undefined) {
-          await renewPool(cluster, pool, renewal);
-          lines.push(`Replaced the old machines of ${pool.name}.`);
-        } else {
-          lines.push(`After that deployment, run this command again for ${pool.name}.`);
-        }
+    if (remainder !== undefined) {
+      print(remainder);
+    }
+    for (const [pool, renewal] of [...renewals].filter(([{ nodes }]) => nodes.stack === stack)) {
+      // The group depends on the update steps of the masters.
+      if (remainder === undefined) {
+        await renewPool(cluster, pool, renewal, ledger);
+        print(`Replaced the old machines of ${pool.name}.`);
+      } else {
+        waiting.push(pool.name);
       }
     }
-  } finally {
-    lines.forEach(print);
   }
-}
-
-/** Waits for new machines, reactivates their agents, and waits for the rest of the cluster. */
-async function bringBack(before: Survey, batch: Batch): Promise<Survey> {
-  const survey = await waitForMachines(before, batch);
-  if (lacksMembers(survey)) {
-    printError(`${namesOf(batch)} runs, but too many other members are down for a quorum`);
-    return survey;
+  journal.end(replaced);
+  new Set([...poolMachines.map(({ pool }) => pool), ...refilling]).forEach(({ nodes }) => journal.endAll(nodes));
+  if (waiting.length > 0) {
+    throw new Failure(
+      `did not replace the machines of ${waiting.join(", ")}, because the update steps of other machines must run first`,
+      "deploy the stack, and run this command again",
+    );
   }
-  await changeAgents("undrain", survey, batch);
-  return waitForCluster(before, batch);
 }

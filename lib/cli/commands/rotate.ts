@@ -5,18 +5,18 @@ import { confirm, YES_OPTION } from "../confirm";
 import { Failure } from "../failure";
 import { connectionFailure } from "../health/problems";
 import { Survey } from "../health/survey";
-import { columns, print } from "../output";
+import { columns, print, printError } from "../output";
 import { withReminders } from "../progress";
+import { Ledger } from "../rolling/ledger";
 import { batchesOf, leadersOn } from "../rolling/order";
 import { Reports } from "../rotate/machine-secrets";
 import { Fleet, replaceAuthority } from "../rotate/new-authority";
 import { changedPasswords, checkChanges } from "../rotate/passwords";
 import { interruptionBy, restartsAgent, rollOut, servicesOf, staleMachines } from "../rotate/rollout";
 import { RunningMachines } from "../rotate/running-machines";
-import { checkComplete, checkPools, findScope } from "../rotate/scope";
+import { checkComplete, checkNoNewAgents, checkPools, findScope } from "../rotate/scope";
 import { StoredCertificates } from "../rotate/stored-certificates";
 import { StackOptions, STACKS_ARGUMENT } from "../stacks";
-import { dateOf } from "../status/upkeep";
 
 interface RotateOptions extends StackOptions {
   readonly certificates?: boolean;
@@ -76,11 +76,13 @@ async function rotate(
   const first = changing.length + staleMachines(running).length === 0 ? await machines.inspectLate() : running;
   checkChanges(first, aclsChanged);
 
-  const skipped = cluster.machines.filter((machine) => !machines.fixed.includes(machine));
+  const skipped = cluster.machines.filter(
+    (machine) => machine.nodes.access === undefined || (survey.isOff(machine) && survey.powerOf(machine) !== "pending"),
+  );
   const notes = [
     ...(skipped.length > 0 ? [`${namesOf(skipped)}: not running or without \`access\`. The next boot fetches the secrets.`] : []),
     ...(stored !== undefined && !changesAuthority && Number(stored.authorityExpires) < Date.now() + YEAR
-      ? [`The authority expires on ${dateOf(stored.authorityExpires)}. Replace it with --authority.`]
+      ? [`The authority expires on ${stored.authorityExpires.toISOString().slice(0, 10)}. Replace it with --authority.`]
       : []),
   ];
   if (changing.length + staleMachines(first).length === 0) {
@@ -93,36 +95,47 @@ async function rotate(
   ];
   await confirm([...goals, ...restartPlan(survey, first, new Set(changing)), ...notes].join("\n"), yes);
 
-  const updated = new Set<ClusterMachine>();
-  const install = async (reports: Reports) => {
-    checkChanges(reports, aclsChanged);
-    const planned = changedPasswords(first).all;
-    const unplanned = changedPasswords(reports).all.filter((name) => !planned.includes(name));
-    if (unplanned.length > 0) {
-      throw new Failure(`${shortList(unplanned)} changed since the plan`, "run the command again");
+  await Ledger.keep(async (ledger) => {
+    const updated = new Set<ClusterMachine>();
+    const install = async (reports: Reports) => {
+      checkChanges(reports, aclsChanged);
+      const planned = changedPasswords(first).all;
+      const unplanned = changedPasswords(reports).all.filter((name) => !planned.includes(name));
+      if (unplanned.length > 0) {
+        throw new Failure(`${shortList(unplanned)} changed since the plan`, "run the command again");
+      }
+      (await rollOut(cluster, reports, ledger)).forEach((machine) => updated.add(machine));
+    };
+    const fleet: Fleet = {
+      inspect: () => machines.inspect(),
+      update: async () => {
+        await install(await machines.inspect());
+        await install(await machines.inspectLate());
+        if (changesAuthority) {
+          checkNoNewAgents(await Survey.of(cluster));
+        }
+      },
+    };
+    if (renewed.length > 0) {
+      ledger.note("the stored certificates", "partly renewed; a machine that boots before the next run can get a wrong key");
+      await withReminders("renewing the certificates", async () => stored?.renew(renewed, certificates));
+      ledger.note("the stored certificates", "renewed");
     }
-    (await rollOut(cluster, reports)).forEach((machine) => updated.add(machine));
-  };
-  const fleet: Fleet = {
-    inspect: () => machines.inspect(),
-    update: async () => {
-      await install(await machines.inspect());
-      await install(await machines.inspectLate());
-    },
-  };
-  if (renewed.length > 0) {
-    await withReminders("renewing the certificates", async () => stored?.renew(renewed, certificates));
-  }
-  const waiting = changesAuthority ? await replaceAuthority(stored, fleet) : await fleet.update();
-  print(`Updated ${updated.size} ${updated.size === 1 ? "machine" : "machines"}.`);
-  if (waiting !== undefined && waiting.size > 0) {
-    print("The cluster still trusts the old authority, because these executors started with it:");
-    waiting.forEach((executors, { hostname }) => print(`  ${hostname}: ${shortList(executors)}`));
-    print(`Restart their tasks when it suits you. Then run ${cluster.command(["rotate", ...names].join(" "))}`);
-    process.exitCode = WAITS_FOR_TASKS;
-  } else if (changesAuthority) {
-    print("The cluster trusts only the new authority.");
-  }
+    const onStep = (step: string) => {
+      printError(step);
+      ledger.note("the new authority", `in ${step}`);
+    };
+    const waiting = changesAuthority ? await replaceAuthority(stored, fleet, onStep) : await fleet.update();
+    print(`Updated ${updated.size} ${updated.size === 1 ? "machine" : "machines"}.`);
+    if (waiting !== undefined && waiting.size > 0) {
+      print("The cluster still trusts the old authority, because these executors started with it:");
+      waiting.forEach((executors, { hostname }) => print(`  ${hostname}: ${shortList(executors)}`));
+      print(`Restart their tasks when it suits you. Then run ${cluster.command(["rotate", ...names].join(" "))}`);
+      process.exitCode = WAITS_FOR_TASKS;
+    } else if (changesAuthority) {
+      print("The cluster trusts only the new authority.");
+    }
+  });
 }
 
 function authorityPlan({ authority, isChanging, hasExpired }: StoredCertificates): string[] {
@@ -162,12 +175,14 @@ function restartPlan(survey: Survey, reports: Reports, changing: ReadonlySet<str
     return [String(step), namesOf(batch), servicesOf(planned, batch), led.length > 0 ? `leader of ${led.join(", ")}` : ""];
   });
   const { all: passwords } = changedPasswords(reports);
+  const drained = machines.filter((machine) => reports.get(machine)?.isDrained);
   const fragile = survey.quorums.filter(
     ({ nodes, members, needed, service }) =>
       members.size === needed && planned.get(nodes.machines[0])?.services.includes(service),
   );
   return [
     ...(rows.length > 0 ? columns([["Step", "Machines", "Restarts", ""], ...rows]) : []),
+    ...(drained.length > 0 ? [`Reactivates ${namesOf(drained)}, which an earlier run has drained.`] : []),
     ...taskLosses(survey, planned),
     ...(passwords.length > 0 ? [`Changed: ${passwords.join(", ")}. Clients outside these machines need the new values.`] : []),
     ...(interruption === undefined

@@ -12,13 +12,13 @@ import { Batch, quorumsOf } from "../rolling/order";
  * Replaces instances with a saved plan that changes nothing else. A volume must be in the same plan as its instance: Terraform never detaches
  * it, and would try to delete it for a day.
  *
- * @param prepare runs between the check of the plan and its apply
+ * @param run gets the apply after the plan has passed its checks
  */
 export async function replaceInstances(
   survey: Survey,
   batch: Batch,
   volumeNames: readonly string[],
-  prepare: () => Promise<void>,
+  run: (apply: () => Promise<void>) => Promise<void>,
 ): Promise<void> {
   const [{ nodes }] = batch;
   const volumes = batch.flatMap((machine) => machine.volumes);
@@ -46,8 +46,7 @@ export async function replaceInstances(
       );
     }
     checkEmptyVolumes(survey, batch, plan.changes);
-    await prepare();
-    await withReminders(`Terraform replaces ${namesOf(batch)}`, apply);
+    await run(() => withReminders(`Terraform replaces ${namesOf(batch)}`, apply));
   });
   await nodes.stack.readState();
 }
@@ -73,8 +72,14 @@ function checkEmptyVolumes(survey: Survey, [machine]: Batch, changes: readonly C
 /**
  * Runs the rolling update on the new machines of a stack, so that the next plan is empty. It restarts nothing, because they booted with the
  * current configuration. Returns the reason if the next deployment must do that.
+ *
+ * @param run gets the apply after the plan has passed its checks
  */
-export async function finish(survey: Survey, stack: DeployedStack): Promise<string | undefined> {
+export async function finish(
+  survey: Survey,
+  stack: DeployedStack,
+  run: (apply: () => Promise<void>) => Promise<void>,
+): Promise<string | undefined> {
   const machines = survey.cluster.machines.filter(({ nodes }) => nodes.stack === stack);
   const fresh = machines.filter(({ isFresh }) => isFresh);
   if (fresh.length === 0) {
@@ -98,7 +103,7 @@ export async function finish(survey: Survey, stack: DeployedStack): Promise<stri
     if (survey.cluster.pendingIn(plan, stack).length > 0) {
       return `The next plan of ${stack.name} has steps for the new machines, beside your other changes.`;
     }
-    await withReminders(`Terraform runs the update steps of ${namesOf(fresh)}`, apply).catch((error) => {
+    await run(() => withReminders(`Terraform runs the update steps of ${namesOf(fresh)}`, apply)).catch((error) => {
       // The next run could not tell this failed step from that of a deployment.
       throw error instanceof Failure
         ? new Failure(error.what, `correct this, and deploy ${stack.name} to finish the replacement`)

@@ -8,13 +8,15 @@ import { failed } from "../health/problems";
 import { agentsOf, Survey } from "../health/survey";
 import { printError } from "../output";
 import { withReminders } from "../progress";
-import { batchesOf } from "../rolling/order";
-import { waitFor, waitForCluster } from "../rolling/waiting";
+import { Ledger } from "../rolling/ledger";
+import { roll } from "../rolling/loop";
+import { bootSeconds, waitFor } from "../rolling/waiting";
+import type { Selection } from "./selection";
 
 const REPLACING_PROCESSES = ["Launch", "Terminate", "InstanceRefresh"];
 
 /** Whether a name can only belong to a machine of an Auto Scaling group. */
-export function isMemberName({ pools, machines }: Cluster, name: string): boolean {
+export function isPoolMachineName({ pools, machines }: Cluster, name: string): boolean {
   const isFixed = machines.some(({ hostname, fqdn }) => name === hostname || name === fqdn);
   return pools.length > 0 && !isFixed && /^(i-[\da-f]+|ip(-\d+){4}(\.[\w-]+)*)$/.test(name);
 }
@@ -25,20 +27,20 @@ export async function rejectPoolNames(cluster: Cluster, names: readonly string[]
   const pool = cluster.pools.find(({ name }) => names.includes(name) && !isFixed(name));
   if (pool !== undefined) {
     // The advice also helps without examples.
-    const members = await describeGroup(pool).then(
+    const running = await describeGroup(pool).then(
       (group) => membersIn(group, "running"),
       () => [],
     );
     throw new Failure(
       `${pool.name} is a pool with \`scaling\`, not a machine`,
       `run ${cluster.command("replace", pool.nodes.stack)} without names to replace all outdated machines, or pass the host names or ` +
-        `instance IDs of the pool's machines${members.length > 0 ? `: ${namesOf(members)}` : ""}`,
+        `instance IDs of the pool's machines${running.length > 0 ? `: ${namesOf(running)}` : ""}`,
     );
   }
 }
 
 /** The machines with these host names or instance IDs. A group forgets its machines, so a missing name is misspelled or replaced already. */
-export function membersNamed(survey: Survey, names: readonly string[]): { members: PoolMember[]; missing: string[] } {
+export function poolMachinesNamed(survey: Survey, names: readonly string[]): { poolMachines: PoolMember[]; missing: string[] } {
   const pools = names.length === 0 ? [] : survey.cluster.pools.filter(({ nodes }) => nodes.isChosen);
   const all = pools.flatMap((pool) => [...survey.requireGroup(pool).phases.keys()]);
   const matches = names.map((name) => {
@@ -48,7 +50,7 @@ export function membersNamed(survey: Survey, names: readonly string[]): { member
     }
     return found;
   });
-  return { members: [...new Set(matches.flat())], missing: names.filter((_, index) => matches[index].length === 0) };
+  return { poolMachines: [...new Set(matches.flat())], missing: names.filter((_, index) => matches[index].length === 0) };
 }
 
 /** Throws an error if the group would replace no machine, or if new agents could not register. */
@@ -70,31 +72,35 @@ export function checkCanReplace(survey: Survey, pool: ScalingPool): void {
   }
 }
 
-/**
- * Terminates machines in batches, and waits until their groups have replaced them.
- *
- * @param resumes whether an earlier run can have terminated machines that have no replacement yet
- */
-export async function replaceMembers(first: Survey, members: readonly PoolMember[], resumes: boolean): Promise<void> {
+/** Terminates the named machines in batches, and waits until their groups have replaced them. */
+export async function replacePoolMachines(
+  first: Survey,
+  { poolMachines, refilling, journal }: Selection,
+  ledger: Ledger,
+): Promise<void> {
   let survey = first;
-  for (const batch of batchesOf(first, members) as PoolMember[][]) {
+  for (const pool of refilling) {
+    survey = await waitForReplacements(survey, pool, []);
+  }
+  await roll(survey, poolMachines, async (before, machines, progress) => {
+    const batch = machines as readonly PoolMember[];
     const [{ pool }] = batch;
-    const before = resumes ? await waitForReplacements(survey, batch, []) : survey;
     checkCanReplace(before, pool);
     printError(`terminating ${namesOf(batch)}`);
-    for (const member of batch.filter((each) => before.phaseOf(each) !== "leaving")) {
-      await terminate(member);
+    journal.begin(batch);
+    ledger.note(batch, "terminating, without a replacement in service yet");
+    for (const machine of batch.filter((each) => before.phaseOf(each) !== "leaving")) {
+      await terminate(machine);
     }
-    await waitForReplacements(before, batch, batch);
-    survey = await waitForCluster(before, batch);
-    printError(`replaced ${namesOf(batch)}`);
-  }
+    await waitForReplacements(before, pool, batch);
+    ledger.note(batch, "replaced");
+    printError(`replaced ${namesOf(batch)} (${progress})`);
+  });
 }
 
 /** A machine is in service only after its agent has registered, so this needs no `access`. */
-function waitForReplacements(before: Survey, batch: readonly PoolMember[], terminated: readonly PoolMember[]): Promise<Survey> {
-  const [{ pool }] = batch;
-  const obstacles = async (survey: Survey) => {
+function waitForReplacements(before: Survey, pool: ScalingPool, terminated: readonly PoolMember[]): Promise<Survey> {
+  const shortage = async (survey: Survey) => {
     const { desired } = survey.requireGroup(pool);
     const running = survey.runningIn(pool);
     if (running.length >= desired && terminated.every((member) => survey.phaseOf(member) === "leaving")) {
@@ -105,7 +111,7 @@ function waitForReplacements(before: Survey, batch: readonly PoolMember[], termi
     const what = `${count} of ${desired} machines are in service${failure ? `, and the last launch failed: ${failure.reason}` : ""}`;
     return [failed(pool.name, what, () => before.cluster.command("status"))];
   };
-  return waitFor(before, batch, obstacles, agentsOf(pool.nodes)?.grace);
+  return waitFor(before, [], shortage, bootSeconds(pool) + (agentsOf(pool.nodes)?.grace ?? 0));
 }
 
 /** Why all old machines of a pool are replaced. */
@@ -115,7 +121,7 @@ export interface Renewal {
 }
 
 /** Lets the pool's step in Terraform replace its outdated machines, with a saved plan that changes nothing else. */
-export async function renewPool(cluster: Cluster, pool: ScalingPool, { hasNewImage }: Renewal): Promise<void> {
+export async function renewPool(cluster: Cluster, pool: ScalingPool, { hasNewImage }: Renewal, ledger: Ledger): Promise<void> {
   const { name, addresses, manifest, nodes } = pool;
   const replaced = hasNewImage ? [manifest.configuration] : manifest.steps;
   const flags = [
@@ -133,7 +139,9 @@ export async function renewPool(cluster: Cluster, pool: ScalingPool, { hasNewIma
       );
     }
     checkCanReplace(await Survey.of(cluster), pool);
+    ledger.note(name, "has old and new machines");
     await withReminders(`Terraform replaces the machines of ${name}`, apply);
   });
+  ledger.note(name, "replaced");
   await nodes.stack.readState();
 }

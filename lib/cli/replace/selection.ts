@@ -7,22 +7,29 @@ import { unfinishedRestores } from "../cluster/unfinished-restores";
 import { Failure } from "../failure";
 import { isStray, machineProblems } from "../health/problems";
 import { Survey } from "../health/survey";
+import { otherVersion } from "../manifests";
 import { withReminders } from "../progress";
-import { bootSeconds, isUp } from "../rolling/waiting";
-import { isMemberName, membersNamed, rejectPoolNames, Renewal } from "./pools";
+import { isUp } from "../rolling/waiting";
+import { Journal } from "./journal";
+import { isPoolMachineName, poolMachinesNamed, rejectPoolNames, Renewal } from "./pools";
 
-/** The work of one run. It comes from the state and the running cluster, so a run continues where the previous one stopped. */
+/** The work of one run. It comes from the state, the journal, and the running cluster, so a run continues where the previous one stopped. */
 export interface Selection {
   readonly survey: Survey;
+  readonly journal: Journal;
+  /** Names of the data volumes that are replaced too. */
+  readonly volumes: readonly string[];
   readonly stacks: readonly DeployedStack[];
   /** The machines to replace, with the reasons. */
   readonly reasons: ReadonlyMap<ClusterMachine, string>;
   /** Machines that an earlier run has replaced. They can still be booting, drained, or broken. */
   readonly resumed: readonly ClusterMachine[];
+  /** Machines that keep their instance, although an earlier run has drained them or stopped their services. */
+  readonly abandoned: readonly ClusterMachine[];
   /** The named machines of Auto Scaling groups. */
-  readonly members: readonly PoolMember[];
-  /** Names that no Auto Scaling group has. An earlier run can have terminated these machines. */
-  readonly missing: readonly string[];
+  readonly poolMachines: readonly PoolMember[];
+  /** The pools with `scaling` that must get back to their size first, because named machines have left them. */
+  readonly refilling: readonly ScalingPool[];
   /** The pools with `scaling` whose old machines are all replaced. */
   readonly renewals: ReadonlyMap<ScalingPool, Renewal>;
   /** What else the user should know before the confirmation. */
@@ -35,29 +42,26 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   await rejectPoolNames(cluster, names);
   const chosen = cluster.machines.filter(({ nodes }) => nodes.isChosen);
   const chosenPools = cluster.pools.filter(({ nodes }) => nodes.isChosen);
-  const memberNames = names.filter((name) => isMemberName(cluster, name));
-  if (memberNames.length > 0 && volumes.length > 0) {
-    throw new Failure(`${memberNames[0]} has no data volumes, because its pool has \`scaling\``, "remove --volume");
+  const namesInPools = names.filter((name) => isPoolMachineName(cluster, name));
+  if (namesInPools.length > 0 && volumes.length > 0) {
+    throw new Failure(`${namesInPools[0]} has no data volumes, because its pool has \`scaling\``, "remove --volume");
   }
   const named = machinesNamed(
     chosen,
-    names.filter((name) => !memberNames.includes(name)),
+    names.filter((name) => !namesInPools.includes(name)),
     chosenPools.map(({ name }) => name),
   );
   checkNamed(named, volumes);
   const candidates = names.length > 0 ? named : chosen.filter(({ nodes }) => nodes.kind !== "hosts");
   const pools = names.length > 0 ? [] : chosenPools;
-  const stacks = [...new Set([...candidates, ...pools].map(({ nodes }) => nodes.stack))];
+  const journal = new Journal();
+  const begun = chosen.filter((machine) => journal.entryOf(machine) !== undefined);
+  const stacks = [...new Set([...candidates, ...begun, ...pools].map(({ nodes }) => nodes.stack))];
   const { outdated, images, pending } = await compare(cluster, stacks);
   const fresh = chosen.filter(({ nodes, isFresh }) => isFresh && stacks.includes(nodes.stack));
   const survey = await Survey.of(cluster, { replaced: fresh });
-  const isBooting = (machine: ClusterMachine) =>
-    Date.now() < Date.parse(survey.instanceOf(machine)?.launched ?? "") + bootSeconds(machine) * 1000;
-  const done = new Set(
-    fresh.filter((machine) => isUp(survey, machine) || (isBooting(machine) && survey.powerOf(machine) !== "stopped")),
-  );
+  const done = new Set(begun.filter((machine) => wasReplaced(survey, machine, journal, named.includes(machine) ? volumes : [])));
   const reasonOf = (machine: ClusterMachine) => {
-    // After an interruption, the new volume can already have data.
     if (volumes.length > 0 && !done.has(machine)) {
       return `with the ${volumes.length > 1 ? "volumes" : "volume"} ${volumes.join(", ")}`;
     }
@@ -87,27 +91,53 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
       `deploy ${healthy[0].nodes.stack.name} first, or undo these changes`,
     );
   }
-  const { members, missing } = membersNamed(survey, memberNames);
-  if (missing.length > 0 && missing.length === names.length) {
+  const { poolMachines, missing } = poolMachinesNamed(survey, namesInPools);
+  const terminatedIn = (name: string) => chosenPools.filter((pool) => wasTerminated(pool, name, journal));
+  const unknown = missing.filter((name) => terminatedIn(name).length === 0);
+  if (unknown.length > 0 && unknown.length === names.length) {
     throw new Failure(
-      `no pool with \`scaling\` has a machine ${missing.join(" or ")}`,
+      `no pool with \`scaling\` has a machine ${unknown.join(" or ")}`,
       `correct the name, or run ${cluster.command("status")} to see whether it was replaced already`,
     );
   }
+  const refilling = [
+    ...new Set([...missing.flatMap(terminatedIn), ...(unknown.length > 0 ? poolMachines.map(({ pool }) => pool) : [])]),
+  ];
   const notes = [
-    ...(missing.length > 0
-      ? [`Skipping ${missing.join(", ")}: in no pool with \`scaling\`, so replaced already or misspelled.`]
-      : []),
-    ...(volumes.length > 0 && done.has(named[0])
-      ? ["This run keeps the volumes. If the earlier run did not replace the damaged one, run the command once more."]
+    ...(unknown.length > 0
+      ? [`Skipping ${unknown.join(", ")}: in no pool with \`scaling\`, so replaced already or misspelled.`]
       : []),
     ...(changed.length > 0 ? [`${namesOf(changed)} will boot with changes of the stack that were not deployed yet.`] : []),
     ...(skipped.length > 0 ? [`Skipping ${namesOf(skipped)}: without \`access\`, this command cannot check new machines.`] : []),
   ];
   // A broken new machine must stop this run too, because the next batch would break in the same way. Names let the user repair it.
-  const resumed = (names.length > 0 ? [...done] : fresh).filter((machine) => !reasons.has(machine));
+  const resumed = chosen.filter(
+    (machine) => !reasons.has(machine) && (done.has(machine) || (names.length === 0 && fresh.includes(machine))),
+  );
+  const abandoned = begun.filter(
+    (machine) => !reasons.has(machine) && journal.entryOf(machine)?.instanceId === machine.instanceId && !survey.isOff(machine),
+  );
   const renewals = new Map(pools.flatMap((pool) => renewalOf(survey, pool, images.get(pool), pending)));
-  return { survey, stacks, reasons, resumed, members, missing, renewals, notes };
+  return { survey, journal, volumes, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes };
+}
+
+/** Whether an unfinished run has given a machine a new instance and these new volumes. One that has failed counts only once it is healthy. */
+function wasReplaced(survey: Survey, machine: ClusterMachine, journal: Journal, volumes: readonly string[]): boolean {
+  const { instanceId, volumes: old = {}, stage } = journal.entryOf(machine) ?? {};
+  // Otherwise, a deployment has completed that run, and this is a new request.
+  const isUnfinished = machine.isFresh || stage === "updating";
+  return (
+    isUnfinished &&
+    machine.instanceId !== instanceId &&
+    machine.volumes.every(({ name, id }) => !volumes.includes(name) || id !== old[name]) &&
+    (isUp(survey, machine) || (stage === undefined && ["pending", "running", undefined].includes(survey.powerOf(machine))))
+  );
+}
+
+function wasTerminated({ nodes }: ScalingPool, name: string, journal: Journal): boolean {
+  return Object.entries(journal.entriesOf(nodes.stack)).some(
+    ([fqdn, entry]) => entry.nodes === nodes.path && [fqdn, fqdn.split(".")[0], entry.instanceId].includes(name),
+  );
 }
 
 /** @param image the difference in words, if there is a newer one */
@@ -178,6 +208,9 @@ async function compare(cluster: Cluster, stacks: readonly DeployedStack[]) {
   const images = new Map<ScalingPool, string | undefined>();
   const pending = new Set<string>();
   for (const stack of stacks) {
+    if (stack.repeatedSteps === undefined) {
+      throw otherVersion(stack.name);
+    }
     const plan = await withReminders(`comparing ${stack.name} with its state`, () =>
       stack.terraform.withPlan(["-refresh=false"], async (saved) => saved),
     );

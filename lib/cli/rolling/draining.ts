@@ -1,4 +1,5 @@
 import { agentsProgram, DrainCommand } from "../../mesos/operator-api/programs";
+import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { runProgram } from "../cluster/remote";
@@ -6,29 +7,64 @@ import { Failure } from "../failure";
 import { mastersInput } from "../health/reports";
 import { agentsOf, Survey } from "../health/survey";
 import { withReminders } from "../progress";
+import { Ledger } from "./ledger";
+import { Batch, byNodes } from "./order";
 
 const SECONDS_TO_REGISTER = 600;
 const SECONDS_TO_RECOVER = 300;
 
 /**
- * Drains or reactivates the registered agents among machines of one group or pool, like a rolling update. Both wait for Marathon's applications.
- *
- * One master records the applications that lost tasks, so both commands use the first healthy master that stays.
+ * Drains the agents among the machines of a batch, like a rolling update, and waits for Marathon's applications.
  *
  * @param reason why all tasks end. Without it, only the agents restart, and only those with tasks without checkpoints are drained
  */
-export async function changeAgents(
-  command: DrainCommand,
-  survey: Survey,
-  batch: readonly ClusterMachine[],
-  reason?: string,
-): Promise<void> {
-  const agents = batch.filter((machine) => {
-    const state = survey.agentState(machine);
-    // An agent can register again after the survey. The drain looks for itself, and skips those that are still away.
-    const canReturn = command === "drain" && state !== undefined && !survey.isOff(machine);
-    return state === "active" || state === "drained" || canReturn;
-  });
+export async function drain(survey: Survey, batch: Batch, ledger: Ledger, reason?: string): Promise<void> {
+  // An agent can register again after the survey. The drain looks for itself, and skips those that are still away.
+  const agents = batch.filter(
+    (machine) => isRegistered(survey, machine) || (survey.agentState(machine) !== undefined && !survey.isOff(machine)),
+  );
+  agents.forEach((agent) => ledger.drained.add(agent));
+  await changeAgents("drain", survey, agents, batch, reason);
+}
+
+/** Reactivates the registered agents among machines, and waits for Marathon's applications. If no master answers, they stay in the ledger. */
+export async function reactivate(survey: Survey, machines: readonly ClusterMachine[], ledger: Ledger): Promise<void> {
+  noteDrained(survey, machines, ledger);
+  for (const batch of byNodes(machines)) {
+    const agents = batch.filter((machine) => isRegistered(survey, machine));
+    await changeAgents("undrain", survey, agents, batch);
+    agents.forEach((agent) => ledger.drained.delete(agent));
+  }
+}
+
+/** Takes over the agents that an earlier run can have drained. */
+export function noteDrained(survey: Survey, machines: readonly ClusterMachine[], ledger: Ledger): void {
+  for (const machine of machines.filter(({ nodes }) => survey.mastersOf(nodes)?.nodes.access !== undefined)) {
+    if (survey.agentState(machine)?.startsWith("drain") ?? true) {
+      ledger.drained.add(machine);
+    }
+  }
+}
+
+/** Makes a last attempt for the agents in the ledger. Throws an error if one stays drained. */
+export async function reactivateRest(cluster: Cluster, ledger: Ledger): Promise<void> {
+  if (ledger.drained.size > 0) {
+    await reactivate(await Survey.of(cluster), [...ledger.drained], ledger);
+  }
+  if (ledger.drained.size > 0) {
+    throw new Failure(
+      `cannot reactivate ${namesOf([...ledger.drained])}, because no master lists these agents`,
+      `repair the cluster with the help of ${cluster.command("status")}, and run this command again`,
+    );
+  }
+}
+
+function isRegistered(survey: Survey, machine: ClusterMachine): boolean {
+  return /^(active|drain)/.test(survey.agentState(machine) ?? "");
+}
+
+/** One master records the applications that lost tasks, so both commands use the first healthy master outside the batch. */
+async function changeAgents(command: DrainCommand, survey: Survey, agents: Batch, batch: Batch, reason?: string): Promise<void> {
   const [{ nodes }] = batch;
   const { grace = 0, drains } = agentsOf(nodes) ?? {};
   const { from, nodes: masters } = survey.mastersOf(nodes) ?? {};

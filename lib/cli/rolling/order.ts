@@ -5,7 +5,7 @@ import { Failure } from "../failure";
 import { machineProblems, replacing } from "../health/problems";
 import { agentsOf, areServers, Quorum, Survey } from "../health/survey";
 
-/** Machines of one group or pool that are replaced together. */
+/** Machines of one group or pool that change together. */
 export type Batch = readonly ClusterMachine[];
 
 /** The steps in their order: ZooKeeper, masters, other services, and then agents. Broken machines come first, and leaders last. */
@@ -19,6 +19,11 @@ export function batchesOf(survey: Survey, machines: readonly ClusterMachine[]): 
     const size = batchSizeOf(survey, nodes);
     return Array.from({ length: Math.ceil(own.length / size) }, (_, index) => own.slice(index * size, (index + 1) * size));
   });
+}
+
+/** The machines of each group or pool. */
+export function byNodes(machines: readonly ClusterMachine[]): Batch[] {
+  return [...new Set(machines.map(({ nodes }) => nodes))].map((nodes) => machines.filter((machine) => machine.nodes === nodes));
 }
 
 /** Like a change of its configuration, a command changes a tenth of a pool with `scaling` at a time. */

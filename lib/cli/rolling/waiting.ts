@@ -8,7 +8,7 @@ import { printError } from "../output";
 const PAUSE_MILLISECONDS = 5000;
 
 /** The same limit as that of `ready`. */
-export function bootSeconds({ nodes }: ClusterMachine): number {
+export function bootSeconds({ nodes }: Pick<ClusterMachine, "nodes">): number {
   return nodes.access?.healthSeconds ?? 900;
 }
 
@@ -48,8 +48,13 @@ export function waitForMachines(before: Survey, batch: readonly ClusterMachine[]
 /** Waits until everything that was healthy before a step is healthy again: other machines, agents, and applications. */
 export function waitForCluster(before: Survey, batch: readonly ClusterMachine[]): Promise<Survey> {
   const known = new Set(healthProblems(before).map(({ subject }) => subject));
+  // Masters that answer again also report the agents that were drained all along.
+  const wasHidden = (survey: Survey, subject: Problem["subject"]) =>
+    typeof subject !== "string" && before.agentState(subject) === undefined && isUp(survey, subject);
   return waitFor(before, batch, (survey) => [
-    ...healthProblems(survey).filter(({ severity, subject }) => severity === "failed" && !known.has(subject)),
+    ...healthProblems(survey).filter(
+      ({ severity, subject }) => severity === "failed" && !known.has(subject) && !wasHidden(survey, subject),
+    ),
     ...unlistedApplications(before, survey),
   ]);
 }
@@ -64,18 +69,22 @@ function unlistedApplications(before: Survey, { cluster, marathons }: Survey): P
   });
 }
 
-/** @param extraSeconds in addition to the time for a boot */
+/**
+ * Surveys the cluster until it has none of some problems. Returns that survey.
+ *
+ * @param extraSeconds in addition to the time for a boot of the batch
+ */
 export async function waitFor(
   { cluster }: Survey,
   batch: readonly ClusterMachine[],
-  obstacles: (survey: Survey) => Problem[] | Promise<Problem[]>,
+  problemsIn: (survey: Survey) => Problem[] | Promise<Problem[]>,
   extraSeconds = 0,
 ): Promise<Survey> {
-  const seconds = Math.max(...batch.map(bootSeconds)) + extraSeconds;
+  const seconds = Math.max(0, ...batch.map(bootSeconds)) + extraSeconds;
   const end = Date.now() + seconds * 1000;
   for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
     const survey = await Survey.of(cluster, { replaced: batch.filter(({ nodes }) => nodes.kind !== "scaling") });
-    const [first] = listProblems(await obstacles(survey));
+    const [first] = listProblems(await problemsIn(survey));
     if (first === undefined) {
       return survey;
     }

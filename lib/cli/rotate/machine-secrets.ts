@@ -43,6 +43,8 @@ export interface SecretsReport {
   readonly services: readonly string[];
   /** Whether an earlier run has started to restart all services together. */
   readonly isInterrupted: boolean;
+  /** Whether an earlier run can have drained its agent without reactivating it. */
+  readonly isDrained: boolean;
   /** IDs of executors that started before the last change of their authority, or of their certificate. */
   readonly withOldAuthority: readonly string[];
   readonly withOldCertificate: readonly string[];
@@ -72,9 +74,17 @@ function reportOf(machine: ClusterMachine, output: string): SecretsReport {
   }
 }
 
-/** Writes the changed files, and restarts their services like a rolling update: with a check of the quorum before, and of health after. */
-export async function update(machine: ClusterMachine, report: SecretsReport): Promise<void> {
-  await run(machine, ["export MARK=", writing(report), "restart_marked"], report.services.length);
+/**
+ * Writes the changed files, and restarts their services like a rolling update: with a check of the quorum before, and of health after.
+ * Returns false if the machine has begun to leave.
+ */
+export async function update(machine: ClusterMachine, report: SecretsReport): Promise<boolean> {
+  return !isSkipped(await run(machine, ["export MARK=", writing(report), "restart_marked"], report.services.length));
+}
+
+/** Records on a machine whether `rotate` has drained its agent. The masters cannot tell that from an operator's drain. */
+export async function markDrained(machine: ClusterMachine, isDrained: boolean): Promise<void> {
+  await run(machine, [`${isDrained ? "touch" : "rm -f"} "$STATE/drained"`]);
 }
 
 /** Writes the changed files, and leaves the restarts to `restartAtOnce()`. */

@@ -1,5 +1,4 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
-import { printError } from "../output";
 import { Reports } from "./machine-secrets";
 import { StoredCertificates } from "./stored-certificates";
 
@@ -21,20 +20,22 @@ export interface Fleet {
 export async function replaceAuthority(
   stored: StoredCertificates,
   fleet: Fleet,
+  onStep: (step: string) => void,
 ): Promise<Map<ClusterMachine, readonly string[]>> {
   if (!stored.isChanging) {
+    onStep("step 1 of 3: storing the new authority");
     await stored.begin();
   }
   if (stored.trustsBoth && stored.hasExpired) {
     // No service can become healthy with an expired authority, and no executor can reconnect.
-    printError("steps 1 and 2 of 3: installing the new authority and its certificates");
+    onStep("steps 1 and 2 of 3: installing the new authority and its certificates");
     await stored.move(stored.old);
     await fleet.update();
   } else if (stored.trustsBoth) {
-    printError("step 1 of 3: trusting both authorities");
+    onStep("step 1 of 3: trusting both authorities");
     await fleet.update();
 
-    printError("step 2 of 3: installing the new certificates");
+    onStep("step 2 of 3: installing the new certificates");
     const held = [...(await fleet.inspect())].filter(([, { withOldAuthority }]) => withOldAuthority.length > 0);
     // All machines of a pool with `scaling` share this certificate.
     const files = held.flatMap(([, report]) => report.files.filter(({ path }) => AGENT_CERTIFICATE.test(path)));
@@ -52,7 +53,7 @@ export async function replaceAuthority(
       return waiting;
     }
   }
-  printError("step 3 of 3: removing the old authority");
+  onStep("step 3 of 3: removing the old authority");
   await stored.dropOld();
   await fleet.update();
   await stored.finish();

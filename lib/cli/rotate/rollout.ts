@@ -4,17 +4,18 @@ import { namesOf } from "../cluster/names";
 import { certificatesOf } from "../health/readings";
 import { Survey } from "../health/survey";
 import { withReminders } from "../progress";
-import { changeAgents } from "../rolling/draining";
-import { batchesOf } from "../rolling/order";
+import { drain, noteDrained, reactivate, reactivateRest } from "../rolling/draining";
+import { Ledger } from "../rolling/ledger";
+import { roll } from "../rolling/loop";
 import { waitForCluster, waitForMachines } from "../rolling/waiting";
 import { mapConcurrently } from "../run";
-import { CONNECTIONS, Reports, restartAtOnce, SecretsReport, update, writeFiles } from "./machine-secrets";
+import { CONNECTIONS, markDrained, Reports, restartAtOnce, SecretsReport, update, writeFiles } from "./machine-secrets";
 import { changedPasswords } from "./passwords";
 
-/** The machines with a changed file or a pending restart. */
+/** The machines with a changed file, a pending restart, or an agent that an earlier run has drained. */
 export function staleMachines(reports: Reports): ClusterMachine[] {
   return [...reports]
-    .filter(([, { files, services }]) => services.length > 0 || files.some(({ changed }) => changed))
+    .filter(([, { files, services, isDrained }]) => isDrained || services.length > 0 || files.some(({ changed }) => changed))
     .map(([machine]) => machine);
 }
 
@@ -35,41 +36,64 @@ export function interruptionBy(survey: Survey, reports: Reports): string | undef
 }
 
 /** Brings the stored secrets to the machines. Returns those that it changed. */
-export async function rollOut(cluster: Cluster, reports: Reports): Promise<ClusterMachine[]> {
+export async function rollOut(cluster: Cluster, reports: Reports, ledger: Ledger): Promise<ClusterMachine[]> {
   const stale = staleMachines(reports);
   if (stale.length === 0) {
     return [];
   }
-  const onEach = (machines: readonly ClusterMachine[], action: typeof update) =>
-    mapConcurrently(machines, (machine) => action(machine, reports.get(machine) as SecretsReport), CONNECTIONS);
-  let survey = await Survey.of(cluster, { checkpoints: true });
-  if (interruptionBy(survey, reports) !== undefined) {
-    await withReminders(`writing the secrets of ${namesOf(stale)}`, () => onEach(stale, writeFiles));
+  const reportOf = (machine: ClusterMachine) => reports.get(machine) as SecretsReport;
+  const onEach = <Result>(machines: readonly ClusterMachine[], action: (machine: ClusterMachine) => Promise<Result>) =>
+    mapConcurrently(machines, action, CONNECTIONS);
+  const first = await Survey.of(cluster, { checkpoints: true });
+  const drained = stale.filter((machine) => reportOf(machine).isDrained);
+  noteDrained(first, drained, ledger);
+  ledger.note(stale, "without the stored secrets");
+  const release = async (survey: Survey, agents: readonly ClusterMachine[]) => {
+    await reactivate(survey, agents, ledger);
+    await onEach(
+      agents.filter((agent) => !ledger.drained.has(agent)),
+      (agent) => markDrained(agent, false),
+    );
+  };
+  const updated: ClusterMachine[] = [];
+  if (interruptionBy(first, reports) === undefined) {
+    // Masters never drain the machines of an Auto Scaling group.
+    const toDrain = new Set(cluster.machines.filter((machine) => losesTasks(first, machine, reports)));
+    await roll(first, stale, async (survey, batch, progress) => {
+      // Systems Manager would try for minutes to reach a machine that has ended. One that boots again fetches the secrets itself.
+      const running = batch.filter((machine) => survey.powerOf(machine) === "standby" || !survey.isOff(machine));
+      const agents = running.filter((machine) => toDrain.has(machine));
+      if (agents.length > 0) {
+        await onEach(agents, (agent) => markDrained(agent, true));
+        await drain(survey, agents, ledger);
+      }
+      const services = servicesOf(reports, batch);
+      ledger.note(running, `restarting ${services}, which can be down`);
+      const changed = await withReminders(`restarting ${services} on ${namesOf(batch)} (${progress})`, () =>
+        onEach(running, (machine) => update(machine, reportOf(machine))),
+      );
+      updated.push(...running.filter((_, index) => changed[index]));
+      ledger.note(running, "with the stored secrets");
+      await release(
+        survey,
+        running.filter((machine) => toDrain.has(machine) || drained.includes(machine)),
+      );
+    });
+  } else {
+    ledger.note(stale, `restarting ${servicesOf(reports, stale)} together, which can be down until the next run`);
+    await withReminders(`writing the secrets of ${namesOf(stale)}`, () =>
+      onEach(stale, (machine) => writeFiles(machine, reportOf(machine))),
+    );
     await withReminders(`restarting ${servicesOf(reports, stale)} together`, () => restartAll(stale));
-    await waitForMachines(survey, stale);
-    await waitForCluster(survey, stale);
-    return stale;
+    await waitForMachines(first, stale);
+    ledger.note(stale, "with the stored secrets");
+    await release(await waitForCluster(first, stale), drained);
+    updated.push(...stale);
   }
-  // Masters never drain the machines of an Auto Scaling group.
-  const toDrain = new Set(cluster.machines.filter((machine) => losesTasks(survey, machine, reports)));
-  // Leaders can change, so the order is chosen again for each step.
-  for (let remaining = stale; remaining.length > 0;) {
-    const [batch] = batchesOf(survey, remaining);
-    remaining = remaining.filter((machine) => !batch.includes(machine));
-    const text = `restarting ${servicesOf(reports, batch)} on ${namesOf(batch)} (${stale.length - remaining.length} of ${stale.length})`;
-    // Systems Manager would try for minutes to reach a machine that has ended.
-    const staying = batch.filter((machine) => survey.powerOf(machine) !== "leaving");
-    const agents = staying.filter((machine) => toDrain.has(machine));
-    if (agents.length > 0) {
-      await changeAgents("drain", survey, agents);
-    }
-    await withReminders(text, () => onEach(staying, update));
-    if (agents.length > 0) {
-      await changeAgents("undrain", survey, agents);
-    }
-    survey = await waitForCluster(survey, batch);
-  }
-  return stale;
+  const rest = [...ledger.drained];
+  await reactivateRest(cluster, ledger);
+  await onEach(rest, (agent) => markDrained(agent, false));
+  return updated;
 }
 
 /** Whether the restarts of a machine include its agent. */

@@ -66,10 +66,10 @@ export async function findScope(
  */
 export async function checkPools(cluster: Cluster): Promise<void> {
   const pools = cluster.pools.filter(hasSecrets);
-  const closed = pools.filter(({ nodes }) => nodes.access === undefined);
-  if (closed.length > 0) {
+  const withoutAccess = pools.filter(({ nodes }) => nodes.access === undefined);
+  if (withoutAccess.length > 0) {
     throw new Failure(
-      `the running machines of ${shortList(closed.map(({ nodes }) => nodes.path))} cannot get new secrets without \`access\``,
+      `the running machines of ${shortList(withoutAccess.map(({ nodes }) => nodes.path))} cannot get new secrets without \`access\``,
       "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
     );
   }
@@ -93,9 +93,9 @@ export async function checkPools(cluster: Cluster): Promise<void> {
  */
 export function checkComplete(survey: Survey, hasExpired: boolean): void {
   const { cluster, masters } = survey;
-  const closed = cluster.machines.filter(({ nodes }) => nodes.access === undefined && nodes.certificates.length > 0);
-  if (closed.length > 0) {
-    throw new Failure(`${namesOf(closed)} cannot get a new authority without \`access\``, "set it, and deploy the stack");
+  const withoutAccess = cluster.machines.filter(({ nodes }) => nodes.access === undefined && nodes.certificates.length > 0);
+  if (withoutAccess.length > 0) {
+    throw new Failure(`${namesOf(withoutAccess)} cannot get a new authority without \`access\``, "set it, and deploy the stack");
   }
   if (masters.length === 0) {
     throw new Failure("a new authority needs the masters, which this app does not deploy", "run the command in their app");
@@ -103,8 +103,8 @@ export function checkComplete(survey: Survey, hasExpired: boolean): void {
   if (!hasExpired && masters.some(({ report }) => report === undefined)) {
     throw new Failure("a new authority needs the list of agents, and no master answered", `run ${cluster.command("status")}`);
   }
-  const members = cluster.pools.flatMap((pool) => [...survey.requireGroup(pool).phases.keys()]);
-  const known = new Set([...cluster.machines, ...members].map(({ fqdn }) => fqdn));
+  const poolMachines = cluster.pools.flatMap((pool) => [...survey.requireGroup(pool).phases.keys()]);
+  const known = new Set([...cluster.machines, ...poolMachines].map(({ fqdn }) => fqdn));
   const couldHaveEnded = (name: string) => cluster.pools.some(({ domainName }) => name.endsWith(`.${domainName}`));
   // The masters list the agent of a lost machine for a while.
   const foreign = masters
@@ -115,5 +115,16 @@ export function checkComplete(survey: Survey, hasExpired: boolean): void {
       `a new authority would lock out ${shortList(foreign)}, which this app does not deploy`,
       `move these agents into this app, or remove them${foreign.every(couldHaveEnded) ? ". If their machines have just ended, wait two minutes" : ""}`,
     );
+  }
+}
+
+/** Throws an error if a deployment has added fixed agents since this run read the state. They can have booted with the old authority. */
+export function checkNoNewAgents({ cluster, masters }: Survey): void {
+  const known = new Set(cluster.machines.map(({ fqdn }) => fqdn));
+  const added = masters
+    .flatMap(({ report }) => [...(report?.agents.keys() ?? [])])
+    .filter((name) => !known.has(name) && !cluster.pools.some(({ domainName }) => name.endsWith(`.${domainName}`)));
+  if (added.length > 0) {
+    throw new Failure(`${shortList(added)} joined the cluster during this run`, "run the command again to include them");
   }
 }

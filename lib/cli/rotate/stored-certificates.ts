@@ -1,4 +1,4 @@
-import { createPrivateKey, X509Certificate } from "node:crypto";
+import { createPrivateKey, KeyObject, X509Certificate } from "node:crypto";
 import type { GeneratedSecret } from "../../nodes/aws/secret-list";
 import { shortList } from "../cluster/names";
 import { Failure } from "../failure";
@@ -100,18 +100,7 @@ export class StoredCertificates {
       }
       return;
     }
-    const { certificate, key } = this.pair(this.next);
-    try {
-      checkAuthority(certificate);
-      if (certificatesIn(certificate).length > 1 || !new X509Certificate(certificate).checkPrivateKey(createPrivateKey(key))) {
-        throw new Error();
-      }
-    } catch {
-      throw new Failure(
-        `${this.next} must be one self-signed CA certificate that has not expired, and ${nextKey} its unencrypted key`,
-        "correct them",
-      );
-    }
+    checkOwnAuthority(this.pair(this.next), this.next, nextKey);
     const bytes = Buffer.byteLength(this.bundle());
     if (bytes > MAX_BYTES) {
       throw new Failure(
@@ -190,5 +179,30 @@ export class StoredCertificates {
       await this.store.write(name, value, this.values.has(name), this.secrets.get(like)?.kmsKeyArn);
       this.values.set(name, value);
     }
+  }
+}
+
+/** Throws an error that names the parameter and its fault. */
+function checkOwnAuthority({ certificate, key }: KeyPair, name: string, nameOfKey: string): void {
+  const { length: count } = certificatesIn(certificate);
+  if (count !== 1) {
+    throw new Failure(
+      `${name} must contain one certificate in PEM format, got ${count}`,
+      "store only the authority's own certificate",
+    );
+  }
+  try {
+    checkAuthority(certificate);
+  } catch {
+    throw new Failure(`${name} is no self-signed CA certificate, or has expired`, "store a valid root certificate");
+  }
+  let privateKey: KeyObject;
+  try {
+    privateKey = createPrivateKey(key);
+  } catch {
+    throw new Failure(`${nameOfKey} is no unencrypted private key in PEM format`, "store the output of `openssl pkey -in KEY`");
+  }
+  if (!new X509Certificate(certificate).checkPrivateKey(privateKey)) {
+    throw new Failure(`${nameOfKey} does not belong to the certificate in ${name}`, "store its unencrypted key");
   }
 }

@@ -9,6 +9,7 @@ import { rolloutTriggers } from "../../machine/machine-contents";
 import { MachineConfig } from "../../machine/merge";
 import { fillPlaceholders } from "../../machine/placeholders";
 import { terraformAddress } from "../../terraform/dependencies";
+import { repeatForNewMachines } from "../../terraform/repeated-steps";
 import { eachItem, lazyTemplate, quotedTemplate } from "../../terraform/template";
 import { MachineBuilder } from "../machine-builder";
 import type { AwsMachines } from "./aws-machines";
@@ -35,6 +36,7 @@ export class BootRecord {
     // One short line, because every machine of a pool has it in the state.
     this.resource.addOverride("input.settings", Lazy.stringValue({ produce: () => Object.keys(this.settings).join(" ") }));
     this.resource.addOverride("triggers_replace.instance", instances === undefined ? instance.id : eachItem("value.id"));
+    repeatForNewMachines(this.resource);
   }
 
   /**

@@ -1,15 +1,16 @@
-import { readdirSync, readFileSync, rmSync } from "fs";
+import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { deflateSync, gunzipSync } from "zlib";
 import { TerraformStack } from "cdktf";
 import type { Status } from "../../../lib/cli/status/status";
-import type { ManifestLocal } from "../../../lib/nodes/manifest";
-import { installFake, Invocation } from "../fake-programs";
-import { Project } from "../project";
+import type { ManifestLocal, NodesManifest } from "../../../lib/nodes/manifest";
+import { FakeProgram, installFake, Invocation } from "../fake-programs";
+import { Ended, Project } from "../project";
 import { FakeGroup } from "./fake-group";
 import { FakeMachine } from "./fake-machine";
 import { FakeSecrets } from "./fake-secrets";
 import { FakeTerraform } from "./fake-terraform";
+import { InProcess } from "./in-process";
 
 const VOLUME_TAGS = ["Name", "mesos-constructs:backup"];
 
@@ -20,11 +21,7 @@ export class FakeCluster {
   public static async start(): Promise<FakeCluster> {
     const cluster = new FakeCluster();
     const { folder } = cluster.project;
-    cluster.stops = await Promise.all([
-      installFake(folder, "terraform", (invocation) => cluster.terraform.run(invocation)),
-      installFake(folder, "aws", (invocation) => cluster.awsOutput?.(invocation.args) ?? cluster.aws(invocation)),
-      installFake(folder, "ssh", (invocation) => cluster.ssh(invocation)),
-    ]);
+    cluster.stops = await Promise.all(Object.entries(cluster.programs).map(([name, fake]) => installFake(folder, name, fake)));
     return cluster;
   }
 
@@ -50,6 +47,8 @@ export class FakeCluster {
   public events: string[] = [];
   /** Runs after each event, and can make it fail. */
   public onEvent: (event: string) => void | Promise<void> = () => undefined;
+  /** Runs while a command of `run()` waits for something. */
+  public onPause: () => void = () => undefined;
   /** Runs the programs that query Mesos and Marathon. If unset, they return fake reports. */
   public runProgram?: (script: string) => Promise<string>;
   /** Runs the scripts of `rotate`. If unset, `secrets` fakes them. */
@@ -60,6 +59,14 @@ export class FakeCluster {
   public readonly sshConfigurations = new Map<string, string>();
 
   private stops: Array<() => void> = [];
+  private readonly programs: Record<string, FakeProgram> = {
+    terraform: (invocation) => this.terraform.run(invocation),
+    aws: (invocation) => this.awsOutput?.(invocation.args) ?? this.aws(invocation),
+    ssh: (invocation) => this.ssh(invocation),
+  };
+  private runner?: InProcess;
+  private afterRun?: () => void;
+  private manifests: Array<[stack: string, manifests: NodesManifest[]]> = [];
   private readonly invocations: Array<Record<string, string>> = [];
 
   /** Synthesizes a stack, and sets up a healthy fake cluster from it. */
@@ -67,11 +74,19 @@ export class FakeCluster {
     rmSync(join(this.project.folder, "cdktf.out"), { recursive: true, force: true });
     this.project.synthesize(fill);
     const folder = join(this.project.folder, "cdktf.out/stacks");
-    let number = 10;
-    this.terraform = this.newTerraform();
-    this.machines = readdirSync(folder).flatMap((stack) => {
+    this.manifests = readdirSync(folder).map((stack) => {
       const { locals = {} } = JSON.parse(readFileSync(join(folder, stack, "cdk.tf.json"), "utf8"));
-      const manifests = Object.values<Partial<ManifestLocal>>(locals).flatMap((local) => local.mesosConstructsNodes ?? []);
+      return [stack, Object.values<Partial<ManifestLocal>>(locals).flatMap((local) => local.mesosConstructsNodes ?? [])];
+    });
+    this.reset();
+  }
+
+  /** Sets up a healthy fake cluster from the last synthesis again. */
+  public reset(): void {
+    let number = 10;
+    rmSync(this.journal, { force: true });
+    this.terraform = this.newTerraform();
+    this.machines = this.manifests.flatMap(([stack, manifests]) => {
       return manifests.flatMap((manifest) => {
         const { pool, operations } = manifest;
         if (manifest.kind === "scaling") {
@@ -96,8 +111,36 @@ export class FakeCluster {
       requests: [],
       events: [],
       onEvent: () => undefined,
+      onPause: () => undefined,
+      runner: undefined,
     };
     Object.assign(this, defaults);
+  }
+
+  /** Runs a command that changes the cluster. This is much cheaper than `project.run()`, but works only with SSH. */
+  public async run(...args: readonly string[]): Promise<Ended> {
+    this.runner ??= Object.assign(new InProcess(this.project.folder, this.programs), { onPause: () => this.onPause() });
+    this.afterRun = undefined;
+    return this.runner.run(args).finally(() => this.afterRun?.());
+  }
+
+  /** Interrupts the command of `run()`. */
+  public interrupt(): void {
+    const { journal } = this;
+    const content = existsSync(journal) ? readFileSync(journal) : undefined;
+    this.afterRun = () => (content === undefined ? rmSync(journal, { force: true }) : writeFileSync(journal, content));
+    this.runner?.interrupt();
+  }
+
+  /** The file in which `replace` records its progress. */
+  public get journal(): string {
+    return join(this.project.folder, "cdktf.out/stacks/mesos/unfinished-replacements.json");
+  }
+
+  /** The machine that leads a service, if one runs it. */
+  public leaderOf(service: string, among = this.machines): FakeMachine | undefined {
+    const running = among.filter((machine) => machine.runs(service));
+    return running.find(({ hostname }) => hostname === this.leaders[service]) ?? running[0];
   }
 
   /** The Auto Scaling group of the stack's pool with `scaling`. */
@@ -171,6 +214,9 @@ export class FakeCluster {
     this.requests.push(`aws ${args[1]}${args.includes("--profile") ? ` as ${value("--profile")}` : ""}`);
     const answer = this.terraform.group?.answer(args) ?? this.secrets.answer(args);
     if (answer !== undefined) {
+      if (["put-parameter", "delete-parameters"].some((operation) => args.includes(operation))) {
+        await this.record("store");
+      }
       return JSON.stringify(answer);
     }
     switch (args[1]) {
@@ -226,6 +272,10 @@ export class FakeCluster {
     if (!machine.isReachable || machine.power !== "running") {
       throw new Error("Connection timed out");
     }
+    const [, action, units] = /^(?:\{\n)?systemctl (start|stop) (.*)/.exec(script) ?? [];
+    if (action !== undefined) {
+      return this.control(machine, action, units.match(/[\w-]+(?='?\.service)/g) ?? []);
+    }
     if (!script.includes("\nINPUT")) {
       return this.runScript?.(script) ?? this.rotateOn(machine, script);
     }
@@ -250,7 +300,25 @@ export class FakeCluster {
     return encoded(report);
   }
 
+  /** The successor of a leader is the machine that has run for the longest time, as among masters. */
+  private async control(machine: FakeMachine, action: string, services: readonly string[]): Promise<string> {
+    for (const service of services) {
+      const others = this.machines.filter((other) => other !== machine && other.runs(service));
+      const [oldest] = others.sort((a, b) => Number(a.launched) - Number(b.launched));
+      const leader = this.leaderOf(service);
+      this.leaders[service] = (leader === machine && action === "stop" ? oldest : leader)?.hostname ?? "";
+      machine.stopped[action === "stop" ? "add" : "delete"](service);
+    }
+    await this.record(`${action} ${services.join(" ")} on ${machine.hostname}`);
+    return "";
+  }
+
   private async rotateOn(machine: FakeMachine, script: string): Promise<string> {
+    const [, marking] = /^(touch|rm -f) "\$STATE\/drained"$/m.exec(script) ?? [];
+    if (marking !== undefined) {
+      this.secrets.drained[marking === "touch" ? "add" : "delete"](machine);
+      await this.record(`${marking === "touch" ? "mark" : "unmark"} ${machine.hostname}`);
+    }
     if (/^restart_marked$/m.test(script)) {
       this.secrets.fetch(machine);
       await this.record(`restart ${machine.hostname}`);
@@ -263,7 +331,7 @@ export class FakeCluster {
     const services = checks.map((check) => {
       const members = "quorum" in check ? this.machines.filter(({ manifest }) => manifest === machine.manifest) : [];
       const running = members.filter((member) => member.runs(check.service));
-      const leader = running.find(({ hostname }) => hostname === this.leaders[check.service]) ?? running[0];
+      const leader = this.leaderOf(check.service, members);
       const hasQuorum = !("quorum" in check) || running.length >= check.quorum;
       const stateOf = (member: FakeMachine) =>
         !running.includes(member) ? "down" : !hasQuorum ? "waiting" : member === leader ? "leader" : "follower";
@@ -301,6 +369,11 @@ export class FakeCluster {
 
   private marathonReport({ fqdn }: FakeMachine): object {
     const unhealthy = this.unhealthyApplications.map((id) => ({ id, healthy: 1, wanted: 2 }));
-    return { leader: fqdn, applications: 5, unhealthy: unhealthy.slice(0, 200), unhealthyCount: unhealthy.length };
+    return {
+      leader: this.leaderOf("marathon")?.fqdn ?? fqdn,
+      applications: 5,
+      unhealthy: unhealthy.slice(0, 200),
+      unhealthyCount: unhealthy.length,
+    };
   }
 }

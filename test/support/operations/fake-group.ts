@@ -8,6 +8,7 @@ const NAME = "workers.mesos.example.internal-vpc-1";
 export class FakeMember extends FakeMachine {
   public lifecycle = "InService";
   public version = 1;
+  public type = this.manifest.scaling?.instanceTypes[0];
 
   public get fqdn(): string {
     return `${this.hostname}.eu-west-1.compute.internal`;
@@ -54,7 +55,7 @@ export class FakeGroup {
     return [
       [group, { name: NAME, arn, min_size: this.manifest.scaling?.min }],
       [configuration, { output: { value: { image: this.image } } }],
-      [template, { latest_version: this.version }],
+      [template, { id: "lt-1", latest_version: this.version }],
     ];
   }
 
@@ -78,9 +79,18 @@ export class FakeGroup {
     this.activities.unshift({ Description, StatusCode: instanceId === undefined ? "Failed" : "Cancelled", StatusMessage });
   }
 
+  /** Lets time pass: leaving machines end, starting ones come into service, and missing ones are launched. */
+  public advance(): void {
+    this.members.filter(({ lifecycle }) => lifecycle.startsWith("Terminating")).forEach((member) => this.end(member));
+    this.members.filter(({ lifecycle }) => lifecycle.startsWith("Pending")).forEach((member) => (member.lifecycle = "InService"));
+    Array.from({ length: this.desired - this.members.length }, () => this.launch("Pending:Wait"));
+  }
+
   /** Replaces outdated machines, as Terraform's step does. */
   public replaceOutdated(): void {
-    for (const member of this.members.filter(({ version }) => version !== this.version)) {
+    for (const member of this.members.filter(
+      ({ version, type = "" }) => version !== this.version || !this.manifest.scaling?.instanceTypes.includes(type),
+    )) {
       this.launch();
       this.end(member);
     }
@@ -110,11 +120,12 @@ export class FakeGroup {
       MaxSize: this.manifest.scaling?.max,
       DesiredCapacity: this.desired,
       SuspendedProcesses: this.suspended.map((ProcessName) => ({ ProcessName })),
-      Instances: this.members.map(({ instanceId, lifecycle, version }) => ({
+      Instances: this.members.map(({ instanceId, lifecycle, version, type }) => ({
+        InstanceType: type,
         InstanceId: instanceId,
         LifecycleState: lifecycle,
         HealthStatus: "Healthy",
-        LaunchTemplate: { Version: String(version) },
+        LaunchTemplate: { LaunchTemplateId: "lt-1", Version: String(version) },
       })),
     };
   }

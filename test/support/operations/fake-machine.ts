@@ -19,9 +19,13 @@ export class FakeMachine {
   public image = "ami-1";
   public power = "running";
   public launched = new Date(0);
+  /** The number of new instances that it has got. */
+  public launches = 0;
   public isReachable = true;
   /** Services that do not run. */
   public readonly broken = new Set<string>();
+  /** Services that a command has stopped. */
+  public readonly stopped = new Set<string>();
   public agent: "active" | "drained" | "inactive" = "active";
   /** The usage of the root disk. It also applies to `workDir` unless `workDirPercent` is set. */
   public diskPercent = 10;
@@ -69,7 +73,10 @@ export class FakeMachine {
 
   public runs(service: string): boolean {
     return (
-      this.power === "running" && !this.broken.has(service) && this.described.checks.some((check) => check.service === service)
+      this.power === "running" &&
+      !this.broken.has(service) &&
+      !this.stopped.has(service) &&
+      this.described.checks.some((check) => check.service === service)
     );
   }
 

@@ -7,6 +7,8 @@ export class FakeSecrets {
   public readonly parameters = new Map<string, string>();
   /** Running executors by machine. They keep the files that they started with. */
   public readonly executors = new Map<FakeMachine, readonly string[]>();
+  /** The machines with the mark of a drain. */
+  public readonly drained = new Set<FakeMachine>();
 
   private readonly installed = new Map<FakeMachine, Readonly<Record<string, string | undefined>>>();
 
@@ -45,7 +47,14 @@ export class FakeSecrets {
     });
     const executors = this.executors.get(machine) ?? [];
     const services = files.some(({ changed }) => changed) ? [service] : [];
-    return { files, services, isInterrupted: false, withOldAuthority: executors, withOldCertificate: executors };
+    return {
+      files,
+      services,
+      isInterrupted: false,
+      isDrained: this.drained.has(machine),
+      withOldAuthority: executors,
+      withOldCertificate: executors,
+    };
   }
 
   private daemonOf({ manifest }: FakeMachine): string {

@@ -35,6 +35,8 @@ export class FakeTerraform {
   /** Attributes of a new volume. */
   public newVolume = {};
   public group?: FakeGroup;
+  /** The addresses of all changes that an apply has started. */
+  public readonly applied: string[] = [];
   /** Runs before each command, and can make it fail. */
   public before: (invocation: Invocation) => void | Promise<void> = () => undefined;
 
@@ -114,6 +116,7 @@ export class FakeTerraform {
   private async apply(machines: readonly FakeMachine[], changes: readonly Change[]): Promise<void> {
     const has = (address: string) => changes.some((each) => each.address === address);
     const replaced = machines.filter(({ instance }) => has(instance));
+    this.applied.push(...changes.map(({ address }) => address));
     await this.onApply(replaced, changes);
     const { group } = this;
     if (group !== undefined && has(group.addresses.configuration)) {
@@ -127,6 +130,8 @@ export class FakeTerraform {
         .filter(({ volume }) => has(machine.own(volume)))
         .forEach(({ name }) => (machine.volumeIds[name] = newId("vol")));
       if (replaced.includes(machine)) {
+        machine.stopped.clear();
+        machine.launches++;
         Object.assign(machine, {
           instanceId: newId("i"),
           image: this.imageOf(machine.manifest),

@@ -1,0 +1,46 @@
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { namesOf } from "../cluster/names";
+import { printError } from "../output";
+
+/** What a run has done to the cluster so far. Commands note a change before they make it, because it can take effect although it fails. */
+export class Ledger {
+  /** Runs an action that changes the cluster. If it fails or is interrupted, prints the state in which it leaves the cluster. */
+  public static async keep(action: (ledger: Ledger) => Promise<void>): Promise<void> {
+    const ledger = new Ledger();
+    const report = () => printError(ledger.text);
+    process.on("exit", report);
+    try {
+      await action(ledger);
+    } catch (error) {
+      report();
+      throw error;
+    } finally {
+      process.off("exit", report);
+    }
+  }
+
+  /** The agents that the run must still reactivate. */
+  public readonly drained = new Set<ClusterMachine>();
+
+  private readonly states = new Map<ClusterMachine | string, string>();
+
+  /** Replaces the state of machines, or of something with a name. */
+  public note(subjects: readonly ClusterMachine[] | string, state: string): void {
+    (typeof subjects === "string" ? [subjects] : subjects).forEach((subject) => this.states.set(subject, state));
+  }
+
+  private get text(): string {
+    const machinesIn = (wanted: string) =>
+      [...this.states].flatMap(([subject, state]) => (typeof subject !== "string" && state === wanted ? subject : []));
+    const lines = [
+      ...[...this.states].flatMap(([subject, state]) => (typeof subject === "string" ? `${subject}: ${state}` : [])),
+      ...[...new Set(this.states.values())]
+        .map((state) => ({ state, machines: machinesIn(state) }))
+        .flatMap(({ state, machines }) => (machines.length > 0 ? `${namesOf(machines)}: ${state}` : [])),
+      ...(this.drained.size > 0 ? [`${namesOf([...this.drained])}: drained, and without new tasks until the next run`] : []),
+    ];
+    return lines.length === 0
+      ? "This run changed nothing."
+      : ["This run leaves the cluster in this state:", ...lines].join("\n  ");
+  }
+}

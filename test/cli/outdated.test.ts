@@ -1,0 +1,30 @@
+import { isOutdated } from "../../lib/cli/cluster/auto-scaling";
+import { program } from "../../lib/core/program";
+import { output } from "../support/tools";
+
+const WANTED = { template: "lt-1", version: "2", types: ["m5.large", "m6i.large"] };
+
+test("the commands and the step of a pool with scaling call the same machines outdated", () => {
+  const templates = [
+    undefined,
+    ...["lt-1", "lt-2"].flatMap((id) => ["2", "12"].map((Version) => ({ LaunchTemplateId: id, Version }))),
+  ];
+  const machines = ["Pending", "Pending:Wait", "InService", "Standby", "Terminating:Wait"].flatMap((LifecycleState) =>
+    ["m5.large", "m6i.large", "m5.xlarge"].flatMap((InstanceType) =>
+      templates.map((LaunchTemplate) => ({ LifecycleState, InstanceType, LaunchTemplate })),
+    ),
+  );
+  const lines = machines.map(({ LifecycleState, InstanceType, LaunchTemplate: booted }, index) =>
+    [index, LifecycleState, InstanceType, booted?.LaunchTemplateId ?? "None", booted?.Version ?? "None"].join("\t"),
+  );
+  const script = `${program("local/replace-machines.sh")}
+work=$(mktemp -d) TEMPLATE=${WANTED.template} VERSION=${WANTED.version} TYPES="${WANTED.types.join(" ")}"
+trap 'rm -r "$work"' EXIT
+fetch_group() { echo "${lines.join("\n")}" > "$work/$1"; }
+: > "$work/started"
+read_machines
+awk '$1 == "outdated" { print $2 }' "$work/machines"`;
+  const ofStep = output("sh", ["-c", script]).trim().split("\n").map(Number);
+  expect(ofStep).toHaveLength(39);
+  expect(machines.flatMap((machine, index) => (isOutdated(machine, WANTED) ? index : []))).toEqual(ofStep);
+});
