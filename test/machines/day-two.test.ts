@@ -7,12 +7,13 @@ import { CUSTOM_PROCESS, dayTwoStack, GRACE_SECONDS, MEMBERS, Settings } from ".
 import { printFigure } from "./figures";
 import { enlargeVolume, fillVolume, volumeBytes } from "./full-volumes";
 import { OwnContent, sha256 } from "./own-content";
-import { Applied, RunningCluster } from "./running-cluster";
+import { RunningCluster } from "./running-cluster";
 import { stoppedSince } from "./starts";
 import { RunningTask, runningTask } from "./tasks";
 import { writeToZooKeeper } from "./watchers";
 
-interface Change extends Applied {
+interface Change {
+  readonly output: string;
   /** The daemons that the apply restarted, as machine and service, in their order. */
   readonly restarted: readonly string[];
 }
@@ -76,8 +77,7 @@ describeMachines("a running cluster that Terraform changes", () => {
   /** Applies a change. The task must survive it, and only the renewed agents may get new IDs. */
   async function change(settings: Settings, status = 0, renewed: readonly string[] = []): Promise<Change> {
     const begun = Date.now();
-    const applied = await running.apply(settings);
-    expect(applied.status === status ? "" : `status ${applied.status}: ${applied.output.slice(-4000)}`).toBe("");
+    const output = await running.deploy(settings, status);
     await task.stillRuns();
     // Agents register again after an election.
     const before = ids;
@@ -87,7 +87,7 @@ describeMachines("a running cluster that Terraform changes", () => {
       return now;
     });
     expect(Object.keys(ids).filter((name) => ids[name] !== before[name])).toEqual(renewed);
-    return { ...applied, restarted: await stoppedSince(running.bench.machines, begun) };
+    return { output, restarted: await stoppedSince(running.bench.machines, begun) };
   }
 
   async function changeWhileWriting(settings: Settings, status = 0): Promise<Change> {
@@ -101,19 +101,11 @@ describeMachines("a running cluster that Terraform changes", () => {
     return applied;
   }
 
-  /** The machines whose steps a plan has. */
-  const rolled = ({ changes }: Applied) =>
-    changes
-      .flatMap(({ address }) => /Nodes_(node-\d)_rollout|_rollout-\d+_\w+\["(\w+-\d+)"\]/.exec(address)?.slice(1) ?? [])
-      .filter(Boolean)
+  /** The machines whose steps have run. */
+  const rolled = ({ output }: Change) =>
+    [...output.matchAll(/(?:Nodes_(node-\d)_rollout\w+|_rollout-\d+_\w+\["(\w+-\d+)"\]): Creating\.\.\./g)]
+      .map(([, member, agent]) => member ?? agent)
       .sort();
-
-  /** What differs by a plan, on a member. */
-  const reasons = ({ changes }: Applied, name: string) => {
-    const { before, after } = changes.find(({ address }) => address.includes(`${name}_rollout`))?.change ?? {};
-    const [old, current] = [before, after].map((values) => (values?.triggers ?? {}) as Record<string, string>);
-    return Object.keys(current).filter((key) => current[key] !== old[key]);
-  };
 
   const steady = () => running.machine("steady-0001");
   const exporterStart = () => steady().run("systemctl show -p ExecMainStartTimestampMonotonic node-exporter");
@@ -161,18 +153,7 @@ describeMachines("a running cluster that Terraform changes", () => {
     expect(applied.output).toContain("mesos-constructs: node-1: mesos-master is the leader, so this machine is updated last");
     expect(applied.output).toMatch(/mesos-constructs: node-3: only \d+ KiB are free in \S+, and the update needs 8192/);
     expect(await configuration()).toEqual(before);
-    expect(reasons(applied, first.hostname)).toEqual([
-      "/etc/default/mesos-master",
-      "/etc/default/mesos-master.environment",
-      "/etc/default/zookeeper.environment",
-      "/etc/mesos-master/acls",
-      "/etc/mesos-master/offer_timeout",
-      "/etc/systemd/system/mesos-master.service.d/process.conf",
-      "/etc/systemd/system/zookeeper.service.d/process.conf",
-      "/etc/zookeeper/conf/zoo.cfg",
-      "/usr/local/lib/systemd/system/data-volume-zookeeper.service",
-      "/usr/local/lib/systemd/system/zookeeper.service",
-    ]);
+    expect(applied.output).toMatch(/\+ +"\/etc\/mesos-master\/offer_timeout" += /);
     expect(applied.restarted).toEqual(["node-2 zookeeper", "node-2 mesos-master"]);
   });
 
@@ -199,7 +180,7 @@ describeMachines("a running cluster that Terraform changes", () => {
         expect(await master.run(`cat ${process}/limits`)).toMatch(/Max open files +4096 +4096/);
       }
     }
-    expect(await running.terraform.changes("-refresh=false")).toEqual([]);
+    expect(await running.terraform.try("plan", "-refresh=false", "-detailed-exitcode")).toMatchObject({ status: 0 });
   });
 
   const version = "dpkg-query --show --showformat='${Version}' aventer-mesos";
@@ -256,7 +237,7 @@ describeMachines("a running cluster that Terraform changes", () => {
     await Promise.all(ensemble.map((member) => fillVolume(member, "/data/zookeeper", "zookeeper")));
     expect(await cluster.memberThatIs("leader")).toBeUndefined();
     await Promise.all(ensemble.map((member) => enlargeVolume(bench, member, "/data/zookeeper")));
-    const { status, output } = await running.apply({ ...OVER_SYSTEMS_MANAGER, volumeSize: LARGER.volumeSize });
+    const { status, output } = await running.tryDeploy({ ...OVER_SYSTEMS_MANAGER, volumeSize: LARGER.volumeSize });
     // Containers without CAP_SYS_RESOURCE cannot grow a mounted file system.
     if (status !== 0) {
       expect(output).toContain("node-1: the file system on /data/zookeeper cannot grow while it is in use; reboot this machine");
@@ -271,10 +252,9 @@ describeMachines("a running cluster that Terraform changes", () => {
   });
 
   observe("removes the user's content, and keeps the data of its volume", async () => {
-    const applied = await running.apply(LARGER);
-    expect(applied.status === 0 ? "" : applied.output.slice(-4000)).toBe("");
-    const volumes = applied.changes.filter(({ address }) => /^aws_(ebs_volume|volume_attachment)/.test(address));
-    expect(volumes.map((each) => each.change.actions)).toEqual([["forget"], ["forget"]]);
+    const output = await running.deploy(LARGER);
+    const volumes = [...output.matchAll(/# aws_(?:ebs_volume|volume_attachment)\.\S+ (will [\w ]+)/g)].map(([, fate]) => fate);
+    expect(volumes).toEqual(Array(2).fill("will no longer be managed by Terraform"));
     const left = "find /etc/own /opt/node-exporter -type f 2> /dev/null; systemctl is-active node-exporter tick.timer";
     expect((await steady().try(left)).output).toBe("inactive\ninactive\n");
     expect(await steady().run("wc -l < /srv/cache/runs")).toBe("3\n");

@@ -153,10 +153,19 @@ export class RunningCluster<Settings> {
     return { status, output: output + errors, changes, seconds };
   }
 
-  /** Like `apply`, but it must succeed. It saves no plan, so Terraform starts once instead of three times. */
-  public async deploy(settings: Settings): Promise<string> {
+  /** Like `apply`, but it saves no plan, so Terraform starts once instead of three times. Returns the output. */
+  public async deploy(settings: Settings, expectedStatus = 0): Promise<string> {
+    const { status, output } = await this.tryDeploy(settings);
+    expect(status === expectedStatus ? "" : `status ${status}: ${output.slice(-4000)}`).toBe("");
+    return output;
+  }
+
+  public async tryDeploy(settings: Settings): Promise<Pick<Applied, "status" | "output">> {
+    const start = Date.now();
     this.terraform.write(await this.withAccess(settings));
-    return this.terraform.apply("-refresh=false");
+    const { status, output, errors } = await this.terraform.try("apply", "-auto-approve", "-refresh=false");
+    printFigure(`applied in ${((Date.now() - start) / 1000).toFixed(1)} s`);
+    return { status, output: output + errors };
   }
 
   /**

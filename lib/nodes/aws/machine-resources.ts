@@ -99,7 +99,9 @@ export class MachineResources implements Machine {
     });
     scope.node.defaultChild = this.resource;
     new DataVolumes(scope);
-    this.bootRecord = spec.options.access === undefined ? new BootRecord(this.resource, this.builder, userData) : undefined;
+    const sizes = () => [...this.sizes.values()].join(" ");
+    this.bootRecord =
+      spec.options.access === undefined ? new BootRecord(this.resource, this.builder, userData, sizes) : undefined;
   }
 
   /** The interface, which persists when the instance is replaced. */

@@ -24,6 +24,7 @@ export class BootRecord {
     instance: Instance,
     private readonly builder: MachineBuilder,
     private readonly userData: UserData,
+    private readonly volumeSizes: () => string,
   ) {
     const instances = instance.forEach && TerraformIterator.fromResources(instance);
     // cdktf's own class for terraform_data runs `terraform version` for each one, and does not synthesize without Terraform.
@@ -35,6 +36,7 @@ export class BootRecord {
     this.resource.addOverride("input.digest", Lazy.stringValue({ produce: () => userData.digest }));
     // One short line, because every machine of a pool has it in the state.
     this.resource.addOverride("input.settings", Lazy.stringValue({ produce: () => Object.keys(this.settings).join(" ") }));
+    this.resource.addOverride("input.sizes", Lazy.stringValue({ produce: volumeSizes }));
     this.resource.addOverride("triggers_replace.instance", instances === undefined ? instance.id : eachItem("value.id"));
     repeatForNewMachines(this.resource);
   }
@@ -48,7 +50,9 @@ export class BootRecord {
     const input = `${terraformAddress(this.resource)}${key}.input`;
     const names = Object.entries(this.settings).map(([digest, name]) => `"${digest}" = ${name}`);
     const changed = `[for digest, setting in {${names.join(", ")}} : setting if !strcontains(try(${input}.settings, digest), digest)]`;
-    return `${input}.digest == "${this.userData.digest}" ? ${list} : coalescelist(concat(${list}, ${changed}), ["configuration"])`;
+    const settings = `${input}.digest == "${this.userData.digest}" ? ${list} : coalescelist(concat(${list}, ${changed}), ["configuration"])`;
+    const sizes = this.volumeSizes();
+    return `concat(${settings}, try(${input}.sizes, "${sizes}") == "${sizes}" ? [] : ["size of a data volume"])`;
   }
 
   private get settings(): Record<string, string> {
