@@ -16,7 +16,7 @@ const VERBOSE_LEVELS = ["debug", "trace", "all"];
 
 const LOGSTASH = "net.logstash.logback";
 
-/** Keeps the format of Marathon's lines. The options for the level, Logstash, and Sentry change the root logger, and still work. */
+/** Keeps the format of Marathon's lines. The options for the level and Logstash change the root logger, and still work. */
 function configuration(hasSecrets: boolean, level?: string, logstash?: string): string {
   const [message, exception] = hasSecrets ? [withoutVariables("%message"), EXCEPTION_WITHOUT_VARIABLES] : ["%message", ""];
   return `<!-- ${GENERATED} -->

@@ -230,7 +230,8 @@ export interface MarathonServiceProps extends FrameworkProps {
   readonly httpCredentials?: MarathonHttpCredentials;
 
   /**
-   * URL of a Sentry server for errors, including its key (`sentry`).
+   * URL of a Sentry server for errors, including its key (`sentry`). It has no effect, because Marathon never starts its appender for Sentry.
+   * Synthesis warns about it. To collect errors, use `logstash`.
    *
    * Requires Marathon 1.9.114 or later, or Mesosphere's package from 1.3.7 to 1.4. Other versions show the URL in the list of processes or in their
    * log.

@@ -218,6 +218,11 @@ export class MarathonService extends Construct implements IMarathonService {
     }
     warnAboutDiscontinuedRepository(this, packages);
     checkLater(this, () => ({ warnings: secrets.isUsed ? secretsInLog(model) : [] }));
+    if (props.sentry !== undefined) {
+      Annotations.of(this).addWarning(
+        "sentry has no effect, because Marathon never starts its appender for Sentry; remove it, and collect errors with logstash",
+      );
+    }
     warnAboutLaunchTimeout(this, "options.taskLaunchTimeout", props.options?.taskLaunchTimeout);
     marathonLog(model).warnings.forEach((warning) => Annotations.of(this).addWarning(warning));
     const deployments = marathonApi(this, model, props, closed !== undefined);

@@ -1,5 +1,6 @@
 import { spawnSync } from "child_process";
 import { MetricsDatadogProtocol, Secret } from "../../lib";
+import { warnings } from "../support/cluster";
 import { archive, machine, options, SHA256, withMarathon } from "./marathons";
 
 const secret = Secret.fromParameter("/marathon/secret");
@@ -45,6 +46,11 @@ describe("secrets of a Marathon", () => {
   test("for Sentry and Datadog are variables", () => {
     const { files } = described({ sentry: secret, metricsDatadogApiKey: secret });
     expect(JSON.stringify(files)).toMatch(/MARATHON_METRICS_DATADOG_API_KEY=.*MARATHON_SENTRY=/);
+  });
+
+  test("for Sentry cause a warning, because Marathon sends it nothing", () => {
+    const about = (props: object) => warnings(withMarathon(props).stack).filter((warning) => warning.includes("sentry"));
+    expect([about({ sentry: secret }), about({})]).toEqual([[expect.stringContaining("sentry has no effect, because")], []]);
   });
 
   test("create a keystore on the machine", () => {
