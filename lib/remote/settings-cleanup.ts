@@ -31,6 +31,9 @@ export interface CleanupEntry {
   readonly manualCommand: string;
 }
 
+/** The text of a program, or a function that returns it for the stack of the scope during synthesis. */
+export type CleanupProgram = string | ((scope: Construct) => string);
+
 /** Up to this number, the settings stay in the block of their resource, where they are easier to read. */
 const MAX_INLINE = 10;
 
@@ -54,12 +57,12 @@ export class SettingsCleanup extends Construct {
   /**
    * @param program Python program, for 2.7 and 3, that resets one setting. If it fails, it prints the reason and `ifLeft` from its input.
    */
-  public constructor(scope: Construct, id: string, { access, target, dependsOn }: ManagementHost, program: string) {
+  public constructor(scope: Construct, id: string, { access, target, dependsOn }: ManagementHost, program: CleanupProgram) {
     super(scope, id);
     const { host, instance, candidates } = target;
     this.credentials = () => (access._ssh === undefined ? awsCredentials(this, access, instance?.resource) : {});
     const each = TerraformIterator.fromMap(this.instances());
-    const text = scriptFor({ program, input: () => placeholder("input") }, target.operatingSystem);
+    const call = () => ({ program: typeof program === "string" ? program : program(this), input: () => placeholder("input") });
     const stored = () => access._ssh && storedSsh(this, access._ssh, target);
     this.resource = new CleanupResource(this, each, () =>
       provisioners({
@@ -67,7 +70,7 @@ export class SettingsCleanup extends Construct {
         target: storedTarget(target, access._ssh === undefined ? "instance" : "host"),
         // Settings from older versions of the library have no credentials.
         credentials: () => ({ profile: optionalStoredInput("profile"), roleArn: optionalStoredInput("roleArn") }),
-        script: () => ({ text, references: selfOutput }),
+        script: () => ({ text: scriptFor(call(), target.operatingSystem), references: selfOutput }),
         seconds: Token.asNumber(storedInput("seconds")),
         ifFailed: Token.asString(storedInput("ifLeft")),
       }),

@@ -6,7 +6,7 @@ import { behindBarrier } from "../mesos/operator-api/cluster-barrier";
 import { awsCredentials } from "../remote/aws-credentials";
 import { MachineAccess } from "../remote/machine-access";
 import { ManagementHost } from "../remote/management-host";
-import { SettingsCleanup } from "../remote/settings-cleanup";
+import { CleanupProgram, SettingsCleanup } from "../remote/settings-cleanup";
 import { forLaterStacks, orderStacks, preferStackOrder } from "../terraform/stack-order";
 
 /** A framework that deploys definitions. */
@@ -41,7 +41,7 @@ export class DeploymentStacks {
   public constructor(
     private readonly service: DeployingService,
     private readonly machine: DeploymentMachine,
-    private readonly removalProgram: string,
+    private readonly removalProgram: CleanupProgram,
   ) {
     this.add(service, machine.host);
     this.sharedHost = machine.isImported === true ? machine.host : shareHost(service, machine);

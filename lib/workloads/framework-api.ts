@@ -7,6 +7,7 @@ import { isUnresolved } from "../machine/unresolved";
 import { Connections } from "../network/connections";
 import { INodes } from "../nodes/nodes";
 import { ClusterSetting, ClusterSettingProps } from "../remote/cluster-setting";
+import { CleanupProgram } from "../remote/settings-cleanup";
 import { createAfter } from "../terraform/stack-order";
 import { DeployingService, DeploymentMachine, DeploymentStacks } from "./deployment-stacks";
 import { StepOrder } from "./step-order";
@@ -23,7 +24,7 @@ export interface ApiEndpoint {
 /** Python programs that deploy and remove one definition. They get the `ApiEndpoint` with their input. */
 export interface FrameworkPrograms {
   readonly deploy: string;
-  readonly remove: string;
+  readonly remove: CleanupProgram;
 }
 
 /** An application, a group, a pod, or a job. */

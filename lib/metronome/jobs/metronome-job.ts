@@ -18,7 +18,7 @@ import { validatePlacement } from "../../workloads/placement-checks";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import { JOB_WITH_SECRETS } from "../metronome-api";
 import type { IMetronomeService } from "../metronome-service";
-import { dependentsOf } from "./dependents";
+import { JobDependencies } from "./dependents";
 import { readJob } from "./job-file";
 import { jobComparison, jobRequirements, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
@@ -189,6 +189,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const shown = { ...fields, ...(run as object), ...(schedule === undefined ? {} : { schedule }) };
     warnWithoutSecretStore(this, metronome, `the job ${jobId}`, run as JsonObject);
     const secrets = { service: metronome, secrets: Object.values(props.secretEnv ?? {}), program: JOB_WITH_SECRETS };
+    const ofStack = JobDependencies.of(this, api.identity);
     const { step, hasCycle } = deployWithSecrets(api, secrets)(this, "Job", {
       id: jobId,
       noun: "job",
@@ -206,11 +207,11 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
       }),
       seconds,
       removal: {
-        input: { id: jobId, stopCurrentJobRuns, dependents: dependentsOf(this, api, jobId) },
+        input: { id: jobId, stopCurrentJobRuns, dependents: ofStack.dependentsOf(jobId) },
         path: `/v1/jobs/${jobId}?stopCurrentJobRuns=true`,
       },
     });
-    jobIds.forEach((parent) => dependentsOf(this, api, parent).push(jobId));
+    ofStack.add(jobId, jobIds);
     this._step = step;
     if (hasCycle || jobIds.includes(jobId)) {
       throw new ConfigurationError(path, { what: "dependencies must not form a cycle", got: jobIds, fix: "remove one of them" });

@@ -1,3 +1,4 @@
+import { TerraformVariable } from "cdktf";
 import gte from "semver/functions/gte";
 import {
   Duration,
@@ -10,8 +11,8 @@ import {
 } from "../../../lib";
 import { StubMetronome } from "../../support/metronome/stub-metronome";
 import { PYTHONS, pythonNamed } from "../../support/pythons";
-import { removalsOf, runScript } from "../../support/run-step";
-import { ENDPOINT, job, Options, remove, tell, VEGETA } from "./jobs";
+import { removalsOf, runScript, scriptParts } from "../../support/run-step";
+import { ENDPOINT, job, Options, reached, remove, tell, VEGETA } from "./jobs";
 
 let metronome: StubMetronome;
 let address: string;
@@ -236,11 +237,12 @@ describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
   const add = (id: string, ...parents: string[]) =>
     metronome.reply("POST", "/v1/jobs", new URLSearchParams(), { id, run, dependencies: parents.map((each) => ({ id: each })) });
   /** Removes a job of a stack in which `child` depends on `vegeta`. */
-  const removeFromStack = (id: string) => {
+  const removalOf = (id: string) => {
     const { stack, metronome: service, job: parent } = job({ ...VEGETA, timeout: Duration.seconds(1) });
     new MetronomeJob(stack, "Child", { metronome: service, id: "child", cmd: run.cmd, dependencies: [parent] });
-    return runScript(removalsOf(stack, "Metronome/Told/Resource")[`job ${id}`], python, { [ENDPOINT]: address });
+    return removalsOf(stack, "Metronome/Told/Resource")[`job ${id}`];
   };
+  const removeFromStack = (id: string) => runScript(removalOf(id), python, { [ENDPOINT]: address });
 
   beforeEach(async () => {
     await start();
@@ -253,6 +255,22 @@ describe.each(PYTHONS)("with %s, the removal of a job", (python) => {
     expect(await removeFromStack("vegeta")).toMatchObject({ status: 0, stderr: "" });
     expect([...metronome.jobs.keys()]).toEqual(["other", "child"]);
     expect(metronome.jobs.get("child")?.definition).toMatchObject({ run, dependencies: [{ id: "other" }] });
+  });
+
+  test.each([
+    ["its ID", "cannot remove vegeta, because the stack still has it in the dependencies of child; remove it there"],
+    ["a variable", "children=[child]"],
+  ])("fails for a dependent that now imports it by %s, and changes nothing", async (kind, message) => {
+    const { stack, metronome: service } = reached();
+    const jobId = kind === "its ID" ? "vegeta" : new TerraformVariable(stack, "parent", {}).stringValue;
+    const dependencies = [MetronomeJob.fromMetronomeJobAttributes(stack, "Parent", { jobId })];
+    new MetronomeJob(stack, "Child", { metronome: service, id: "child", cmd: run.cmd, dependencies });
+    // Terraform takes the program from the new stack, and its input from the state.
+    const current = removalsOf(stack, "Metronome/Told/Resource")["job child"];
+    const script = current.replace(scriptParts(current).input, () => scriptParts(removalOf("vegeta")).input);
+    const result = await runScript(script, python, { [ENDPOINT]: address });
+    expect(result).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
+    expect(metronome.jobs.get("child")?.definition).toMatchObject({ dependencies: [{ id: "vegeta" }, { id: "other" }] });
   });
 
   test("fails for a dependent of somebody else, and leaves it unchanged", async () => {
