@@ -9,6 +9,7 @@ import { STATSD_PORT } from "../frameworks/framework-model";
 import { FrameworkAttributes } from "../frameworks/framework-props";
 import { allowEgressTo } from "../frameworks/outside-host";
 import { IMesosMasters } from "../mesos/cluster";
+import { warnAboutReplacements } from "../mesos/operator-api/leaving-agents";
 import { IClusterNetwork } from "../network/cluster-network";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, IConnectable } from "../network/connections";
@@ -223,6 +224,7 @@ export class MarathonService extends Construct implements IMarathonService {
         "sentry has no effect, because Marathon never starts its appender for Sentry; remove it, and collect errors with logstash",
       );
     }
+    warnAboutReplacements(this, masters);
     warnAboutLaunchTimeout(this, "options.taskLaunchTimeout", props.options?.taskLaunchTimeout);
     marathonLog(model).warnings.forEach((warning) => Annotations.of(this).addWarning(warning));
     const deployments = marathonApi(this, model, props, closed !== undefined);

@@ -109,6 +109,12 @@ export interface IMesosAgentPool extends IConstruct, IConnectable {
    * @internal
    */
   readonly _guardedPorts?: GuardedPort[];
+
+  /**
+   * Why an apply that replaces the machines of this pool with `scaling` cannot wait for applications.
+   * @internal
+   */
+  readonly _whyNoWaiting?: string;
 }
 
 /** HTTP endpoints of masters, for programs on their machines. */

@@ -142,6 +142,12 @@ export class MachineSet {
     return this.props.machines.map(({ builder }) => builder);
   }
 
+  /** The names and the size of a `NodePool`, and its batch size if it has `access`. */
+  public get pool(): (NodesManifest["pool"] & { readonly batchSize?: number }) | undefined {
+    const { pool, batchSize } = this.props;
+    return pool && { ...pool, batchSize };
+  }
+
   /** Host names with their domain. Undefined if AWS chooses them. */
   public get fqdns(): readonly string[] | undefined {
     return this.props.fqdns?.();

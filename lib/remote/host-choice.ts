@@ -9,7 +9,7 @@ import { SshAccessOptions } from "./machine-access";
 import { Candidates, RemoteTarget } from "./management-host";
 import { sshConnection } from "./ssh-connection";
 
-const CHOOSE_HOST = program("local/choose-host.sh");
+export const CHOOSE_HOST = program("local/choose-host.sh");
 
 /** Terraform evaluates a connection just before its provisioner runs, so the connection can read a file that an earlier provisioner wrote. */
 const CHOICE = ".terraform/mesos-constructs/${self.id}";
@@ -21,28 +21,32 @@ const POSITION = `try(parseint(trimspace(file("${CHOICE}")), 10), 0)`;
 const ANY_HOST = "<host>";
 
 /** A provisioner that probes the candidates, and chooses one for `chosenConnection()`. It never fails a step. */
-export function hostProbe(ssh: SshAccessOptions, target: RemoteTarget, { list }: Candidates, scope?: IConstruct) {
+export function hostProbe(ssh: SshAccessOptions, target: RemoteTarget, candidates: Candidates, scope?: IConstruct) {
+  return {
+    type: "local-exec" as const,
+    command: scope === undefined ? escapeTemplate(CHOOSE_HOST) : lazyTemplate(() => sharedText(scope, CHOOSE_HOST)),
+    environment: { CHOICE, ...probeVariables(ssh, target, candidates) },
+    // cdktf passes these on, but its types lack them.
+    ...{ onFailure: "continue", quiet: true },
+  };
+}
+
+/** The variables with which OpenSSH logs in to the candidates. */
+export function probeVariables(ssh: SshAccessOptions, target: RemoteTarget, { list }: Candidates): Record<string, string> {
   const { bastion, privateKeyPath } = ssh;
   const login = ssh.user ?? target.operatingSystem._facts.imageUser;
   const expanded = (path?: string) =>
     path === undefined ? "" : `\${pathexpand(${isTemplate(path) ? JSON.stringify(path) : expression(path)})}`;
   return {
-    type: "local-exec" as const,
-    command: scope === undefined ? escapeTemplate(CHOOSE_HOST) : lazyTemplate(() => sharedText(scope, CHOOSE_HOST)),
-    environment: {
-      CHOICE,
-      HOSTS: list,
-      LOGIN: login,
-      PORT: `${ssh.port ?? SSH_PORT}`,
-      KEY: expanded(privateKeyPath),
-      BASTION: bastion === undefined ? "" : `${bastion.user ?? login}@${bastion.host}`,
-      ...(bastion && {
-        BASTION_PORT: `${bastion.port ?? SSH_PORT}`,
-        BASTION_KEY: expanded(bastion.privateKeyPath ?? privateKeyPath),
-      }),
-    },
-    // cdktf passes these on, but its types lack them.
-    ...{ onFailure: "continue", quiet: true },
+    HOSTS: list,
+    LOGIN: login,
+    PORT: `${ssh.port ?? SSH_PORT}`,
+    KEY: expanded(privateKeyPath),
+    BASTION: bastion === undefined ? "" : `${bastion.user ?? login}@${bastion.host}`,
+    ...(bastion && {
+      BASTION_PORT: `${bastion.port ?? SSH_PORT}`,
+      BASTION_KEY: expanded(bastion.privateKeyPath ?? privateKeyPath),
+    }),
   };
 }
 

@@ -17,14 +17,19 @@ export interface StoredSsh {
 }
 
 /** Stores only the values that need it, because deployed resources have none. Call this during synthesis, when lazy values are complete. */
-export function storedSsh(scope: IConstruct, ssh: SshAccessOptions, { hostname, candidates }: RemoteTarget): StoredSsh {
+export function storedSsh(
+  scope: IConstruct,
+  ssh: SshAccessOptions,
+  { hostname, candidates }: RemoteTarget,
+  expressionOf = (name: string) => `self.output.${name}`,
+): StoredSsh {
   const input: Record<string, string | number> = {};
   const store = <Value extends string | number | undefined>(name: string, value: Value): Value => {
     if (value === undefined || !refersToOthers(scope, value)) {
       return value;
     }
     input[name] = typeof value === "string" ? textOrTemplate(value) : value;
-    const stored = ref(`self.output.${name}`);
+    const stored = ref(expressionOf(name));
     return (typeof value === "string" ? Token.asString(stored) : Token.asNumber(stored)) as Value;
   };
   const { bastion, hostKeys } = ssh;

@@ -6,7 +6,7 @@
 # - `name`, and `wanted`: the number of healthy instances before the drain
 # - `since`: the time of the first drain
 # - `hiddenCheck`: see `has_hidden_check`
-# - `drained`: host names by agent ID. Instances on these agents do not count, unless the ID is also in `back`
+# - `drained`: host names by agent ID, or the name of their Auto Scaling group. Instances on these agents do not count, unless the ID is also in `back`
 
 import contextlib, os
 
@@ -57,8 +57,8 @@ def forget_recovered(record, applications, removed_frameworks):
     else: continue
     log("%s %s" % (record.pop(key)["name"], outcome))
 
-def admit(candidates, frameworks):
-  # type: (list, dict) -> tuple
+def admit(candidates, frameworks, group=None):
+  # type: (list, dict, str | None) -> tuple
   """Returns the IDs of the agents that can be drained now, and descriptions of the applications that hold the other agents back."""
   admitted, holding, stopping, unchecked = [], set(), [], set()
   with locked_record() as record:
@@ -81,7 +81,7 @@ def admit(candidates, frameworks):
       for key in here:
         entry = record[key] = entries[key]
         entry["wanted"] = max(entry["wanted"], len(places[key]))
-        entry["drained"][agent["id"]] = agent["hostname"]
+        entry["drained"][agent["id"]] = group or agent["hostname"]
         entry["back"] = [each for each in entry["back"] if each != agent["id"]]
         places[key] = [each for each in places[key] if each != agent["id"]]
         if not applications[key].has_check(): unchecked.add(entry["name"])
@@ -92,10 +92,11 @@ def admit(candidates, frameworks):
 def check_recovery(active):
   # type: (list) -> None
   """Raises Recovering for the applications that lost instances in this batch. `active` has the IDs of its updated agents."""
+  names = set(params["agents"].split())
   with locked_record() as record:
-    own = [key for key, entry in record.items() if set(entry["drained"].values()) & set(params["agents"].split())]
+    own = [key for key, entry in record.items() if set(entry["drained"].values()) & names]
     if not own: return
-    for key in own: record[key]["back"] = sorted(set(record[key]["back"] + active) & set(record[key]["drained"]))
+    for entry in map(record.get, own): entry["back"] = sorted(set(entry["back"] + [each for each in active if entry["drained"].get(each) in names]))
     applications, removed_frameworks, _ = applications_in(read_frameworks())
     forget_recovered(record, applications, removed_frameworks)
     waiting = [progress(applications.get(key), record[key]) for key in own if key in record]
@@ -114,6 +115,6 @@ def wait_for_applications(attempt, stage=lambda: None):
     if reason != logged: log("waiting: " + reason)
     logged = reason
     if time.time() > starts.setdefault(stage(), time.time()) + params["healthSeconds"]:
-      fail("%s; timed out after %d seconds. %sRepair the applications or raise healthTimeout of the agents' access, and apply again. To continue without them, first run `sudo rm %s` on %s"
-        % (reason, params["healthSeconds"], advice, RECORD, socket.gethostname()))
+      fix = "Repair the applications or raise healthTimeout of the agents' access, and apply again. To continue without them, first run `sudo rm %s` on %s"
+      fail("%s; timed out after %d seconds. %s%s" % (reason, params["healthSeconds"], advice, params.get("advice") or fix % (RECORD, socket.gethostname())))
     time.sleep(3)

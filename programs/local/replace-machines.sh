@@ -1,9 +1,9 @@
-# Brings an Auto Scaling group to the current version of its launch template, on the computer that runs Terraform. Requires aws-cli.sh, and the
-# variables GROUP, TEMPLATE, VERSION, TYPES, MIN, HOOK, and PATIENCE_MINUTES. With BASE and MAX, it also sets the group's size and on-demand base.
-# All state is in AWS, so another run continues an interrupted one.
+# Brings an Auto Scaling group to the current version of its launch template, on the computer that runs Terraform. Requires aws-cli.sh,
+# replacement-batches.sh, and the variables GROUP, TEMPLATE, VERSION, TYPES, MIN, HOOK, and PATIENCE_MINUTES. With BASE and MAX, it also sets the
+# group's size and on-demand base. All state is in AWS, so another run continues an interrupted one.
 
 PAUSE=15
-PREFERENCES='{"MinHealthyPercentage":100,"MaxHealthyPercentage":110,"SkipMatching":true,"ScaleInProtectedInstances":"Refresh","StandbyInstances":"Ignore"}'
+PREFERENCES='"MinHealthyPercentage":100,"MaxHealthyPercentage":110,"SkipMatching":true,"StandbyInstances":"Ignore"'
 # For an AWS CLI from before November 2023. The percentages then come from the group's maintenance policy, which has the same ones.
 OLD_PREFERENCES='{"SkipMatching":true}'
 # The group tries other zones and types after these errors.
@@ -126,6 +126,7 @@ give_up() {
   [ -z "$watched" ] || cancel_refresh || echo "mesos-constructs: cannot cancel the instance refresh: $(cat "$work/error")" >&2
   point_back
   [ -z "$watched" ] || abandon_launches
+  cancel_batches
   fail "$1"
 }
 
@@ -140,9 +141,17 @@ check_processes() {
 --auto-scaling-group-name $GROUP --scaling-processes $suspended--region $REGION${PROFILE:+ --profile $PROFILE}"
 }
 
-# start_refresh PREFERENCES
+# request_refresh PREFERENCES
+request_refresh() {
+  watched=$(auto_scaling start-instance-refresh --auto-scaling-group-name "$GROUP" --preferences "$1" --query InstanceRefreshId)
+}
+
 start_refresh() {
-  auto_scaling start-instance-refresh --auto-scaling-group-name "$GROUP" --preferences "$1" --query InstanceRefreshId
+  if has_batches; then protected=Ignore; else protected=Refresh; fi
+  request_refresh "{$PREFERENCES,\"ScaleInProtectedInstances\":\"$protected\"}" && return
+  grep -q 'Unknown parameter' "$work/error" || return
+  without_batches "update the AWS CLI"
+  request_refresh "$OLD_PREFERENCES"
 }
 
 # Starts, adopts, or cancels a refresh. Succeeds if none is running or needed.
@@ -164,10 +173,12 @@ steer_refresh() {
     [ "$refresh" = "$watched" ] || return 1
     [ "$status" = Successful ] || give_up "the instance refresh of $GROUP ended as $status: $status_reason"
   fi
+  if has_batches && [ "$outdated" -lt "${outdated_before:-0}" ]; then refreshes=0; fi
   # An adopted refresh skips the machines that were current when it began.
   [ "$refreshes" -lt 2 ] || give_up "$outdated machines of $GROUP are still outdated after two instance refreshes; terminate them"
-  if watched=$(start_refresh "$PREFERENCES" || { grep -q 'Unknown parameter' "$work/error" && start_refresh "$OLD_PREFERENCES"; }); then
-    refreshes=$((refreshes + 1))
+  prepare_batch || return
+  if start_refresh; then
+    refreshes=$((refreshes + 1)) outdated_before=$outdated
   elif ! grep -qE 'InstanceRefreshInProgress|Throttling|ResourceContention' "$work/error"; then
     give_up "cannot start an instance refresh of $GROUP: $(cat "$work/error")"
   fi
@@ -260,6 +271,7 @@ replace_machines() {
   [ "$current" != None ] || fail "cannot find the group $GROUP in $REGION; check that the AWS CLI uses the same account as Terraform"
   configure_group "$current" || fail "cannot update the group $GROUP: $(cat "$work/error")"
   read_machines
+  [ -z "${HOSTS:-}" ] || command -v ssh > /dev/null || without_batches "install OpenSSH's client (ssh)"
   check_processes
   read_launches
   # By AWS's clock. Earlier launches can have an earlier version.
@@ -272,7 +284,7 @@ replace_machines() {
     progress="$ready current agents (minimum $MIN), $starting starting, $outdated to replace"
     [ "$progress" = "$shown" ] || echo "mesos-constructs: $GROUP has $progress"
     shown=$progress
-    if steer_refresh && [ "$ready" -ge "$MIN" ]; then return; fi
+    if steer_refresh && [ "$ready" -ge "$MIN" ] && finish_batches; then return; fi
     check_launches
     check_progress
     sleep "$PAUSE"

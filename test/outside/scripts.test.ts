@@ -1,13 +1,13 @@
 import { buildUserData, resolveBuild } from "../../lib/archive-builder/build";
 import { BUILD_STEPS } from "../../lib/archive-builder/build-steps";
 import { STATUS_PROGRAMS } from "../../lib/cli/health/reports";
-import { program } from "../../lib/core/program";
 import { HEALTH_PROGRAM } from "../../lib/in-place-update/health";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { MIRRORED_PACKAGES } from "../../lib/machine/mirrored-packages";
 import { DEPLOY_PROGRAM, DEPLOY_WITH_SECRETS, REMOVAL_PROGRAM } from "../../lib/marathon/marathon-api";
 import { FILTER_PROGRAM } from "../../lib/marathon/read-only-api";
 import { LIFECYCLE_PROGRAM } from "../../lib/mesos/agents/agent-lifecycle";
+import { DRAIN_REMOVED } from "../../lib/mesos/operator-api/pool-size";
 import {
   agentsProgram,
   REMOVAL_PROGRAM as MESOS_REMOVAL_PROGRAM,
@@ -16,6 +16,7 @@ import {
 } from "../../lib/mesos/operator-api/programs";
 import { JOB_PROGRAM, JOB_REMOVAL_PROGRAM, JOB_WITH_SECRETS } from "../../lib/metronome/metronome-api";
 import { REPLACE_MACHINES } from "../../lib/nodes/auto-scaling/replacement-step";
+import { RUN_OVER_SSH } from "../../lib/remote/local-call";
 import { asRoot } from "../../lib/remote/remote-script";
 import { RUN_COMMAND } from "../../lib/remote/systems-manager-command";
 import { describeUnless } from "../support/describe-unless";
@@ -61,7 +62,7 @@ describeUnless(missingShellcheck, "shellcheck", () => {
     const all = [
       ...running,
       { place: "Systems Manager", text: `#!/bin/sh\n${RUN_COMMAND}` },
-      { place: "SSH", text: `#!/bin/sh\n${program("local/choose-host.sh")}` },
+      { place: "SSH", text: `#!/bin/sh\n${RUN_OVER_SSH}` },
     ];
     expect(unexpected(shellcheck(once(all)), ACCEPTED_IN_UPDATES)).toEqual([]);
   });
@@ -86,6 +87,7 @@ describeUnless(missingShellcheck, "shellcheck", () => {
     const all = [
       { place: "build instance", text: buildUserData(build, "s3://builds/out.tar.gz", "H4sI") },
       { place: "build steps", text: `#!/bin/sh\n${BUILD_STEPS}` },
+      { place: "removal of agents", text: `#!/bin/sh\n${DRAIN_REMOVED}` },
       { place: "replacement of machines", text: `#!/bin/sh\n${REPLACE_MACHINES}` },
     ];
     expect(unexpected(shellcheck(all), [])).toEqual([]);
@@ -120,6 +122,8 @@ describe("pyflakes", () => {
     ["hides secrets from Traefik", FILTER_PROGRAM],
     ["removes jobs", JOB_REMOVAL_PROGRAM],
     ["drains agents", agentsProgram("drain")],
+    ["admits a batch of a pool with scaling", agentsProgram("renew")],
+    ["drains removed agents", agentsProgram("shrink")],
     ["resets Mesos settings", MESOS_REMOVAL_PROGRAM],
     ...SETTING_KINDS.map((kind): [string, string] => [`sets the ${kind}`, settingProgram(kind)]),
   ])("reports no findings in the program that %s", (place, text) => {

@@ -35,7 +35,7 @@ export interface MesosAgentPoolProps extends MachineOptions, MesosDaemonProps, M
   readonly network?: IClusterNetwork;
 
   /**
-   * Number of dedicated machines, from 1 to 9999.
+   * Number of dedicated machines, from 1 to 9999. Before a smaller number removes machines, masters with `access` in the same stack drain them.
    *
    * @default 1
    */

@@ -21,6 +21,7 @@ import { checkClusterSubnets } from "../containers/cni-feature";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
 import { drainDuringRollout, graceSeconds, mastersCanDrain } from "../operator-api/agent-draining";
+import { watchLeavingAgents } from "../operator-api/leaving-agents";
 import { AgentAttribute } from "../resources/agent-attributes";
 import { GuardedPort } from "../security/local-firewall";
 import { agentLifecycleRole } from "./agent-lifecycle";
@@ -101,6 +102,9 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
   /** @internal */
   public readonly _guardedPorts: GuardedPort[];
 
+  /** @internal */
+  public readonly _whyNoWaiting?: string;
+
   private readiness?: ReadinessProbe;
 
   public constructor(scope: Construct, id: string, props: MesosAgentPoolProps) {
@@ -168,17 +172,19 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     allow(connections, zooKeeper.connections, zooKeeper.clientPort, "Mesos agents to ZooKeeper");
     props.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, Port.tcp(this.port), "operators to the Mesos agents"));
     const roleName = model.packages.agentServiceName;
+    const drained = { masters, nodes: this.nodes, model, maxGracePeriod: props.maxGracePeriod };
     this.nodes._machines.add({
       role: mesosAgentRole(path, this.nodes.operatingSystem, model),
       connections,
       permissions: ecr.permissions,
       connectsTo: [masters._nodes, zooKeeper._nodes],
-      hooks: drainDuringRollout(this, { masters, nodes: this.nodes, model, maxGracePeriod: props.maxGracePeriod }),
+      hooks: drainDuringRollout(this, drained),
       volumes:
         scaling === undefined
           ? [{ name: "mesos-agent", roleName, props: props.workDirVolume ?? {}, defaultSize: WORK_VOLUME }]
           : [],
     });
+    this._whyNoWaiting = watchLeavingAgents(this, drained);
     if (scaling !== undefined) {
       const grace = graceSeconds(path, props.maxGracePeriod);
       this.nodes._machines.add({

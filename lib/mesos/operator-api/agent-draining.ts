@@ -15,10 +15,12 @@ import { agentRestarts, firstDocker } from "./agent-restarts";
 import { MasterApi } from "./master-api";
 
 /** Long enough for an agent to restart, find the leading master, and register. */
-const SECONDS_TO_REGISTER = 600;
+export const SECONDS_TO_REGISTER = 600;
 
 /** The default of `healthTimeout`. */
-const SECONDS_TO_RECOVER = 300;
+export const SECONDS_TO_RECOVER = 300;
+
+export const DRAIN_ACLS = [{ action: "drain_agents" }, { action: "reactivate_agents" }];
 
 /** drain.py replaces this text with the zone of each agent. */
 const ZONE_MARK = "<zone>";
@@ -38,7 +40,7 @@ export interface DrainedAgents {
 export function drainDuringRollout(scope: Construct, { masters, nodes, model, maxGracePeriod }: DrainedAgents): RolloutHooks {
   const { path } = scope.node;
   const grace = graceSeconds(path, maxGracePeriod);
-  const drains = [masters._packages, model.packages].every((each) => each !== undefined && isAtLeast(each._build, "1.9.0"));
+  const drains = supportsDrains({ masters, model });
   nodes._machines.services.push({ kind: "agents", masters: masters._nodes?.node.path, grace, drains });
   // The machines of an Auto Scaling group end their tasks themselves.
   if (nodes._machines.scaling !== undefined) {
@@ -75,8 +77,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
   const restarts = agentRestarts(nodes, model, identity);
   const first = model.containerizers.includes("docker") ? { firstDocker: firstDocker(scope, restarts) } : {};
   const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts(), ...first });
-  const actions = drains ? ["drain_agents", "reactivate_agents"] : ["get_maintenance_schedules", "update_maintenance_schedules"];
-  const needs = actions.map((action) => ({ action }));
+  const needs = drains ? DRAIN_ACLS : [{ action: "get_maintenance_schedules" }, { action: "update_maintenance_schedules" }];
   const { port, attributes, resources, domain, default_role, additive } = identity;
   const settings = {
     port,
@@ -116,6 +117,11 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
         needs,
       }),
   };
+}
+
+/** Whether the versions of masters and agents have `DRAIN_AGENT`. */
+export function supportsDrains({ masters, model }: Pick<DrainedAgents, "masters" | "model">): boolean {
+  return [masters._packages, model.packages].every((each) => each !== undefined && isAtLeast(each._build, "1.9.0"));
 }
 
 /** `maxGracePeriod` with its default. */

@@ -5,6 +5,7 @@ import { ConnectionRule } from "../../network/connection-rule";
 import { ManagementHost } from "../../remote/management-host";
 import { addDependency } from "../../terraform/dependencies";
 import type { IMesosMasters } from "../cluster";
+import { PoolSize } from "./pool-size";
 
 /**
  * Makes the steps on a host wait for the parts of a cluster that are in their stack: machines, rolling updates, and security group rules. A destroy
@@ -32,7 +33,9 @@ class ClusterBarrier extends TerraformResource {
       .findAll()
       .filter(({ node: { scope } }) => scope instanceof ConnectionRule || scope instanceof ComponentSecurityGroup)
       .filter(TerraformResource.isTerraformResource);
-    addDependency(this, [...this.host.dependsOn, ...machines.flatMap(({ lastSteps }) => lastSteps), ...rules]);
+    // Terraform removes applications before a smaller pool waits for them.
+    const sizes = masters._pools.all.flatMap(({ node }) => node.children.filter((child) => child instanceof PoolSize));
+    addDependency(this, [...this.host.dependsOn, ...sizes, ...machines.flatMap(({ lastSteps }) => lastSteps), ...rules]);
     return super.toTerraform();
   }
 }

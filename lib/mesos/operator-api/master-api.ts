@@ -69,9 +69,11 @@ export class MasterApi {
   /** The operator's principal, if the masters require authentication. */
   public readonly principal?: string;
 
+  /** The machines that run the programs. */
+  public readonly host: ManagementHost;
+
   private readonly path: string;
   private readonly api: MasterEndpoint;
-  private readonly host: ManagementHost;
   private readonly settings: SettingsCleanup;
 
   public constructor(
@@ -165,7 +167,7 @@ export class MasterApi {
     { command, batch, triggers, input, seconds, totalSeconds, needs }: AgentStep,
   ): TerraformResource {
     const { access, target } = this.host;
-    const common = { masters: this.endpoint, what: "agents", acls: this.checkAcls(needs), seconds, agents: batch.fqdns };
+    const common = { ...this.agentsInput(needs), seconds, agents: batch.fqdns };
     return new RemoteStep(batch.scope, id, {
       access,
       target,
@@ -174,6 +176,11 @@ export class MasterApi {
       run: { program: agentsProgram(command), input: () => ({ ...common, ...input() }) },
       dependsOn: batch.dependsOn,
     }).resource;
+  }
+
+  /** The input that all programs for agents have. */
+  public agentsInput(needs: readonly RequiredAcl[]): object {
+    return { masters: this.endpoint, what: "agents", acls: this.checkAcls(needs) };
   }
 
   /** Rejects actions that the masters' ACLs deny. Returns the properties of the ACLs that the masters check. */

@@ -23,9 +23,11 @@ export function settingProgram(kind: SettingKind): string {
 /** Functions that prepare agents for an update, and reactivate them. */
 export type DrainCommand = "drain" | "undrain";
 
-export function agentsProgram(command: DrainCommand): string {
+/** `renew` and `shrink` have their own file. */
+export function agentsProgram(command: DrainCommand | "renew" | "shrink"): string {
+  const own = command === "renew" || command === "shrink" ? [`api/${command}.py`] : [];
   const parts = ["installed/agent-info.py", "api/schedule.py", "api/marathon-tasks.py", "api/recovery.py"];
-  return `${program(CLIENT, ...parts, "api/ended-tasks.py", "api/job-runs.py", "api/drain.py")}\n${command}()\n`;
+  return `${program(CLIENT, ...parts, "api/ended-tasks.py", "api/job-runs.py", "api/drain.py", ...own)}\n${command}()\n`;
 }
 
 /** The program that removes settings of all kinds except logging levels, which expire. */

@@ -1,18 +1,31 @@
-import { Construct } from "constructs";
+import { Construct, IConstruct } from "constructs";
 import { AutoscalingGroup, LaunchTemplate } from "../../core/aws";
 import { program } from "../../core/program";
 import { Lazy, TerraformResource, Token } from "../../core/terraform";
 import { awsCredentials, warnAboutProvider } from "../../remote/aws-credentials";
+import { callVariables, LocalCall } from "../../remote/local-call";
 import { awsCliVariables, localStep } from "../../remote/local-step";
 import { MachineAccess } from "../../remote/machine-access";
 import { sharedText } from "../../terraform/shared-texts";
-import { renderTemplate } from "../../terraform/template";
+import { lazyValue, renderTemplate } from "../../terraform/template";
 import { regionOf } from "../aws/location";
 import { addBaseRecord } from "./on-demand-base";
 import { hasOnDemandBase, HOOKS, ScalingGroup } from "./scaling-group";
 
 /** Shell functions for the computer that runs Terraform. */
-export const REPLACE_MACHINES = program("local/aws-cli.sh", "local/replace-machines.sh");
+export const REPLACE_MACHINES = program(
+  "local/aws-cli.sh",
+  "local/local-call.sh",
+  "local/replacement-batches.sh",
+  "local/replace-machines.sh",
+);
+
+const batchCalls = new WeakMap<IConstruct, () => LocalCall>();
+
+/** Makes the step of these nodes call `programs/api/renew.py` around each batch. The function runs during synthesis. */
+export function waitBetweenBatches(nodes: IConstruct, call: () => LocalCall): void {
+  batchCalls.set(nodes, call);
+}
 
 export interface ReplacementStepProps {
   readonly group: ScalingGroup;
@@ -47,17 +60,24 @@ export function addReplacementStep(nodes: Construct, props: ReplacementStepProps
     ...(hasOnDemandBase(group) ? { MAX: String(group.max), BASE: String(group.onDemandBase) } : {}),
   };
   const wanted = { ...capacity, TEMPLATE: template.id, VERSION: Token.asString(template.latestVersion) };
+  const { environment, ...provisioner } = localStep(
+    Lazy.stringValue({ produce: () => sharedText(nodes, REPLACE_MACHINES) }),
+    "replace_machines",
+    {
+      ...account,
+      ...wanted,
+      HOOK: HOOKS.launch.name,
+      PATIENCE_MINUTES: String(Math.ceil((LAUNCH_SECONDS + props.drainSeconds) / 60)),
+      IF_FAILED: renderTemplate(`[${nodes.node.path}] the next apply tries again`),
+    },
+  );
+  const variables = lazyValue(() => {
+    const call = batchCalls.get(nodes)?.();
+    return { ...environment, ...(call && callVariables(call, nodes)) };
+  });
   const step = new TerraformResource(nodes, "replacement", {
     terraformResourceType: "terraform_data",
-    provisioners: [
-      localStep(Lazy.stringValue({ produce: () => sharedText(nodes, REPLACE_MACHINES) }), "replace_machines", {
-        ...account,
-        ...wanted,
-        HOOK: HOOKS.launch.name,
-        PATIENCE_MINUTES: String(Math.ceil((LAUNCH_SECONDS + props.drainSeconds) / 60)),
-        IF_FAILED: renderTemplate(`[${nodes.node.path}] the next apply tries again`),
-      }),
-    ],
+    provisioners: [{ ...provisioner, environment: Token.asStringMap(variables) }],
   });
   const record = hasOnDemandBase(group) ? addBaseRecord(nodes, resource, { ...account, ...capacity }) : undefined;
   // A replaced group has the same name, but a new ARN.

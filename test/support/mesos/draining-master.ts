@@ -11,6 +11,8 @@ export interface ShownAgent {
   hostname: string;
   active: boolean;
   port: number;
+  /** The address in its PID. */
+  address?: string;
   domain?: object;
   attributes: Record<string, unknown>;
   used_resources: Record<string, unknown>;
@@ -205,7 +207,10 @@ export class DrainingMaster {
       return { slaves: [], recovered_slaves: this.agents };
     }
     return {
-      slaves: this.agents.map((agent) => ({ ...agent, pid: `slave(1)@10.20.0.5:${this.ports.get(agent.hostname) ?? 1}` })),
+      slaves: this.agents.map((agent) => ({
+        ...agent,
+        pid: `slave(1)@${agent.address ?? "10.20.0.5"}:${this.ports.get(agent.hostname) ?? 1}`,
+      })),
     };
   }
 

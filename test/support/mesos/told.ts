@@ -102,8 +102,14 @@ export async function runHere(
     python = "python3",
     realTime = false,
     files,
+    args = [],
     ...options
-  }: RunOptions & { readonly python?: string; readonly realTime?: boolean; readonly files?: string } = {},
+  }: RunOptions & {
+    readonly python?: string;
+    readonly realTime?: boolean;
+    readonly files?: string;
+    readonly args?: string[];
+  } = {},
 ): Promise<Ran> {
   const { program, input } = partsHere(script, port, options);
   const folder = mkdtempSync(join(tmpdir(), "told-"));
@@ -111,7 +117,7 @@ export async function runHere(
     // Only root can create files in these folders.
     const moved = program.replace(/"\/(run|var\/lib\/mesos-constructs)\//g, `"${files ?? folder}/`);
     writeFileSync(join(folder, "program"), `${realTime ? "" : FAKE_CLOCK}${moved}`);
-    const child = spawn(pythonPath(python), [join(folder, "program")], {
+    const child = spawn(pythonPath(python), [join(folder, "program"), ...args], {
       stdio: "pipe",
       env: { ...process.env, LC_ALL: "C" },
     });

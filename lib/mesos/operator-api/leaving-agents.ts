@@ -1,0 +1,106 @@
+import { Construct } from "constructs";
+import { checkLater } from "../../core/check-later";
+import { ConfigurationError } from "../../core/errors";
+import { waitBetweenBatches } from "../../nodes/auto-scaling/replacement-step";
+import { INodes } from "../../nodes/nodes";
+import { awsCredentials } from "../../remote/aws-credentials";
+import { CALL_ARGUMENTS } from "../../remote/local-call";
+import { stepScriptFor } from "../../remote/step-script";
+import { IMesosMasters } from "../cluster";
+import {
+  DRAIN_ACLS,
+  DrainedAgents,
+  graceSeconds,
+  SECONDS_TO_RECOVER,
+  SECONDS_TO_REGISTER,
+  supportsDrains,
+} from "./agent-draining";
+import { MasterApi, RequiredAcl } from "./master-api";
+import { PoolSize } from "./pool-size";
+import { agentsProgram } from "./programs";
+
+/**
+ * Makes an apply wait for Marathon's applications when it ends machines: those that a pool with `scaling` replaces, and those that a smaller `size`
+ * removes. For a pool with `scaling`, returns the reason if the masters cannot do that.
+ */
+export function watchLeavingAgents(pool: Construct, agents: DrainedAgents): string | undefined {
+  const { nodes } = agents;
+  if (nodes._machines.scaling !== undefined) {
+    return watchReplacements(pool, agents, nodes._machines.scaling.name);
+  }
+  drainBeforeRemoval(pool, agents);
+  return undefined;
+}
+
+/** Warns about the pools whose replacement does not wait for the applications of a Marathon. Imported masters have no fix. */
+export function warnAboutReplacements(marathon: Construct, masters: IMesosMasters): void {
+  checkLater(marathon, () => ({
+    warnings: masters._pools.all.map(({ node, _whyNoWaiting: reason }) =>
+      reason === undefined || masters._nodes === undefined
+        ? undefined
+        : {
+            what: `a change of ${node.path} replaces its machines without waiting for applications (${reason})`,
+            fix: "put the pool and masters with `access` into one stack, and set authentication.operator if they require a login",
+          },
+    ),
+  }));
+}
+
+function watchReplacements(pool: Construct, agents: DrainedAgents, group: string): string | undefined {
+  const api = reach(pool, agents, []);
+  if (typeof api === "string") {
+    return api;
+  }
+  const { access, target } = api.host;
+  const input = () => ({ ...api.input, agents: group, healthSeconds: healthSeconds(agents.nodes) });
+  waitBetweenBatches(agents.nodes, () => ({
+    ssh: access._ssh,
+    target,
+    credentials: access._ssh === undefined ? awsCredentials(pool, access, target.instance?.resource) : {},
+    script: stepScriptFor({ program: agentsProgram("renew"), args: CALL_ARGUMENTS, input }, target.operatingSystem),
+  }));
+  return undefined;
+}
+
+function drainBeforeRemoval(pool: Construct, agents: DrainedAgents): void {
+  const { nodes } = agents;
+  const { pool: names, aws, networkContext } = nodes._machines;
+  // A maintenance window of older masters ends no task, so there would be nothing to wait for.
+  const api = names !== undefined && supportsDrains(agents) ? reach(pool, agents, DRAIN_ACLS) : undefined;
+  if (names === undefined || typeof api !== "object") {
+    return;
+  }
+  const grace = graceSeconds(pool.node.path, agents.maxGracePeriod);
+  new PoolSize(pool, {
+    size: names.size,
+    host: api.host,
+    machines: (aws?.machines ?? []).flatMap(({ resource, records }) => [resource, ...records]),
+    input: {
+      ...api.input,
+      ...names,
+      domain: networkContext.domainName,
+      batchSize: names.batchSize ?? Math.ceil(names.size / 10),
+      drains: true,
+      grace,
+      seconds: grace + SECONDS_TO_REGISTER,
+      healthSeconds: healthSeconds(nodes),
+    },
+  });
+}
+
+function healthSeconds({ _machines: { aws } }: INodes): number {
+  return aws?.spec.options.access?._healthSeconds ?? SECONDS_TO_RECOVER;
+}
+
+/** Returns the masters' machines with the input for a program there, or the obstacle. It is no error, because such pools work otherwise. */
+function reach(pool: Construct, { masters }: DrainedAgents, needs: readonly RequiredAcl[]) {
+  try {
+    const api = new MasterApi(pool, masters);
+    return { host: api.host, input: api.agentsInput(needs) };
+  } catch (error) {
+    if (error instanceof ConfigurationError) {
+      return error.details.what;
+    }
+    throw error;
+  }
+}

@@ -1,0 +1,120 @@
+import { spawnSync } from "child_process";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { join } from "path";
+import { TerraformStack, TerraformVariable } from "cdktf";
+import { terraformProgram, UNATTENDED } from "../../../embedded-aws/terraform";
+import { AgentScaling, MachineAccess, MesosAgentPool, MesosAgentPoolProps, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
+import { withMarathon } from "../../marathon/marathons";
+import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
+import { dependenciesOf } from "../../support/cycles";
+import { fakeSystemsManager } from "../../support/fake-systems-manager";
+import { scriptParts } from "../../support/run-step";
+import { inFolder } from "../../support/tools";
+
+const KEY = "ssh-ed25519 AAAAC3Nz";
+const scaling = AgentScaling.between(1, 10);
+const ssh = (stack: TerraformStack) =>
+  MachineAccess.ssh({
+    user: new TerraformVariable(stack, "user", { default: "ops" }).stringValue,
+    hostCertificateAuthority: KEY,
+  });
+
+function stackOf(props: Partial<MesosAgentPoolProps>, access: typeof ssh = ssh, ofMasters: object = {}) {
+  const stack = newStack();
+  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
+  const masters = new MesosMasters(stack, "Masters", { zooKeeper, access: access(stack), ...ofMasters });
+  new MesosAgentPool(stack, "Agents", { masters, ...props });
+  return stack;
+}
+
+/** Real Terraform with one step of a stack. Commands and machines are fakes, which write to the file `log`. */
+function terraformIn(folder: string) {
+  const write = (name: string, text: string) => writeFileSync(join(folder, name), text, { mode: 0o755 });
+  const received = `cat > ${folder}/script; echo drain >> ${folder}/log; [ ! -e ${folder}/broken ]`;
+  write("decode", `#!/bin/sh\ngrep -o 'H4sI[A-Za-z0-9+/=]*' | base64 -d | gunzip | { ${received}; }`);
+  write("aws", fakeSystemsManager('{ ! grep -q H4sI "$ran" || "$dir/decode" < "$ran"; }'));
+  write(
+    "ssh",
+    `#!/bin/sh\ncase $* in *" -- master-a "*) exit 255 ;; -n*) exit ;; esac\necho "$*" > ${folder}/login; cat "$work/machine" >> ${folder}/login; exec ${folder}/decode`,
+  );
+  return (command: string, stack: TerraformStack, size: number) => {
+    const { json } = Synthesized.of(stack) as unknown as { json: { variable?: object } };
+    const step = JSON.stringify({
+      ...Synthesized.of(stack).resource("terraform_data", "Agents/size"),
+      depends_on: ["terraform_data.machine"],
+    })
+      .replace(/\$\{local\.\w*hosts\w*\}/gi, "master-a master-b")
+      .replace(/(data\.)?aws_\w+\.[\w-]+\.\w+/g, '\\"aws\\"');
+    const machine = { count: size, provisioner: [{ "local-exec": { when: "destroy", command: "echo remove >> log" } }] };
+    const resource = { terraform_data: { machine, size: JSON.parse(step) as object } };
+    write("main.tf.json", JSON.stringify({ variable: json.variable, resource }));
+    write("log", "");
+    const env = { ...UNATTENDED, PATH: `${folder}:${process.env.PATH}`, HOME: folder };
+    const options = { cwd: folder, env, encoding: "utf8" } as const;
+    const { status, stderr } = spawnSync(terraformProgram().command, [command, "-auto-approve", "-no-color"], options);
+    return { status, stderr, log: readFileSync(join(folder, "log"), "utf8").split("\n").filter(Boolean) };
+  };
+}
+
+describe("a pool with a size", () => {
+  test("drains before Terraform removes machines, keeps them after a failure, and needs no master to grow or to be destroyed", () =>
+    inFolder((folder) => {
+      const terraform = terraformIn(folder);
+      const apply = (size: number, command = "apply") => terraform(command, stackOf({ size }), size);
+      expect([apply(2), apply(3)]).toEqual(Array(2).fill({ status: 0, stderr: "", log: [] }));
+      writeFileSync(join(folder, "broken"), "");
+      expect(apply(1)).toEqual({ status: 1, stderr: expect.stringMatching(/terraform\s+state\s+rm/), log: ["drain"] });
+      rmSync(join(folder, "broken"));
+      expect(apply(1)).toMatchObject({ status: 0, log: ["drain", "remove", "remove"] });
+      const [script, login] = ["script", "login"].map((name) => readFileSync(join(folder, name), "utf8"));
+      expect(script).toMatch(/^set -- 1\nexec \S+ \/dev\/fd\/3 "\$@" /);
+      expect(JSON.parse(scriptParts(script).input)).toMatchObject({ prefix: "agents", size: 3, batchSize: 1, grace: 600 });
+      expect(login).toMatch(new RegExp(`StrictHostKeyChecking=yes .* -l ops -- master-b [^]*@cert-authority \\* ${KEY}\n`));
+      expect(apply(1, "destroy")).toMatchObject({ status: 0, log: ["remove"] });
+    }));
+
+  test("drains with Systems Manager", () =>
+    inFolder((folder) => {
+      const terraform = terraformIn(folder);
+      const apply = (size: number) =>
+        terraform(
+          "apply",
+          stackOf({ size }, () => MachineAccess.systemsManager()),
+          size,
+        );
+      expect([apply(2).stderr, existsSync(join(folder, "script"))]).toEqual(["", false]);
+      expect(apply(1).log.filter((line) => !line.startsWith("at "))).toEqual(["drain", "remove"]);
+    }));
+
+  test("keeps the machines and their names during the drain, which follows the removal of applications", () => {
+    const stack = stackOf({ size: 2 });
+    const { resource } = Synthesized.of(stack).json as unknown as { resource: Record<string, object> };
+    const addressOf = (name: RegExp) => `terraform_data.${Object.keys(resource.terraform_data).find((id) => name.test(id))}`;
+    const before = dependenciesOf(stack);
+    const types = before(addressOf(/^Agents_size/)).flatMap((address) => /^(\w+)\.Agents/.exec(address)?.[1] ?? []);
+    expect(types).toEqual(expect.arrayContaining(["aws_instance", "aws_route53_record"]));
+    expect(before(addressOf(/^Masters_cluster/))).toContain(addressOf(/^Agents_size/));
+  });
+});
+
+describe("a pool with scaling", () => {
+  const stepOf = (stack: TerraformStack) => Synthesized.of(stack).resource("terraform_data", "Agents/Nodes/replacement");
+  const asksMaster = (stack: TerraformStack) => JSON.stringify(stepOf(stack)).includes("\\nrenew()\\n");
+
+  test("asks a master between batches, which is no reason to run the step again", () => {
+    const [reached, unreached] = [stackOf({ scaling }), stackOf({ scaling }, ssh, { access: undefined })];
+    expect([asksMaster(reached), asksMaster(unreached)]).toEqual([true, false]);
+    expect(stepOf(reached).triggers_replace).toEqual(stepOf(unreached).triggers_replace);
+  });
+
+  test("causes a warning if a Marathon's masters have no access", () => {
+    const { stack, masters, marathon } = withMarathon();
+    const about = () => {
+      marathon.node.validate();
+      return warnings(stack).filter((warning) => warning.includes("without waiting"));
+    };
+    expect(about()).toEqual([]);
+    new MesosAgentPool(stack, "Workers", { masters, scaling });
+    expect(about()).toEqual([expect.stringMatching(/a change of test\/Workers replaces its machines .*without `access`/)]);
+  });
+});

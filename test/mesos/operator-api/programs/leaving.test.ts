@@ -1,0 +1,123 @@
+import { existsSync, mkdtempSync, rmSync } from "fs";
+import { tmpdir } from "os";
+import { join } from "path";
+import { OperatingSystem } from "../../../../lib";
+import { agentsProgram } from "../../../../lib/mesos/operator-api/programs";
+import { scriptFor } from "../../../../lib/remote/program-call";
+import { DrainingMaster } from "../../../support/mesos/draining-master";
+import { runHere } from "../../../support/mesos/told";
+import { PYTHONS } from "../../../support/pythons";
+
+const host = (number: number) => `agents-000${number}.invalid`;
+const address = (number: number) => `10.0.0.${number}`;
+const WEB = "/web of marathon";
+
+let master: DrainingMaster;
+let files: string;
+/** The numbers of the agents with a healthy instance. */
+let instances: number[];
+/** Called before each request for the tasks. */
+let onLook: () => void;
+
+beforeEach(async () => {
+  files = mkdtempSync(join(tmpdir(), "leaving-"));
+  const agents = [1, 2, 3, 4].map((number) => [host(number), { address: address(number), used_resources: { cpus: 1 } }]);
+  master = await DrainingMaster.start(Object.fromEntries(agents));
+  [instances, onLook] = [[3, 4], () => undefined];
+  master.listFrameworks = (leaving) => {
+    instances = instances.filter((number) => !leaving.has(host(number)));
+    onLook();
+    const tasks = instances.map((number) => ({
+      id: `web.instance-0000000${number}-b2f1-11ee-9d6a-0242ac110002._app.1`,
+      slave_id: `id of ${host(number)}`,
+      state: "TASK_RUNNING",
+      statuses: [{ state: "TASK_RUNNING", timestamp: 1, healthy: true }],
+    }));
+    return { frameworks: [{ id: "m", name: "marathon", active: true, tasks }] };
+  };
+});
+
+afterEach(async () => {
+  await master.stop();
+  rmSync(files, { recursive: true });
+});
+
+function run(command: "renew" | "shrink", args: string[], told: object, python?: string) {
+  const input = () => ({ masters: { scheme: "http" }, what: "agents", healthSeconds: 30, ...told });
+  const script = scriptFor({ program: agentsProgram(command), input }, OperatingSystem.DEBIAN_12);
+  return runHere(script, master.port, { python, files, args });
+}
+
+const hasRecord = () => existsSync(join(files, "recovering-applications.json"));
+
+describe("between the batches of a pool with scaling, a master", () => {
+  const renew = (numbers: number[], python?: string, group = "workers") =>
+    run("renew", numbers.map(address), { agents: group }, python);
+  const admitted = (...numbers: number[]) => ["admitted:", ...numbers.map(address)].join(" ");
+  const end = (number: number) => {
+    master.agents.splice(
+      master.agents.findIndex(({ hostname }) => hostname === host(number)),
+      1,
+    );
+    instances = instances.filter((each) => each !== number);
+  };
+
+  test.each(PYTHONS)("keeps an application's last instance until the others are replaced, with %s", async (python) => {
+    // The last machine has no agent.
+    expect(await renew([3, 4, 9], python)).toEqual({ status: 0, lines: [admitted(3, 9)] });
+    end(3);
+    const { status, lines } = await renew([4], python);
+    expect([status, lines.at(-1)]).toEqual([1, expect.stringContaining(`${WEB} has 1 of 2 healthy instances; timed out`)]);
+    instances.push(1);
+    expect(await renew([4], python)).toEqual({ status: 0, lines: [`${WEB} is healthy again`, admitted(4)] });
+    expect(master.calls).toEqual([]);
+  });
+
+  test("waits after the last batch", async () => {
+    await renew([3]);
+    end(3);
+    let looks = 0;
+    onLook = () => void (++looks === 3 && instances.push(1));
+    expect([(await renew([])).status, looks, hasRecord()]).toEqual([0, 3, false]);
+  });
+
+  test("forgets a batch whose machines stay", async () => {
+    await renew([3]);
+    expect([hasRecord(), (await run("renew", ["cancel"], { agents: "workers" })).status, hasRecord()]).toEqual([true, 0, false]);
+  });
+
+  test("holds one pool back while a different one ends the other instance", async () => {
+    await renew([3]);
+    expect(await renew([4], undefined, "other")).toMatchObject({ status: 1 });
+  });
+});
+
+describe("before a pool shrinks, a master", () => {
+  const pool = { prefix: "agents", domain: "invalid", size: 4, batchSize: 1, drains: true, grace: 60 };
+  const shrink = (python?: string) => run("shrink", ["2"], pool, python);
+  const drained = () => master.agents.filter(({ drain_info: info }) => info !== undefined).map(({ hostname }) => hostname);
+
+  test.each(PYTHONS)("drains the removed agents in batches, and waits after each, with %s", async (python) => {
+    let looks = 0;
+    onLook = () => void (instances.length < 2 && ++looks % 2 === 0 && instances.push(looks / 2));
+    const waits = [`waiting: ${WEB} has 1 of 2 healthy instances`, `${WEB} is healthy again`];
+    expect(await shrink(python)).toEqual({
+      status: 0,
+      lines: [3, 4].flatMap((number) => [`draining ${host(number)}: the pool shrinks`, ...waits]),
+    });
+    expect([drained(), hasRecord()]).toEqual([[host(3), host(4)], false]);
+  });
+
+  test("reactivates the agents if the applications do not recover, and waits again in the next apply", async () => {
+    const { status, lines } = await shrink();
+    expect([status, drained(), instances]).toEqual([1, [], [4]]);
+    expect(lines.at(-1)).toContain("timed out after 30 seconds. Scale down the applications that do not fit");
+    expect([(await shrink()).status, instances]).toEqual([1, [4]]);
+  });
+
+  test("skips dead machines", async () => {
+    master.agents.pop();
+    master.agents[2].active = false;
+    expect([(await shrink()).status, master.calls]).toEqual([0, []]);
+  });
+});
