@@ -161,6 +161,12 @@ describeWithAws("the command, with the real AWS CLI", (aws) => {
     expect(readdirSync(project.environment.TMPDIR)).toEqual([]);
   });
 
+  test("says what it has left after a failure", async () => {
+    writeFileSync(join(project.folder, "openssl"), "#!/bin/sh\necho broken >&2; exit 1", { mode: 0o755 });
+    synthesize(2);
+    expect(await run("create-secrets")).toMatch(/^exit 1: .*openssl failed: broken\nmesos can still lack parameters/);
+  });
+
   test("names the fix for a wrong stack", async () => {
     expect(await run("list-secrets", "other")).toMatch(/^exit 1: .*has no stack other; use one of mesos/);
   });

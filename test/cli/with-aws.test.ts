@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { existsSync, readFileSync, renameSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { SsmParameter } from "@cdktf/provider-aws/lib/ssm-parameter";
@@ -20,7 +20,21 @@ import { addMachine, addScalingMachines, APT, download, fromApt, fromYum, HOST, 
 
 const TOOL = `https://${HOST}/v1.2.3/tool`;
 
-describeUnless(missingForVendors(), "with the real AWS CLI", () => {
+/** Keeps the bucket in a folder, and has one parameter in one region. The real AWS CLI takes a second to start, so only the tests of AWS's answers use it. */
+const FAKE_AWS = String.raw`#!/bin/sh
+for word; do case $word in --prefix=*) prefix=${"$"}{word#*=} ;; esac; from=$to; to=$word; done
+mkdir -p "$HOME/bucket" && cd "$HOME" || exit
+case "$*" in
+  s3api*) echo "[$(cd bucket/software 2> /dev/null && find "$prefix" -type f 2> /dev/null | sed 's/.*/"&"/' | paste -sd,)]" ;;
+  *--exclude*) for word; do case $word in s3://*) folder=$word ;; /*) target=$word ;; esac; done; cp -R "bucket/${"$"}{folder#s3://}." "$target" ;;
+  "s3 cp"*) [ ! -e "$HOME/offline" ] && mkdir -p "bucket/${"$"}{to#s3://}" && cp -R "$from/." "bucket/${"$"}{to#s3://}" ;;
+  ssm*eu-west-1*) echo '{"Parameters": [{"Name": "/c/tls/authority"}]}' ;;
+  ssm*) echo '{"Parameters": []}' ;;
+  *) exec "$HOME/empty-account" "$@" ;;
+esac
+`;
+
+describeUnless(missingForVendors(), "with a bucket", () => {
   let aws: EmbeddedAws;
   let project: Project;
   let servers: VendorServers;
@@ -32,6 +46,7 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
     [aws, project, key] = [await EmbeddedAws.start(), new Project(), new VendorKey()];
     servers = new VendorServers(newCertificate([HOST]));
     Object.assign(project.environment, await servers.start(project.folder));
+    renameSync(join(project.folder, "aws"), join(project.folder, "empty-account"));
     project.useAws(aws);
     project.aws("s3", "mb", "s3://software");
   });
@@ -41,6 +56,7 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
     await aws.stop();
   });
   beforeEach(() => {
+    writeFileSync(join(project.folder, "aws"), FAKE_AWS);
     location = `s3://software/${++count}/mesos`;
     [project.lockFile, join(project.folder, "cdktf.out")].forEach((path) => rmSync(path, { recursive: true, force: true }));
     servers.files.clear();
@@ -128,7 +144,7 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
     expect(versions()).toEqual([]);
 
     publishApt(servers, APT, key, [deb("mesos", "1.9.0")]);
-    expect(await mirror("--allow-expired-keys")).toMatch(/^exit 1[^]*Copied 1 file [^]*1 of 2 failed/);
+    expect(await mirror("--allow-expired-keys")).toMatch(/^exit 1[^]*Copied 1 file [^]*1 of 2 failed[^]* has everything else/);
     expect(versions()).toEqual(["mesos 1.9.0"]);
   });
 
@@ -143,6 +159,14 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
       expect.stringMatching(`^warning mirror mesos: .*${former}`),
       expect.stringMatching(/^warning package .*: plugin could come from a vendor/),
     ]);
+  });
+
+  test("mirror writes no lock file if the upload fails, and says so", async () => {
+    machine(tool);
+    writeFileSync(join(project.folder, "offline"), "");
+    const output = await mirror().finally(() => rmSync(join(project.folder, "offline")));
+    expect(output).toMatch(/^exit 1[^]*aws s3 cp failed.*\n.* is unchanged, so machines install the same software/);
+    expect([output.includes("Copied"), existsSync(project.lockFile)]).toEqual([false, false]);
   });
 
   test("mirror rejects a different account", async () => {
@@ -176,6 +200,7 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
   });
 
   test("mirror adds what a failed synthesis lacks, and check then tries only the bucket", async () => {
+    project.useAws(aws);
     expect(() => mirrored(mesos())).toThrow("does not exist; run `npx --no-install mesos-constructs mirror s3://BUCKET/PREFIX`");
     expect(await mirror()).toMatch(/^exit 0/);
     mirrored(mesos());
@@ -200,6 +225,7 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
   });
 
   test("mirror names the fix for a wrong location", async () => {
+    project.useAws(aws);
     machine(tool);
     const error = async (target: string) => (await project.run("mirror", target)).stderr;
     expect(await error("s3://software/*")).toContain("the location must be an s3 URL");
@@ -209,6 +235,7 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
   });
 
   test("check names the account, missing secrets, and the user's objects in S3", async () => {
+    project.useAws(aws);
     await putParameter(aws, "/present", "hunter2");
     writeFileSync(join(project.folder, "own"), "own");
     project.aws("s3", "cp", "own", "s3://software/own");
@@ -236,7 +263,6 @@ describeUnless(missingForVendors(), "with the real AWS CLI", () => {
   });
 
   test("check looks for the parameters of each closed cluster with its own provider", async () => {
-    await putParameter(aws, "/c/tls/authority", "present");
     project.synthesize((stack) => {
       const virginia = new AwsProvider(stack, "Virginia", { alias: "virginia", region: "us-east-1" });
       for (const [id, props] of Object.entries({ Eu: {}, Us: { provider: virginia, availabilityZones: ["us-east-1a"] } })) {

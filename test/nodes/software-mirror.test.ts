@@ -1,4 +1,4 @@
-import { writeFileSync } from "fs";
+import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { TerraformStack, TerraformVariable } from "cdktf";
 import { MesosMasters, NodeGroup, SoftwareMirror, SynthesizedCluster, ZooKeeperEnsemble } from "../../lib";
@@ -110,4 +110,16 @@ test.each([
 ])("rejects the lock file %j", (lock, message) => {
   writeFileSync(lockFile, JSON.stringify(lock));
   expect(() => new SoftwareMirror(newStack(), "Mirror", { lockFile })).toThrow(message);
+});
+
+test("keeps the stack's checksum of a download, whatever the lock file says", () => {
+  const [earlier, stack] = [newStack(), newStack()];
+  const tool = download("https://example.com/tool", "a tool");
+  [earlier, stack].forEach((each) => addMachine(each, { downloads: [tool] }));
+  addMirror(earlier);
+  const edited = "e".repeat(64);
+  writeFileSync(lockFile, readFileSync(lockFile, "utf8").replace(/"sha256":"\w+"/, `"sha256":"${edited}"`));
+  new SoftwareMirror(stack, "Mirror", { lockFile });
+  const [{ text }] = SynthesizedCluster.fromJson(JSON.stringify(Synthesized.of(stack).json)).machines;
+  expect(text).toContain(`${MIRROR_LOCATION}/${edited}/tool, SHA-256 ${tool.sha256}`);
 });

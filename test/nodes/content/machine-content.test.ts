@@ -191,6 +191,16 @@ test.each<[Props, Props, string]>([
   ],
   [{}, file("/etc/mesos-master/quorum"), "test/Masters and test/Mine"],
   [{}, file("/var/lib/zookeeper/a"), "of test/Mine must not be inside the volume /var/lib/zookeeper of test/ZooKeeper"],
+  [
+    {},
+    { files: [{ path: "/var/lib/zookeeper/a", secret: Secret.fromParameter("/a") }] },
+    "the secret /var/lib/zookeeper/a of test/Mine must not be inside the volume",
+  ],
+  [
+    { volumes: [VOLUME] },
+    { volumes: [{ ...VOLUME, deviceName: "/dev/sdq", mountPoint: `${VOLUME.mountPoint}/a` }] },
+    "must not be inside the volume",
+  ],
   [{}, file("/usr/local/sbin/mount-data-volume"), "of test/Mine conflicts with the file /usr/local/sbin/mount-data-volume"],
   [{}, unit("mesos-master.service", DAEMON), "the unit mesos-master.service conflicts with the service of test/Masters"],
   [{}, { ports: [5050] }, "Mesos master and test/Mine"],
