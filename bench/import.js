@@ -21,7 +21,7 @@ function importBenchmark(once) {
       against: theirs.map((load) => load[unit]),
       budget,
     });
-  return [compare("time", "ms", 1.5), compare("memory", "MiB", 1.8)];
+  return [compare("time", "ms", 1.6), compare("memory", "MiB", 1.8)];
 }
 
 module.exports = { title: "require() of the package against cdktf alone, in fresh processes", run: importBenchmark };

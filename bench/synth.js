@@ -13,7 +13,7 @@ const WORK = join(PROJECT, "node_modules", ".cache", "bench");
 
 const EXAMPLE = join(PROJECT, "examples", "production");
 
-const BUDGET = 1.6;
+const BUDGET = 1.5;
 const ROUNDS = 21;
 
 /**
