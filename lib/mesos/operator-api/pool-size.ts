@@ -8,7 +8,7 @@ import { CALL_ARGUMENTS, callVariables, candidatesOf } from "../../remote/local-
 import { ManagementHost } from "../../remote/management-host";
 import { scriptFor } from "../../remote/program-call";
 import { storedSsh } from "../../remote/stored-ssh";
-import { addDependency, terraformAddress } from "../../terraform/dependencies";
+import { addDependency } from "../../terraform/dependencies";
 import { lazyValue, referencesInJson, renderTemplate } from "../../terraform/template";
 import { agentsProgram } from "./programs";
 
@@ -74,7 +74,7 @@ export class PoolSize extends TerraformResource {
       when: "destroy" as const,
       // Without an interpreter, so that Windows can run the second command.
       command: `\${self.output.size > ${size} ? "eval \\"$PROGRAM\\"; drain_removed" : "exit 0"}`,
-      environment: { ...variables, PROGRAM: renderTemplate(DRAIN_REMOVED), SIZE: String(size), RESOURCE: terraformAddress(this) },
+      environment: { ...variables, PROGRAM: renderTemplate(DRAIN_REMOVED), SIZE: String(size), RESOURCE: this.friendlyUniqueId },
     };
     this.provisioners = [provisioner];
     return super.toTerraform();
