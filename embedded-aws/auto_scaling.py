@@ -194,6 +194,8 @@ def start_instance_refresh(self: AutoScalingResponse) -> ActionResult:
     before = list(group.instance_states)
     matching = [state for state in before if state.launch_template == specification(group) and state.instance_type in instance_types(group)]
     old = [state for state in before if not (preferences.get("SkipMatching") and state in matching)]
+    if preferences.get("ScaleInProtectedInstances") == "Ignore":
+        old = [state for state in old if not state.protected_from_scale_in]
     group.replace_autoscaling_group_instances(len(old), group.get_propagated_tags())
     is_done = len(group.instance_states) == len(before) + len(old)
     if is_done:
