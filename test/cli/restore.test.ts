@@ -68,17 +68,17 @@ describe("for a new closed cluster with different names", () => {
   });
 
   test("asks for the old domain, and for one of two clusters with that domain", async () => {
-    expect(await cluster.project.run("restore")).toMatchObject({
+    expect(await cluster.run("restore")).toMatchObject({
       status: 1,
       stderr: expect.stringContaining("set --from to the old cluster's domain"),
     });
-    expect((await cluster.project.run("restore", "--from", "old.internal")).stderr).toMatch(
+    expect((await cluster.run("restore", "--from", "old.internal")).stderr).toMatch(
       /several clusters: .*ZTWIN until .*; choose one with --cluster/,
     );
   });
 
   test("prints the properties, says which component has no set, and warns about new passwords", async () => {
-    const { stdout } = await cluster.project.run("restore", "--from", "old.internal", "--cluster", "ZOLD");
+    const { stdout } = await cluster.run("restore", "--from", "old.internal", "--cluster", "ZOLD");
     expect(stdout).toContain(
       [
         "  dataVolume: {",
@@ -92,7 +92,7 @@ describe("for a new closed cluster with different names", () => {
   });
 
   test("gives all members the snapshot of the one that you name", async () => {
-    const { stdout } = await cluster.project.run(
+    const { stdout } = await cluster.run(
       "restore",
       "--from",
       "old.internal",
@@ -110,7 +110,7 @@ describe("for a new closed cluster with different names", () => {
     { Description: "[Copied snap-1 from eu-central-1]" },
   ])("finds a set of copies with %j, and keeps their clusters apart", async (fields) => {
     snapshots = [...ensemble(fields), snapshot(TWIN, "zk-1.old.internal zookeeper", "ZTWIN", fields)];
-    const { stdout } = await cluster.project.run("restore", "--from", "old.internal", "--cluster", "ZOLD");
+    const { stdout } = await cluster.run("restore", "--from", "old.internal", "--cluster", "ZOLD");
     expect(stdout).toMatch(
       /snap-00000001[^]*snap-00000002[^]*snap-00000003[^]*Warning: the snapshots of mesos\/ZooKeeper are copies/,
     );
@@ -118,7 +118,7 @@ describe("for a new closed cluster with different names", () => {
 
   test("forms no set from two backups that were copied together", async () => {
     snapshots = ["a", "b"].flatMap((suffix) => ensemble({ VolumeId: "vol-ffffffff" }, suffix));
-    expect(await cluster.project.run("restore", "--from", "old.internal")).toMatchObject({
+    expect(await cluster.run("restore", "--from", "old.internal")).toMatchObject({
       status: 1,
       stderr: expect.stringContaining("needs exactly one copy for each of its 3 members"),
     });
@@ -133,7 +133,7 @@ describe("for a new closed cluster with different names", () => {
       size: Size.gibibytes(size),
       snapshotIds: { "node-1": `snap-${first}`, "node-2": "snap-00000002", "node-3": "snap-00000003" },
     });
-    expect(await cluster.project.run("restore")).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
+    expect(await cluster.run("restore")).toMatchObject({ status: 1, stderr: expect.stringContaining(message) });
   });
 });
 
@@ -169,7 +169,7 @@ describe("for a deployed component", () => {
   const STEPS = ["terminate-instances", "wait", "create-tags", "delete-tags", "state rm"];
 
   test("waits for the end of the machines before the volumes leave the stack", async () => {
-    expect(await cluster.project.run("restore", "--yes")).toMatchObject({ status: 0, stdout: expect.stringContaining("Deploy") });
+    expect(await cluster.run("restore", "--yes")).toMatchObject({ status: 0, stdout: expect.stringContaining("Deploy") });
     expect(changes).toEqual(STEPS);
   });
 
@@ -178,14 +178,14 @@ describe("for a deployed component", () => {
     ["state rm", "zk-1, zk-2, zk-3 are terminated, and their old volumes may still be in the stack."],
   ])("stops if %s fails, and says what it has left", async (step, state) => {
     failing = step;
-    const { status, stdout, stderr } = await cluster.project.run("restore", "--yes");
+    const { status, stdout, stderr } = await cluster.run("restore", "--yes");
     expect([status, stdout.includes("Deploy the stack now"), changes]).toEqual([1, false, STEPS.slice(0, STEPS.indexOf(step))]);
     expect(stderr).toContain(`refused; correct this, and run the command again\n${state}`);
   });
 
   test("changes nothing if an apply has replaced a member since the plan", async () => {
     cluster.terraform.before = ({ args }) => void (args[0] === "plan" && (cluster.machine("zk-2").instanceId = "i-new"));
-    const { status, stderr } = await cluster.project.run("restore", "--yes");
+    const { status, stderr } = await cluster.run("restore", "--yes");
     expect([status, changes, stderr]).toEqual([1, [], expect.stringContaining("was replaced in the meantime")]);
   });
 });
