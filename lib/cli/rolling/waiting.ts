@@ -64,7 +64,12 @@ function unlistedApplications(before: Survey, { cluster, marathons }: Survey): P
   return marathons.flatMap(({ marathon, report }, index) => {
     const added = (report?.unhealthyCount ?? 0) - (before.marathons[index].report?.unhealthyCount ?? Infinity);
     return added > 0
-      ? failed(marathon.service, `${added} more of its applications are unhealthy`, () => cluster.command("status"))
+      ? failed(
+          marathon.service,
+          `${added} more of its applications are unhealthy`,
+          () => cluster.command("status"),
+          "application",
+        )
       : [];
   });
 }
