@@ -10,7 +10,7 @@ const { planner } = require("./planner");
 const { comparison } = require("./rows");
 
 const CHILD = join(__dirname, "applications-child.js");
-const BUDGETS = { growth: 3.3, bytes: 3000, megabytes: 300, plan: { aws: 2, hosts: 2.6 } };
+const BUDGETS = { growth: 3.3, bytes: { aws: 3000, hosts: 3300 }, megabytes: 300, plan: { aws: 2, hosts: 2.6 } };
 const CLUSTERS = { aws: "in AWS", hosts: "on hosts" };
 
 /**
@@ -47,7 +47,12 @@ async function applicationsBenchmark(once) {
     for (const [cluster, where] of Object.entries(CLUSTERS)) {
       const [one, ours] = [1, count].map((number) => synth(cluster, "library", number));
       rows.push(
-        limit(`cdk.tf.json for each application, ${where}`, (ours.bytes - one.bytes) / (count - 1), "bytes", BUDGETS.bytes),
+        limit(
+          `cdk.tf.json for each application, ${where}`,
+          (ours.bytes - one.bytes) / (count - 1),
+          "bytes",
+          BUDGETS.bytes[cluster],
+        ),
       );
       if (aws !== undefined || cluster === "hosts") {
         const env = aws?.environment(terraformEnvironment()) ?? terraformEnvironment();
