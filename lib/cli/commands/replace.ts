@@ -117,7 +117,11 @@ async function replaceAll(selection: Selection, ledger: Ledger): Promise<void> {
       }
     }
   }
-  journal.end(replaced);
+  // A deployment can have completed other runs.
+  const completed = cluster.machines.filter(
+    (machine) => !machine.isFresh && journal.entryOf(machine)?.instanceId !== machine.instanceId,
+  );
+  journal.end([...replaced, ...completed]);
   new Set([...poolMachines.map(({ pool }) => pool), ...refilling]).forEach(({ nodes }) => journal.endAll(nodes));
   if (waiting.length > 0) {
     throw new Failure(

@@ -279,7 +279,7 @@ export class FakeCluster {
     if (!script.includes("\nINPUT")) {
       return this.runScript?.(script) ?? this.rotateOn(machine, script);
     }
-    const [, last, json] = /(.*)\nPROGRAM\n(.*)\nINPUT/.exec(script) ?? [];
+    const [, last, json] = /^(.*)\nPROGRAM\n(.*)\nINPUT/m.exec(script) ?? [];
     const input = JSON.parse(json);
     if (/drain\(\)$/.test(last)) {
       const named = this.machines.filter(({ fqdn }) => input.agents.split(" ").includes(fqdn));
@@ -320,7 +320,7 @@ export class FakeCluster {
       await this.record(`${marking === "touch" ? "mark" : "unmark"} ${machine.hostname}`);
     }
     if (/^restart_marked$/m.test(script)) {
-      this.secrets.fetch(machine);
+      this.secrets.restart(machine);
       await this.record(`restart ${machine.hostname}`);
     }
     return encoded(this.secrets.report(machine));

@@ -10,12 +10,26 @@ export class FakeSecrets {
   /** The machines with the mark of a drain. */
   public readonly drained = new Set<FakeMachine>();
 
+  private readonly marked = new Set<FakeMachine>();
   private readonly installed = new Map<FakeMachine, Readonly<Record<string, string | undefined>>>();
 
   /** Installs the current secrets on a machine, as a boot does. */
   public fetch(machine: FakeMachine): void {
     const values = Object.entries(this.namesOf(machine)).map(([file, name]) => [file, this.parameters.get(name)]);
     this.installed.set(machine, Object.fromEntries(values));
+  }
+
+  /** Leaves the daemon of a machine down, with the mark that makes the next run restart it. */
+  public failRestart(machine: FakeMachine): void {
+    machine.broken.add(this.daemonOf(machine));
+    this.marked.add(machine);
+  }
+
+  public restart(machine: FakeMachine): void {
+    this.fetch(machine);
+    if (this.marked.delete(machine)) {
+      machine.broken.delete(this.daemonOf(machine));
+    }
   }
 
   public filesOf(machine: FakeMachine): { authority: string; certificate: string } {
@@ -46,7 +60,7 @@ export class FakeSecrets {
       return { path, readers: [service], changed, disjoint: false, secrets: [{ name, kind: "pem", changed }] };
     });
     const executors = this.executors.get(machine) ?? [];
-    const services = files.some(({ changed }) => changed) ? [service] : [];
+    const services = this.marked.has(machine) || files.some(({ changed }) => changed) ? [service] : [];
     return {
       files,
       services,

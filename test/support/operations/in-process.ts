@@ -2,6 +2,7 @@ import childProcess from "child_process";
 import crypto, { KeyObject } from "crypto";
 import { EventEmitter } from "events";
 import { existsSync, readFileSync, writeSync } from "fs";
+import os from "os";
 import { PassThrough } from "stream";
 import { text } from "stream/consumers";
 import timers from "timers/promises";
@@ -18,9 +19,12 @@ import { Ended } from "../project";
 /** The library runs outside of jest's sandbox, which has its own `process` and `Date`. */
 const host: typeof globalThis = runInThisContext("globalThis");
 const { spawnSync } = childProcess;
+const { createPrivateKey, X509Certificate } = crypto;
 
 const COMMANDS = [createSecretsCommand, replaceCommand, restoreCommand, rotateCommand];
 
+const parseCertificate = remembering((pem) => new X509Certificate(pem));
+const parseKey = remembering(createPrivateKey);
 const keys: KeyObject[] = [];
 const opensslOutputs = new Map<string, string>();
 
@@ -67,12 +71,16 @@ export class InProcess {
           privateKey: (keys[this.usedKeys++] ??= crypto.generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey),
         }),
       ),
+      replace(crypto, "X509Certificate", parseCertificate),
+      replace(crypto, "createPrivateKey", parseKey),
       replace(timers, "setTimeout", async () => {
         this.check();
         now += 60_000;
         this.onPause();
       }),
       replace(host.Date, "now", () => now),
+      // Each program gets a private folder, and removing one from a disk can take milliseconds.
+      replace(os, "tmpdir", () => (existsSync("/dev/shm") ? "/dev/shm" : this.folder)),
       replace(process.stdin, "isTTY", false),
       replace(process.stdout, "write", capture("stdout")),
       replace(process.stderr, "write", capture("stderr")),
@@ -145,6 +153,14 @@ const openssl: FakeProgram = ({ args }) => {
   }
   return String(opensslOutputs.get(key));
 };
+
+/** The result also works with `new`. */
+function remembering(parse: (pem: string) => object): (pem: string) => object {
+  const known = new Map<string, object>();
+  return function (pem) {
+    return known.set(pem, known.get(pem) ?? parse(pem)).get(pem) as object;
+  };
+}
 
 /** Returns a function that restores the property. */
 function replace<Target extends object>(target: Target, name: keyof Target, value: unknown): () => void {
