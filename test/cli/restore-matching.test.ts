@@ -1,6 +1,6 @@
 import { Snapshot } from "../../lib/cli/cluster/snapshots";
 import { checkOrigin } from "../../lib/cli/restore/checks";
-import { assign, candidatesFor, matchingSet } from "../../lib/cli/restore/matching";
+import { assign, candidatesFor, completeSets, matchingSet } from "../../lib/cli/restore/matching";
 import { BACKUP_TAG } from "../../lib/core/backup-tag";
 
 /** Snapshots from words such as `zk-1@60`, with the time in minutes. A quote marks a second volume of the machine. */
@@ -34,12 +34,17 @@ test.each([
   ["the previous run while the newest is incomplete", "a@0 b@1 c@2 a@360 b@361", "a@0 b@1 c@2"],
   ["no mix of two hourly runs", "a@0 b@1 c@2 a@60", "a@0 b@1 c@2"],
   ["a slow run", "a@0 b@1 c@2 a@360 b@380 c@410", "a@360 b@380 c@410"],
+  ["one snapshot of each member, also if one has two", "a@0 a@1 b@2 c@30", "a@1 b@2 c@30"],
   ["no snapshots of different hours", "a@0 b@90 c@180", undefined],
   ["no three members of five", "a@0 b@1 c@2 d@3 e@4", undefined],
   ["no run with two volumes of one name", "a@0 b@1 c@2 c'@3", undefined],
   ["the replacement of a volume in a later run", "a@0 b@1 c@2 a@360 b@361 c'@362", "a@360 b@361 c'@362"],
 ])("a set for three members is %s", (_, all, expected) => {
   expect(ids(matchingSet(snapshots(all), 3))).toBe(expected);
+});
+
+test("no set takes a member's snapshot from an earlier run", () => {
+  expect(completeSets(snapshots("a@0 b@100 c@101 a@130"), 3).map(ids)).toEqual(["a@130 b@100 c@101"]);
 });
 
 test("a component gets the snapshots with its prefix, or else those that no other component claims", () => {

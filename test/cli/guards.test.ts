@@ -1,0 +1,236 @@
+import { Cluster, DeployedStack, Nodes } from "../../lib/cli/cluster/cluster";
+import { ClusterMachine } from "../../lib/cli/cluster/cluster-machine";
+import { Change } from "../../lib/cli/cluster/plan";
+import { MEMBER_STATES, MemberState } from "../../lib/cli/health/reports";
+import { Survey } from "../../lib/cli/health/survey";
+import { Entry, Journal } from "../../lib/cli/replace/journal";
+import { select } from "../../lib/cli/replace/selection";
+import { batchesOf, checkStep } from "../../lib/cli/rolling/order";
+import { replaceAuthority } from "../../lib/cli/rotate/new-authority";
+import { change, tainted } from "../support/operations/fake-terraform";
+import { libraryGlobals } from "./library-globals";
+
+const SERVICES: Readonly<Record<string, string>> = { ZooKeeper: "zookeeper", Masters: "mesos-master" };
+
+function newNodes(prefix: string, size: number, kind: string, fields = {}): Nodes {
+  const machines: object[] = [];
+  const nodes = { machines, services: [], batchSize: 2, access: {}, stack: { terraform: {} }, ...fields };
+  for (let number = 1; number <= size; number++) {
+    const hostname = `${prefix}${number}`;
+    machines.push({ hostname, fqdn: `${hostname}.a`, address: `address of ${hostname}`, nodes, checks: [{ kind }] });
+  }
+  return nodes as unknown as Nodes;
+}
+
+/** A survey in which the machines of the first nodes have these states in each quorum. */
+function surveyOf(all: readonly Nodes[], states: Record<string, readonly MemberState[]>, fields = {}): Survey {
+  const [nodes] = all;
+  const quorums = Object.entries(states).map(([name, own]) => ({
+    name,
+    nodes,
+    service: SERVICES[name],
+    needed: Math.floor(own.length / 2) + 1,
+    members: new Map(nodes.machines.map((machine, index) => [machine, own[index]])),
+    voting: nodes.machines.filter((_, index) => votes(own[index])),
+    leader: nodes.machines[own.indexOf("leader")],
+  }));
+  return Object.assign(Object.create(Survey.prototype), {
+    ...{ cluster: new Cluster(all, []), quorums, masters: [], marathons: [], reports: new Map(), instances: new Map() },
+    powerOf: () => "running",
+    ...fields,
+  });
+}
+
+const votes = (state: MemberState) => state === "leader" || state === "follower";
+
+function refusalOf(...args: Parameters<typeof checkStep>): string | undefined {
+  try {
+    return void checkStep(...args);
+  } catch (error) {
+    return (error as Error).message;
+  }
+}
+
+describe("a step", () => {
+  test.each([1, 3, 5])("keeps the quorum and the data of %d members in every state", (size) => {
+    const nodes = newNodes("n", size, "zookeeper");
+    const all = nodes.machines.reduce<MemberState[][]>(
+      (lists) => lists.flatMap((list) => MEMBER_STATES.slice(1).map((state) => [...list, state])),
+      [[]],
+    );
+    for (const states of all) {
+      const allows = (...volumes: string[]) =>
+        refusalOf(surveyOf([nodes], { ZooKeeper: states }), nodes.machines.slice(0, 1), volumes) === undefined;
+      const othersSuffice = states.slice(1).filter(votes).length > size / 2;
+      expect([states, allows(), allows("zookeeper")]).toEqual([states, othersSuffice || states[0] === "down", othersSuffice]);
+    }
+  });
+
+  test("needs the masters for running agents, unless an earlier step repairs them", () => {
+    const masters = newNodes("m", 1, "mesos-master", { path: "M" });
+    const agents = newNodes("a", 1, "mesos-agent", { services: [{ kind: "agents", masters: "M" }] });
+    const refusal = (fields: object, earlier: readonly ClusterMachine[] = []) =>
+      refusalOf(surveyOf([masters], {}, { masters: [{ nodes: masters, error: "x" }], ...fields }), agents.machines, [], earlier);
+    expect([refusal({}), refusal({}, agents.machines)]).toEqual(
+      Array(2).fill(expect.stringMatching("^cannot drain a1, because the masters")),
+    );
+    expect([
+      refusal({}, masters.machines),
+      refusal({ powerOf: () => "stopped" }),
+      refusal({ reports: new Map([[agents.machines[0], new libraryGlobals.Error()]]) }),
+    ]).toEqual([undefined, undefined, undefined]);
+  });
+});
+
+describe("the order", () => {
+  const order = (survey: Survey, machines: readonly ClusterMachine[]) =>
+    batchesOf(survey, machines).map((batch) => batch.map(({ hostname }) => hostname).join(" "));
+
+  test.each(["n3.a", "address of n3"])(
+    "goes from broken members to the leading master, with Marathon's leader at %s",
+    (leader) => {
+      const [nodes, agents] = [newNodes("n", 8, "zookeeper"), newNodes("a", 3, "mesos-agent")];
+      const [up, down] = ["follower", "down"] as const;
+      const survey = surveyOf(
+        [nodes, agents],
+        { Masters: ["leader", up, up, up, up, "waiting", up, down], ZooKeeper: [up, "leader", up, up, up, up, down, down] },
+        { marathons: [{}, { report: { leader } }], reports: new Map([[nodes.machines[4], new libraryGlobals.Error()]]) },
+      );
+      const servers = ["n8", "n7", "n6", "n5", "n4", "n3", "n2", "n1"];
+      expect(order(survey, [...agents.machines, ...nodes.machines])).toEqual([...servers, "a1 a2", "a3"]);
+    },
+  );
+
+  test.each([
+    [5, ["w1", "w2", "w3"]],
+    [11, ["w1 w2", "w3"]],
+  ])("takes a tenth of a pool with scaling that wants %d machines", (desired, batches) => {
+    const [fixed, nodes] = [newNodes("a", 3, "mesos-agent", { batchSize: 3 }), newNodes("w", 3, "mesos-agent")];
+    const survey = surveyOf([fixed], {}, { cluster: new Cluster([fixed], [{ nodes } as never]), groupOf: () => ({ desired }) });
+    expect(order(survey, [...fixed.machines, ...nodes.machines])).toEqual(["a1 a2 a3", ...batches]);
+  });
+});
+
+describe("a plan", () => {
+  const [FRESH, OLD, ELSEWHERE] = ["fresh", "old", "elsewhere"].map((name) => `null_resource.${name}`);
+  const stack = { repeatedSteps: [FRESH, OLD, ELSEWHERE] } as unknown as DeployedStack;
+  const machines = [
+    { nodes: { stack }, isFresh: true, steps: [FRESH] },
+    { nodes: { stack }, isFresh: false, steps: [OLD] },
+    { nodes: { stack: {} }, isFresh: true, steps: [ELSEWHERE] },
+  ];
+  const cluster = new Cluster([{ machines } as never], []);
+  const before = { triggers: { instance: "i-00000001", digest: "a" } };
+  const repeated = (address: string, after: object | null, unknown?: object): Change => {
+    const plain = change(address, ["delete", "create"], before, after);
+    return { ...plain, change: { ...plain.change, after_unknown: unknown as never } };
+  };
+  const NEW_INSTANCE = { triggers: { instance: "i-00000002", digest: "a" } };
+
+  test.each<[string, Change, boolean]>([
+    ["a listed step for a new instance", repeated(`${OLD}["a"]`, NEW_INSTANCE), false],
+    [
+      "a listed step for an unknown instance",
+      repeated(OLD, { triggers: { digest: "a" } }, { triggers: { instance: true } }),
+      false,
+    ],
+    ["the user's step for a new instance", repeated("terraform_data.own", NEW_INSTANCE), true],
+    ["a step with a new configuration", repeated(OLD, { triggers: { instance: "i-00000002", digest: "b" } }), true],
+    ["a step that loses its triggers", repeated(OLD, { triggers: null }), true],
+    ["a removed step", repeated(OLD, null), true],
+    ["a new step", { ...repeated(OLD, {}), change: { actions: ["create"], before: null, after: {} } }, true],
+    ["a failed step of a new machine", tainted(FRESH), false],
+    ["a failed step of an old machine", tainted(OLD), true],
+    ["a failed step with the address of a different stack's new machine", tainted(ELSEWHERE), true],
+  ])("decides whether only a deployment applies %s", (_, each, isPending) => {
+    expect(cluster.pendingIn({ changes: [each], state: new Map() }, stack)).toEqual(isPending ? [each] : []);
+  });
+});
+
+describe("the selection", () => {
+  afterEach(() => jest.restoreAllMocks());
+
+  interface Situation {
+    readonly entry?: Partial<Entry>;
+    readonly isFresh?: boolean;
+    readonly isBroken?: boolean;
+    readonly power?: string;
+    readonly isStray?: boolean;
+    readonly hasAccess?: boolean;
+  }
+
+  /** What `replace` does with a machine that has the instance i-2. By default, an unfinished run has replaced i-1. */
+  async function outcome(args: string, situation: Situation): Promise<string> {
+    const { entry, isFresh = true, isBroken, power = "running", isStray, hasAccess = true } = situation;
+    const terraform = { withPlan: async () => ({ changes: [], state: new Map() }) };
+    const stack = { repeatedSteps: [], terraform, readState: async () => undefined };
+    const fields = { stack, isChosen: true, access: hasAccess ? {} : undefined, newInstance: async () => ({}) };
+    const nodes = newNodes("n", 1, "other", fields);
+    const volumes = ["a", "b"].map((name) => ({ name, id: `vol-${name}` }));
+    const machine = Object.assign(nodes.machines[0], { instanceId: "i-2", isFresh, volumes, steps: [] });
+    const reports = new Map(isBroken === true ? [[machine, new libraryGlobals.Error()]] : []);
+    const instances = new Map(isStray === true ? [[machine, { id: "i-3", state: "running" }]] : []);
+    const survey = surveyOf([nodes], {}, { reports, instances, powerOf: () => power });
+    const recorded = { nodes: "", instanceId: "i-1", volumes: { a: "vol-a", b: "vol-b" }, ...entry };
+    jest.spyOn(Journal.prototype, "entryOf").mockReturnValue("entry" in situation && entry === undefined ? undefined : recorded);
+    jest.spyOn(Survey, "of").mockResolvedValue(survey);
+    jest.spyOn(libraryGlobals.process.stderr, "write").mockReturnValue(true);
+    const [name, ...named] = args.split(" ");
+    const { reasons, resumed, abandoned, notes } = await select(survey.cluster, name === "" ? [] : [name], named);
+    const found = { replaces: reasons.has(machine), resumes: resumed.length, repairs: abandoned.length, skips: notes.length };
+    return (
+      Object.entries(found)
+        .flatMap(([word, applies]) => (applies ? word : []))
+        .join() || "leaves"
+    );
+  }
+
+  test.each<[string, string, Situation]>([
+    ["resumes", "n1", {}],
+    ["resumes", "n1", { isBroken: true }],
+    ["resumes", "n1", { entry: { stage: "failed" } }],
+    ["resumes", "n1", { entry: { stage: "updating" }, isFresh: false }],
+    ["resumes", "n1 a", { entry: { volumes: { a: "vol-old", b: "vol-b" } } }],
+    ["resumes", "", { entry: undefined }],
+    ["replaces", "n1", { isFresh: false }],
+    ["replaces", "n1", { entry: undefined }],
+    ["replaces", "n1", { entry: { instanceId: "i-2" } }],
+    ["replaces", "n1", { entry: { stage: "failed" }, isBroken: true }],
+    ["replaces", "n1", { power: "stopped" }],
+    ["replaces", "n1 a", { entry: { volumes: { a: "vol-a", b: "vol-old" } } }],
+    ["replaces", "", { entry: undefined, power: "terminated" }],
+    ["repairs", "", { entry: { instanceId: "i-2" }, isFresh: false }],
+    ["skips", "", { entry: undefined, isFresh: false, power: "terminated", hasAccess: false }],
+    ["leaves", "", { entry: { instanceId: "i-2" }, isFresh: false, power: "stopped" }],
+    ["leaves", "", { isFresh: false }],
+  ])("%s the machine for the name and volumes %j, with %j", async (expected, args, situation) => {
+    expect(await outcome(args, situation)).toBe(expected);
+  });
+
+  test("refuses a machine with an instance that Terraform has lost", () =>
+    expect(outcome("n1", { entry: undefined, isStray: true })).rejects.toThrow("not in Terraform's state"));
+});
+
+describe("a new authority", () => {
+  async function stepsOf(progress: object, withOldCertificate: readonly string[] = []): Promise<string> {
+    const steps: string[] = [];
+    const step = (name: string) => async () => void steps.push(name);
+    const actions = Object.fromEntries(["begin", "move", "dropOld", "finish"].map((name) => [name, step(name)]));
+    const reports = new Map([[{}, { files: [], withOldAuthority: [], withOldCertificate }]]);
+    const stored = { isChanging: true, trustsBoth: true, old: [], ...actions, ...progress };
+    await replaceAuthority(stored as never, { inspect: async () => reports as never, update: step("update") }, () => undefined);
+    return steps.join(" ");
+  }
+
+  test("keeps the old one while an executor has one of its certificates", async () => {
+    expect(await stepsOf({}, ["web"])).toBe("update move update");
+  });
+
+  test("signs before the first restart if the old one has expired", async () => {
+    expect(await stepsOf({ hasExpired: true })).toBe("move update dropOld update finish");
+  });
+
+  test("continues with the last step once the old one is gone", async () => {
+    expect(await stepsOf({ trustsBoth: false })).toBe("dropOld update finish");
+  });
+});
