@@ -1,4 +1,5 @@
 import { setImmediate } from "timers/promises";
+import { withStateOnFailure } from "../../lib/cli/progress";
 import { attempt, mapConcurrently } from "../../lib/cli/run";
 import { libraryGlobals } from "./library-globals";
 
@@ -48,4 +49,15 @@ describe("attempt", () => {
     runTimers();
     await expect(ended).rejects.toThrow("sleep did not finish within 1800 seconds");
   });
+});
+
+test("an interrupted action says what it has left, and a finished one does not", async () => {
+  const { process } = libraryGlobals;
+  const printed = jest.spyOn(process.stderr, "write").mockReturnValue(true);
+  const others = process.listeners("exit");
+  const interrupt = async () => process.listeners("exit").forEach((listener) => others.includes(listener) || listener(1));
+  await withStateOnFailure("half done", interrupt);
+  await interrupt();
+  expect(printed.mock.calls).toEqual([["half done\n"]]);
+  printed.mockRestore();
 });
