@@ -3,6 +3,7 @@ import { ClusterMachine } from "../../lib/cli/cluster/cluster-machine";
 import { Change } from "../../lib/cli/cluster/plan";
 import { MEMBER_STATES, MemberState } from "../../lib/cli/health/reports";
 import { Survey } from "../../lib/cli/health/survey";
+import { replaceInstances } from "../../lib/cli/replace/applying";
 import { Entry, Journal } from "../../lib/cli/replace/journal";
 import { select } from "../../lib/cli/replace/selection";
 import { batchesOf, checkStep } from "../../lib/cli/rolling/order";
@@ -233,4 +234,18 @@ describe("a new authority", () => {
   test("continues with the last step once the old one is gone", async () => {
     expect(await stepsOf({ trustsBoth: false })).toBe("dropOld update finish");
   });
+});
+
+test.each([
+  ["zookeeper", "snap-1", "the new volume zookeeper of n1 must be empty"],
+  ["zookeeper", "", "applied"],
+  ["jenkins", "snap-1", "applied"],
+])("a voter whose new volume %s has the snapshot %j: %s", async (name, snapshot, result) => {
+  const plan = { changes: [change(name, ["delete", "create"], {}, { snapshot_id: snapshot })] };
+  const terraform = { withPlan: (_: unknown, action: (saved: object) => unknown) => action(plan) };
+  const nodes = newNodes("n", 1, "zookeeper", { stack: { terraform } });
+  Object.assign(nodes.machines[0], { volumes: ["jenkins", "zookeeper"].map((each) => ({ name: each, volume: each })) });
+  const survey = surveyOf([nodes], { ZooKeeper: ["down"] });
+  const apply = () => Promise.reject(new Error("applied"));
+  await expect(replaceInstances(survey, nodes.machines, [name], apply)).rejects.toThrow(result);
 });
