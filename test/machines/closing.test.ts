@@ -23,7 +23,7 @@ import { INTERNET } from "../support/machine/internet";
 import { connect } from "../support/secrets/aws-on-bench";
 import { FakeAws } from "../support/secrets/fake-aws";
 import { generateSecrets } from "../support/secrets/generated";
-import { awsCertificate, documented, isElectionOpen, lookAround, startTask } from "./closed-cluster";
+import { awsCertificate, documented, DOMAIN, isElectionOpen, lookAround, startTask } from "./closed-cluster";
 import { mirror } from "./mirror";
 import { describeReplacement } from "./replacement";
 import { describeRotation } from "./rotation";
@@ -111,6 +111,18 @@ function describeCluster(): void {
   observe("denies a task everything in the table afterwards", async () => {
     expect(await lookAround(agent, admin())).toEqual(documented("closed"));
     expect(await isElectionOpen(running.machine("node-1"))).toBe(false);
+  });
+
+  // The old framework can no longer acknowledge the end of its task, which would keep a drained agent from returning.
+  observe("lets the administrator tear the frameworks down, as the manual's last step says", async () => {
+    const ask = (path: string, options = "") =>
+      agent.run(`curl -sSfkL --location-trusted -u admin:${admin().secret} ${options} https://node-1.${DOMAIN}:5050${path}`);
+    await eventually(120, async () => {
+      const { frameworks } = JSON.parse(await ask("/state-summary")) as { frameworks: Array<{ id: string }> };
+      await Promise.all(frameworks.map(({ id }) => ask("/master/teardown", `-d frameworkId=${id}`)));
+      expect(frameworks).toEqual([]);
+    });
+    await eventually(120, () => agent.run('! kill -0 "$(cat /var/tmp/new)"'));
   });
 
   describeReplacement(() => ({
