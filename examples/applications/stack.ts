@@ -24,7 +24,7 @@ import {
 } from "../../lib";
 
 /**
- * A cluster with Marathon and Metronome, and the applications and the job of "Apache Mesos Cookbook". `cdktf deploy` waits until all
+ * A cluster with Marathon and Metronome, and the applications and the job of "Apache Mesos Cookbook". `cdktn deploy` waits until all
  * applications are healthy. If you delete one from this file, the next deploy removes it.
  *
  * Before you deploy, put Marathon's password into Systems Manager, as `/applications/marathon/password`.

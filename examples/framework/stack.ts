@@ -18,7 +18,7 @@ import {
 } from "../../lib";
 
 /**
- * A cluster with a custom framework, as in chapter 4 of "Apache Mesos Cookbook". `cdktf deploy` waits until the scheduler has subscribed.
+ * A cluster with a custom framework, as in chapter 4 of "Apache Mesos Cookbook". `cdktn deploy` waits until the scheduler has subscribed.
  *
  * Before you deploy, create the Systems Manager parameters /framework/agents, /framework/operator, and /framework/commands. The scheduler's API
  * runs any command without authentication, so its port is closed. Connect with the `forward_port` command that the deploy prints.

@@ -14,10 +14,10 @@ import { DEFAULT_OUTPUT } from "./stacks";
 
 const program = new Command("mesos-constructs")
   .description(
-    "Prepares and operates the clusters of synthesized stacks. Run cdktn synth or cdktf synth first. " +
+    "Prepares and operates the clusters of synthesized stacks. Run cdktn synth first. " +
       "The region and the profile are those of the AWS provider, or else AWS_REGION and AWS_PROFILE.",
   )
-  .option("--output <folder>", "the folder of cdktf synth", DEFAULT_OUTPUT)
+  .option("--output <folder>", "the folder of cdktn synth", DEFAULT_OUTPUT)
   .option("--provider <name>", "only the machines of this AWS provider, such as aws or aws.production")
   .option("--account <id>", "the AWS account of the stacks, if their provider does not show it")
   .configureHelp({ showGlobalOptions: true })

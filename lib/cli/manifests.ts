@@ -14,7 +14,7 @@ export function manifestsOf(stack: Stack): NodesManifest[] {
 }
 
 export function otherVersion(stack: string): Failure {
-  return new Failure(`a different version of mesos-constructs synthesized ${stack}`, "run cdktn synth or cdktf synth again");
+  return new Failure(`a different version of mesos-constructs synthesized ${stack}`, "run cdktn synth again");
 }
 
 /** Terraform addresses of the library's steps that follow new instances. Undefined if an older version synthesized the stack. */

@@ -149,13 +149,13 @@ function readJson<Json>(file: string): Json {
   if (!existsSync(file)) {
     throw new Failure(
       `${file} does not exist`,
-      "run cdktn synth or cdktf synth without --hcl. If you already have, go to the project's folder, or set --output",
+      "run cdktn synth without --hcl. If you already have, go to the project's folder, or set --output",
     );
   }
   const text = readFileSync(file, "utf8");
   try {
     return JSON.parse(text);
   } catch {
-    throw new Failure(`${file} is not valid JSON`, "run cdktn synth or cdktf synth again");
+    throw new Failure(`${file} is not valid JSON`, "run cdktn synth again");
   }
 }

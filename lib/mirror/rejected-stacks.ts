@@ -1,4 +1,4 @@
-/** The commands' folder inside the folder of `cdktf synth`. */
+/** The commands' folder inside the folder of `cdktn synth`. */
 export const WORK_FOLDER = "mesos-constructs";
 
 /**

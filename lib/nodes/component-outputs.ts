@@ -4,7 +4,7 @@ import { INodes } from "./nodes";
 
 const DISABLED = new WeakSet<IConstruct>();
 
-/** The outputs that `cdktf deploy` prints for masters and services: their addresses, and commands that connect to them. */
+/** The outputs that `cdktn deploy` prints for masters and services: their addresses, and commands that connect to them. */
 export class ComponentOutputs {
   /**
    * Removes these outputs.

@@ -37,7 +37,7 @@ import { SynthesizedMachine } from "./synthesized-machine";
  */
 export class SynthesizedCluster {
   /**
-   * Synthesizes the stacks of a cluster like `cdktf synth`. Throws an error if a validation fails.
+   * Synthesizes the stacks of a cluster like `cdktn synth`. Throws an error if a validation fails.
    *
    * @param stacks the stack with the machines. Add the stacks that it refers to, such as the stack with the network, for readable references
    */

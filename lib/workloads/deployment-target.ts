@@ -146,7 +146,7 @@ function candidatesOf({ _ssh: ssh }: MachineAccess, first: DeploymentTarget<obje
   return machines.length === 1 ? undefined : { list, hostnames: machines.map(({ hostname }) => hostname) };
 }
 
-const PASTE = "copy deployment_target from the service's output in `cdktf output`";
+const PASTE = "copy deployment_target from the service's output in `cdktn output`";
 
 function parseTarget<Options>(path: string, framework: string, text = ""): DeploymentTarget<Options> {
   let target: Partial<DeploymentTarget<Options>> | null = null;

@@ -42,11 +42,11 @@ describe("during a restore", () => {
       delete machine.volumeIds.zookeeper;
     }
     expect(await ofMachines()).toMatchObject([
-      { machines: HOSTS, what: "the restore is not finished", next: "cdktf deploy mesos" },
+      { machines: HOSTS, what: "the restore is not finished", next: "cdktn deploy mesos" },
     ]);
     for (const names of [[], ["zk-1"]]) {
       expect(await refusal("replace", "--yes", ...names)).toMatch(
-        /^the restore of mesos\/ZooKeeper is not finished; run cdktf deploy mesos/,
+        /^the restore of mesos\/ZooKeeper is not finished; run cdktn deploy mesos/,
       );
     }
   });
@@ -165,7 +165,7 @@ describe("output that is no JSON", () => {
   test("of a synthesis names the file", async () => {
     cluster.deploy(deployed());
     writeFileSync(join(cluster.project.folder, "cdktf.out/manifest.json"), "");
-    expect(await refusal("status")).toBe("cdktf.out/manifest.json is not valid JSON; run cdktn synth or cdktf synth again");
+    expect(await refusal("status")).toBe("cdktf.out/manifest.json is not valid JSON; run cdktn synth again");
   });
 });
 

@@ -185,7 +185,7 @@ describe("the listed steps", () => {
   test("are missing in the synthesis of an older version, which replace refuses", async () => {
     cluster.deploy(deployed());
     writeFileSync(file(), readFileSync(file(), "utf8").replace("mesosConstructsSteps", "other"));
-    expect(await replace("node-2")).toMatch(/^exit 1\n.*synthesized mesos; run cdktn synth or cdktf synth again\n$/);
+    expect(await replace("node-2")).toMatch(/^exit 1\n.*synthesized mesos; run cdktn synth again\n$/);
     expect(cluster.events).toEqual([]);
   });
 });

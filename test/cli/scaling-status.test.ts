@@ -83,7 +83,7 @@ test("reports a running instance refresh, and a stopped one until no outdated ma
   group.refresh = { Status: "Failed", StatusReason: "No progress for an hour." };
   terraform.pending = [change(group.addresses.steps[0], ["delete", "create"])];
   expect(await problems()).toEqual([
-    "warning: workers: an instance refresh stopped with 3 outdated machines left: No progress for an hour => correct or undo the change, and run cdktf deploy mesos",
+    "warning: workers: an instance refresh stopped with 3 outdated machines left: No progress for an hour => correct or undo the change, and run cdktn deploy mesos",
     expect.stringMatching(/^warning: stack mesos: 1 pending change: replace terraform_data\.Workers_/),
   ]);
   group.replaceOutdated();
@@ -109,7 +109,7 @@ test("fails for a group that was deleted", async () => {
   cluster.deploy(withWorkers());
   cluster.group.exists = false;
   expect(await problems()).toEqual([
-    "failed: workers: the Auto Scaling group workers.mesos.example.internal-vpc-1 does not exist => cdktf deploy mesos",
+    "failed: workers: the Auto Scaling group workers.mesos.example.internal-vpc-1 does not exist => cdktn deploy mesos",
   ]);
 });
 

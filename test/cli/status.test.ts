@@ -110,7 +110,7 @@ test("names the next command for agents, applications, disks, certificates, back
     expect.stringMatching(
       /^warning: node-3: the certificate of \/etc\/certificate.pem expires on 20.* => npx --no-install mesos-constructs rotate$/,
     ),
-    "warning: stack mesos: 1 pending change: update aws_vpc.main => cdktf deploy mesos",
+    "warning: stack mesos: 1 pending change: update aws_vpc.main => cdktn deploy mesos",
     "warning: agents-0001..agents-0004: outdated: image ami-1 -> ami-2 => npx --no-install mesos-constructs replace",
     "warning: node-1, node-2, node-3: no snapshot of the last 8 hours => aws dlm get-lifecycle-policies --region eu-west-1",
   ]);
@@ -297,7 +297,7 @@ describe("errors", () => {
   };
 
   test("without synthesis", async () => {
-    expect(await error("--output", "other")).toContain("other/manifest.json does not exist; run cdktn synth or cdktf synth");
+    expect(await error("--output", "other")).toContain("other/manifest.json does not exist; run cdktn synth");
   });
 
   test("without a state", async () => {

@@ -70,7 +70,7 @@ export class Cluster {
     for (const source of related(all, chosen)) {
       const { directory, json } = source.stack;
       if (directory === undefined) {
-        throw new Failure("the last synthesis failed", "correct its errors, and run cdktn synth or cdktf synth again");
+        throw new Failure("the last synthesis failed", "correct its errors, and run cdktn synth again");
       }
       const stack = stacks.get(directory) ?? new DeployedStack(directory, json.resource, repeatedStepsOf(source.stack));
       if (!stacks.has(directory)) {

@@ -38,7 +38,7 @@ export function checkCommand(): Command {
 async function check(all: readonly Stack[]): Promise<Finding[]> {
   const stacks = all.filter((stack) => manifestsOf(stack).length + buildsOf(stack).length > 0);
   if (stacks.length === 0) {
-    throw new Failure(`found no machines in ${all.map(({ name }) => name).join(", ")}`, "run cdktn synth or cdktf synth again");
+    throw new Failure(`found no machines in ${all.map(({ name }) => name).join(", ")}`, "run cdktn synth again");
   }
   const origins = new SoftwareChecks();
   const findings: Finding[] = [];

@@ -83,7 +83,7 @@ function time(text: string): number {
 
 function targetOf(stack: Stack): Target[] {
   if (stack.directory === undefined) {
-    throw new Failure("the last synthesis failed", "correct its errors, and run cdktn synth or cdktf synth again");
+    throw new Failure("the last synthesis failed", "correct its errors, and run cdktn synth again");
   }
   const components = componentsOf(stack);
   return components.length === 0 ? [] : [{ stack, components, aws: awsOf(stack), terraform: new Terraform(stack.directory) }];

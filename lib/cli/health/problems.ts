@@ -154,7 +154,7 @@ function outageOf(survey: Survey, machine: ClusterMachine): [what: string, next:
     return ["has an instance that is not in Terraform's state", ec2("terminate")];
   }
   if (survey.isOff(machine) && unfinishedRestores(machine.nodes).length > 0) {
-    return ["the restore is not finished", () => `cdktf deploy ${machine.nodes.stack.name}`];
+    return ["the restore is not finished", () => `cdktn deploy ${machine.nodes.stack.name}`];
   }
   if (survey.isOff(machine)) {
     const power = survey.powerOf(machine);

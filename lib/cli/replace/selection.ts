@@ -168,7 +168,7 @@ function checkRestores(cluster: Cluster): void {
     if (paths.length > 0) {
       throw new Failure(
         `the restore of ${paths.join(" and ")} is not finished`,
-        `run cdktf deploy ${nodes.stack.name}, which creates the volumes from the snapshots, and the machines`,
+        `run cdktn deploy ${nodes.stack.name}, which creates the volumes from the snapshots, and the machines`,
       );
     }
   }

@@ -12,7 +12,7 @@ export function closedStacks(stacks: readonly Stack[]): Array<Stack & { readonly
   if (closed.length === 0) {
     throw new Failure(
       `found no closed cluster in ${stacks.map(({ name }) => name).join(", ")}`,
-      "set `security` on the masters, and run cdktn synth or cdktf synth",
+      "set `security` on the masters, and run cdktn synth",
     );
   }
   return closed;

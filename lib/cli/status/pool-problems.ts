@@ -86,7 +86,7 @@ async function refreshProblems({ cluster }: Survey, pool: ScalingPool, group: Gr
   }
   if (group.outdated.length > 0 && refresh !== undefined && refresh.status !== "Successful") {
     const what = `an instance refresh stopped with ${group.outdated.length} outdated machines left: ${refresh.reason}`;
-    return [warning(name, what, () => `correct or undo the change, and run cdktf deploy ${nodes.stack.name}`)];
+    return [warning(name, what, () => `correct or undo the change, and run cdktn deploy ${nodes.stack.name}`)];
   }
   return group.outdated.map((member) =>
     warning(member, "outdated: configuration", () => cluster.command("replace", nodes.stack)),

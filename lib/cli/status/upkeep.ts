@@ -103,7 +103,7 @@ export async function pendingChanges(cluster: Cluster): Promise<{ changes?: stri
       changes = changes?.concat(pending);
       if (pending.length > 0) {
         const what = `${pending.length} pending ${pending.length === 1 ? "change" : "changes"}: ${shortList(pending.slice(0, 2))}${pending.length > 2 ? ", ..." : ""}`;
-        problems.push(warning(`stack ${stack.name}`, what, () => `cdktf deploy ${stack.name}`));
+        problems.push(warning(`stack ${stack.name}`, what, () => `cdktn deploy ${stack.name}`));
       } else {
         problems.push(
           ...fresh.map((machine) => warning(machine, "its replacement is not finished", () => cluster.command("replace", stack))),

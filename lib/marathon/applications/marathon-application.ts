@@ -44,7 +44,7 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
 }
 
 /**
- * An application that Marathon keeps running. `cdktf deploy` waits until every instance is healthy. A changed property triggers a deployment that
+ * An application that Marathon keeps running. `cdktn deploy` waits until every instance is healthy. A changed property triggers a deployment that
  * follows `upgradeStrategy`. If the application is already up to date, the step is a no-op. Removing the construct removes the application and the
  * data in its persistent volumes.
  *
