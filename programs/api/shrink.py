@@ -6,7 +6,11 @@ def reactivate(names):
   """After a failure, the machines stay, and can be the only ones with room for the applications."""
   params["agents"] = " ".join(names)
   try:
-    drained = [agent for agent in of_batch(call_leader("GET", "/slaves")["slaves"]) if drain_state(agent) == "DRAINED"]
+    agents = of_batch(call_leader("GET", "/slaves")["slaves"])
+    drained = [agent for agent in agents if drain_state(agent) == "DRAINED"]
+    # Masters refuse to reactivate an agent before its tasks have ended.
+    for agent in agents:
+      if drain_state(agent) == "DRAINING": log("%s is still draining, and gets no tasks until you send REACTIVATE_AGENT" % agent["hostname"], sys.stderr)
     for text, send_call in map(reactivation, drained):
       log(text)
       send_call()

@@ -35,7 +35,8 @@ export interface MesosAgentPoolProps extends MachineOptions, MesosDaemonProps, M
   readonly network?: IClusterNetwork;
 
   /**
-   * Number of dedicated machines, from 1 to 9999. Before a smaller number removes machines, masters with `access` in the same stack drain them.
+   * Number of dedicated machines, from 1 to 9999. Before a smaller number removes machines, the masters drain them. That needs masters with
+   * `access` in the same stack, and an operator that may drain agents.
    *
    * @default 1
    */

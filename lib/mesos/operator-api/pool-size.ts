@@ -9,6 +9,7 @@ import { ManagementHost } from "../../remote/management-host";
 import { scriptFor } from "../../remote/program-call";
 import { storedSsh } from "../../remote/stored-ssh";
 import { addDependency } from "../../terraform/dependencies";
+import { repeatForNewMachines } from "../../terraform/repeated-steps";
 import { lazyValue, referencesInJson, renderTemplate } from "../../terraform/template";
 import { agentsProgram } from "./programs";
 
@@ -28,7 +29,7 @@ export interface PoolSizeProps {
  * Drains the agents that a smaller `size` removes.
  *
  * Only a destroy provisioner can run before Terraform destroys a machine. A new size replaces this resource, and its provisioner compares the size
- * in the state with the one in its own text. In a destroy, both are the same, so it connects to nothing.
+ * in the state with the one in its own text. In a destroy of the deployed stack, both are the same, so it connects to nothing.
  */
 export class PoolSize extends TerraformResource {
   public constructor(
@@ -49,6 +50,8 @@ export class PoolSize extends TerraformResource {
     this.addOverride("input", lazyValue(values));
     this.addOverride("triggers_replace", size);
     addDependency(this, [...machines, ...host.dependsOn]);
+    // The input names the masters' instances.
+    repeatForNewMachines(this);
   }
 
   /** Lazy values are complete only during synthesis. */

@@ -4,6 +4,7 @@ import { join } from "path";
 import { TerraformStack, TerraformVariable } from "cdktf";
 import { terraformProgram, UNATTENDED } from "../../../embedded-aws/terraform";
 import { AgentScaling, MachineAccess, MesosAgentPool, MesosAgentPoolProps, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
+import { StepsLocal } from "../../../lib/terraform/repeated-steps";
 import { withMarathon } from "../../marathon/marathons";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
 import { dependenciesOf } from "../../support/cycles";
@@ -85,6 +86,19 @@ describe("a pool with a size", () => {
       expect([apply(2).stderr, existsSync(join(folder, "script"))]).toEqual(["", false]);
       expect(apply(1).log.filter((line) => !line.startsWith("at "))).toEqual(["drain", "remove"]);
     }));
+
+  test("lets replace repeat every resource that follows the instances of the masters", () => {
+    const stack = stackOf({ size: 2, access: MachineAccess.systemsManager() }, () => MachineAccess.systemsManager());
+    const { resource, locals } = Synthesized.of(stack).json as unknown as { resource: Record<string, object>; locals: object };
+    const { mesosConstructsSteps: repeated } = Object.values(locals).find((each) => each?.mesosConstructsSteps) as StepsLocal;
+    const following = ["terraform_data", "null_resource"].flatMap((type) =>
+      Object.entries(resource[type]).flatMap(([id, { input, triggers, triggers_replace: others }]) =>
+        /aws_instance\.|local\./.test(JSON.stringify([input, triggers, others])) ? `${type}.${id}` : [],
+      ),
+    );
+    expect(following).toContainEqual(expect.stringContaining("Agents_size"));
+    expect(repeated).toEqual(expect.arrayContaining(following));
+  });
 
   test("keeps the machines and their names during the drain, which follows the removal of applications", () => {
     const stack = stackOf({ size: 2 });

@@ -115,6 +115,13 @@ describe("before a pool shrinks, a master", () => {
     expect([(await shrink()).status, instances]).toEqual([1, [4]]);
   });
 
+  test("names an agent whose tasks do not end, because it cannot be reactivated", async () => {
+    master.toldBeforeTasksEnd = Infinity;
+    const { status, lines } = await run("shrink", ["2"], { ...pool, seconds: 30 });
+    expect([status, drained()]).toEqual([1, [host(3)]]);
+    expect(lines).toContain(`${host(3)} is still draining, and gets no tasks until you send REACTIVATE_AGENT`);
+  });
+
   test("skips dead machines", async () => {
     master.agents.pop();
     master.agents[2].active = false;
