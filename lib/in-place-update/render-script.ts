@@ -224,7 +224,6 @@ function work(machine: MachineConfig): string {
     "skip_setup_if_running",
     ...growVolumes(machine),
     ...comparing,
-    "skip_waiting_after_growth",
     // Masters come before ZooKeeper, because their election takes much longer.
     ...(voters.length === 0 ? [] : [`defer_if_leader ${[...voters].sort().join(" ")}`]),
     "show_differences",

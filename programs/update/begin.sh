@@ -16,6 +16,7 @@ RUNCMD_MARKER=/var/lib/cloud/instance/sem/config_scripts_user
 # The output of the last command that retry() ran, and the remedy for its failure.
 ATTEMPT=$NEW/log
 fix=
+grown=
 temporary_masks=
 
 log() {
@@ -135,7 +136,7 @@ finish() {
   # shellcheck disable=SC2086 # the names contain no spaces
   printf '%s\n' $SERVICES $MASKED > "$STATE/services"
   cp "$NEW/health.json" "$STATE/health.json"
-  if [ -s "$CHANGED" ]; then log "changed"; elif [ ! -e "$NEW/grown" ]; then log "nothing to change"; fi
+  if [ -s "$CHANGED" ]; then log "changed"; elif [ -z "$grown" ]; then log "nothing to change"; fi
   : > "$STATE/changed"
-  rm -f "$STATE/first" "$STATE/deferred" "$STATE/scheduled" "$STATE"/restart/* "$STATE"/restarted/*
+  rm -f "$STATE/first" "$STATE/deferred" "$STATE/grown" "$STATE/scheduled" "$STATE"/restart/* "$STATE"/restarted/*
 }

@@ -113,6 +113,11 @@ rerun() {
   rm -f "$STATE/restart/$1"
 }
 
+# Whether to wait until services are healthy. If the volumes of all members were full, none becomes healthy before the next one has grown.
+waits_for_health() {
+  [ -z "$FIRST" ] && { [ -z "$grown" ] || [ -s "$CHANGED" ]; }
+}
+
 # restart SERVICE UNIT...: restarts an affected service, and reruns its setup units
 restart() {
   service=$1
@@ -129,7 +134,7 @@ restart() {
   systemctl --quiet unmask "$service.service"
   systemctl --quiet enable "$service.service"
   systemctl reset-failed "$service.service" 2> /dev/null || true
-  if [ -n "$FIRST" ]; then
+  if ! waits_for_health; then
     systemctl restart --no-block "$service.service"
   else
     timeout "$HEALTH_SECONDS" systemctl restart "$service.service" || unhealthy "$service"
@@ -140,7 +145,7 @@ restart() {
 }
 
 healthy() {
-  [ -z "$FIRST" ] && [ ! -e "$NEW/healthy-$1" ] || return 0
+  waits_for_health && [ ! -e "$NEW/healthy-$1" ] || return 0
   step="waiting until $1 is healthy"
   "$PYTHON" "$NEW/health.py" wait "$1" "$HEALTH_SECONDS" "$STATE/health.json" < "$NEW/health.json" || unhealthy "$1"
   : > "$NEW/healthy-$1"

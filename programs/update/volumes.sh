@@ -29,19 +29,17 @@ has_grown() {
 
 # grow_volume NAME DEVICE MOUNT_POINT: grows a file system while it is in use
 grow_volume() {
-  has_grown "$@" || return 0
-  resize2fs "$2" || fail "the file system on $3 cannot grow while it is in use; reboot this machine, and apply again"
-  log "the file system on $3 has grown"
-  : > "$NEW/grown"
+  if has_grown "$@"; then
+    : > "$STATE/grown"
+    resize2fs "$2" || fail "the file system on $3 cannot grow while it is in use; reboot this machine, and apply again"
+    log "the file system on $3 has grown"
+  fi
+  # The file outlives a failed run. Only an update may act on it, not `rotate`.
+  [ ! -e "$STATE/grown" ] || grown=yes
 }
 
 # report_growth NAME DEVICE MOUNT_POINT: for an agent that would lose its ID and its tasks with a larger disk
 report_growth() {
   ! has_grown "$@" ||
     log "the file system on $3 keeps its size, because the agent would get a new ID; run \`npx --no-install mesos-constructs replace $HOST\`, or drain and reboot it"
-}
-
-# If the volumes of all members were full, none can become healthy before the next one has grown. Without other changes, waiting protects nothing.
-skip_waiting_after_growth() {
-  [ ! -e "$NEW/grown" ] || [ -s "$CHANGED" ] || [ -n "$(ls "$STATE/restart")" ] || FIRST=yes
 }

@@ -40,6 +40,19 @@ describeUnless(missingForSandbox, "an update with a larger volume", () => {
     expect(enlarge({})).toEqual({ status: 0, stdout, stderr: "", restarted: [], hasGrown: true });
   });
 
+  test("also continues after failed applies, and waits again in the next update", () => {
+    inFolder((folder) => {
+      const machine = new Sandbox(`${folder}/machine`);
+      const run = (disk: string) => machine.apply(disk + fillPlaceholders(scriptOf(DAEMON), () => "id")).status;
+      expect(run(DISK)).toBe(0);
+      machine.write("/fake/unhealthy/daemon", "");
+      machine.run("systemctl", "stop", "daemon.service");
+      const larger = `${DISK}sleep\nresize2fs() { false; }\n`;
+      const rebooted = `${DISK}dumpe2fs() { :; }\n`;
+      expect([DISK, larger, rebooted, rebooted].map(run)).toEqual([1, 1, 0, 1]);
+    });
+  });
+
   test("still waits for a healthy service if something else has changed", () => {
     expect(enlarge({ after: { files: [file("/etc/daemon")] } })).toMatchObject({ status: 1, hasGrown: true });
   });
