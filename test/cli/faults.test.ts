@@ -128,8 +128,8 @@ async function play(
   const first = await cluster.run(...args);
   const { length: count } = cluster.events;
   let last = first;
-  // After a failed update step, the command asks for a deployment, and takes the same names as a new request.
-  const knows = first.status === 0 || !(world.losesJournal || first.stderr.includes("to finish the replacement"));
+  // After its update steps have failed or finished, the command takes the same names as a new request, and says so.
+  const knows = first.status === 0 || !(world.losesJournal || first.stderr.includes("naming a machine replaces it again"));
   if (first.status !== 0) {
     const [, state = ""] = first.stderr.split("This run leaves the cluster in this state:");
     const affected = cluster.machines.filter(

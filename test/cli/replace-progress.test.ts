@@ -5,7 +5,7 @@ import type { Change } from "../../lib/cli/cluster/plan";
 import type { StackJson } from "../../lib/cli/stacks";
 import type { StepsLocal } from "../../lib/terraform/repeated-steps";
 import { FakeCluster } from "../support/operations/fake-cluster";
-import { change } from "../support/operations/fake-terraform";
+import { change, tainted } from "../support/operations/fake-terraform";
 import { deployed, withWorkers } from "./deployed-stack";
 
 const ALL = "marathon mesos-master zookeeper";
@@ -42,19 +42,34 @@ describe("with a deployed cluster", () => {
     });
 
     test.each(["mesos-master", "marathon"])("goes on only when a different machine leads %s", async (service) => {
-      const others = ["node-2", "node-3"].map((name) => cluster.machine(name).broken);
-      at("stop marathon mesos-master on node-1", () => others.forEach((broken) => broken.add(service)));
+      at("stop marathon mesos-master on node-1", () => cluster.electing.add(service));
       cluster.onPause = () => {
         cluster.events.push("elected");
-        others.forEach((broken) => broken.clear());
+        cluster.electing.clear();
       };
       await replace("node-1");
       expect(cluster.events.slice(1)).toEqual(["elected", "stop zookeeper on node-1", "replace node-1", "update"]);
     });
 
-    test("starts the services again if the others lose their quorum", async () => {
-      at(`stop ${ALL} on node-2`, () => cluster.machine("node-3").broken.add("zookeeper"));
-      expect(await replace("node-2")).toMatch(/^exit 1\n[^]* {2}node-2: not replaced\n.*for ZooKeeper: no leader without node-2/);
+    test.each([
+      ["node-2", "zookeeper", ALL],
+      ["node-1", "mesos-master", "marathon mesos-master"],
+      ["node-1", "zookeeper", "marathon mesos-master"],
+    ])("starts the services of %s again at once if a second %s fails", async (name, service, stopped) => {
+      at(`stop ${stopped} on ${name}`, () => cluster.machine("node-3").broken.add(service));
+      cluster.onPause = () => void cluster.events.push("pause");
+      expect(await replace(name)).toMatch(
+        new RegExp(`^exit 1\n[^]*${name}: not replaced\n.*needs ${name}, because node-3 failed`),
+      );
+      expect(cluster.events).toEqual([
+        `stop ${stopped} on ${name}`,
+        `start ${stopped.split(" ").reverse().join(" ")} on ${name}`,
+      ]);
+    });
+
+    test("starts the services again if an election does not end soon", async () => {
+      cluster.onEvent = (event) => void cluster.electing[event.startsWith("stop") ? "add" : "delete"]("zookeeper");
+      expect(await replace("node-2")).toMatch(/^exit 1\n[^]*180 seconds for ZooKeeper: no leader without node-2/);
       expect(cluster.events).toEqual([`stop ${ALL} on node-2`, "start zookeeper mesos-master marathon on node-2"]);
     });
 
@@ -63,6 +78,46 @@ describe("with a deployed cluster", () => {
       expect(await replace("node-2")).toMatch(/^exit 0/);
       expect(replacements()).toEqual(["replace node-2"]);
     });
+  });
+
+  describe("a deferred update", () => {
+    const step = () => cluster.machine("node-1").described.steps.find((address) => address.includes("_leader_")) ?? "";
+    const after = (rollout: string) => ({ triggers: { rollout } });
+
+    test.each<[string, () => Change]>([
+      ["is missing", () => change(step(), ["create"], null)],
+      ["has failed", () => tainted(step())],
+      ["belongs to an earlier update", () => change(step(), ["delete", "create"], after("5577006791"), after("8674665223"))],
+    ])("is an undeployed change if the leader's step %s", async (_, pending) => {
+      cluster.terraform.pending = [pending()];
+      expect(await replace("node-1")).toMatch(/^exit 1\n[^]*undeployed changes for node-1/);
+      expect(cluster.events).toEqual([]);
+    });
+
+    test("does not block the rest of an interrupted run", async () => {
+      at("replace node-1", () => cluster.interrupt());
+      await replace("node-1");
+      cluster.terraform.pending = [change(step(), ["create"], null)];
+      expect(await replace("node-1")).toMatch(/^exit 0\n[^]*Checked node-1/);
+    });
+  });
+
+  test("a command that waits for something impossible exits with 1", async () => {
+    const { folder, environment } = cluster.project;
+    const preload = join(folder, "silent-programs.js");
+    writeFileSync(
+      preload,
+      `const { PassThrough: Pipe } = require("stream");
+      require("child_process").spawn = () => Object.assign(new Pipe(), { stdin: new Pipe(), stdout: new Pipe(), stderr: new Pipe() });
+      globalThis.setTimeout = () => undefined;`,
+    );
+    environment.NODE_OPTIONS = `--require ${preload}`;
+    const ended = await cluster.project.run("status").finally(() => delete environment.NODE_OPTIONS);
+    expect(ended).toMatchObject({ status: 1, stderr: expect.stringContaining("stopped before it had finished") });
+  });
+
+  test("the command does not load cdktf", () => {
+    expect(readFileSync(cluster.project.program, "utf8").includes("node_modules/cdktf/")).toBe(false);
   });
 
   describe("--volume", () => {
@@ -105,6 +160,23 @@ describe("with a deployed cluster", () => {
       machine.updatedId = machine.instanceId;
       await replace("node-2");
       expect([replacements().length, existsSync(cluster.journal)]).toEqual([2, false]);
+    });
+
+    test.each([
+      ["were complete", "Replaced 1 machine.", false],
+      ["still ran", "Checked node-2", true],
+    ])("learns that interrupted update steps %s, and prints %j", async (_, result, stillRan) => {
+      const machine = cluster.machine("node-2");
+      const { updatedId } = machine;
+      at("update", () => cluster.interrupt());
+      expect(await replace("node-2", "--volume", "zookeeper")).toContain("naming a machine replaces it again");
+      cluster.onEvent = () => undefined;
+      if (stillRan) {
+        machine.updatedId = updatedId;
+        cluster.terraform.before = ({ args }) => void (args[0] === "plan" && (machine.updatedId = machine.instanceId));
+      }
+      expect(await replace("node-2", "--volume", "zookeeper")).toContain(result);
+      expect([replacements().length, existsSync(cluster.journal)]).toEqual([stillRan ? 1 : 2, false]);
     });
 
     test.each([

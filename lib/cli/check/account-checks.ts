@@ -3,7 +3,7 @@ import { checkedLocation } from "../account";
 import { AwsCli } from "../aws-cli";
 import { manifestsOf } from "../manifests";
 import { mapConcurrently } from "../run";
-import { forEachMachine, parameterNames, secretsOf } from "../secrets/generated";
+import { forEachMachine, keyName, parameterNames, Secrets, secretsOf } from "../secrets/generated";
 import { ParameterStore } from "../secrets/parameter-store";
 import { Stack } from "../stacks";
 import { failed, Finding, notTried, ok, Subject, Verdict, verdictOf } from "./findings";
@@ -26,7 +26,7 @@ export async function checkAccount(stack: Stack, aws: AwsCli): Promise<{ finding
 
   const generated = parameterNames(secretsOf(stack.json));
   if (generated.length > 0) {
-    const verdict = await ifReachable(() => checkParameters(store, generated, "run `mesos-constructs create-secrets`"));
+    const verdict = await ifReachable(() => checkGenerated(store, secretsOf(stack.json)));
     rows.push({ kind: "secret", name: `generated parameters of ${stack.name}`, ...verdict });
   }
   const secrets = manifestsOf(stack).flatMap(({ secrets: listed, pool }) =>
@@ -53,8 +53,35 @@ export async function checkAccount(stack: Stack, aws: AwsCli): Promise<{ finding
   };
 }
 
-async function checkParameters(store: ParameterStore, names: readonly string[], fix: string): Promise<Verdict> {
+/** Users can remove the key of an authority, because no machine reads it. `create-secrets` cannot create it again. */
+export async function checkGenerated(store: Pick<ParameterStore, "missing">, secrets: Secrets): Promise<Verdict> {
+  const names = parameterNames(secrets);
   const missing = await store.missing(names);
+  const absent = new Set(missing);
+  const removed = [...secrets]
+    .flatMap(([name, { kind }]) => (kind === "authority" && !absent.has(name) ? keyName(name, kind) : []))
+    .filter((key) => absent.has(key));
+  if (removed.length > 0 && removed.length === missing.length) {
+    return ok(`all exist, except ${removed.join(" and ")}, which only new certificates need`);
+  }
+  const needed = removed.filter((key) =>
+    [...secrets].some(
+      ([name, recipe]) =>
+        recipe.kind === "certificate" &&
+        keyName(recipe.authority, "authority") === key &&
+        (absent.has(name) || absent.has(keyName(name, "certificate"))),
+    ),
+  );
+  const restore = needed.length > 0 ? `restore ${needed.join(" and ")} to sign new certificates, and ` : "";
+  const required = missing.filter((name) => !removed.includes(name));
+  return parametersVerdict(names, required, `${restore}run \`mesos-constructs create-secrets\``);
+}
+
+async function checkParameters(store: ParameterStore, names: readonly string[], fix: string): Promise<Verdict> {
+  return parametersVerdict(names, await store.missing(names), fix);
+}
+
+function parametersVerdict(names: readonly string[], missing: readonly string[], fix: string): Verdict {
   if (names.length === 1) {
     return missing.length === 0 ? ok("exists") : failed("does not exist", fix);
   }

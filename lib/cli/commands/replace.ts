@@ -98,6 +98,7 @@ async function replaceAll(selection: Selection, ledger: Ledger): Promise<void> {
     const own = replaced.filter(({ nodes }) => nodes.stack === stack);
     const remainder = await finish(survey, stack, async (apply) => {
       journal.amend(own, { stage: "updating" });
+      ledger.note(own, "replaced; after the update steps have finished, naming a machine replaces it again");
       await apply().catch((error) => {
         // Only a deployment repeats a failed step.
         journal.end(own);

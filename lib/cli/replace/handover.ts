@@ -1,9 +1,10 @@
 import { shellQuote } from "../../machine/formats";
 import { ClusterMachine } from "../cluster/cluster-machine";
+import { namesOf } from "../cluster/names";
 import { runScript, systemOf } from "../cluster/remote";
 import { Failure } from "../failure";
 import { failed, Problem } from "../health/problems";
-import { areAsked, Survey } from "../health/survey";
+import { areAsked, Quorum, Survey } from "../health/survey";
 import { printError } from "../output";
 import { withReminders } from "../progress";
 import { leadersOn, quorumsOf } from "../rolling/order";
@@ -11,6 +12,9 @@ import { waitFor } from "../rolling/waiting";
 
 /** systemd kills a service that has not stopped after 90 seconds. */
 const SECONDS_TO_STOP = 300;
+
+/** The cluster can be without a leader during this time, so it is much shorter than the time for a boot. */
+const SECONDS_TO_ELECT = 180;
 
 /**
  * Stops the services of a machine that is about to end, and waits until other machines lead. The clients of a machine that just disappears
@@ -37,7 +41,11 @@ export async function handOver(before: Survey, machine: ClusterMachine, onStop: 
       }
       printError(`${error.what}; continuing, because it leads nothing`);
     });
-    await waitFor(before, [machine], (survey) => missingLeaders(before, survey, machine, stopped));
+    const problemsIn = (survey: Survey) => {
+      checkOtherMembers(before, survey, machine);
+      return missingLeaders(before, survey, machine, stopped);
+    };
+    await waitFor(before, [machine], problemsIn, () => SECONDS_TO_ELECT);
   }
 }
 
@@ -46,15 +54,32 @@ export function startServices(machine: ClusterMachine, services: readonly string
   return control(machine, "start", [...services].reverse());
 }
 
+function canSpare({ leader, voting, needed }: Quorum, machine: ClusterMachine): boolean {
+  return leader !== undefined && voting.filter((member) => member !== machine).length >= needed;
+}
+
+/** Throws an error if a quorum now needs the machine, so that the caller starts its services again at once. */
+function checkOtherMembers(before: Survey, { cluster, quorums }: Survey, machine: ClusterMachine): void {
+  quorums.forEach(({ name, members, needed }, index) => {
+    const others = [...members.keys()].filter((member) => member !== machine);
+    const down = others.filter((member) => members.get(member) === "down");
+    if (members.has(machine) && canSpare(before.quorums[index], machine) && others.length - down.length < needed) {
+      throw new Failure(
+        `the quorum of ${name} needs ${machine.hostname}, because ${namesOf(down)} failed during the handover`,
+        `repair the cluster with the help of ${cluster.command("status")}, and run this command again`,
+      );
+    }
+  });
+}
+
 /** The services that the other machines could lead before, and do not lead now. */
 function missingLeaders(before: Survey, survey: Survey, machine: ClusterMachine, stopped: readonly string[]): Problem[] {
   const status = () => survey.cluster.command("status");
   const quorums = before.quorums.flatMap((old, index) => {
     const { name, service, needed, voting, leader } = survey.quorums[index];
     const isLeaving = (member?: ClusterMachine) => member === machine && stopped.includes(service);
-    const couldLead = old.leader !== undefined && old.voting.filter((member) => member !== machine).length >= needed;
     const leads = leader !== undefined && !isLeaving(leader) && voting.filter((member) => !isLeaving(member)).length >= needed;
-    return couldLead && !leads ? name : [];
+    return canSpare(old, machine) && !leads ? name : [];
   });
   const marathons = before.marathons.flatMap(({ nodes, marathon, report }, index) => {
     const couldLead =

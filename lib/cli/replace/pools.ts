@@ -111,7 +111,7 @@ function waitForReplacements(before: Survey, pool: ScalingPool, terminated: read
     const what = `${count} of ${desired} machines are in service${failure ? `, and the last launch failed: ${failure.reason}` : ""}`;
     return [failed(pool.name, what, () => before.cluster.command("status"))];
   };
-  return waitFor(before, [], shortage, bootSeconds(pool) + (agentsOf(pool.nodes)?.grace ?? 0));
+  return waitFor(before, [], shortage, () => bootSeconds(pool) + (agentsOf(pool.nodes)?.grace ?? 0));
 }
 
 /** Why all old machines of a pool are replaced. */

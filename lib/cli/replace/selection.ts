@@ -57,10 +57,17 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   const journal = new Journal();
   const begun = chosen.filter((machine) => journal.entryOf(machine) !== undefined);
   const stacks = [...new Set([...candidates, ...begun, ...pools].map(({ nodes }) => nodes.stack))];
+  const notUpdated = begun.filter((machine) => !isUpdated(machine));
   const { outdated, images, pending } = await compare(cluster, stacks);
+  // If the update steps were complete before this command started, a name is a new request.
+  const hasWaited = notUpdated.some(isUpdated);
+  const isUnfinished = (machine: ClusterMachine) =>
+    machine.isFresh || (journal.entryOf(machine)?.stage === "updating" && (hasWaited || !named.includes(machine)));
   const fresh = chosen.filter(({ nodes, isFresh }) => isFresh && stacks.includes(nodes.stack));
   const survey = await Survey.of(cluster, { replaced: fresh });
-  const done = new Set(begun.filter((machine) => wasReplaced(survey, machine, journal, named.includes(machine) ? volumes : [])));
+  const done = new Set(
+    begun.filter(isUnfinished).filter((machine) => wasReplaced(survey, machine, journal, named.includes(machine) ? volumes : [])),
+  );
   const reasonOf = (machine: ClusterMachine) => {
     if (volumes.length > 0 && !done.has(machine)) {
       return `with the ${volumes.length > 1 ? "volumes" : "volume"} ${volumes.join(", ")}`;
@@ -121,13 +128,15 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   return { survey, journal, volumes, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes };
 }
 
+/** Terraform removes a step from the state before it repeats the step. */
+function isUpdated({ step, isFresh }: ClusterMachine): boolean {
+  return step !== undefined && !isFresh;
+}
+
 /** Whether an unfinished run has given a machine a new instance and these new volumes. One that has failed counts only once it is healthy. */
 function wasReplaced(survey: Survey, machine: ClusterMachine, journal: Journal, volumes: readonly string[]): boolean {
   const { instanceId, volumes: old = {}, stage } = journal.entryOf(machine) ?? {};
-  // Otherwise, a deployment has completed that run, and this is a new request.
-  const isUnfinished = machine.isFresh || stage === "updating";
   return (
-    isUnfinished &&
     machine.instanceId !== instanceId &&
     machine.volumes.every(({ name, id }) => !volumes.includes(name) || id !== old[name]) &&
     (isUp(survey, machine) || (stage === undefined && ["pending", "running", undefined].includes(survey.powerOf(machine))))

@@ -1,4 +1,4 @@
-import { agentsProgram, DrainCommand } from "../../mesos/operator-api/programs";
+import { agentsProgram, DrainCommand, SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } from "../../mesos/operator-api/programs";
 import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
@@ -9,9 +9,6 @@ import { agentsOf, Survey } from "../health/survey";
 import { withReminders } from "../progress";
 import { Ledger } from "./ledger";
 import { Batch, byNodes } from "./order";
-
-const SECONDS_TO_REGISTER = 600;
-const SECONDS_TO_RECOVER = 300;
 
 /**
  * Drains the agents among the machines of a batch, like a rolling update, and waits for Marathon's applications.

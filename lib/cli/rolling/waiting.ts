@@ -77,15 +77,15 @@ function unlistedApplications(before: Survey, { cluster, marathons }: Survey): P
 /**
  * Surveys the cluster until it has none of some problems. Returns that survey.
  *
- * @param extraSeconds in addition to the time for a boot of the batch
+ * @param limit gets the seconds for a boot of the batch, and returns the seconds to wait
  */
 export async function waitFor(
   { cluster }: Survey,
   batch: readonly ClusterMachine[],
   problemsIn: (survey: Survey) => Problem[] | Promise<Problem[]>,
-  extraSeconds = 0,
+  limit = (boot: number) => boot,
 ): Promise<Survey> {
-  const seconds = Math.max(0, ...batch.map(bootSeconds)) + extraSeconds;
+  const seconds = limit(Math.max(0, ...batch.map(bootSeconds)));
   const end = Date.now() + seconds * 1000;
   for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
     const survey = await Survey.of(cluster, { replaced: batch.filter(({ nodes }) => nodes.kind !== "scaling") });

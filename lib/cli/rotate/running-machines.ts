@@ -57,7 +57,7 @@ export class RunningMachines {
       const found = await mapConcurrently(starting, (machine) => isStarting(survey, machine), CONNECTIONS);
       return starting.filter((_, index) => found[index]).map((machine) => failed(machine, "still starting", next));
     };
-    const settled = await waitFor(this.survey, starting, stillStarting, SECONDS_TO_ABANDON);
+    const settled = await waitFor(this.survey, starting, stillStarting, (boot) => boot + SECONDS_TO_ABANDON);
     const late = starting.filter((machine) => settled.powerOf(machine) === "standby" || !settled.isOff(machine));
     return late.length === 0 ? new Map() : compare(late);
   }

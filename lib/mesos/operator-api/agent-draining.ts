@@ -13,12 +13,9 @@ import { IMesosMasters } from "../cluster";
 import { isAtLeast } from "../flags/mesos-build";
 import { agentRestarts, firstDocker } from "./agent-restarts";
 import { MasterApi } from "./master-api";
+import { SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } from "./programs";
 
-/** Long enough for an agent to restart, find the leading master, and register. */
-export const SECONDS_TO_REGISTER = 600;
-
-/** The default of `healthTimeout`. */
-export const SECONDS_TO_RECOVER = 300;
+export { SECONDS_TO_RECOVER, SECONDS_TO_REGISTER };
 
 export const DRAIN_ACLS = [{ action: "drain_agents" }, { action: "reactivate_agents" }];
 

@@ -20,6 +20,12 @@ export function settingProgram(kind: SettingKind): string {
   return `${program(CLIENT, ...PARTS[kind])}\n${kind}()\n`;
 }
 
+/** Long enough for an agent to restart, find the leading master, and register. */
+export const SECONDS_TO_REGISTER = 600;
+
+/** The default of `healthTimeout`. */
+export const SECONDS_TO_RECOVER = 300;
+
 /** Functions that prepare agents for an update, and reactivate them. */
 export type DrainCommand = "drain" | "undrain";
 

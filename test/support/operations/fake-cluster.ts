@@ -34,6 +34,8 @@ export class FakeCluster {
   public terraform = this.newTerraform();
   /** The preferred leader of each service. */
   public leaders: Record<string, string> = {};
+  /** The services whose members run, but have no leader. */
+  public readonly electing = new Set<string>();
   public unhealthyApplications: string[] = [];
   /** Frameworks that have tasks, and no checkpoints. */
   public withoutCheckpoints: string[] = [];
@@ -84,6 +86,7 @@ export class FakeCluster {
   /** Sets up a healthy fake cluster from the last synthesis again. */
   public reset(): void {
     let number = 10;
+    this.electing.clear();
     rmSync(this.journal, { force: true });
     this.terraform = this.newTerraform();
     this.machines = this.manifests.flatMap(([stack, manifests]) => {
@@ -332,7 +335,7 @@ export class FakeCluster {
       const members = "quorum" in check ? this.machines.filter(({ manifest }) => manifest === machine.manifest) : [];
       const running = members.filter((member) => member.runs(check.service));
       const leader = this.leaderOf(check.service, members);
-      const hasQuorum = !("quorum" in check) || running.length >= check.quorum;
+      const hasQuorum = !("quorum" in check) || (running.length >= check.quorum && !this.electing.has(check.service));
       const stateOf = (member: FakeMachine) =>
         !running.includes(member) ? "down" : !hasQuorum ? "waiting" : member === leader ? "leader" : "follower";
       return {
@@ -370,7 +373,7 @@ export class FakeCluster {
   private marathonReport({ fqdn }: FakeMachine): object {
     const unhealthy = this.unhealthyApplications.map((id) => ({ id, healthy: 1, wanted: 2 }));
     return {
-      leader: this.leaderOf("marathon")?.fqdn ?? fqdn,
+      leader: this.electing.has("marathon") ? undefined : (this.leaderOf("marathon")?.fqdn ?? fqdn),
       applications: 5,
       unhealthy: unhealthy.slice(0, 200),
       unhealthyCount: unhealthy.length,
