@@ -14,6 +14,7 @@ import { IClusterNetwork } from "../network/cluster-network";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, IConnectable } from "../network/connections";
 import { Port } from "../network/port";
+import { requireBatches } from "../nodes/auto-scaling/replacement-step";
 import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
@@ -225,6 +226,7 @@ export class MarathonService extends Construct implements IMarathonService {
       );
     }
     warnAboutReplacements(this, masters);
+    masters._pools.forEach(this, (_, pool) => requireBatches(pool._nodes));
     warnAboutLaunchTimeout(this, "options.taskLaunchTimeout", props.options?.taskLaunchTimeout);
     marathonLog(model).warnings.forEach((warning) => Annotations.of(this).addWarning(warning));
     const deployments = marathonApi(this, model, props, closed !== undefined);

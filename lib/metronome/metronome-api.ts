@@ -69,8 +69,6 @@ export const JOB_WITH_SECRETS = program("api/api-client.py", "api/comparison.py"
 const REMOVE_JOB = program("api/api-client.py", "api/remove-job.py");
 
 /** The input of a removal is from the last apply, so only its program can know what the stack declares now. */
-function jobRemovalProgram(imported: Record<string, string[]>): string {
+export function jobRemovalProgram(imported: Record<string, string[]>): string {
   return `${REMOVE_JOB}\nremove(${asciiJson(imported)})\n`;
 }
-
-export const JOB_REMOVAL_PROGRAM = jobRemovalProgram({});

@@ -7,6 +7,7 @@
 # - `since`: the time of the first drain
 # - `hiddenCheck`: see `has_hidden_check`
 # - `drained`: host names by agent ID, or the name of their Auto Scaling group. Instances on these agents do not count, unless the ID is also in `back`
+# - `changes`: by Auto Scaling group, the configuration whose rollout last ended instances
 
 import contextlib, os
 
@@ -57,8 +58,13 @@ def forget_recovered(record, applications, removed_frameworks):
     else: continue
     log("%s %s" % (record.pop(key)["name"], outcome))
 
-def admit(candidates, frameworks, group=None):
-  # type: (list, dict, str | None) -> tuple
+def is_inherited(entry, group, change):
+  # type: (dict, str | None, str | None) -> bool
+  """Whether an earlier change of the group left the entry. This change may be the repair, so it cannot wait for that recovery."""
+  return change is not None and entry.get("changes", {}).get(group, change) != change
+
+def admit(candidates, frameworks, group=None, change=None):
+  # type: (list, dict, str | None, str | None) -> tuple
   """Returns the IDs of the agents that can be drained now, and descriptions of the applications that hold the other agents back."""
   admitted, holding, stopping, unchecked = [], set(), [], set()
   with locked_record() as record:
@@ -80,7 +86,8 @@ def admit(candidates, frameworks, group=None):
       stopping += ["%s (%d on %s)" % (entries[key]["name"], len(places[key]), agent["hostname"]) for key in last]
       for key in here:
         entry = record[key] = entries[key]
-        entry["wanted"] = max(entry["wanted"], len(places[key]))
+        entry["wanted"] = max(0 if is_inherited(entry, group, change) else entry["wanted"], len(places[key]))
+        if change: entry.setdefault("changes", {})[group] = change
         entry["drained"][agent["id"]] = group or agent["hostname"]
         entry["back"] = [each for each in entry["back"] if each != agent["id"]]
         places[key] = [each for each in places[key] if each != agent["id"]]
@@ -89,9 +96,9 @@ def admit(candidates, frameworks, group=None):
   if unchecked: log("Mesos runs no health check for these applications, so new instances count as healthy after %d seconds: %s" % (SETTLE_SECONDS, listing(unchecked)))
   return admitted, [progress(applications[key], entries[key]) for key in holding]
 
-def check_recovery(active):
-  # type: (list) -> None
-  """Raises Recovering for the applications that lost instances in this batch. `active` has the IDs of its updated agents."""
+def check_recovery(active, change=None):
+  # type: (list, str | None) -> None
+  """Raises Recovering for the applications that lost instances in this batch. `active` has the IDs of its updated agents. With `change`, it skips inherited entries."""
   names = set(params["agents"].split())
   with locked_record() as record:
     own = [key for key, entry in record.items() if set(entry["drained"].values()) & names]
@@ -99,7 +106,7 @@ def check_recovery(active):
     for entry in map(record.get, own): entry["back"] = sorted(set(entry["back"] + [each for each in active if entry["drained"].get(each) in names]))
     applications, removed_frameworks, _ = applications_in(read_frameworks())
     forget_recovered(record, applications, removed_frameworks)
-    waiting = [progress(applications.get(key), record[key]) for key in own if key in record]
+    waiting = [progress(applications.get(key), record[key]) for key in own if key in record and not is_inherited(record[key], params["agents"], change)]
   if waiting: raise Recovering(waiting, "")
 
 def wait_for_applications(attempt, stage=lambda: None):

@@ -123,10 +123,18 @@ cancel_refresh() {
 }
 
 give_up() {
-  [ -z "$watched" ] || cancel_refresh || echo "mesos-constructs: cannot cancel the instance refresh: $(cat "$work/error")" >&2
+  case $status in Pending | InProgress | Baking) running=yes ;; *) running= ;; esac
+  if [ -n "$watched" ]; then
+    running=
+    cancel_refresh || { running=yes && echo "mesos-constructs: cannot cancel the instance refresh: $(cat "$work/error")" >&2; }
+  fi
   point_back
   [ -z "$watched" ] || abandon_launches
-  cancel_batches
+  if [ -z "$running" ]; then
+    cancel_batches
+  elif has_batches; then
+    echo "mesos-constructs: old machines of $GROUP stay protected from scale-in until the next apply, so that the running refresh skips them" >&2
+  fi
   fail "$1"
 }
 
@@ -178,8 +186,10 @@ steer_refresh() {
   [ "$refreshes" -lt 2 ] || give_up "$outdated machines of $GROUP are still outdated after two instance refreshes; terminate them"
   prepare_batch || return
   if start_refresh; then
-    refreshes=$((refreshes + 1)) outdated_before=$outdated
-  elif ! grep -qE 'InstanceRefreshInProgress|Throttling|ResourceContention' "$work/error"; then
+    refreshes=$((refreshes + 1)) outdated_before=$outdated refused=
+  elif grep -qE 'InstanceRefreshInProgress|Throttling|ResourceContention' "$work/error"; then
+    refused=$(cat "$work/error")
+  else
     give_up "cannot start an instance refresh of $GROUP: $(cat "$work/error")"
   fi
   return 1
@@ -257,7 +267,7 @@ check_progress() {
   fi
   [ "$(date +%s)" -ge "$deadline" ] || return 0
   latest=$(awk -F '\t' '$3 == "Failed" || $3 == "Cancelled" { print $5; exit }' "$work/launches")
-  give_up "$GROUP made no progress for $PATIENCE_MINUTES minutes: ${reason:-$(explain "${latest:-$progress}")}"
+  give_up "$GROUP made no progress for $PATIENCE_MINUTES minutes: ${reason:-${refused:-$(explain "${latest:-$progress}")}}"
 }
 
 replace_machines() {
@@ -265,13 +275,13 @@ replace_machines() {
   work=$(mktemp -d)
   trap 'rm -rf "$work"' EXIT
   for set in started registered failed forgiven; do : > "$work/$set"; done
-  watched='' reason='' error='' shown='' last_percent='' refreshes=0 batch=0
+  watched='' reason='' error='' refused='' shown='' last_percent='' refreshes=0 batch=0
   fetch_group version 'MixedInstancesPolicy.LaunchTemplate.LaunchTemplateSpecification.Version'
   current=$(cat "$work/version")
   [ "$current" != None ] || fail "cannot find the group $GROUP in $REGION; check that the AWS CLI uses the same account as Terraform"
   configure_group "$current" || fail "cannot update the group $GROUP: $(cat "$work/error")"
+  read_refresh
   read_machines
-  [ -z "${HOSTS:-}" ] || command -v ssh > /dev/null || without_batches "install OpenSSH's client (ssh)"
   check_processes
   read_launches
   # By AWS's clock. Earlier launches can have an earlier version.

@@ -1,5 +1,5 @@
 # Lets Marathon's applications recover between the batches of replace-machines.sh. Requires local-call.sh, with programs/api/renew.py on a master. If
-# REMOTE_SCRIPT is not set, one instance refresh replaces all machines.
+# REMOTE_SCRIPT is not set, one instance refresh replaces all machines. HAS_MARATHON is set if the app defines a Marathon for this pool.
 #
 # An instance refresh cannot wait for anything but time, and old machines complete their own hook. So each batch has its own refresh, which
 # ignores the other outdated machines because they are protected from scale-in.
@@ -18,14 +18,20 @@ set_protection() {
   done < "$work/calls"
 }
 
-# protect_only FILE: protects these outdated machines, and no others. Fails if one of them has just left.
+# protect_only FILE: protects these machines, and no others. After a revert, protected machines can be current again. Fails if one has just left.
 protect_only() {
   auto_scaling describe-auto-scaling-groups --auto-scaling-group-names "$GROUP" \
     --query 'AutoScalingGroups[0].Instances[?ProtectedFromScaleIn].[InstanceId]' > "$work/listed" || return
-  sort "$work/listed" | comm -12 - "$work/old" > "$work/protected"
+  awk '$3 == "InService" { print $2 }' "$work/machines" | sort > "$work/serving"
+  sort "$work/listed" | comm -12 - "$work/serving" > "$work/protected"
   comm -13 "$work/protected" "$work/$1" > "$work/unsafe"
   comm -23 "$work/protected" "$work/$1" > "$work/released"
   set_protection --protected-from-scale-in unsafe && set_protection --no-protected-from-scale-in released
+}
+
+release_all() {
+  : > "$work/kept"
+  protect_only kept
 }
 
 # AWS can protect only machines in service. The others have no tasks yet.
@@ -40,19 +46,38 @@ batch_has_left() {
   [ -z "$(comm -12 "$work/leaving" "$work/terminating")" ] && rm "$work/leaving"
 }
 
+# Terraform's own client can log in where OpenSSH cannot. A later failure stops the apply, because it could hide unhealthy applications.
+check_ssh() {
+  [ -n "${HOSTS:-}" ] && [ -z "${ssh_checked:-}" ] || return 0
+  ssh_checked=yes
+  if ! command -v ssh > /dev/null; then
+    without_batches "install OpenSSH's client (ssh)"
+  elif ! (REMOTE_SCRIPT=: && call_remote); then
+    without_batches "let OpenSSH's ssh log in to a master without a prompt or ~/.ssh/config, and run chmod 600 on its key file"
+  fi
+}
+
 # ask_master ADDRESS...: waits for the applications, and writes the addresses of the machines that can end together to $work/admitted
 ask_master() {
-  rm -f "$work/admitted"
-  { call_remote "$@" || true; } | while IFS= read -r line; do
+  check_ssh
+  has_batches || return 0
+  rm -f "$work/admitted" "$work/answer"
+  asked=$(date +%s)
+  { call_remote "$TEMPLATE/$VERSION/$(echo "$TYPES" | tr ' ' /)" "$@" 2>&1 || true; } | while IFS= read -r line; do
     case $line in
       'admitted:'*) echo "${line#admitted:}" | tr ' ' '\n' > "$work/admitted" ;;
-      *) printf '%s\n' "$line" ;;
+      *) printf '%s\n' "$line" && printf '%s\n' "$line" >> "$work/answer" ;;
     esac
   done
   # The wait does not count as a lack of progress.
-  least_left=
+  deadline=$((${deadline:-0} + $(date +%s) - asked))
   assume_role
-  [ -e "$work/admitted" ] || give_up "stopped replacing the machines of $GROUP, because a master did not confirm that the applications are healthy"
+  [ ! -e "$work/admitted" ] || return 0
+  # A master also sees the applications of a Marathon from a different app.
+  if [ -n "${HAS_MARATHON:-}" ] || grep -qs ' healthy instances' "$work/answer"; then
+    give_up "stopped replacing the machines of $GROUP, because a master did not confirm that the applications are healthy"
+  fi
+  without_batches "the call to a master failed, which matters only if a Marathon uses this pool"
 }
 
 # Leaves only the next batch unprotected. Fails if the next round must try again.
@@ -60,14 +85,18 @@ prepare_batch() {
   has_batches || return 0
   batch_has_left || return
   watched=
-  list_old_machines
-  candidates=$(head -n $(((outdated + ready + 9) / 10)) "$work/old")
+  # The newest version is first, because a revert must replace the machines of the failed change before the working ones.
+  tenth=$(((outdated + ready + 9) / 10))
+  awk '$1 == "outdated" && $3 == "InService" { print $2, $6 }' "$work/machines" | sort -k 2,2nr -k 1,1 | head -n $((2 * tenth)) > "$work/offered"
+  candidates=$(cut -d ' ' -f 1 "$work/offered")
   : > "$work/addresses"
   # shellcheck disable=SC2086
   [ -z "$candidates" ] || aws_cli ec2 describe-instances --region "$REGION" --output text --instance-ids $candidates \
     --query 'Reservations[].Instances[].[PrivateIpAddress,InstanceId]' > "$work/addresses" 2> "$work/error" || { check_permission; return 1; }
   # shellcheck disable=SC2046
-  ask_master $(cut -f 1 "$work/addresses")
+  ask_master $(awk -F '[ \t]' -v tenth="$tenth" 'FILENAME ~ /addresses$/ { address[$2] = $1; next }
+    $1 in address { if (count++ == tenth) print "or"; print address[$1] }' "$work/addresses" "$work/offered")
+  has_batches || return 0
   awk 'FILENAME ~ /admitted$/ { admitted[$1]; next } $1 in admitted { print $2 }' "$work/admitted" "$work/addresses" | sort > "$work/batch"
   # Machines can have come and gone during the wait.
   read_machines
@@ -77,13 +106,16 @@ prepare_batch() {
 }
 
 check_permission() {
-  ! grep -qE 'AccessDenied|UnauthorizedOperation' "$work/error" || give_up "cannot prepare a batch of $GROUP: $(cat "$work/error")"
-  echo "mesos-constructs: retrying after: $(cat "$work/error")"
+  refused=$(cat "$work/error")
+  ! grep -qE 'AccessDenied|UnauthorizedOperation' "$work/error" || give_up "cannot prepare a batch of $GROUP: $refused"
+  echo "mesos-constructs: retrying after: $refused"
 }
 
 # Waits for the applications of the last batch, which an earlier apply can have replaced.
 finish_batches() {
-  has_batches && [ -n "$refresh" ] || return 0
+  has_batches || return 0
+  release_all || { check_permission; return 1; }
+  [ -n "$refresh" ] || return 0
   batch_has_left || return
   watched=
   ask_master
@@ -92,9 +124,7 @@ finish_batches() {
 # Lets the group shrink again, and tells the master that the remaining machines stay.
 cancel_batches() {
   has_batches || return 0
-  list_old_machines
-  : > "$work/kept"
-  protect_only kept || echo "mesos-constructs: old machines of $GROUP can still be protected from scale-in: $(cat "$work/error")" >&2
+  release_all || echo "mesos-constructs: old machines of $GROUP can still be protected from scale-in: $(cat "$work/error")" >&2
   [ ! -e "$work/admitted" ] || call_remote cancel || true
 }
 

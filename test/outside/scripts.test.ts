@@ -14,7 +14,7 @@ import {
   SETTING_KINDS,
   settingProgram,
 } from "../../lib/mesos/operator-api/programs";
-import { JOB_PROGRAM, JOB_REMOVAL_PROGRAM, JOB_WITH_SECRETS } from "../../lib/metronome/metronome-api";
+import { JOB_PROGRAM, JOB_WITH_SECRETS, jobRemovalProgram } from "../../lib/metronome/metronome-api";
 import { REPLACE_MACHINES } from "../../lib/nodes/auto-scaling/replacement-step";
 import { RUN_OVER_SSH } from "../../lib/remote/local-call";
 import { asRoot } from "../../lib/remote/remote-script";
@@ -120,7 +120,7 @@ describe("pyflakes", () => {
     ["deploys applications with secrets", DEPLOY_WITH_SECRETS],
     ["deploys jobs with secrets", JOB_WITH_SECRETS],
     ["hides secrets from Traefik", FILTER_PROGRAM],
-    ["removes jobs", JOB_REMOVAL_PROGRAM],
+    ["removes jobs", jobRemovalProgram({})],
     ["drains agents", agentsProgram("drain")],
     ["admits a batch of a pool with scaling", agentsProgram("renew")],
     ["drains removed agents", agentsProgram("shrink")],

@@ -27,6 +27,15 @@ export function waitBetweenBatches(nodes: IConstruct, call: () => LocalCall): vo
   batchCalls.set(nodes, call);
 }
 
+const withApplications = new WeakSet<IConstruct>();
+
+/** Makes the step of these nodes fail if a master does not answer between batches. Otherwise, it continues with a warning. */
+export function requireBatches(nodes?: IConstruct): void {
+  if (nodes !== undefined) {
+    withApplications.add(nodes);
+  }
+}
+
 export interface ReplacementStepProps {
   readonly group: ScalingGroup;
   readonly resource: AutoscalingGroup;
@@ -73,7 +82,8 @@ export function addReplacementStep(nodes: Construct, props: ReplacementStepProps
   );
   const variables = lazyValue(() => {
     const call = batchCalls.get(nodes)?.();
-    return { ...environment, ...(call && callVariables(call, nodes)) };
+    const marathon = call && withApplications.has(nodes) ? { HAS_MARATHON: "yes" } : {};
+    return { ...environment, ...(call && callVariables(call, nodes)), ...marathon };
   });
   const step = new TerraformResource(nodes, "replacement", {
     terraformResourceType: "terraform_data",

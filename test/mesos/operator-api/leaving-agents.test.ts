@@ -121,6 +121,15 @@ describe("a pool with scaling", () => {
     expect(stepOf(reached).triggers_replace).toEqual(stepOf(unreached).triggers_replace);
   });
 
+  test("needs the master's answer only with a Marathon", () => {
+    const { stack, pool } = withMarathon({}, undefined, { access: MachineAccess.systemsManager() });
+    pool("Agents", { scaling });
+    expect([stack, stackOf({ scaling })].map((each) => JSON.stringify(stepOf(each)).includes('"HAS_MARATHON"'))).toEqual([
+      true,
+      false,
+    ]);
+  });
+
   test("causes a warning if a Marathon's masters have no access", () => {
     const { stack, masters, marathon } = withMarathon();
     const about = () => {

@@ -9,8 +9,8 @@ const GROUP = `*describe-instances*) for word; do case $word in i-*) printf '10.
 /** Runs the step with a master, and returns what it asked and changed, in order. */
 function inBatches(rounds: Parameters<typeof replace>[0], { master = 'echo "admitted: $*"', answers = "", more = "" } = {}) {
   const transport = 'echo "$SCRIPT" | base64 -d | gzip -d | /bin/sh';
-  const script = `echo "master $*" >> "$TMPDIR/calls.log"; ${master}`;
-  const variables = `REMOTE_REGION= REMOTE_PROFILE= REMOTE_ROLE_ARN= TRANSPORT='${transport}' REMOTE_SCRIPT='${script}' ${more}`;
+  const script = `[ "$1" = cancel ] || { echo "change $*" >> "$TMPDIR/calls.log"; shift; }; all=$*; set -- \${all%% or *}; echo "master $*" >> "$TMPDIR/calls.log"; ${master}`;
+  const variables = `HAS_MARATHON=yes REMOTE_REGION= REMOTE_PROFILE= REMOTE_ROLE_ARN= TRANSPORT='${transport}' REMOTE_SCRIPT='${script}' ${more}`;
   const result = replace(rounds, `${answers}\n${GROUP}`, variables);
   const events = result.calls.flatMap((call) => {
     const [, no, ids] = /--(no-)?protected-from-scale-in --instance-ids (.*)/.exec(call) ?? [];
@@ -24,6 +24,8 @@ function inBatches(rounds: Parameters<typeof replace>[0], { master = 'echo "admi
   });
   return { ...result, events };
 }
+
+const WITH_SSH = "HOSTS=master-1; ssh() { :; }";
 
 const replaced = (count: number, ...more: string[]) => ({
   machines: [...OLD.slice(count), ...NEW.slice(0, count), ...more],
@@ -92,8 +94,63 @@ test.each([
 test.each([
   ["update the AWS CLI", { answers: "*MaxHealthy*) echo Unknown parameter >&2; exit 252 ;;" }, ["master cancel", "refresh all"]],
   ["install OpenSSH's client", { more: "HOSTS=master-1" }, ["refresh Refresh"]],
+  ["let OpenSSH's ssh log in", { more: `TRANSPORT='exit 255' ${WITH_SSH}` }, ["refresh Refresh"]],
 ])("replaces all machines with the warning to %s", (fix, options, last) => {
   const { status, stdout, events } = inBatches([{ machines: OLD }, DONE], options);
   expect([status, events.slice(-1 - last.length)]).toEqual([0, [...last, "sleep"]]);
   expect(stdout).toContain(`warning: the batches of g do not wait for applications; ${fix}`);
+});
+
+test.each([
+  ["an upgrade without ssh", { more: "HOSTS=master-1" }, 0],
+  ["a connection that breaks after the login", { master: "exit 255", more: WITH_SSH }, 1],
+  ["a failed call without a Marathon", { master: "exit 1", more: "HAS_MARATHON=" }, 0],
+  [
+    "unhealthy applications of a different app",
+    { master: "echo /web has 1 of 2 healthy instances >&2", more: "HAS_MARATHON=" },
+    1,
+  ],
+])("decides whether to continue after %s", (_, options, status) => {
+  expect([[{ machines: OLD }, DONE], [DONE]].map((rounds) => inBatches(rounds, options).status)).toEqual([status, status]);
+});
+
+test("a revert names its configuration, and offers the machines of the failed change first", () => {
+  const mixed = [machine(1, "InService", 9), machine(2, "InService", 10), machine(3, "InService", 9)];
+  const { calls, events } = inBatches([{ machines: mixed }, { ...DONE, machines: machines(11, 3, "InService", 11) }], {
+    more: "VERSION=11",
+  });
+  expect(events.slice(0, 2)).toEqual(["master 10.0.0.2", "protect i-1 i-3"]);
+  expect(calls).toContain("change lt-1/11/m5.large/m6i.large 10.0.0.2 or 10.0.0.1");
+});
+
+test.each(["--protected-from", "start-instance-refresh"])("gives up on a lasting error of %s", (call) => {
+  const answers = `*${call}*) [ "$round" -gt 8 ] || refuse "(Throttling)" ;;`;
+  const result = inBatches([{ machines: OLD }, ...Array<object>(8).fill({}), DONE], { answers });
+  expect(result).toMatchObject({
+    status: 1,
+    rounds: 5,
+    stderr: expect.stringMatching(/no progress for 45 minutes: .*Throttling/),
+  });
+});
+
+test("does not count the wait for applications as a lack of progress", () => {
+  const master = '[ "$1" != 10.0.0.2 ] || echo 9 > "$TMPDIR/round"; echo "admitted: $*"';
+  const leaving = replaced(1, machine(1, "Terminating:Wait", 1));
+  const rounds = [{ machines: OLD }, leaving, replaced(1), ...Array<object>(7).fill({}), DONE];
+  expect(inBatches(rounds, { master })).toMatchObject({ status: 0 });
+});
+
+test("releases the protected machines that a revert has made current again", () => {
+  const more = '; echo i-12 > "$TMPDIR/protected-i-12"';
+  expect(inBatches([{ machines: NEW }], { more })).toMatchObject({ status: 0, events: ["release i-12"] });
+});
+
+test.each([
+  ["it cannot cancel", '*cancel-instance-refresh*) refuse "(Throttling)" ;;', { machines: OLD }],
+  ["an earlier apply started", "*SuspendedProcesses*) echo Launch ;;", { machines: OLD, refresh: RUNNING }],
+])("keeps the protection when it gives up during a refresh that %s", (_, answers, first) => {
+  const more = '; echo i-3 > "$TMPDIR/protected-i-3"';
+  const { status, stderr, events } = inBatches([first, { refresh: RUNNING, launches: thrice(TIMEOUT) }], { answers, more });
+  expect([status, events.filter((event) => /release|cancel/.test(event))]).toEqual([1, []]);
+  expect(stderr).toContain("old machines of g stay protected from scale-in until the next apply");
 });

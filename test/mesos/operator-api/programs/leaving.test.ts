@@ -51,8 +51,8 @@ function run(command: "renew" | "shrink", args: string[], told: object, python?:
 const hasRecord = () => existsSync(join(files, "recovering-applications.json"));
 
 describe("between the batches of a pool with scaling, a master", () => {
-  const renew = (numbers: number[], python?: string, group = "workers") =>
-    run("renew", numbers.map(address), { agents: group }, python);
+  const renew = (numbers: number[], python?: string, group = "workers", change = "lt-1/2") =>
+    run("renew", [change, ...numbers.map(address)], { agents: group }, python);
   const admitted = (...numbers: number[]) => ["admitted:", ...numbers.map(address)].join(" ");
   const end = (number: number) => {
     master.agents.splice(
@@ -71,6 +71,27 @@ describe("between the batches of a pool with scaling, a master", () => {
     instances.push(1);
     expect(await renew([4], python)).toEqual({ status: 0, lines: [`${WEB} is healthy again`, admitted(4)] });
     expect(master.calls).toEqual([]);
+  });
+
+  test("lets only a different change replace machines while an application is broken, except for its last instance", async () => {
+    await renew([3]);
+    end(3);
+    expect(await renew([1])).toMatchObject({ status: 1 });
+    const { lines } = await run("renew", ["lt-1/3", address(4), "or", address(1)], { agents: "workers" });
+    expect(lines.at(-1)).toBe(admitted(1));
+    expect(await renew([], undefined, "workers", "lt-1/3")).toMatchObject({ status: 1 });
+  });
+
+  test("makes a revert wait only for the instances that it ends", async () => {
+    const revert = async (number: number) => (await renew([number], undefined, "workers", "lt-1/3")).status;
+    instances = [2, 3, 4];
+    await renew([4]);
+    end(4);
+    expect(await revert(3)).toBe(0);
+    end(3);
+    expect(await revert(1)).toBe(1);
+    instances.push(1);
+    expect(await revert(2)).toBe(0);
   });
 
   test("waits after the last batch", async () => {
