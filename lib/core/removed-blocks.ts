@@ -27,7 +27,8 @@ export function removedBlocks(scope: IConstruct, addresses: readonly string[]): 
     return {};
   }
   // OpenTofu before 1.10 rejects `lifecycle` here. Without it, no version of OpenTofu destroys the resource.
-  const removed = addresses.map((from) => (program.isOpenTofu ? { from } : { from, lifecycle: { destroy: false } }));
+  const rejectsLifecycle = program.isOpenTofu && program.minor < 10;
+  const removed = addresses.map((from) => (rejectsLifecycle ? { from } : { from, lifecycle: { destroy: false } }));
   // If the setting is wrong, an older version then asks for an upgrade instead of reporting a syntax error.
   return chosen === undefined ? { removed } : { removed, terraform: { required_version: `>= 1.${FIRST_MINOR}` } };
 }

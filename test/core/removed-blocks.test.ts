@@ -48,6 +48,7 @@ test.each(["1.5", 1.5])("rejects the setting %j", (setting) => {
 
 test.each([
   ["Terraform v1.7.0", FOR_TERRAFORM, /^@cdktf\/info .* reports Terraform 1\.7, .*: "Terraform 1\.7"/],
+  ["OpenTofu v1.10.0", { from, lifecycle: { destroy: false } }, /^@cdktf\/info .* reports OpenTofu 1\.10, /],
   ["OpenTofu v1.7.0", { from }, /^@cdktf\/info .* reports OpenTofu 1\.7, .*: "OpenTofu 1\.7"/],
   ["OpenTofu v1.6.2", undefined, /^@cdktf\/warn .* reports OpenTofu 1\.6, .* deletes its volume/],
   [undefined, undefined, /^@cdktf\/warn .* reports no known version, .* deletes its volume/],

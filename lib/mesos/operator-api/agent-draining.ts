@@ -15,8 +15,6 @@ import { agentRestarts, firstDocker } from "./agent-restarts";
 import { MasterApi } from "./master-api";
 import { SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } from "./programs";
 
-export { SECONDS_TO_RECOVER, SECONDS_TO_REGISTER };
-
 export const DRAIN_ACLS = [{ action: "drain_agents" }, { action: "reactivate_agents" }];
 
 /** drain.py replaces this text with the zone of each agent. */

@@ -7,17 +7,10 @@ import { awsCredentials } from "../../remote/aws-credentials";
 import { CALL_ARGUMENTS } from "../../remote/local-call";
 import { stepScriptFor } from "../../remote/step-script";
 import { IMesosMasters } from "../cluster";
-import {
-  DRAIN_ACLS,
-  DrainedAgents,
-  graceSeconds,
-  SECONDS_TO_RECOVER,
-  SECONDS_TO_REGISTER,
-  supportsDrains,
-} from "./agent-draining";
+import { DRAIN_ACLS, DrainedAgents, graceSeconds, supportsDrains } from "./agent-draining";
 import { MasterApi, RequiredAcl } from "./master-api";
 import { PoolSize } from "./pool-size";
-import { agentsProgram } from "./programs";
+import { agentsProgram, SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } from "./programs";
 
 /**
  * Makes an apply wait for Marathon's applications when it ends machines: those that a pool with `scaling` replaces, and those that a smaller `size`
