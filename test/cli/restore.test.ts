@@ -92,15 +92,7 @@ describe("for a new closed cluster with different names", () => {
   });
 
   test("gives all members the snapshot of the one that you name", async () => {
-    const { stdout } = await cluster.run(
-      "restore",
-      "--from",
-      "old.internal",
-      "--cluster",
-      "ZOLD",
-      "--member",
-      "master-1",
-    );
+    const { stdout } = await cluster.run("restore", "--from", "old.internal", "--cluster", "ZOLD", "--member", "master-1");
     expect(stdout.split(`snap-${MASTER}`)).toHaveLength(4);
   });
 

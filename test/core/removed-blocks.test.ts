@@ -37,7 +37,8 @@ afterEach(() => jest.restoreAllMocks());
 test.each([
   ["Terraform 1.7", FOR_TERRAFORM, ">= 1.7"],
   ["Terraform v1.6.6", undefined, undefined],
-  ["opentofu 1.10", { from }, ">= 1.7"],
+  ["opentofu 1.9", { from }, ">= 1.7"],
+  ["OpenTofu 1.10", FOR_TERRAFORM, ">= 1.7"],
 ])("writes the removed blocks for the setting %s, and starts no process", (setting, block, required) => {
   expect(synthesize(setting, "OpenTofu v1.8.0")).toEqual({ block, required, hasRun: false, messages: [] });
 });
@@ -48,7 +49,6 @@ test.each(["1.5", 1.5])("rejects the setting %j", (setting) => {
 
 test.each([
   ["Terraform v1.7.0", FOR_TERRAFORM, /^@cdktf\/info .* reports Terraform 1\.7, .*: "Terraform 1\.7"/],
-  ["OpenTofu v1.10.0", { from, lifecycle: { destroy: false } }, /^@cdktf\/info .* reports OpenTofu 1\.10, /],
   ["OpenTofu v1.7.0", { from }, /^@cdktf\/info .* reports OpenTofu 1\.7, .*: "OpenTofu 1\.7"/],
   ["OpenTofu v1.6.2", undefined, /^@cdktf\/warn .* reports OpenTofu 1\.6, .* deletes its volume/],
   [undefined, undefined, /^@cdktf\/warn .* reports no known version, .* deletes its volume/],
