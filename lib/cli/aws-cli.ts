@@ -2,6 +2,7 @@ import type { AwsCredentials } from "../remote/aws-credentials";
 import { Failure } from "./failure";
 import { parseOutput } from "./json";
 import { printError } from "./output";
+import { namedIfSlow } from "./progress";
 import { Arguments, attempt, RunOptions, TimedOut } from "./run";
 
 /** Long enough for the AWS CLI's own retries. */
@@ -127,15 +128,23 @@ async function call(
   const name = `aws ${service} ${operation}`;
   // Systems Manager allows few writes per second. Other calls keep the default, because ten attempts at an unreachable AWS take minutes.
   const attempts = service === "ssm" && { AWS_MAX_ATTEMPTS: process.env.AWS_MAX_ATTEMPTS ?? "10" };
-  const { status, stdout, stderr } = await attempt("aws", (file) => [service, operation, ...options, ...args(file).slice(2)], {
-    env: { ...attempts, ...env },
-    seconds,
-    showsProgress,
-  }).catch((error: Error) => {
+  const start = () =>
+    attempt("aws", (file) => [service, operation, ...options, ...args(file).slice(2)], {
+      env: { ...attempts, ...env },
+      seconds,
+      showsProgress,
+    });
+  const { status, stdout, stderr } = await (showsProgress === true ? start() : namedIfSlow(name, start)).catch((error: Error) => {
     throw error instanceof TimedOut ? new Failure(`${name} did not finish within ${seconds} seconds`, CHECK_CONNECTION) : error;
   });
+  if (status !== 0 && stderr === "") {
+    throw new Failure(
+      `${name} ${status === null ? "was killed" : `exited with ${status}`} and printed ${stdout.length === 0 ? "nothing" : "no error"}`,
+      "check that `aws sts get-caller-identity` works, and repair or reinstall the AWS CLI if not",
+    );
+  }
   if (status !== 0) {
-    throw new Failure(`${name} failed: ${stderr.replace(/\s+/g, " ").replace(/\.$/, "") || "no answer"}`, fixFor(stderr));
+    throw new Failure(`${name} failed: ${stderr.replace(/\s+/g, " ").replace(/\.$/, "")}`, fixFor(stderr));
   }
   return stdout.toString();
 }
@@ -149,6 +158,8 @@ export function parseAwsOutput<Result>(output: string, [service, operation]: rea
 
 const CHECK_CONNECTION = "check your connection, https_proxy, and the region";
 
+export const CHECK_CREDENTIALS = "make `aws sts get-caller-identity` work, or set AWS_PROFILE";
+
 const FIXES: ReadonlyArray<readonly [RegExp, string]> = [
   [/Could not connect|timeout on endpoint|connect to proxy/, CHECK_CONNECTION],
   [/SSL validation failed/, "set AWS_CA_BUNDLE to the certificates of your proxy"],
@@ -157,7 +168,7 @@ const FIXES: ReadonlyArray<readonly [RegExp, string]> = [
   [/\(403\)|AccessDenied/, "add this permission to your credentials"],
   [
     /credentials|config profile|\bSSO\b|ExpiredToken|Invalid(ClientTokenId|AccessKeyId|Token)|UnrecognizedClient|SignatureDoesNotMatch/i,
-    "make `aws sts get-caller-identity` work, or set AWS_PROFILE",
+    CHECK_CREDENTIALS,
   ],
 ];
 

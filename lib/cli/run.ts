@@ -1,10 +1,11 @@
-import { ChildProcess, spawn } from "node:child_process";
-import { once, setMaxListeners } from "node:events";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { Failure } from "./failure";
+import { signalAll, withDescendants } from "./processes";
 
 const folders = new Set<string>();
 
@@ -13,14 +14,15 @@ function remove(folder: string): void {
   folders.delete(folder);
 }
 
-/** Stops the programs that still run when the command ends. */
-const ending = new AbortController();
-setMaxListeners(0, ending.signal);
+/** The process IDs of the programs that still run. */
+const running = new Set<number>();
 
 /** Leaves no secrets on the disk, and no running downloads, if the user interrupts the command. */
 export function cleanUpOnInterrupt(): void {
   process.on("exit", () => {
-    ending.abort();
+    if (running.size > 0) {
+      signalAll(withDescendants([...running]), "SIGTERM");
+    }
     folders.forEach(remove);
   });
   ["SIGINT", "SIGTERM", "SIGHUP"].forEach((signal) => process.on(signal, () => process.exit(1)));
@@ -68,7 +70,7 @@ export interface RunOptions {
 const DEFAULT_SECONDS = 1800;
 
 /** The time in which a stopped program can still release a lock, or cancel a remote command. */
-const SECONDS_TO_STOP = 5;
+const SECONDS_TO_STOP = 20;
 
 /** A program was stopped at its time limit. */
 export class TimedOut extends Failure {
@@ -90,7 +92,7 @@ export function startFailure(program: string, error: unknown): unknown {
   return isMissing ? new Failure(`${program} is not in the PATH`, HOW_TO_INSTALL[program] ?? "install it") : error;
 }
 
-/** Runs a program that can fail. Throws `TimedOut` at the time limit, even if the program ignores signals or has children. */
+/** Runs a program that can fail. At the time limit, it ends the program and its children, even if they ignore signals, and throws `TimedOut`. */
 export function attempt(program: string, args: Arguments, options: RunOptions = {}): Promise<Outcome> {
   const { showsProgress = false, input, cwd, env, seconds = DEFAULT_SECONDS } = options;
   return withFolder(async (folder) => {
@@ -101,13 +103,25 @@ export function attempt(program: string, args: Arguments, options: RunOptions = 
       return path;
     };
     // In its own process group, the AWS CLI would lose the terminal on which it asks for an MFA code.
-    const child = spawn(program, args(file), { env: { ...process.env, ...env }, cwd, signal: ending.signal });
+    const child = spawn(program, args(file), { env: { ...process.env, ...env }, cwd });
+    let family = child.pid === undefined ? [] : [child.pid];
+    family.forEach((id) => {
+      running.add(id);
+      child.once("exit", () => running.delete(id));
+    });
     const [stdout, stderr] = [chunksOf(child.stdout), chunksOf(child.stderr)];
+    const kill = () => signalAll(withDescendants(family.splice(0)), "SIGKILL");
     let isLate = false;
     let timer = setTimeout(() => {
       isLate = true;
-      child.kill();
-      timer = setTimeout(() => abandon(child), SECONDS_TO_STOP * 1000);
+      // Children can be found only while their parent runs.
+      family = withDescendants(family.filter((id) => running.has(id)));
+      signalAll(family, "SIGTERM");
+      timer = setTimeout(() => {
+        kill();
+        // A daemon that the program has started can keep the pipes open.
+        child.stdio.forEach((pipe) => pipe?.destroy());
+      }, SECONDS_TO_STOP * 1000);
     }, seconds * 1000);
     // A program can exit before it reads its input.
     child.stdin.on("error", () => undefined).end(input);
@@ -119,6 +133,7 @@ export function attempt(program: string, args: Arguments, options: RunOptions = 
       .finally(() => clearTimeout(timer));
     const errors = Buffer.concat(stderr).toString().trim();
     if (isLate) {
+      kill();
       throw new TimedOut(program, seconds, errors);
     }
     return { status, stdout: Buffer.concat(stdout), stderr: errors };
@@ -130,12 +145,6 @@ function chunksOf(stream: Readable): Buffer[] {
   const chunks: Buffer[] = [];
   stream.on("data", (chunk) => chunks.push(chunk));
   return chunks;
-}
-
-/** Its children can keep its pipes open. */
-function abandon(child: ChildProcess): void {
-  child.kill("SIGKILL");
-  child.stdio.forEach((pipe) => pipe?.destroy());
 }
 
 /** The time limit of programs that only compute, such as openssl and gpg. */

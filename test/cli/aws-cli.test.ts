@@ -4,6 +4,7 @@ import { join } from "path";
 import { awsOf, checkedLocation } from "../../lib/cli/account";
 import { AwsCli, fixFor } from "../../lib/cli/aws-cli";
 import { callAws, Located } from "../../lib/cli/cluster/aws";
+import { withReminders } from "../../lib/cli/progress";
 import { run } from "../../lib/cli/run";
 import { Provider, Stack } from "../../lib/cli/stacks";
 import { libraryGlobals } from "./library-globals";
@@ -18,6 +19,7 @@ echo "$2 as \${who:-default}" >> "$0.log"
 case "$*" in
   *role/pipeline*) echo "An error occurred (AccessDenied) when calling the AssumeRole operation" >&2; exit 254 ;;
   *assume-role*) printf 'id\\tsecret\\tsession-%s\\n' "$(grep -c assume-role "$0.log")" ;;
+  *silent*) exit 1 ;;
   *hang*) exec sleep 30 ;;
   *) case $who in session-*) echo '{"Account": "${TARGET}"}' ;; *) echo '{"Account": "${OWN}"}' ;; esac ;;
 esac
@@ -87,6 +89,30 @@ test.each<[string, object]>([
     `uses the account ${OWN}, but the stack deploys to ${TARGET}`,
   );
   expect(calls()).toEqual(["get-caller-identity as default"]);
+});
+
+test("says that the AWS CLI failed silently", async () => {
+  await expect(awsOf(stackWith({})).json(["ec2", "silent"])).rejects.toThrow(
+    "aws ec2 silent exited with 1 and printed nothing; ",
+  );
+});
+
+test("names slow calls in one line, unless an action prints its own progress", async () => {
+  const printed = jest.spyOn(libraryGlobals.process.stderr, "write").mockReturnValue(true);
+  const timers = jest.spyOn(libraryGlobals, "setInterval");
+  const slowCalls = async () => {
+    const all = Promise.all(["one", "two", "two"].map((operation) => awsOf(stackWith({})).json(["ec2", operation])));
+    await Promise.resolve();
+    const [tick] = timers.mock.calls[timers.mock.calls.length - 1];
+    [1, 2, 3, 4].forEach(() => tick());
+    await all;
+  };
+  await withReminders("working", slowCalls);
+  await slowCalls();
+  expect(printed.mock.calls.flat()).toEqual([
+    "working\n",
+    ...[10, 40].map((seconds) => `still waiting for aws ec2 one, aws ec2 two (${seconds} s)\n`),
+  ]);
 });
 
 test("stops a call at its time limit", async () => {

@@ -107,6 +107,33 @@ describe("if no machine answers", () => {
     expect(stderr).toMatch(/; make this work: aws ssm send-command --instance-ids i-\w+ --document-name AWS-RunShellScript /);
   });
 
+  test.each([
+    [
+      "Unable to locate credentials.",
+      "Unable to locate credentials; make `aws sts get-caller-identity` work, or set AWS_PROFILE\n",
+    ],
+    ["", "aws ssm send-command failed and printed nothing; make this work: "],
+  ])("status shows unknown rows and the cause if the AWS CLI fails with %j", async (message, cause) => {
+    cluster.deploy(withWorkers({}, { access: MachineAccess.systemsManager() }));
+    cluster.awsOutput = () => {
+      throw new Error(message);
+    };
+    const { stdout, stderr } = await cluster.project.run("status");
+    expect(stdout).toMatch(/^node-1 +unknown [^]*^workers +unknown [^]*^Last backup +unknown$/m);
+    expect(stderr).toContain(`cannot reach any machine, such as node-1: ${cause}`);
+  });
+
+  test("status calls a quorum unknown if only other machines answer", async () => {
+    cluster.deploy((stack) => {
+      const network = newNetwork(stack);
+      ["a", "b"].forEach(
+        (name) => new ZooKeeperEnsemble(stack, name, { network, access: MachineAccess.ssh(), size: 1, hostnamePrefix: name }),
+      );
+    });
+    cluster.machine("a-1").isReachable = false;
+    expect((await cluster.project.run("status")).stdout).toMatch(/^ZooKeeper on mesos\/a\S* +unknown\nZooKeeper .* leader b-1,/m);
+  });
+
   test("rotate names a machine and the next step, and says that it changed nothing", async () => {
     deployEnsemble();
     cluster.machines.forEach((machine) => (machine.isReachable = false));

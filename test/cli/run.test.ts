@@ -1,4 +1,5 @@
-import { setImmediate } from "timers/promises";
+import { spawnSync } from "child_process";
+import { setImmediate, setTimeout } from "timers/promises";
 import { withStateOnFailure } from "../../lib/cli/progress";
 import { attempt, mapConcurrently } from "../../lib/cli/run";
 import { libraryGlobals } from "./library-globals";
@@ -41,6 +42,26 @@ describe("attempt", () => {
     await started;
     runTimers();
     await expect(ended).rejects.toThrow("sh did not finish within 60 seconds");
+  });
+
+  test.each([
+    ["obeys", ""],
+    ["ignores", "trap '' TERM;"],
+  ])("ends a grandchild that %s signals", async (_, trap) => {
+    const runTimers = holdTimers();
+    const started = new Promise<string>((resolve) =>
+      jest.spyOn(libraryGlobals.process.stderr, "write").mockImplementation((data) => (resolve(String(data).trim()), true)),
+    );
+    const script = `(sh -c "${trap}"' echo $$; exec sleep 600'; :); :`;
+    const ended = attempt("sh", () => ["-c", script], { showsProgress: true });
+    const id = await started;
+    runTimers();
+    await expect(ended).rejects.toThrow("did not finish");
+    const state = () => spawnSync("ps", ["-o", "stat=", "-p", id], { encoding: "utf8" }).stdout.trim();
+    for (let tries = 0; tries < 100 && /^[^Z]/.test(state()); tries++) {
+      await setTimeout(50);
+    }
+    expect(state()).toMatch(/^(Z|$)/);
   });
 
   test("has a time limit by default", async () => {

@@ -306,6 +306,14 @@ describe("errors", () => {
     expect(await error()).toContain("the state of mesos has no machines; deploy the stack");
   });
 
+  test("with a terraform init that fails, which it announces and tries again", async () => {
+    cluster.deploy(deployed());
+    cluster.terraform.before = ({ args }) =>
+      Promise.reject(new Error(args[0] === "init" ? "Error: no backend" : 'Error: please run "terraform init"'));
+    const announced = /^running terraform -chdir=\S+ init, which can download providers\n.* init failed: Error: no backend; /;
+    expect([await error(), await error()]).toEqual(Array(2).fill(expect.stringMatching(announced)));
+  });
+
   test("without access", async () => {
     cluster.deploy(deployed({ access: undefined }));
     expect(await error()).toContain("the machines of mesos have no `access`; set it to MachineAccess.systemsManager()");

@@ -75,10 +75,11 @@ export class Project {
     return stack;
   }
 
+  /** Omits the lines about slow calls, because they depend on the computer's load. */
   public run(...args: readonly string[]): Promise<Ended> {
     return new Promise((resolve) =>
       execFile(process.execPath, [this.program, ...args], { cwd: this.folder, env: this.environment }, (error, stdout, stderr) =>
-        resolve({ status: Number(error?.code ?? 0), stdout, stderr }),
+        resolve({ status: Number(error?.code ?? 0), stdout, stderr: stderr.replace(/^still waiting for .*\n/gm, "") }),
       ),
     );
   }

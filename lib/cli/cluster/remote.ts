@@ -5,8 +5,9 @@ import { OperatingSystem } from "../../machine/operating-system";
 import type { AwsCredentials } from "../../remote/aws-credentials";
 import { ProgramCall, scriptFor } from "../../remote/program-call";
 import { MAX_COMMAND_SECONDS, RUN_COMMAND } from "../../remote/systems-manager-command";
-import { AwsCli } from "../aws-cli";
+import { AwsCli, CHECK_CREDENTIALS, fixFor } from "../aws-cli";
 import { Failure } from "../failure";
+import { namedIfSlow } from "../progress";
 import { attempt, Outcome, TimedOut, withFolder } from "../run";
 import { Located } from "./aws";
 import { ClusterMachine } from "./cluster-machine";
@@ -14,6 +15,12 @@ import { runOverSsh, sshCommand } from "./ssh";
 
 /** What the agent of Systems Manager and `programs/local/run-command.sh` add to the errors of every script that fails. */
 const SCRIPT_FAILED = /failed to run commands: exit status \d+$|^the command \S+ on \S+ ended with Failed$/;
+
+/** The last line of `programs/local/run-command.sh` if `aws ssm send-command` fails. The group is the error of the AWS CLI. */
+const NOT_SENT = /^([^]*)mesos-constructs: Systems Manager did not accept the command .*$/;
+
+/** The AWS CLI on this computer has no valid credentials. */
+export class NoCredentials extends Error {}
 
 /** The agent of Systems Manager has the command. It runs five at once, and does not say whether one runs or waits. */
 export class MachineBusy extends Error {}
@@ -38,16 +45,23 @@ export async function runScript(machine: ClusterMachine, script: string, options
       "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
     );
   }
-  const running =
+  const start = () =>
     access.ssh === undefined
       ? runCommand(machine, access.credentials, script, options)
       : runOverSsh(machine, access.ssh, loginOf(machine), script, options);
-  const { status, stdout, stderr } = await running.catch((error: Error) => {
+  const { status, stdout, stderr } = await namedIfSlow(machine.hostname, start).catch((error: Error) => {
     throw error instanceof TimedOut
       ? new Error([...reasonsIn(error.stderr), `no answer within ${options.seconds} seconds`].join("; "))
       : error;
   });
   if (status !== 0) {
+    const refusal = NOT_SENT.exec(stderr)?.at(1);
+    if (refusal?.trim() === "") {
+      throw new Error("aws ssm send-command failed and printed nothing");
+    }
+    if (refusal !== undefined && fixFor(refusal) === CHECK_CREDENTIALS) {
+      throw new NoCredentials(reasonsIn(refusal).join("; "));
+    }
     throw new Error(reasonsIn(stderr).join("; ") || `exit status ${status}`);
   }
   return stdout.toString();

@@ -6,6 +6,7 @@ import { stripVTControlCharacters } from "node:util";
 import { Failure } from "../failure";
 import { parseOutput } from "../json";
 import { printError } from "../output";
+import { namedIfSlow } from "../progress";
 import { attempt, startFailure, withFolder } from "../run";
 import { Plan, PlanJson, planOf } from "./plan";
 import { State, StateJson, stateOf } from "./state";
@@ -85,12 +86,19 @@ export class Terraform {
     return parseOutput(output, `${this.command} ${command}`, fix);
   }
 
+  private async init(): Promise<void> {
+    printError(`running ${this.command} init, which can download providers`);
+    await this.read(["init", "-no-color"]);
+  }
+
   private async read(args: readonly string[], input?: string): Promise<string> {
     const run = (words: readonly string[]) =>
-      attempt(terraformProgram(), () => words, { cwd: this.directory, env: UNATTENDED, input });
+      namedIfSlow(`${this.command} ${words[0]}`, () =>
+        attempt(terraformProgram(), () => words, { cwd: this.directory, env: UNATTENDED, input }),
+      );
     let { status, stdout, stderr } = await run(args);
     if (status !== 0 && args[0] !== "init" && needsInit(stderr)) {
-      await this.read(["init", "-no-color"]);
+      await this.init();
       ({ status, stdout, stderr } = await run(args));
     }
     if (status !== 0) {
@@ -103,7 +111,7 @@ export class Terraform {
     const run = (...flags: string[]) => this.detached([command, "-no-color", ...flags, ...args]);
     let errors = await run();
     if (errors !== undefined && needsInit(errors)) {
-      await this.read(["init", "-no-color"]);
+      await this.init();
       errors = await run();
     }
     if (errors?.includes("Error acquiring the state lock") === true) {

@@ -8,7 +8,7 @@ import { Survey } from "../health/survey";
 import { print, printError } from "../output";
 import { StackOptions, STACKS_ARGUMENT } from "../stacks";
 import { capacityProblems, groupWarnings } from "../status/pool-problems";
-import { screen, screenWithoutMachines } from "../status/screen";
+import { screen, screenWithoutMachines, uncheckedIn } from "../status/screen";
 import { statusOf } from "../status/status";
 import { lastBackup, pendingChanges, sampledRootDisks, upkeepProblems } from "../status/upkeep";
 
@@ -21,12 +21,17 @@ export function statusCommand(): Command {
     .description(
       "Shows the machines, quorums, agents, frameworks, and applications of a running cluster, and its disks, pending changes, backups, and " +
         "certificates. Exits with 0 if it is healthy, even with warnings, with 2 if it is not, and with 1 if the command cannot tell. " +
-        "Changes nothing. Needs Terraform, the AWS CLI, and the machines' access.",
+        "Changes nothing in the cluster or its state, but runs terraform init if a stack's folder needs it. Needs Terraform, the AWS CLI, and the machines' access.",
     )
     .argument(...STACKS_ARGUMENT)
     .option("--json", "print JSON instead of text")
     .option("--wait", "wait until the cluster is healthy")
-    .option("--timeout <minutes>", "the limit of --wait", minutes, 15)
+    .option(
+      "--timeout <minutes>",
+      "end --wait with the first check that finishes after this time; a check can take minutes if AWS does not answer",
+      minutes,
+      15,
+    )
     .action(async (names: string[], _, command: Command) => {
       const { json, wait, timeout, ...options } = command.optsWithGlobals<
         StackOptions & { json?: boolean; wait?: boolean; timeout: number }
@@ -38,11 +43,14 @@ export function statusCommand(): Command {
         pendingChanges(cluster),
         lastBackup(cluster),
       ]);
+      const unchecked = uncheckedIn(survey, backup.isUnknown === true);
       const unreached = connectionFailure(survey);
       if (unreached !== undefined) {
         if (json !== true) {
           const off = health.filter(({ subject }) => typeof subject !== "string" && survey.isOff(subject));
-          print(screenWithoutMachines(statusOf(survey, [...off, ...backup.problems], [], { lastBackup: backup.time })));
+          print(
+            screenWithoutMachines(statusOf(survey, [...off, ...backup.problems], [], { lastBackup: backup.time }), unchecked),
+          );
         }
         throw unreached;
       }
@@ -57,7 +65,7 @@ export function statusCommand(): Command {
         // Without a group's machines, nobody has checked their agents.
         cluster.pools.forEach((pool) => survey.requireGroup(pool));
       }
-      print(json === true ? JSON.stringify(status, undefined, 2) : screen(status));
+      print(json === true ? JSON.stringify(status, undefined, 2) : screen(status, unchecked));
       process.exitCode = status.healthy ? 0 : NOT_HEALTHY;
     });
 }

@@ -1,6 +1,7 @@
+import { CHECK_CREDENTIALS } from "../aws-cli";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, rangesOf } from "../cluster/names";
-import { awsCommand, connectionTest, MachineBusy } from "../cluster/remote";
+import { awsCommand, connectionTest, MachineBusy, NoCredentials } from "../cluster/remote";
 import { PoolMember } from "../cluster/scaling-pool";
 import { unfinishedRestores } from "../cluster/unfinished-restores";
 import { Failure } from "../failure";
@@ -79,10 +80,9 @@ export function connectionFailure({ reports }: Survey, booting: readonly Cluster
     return undefined;
   }
   const [machine, error] = first;
-  return new Failure(
-    `cannot reach any machine, such as ${machine.hostname}: ${(error as Error).message}`,
-    `make this work: ${connectionTest(machine)}`,
-  );
+  const advice = error instanceof NoCredentials ? CHECK_CREDENTIALS : `make this work: ${connectionTest(machine)}`;
+  const { what = (error as Error).message, fix = advice } = error as Partial<Failure>;
+  return new Failure(`cannot reach any machine, such as ${machine.hostname}: ${what}`, fix);
 }
 
 /** Merges the equal problems of a group or pool. Failures come first, and causes before their symptoms. */

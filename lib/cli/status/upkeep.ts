@@ -126,7 +126,7 @@ export async function pendingChanges(cluster: Cluster): Promise<{ changes?: stri
 }
 
 /** The time from which all volumes that `backup` covers have a snapshot that `restore` finds. */
-export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; problems: Problem[] }> {
+export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; isUnknown?: boolean; problems: Problem[] }> {
   const volumesOf = (machine: ClusterMachine) =>
     machine.volumes.filter(({ name }) => machine.nodes.restorable?.some((each) => each.name === name));
   const machines = cluster.machines.filter(
@@ -146,7 +146,7 @@ export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; probl
       snapshots.push(...answer.Snapshots);
     }
   } catch (error) {
-    return { problems: [notChecked("backup", error as Error)] };
+    return { isUnknown: true, problems: [notChecked("backup", error as Error)] };
   }
   const timeOf = (machine: ClusterMachine, { needsTags = true } = {}) => {
     const times = volumesOf(machine).map(({ id, name }) =>
