@@ -43,8 +43,11 @@ export class ProviderProcess {
     this.child?.stdin?.end();
   }
 
-  /** With `-debug`, the provider prints its socket address and keeps serving successive commands. */
-  private async start(): Promise<string> {
+  /**
+   * With `-debug`, the provider prints its socket address and keeps serving successive commands. It exits if it cannot listen within two seconds,
+   * which happens on a busy computer.
+   */
+  private async start(attempts = 10): Promise<string> {
     const [shell, ...words] = [...TIED, ...this.command, "-debug"];
     const child = spawn(shell, words, { env: this.env, stdio: ["pipe", "pipe", "ignore"] });
     this.child = child;
@@ -55,6 +58,10 @@ export class ProviderProcess {
       if (address !== undefined) {
         return address;
       }
+    }
+    child.stdin.end();
+    if (attempts > 1) {
+      return this.start(attempts - 1);
     }
     throw new Error(`${this.command.join(" ")} ended before it listened`);
   }
