@@ -14,6 +14,9 @@ import { platformWithProvider6, WITH_PROVIDER_6 } from "./provider-6";
 
 const SECRETS = ["/platform/mesos/frameworks/marathon/admin", "/platform/jenkins/password", "/platform/mesos/principals/agents"];
 
+/** Begins the value of each secret. */
+const MARK = "only-aws-knows";
+
 const PROPS: readonly ExampleProps[] = [
   // The demo's test applies it.
   { name: "small-cluster", onlyPlanned: true },
@@ -29,7 +32,7 @@ const PROPS: readonly ExampleProps[] = [
     name: "platform",
     prepare: async (aws) => {
       for (const name of SECRETS) {
-        await putParameter(aws, name, `value of ${name}`);
+        await putParameter(aws, name, `${MARK} ${name}`);
       }
     },
   },
@@ -145,7 +148,7 @@ describeWithAws("the example", (aws) => {
     expect(await terraform.plannedChanges()).toEqual([]);
     for (const [where, text] of Object.entries({ plan, state, userData: userData.join("") })) {
       const known = SECRETS.filter((name) => text.includes(name));
-      expect([where, known, text.includes("value of ")]).toEqual([where, SECRETS, false]);
+      expect([where, known, text.includes(MARK)]).toEqual([where, SECRETS, false]);
     }
 
     const started = ({ machine }: MadeMachine) =>

@@ -30,7 +30,7 @@ const comparisons = (options: MachineOptions) =>
 test("a resource stores the digests of the configuration that an instance booted with", () => {
   expect(Object.values(Synthesized.of(machines()).resources("terraform_data"))).toEqual([
     {
-      input: { digest: expect.stringMatching(/^[0-9a-f]{64}$/), settings: expect.any(String) },
+      input: { digest: expect.stringMatching(/^[0-9a-f]{64}$/), settings: expect.any(String), sizes: "" },
       triggers_replace: { instance: expect.stringMatching(/^\$\{aws_instance\.\S+\.id\}$/) },
       lifecycle: { ignore_changes: ["input"] },
     },
