@@ -126,7 +126,8 @@ describe("an ensemble", () => {
     expect(name).toEqual(
       expect.stringMatching(/^\/mesos-constructs\/\$\{aws_route53_zone\.Network_\w+\.zone_id\}\/test-ZooKeeper\/members$/),
     );
-    expect(depends_on).toEqual([expect.stringMatching(/^null_resource\.ZooKeeper_Nodes_zookeeper-2_leader/)]);
+    // No leader defers its update while the members change.
+    expect(depends_on).toEqual([expect.stringMatching(/^null_resource\.ZooKeeper_Nodes_zookeeper-3_rollout/)]);
     expect(tags).toEqual({ team: "data" });
   });
 
