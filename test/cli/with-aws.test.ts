@@ -276,7 +276,7 @@ describeUnless(missingForVendors(), "with a bucket", () => {
       "ok account mesos: account 123456789012, eu-west-1",
       "ok account mesos (virginia): account 123456789012, us-east-1",
       expect.stringMatching(
-        /^failed secret generated parameters of mesos: 14 of 15 do not exist: .*; run `mesos-constructs create-secrets`/,
+        /^failed secret generated parameters of mesos: 13 of 15 do not exist: .*; restore \/c\/tls\/authority-key to sign/,
       ),
       expect.stringMatching(/^failed secret generated parameters of mesos \(virginia\): 15 of 15 do not exist/),
     ]);
