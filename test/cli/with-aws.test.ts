@@ -165,7 +165,7 @@ describeUnless(missingForVendors(), "with a bucket", () => {
     machine(tool);
     writeFileSync(join(project.folder, "offline"), "");
     const output = await mirror().finally(() => rmSync(join(project.folder, "offline")));
-    expect(output).toMatch(/^exit 1[^]*aws s3 cp failed.*\n.* is unchanged, so machines install the same software/);
+    expect(output).toMatch(/^exit 1[^]*aws s3 cp exited with 1.*\n.* is unchanged, so machines install the same software/);
     expect([output.includes("Copied"), existsSync(project.lockFile)]).toEqual([false, false]);
   });
 

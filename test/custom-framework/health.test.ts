@@ -35,7 +35,7 @@ test.each([
 test("checks a framework on the masters' machines after the last master, even if nothing uses ready", () => {
   const { add, stack } = newCluster({}, { access });
   add(BATCH);
-  expect(steps(stack)["Batch/ready"].before).toEqual([expect.stringContaining("master-3")]);
+  expect(steps(stack)["Batch/ready"].before).toEqual(["Master/master-2/leader"]);
 });
 
 describe.each(PYTHONS)("with %s, an unhealthy scheduler", (python) => {
