@@ -202,7 +202,7 @@ function agentProblems(survey: Survey, machine: ClusterMachine, allowsDrained: b
     return [];
   }
   if (state === "drained") {
-    const isDraining = survey.mastersOf(machine.nodes)?.report?.draining.has(machine.fqdn) === true;
+    const isDraining = survey.isDraining(machine);
     return [failed(machine, `the agent is ${isDraining ? "draining" : state}`, forDrained(survey, isDraining))];
   }
   const disk = fullDiskOf(survey, machine);

@@ -190,6 +190,11 @@ export class Survey {
     return report && (report.agents.get(machine.fqdn) ?? "not registered");
   }
 
+  /** Whether a drained agent still has tasks or operations. */
+  public isDraining(machine: ClusterMachine): boolean {
+    return this.mastersOf(machine.nodes)?.report?.draining.has(machine.fqdn) === true;
+  }
+
   /** A machine can have begun to leave between the answers of AWS and of the masters. */
   private async noteDepartures(pool: ScalingPool): Promise<void> {
     const before = this.groupOf(pool);

@@ -142,8 +142,7 @@ function rowOf(survey: Survey, machines: readonly ClusterMachine[], disks: reado
   const stateOf = (service: string) => {
     if (first.checks.some((check) => check.service === service && check.kind === "mesos-agent")) {
       const active = activeAgents(survey, machines);
-      const isDraining = survey.mastersOf(first.nodes)?.report?.draining.has(first.fqdn) === true;
-      const own = isDraining ? "draining" : survey.agentState(first);
+      const own = survey.isDraining(first) ? "draining" : survey.agentState(first);
       return machines.length === 1 ? own : active === undefined ? undefined : `${active} of ${machines.length} active`;
     }
     const member = survey.quorums

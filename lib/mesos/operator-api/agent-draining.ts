@@ -68,7 +68,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
   const api = new MasterApi(scope, masters);
   const identity = identityOf(model);
   const hasZones = JSON.stringify(identity).includes(ZONE_MARK);
-  const healthSeconds = nodes._machines.access?._healthSeconds ?? SECONDS_TO_RECOVER;
+  const healthSeconds = recoverySeconds(nodes);
   const restarts = agentRestarts(nodes, model, identity);
   const first = model.containerizers.includes("docker") ? { firstDocker: firstDocker(scope, restarts) } : {};
   const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts(), ...first });
@@ -117,6 +117,11 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
 /** Whether the versions of masters and agents have `DRAIN_AGENT`. */
 export function supportsDrains({ masters, model }: Pick<DrainedAgents, "masters" | "model">): boolean {
   return [masters._packages, model.packages].every((each) => each !== undefined && isAtLeast(each._build, "1.9.0"));
+}
+
+/** `healthTimeout` with its default. A pool with `scaling` has `access` only among its options. */
+export function recoverySeconds({ _machines: { access, aws } }: INodes): number {
+  return (access ?? aws?.spec.options.access)?._healthSeconds ?? SECONDS_TO_RECOVER;
 }
 
 /** `maxGracePeriod` with its default. */

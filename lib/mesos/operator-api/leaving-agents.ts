@@ -2,15 +2,14 @@ import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
 import { waitBetweenBatches } from "../../nodes/auto-scaling/replacement-step";
-import { INodes } from "../../nodes/nodes";
 import { awsCredentials } from "../../remote/aws-credentials";
 import { CALL_ARGUMENTS } from "../../remote/local-call";
 import { stepScriptFor } from "../../remote/step-script";
 import { IMesosMasters } from "../cluster";
-import { DRAIN_ACLS, DrainedAgents, graceSeconds, supportsDrains } from "./agent-draining";
+import { DRAIN_ACLS, DrainedAgents, graceSeconds, recoverySeconds, supportsDrains } from "./agent-draining";
 import { MasterApi, RequiredAcl } from "./master-api";
 import { PoolSize } from "./pool-size";
-import { agentsProgram, SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } from "./programs";
+import { agentsProgram, SECONDS_TO_REGISTER } from "./programs";
 
 /**
  * Makes an apply wait for Marathon's applications when it ends machines: those that a pool with `scaling` replaces, and those that a smaller `size`
@@ -45,7 +44,7 @@ function watchReplacements(pool: Construct, agents: DrainedAgents, group: string
     return api;
   }
   const { access, target } = api.host;
-  const input = () => ({ ...api.input, agents: group, healthSeconds: healthSeconds(agents.nodes) });
+  const input = () => ({ ...api.input, agents: group, healthSeconds: recoverySeconds(agents.nodes) });
   waitBetweenBatches(agents.nodes, () => ({
     ssh: access._ssh,
     target,
@@ -76,13 +75,9 @@ function drainBeforeRemoval(pool: Construct, agents: DrainedAgents): void {
       drains: true,
       grace,
       seconds: grace + SECONDS_TO_REGISTER,
-      healthSeconds: healthSeconds(nodes),
+      healthSeconds: recoverySeconds(nodes),
     },
   });
-}
-
-function healthSeconds({ _machines: { aws } }: INodes): number {
-  return aws?.spec.options.access?._healthSeconds ?? SECONDS_TO_RECOVER;
 }
 
 /** Returns the masters' machines with the input for a program there, or the obstacle. It is no error, because such pools work otherwise. */
