@@ -3,6 +3,7 @@ require("tsx/cjs");
 const { availableParallelism } = require("node:os");
 const { join } = require("node:path");
 const { missingFor } = require("../embedded-aws/setup-error");
+const { clearCpuLog, CPU_LOG } = require("./cpu-log");
 const { setUpFullRun, setUpQuickRun } = require("./set-up");
 const { BASE, MACHINES, SAMPLES, SLOW, WITH_PROVIDER_21 } = require("./suites");
 const { TestRun } = require("./test-run");
@@ -71,6 +72,7 @@ async function main() {
     console.error(`The tests cannot run: ${missing}`);
     process.exit(1);
   }
+  clearCpuLog();
   await (IS_FULL ? fullRun() : quickRun());
   await run.repeatLate();
 
@@ -85,7 +87,20 @@ async function main() {
     IS_FULL && !HAS_SAMPLES ? [`There were no samples, so ${SAMPLES} did not run; see docs/development/tests.md.`] : [];
   // Skipped tests count as failed, because the setup has installed everything that they need.
   const counts = `${passed} passed, ${failed + skipped} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
-  console.log(["", "== times", ...times, "", ...more, ...samples, ...lines, ...slow, counts].join("\n"));
+  console.log(
+    [
+      "",
+      "== times",
+      ...times,
+      `${CPU_LOG} has the CPU time of each file.`,
+      "",
+      ...more,
+      ...samples,
+      ...lines,
+      ...slow,
+      counts,
+    ].join("\n"),
+  );
   process.exitCode = failed + skipped > 0 ? 1 : 0;
 }
 

@@ -1,6 +1,7 @@
 /** Shares the library, cdktf, and the providers among all test files of a process. Loading them costs 1 s of CPU time per file. */
-const { join } = require("node:path");
+const { join, relative } = require("node:path");
 const { TestEnvironment } = require("jest-environment-node");
+const { cpuSeconds, logCpu } = require("./cpu-log");
 
 const packages = join(__dirname, "..", "node_modules");
 
@@ -25,10 +26,22 @@ function prepare() {
 }
 
 module.exports = class extends TestEnvironment {
-  constructor(...args) {
-    super(...args);
+  #testFile;
+  #cpuBefore = cpuSeconds();
+  #cpuOfMachines = 0;
+
+  constructor(config, context) {
+    super(config, context);
+    this.#testFile = relative(config.projectConfig.rootDir, context.testPath);
     prepare();
     // load-once.js uses it.
     this.global.requireOnce = require;
+    // `Bench` uses it.
+    this.global.countCpuOfMachines = (seconds) => (this.#cpuOfMachines += seconds);
+  }
+
+  async teardown() {
+    logCpu(this.#testFile, cpuSeconds() - this.#cpuBefore, this.#cpuOfMachines);
+    await super.teardown();
   }
 };

@@ -138,9 +138,17 @@ export class Bench {
 
   public async stop(): Promise<void> {
     this.process.ref();
+    (globalThis as { countCpuOfMachines?: (seconds: number) => void }).countCpuOfMachines?.(this.cpuSeconds());
     if (this.process.exitCode === null && this.process.kill()) {
       await once(this.process, "exit");
     }
+  }
+
+  /** Nobody waits for the processes of machines, so only their control group knows their CPU time. It is 0 after `stop()`. */
+  private cpuSeconds(): number {
+    const read = (file: string) => (existsSync(file) ? readFileSync(file, "utf8") : "");
+    const groups = read(join(this.job, "groups")).match(/.+/g) ?? [];
+    return groups.reduce((sum, group) => sum + Number(read(join(group, "cpuacct.usage"))), 0) / 1e9;
   }
 
   private enter(): string[] {
