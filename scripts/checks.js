@@ -36,7 +36,7 @@ async function style() {
   await tool("eslint", "eslint", ".");
   await tool("oxlint", "oxlint");
   await tool("prettier", "prettier", "--check", ".", "!.work");
-  await lowPriority("ruff", "scripts/ruff");
+  await lowPriority("Ruff and mypy", "scripts/lint-python");
 }
 
 async function quickRun() {

@@ -1,5 +1,7 @@
 import { readFileSync } from "fs";
 import { join } from "path";
+import { bundle } from "./python-bundle";
+import { parseModule } from "./python-module";
 
 /** In the package, one file at the top of `build` holds the whole library, and one in `build/cli` the command. */
 const PROGRAMS = join(__dirname.replace(/[\\/](lib|build)([\\/](core|cli))?$/, ""), "programs");
@@ -8,10 +10,20 @@ const PROGRAMS = join(__dirname.replace(/[\\/](lib|build)([\\/](core|cli))?$/, "
 const DESCRIPTION = /^(#.*\n)+\n/;
 
 /**
- * Reads a program for machines from the folder `programs/`.
+ * Reads a shell program from the folder `programs/`.
  *
  * @param files its parts. Each part can use the definitions of the previous ones
  */
 export function program(...files: string[]): string {
   return files.map((file) => readFileSync(join(PROGRAMS, file), "utf8").replace(DESCRIPTION, "")).join("\n");
+}
+
+const loadModule = cached((name) => parseModule(name, readFileSync(`${join(PROGRAMS, ...name.split("."))}.py`, "utf8")));
+
+/** The script of an entry point of the Python package `programs/`, such as `api.deploy`. Call it on first use, to keep the library's import fast. */
+export const pythonProgram = cached((entry) => bundle(entry, loadModule));
+
+function cached<T>(create: (name: string) => T): (name: string) => T {
+  const values = new Map<string, T>();
+  return (name) => values.get(name) ?? values.set(name, create(name)).get(name)!;
 }

@@ -1,25 +1,15 @@
 import { buildUserData, resolveBuild } from "../../lib/archive-builder/build";
 import { BUILD_STEPS } from "../../lib/archive-builder/build-steps";
-import { STATUS_PROGRAMS } from "../../lib/cli/health/reports";
-import { HEALTH_PROGRAM } from "../../lib/in-place-update/health";
+import { pythonProgram } from "../../lib/core/program";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { MIRRORED_PACKAGES } from "../../lib/machine/mirrored-packages";
-import { DEPLOY_PROGRAM, DEPLOY_WITH_SECRETS, REMOVAL_PROGRAM } from "../../lib/marathon/marathon-api";
-import { FILTER_PROGRAM } from "../../lib/marathon/read-only-api";
-import { LIFECYCLE_PROGRAM } from "../../lib/mesos/agents/agent-lifecycle";
 import { DRAIN_REMOVED } from "../../lib/mesos/operator-api/pool-size";
-import {
-  agentsProgram,
-  REMOVAL_PROGRAM as MESOS_REMOVAL_PROGRAM,
-  SETTING_KINDS,
-  settingProgram,
-} from "../../lib/mesos/operator-api/programs";
-import { JOB_PROGRAM, JOB_WITH_SECRETS, jobRemovalProgram } from "../../lib/metronome/metronome-api";
 import { REPLACE_MACHINES } from "../../lib/nodes/auto-scaling/replacement-step";
 import { RUN_OVER_SSH } from "../../lib/remote/local-call";
 import { asRoot } from "../../lib/remote/remote-script";
 import { RUN_COMMAND } from "../../lib/remote/systems-manager-command";
 import { describeUnless } from "../support/describe-unless";
+import { ENTRY_POINTS } from "../support/entry-points";
 import { addFabricatedMirror } from "../support/fabricated-mirror";
 import { machineConfigs } from "../support/machine-configs";
 import { unexpected } from "../support/outside/accepted";
@@ -102,32 +92,19 @@ describeUnless(missingShellcheck, "shellcheck", () => {
 });
 
 describe("pyflakes", () => {
+  // The bundler keeps a whole import statement if the script uses one of its names. Ruff checks the imports of each module.
+  const REPEATED_IMPORT = /imported but unused|redefinition of unused/;
   // Its environment is made at the first start.
   const scripts = once(goldenMachines().flatMap(([name, machine]) => pythonScripts(name, machine)));
 
   test("reports no findings in the machines' Python scripts", () => {
     expect(scripts).not.toEqual([]);
-    expect(pyflakes(scripts)).toEqual([]);
+    expect(pyflakes(scripts).filter((finding) => !REPEATED_IMPORT.test(finding))).toEqual([]);
   });
 
-  test.each<[string, string]>([
-    ["checks health", HEALTH_PROGRAM],
-    ["connects an agent with its Auto Scaling group", LIFECYCLE_PROGRAM],
-    ...Object.entries(STATUS_PROGRAMS).map(([name, text]): [string, string] => [`reports the status of ${name}`, text]),
-    ["deploys applications", DEPLOY_PROGRAM],
-    ["removes applications", REMOVAL_PROGRAM],
-    ["deploys jobs", JOB_PROGRAM],
-    ["deploys applications with secrets", DEPLOY_WITH_SECRETS],
-    ["deploys jobs with secrets", JOB_WITH_SECRETS],
-    ["hides secrets from Traefik", FILTER_PROGRAM],
-    ["removes jobs", jobRemovalProgram({})],
-    ["drains agents", agentsProgram("drain")],
-    ["admits a batch of a pool with scaling", agentsProgram("renew")],
-    ["drains removed agents", agentsProgram("shrink")],
-    ["resets Mesos settings", MESOS_REMOVAL_PROGRAM],
-    ...SETTING_KINDS.map((kind): [string, string] => [`sets the ${kind}`, settingProgram(kind)]),
-  ])("reports no findings in the program that %s", (place, text) => {
-    expect(pyflakes([{ place, text }])).toEqual([]);
+  test("finds every name in the script of each entry point", () => {
+    const programs = ENTRY_POINTS.map((entry) => ({ place: entry, text: pythonProgram(entry) }));
+    expect(pyflakes(programs).filter((finding) => !REPEATED_IMPORT.test(finding))).toEqual([]);
   });
 
   test.each([
