@@ -78,6 +78,11 @@ const pure = [
   seams,
 ];
 
+const warningWithoutId = {
+  selector: ":matches(Identifier[name='addWarning'], Literal[value='addWarning'])",
+  message: "use warn() of core/warnings.ts, so that users can acknowledge the warning",
+};
+
 export default tseslint.config(
   { ignores: ["build/", "dist/", "node_modules/", ".work/", "**/cdktf.out/", "coverage/"] },
   eslint.configs.recommended,
@@ -100,6 +105,7 @@ export default tseslint.config(
     },
   },
   { files: ["lib/**/*.ts"], rules: { "no-restricted-imports": ["error", { patterns: [seams] }] } },
+  { files: ["lib/**/*.ts"], rules: { "no-restricted-syntax": ["error", warningWithoutId] } },
   { files: ["lib/core/terraform.ts", "lib/core/aws.ts", "lib/core/null-provider.ts"], rules: { "no-restricted-imports": "off" } },
   {
     files: [
@@ -110,6 +116,7 @@ export default tseslint.config(
       "lib/settings/**/*.ts",
       "lib/core/errors.ts",
       "lib/core/tokens.ts",
+      "lib/core/warning-ids.ts",
       "lib/remote/program-call.ts",
       "lib/**/*-model.ts",
       "lib/**/*-role.ts",

@@ -1,22 +1,23 @@
 import { Construct } from "constructs";
 import { ConfigurationError, ErrorDetails } from "./errors";
 import { useOriginsOf } from "./file-origins";
-import { Annotations } from "./terraform";
+import { WarningDetails } from "./warning-ids";
+import { warn } from "./warnings";
 
-type Findings = ReadonlyArray<ErrorDetails | undefined>;
+/** The results of a check. */
+export interface Findings {
+  readonly errors?: ReadonlyArray<ErrorDetails | undefined>;
+  readonly warnings?: ReadonlyArray<WarningDetails | undefined>;
+}
 
 /** Runs a check at the end of the synthesis, when all constructs exist. */
-export function checkLater(scope: Construct, check: () => { readonly errors?: Findings; readonly warnings?: Findings }): void {
-  const { node } = scope;
-  const texts = (findings: Findings = []) =>
-    findings.flatMap((details) => (details === undefined ? [] : new ConfigurationError(node.path, details).text));
+export function checkLater(scope: Construct, check: () => Findings): void {
+  const textOf = (details: ErrorDetails) => new ConfigurationError(scope.node.path, details).text;
   const validate = () => {
     useOriginsOf(scope);
-    const { errors, warnings } = check();
-    // Tests can validate a stack several times.
-    const unseen = texts(warnings).filter((warning) => !node.metadata.some(({ data }) => data === warning));
-    unseen.forEach((warning) => Annotations.of(scope).addWarning(warning));
-    return texts(errors);
+    const { errors = [], warnings = [] } = check();
+    warnings.forEach((details) => details && warn(scope, details.id, textOf(details)));
+    return errors.flatMap((details) => (details === undefined ? [] : textOf(details)));
   };
-  node.addValidation({ validate });
+  scope.node.addValidation({ validate });
 }

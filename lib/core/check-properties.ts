@@ -1,12 +1,13 @@
 import { Construct, IConstruct } from "constructs";
-import { ConfigurationError, ErrorDetails } from "./errors";
+import { ConfigurationError } from "./errors";
 import { useOriginsOf } from "./file-origins";
 import { isPlainObject } from "./plain-object";
 import PROPERTIES from "./properties.json";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
 import { suggest } from "./suggest";
 import { escapeTags } from "./tags";
-import { Annotations } from "./terraform";
+import { WarningDetails } from "./warning-ids";
+import { warn } from "./warnings";
 
 type PropertyTypes = Readonly<Record<string, string>>;
 
@@ -25,7 +26,7 @@ type Class = (new () => object) & Methods & { readonly prototype: Methods };
 let exported: Readonly<Record<string, Class | undefined>> = {};
 
 /** Values such as `MachineAccess.ssh()` have no construct yet. The construct that gets the value reports its unknown properties. */
-const UNKNOWN_IN = new WeakMap<object, readonly ErrorDetails[]>();
+const UNKNOWN_IN = new WeakMap<object, readonly WarningDetails[]>();
 
 /**
  * Finds misspelled and missing properties and wrong types, for programs that no compiler checks: plain JavaScript, and TypeScript that runs without a
@@ -73,7 +74,7 @@ export function checkArgumentsOf(library: object): void {
       } else if (unknown.length > 0 && result instanceof Object) {
         UNKNOWN_IN.set(
           result,
-          unknown.map(({ what, fix }) => ({ what: `in ${key}(), ${what}`, fix })),
+          unknown.map(({ id, what, fix }) => ({ id, what: `in ${key}(), ${what}`, fix })),
         );
       }
       return result;
@@ -82,16 +83,16 @@ export function checkArgumentsOf(library: object): void {
 }
 
 /** By default, an unknown property is no error, because several constructs can share an object with options. */
-function report(construct: IConstruct, unknown: readonly ErrorDetails[]): void {
+function report(construct: IConstruct, unknown: readonly WarningDetails[]): void {
   if (unknown.length > 0 && String(construct.node.tryGetContext(STRICT)) === "true") {
     throw new ConfigurationError(construct.node.path, unknown[0]);
   }
-  unknown.forEach(({ what, fix }) => Annotations.of(construct).addWarning(`${what}; ${fix}`));
+  unknown.forEach(({ id, what, fix }) => warn(construct, id, `${what}; ${fix}`));
 }
 
 class Checker {
   /** A message for each unknown property. */
-  public readonly unknown: ErrorDetails[] = [];
+  public readonly unknown: WarningDetails[] = [];
 
   public constructor(private readonly path: string) {}
 
@@ -138,7 +139,7 @@ class Checker {
       const similar =
         unset.find((each) => each === SYNONYMS[name]) ?? suggest(name, unset) ?? unset.find((each) => each.startsWith(name));
       const fix = similar === undefined ? "remove it" : `did you mean ${prefix}${similar}?`;
-      this.unknown.push({ what: `the property ${prefix}${name} does not exist and has no effect`, fix });
+      this.unknown.push({ id: "unknown-property", what: `the property ${prefix}${name} does not exist and has no effect`, fix });
     }
     if (missing.length > 0) {
       throw new ConfigurationError(this.path, { what: `${prefix}${missing[0]} is required`, fix: example(types[missing[0]]) });
@@ -149,6 +150,7 @@ class Checker {
   private checkText(name: string, value: unknown): void {
     if (typeof value === "string" && value.includes("[object Object]")) {
       this.unknown.push({
+        id: "object-in-text",
         what: `${name} contains [object Object], because an object was put into text`,
         fix: "remove it; a Secret works only as the whole value of a property for secrets, such as secretEnv",
       });

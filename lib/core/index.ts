@@ -1,3 +1,4 @@
 export * from "./duration";
 export * from "./removal-policy";
 export * from "./size";
+export { Warnings } from "./warnings";

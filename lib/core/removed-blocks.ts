@@ -2,6 +2,7 @@ import { spawnSync } from "node:child_process";
 import { IConstruct } from "constructs";
 import { ConfigurationError } from "./errors";
 import { Annotations, TerraformStack } from "./terraform";
+import { warn } from "./warnings";
 
 /** The context key that names the program that applies the stack. */
 const SETTING = "mesos-constructs:terraformVersion";
@@ -75,7 +76,9 @@ function report(stack: TerraformStack, command: string, program: Program | undef
   const message = acceptsBlocks(program)
     ? `${found}, so the stack is written for it; to get the same stack on every computer, ${setting}`
     : `${found}, so removing a component from running machines deletes its volume; use version 1.${FIRST_MINOR} or later, or ${setting}`;
-  if (!stack.node.metadata.some(({ data }) => data === message)) {
-    Annotations.of(stack)[acceptsBlocks(program) ? "addInfo" : "addWarning"](message);
+  if (!acceptsBlocks(program)) {
+    warn(stack, "old-terraform", message);
+  } else if (!stack.node.metadata.some(({ data }) => data === message)) {
+    Annotations.of(stack).addInfo(message);
   }
 }

@@ -1,8 +1,8 @@
 import { IConstruct } from "constructs";
 import { ConfigurationError, ErrorDetails } from "./errors";
 import { isTemplate, protectLazyText, textOrTemplate } from "./template-text";
-import { Annotations } from "./terraform";
 import { NUMBER_TOKEN, TOKEN, TOKEN_WORD } from "./tokens";
+import { warn } from "./warnings";
 
 type Tags = Readonly<Record<string, string>>;
 
@@ -76,7 +76,7 @@ export function checkTags(scope: IConstruct, tags: Tags = {}): void {
     }
   }
   for (const key of Object.keys(tags).filter(isReserved)) {
-    Annotations.of(scope).addWarning(`tags.${key} has no effect, because AWS reserves the prefix aws:; rename the tag`);
+    warn(scope, "reserved-tag", `tags.${key} has no effect, because AWS reserves the prefix aws:; rename the tag`);
   }
 }
 

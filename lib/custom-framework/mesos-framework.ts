@@ -2,7 +2,8 @@ import { Construct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
-import { Annotations, ITerraformDependable } from "../core/terraform";
+import { ITerraformDependable } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { closedFramework } from "../frameworks/closed-framework";
 import { libprocessTls, registerFramework, zkConnection } from "../frameworks/framework-connections";
 import { frameworkNodes } from "../frameworks/framework-deployment";
@@ -153,13 +154,16 @@ export class MesosFramework extends Construct implements IConnectable {
   }
 
   private warnAbout({ _security: security, _scheme: scheme }: IMesosMasters, model: SchedulerModel): void {
-    const warn = (text: string) => Annotations.of(this).addWarning(text);
     if (model.exclusiveRole && security.acls === undefined) {
       warn(
+        this,
+        "role-not-exclusive",
         `cannot restrict the role ${model.role} on imported masters; add the credential and acls.registerFrameworks there, and set exclusiveRole to false`,
       );
     } else if (model.exclusiveRole && !security.authentication.frameworks && security.hasFrameworkFlag !== true) {
       warn(
+        this,
+        "unauthenticated-frameworks",
         `any framework can claim the principal of the role ${model.role}, because the masters do not authenticate frameworks; set their \`authentication\``,
       );
     }
@@ -167,10 +171,12 @@ export class MesosFramework extends Construct implements IConnectable {
       return;
     }
     if (model.cluster.masterUrls === undefined && model.environment?.MESOS_MASTER_URLS === undefined) {
-      warn("MESOS_MASTER_URLS is unknown for imported masters; set it in `environment`");
+      warn(this, "unknown-master-urls", "MESOS_MASTER_URLS is unknown for imported masters; set it in `environment`");
     }
     if (scheme === "https" && security.tls === undefined && model.environment?.MESOS_CA_FILE === undefined) {
       warn(
+        this,
+        "unknown-ca-file",
         "MESOS_CA_FILE is unknown for masters with libprocess.sslEnabled; set it in `environment`, or set `tls` on the masters",
       );
     }

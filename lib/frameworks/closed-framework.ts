@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { Annotations } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { Secret } from "../machine/secret";
 import { keepApartFromAgents } from "../mesos/closed/closed-machines";
 import { IMesosMasters } from "../mesos/cluster";
@@ -43,7 +43,9 @@ export function closedFramework(
     return undefined;
   }
   if (!closed.isEnforced) {
-    Annotations.of(scope).addWarning(
+    warn(
+      scope,
+      "changed-principal",
       `${frameworkName} gets the identity of a closed cluster, which Mesos refuses if it ran before with a different principal; in that case, add it to openFrameworks`,
     );
   }

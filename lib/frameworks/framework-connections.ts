@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
-import { Annotations, TerraformStack } from "../core/terraform";
+import { TerraformStack } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { checkFrameworkRegistration } from "../mesos/acls/registration";
 import { IMesosMasters, IMesosAgentPool } from "../mesos/cluster";
 import { checkFrameworkRole, warnAboutOneSidedTls } from "../mesos/cluster-checks";
@@ -105,7 +106,9 @@ function guardFromTasks(
     pool._nodes?._machines.refresh();
     return;
   }
-  Annotations.of(scope).addWarning(
+  warn(
+    scope,
+    "unguarded-scheduler-port",
     `tasks of ${pool.node.path} can connect to libprocessPort and stop the scheduler, because these agents are imported or in a different stack; ` +
       "put both into one stack, or use the scheduler HTTP API",
   );

@@ -3,7 +3,8 @@ import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
-import { Annotations, ITerraformDependable } from "../core/terraform";
+import { ITerraformDependable } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { closedFramework } from "../frameworks/closed-framework";
 import { libprocessTls, registerFramework, zkConnection } from "../frameworks/framework-connections";
 import { IMesosAgentPool } from "../mesos/cluster";
@@ -156,9 +157,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     }
     const { templates } = model.cloud;
     masters._pools.forEach(this, (_, pool) =>
-      templateWarnings(templates, pool, props.pools?.includes(pool) !== false).forEach((text) =>
-        Annotations.of(this).addWarning(text),
-      ),
+      templateWarnings(templates, pool, props.pools?.includes(pool) !== false).forEach(({ id, text }) => warn(this, id, text)),
     );
     checkLater(this, () => ({
       errors: [refusedUser(masters, "agentUser", model.cloud.agentUser, model.authentication?.principal)],
@@ -177,7 +176,9 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     }
     // The stable releases 2.580.x got the library back.
     if (isAtLeast(model.version, "2.579") && !model.version.startsWith("2.580.")) {
-      Annotations.of(this).addWarning(
+      warn(
+        this,
+        "untested-jenkins",
         `Jenkins ${model.version} can lack a library that the plugin mesos requires (Commons Lang 2); use 2.580.2, or test this version first`,
       );
     }

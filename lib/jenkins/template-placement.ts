@@ -1,4 +1,5 @@
 import { ErrorDetails } from "../core/errors";
+import { Warning, WarningDetails, withId } from "../core/warning-ids";
 import { IMesosAgentPool, IMesosMasters, canHaveAttribute, lacksDocker } from "../mesos/cluster";
 import { dockerRootWarning } from "../mesos/security/docker-root";
 import { matchAgents } from "../workloads/matching-agents";
@@ -13,7 +14,7 @@ export function templateErrors(templates: readonly AgentTemplate[], pools: reado
 }
 
 /** Returns warnings about templates with an ECR image that none of their pools can pull. */
-export function ecrWarnings(templates: readonly AgentTemplate[], pools: readonly IMesosAgentPool[]): ErrorDetails[] {
+export function ecrWarnings(templates: readonly AgentTemplate[], pools: readonly IMesosAgentPool[]): WarningDetails[] {
   return templates.flatMap((template) => {
     const agents = pools.filter((pool) => isOffered(template, pool)).map((pool) => ({ pool }));
     const imageNames = template.dockerImage === undefined ? [] : [template.dockerImage];
@@ -22,7 +23,7 @@ export function ecrWarnings(templates: readonly AgentTemplate[], pools: readonly
 }
 
 /** Returns warnings about templates whose containers pass the firewall of a closed cluster. */
-export function firewallWarnings(templates: readonly AgentTemplate[], { _security }: IMesosMasters): ErrorDetails[] {
+export function firewallWarnings(templates: readonly AgentTemplate[], { _security }: IMesosMasters): WarningDetails[] {
   return templates.flatMap(({ label, dockerImage, networking }) => {
     const task = dockerImage === undefined ? undefined : { hasOwnNetwork: networking !== JenkinsAgentNetworking.HOST };
     return dockerRootWarning(_security, `the template ${label}`, task, "remove `networking` to use a bridge") ?? [];
@@ -35,13 +36,13 @@ export function roleWarnings(
   pools: readonly IMesosAgentPool[],
   { _pools: { reservations } }: IMesosMasters,
   role: string,
-): ErrorDetails[] {
+): WarningDetails[] {
   const roles = { names: ["*", role], fix: "set `role` of the JenkinsMesos" };
   return templates.flatMap((template) => {
     const { label, cpus, mem, disk } = template;
     const needs = { subject: `the template ${label}`, resources: { cpus, mem, disk }, roles };
     const able = pools.filter((pool) => isOffered(template, pool) && !cannotRun(template, pool));
-    return matchRoles(matchAgents(able, needs).agents, reservations, needs).mismatch ?? [];
+    return withId("no-resources-in-role", matchRoles(matchAgents(able, needs).agents, reservations, needs).mismatch) ?? [];
   });
 }
 
@@ -73,14 +74,17 @@ function placementError(template: AgentTemplate, pools: readonly IMesosAgentPool
  * Returns warnings about templates whose agents would fail on a pool. The plugin accepts every offer with matching attributes, whatever
  * containerizers and users the machine has.
  */
-export function templateWarnings(templates: readonly AgentTemplate[], pool: IMesosAgentPool, isConfigured: boolean): string[] {
+export function templateWarnings(templates: readonly AgentTemplate[], pool: IMesosAgentPool, isConfigured: boolean): Warning[] {
   return templates
     .filter((template) => pool._attributes !== undefined && isOffered(template, pool))
     .flatMap((template) => {
       const reason = cannotRun(template, pool) ? "has no Docker containerizer" : isConfigured ? undefined : "is not in `pools`";
       return reason === undefined
         ? []
-        : `agents of the template ${template.label} can start on ${pool.node.path} and fail, because it ${reason}; add an attribute to the template that only the other pools have`;
+        : {
+            id: "template-on-wrong-pool",
+            text: `agents of the template ${template.label} can start on ${pool.node.path} and fail, because it ${reason}; add an attribute to the template that only the other pools have`,
+          };
     });
 }
 

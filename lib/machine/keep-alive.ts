@@ -1,5 +1,5 @@
-import { ErrorDetails } from "../core/errors";
 import { program } from "../core/program";
+import { WarningDetails } from "../core/warning-ids";
 import { systemdUnit } from "./formats";
 import { MachineFragment } from "./machine-fragment";
 import { OperatingSystem } from "./operating-system";
@@ -29,8 +29,12 @@ export function keepAlive(os: OperatingSystem, service: string): MachineFragment
 }
 
 /** The warning for machines in AWS on which `keepAlive()` does nothing. */
-export function idleWarning(os: OperatingSystem, effect: string, fix: string): ErrorDetails | undefined {
+export function idleWarning(os: OperatingSystem, effect: string, fix: string): WarningDetails | undefined {
   return canKeepAlive(os)
     ? undefined
-    : { what: `security groups forget idle connections, which ${os.toString()} cannot keep alive, so ${effect}`, fix };
+    : {
+        id: "idle-connections",
+        what: `security groups forget idle connections, which ${os.toString()} cannot keep alive, so ${effect}`,
+        fix,
+      };
 }

@@ -1,5 +1,5 @@
 import gt from "semver/functions/gt";
-import { ErrorDetails } from "../core/errors";
+import { Warning, WarningDetails } from "../core/warning-ids";
 import { EXCEPTION_WITHOUT_VARIABLES, withoutVariables } from "../frameworks/log-secrets";
 import { GENERATED } from "../machine/formats";
 import { MachineFile } from "../machine/machine-fragment";
@@ -62,7 +62,7 @@ export interface MarathonLog {
   readonly javaOpts: readonly string[];
   /** Marathon's options, without those that the file replaces. */
   readonly options: readonly MarathonOption[];
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Warning[];
 }
 
 /** @param hasSecrets whether applications have secrets */
@@ -76,7 +76,10 @@ export function marathonLog(
     return { files: [], javaOpts: [], options, warnings: [] };
   }
   if (javaOpts.some((option) => option.startsWith(OPTION))) {
-    const warning = `with your Logback file in javaOpts, Marathon can log its passwords and keys; set the logger ${LOGGER} to WARN in that file`;
+    const warning: Warning = {
+      id: "passwords-in-marathon-log",
+      text: `with your Logback file in javaOpts, Marathon can log its passwords and keys; set the logger ${LOGGER} to WARN in that file`,
+    };
     return { files: [], javaOpts: [], options, warnings: [warning] };
   }
   const path = `/etc/${serviceName}/logback.xml`;
@@ -94,8 +97,9 @@ export function marathonLog(
 }
 
 /** A warning if Marathon logs the secrets of applications. */
-export function secretsInLog({ javaOpts }: MarathonModel): ErrorDetails[] {
-  const ownFile = {
+export function secretsInLog({ javaOpts }: MarathonModel): WarningDetails[] {
+  const ownFile: WarningDetails = {
+    id: "secrets-in-marathon-log",
     what: "with your Logback file in javaOpts, Marathon logs the values of secretEnv",
     fix: `remove the option, or log at INFO without Logstash, replace %message with ${withoutVariables("%message")}, and end the pattern with ${EXCEPTION_WITHOUT_VARIABLES}`,
   };

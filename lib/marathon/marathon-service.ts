@@ -2,7 +2,8 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
-import { Annotations, ITerraformDependable } from "../core/terraform";
+import { ITerraformDependable } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { closedFramework } from "../frameworks/closed-framework";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
 import { STATSD_PORT } from "../frameworks/framework-model";
@@ -221,14 +222,16 @@ export class MarathonService extends Construct implements IMarathonService {
     warnAboutDiscontinuedRepository(this, packages);
     checkLater(this, () => ({ warnings: secrets.isUsed ? secretsInLog(model) : [] }));
     if (props.sentry !== undefined) {
-      Annotations.of(this).addWarning(
+      warn(
+        this,
+        "sentry-unused",
         "sentry has no effect, because Marathon never starts its appender for Sentry; remove it, and collect errors with logstash",
       );
     }
     warnAboutReplacements(this, masters);
     masters._pools.forEach(this, (_, pool) => requireBatches(pool._nodes));
     warnAboutLaunchTimeout(this, "options.taskLaunchTimeout", props.options?.taskLaunchTimeout);
-    marathonLog(model).warnings.forEach((warning) => Annotations.of(this).addWarning(warning));
+    marathonLog(model).warnings.forEach(({ id, text }) => warn(this, id, text));
     const deployments = marathonApi(this, model, props, closed !== undefined);
     this._api = deployments;
     this.commands = addOutput(this, this, deployments?.deploymentTarget);

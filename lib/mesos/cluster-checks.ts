@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import gt from "semver/functions/gt";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
-import { Annotations } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { isUnresolved } from "../machine/unresolved";
 import { registerUnique } from "../network/unique-names";
 import { MesosPackages } from "../packages/mesos-packages";
@@ -86,7 +86,9 @@ export function checkFaultDomain(agents: Construct, masters: IMesosMasters, hasD
     });
   }
   if (!hasDomain && mastersHaveOne === true) {
-    Annotations.of(agents).addWarning(
+    warn(
+      agents,
+      "missing-fault-domain",
       "flags.domain is not set, but the masters have one. Frameworks see the agents in the region of the masters, without a zone; set it, or zoneAware",
     );
   }
@@ -96,7 +98,9 @@ export function checkFaultDomain(agents: Construct, masters: IMesosMasters, hasD
 export function warnAboutOneSidedTls(scope: Construct, masters: IMesosMasters, own: LibprocessFlags = {}): void {
   const withTls = [masters._libprocess, own].filter((flags) => flags?.sslEnabled === true);
   if (masters._libprocess !== undefined && withTls.length === 1 && withTls[0]?.sslSupportDowngrade !== true) {
-    Annotations.of(scope).addWarning(
+    warn(
+      scope,
+      "one-sided-tls",
       `cannot register with ${masters.node.path}, because only the ${withTls[0] === own ? "agents" : "masters"} have libprocess.sslEnabled; ` +
         "set `tls` on the masters instead, which applies to the whole cluster",
     );

@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { Annotations } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { ClosedFramework, withClosedDefaults } from "../frameworks/closed-framework";
 import { isUnresolved } from "../machine/unresolved";
 import { parseCidrBlock } from "../network/cidr";
@@ -19,7 +19,9 @@ export function closeMetronome(
   const subnets = parse(nodes._machines.networkContext.cidrBlocks);
   const wide = parse(props.operatorCidrs).find((block) => subnets.some((subnet) => subnet.isInSubnet(block)));
   if (wide !== undefined) {
-    Annotations.of(scope).addWarning(
+    warn(
+      scope,
+      "wide-operator-cidrs",
       `operatorCidrs includes the cluster's own machines in ${wide.address}, and Metronome has no login; use only the operators' network`,
     );
   }

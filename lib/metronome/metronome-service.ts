@@ -1,6 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
-import { Annotations, ITerraformDependable } from "../core/terraform";
+import { ITerraformDependable } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { closedFramework } from "../frameworks/closed-framework";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
 import { STATSD_PORT } from "../frameworks/framework-model";
@@ -171,7 +172,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
     warnAboutLaunchTimeout(this, "options.schedulerTaskLaunchTimeout", props.options?.schedulerTaskLaunchTimeout);
     const warning = patternWarning(model.logback.pattern);
     if (warning !== undefined) {
-      Annotations.of(this).addWarning(warning);
+      warn(this, "damaged-log-pattern", warning);
     }
     const deployments = metronomeApi(this, model, props);
     this._api = deployments;

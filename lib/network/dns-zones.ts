@@ -2,7 +2,8 @@ import type { Construct, IConstruct } from "constructs";
 import { Address4 } from "ip-address/dist/ipv4";
 import { Route53Zone } from "../core/aws";
 import { ConfigurationError } from "../core/errors";
-import { Annotations, Fn, Token } from "../core/terraform";
+import { Fn, Token } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { firstAddressesOf24, hasRulesForEach24, reverseZoneBlock, reverseZoneName, vpcBlocks } from "./addresses";
 import type { IClusterNetwork } from "./cluster-network";
 import type { ClusterNetworkAttributes, ClusterSubnetAttributes } from "./cluster-network-props";
@@ -84,7 +85,9 @@ export function furtherReverseZones(
   const missing = [...new Set(ignored.flatMap(subnetsIn).flatMap(firstAddressesOf24))].filter((first) => !(first in of24));
   if (missing.length > MAX_ZONES_OF_24) {
     const where = ignored.every(isCovered) ? "" : " in each subnet";
-    Annotations.of(network).addWarning(
+    warn(
+      network,
+      "no-reverse-zones",
       `PTR lookups of machines fail: the resolver of this VPC needs a reverse zone for each /24, and the subnets have ${missing.length}. ` +
         `Disable the autodefined rules for reverse DNS in the VPC, create a private reverse zone for it, and set reverseZoneId${where} to its ID.`,
     );

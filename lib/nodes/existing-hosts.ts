@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError, unresolvedValue } from "../core/errors";
 import { Size } from "../core/size";
-import { Annotations } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { OperatingSystem } from "../machine/operating-system";
 import { isUnresolved } from "../machine/unresolved";
 import { MISSING_SANDBOX } from "../machine/upstart-job";
@@ -140,7 +140,9 @@ export class ExistingHosts extends Construct implements INamedNodes {
     const networkContext = { domainName, cidrBlocks: this.addresses.map((address) => `${address}/32`) };
     warnAboutUnknownHostKeys(this, access, this.hostnames);
     if (operatingSystem._hasUpstart) {
-      Annotations.of(this).addWarning(
+      warn(
+        this,
+        "no-sandbox",
         `services on ${operatingSystem.toString()} run without a sandbox, because upstart lacks ${MISSING_SANDBOX.join(", ")}; use a newer operatingSystem in production`,
       );
     }

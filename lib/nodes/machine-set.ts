@@ -1,7 +1,8 @@
 import { Construct, IConstruct } from "constructs";
 import { Route53Record } from "../core/aws";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
-import { Annotations, TerraformResource } from "../core/terraform";
+import { TerraformResource } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { MachineFile, MachineRole } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
 import { SecretReference } from "../machine/secret";
@@ -324,7 +325,9 @@ export class MachineSet {
       );
     }
     // Only a warning, because deployed clusters have such pools.
-    Annotations.of(this.nodes).addWarning(
+    warn(
+      this.nodes,
+      "batch-too-large",
       new ConfigurationError(path, details("should", "set batchSize to 1, or move this service to a NodeGroup")).text,
     );
   }

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
-import { Annotations } from "../core/terraform";
 import { Vendor, VENDORS } from "../core/vendors";
+import { warn } from "../core/warnings";
 import { Package, Repository } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { isUnresolved } from "../machine/unresolved";
@@ -122,7 +122,9 @@ function fileName(place: string): string {
 /** Warns if packages come from a repository that is offline. */
 export function warnAboutDiscontinuedRepository(scope: Construct, packages: { readonly _isDiscontinued: boolean }): void {
   if (packages._isDiscontinued) {
-    Annotations.of(scope).addWarning(
+    warn(
+      scope,
+      "discontinued-repository",
       `Mesosphere's repository has been offline since ${VENDORS.mesosphere.servedUntil}; set \`repository\` of the packages to your mirror`,
     );
   }

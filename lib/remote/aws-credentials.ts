@@ -64,7 +64,9 @@ export function warnAboutProvider(
     warnings: [...new Set([...resources].map((resource) => providerFor(scope, resource)))].map((provider) => {
       const [setting] = notFollowed(settingsOf(provider));
       const name = provider?.alias === undefined ? "the AWS provider" : `the provider ${provider.fqn}`;
-      return setting === undefined ? undefined : { what: `the AWS CLI cannot use ${setting} of ${name}, so ${what}`, fix };
+      return setting === undefined
+        ? undefined
+        : { id: "different-aws-credentials", what: `the AWS CLI cannot use ${setting} of ${name}, so ${what}`, fix };
     }),
   }));
 }

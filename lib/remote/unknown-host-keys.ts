@@ -1,5 +1,5 @@
 import { Construct, IConstruct } from "constructs";
-import { Annotations } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { MachineAccess } from "./machine-access";
 
 /** Access objects with a warning, by app. */
@@ -16,21 +16,23 @@ export function warnAboutUnknownHostKeys(scope: Construct, access: MachineAccess
     return;
   }
   const { hostKeys = {} } = access._ssh;
-  const warn = (machines: string, fix: string) =>
-    Annotations.of(scope).addWarning(
+  const unverified = (machines: string, fix: string) =>
+    warn(
+      scope,
+      "unverified-host-keys",
       `SSH does not verify the host keys of ${machines}, which allows man-in-the-middle attacks; ${fix}`,
     );
   if (Object.keys(hostKeys).length === 0) {
     if (isFirst(scope, access)) {
-      warn("any machine", "set `hostKeys` or `hostCertificateAuthority` in MachineAccess.ssh()");
+      unverified("any machine", "set `hostKeys` or `hostCertificateAuthority` in MachineAccess.ssh()");
     }
     return;
   }
   const unknown = hostnames?.filter((hostname) => !(hostname in hostKeys));
   if (unknown === undefined) {
-    warn("pools", "set `hostCertificateAuthority`");
+    unverified("pools", "set `hostCertificateAuthority`");
   } else if (unknown.length > 0) {
-    warn(unknown.join(", "), "add their keys to `hostKeys`");
+    unverified(unknown.join(", "), "add their keys to `hostKeys`");
   }
 }
 

@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { Aspects, TerraformDataSource, TerraformProvider, TerraformResource, TerraformStack, Token } from "../core/terraform";
+import { withId } from "../core/warning-ids";
 import { defaultTagWarnings } from "./default-tags";
 import { StackProviders } from "./stack-providers";
 
@@ -95,8 +96,10 @@ function checkFollowers(network: ProviderOwner, scopes: readonly Construct[]) {
     errors: [provider && byName.has(provider.fqn) ? missingInStack(network, provider, providers) : undefined],
     // Not errors, because such stacks are deployed.
     warnings: [
-      provider === undefined && byName.has(DEFAULT) ? withoutDefault(network, providers) : undefined,
-      byName.size > 1 ? mixed(network, byName) : undefined,
+      provider === undefined && byName.has(DEFAULT)
+        ? withId("no-default-provider", withoutDefault(network, providers))
+        : undefined,
+      byName.size > 1 ? withId("mixed-providers", mixed(network, byName)) : undefined,
       ...[...byName.keys()].flatMap((name) =>
         defaultTagWarnings(providers.named(name), () => elements.filter((each) => providerName(each) === name)),
       ),

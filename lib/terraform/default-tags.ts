@@ -4,6 +4,7 @@ import { isPlainObject } from "../core/plain-object";
 import { defaultTagProblems } from "../core/tags";
 import { TerraformProvider, TerraformResource } from "../core/terraform";
 import { isMapToken } from "../core/tokens";
+import { WarningDetails } from "../core/warning-ids";
 
 type Tags = Readonly<Record<string, string>>;
 
@@ -15,7 +16,7 @@ type Tags = Readonly<Record<string, string>>;
 export function defaultTagWarnings(
   provider: TerraformProvider | undefined,
   elements: () => readonly IConstruct[],
-): ErrorDetails[] {
+): WarningDetails[] {
   const { defaultTagsInput: blocks } = (provider ?? {}) as { defaultTagsInput?: ReadonlyArray<{ tags?: unknown }> };
   const defaults = knownMap(blocks?.[0]?.tags);
   if (Object.keys(defaults).length === 0) {
@@ -26,7 +27,9 @@ export function defaultTagWarnings(
     .filter((resource) => "tagsInput" in resource)
     .flatMap(({ terraformResourceType: type, tagsInput }) => defaultTagProblems(type, knownMap(tagsInput), defaults));
   const subjectOf = ({ what }: ErrorDetails) => what.split(", because")[0];
-  return problems.filter((problem, index) => problems.findIndex((other) => subjectOf(other) === subjectOf(problem)) === index);
+  return problems
+    .filter((problem, index) => problems.findIndex((other) => subjectOf(other) === subjectOf(problem)) === index)
+    .map((problem) => ({ id: "refused-default-tags", ...problem }));
 }
 
 /** A map that only Terraform knows counts as empty. */

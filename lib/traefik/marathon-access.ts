@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
-import { checkLater } from "../core/check-later";
-import { ConfigurationError, ErrorDetails } from "../core/errors";
+import { checkLater, Findings } from "../core/check-later";
+import { ConfigurationError } from "../core/errors";
 import { MachineRole } from "../machine/machine-fragment";
 import { ReadOnlyApi } from "../marathon/read-only-api";
 import { ConnectionRule } from "../network/connection-rule";
@@ -95,7 +95,7 @@ export class MarathonAccess {
   }
 
   /** Finds the ways around the proxy. In a closed cluster, logins and the firewall of the machines block them. */
-  private findings(sharesGroup: boolean): Record<"errors" | "warnings", Array<ErrorDetails | undefined>> {
+  private findings(sharesGroup: boolean): Findings {
     const { nodes, secrets } = this;
     const used = this.proxy?.closed === undefined ? FrameworkSecrets.usedIn(this.scope) : [];
     const canRead = ({ service }: FrameworkSecrets) => `Traefik could read the secrets of ${service.node.path}`;
@@ -124,7 +124,11 @@ export class MarathonAccess {
         },
       ],
       warnings: [
-        inCluster && { what: `${canRead(inCluster)} from ZooKeeper or Mesos, because it runs on the cluster's machines`, fix },
+        inCluster && {
+          id: "traefik-on-cluster-machines",
+          what: `${canRead(inCluster)} from ZooKeeper or Mesos, because it runs on the cluster's machines`,
+          fix,
+        },
       ],
     };
   }

@@ -1,5 +1,5 @@
 import lt from "semver/functions/lt";
-import { ErrorDetails } from "../core/errors";
+import { WarningDetails } from "../core/warning-ids";
 import { isUnresolved } from "../machine/unresolved";
 import { Proxy, Served } from "../marathon/applications/proxies";
 import { PUBLIC_LABEL } from "../marathon/applications/route-labels";
@@ -47,7 +47,7 @@ function serve(model: TraefikModel, masters: IMesosMasters, application: Workloa
     const what = `Traefik cannot reach ${subject}, because its address in the CNI bridge ${network} is valid only on its agent`;
     const fix =
       "set forceTaskHostname of Traefik and map a hostPort with CniNetwork.portMapper(), or add the label traefik.enable=false";
-    return { urls: [], warnings: [...warnings, { what, fix }] };
+    return { urls: [], warnings: [...warnings, { id: "unreachable-cni-bridge", what, fix }] };
   }
   return { ...addressesOf(model, application), warnings };
 }
@@ -107,7 +107,7 @@ function publicHost({ publicHttps }: TraefikModel, id: string): string | undefin
 }
 
 /** Traefik serves such an application without the settings in these labels, for example without its login. */
-function ignoredLabels({ version }: TraefikModel, { labels, subject, routes = [] }: Workload): ErrorDetails[] {
+function ignoredLabels({ version }: TraefikModel, { labels, subject, routes = [] }: Workload): WarningDetails[] {
   const isOfOther = (name: string) =>
     isVersion2(version)
       ? name.startsWith("traefik.") && !LABEL_OF_2.test(name) && !LABEL_OF_BOTH.test(name)
@@ -115,40 +115,46 @@ function ignoredLabels({ version }: TraefikModel, { labels, subject, routes = []
   const ignored = Object.keys(labels).filter(isOfOther);
   const what = `Traefik ${version} ignores labels of ${subject} that are for Traefik ${isVersion2(version) ? 1 : 2}`;
   const fix = `replace them with routes, or with the labels of Traefik ${isVersion2(version) ? 2 : 1}`;
-  const unprotected = {
+  const unprotected: WarningDetails = {
+    id: "ignored-middlewares",
     what: `Traefik ${version} ignores the middlewares in routes of ${subject}`,
     fix: 'set binary of Traefik to { version: "2.11" }',
   };
   return [
-    ...(ignored.length === 0 ? [] : [{ what, got: ignored.join(", "), fix }]),
+    ...(ignored.length === 0 ? [] : [{ id: "ignored-traefik-labels", what, got: ignored.join(", "), fix } as const]),
     ...(!isVersion2(version) && routes.some(({ middlewares }) => middlewares.length > 0) ? [unprotected] : []),
   ];
 }
 
 /** Applications that are public although they seem private, and the reverse. */
-function publicWarnings({ publicHttps, marathon }: TraefikModel, { labels, routes, subject }: Workload): ErrorDetails[] {
+function publicWarnings({ publicHttps, marathon }: TraefikModel, { labels, routes, subject }: Workload): WarningDetails[] {
   if (publicHttps === undefined) {
     return [];
   }
   if (routes === undefined) {
     const what = `${subject} is on the internet, because it has the label ${PUBLIC_LABEL}`;
-    return labels[PUBLIC_LABEL] === undefined ? [] : [{ what, fix: "remove the label, or replace it with routes" }];
+    return labels[PUBLIC_LABEL] === undefined
+      ? []
+      : [{ id: "public-by-label", what, fix: "remove the label, or replace it with routes" }];
   }
   const { constraints = [], filterMarathonConstraints } = marathon as TraefikMarathonOptions;
   const needsTags = filterMarathonConstraints !== true && constraints.some((each) => each.startsWith("tag=="));
   const hidden = routes.find(({ host, internetFacing }) => !internetFacing && isWithin(host ?? "", publicHttps.domainName));
   const filtered = needsTags && routes.some(({ internetFacing }) => internetFacing) && labels["traefik.tags"] === undefined;
-  return [
+  const warnings: Array<WarningDetails | false | undefined> = [
     hidden && {
+      id: "private-route-with-public-name",
       what: `a private route of ${subject} has a name that leads to the public load balancer, which does not serve it`,
       got: hidden.host,
       fix: "set internetFacing, or use a host in the private domain",
     },
     filtered && {
+      id: "public-route-without-tags",
       what: `the constraints of Traefik also apply to public routes, and ${subject} has no tags`,
       fix: "set its label traefik.tags",
     },
-  ].filter((warning) => typeof warning === "object");
+  ];
+  return warnings.filter((warning) => typeof warning === "object");
 }
 
 /** Older versions still reach applications at the ports of their agents, so this is no error. */

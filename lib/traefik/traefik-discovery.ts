@@ -2,8 +2,9 @@ import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { checkPort } from "../core/ports";
-import { Annotations, ITerraformDependable } from "../core/terraform";
+import { ITerraformDependable } from "../core/terraform";
 import { isListToken } from "../core/tokens";
+import { warn } from "../core/warnings";
 import { isUnresolved } from "../machine/unresolved";
 import { IMarathonService } from "../marathon/marathon-service";
 import { vpcBlocks } from "../network/addresses";
@@ -144,7 +145,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     marathon._api?.proxies.push(traefikProxy(model, marathon.masters));
     const warning = versionWarning(model, marathon._version);
     if (warning !== undefined) {
-      Annotations.of(this).addWarning(warning);
+      warn(this, "old-traefik", warning);
     }
     const ports = entryPointPorts(model);
     this.ports = ports.map((port) => Port.tcp(port));

@@ -3,7 +3,8 @@ import { ConfigurationError } from "../core/errors";
 import { addOrigin } from "../core/file-origins";
 import { isPlainObject } from "../core/plain-object";
 import { suggest } from "../core/suggest";
-import { Annotations } from "../core/terraform";
+import { Warning, WarningId } from "../core/warning-ids";
+import { warn } from "../core/warnings";
 import { checkUnique } from "../settings/check-value";
 import { DefinitionCatalogue, Json, JsonObject } from "./definition-catalogue";
 import { loadAll } from "./invalid-definitions";
@@ -23,7 +24,7 @@ export interface UnknownField {
 /** A user's file with definitions for a framework. Errors show no values, because files can contain secrets. */
 export class DefinitionFile {
   /** Messages about fields that are unknown or have no effect. */
-  private readonly warnings: string[] = [];
+  private readonly warnings: Warning[] = [];
 
   /** @param name of the file, or of the property with the JSON */
   public constructor(
@@ -35,8 +36,8 @@ export class DefinitionFile {
     return new ConfigurationError(this.path, { what: `${this.name}: ${what}`, fix });
   }
 
-  public warn(text: string): void {
-    this.warnings.push(`${this.name}: ${text}`);
+  public warn(text: string, id: WarningId = "unused-file-setting"): void {
+    this.warnings.push({ id, text: `${this.name}: ${text}` });
   }
 
   /** Creates the construct of the definition, with errors and warnings that name the file. */
@@ -66,7 +67,7 @@ export class DefinitionFile {
 
   /** Adds the warnings to the construct that the definition became. */
   public reportTo<T extends Construct>(construct: T): T {
-    this.warnings.forEach((warning) => Annotations.of(construct).addWarning(warning));
+    this.warnings.forEach(({ id, text }) => warn(construct, id, text));
     return construct;
   }
 
@@ -94,6 +95,7 @@ export class DefinitionFile {
           unknown.push({ place: [...place, key], value: item });
           this.warn(
             `the field ${show([...place, key])} is unknown and sent unchanged; ${similar === undefined ? "check that the service reads it" : `did you mean ${similar}?`}`,
+            "unknown-file-field",
           );
         } else if (name in known) {
           throw this.error(`${show([...place, name])} occurs in two spellings`, "remove one of them");

@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { TerraformResource, TerraformStack } from "../core/terraform";
+import { withId } from "../core/warning-ids";
 import { SecretReference } from "../machine/secret";
 import { secretsInAgentLogs } from "../mesos/agents/verbose-agents";
 import { IMesosMasters } from "../mesos/cluster";
@@ -54,7 +55,9 @@ export class FrameworkSecrets {
     const { nodes, masters, allowedSecrets } = holder;
     this.holder = holder;
     this.waitFor(nodes._machines.grantSecrets(this.allow(allowedSecrets, masters._security.closed?.options.parameters)));
-    checkLater(this.service, () => ({ warnings: this.isUsed ? [agentsShareRole(holder), ...secretsInAgentLogs(masters)] : [] }));
+    checkLater(this.service, () => ({
+      warnings: this.isUsed ? [withId("agents-can-read-secrets", agentsShareRole(holder)), ...secretsInAgentLogs(masters)] : [],
+    }));
     return this;
   }
 

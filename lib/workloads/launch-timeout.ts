@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { Duration } from "../core/duration";
+import { WarningDetails } from "../core/warning-ids";
 import { IMesosMasters } from "../mesos/cluster";
 
 /**
@@ -18,7 +19,8 @@ export function warnAboutLaunchTimeout(
       const ofAgents = _offer?.executorRegistrationTimeout;
       // References are negative numbers.
       const isShorter = ofAgents !== undefined && timeout.toSeconds() > 0 && timeout.toSeconds() < ofAgents.toSeconds();
-      const details = {
+      const details: WarningDetails = {
+        id: "short-launch-timeout",
         what: `${property} should be at least ${ofAgents}, the flags.executorRegistrationTimeout of ${node.path}, or slow tasks are killed while their agent still waits`,
         got: timeout,
         fix: "increase it, or reduce the flag",

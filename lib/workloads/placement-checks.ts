@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ErrorDetails } from "../core/errors";
+import { WarningDetails, withId } from "../core/warning-ids";
 import { isUnresolved } from "../machine/unresolved";
 import { IMesosMasters } from "../mesos/cluster";
 import { includesImage, parseRepository } from "../mesos/containers/ecr-repositories";
@@ -27,7 +28,7 @@ export function validatePlacement(
     const volumes = volumesOnScaling(agents, masters, requirements);
     const warnings = [
       volumes.warning,
-      mismatch === undefined ? wrongRoles(agents, masters, requirements) : undefined,
+      mismatch === undefined ? withId("no-resources-in-role", wrongRoles(agents, masters, requirements)) : undefined,
       stuckUpdate(agents, requirements),
       unknownUser(agents, requirements),
       missingEcrAccess(agents, requirements),
@@ -37,7 +38,9 @@ export function validatePlacement(
       volumes.error,
       refusedUser(masters, `user of ${requirements.subject}`, requirements.user, principal),
     ];
-    return isCertain ? { errors, warnings } : { warnings: [...errors, ...warnings] };
+    return isCertain
+      ? { errors, warnings }
+      : { warnings: [...errors.map((error) => withId("no-suitable-agent", error)), ...warnings] };
   });
 }
 
@@ -46,7 +49,7 @@ function volumesOnScaling(
   matching: readonly Agents[],
   masters: IMesosMasters,
   requirements: AgentRequirements,
-): { readonly error?: ErrorDetails; readonly warning?: ErrorDetails } {
+): { readonly error?: ErrorDetails; readonly warning?: WarningDetails } {
   const { subject, diskTypes = [] } = requirements;
   if (diskTypes.length === 0) {
     return {};
@@ -67,6 +70,7 @@ function volumesOnScaling(
       }
     : {
         warning: {
+          id: "volumes-on-scaling-pool",
           what: `persistent volumes of ${subject} can lose their data in ${reason}`,
           fix: `add the constraint MarathonConstraint.unlike("hostname", "${ANY_EC2_NAME}"), or select a pool with \`size\` by its attributes`,
         },
@@ -120,10 +124,11 @@ function mostInstances(operator: string, value: unknown, instances: number, valu
 function stuckUpdate(
   agents: readonly Agents[],
   { subject, instances = 1, ports = [], upgrade }: AgentRequirements,
-): ErrorDetails | undefined {
+): WarningDetails | undefined {
   const keepsAll = upgrade !== undefined && Math.ceil(instances * upgrade.minimumHealthCapacity) === instances;
   return keepsAll && ports.length > 0 && mostValues(agents, "hostname") === instances
     ? {
+        id: "update-blocked-by-port",
         what: `every change of ${subject} will wait forever, because its old instances hold the port ${ports[0]} on all matching agents`,
         fix: `set ${upgrade.property} to { minimumHealthCapacity: ${instances === 1 ? 0 : 0.5}, maximumOverCapacity: 0 }, or add an agent`,
       }
@@ -157,7 +162,7 @@ export function refusedUser(
 export function missingEcrAccess(
   agents: readonly Agents[],
   { subject, imageNames = [] }: AgentRequirements,
-): ErrorDetails | undefined {
+): WarningDetails | undefined {
   const image = imageNames.find((name) => {
     const parsed = parseRepository(name);
     return parsed && agents.every(({ pool }) => pool._offer?.repositories?.some((url) => includesImage(url, parsed)) === false);
@@ -165,17 +170,19 @@ export function missingEcrAccess(
   return image === undefined || agents.length === 0
     ? undefined
     : {
+        id: "no-ecr-access",
         what: `no matching agent pool can pull ${image}, the ECR image of ${subject}`,
         fix: `add its repository to ecrRepositories of ${agents[0].pool.node.path}`,
       };
 }
 
 /** Other tools can create users, so this is no error. */
-function unknownUser(agents: readonly Agents[], { subject, user = "root" }: AgentRequirements): ErrorDetails | undefined {
+function unknownUser(agents: readonly Agents[], { subject, user = "root" }: AgentRequirements): WarningDetails | undefined {
   const lacking = agents.find(({ pool }) => pool._nodes?._machines.users?.includes(user) === false);
   return lacking === undefined || SYSTEM_USERS.includes(user) || isUnresolved(user)
     ? undefined
     : {
+        id: "unknown-task-user",
         what: `user of ${subject} must exist on the agents of ${lacking.pool.node.path}, or its tasks fail there`,
         got: user,
         fix: "use nobody, or give the pool an `image` with this user",

@@ -1,6 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { TerraformResource, TerraformStack } from "../core/terraform";
+import { WarningDetails } from "../core/warning-ids";
 import { Secret } from "../machine/secret";
 import { Json, JsonObject } from "./definition-catalogue";
 import { FrameworkApi } from "./framework-api";
@@ -59,7 +60,8 @@ export function warnWithoutSecretStore(scope: Construct, service: IConstruct, su
     const pools = holder.masters._pools.all;
     const canResolve = pools.length === 0 || pools.some(({ _hasSecretResolver }) => _hasSecretResolver !== false);
     const missing = isInVariable ? `${service.node.path} has no plugin` : "no agent has flags.secretResolver";
-    const warning = {
+    const warning: WarningDetails = {
+      id: "no-secret-store",
       what: `secrets of ${subject} require a secret store, and ${missing}, so tasks do not get them`,
       fix: "use secretEnv with Secret.fromParameter()",
     };

@@ -2,8 +2,8 @@ import { Construct } from "constructs";
 import { Duration } from "../core/duration";
 import { ConfigurationError } from "../core/errors";
 import { addOrigin, mentionOf } from "../core/file-origins";
-import { Annotations } from "../core/terraform";
 import { inFile, readLines } from "../core/user-file";
+import { warn } from "../core/warnings";
 import { toBaseUnit } from "../settings/amounts";
 import { checkValue } from "../settings/check-value";
 import { text } from "../settings/value-types";
@@ -51,13 +51,13 @@ export function withConfigFile(scope: Construct, props: ZooKeeperEnsembleProps):
   for (const { where, match } of readLines(scope.node.path, configFile, ENTRY)) {
     const [, key, given] = match;
     const path = `${scope.node.path}: ${where}`;
-    const warn = (reason: string) =>
-      Annotations.of(scope).addWarning(`${where}: ${key} is not used, because ${reason}; remove the line`);
+    const unused = (reason: string) =>
+      warn(scope, "unused-file-setting", `${where}: ${key} is not used, because ${reason}; remove the line`);
     const setting = SETTINGS.find(({ name }) => name.toLowerCase() === key.toLowerCase());
     if (setting === undefined) {
-      warn(REASONS.find(([keys]) => keys.test(key))?.[1] ?? "only `extraConfig` passes on keys without a property");
+      unused(REASONS.find(([keys]) => keys.test(key))?.[1] ?? "only `extraConfig` passes on keys without a property");
     } else if (props[setting.property as keyof typeof props] !== undefined) {
-      warn(`the property ${setting.property} is set`);
+      unused(`the property ${setting.property} is set`);
     } else {
       const value = parseValue(path, setting, given);
       if (String(values[setting.property] ?? value) !== String(value)) {

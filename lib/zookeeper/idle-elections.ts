@@ -1,5 +1,5 @@
 import satisfies from "semver/functions/satisfies";
-import { ErrorDetails } from "../core/errors";
+import { WarningDetails } from "../core/warning-ids";
 import { canKeepAlive, idleWarning, keepAlive } from "../machine/keep-alive";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
@@ -31,7 +31,7 @@ export function electionKeepAlive(os: OperatingSystem, model: ZooKeeperModel): E
 }
 
 /** For members in AWS. */
-export function idleElectionWarning(os: OperatingSystem, model: ZooKeeperModel): ErrorDetails | undefined {
+export function idleElectionWarning(os: OperatingSystem, model: ZooKeeperModel): WarningDetails | undefined {
   return model.members.length === 1 || hasSetting(model)
     ? undefined
     : idleWarning(

@@ -1,6 +1,7 @@
 import { IConstruct } from "constructs";
 import { ConfigurationError } from "../core/errors";
-import { Annotations, Token } from "../core/terraform";
+import { Token } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { INamedNodes } from "../nodes";
 
 const MAX_VOTERS = 9;
@@ -46,15 +47,18 @@ export interface Voters {
  * @param what one voter, such as `ZooKeeper member`
  */
 export function warnAboutFewVoters(scope: IConstruct, what: string, { nodes, voters: names, quorum }: Voters): void {
-  const warn = (text: string) => Annotations.of(scope).addWarning(text);
   const voters = (names ?? nodes.hostnames).length;
   if (voters === 1) {
-    warn(`a single ${what} is a single point of failure; use at least 3 in production`);
+    warn(scope, "single-voter", `a single ${what} is a single point of failure; use at least 3 in production`);
     return;
   }
   if (voters % 2 === 0 || quorum > quorumOf(voters)) {
     const failures = voters - quorum === 0 ? "no failure" : `the failure of ${voters - quorum}`;
-    warn(`${voters} ${what}s with a quorum of ${quorum} tolerate ${failures}; use this number only while you resize`);
+    warn(
+      scope,
+      "fragile-quorum",
+      `${voters} ${what}s with a quorum of ${quorum} tolerate ${failures}; use this number only while you resize`,
+    );
     return;
   }
   const zones = (nodes._machines.aws?.machines ?? [])
@@ -64,7 +68,11 @@ export function warnAboutFewVoters(scope: IConstruct, what: string, { nodes, vot
     const inZone = zones.filter((other) => other === zone).length;
     if (zones.length - inZone < quorum) {
       const name = Token.isUnresolved(zone) ? "the same availability zone" : `the availability zone ${zone}`;
-      warn(`${inZone} of ${zones.length} ${what}s are in ${name}, so its failure loses the quorum; use a network with 3 zones`);
+      warn(
+        scope,
+        "quorum-in-one-zone",
+        `${inZone} of ${zones.length} ${what}s are in ${name}, so its failure loses the quorum; use a network with 3 zones`,
+      );
     }
   }
 }

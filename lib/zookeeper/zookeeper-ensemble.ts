@@ -3,7 +3,8 @@ import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
-import { Annotations, ITerraformDependable, Token } from "../core/terraform";
+import { ITerraformDependable, Token } from "../core/terraform";
+import { warn } from "../core/warnings";
 import { MachineRole } from "../machine/machine-fragment";
 import { IClusterNetwork } from "../network/cluster-network";
 import { ConnectionRule } from "../network/connection-rule";
@@ -247,7 +248,7 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     const { networkContext } = nodes._machines;
     const packages = props.packages ?? ZooKeeperPackages._default(operatingSystem);
     const model = resolveZooKeeper(path, nodes, packages._installOn(path, operatingSystem), props);
-    riskySettings(model).forEach((warning) => Annotations.of(this).addWarning(warning));
+    riskySettings(model).forEach(({ id, text }) => warn(this, id, text));
     if (networkContext.network !== undefined) {
       checkLater(this, () => ({ warnings: [idleElectionWarning(operatingSystem, model)] }));
     }

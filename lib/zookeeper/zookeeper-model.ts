@@ -2,6 +2,7 @@ import lt from "semver/functions/lt";
 import { ConfigurationError } from "../core/errors";
 import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
+import { Warning } from "../core/warning-ids";
 import { InstalledZooKeeper } from "../packages/zookeeper-packages";
 import { toBaseUnit } from "../settings/amounts";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";
@@ -116,14 +117,24 @@ export function resolveZooKeeper(
 }
 
 /** Warnings about settings that ZooKeeper accepts, but that put an ensemble at risk. */
-export function riskySettings({ fourLetterWords, settings }: ZooKeeperModel): string[] {
+export function riskySettings({ fourLetterWords, settings }: ZooKeeperModel): Warning[] {
   const isPurgeOff = settings.some(([name, value]) => name === "autopurge.purgeInterval" && value === "0");
   return [
     ...(fourLetterWords.includes("*")
-      ? ["4lw.commands.whitelist is *, so every client can list sessions and slow a member down; list the commands that you need"]
+      ? [
+          {
+            id: "all-four-letter-words",
+            text: "4lw.commands.whitelist is *, so every client can list sessions and slow a member down; list the commands that you need",
+          } as const,
+        ]
       : []),
     ...(isPurgeOff
-      ? ["autopurge.purgeInterval is 0, so snapshots fill the data volume; use at least 1 hour, or purge them yourself"]
+      ? [
+          {
+            id: "no-autopurge",
+            text: "autopurge.purgeInterval is 0, so snapshots fill the data volume; use at least 1 hour, or purge them yourself",
+          } as const,
+        ]
       : []),
   ];
 }

@@ -87,7 +87,7 @@ test("shows no value that could contain a password", () => {
 test("warns about unknown properties, which can come from shared options", () => {
   const { stack, network } = clusterNetwork();
   const nodes = new NodeGroup(stack, "Nodes", { ...{ network, team: "data", securityGroupId: "sg-1" } });
-  const warnings = nodes.node.metadata.map(({ data }) => data);
+  const warnings = nodes.node.metadata.map(({ data }) => String(data).replace(" [ack: unknown-property]", ""));
   expect(warnings).toContain("the property team does not exist and has no effect; remove it");
   expect(warnings).toContain("the property securityGroupId does not exist and has no effect; did you mean securityGroupIds?");
 });

@@ -60,7 +60,7 @@ test.each<[string, AwsProviderConfig]>([
   };
   expect(warnings()).toEqual([
     `the AWS CLI cannot use ${setting} of the AWS provider, so Systems Manager could connect to a different account; ` +
-      "set profile or roleArn in MachineAccess.systemsManager()",
+      "set profile or roleArn in MachineAccess.systemsManager() [ack: different-aws-credentials]",
   ]);
   expect(warnings({ profile: "company" })).toEqual([]);
 });

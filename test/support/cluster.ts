@@ -20,11 +20,12 @@ export function newNetwork(stack: TerraformStack, props: Partial<ClusterNetworkP
   });
 }
 
-/** The warnings of all constructs in a stack, each prefixed with its construct path. */
+/** The warnings of all constructs in a stack, each prefixed with its construct path, and without its ID. */
 export function warnings(stack: TerraformStack): string[] {
   return stack.node
     .findAll()
-    .flatMap(({ node }) => node.metadata.filter(({ type }) => type === "@cdktf/warn").map(({ data }) => `${node.path}: ${data}`));
+    .flatMap(({ node }) => node.metadata.filter(({ type }) => type === "@cdktf/warn").map(({ data }) => `${node.path}: ${data}`))
+    .map((warning) => warning.replace(/ \[ack: [a-z-]+\]$/, ""));
 }
 
 type Resource = Record<string, unknown> & { "//": { metadata: { path: string } } };

@@ -1,4 +1,5 @@
 import { ErrorDetails } from "../../core/errors";
+import { WarningDetails } from "../../core/warning-ids";
 import { needsDomain, publicLabel, RouteModel } from "./route-model";
 import { Workload } from "./workload";
 
@@ -18,7 +19,7 @@ export interface Served {
   readonly urls: readonly string[];
   /** Set if the application has no routes, and its labels leave it its default name. */
   readonly defaultName?: string;
-  readonly warnings: readonly ErrorDetails[];
+  readonly warnings: readonly WarningDetails[];
 }
 
 /** The host names of a route. There are none if it has the default name, and no proxy of this app serves it. */
@@ -57,7 +58,8 @@ export function checkRouting(proxies: readonly Proxy[], application: Workload, i
   const served = proxies.map((proxy) => proxy.serve(application));
   // Applications without routes can share a default name, as they always could.
   const defaultNames = served.flatMap(({ defaultName }) => defaultName ?? []);
-  const unpublished = {
+  const unpublished: WarningDetails = {
+    id: "no-public-proxy",
     what: `internetFacing of ${subject} has no effect, because no Traefik of its Marathon has publicHttps`,
     fix: "set publicHttps of the TraefikDiscovery, or remove internetFacing",
   };

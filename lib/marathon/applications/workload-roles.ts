@@ -1,5 +1,6 @@
 import satisfies from "semver/functions/satisfies";
-import { ConfigurationError, ErrorDetails } from "../../core/errors";
+import { ConfigurationError } from "../../core/errors";
+import { WarningDetails } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
 import { UsableRoles } from "../../workloads/role-checks";
 import type { MarathonApi } from "../marathon-api";
@@ -36,11 +37,11 @@ export function usableRoles(api: MarathonApi, workload: Workload): UsableRoles |
 }
 
 /** Throws an error for roles that Marathon rejects, and returns warnings. The roles of an imported Marathon are unknown. */
-export function checkRoles(path: string, api: MarathonApi, workload: Workload): ErrorDetails[] {
+export function checkRoles(path: string, api: MarathonApi, workload: Workload): WarningDetails[] {
   const { version, options, principal } = api;
   const { id, subject, role, acceptedResourceRoles: accepted = ["*"], diskTypes = [] } = workload;
   const { mesosRole = "*" } = options;
-  const warnings: ErrorDetails[] = [];
+  const warnings: WarningDetails[] = [];
   if (api.isImported || [id, role, mesosRole, ...accepted].some(isUnresolved)) {
     return warnings;
   }
@@ -49,6 +50,7 @@ export function checkRoles(path: string, api: MarathonApi, workload: Workload): 
   const fix = "remove it, or set options.mesosRole of the MarathonService";
   if (role !== undefined && !roles.includes(role)) {
     warnings.push({
+      id: "foreign-role",
       what: `role of ${subject} must be ${roles.join(" or ")}, unless it already runs in this role`,
       got: role,
       fix,
@@ -65,7 +67,7 @@ export function checkRoles(path: string, api: MarathonApi, workload: Workload): 
   if (others.length > 0 && satisfies(version, others.length === accepted.length ? "<1.9.0 || >=1.11.0" : ">=1.11.0")) {
     throw new ConfigurationError(path, details);
   } else if (others.length > 0) {
-    warnings.push(details);
+    warnings.push({ id: "ignored-resource-roles", ...details });
   }
   const isEnforced = groupRole.length > 0 && enforcesGroupRole(api);
   const missing = [

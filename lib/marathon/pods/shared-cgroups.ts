@@ -1,5 +1,6 @@
 import satisfies from "semver/functions/satisfies";
 import { ErrorDetails } from "../../core/errors";
+import { WarningDetails } from "../../core/warning-ids";
 import { Agents } from "../../workloads/agent-values";
 import { FileJson } from "../../workloads/definition-file";
 
@@ -21,7 +22,7 @@ export function sharingFindings(
   sharing: ErrorDetails | undefined,
   agents: readonly Agents[],
   knowsAllAgents: boolean,
-): { readonly error?: ErrorDetails; readonly warning?: ErrorDetails } {
+): { readonly error?: ErrorDetails; readonly warning?: WarningDetails } {
   const failing = agents.flatMap(({ pool }) => (pool._offer?.killsSharedCgroups === undefined ? [] : pool.node.path));
   if (sharing === undefined || failing.length === 0) {
     return {};
@@ -31,5 +32,5 @@ export function sharingFindings(
     fix: `${sharing.fix}, or use one MarathonApplication for each container`,
   };
   const isCertain = knowsAllAgents && agents.every(({ pool }) => pool._offer?.killsSharedCgroups === "certainly");
-  return isCertain ? { error: details } : { warning: details };
+  return isCertain ? { error: details } : { warning: { id: "shared-cgroups", ...details } };
 }

@@ -1,4 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
+import { Warning } from "../../core/warning-ids";
 import { jsonText } from "../../machine/reference-escapes";
 import { isUnresolved } from "../../machine/unresolved";
 import { DaemonFeature, FeatureContext } from "../daemon/daemon-feature";
@@ -108,7 +109,7 @@ function checkDeniedActions(
   { path, daemon, build }: AclContext,
   given: readonly string[],
   executorsAuthenticate: boolean,
-): string[] {
+): Warning[] {
   const omitted = (names: readonly string[]) =>
     ACTIONS.filter((action) => names.includes(action.name) && isEnforced(action, daemon, build) && !given.includes(action.name))
       .map(({ name }) => propertyOf(name))
@@ -123,7 +124,18 @@ function checkDeniedActions(
   const [reading, nested] = [omitted(READING), executorsAuthenticate ? "" : omitted(NESTED_CONTAINERS)];
   const denied = (actions: string) => `acls of the ${daemon}s deny ${actions} to everyone, because permissive is false`;
   return [
-    ...(reading === "" ? [] : [`${denied(reading)}; add entries for the web UI, operators, and monitoring`]),
-    ...(nested === "" ? [] : [`${denied(nested)}; add entries if executors run task groups or their health checks`]),
+    ...(reading === ""
+      ? []
+      : [
+          { id: "acls-deny-reading", text: `${denied(reading)}; add entries for the web UI, operators, and monitoring` } as const,
+        ]),
+    ...(nested === ""
+      ? []
+      : [
+          {
+            id: "acls-deny-nested-containers",
+            text: `${denied(nested)}; add entries if executors run task groups or their health checks`,
+          } as const,
+        ]),
   ];
 }

@@ -1,3 +1,4 @@
+import { Warning } from "../../core/warning-ids";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { Resource } from "../resources/resource-model";
 import { excessAmounts, misspelledResources } from "../resources/resource-warnings";
@@ -19,7 +20,7 @@ interface AgentSettings {
 export function agentWarnings(
   { resources, flags, hasDocker, mounted = [] }: AgentSettings,
   hardware: AgentHardware = {},
-): string[] {
+): Warning[] {
   const warnings = misspelledResources(
     "resources",
     resources.map(({ name }) => name),
@@ -30,42 +31,51 @@ export function agentWarnings(
     limits,
   )) {
     const property = name === "disk" ? "workDirVolume" : "instanceType";
-    warnings.push(
-      `resources offer ${name}:${amount}, but the ${property} has only ${name}:${limit}; offer less, or use a larger ${property}`,
-    );
+    warnings.push({
+      id: "resources-exceed-machine",
+      text: `resources offer ${name}:${amount}, but the ${property} has only ${name}:${limit}; offer less, or use a larger ${property}`,
+    });
   }
   const ports = resources
     .flatMap(({ name, value }) => (name === "ports" && value.kind === "ranges" ? value.ranges : []))
     .find(({ begin, end }) => begin <= EPHEMERAL.end && end >= EPHEMERAL.begin);
   if (ports !== undefined) {
-    warnings.push(
-      `resources offer the ports ${ports.begin}-${ports.end}, which outbound connections can occupy before a task starts; ` +
+    warnings.push({
+      id: "ephemeral-ports",
+      text:
+        `resources offer the ports ${ports.begin}-${ports.end}, which outbound connections can occupy before a task starts; ` +
         `use ports outside Linux's ephemeral range, ${EPHEMERAL.begin}-${EPHEMERAL.end}`,
-    );
+    });
   }
   if (flags.containerizers?.includes("docker") === true && !hasDocker) {
-    warnings.push(
-      "flags.containerizers contains docker, but agents do not start without a Docker engine; " +
+    warnings.push({
+      id: "no-docker-engine",
+      text:
+        "flags.containerizers contains docker, but agents do not start without a Docker engine; " +
         "set docker to DockerEngine.vendor(), or to DockerEngine.installed() if the image has one",
-    );
+    });
   }
   if (hardware.hasDefaultImage !== true) {
     return warnings;
   }
   if (flags.isolation?.includes("gpu/nvidia") === true) {
-    warnings.push(
-      "agents with nvidiaGpus (isolator gpu/nvidia) do not start without Nvidia's driver, which the default image lacks; " +
+    warnings.push({
+      id: "no-gpu-driver",
+      text:
+        "agents with nvidiaGpus (isolator gpu/nvidia) do not start without Nvidia's driver, which the default image lacks; " +
         "set an image with the driver, and an instanceType with GPUs",
-    );
+    });
   }
   const mounts = resources.flatMap(({ source }) =>
     source?.type === "MOUNT" && !mounted.includes(source.root) ? [source.root] : [],
   );
   if (mounts.length > 0) {
-    warnings.push(
-      `agents with a mountDisk do not start unless ${mounts.join(", ")} is mounted, which the default image does not do; ` +
+    warnings.push({
+      id: "disk-not-mounted",
+      text:
+        `agents with a mountDisk do not start unless ${mounts.join(", ")} is mounted, which the default image does not do; ` +
         "set an image that mounts it, or use MesosResource.pathDisk()",
-    );
+    });
   }
   return warnings;
 }

@@ -1,3 +1,4 @@
+import { Warning } from "../../core/warning-ids";
 import type { INodes } from "../../nodes/nodes";
 import { MesosPackages } from "../../packages/mesos-packages";
 import type { IMesosMasters } from "../cluster";
@@ -5,7 +6,7 @@ import type { IMesosMasters } from "../cluster";
 /** The packages of agents that set none. */
 interface InheritedPackages {
   readonly packages: MesosPackages;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Warning[];
 }
 
 /**
@@ -28,9 +29,12 @@ export function inheritPackages(
   ) {
     return { packages, warnings: [] };
   }
-  const warning =
-    `packages of the masters are for ${platformOf(masters)}, so agents on ${platformOf(agents)} install clusterd from its vendor; ` +
-    "set `packages` of the agents to use your repository";
+  const warning: Warning = {
+    id: "packages-not-inherited",
+    text:
+      `packages of the masters are for ${platformOf(masters)}, so agents on ${platformOf(agents)} install clusterd from its vendor; ` +
+      "set `packages` of the agents to use your repository",
+  };
   return {
     packages: packages._distribution === "clusterd" ? packages._fromClusterdVendor() : MesosPackages.clusterd(),
     warnings: packages._hasOwnRepository ? [warning] : [],

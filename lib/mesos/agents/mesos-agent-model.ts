@@ -1,4 +1,5 @@
 import { checkPort } from "../../core/ports";
+import { Warning } from "../../core/warning-ids";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MesosPackages } from "../../packages/mesos-packages";
 import { checkValue } from "../../settings/check-value";
@@ -56,7 +57,7 @@ export interface MesosAgentModel extends ResolvedDaemon<MesosAgentFlags> {
   readonly taskPorts: ReadonlyArray<{ readonly begin: number; readonly end: number }>;
   readonly containerizers: readonly string[];
   readonly offer: AgentOffer;
-  readonly warnings: readonly string[];
+  readonly warnings: readonly Warning[];
   /** The parent cgroup of all tasks, and the controllers that they require. Only for cgroup version 2. */
   readonly cgroupsV2?: { readonly root: string; readonly needed: readonly string[] };
 }

@@ -4,7 +4,8 @@ import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError } from "../../core/errors";
 import { addOrigin } from "../../core/file-origins";
 import { Size } from "../../core/size";
-import { Annotations, ITerraformDependable } from "../../core/terraform";
+import { ITerraformDependable } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { ConnectionRule } from "../../network/connection-rule";
 import { Connections } from "../../network/connections";
 import { checkSameVpc } from "../../network/network-context";
@@ -197,7 +198,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
       const volumes = mountDisks.map(({ role: _, ...volume }) => volume);
       new MachineContent(this, "MountDisks", { nodes: this.nodes, before: [this], volumes });
     }
-    [...model.warnings, ...(inherited?.warnings ?? [])].forEach((warning) => Annotations.of(this).addWarning(warning));
+    [...model.warnings, ...(inherited?.warnings ?? [])].forEach(({ id, text }) => warn(this, id, text));
     warnAboutDiscontinuedRepository(this, model.packages);
     checkLater(this, () => ({ errors: roleErrors(model.roles, masters._security) }));
     checkFaultDomain(this, masters, props.flags?.domain !== undefined);

@@ -1,5 +1,5 @@
 import { IConstruct } from "constructs";
-import { ErrorDetails } from "../../core/errors";
+import { WarningDetails } from "../../core/warning-ids";
 
 const byMasters = new WeakMap<IConstruct, readonly string[]>();
 
@@ -9,8 +9,9 @@ export function addVerboseAgents(masters: IConstruct, setting: string): void {
 }
 
 /** Warnings for a framework with secrets. */
-export function secretsInAgentLogs(masters: IConstruct): ErrorDetails[] {
+export function secretsInAgentLogs(masters: IConstruct): WarningDetails[] {
   return (byMasters.get(masters) ?? []).map((setting) => ({
+    id: "secrets-in-agent-logs",
     what: `${setting} makes agents log the values of secretEnv`,
     fix: "remove it, and change the secrets that were logged",
   }));

@@ -57,9 +57,10 @@ export function closedAgentFeature(build: MesosBuild, given: MesosAcls = {}): Ag
     property: "security of the masters",
     // Without it, setuid programs let tasks with their own image or mounts become root.
     isolators: isAtLeast(build, "1.9.0") ? ["linux/nnp"] : [],
-    warnings: launches.map(
-      ([name]) => `acls.${name} lets every holder of the agents' login start containers in this closed cluster; remove it`,
-    ),
+    warnings: launches.map(([name]) => ({
+      id: "acls-allow-containers",
+      text: `acls.${name} lets every holder of the agents' login start containers in this closed cluster; remove it`,
+    })),
   };
 }
 

@@ -1,6 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { Annotations } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { isUnresolved } from "../../machine/unresolved";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { sharedPtrRecords } from "../../network/shared-ptr-records";
@@ -40,7 +41,9 @@ function checkClosedMachines(scope: Construct, nodes: INodes, { isEnforced }: Cl
     });
   }
   if (!isEnforced && access === undefined && scaling === undefined) {
-    Annotations.of(scope).addWarning(
+    warn(
+      scope,
+      "security-step-without-access",
       `the step of security does not reach ${node.path} without \`access\`; set it, or replace the instances before the next step`,
     );
   }

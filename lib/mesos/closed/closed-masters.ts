@@ -3,6 +3,7 @@ import { COMMAND } from "../../core/command";
 import { ConfigurationError } from "../../core/errors";
 import { program } from "../../core/program";
 import { Annotations, TerraformStack } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { systemdUnit } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
@@ -18,7 +19,6 @@ import { hideRoleFromServices, keepApartFromAgents } from "./closed-machines";
 export function closeMasters(masters: IMesosMasters, nodes: INodes, closed: ClosedCluster): void {
   const { zooKeeper } = masters;
   const machines = new Set([nodes, zooKeeper._nodes ?? nodes]);
-  const annotations = Annotations.of(masters);
   machines.forEach((each) => keepApartFromAgents(masters, each, closed));
   // Other stacks and other providers can be in other regions or accounts.
   const provider = nodes._machines.networkContext.network?.provider?.alias ?? "";
@@ -31,7 +31,11 @@ export function closeMasters(masters: IMesosMasters, nodes: INodes, closed: Clos
     });
   }
   if (zooKeeper._authenticateMembers === undefined) {
-    annotations.addWarning("security cannot configure an imported ensemble; set quorumAuthentication in the app that defines it");
+    warn(
+      masters,
+      "imported-ensemble-open",
+      "security cannot configure an imported ensemble; set quorumAuthentication in the app that defines it",
+    );
   } else {
     zooKeeper._authenticateMembers(closed.quorumAuthentication);
   }
@@ -40,11 +44,13 @@ export function closeMasters(masters: IMesosMasters, nodes: INodes, closed: Clos
     const role = { name: masters.node.path, configure: () => protectedZnodes(nodes.operatingSystem) };
     nodes._machines.add({ role });
   } else {
-    annotations.addWarning(
+    warn(
+      masters,
+      "cluster-still-open",
       "the cluster is still open, because security has a `step`; continue with the next step after the apply",
     );
   }
-  annotations.addInfo(
+  Annotations.of(masters).addInfo(
     `machines need secrets below ${closed.options.parameters}; after you add machines or components, run \`${COMMAND} create-secrets\` between synth and deploy`,
   );
   checkLater(masters, () => ({

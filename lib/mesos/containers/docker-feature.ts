@@ -1,5 +1,6 @@
 import { Duration } from "../../core/duration";
 import { program } from "../../core/program";
+import { Warning } from "../../core/warning-ids";
 import { systemdUnit } from "../../machine/formats";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { DockerEngine } from "../../packages/docker-engine";
@@ -43,9 +44,12 @@ export function dockerFeature(
   ];
 }
 
-const NO_QUOTA =
-  "containerDiskQuota does not limit tasks of the Docker engine, which can still fill the disks; " +
-  "run their images with imageProviders instead of docker, or move them to a separate pool";
+const NO_QUOTA: Warning = {
+  id: "docker-without-disk-quota",
+  text:
+    "containerDiskQuota does not limit tasks of the Docker engine, which can still fill the disks; " +
+    "run their images with imageProviders instead of docker, or move them to a separate pool",
+};
 
 /** The script stays if flags name a different client, because running executors still call it. */
 function limitingClient(service: string, { docker, dockerMesosImage }: MesosAgentFlags): MachineFragment {
@@ -73,7 +77,7 @@ function emptyCni(service: string): MachineFragment {
 }
 
 /** Engines that are too new for the agents' Mesos. */
-function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerEngine): string[] {
+function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerEngine): Warning[] {
   if (os._facts.mesosVendor !== "clusterd") {
     return [];
   }
@@ -83,16 +87,27 @@ function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerE
     return major < 26
       ? []
       : [
-          "Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd",
+          {
+            id: "docker-too-new",
+            text: "Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd",
+          },
         ];
   }
   const problem = "with which clusterd 0.9.0 cannot run images that set no environment variables";
   if (os.name === "Ubuntu" && installed.some(({ name }) => name === "docker.io")) {
     return [
-      `DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`,
+      {
+        id: "docker-too-new",
+        text: `DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`,
+      },
     ];
   }
   return major >= 29
-    ? [`the version of DockerEngine.vendor() selects Docker ${major}, ${problem}; remove it to get Docker 28`]
+    ? [
+        {
+          id: "docker-too-new",
+          text: `the version of DockerEngine.vendor() selects Docker ${major}, ${problem}; remove it to get Docker 28`,
+        },
+      ]
     : [];
 }

@@ -1,4 +1,5 @@
 import { flagOfProperty } from "../../core/errors";
+import { Warning } from "../../core/warning-ids";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
@@ -39,7 +40,7 @@ export interface DaemonFeature<Flags> {
   readonly containerizers?: readonly string[];
   /** Further contents of the machine. */
   readonly configure?: (machine: MachineFacts) => MachineFragment;
-  readonly warnings?: readonly string[];
+  readonly warnings?: readonly Warning[];
 }
 
 export type AgentFeature = DaemonFeature<MesosAgentFlags>;

@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
-import { Annotations } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { registerUnique } from "../../network/unique-names";
 import { INodes } from "../../nodes/nodes";
 import { WORK_DIR } from "../checks";
@@ -24,7 +24,9 @@ export function chooseWorkDir(scope: Construct, nodes: INodes, alternative: stri
     });
   }
   if (/^(\/var)?\/tmp\//.test(given)) {
-    Annotations.of(scope).addWarning(
+    warn(
+      scope,
+      "temporary-work-dir",
       `workDir ${given} is in a temporary directory, whose cleanup can delete the state of Mesos; use a directory such as ${WORK_DIR}`,
     );
   }

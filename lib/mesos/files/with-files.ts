@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from "node:util";
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { addOrigin, mentionOf } from "../../core/file-origins";
-import { Annotations } from "../../core/terraform";
 import { inFile, readJsonFile } from "../../core/user-file";
+import { warn } from "../../core/warnings";
 import { conflicts } from "../../settings/check-value";
 import { MesosDaemonProps } from "../daemon/mesos-daemon-props";
 import { findFlag, flagNamed, MesosFlag, SettableFlag } from "../flags/flag-catalogue";
@@ -75,7 +75,7 @@ export function withFiles<Props extends MesosDaemonProps>(scope: Construct, daem
   const sourceOf = (where: string): FileSource => ({
     path: `${path}: ${where}`,
     noteOrigin: (mentions) => addOrigin(scope, { where, mentions }),
-    warn: (warning) => Annotations.of(scope).addWarning(`${where}: ${warning}`),
+    warn: (warning) => warn(scope, "unused-file-setting", `${where}: ${warning}`),
   });
   const readMessage = <T>(file: string, flag: string, parse: (source: FileSource, json: unknown) => T): T => {
     const [source, json] = [sourceOf(file), readJsonFile(path, file)];

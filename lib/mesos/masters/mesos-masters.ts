@@ -3,6 +3,7 @@ import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
 import { Size } from "../../core/size";
 import { Annotations, ITerraformDependable } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { idleWarning } from "../../machine/keep-alive";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { ConnectionRule } from "../../network/connection-rule";
@@ -192,7 +193,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     }
     warnAboutFewVoters(this, "Mesos master", this);
     this.commands = addOutput(this, this);
-    model.features.flatMap(({ warnings = [] }) => warnings).forEach((warning) => Annotations.of(this).addWarning(warning));
+    model.features.flatMap(({ warnings = [] }) => warnings).forEach(({ id, text }) => warn(this, id, text));
     warnAboutDiscontinuedRepository(this, model.packages);
   }
 

@@ -173,7 +173,12 @@ export function oversubscriptionFeature(context: FeatureContext, settings: Overs
       ],
       warnings:
         controller === undefined
-          ? ["Mesos never reclaims revocable resources from overloaded machines; set oversubscription.qosController"]
+          ? [
+              {
+                id: "no-qos-controller",
+                text: "Mesos never reclaims revocable resources from overloaded machines; set oversubscription.qosController",
+              },
+            ]
           : [],
     },
   ];

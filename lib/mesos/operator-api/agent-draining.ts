@@ -1,7 +1,8 @@
 import { Construct } from "constructs";
 import { Duration } from "../../core/duration";
 import { ConfigurationError, tooLongForSystemsManager } from "../../core/errors";
-import { Annotations, TerraformStack } from "../../core/terraform";
+import { TerraformStack } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { INodes } from "../../nodes/nodes";
 import { RolloutHooks } from "../../nodes/updates/rollout";
 import { MAX_WAIT } from "../../remote/systems-manager-command";
@@ -50,7 +51,9 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
       });
     }
     if (nodes._machines.rollout !== undefined) {
-      Annotations.of(scope).addWarning(
+      warn(
+        scope,
+        "agents-not-drained",
         `rolling updates do not drain the agents, because ${obstacle}; tasks are lost if the port, domain, default role, attributes, or ` +
           "resources change, or if Docker restarts. Put agents and masters with `access` into one stack",
       );

@@ -31,6 +31,7 @@ export function warnAboutReplacements(marathon: Construct, masters: IMesosMaster
       reason === undefined || masters._nodes === undefined
         ? undefined
         : {
+            id: "replacement-does-not-wait",
             what: `a change of ${node.path} replaces its machines without waiting for applications (${reason})`,
             fix: "put the pool and masters with `access` into one stack, and set authentication.operator if they require a login",
           },

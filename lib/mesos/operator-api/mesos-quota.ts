@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
-import { Annotations } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { asciiJson } from "../../machine/formats";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { literal } from "../../settings/value-types";
@@ -133,7 +133,7 @@ export class MesosQuota extends Construct {
     }
     (["limits", "guarantees"] as const)
       .flatMap((name) => misspelledResources(`${name}.others`, Object.keys(props[name]?.others ?? {})))
-      .forEach((warning) => Annotations.of(this).addWarning(warning));
+      .forEach(({ id, text }) => warn(this, id, text));
     api.apply({
       kind: "quota",
       what: `quota of role ${role}`,

@@ -2,7 +2,8 @@ import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError, unresolvedValue } from "../../core/errors";
 import { Size } from "../../core/size";
-import { Annotations, TerraformStack } from "../../core/terraform";
+import { TerraformStack } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { isUnresolved } from "../../machine/unresolved";
 import { checkUnique, checkValue, ValueType } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
@@ -175,15 +176,16 @@ export class MesosReservation extends Construct {
 
   /** A running agent can have more than its pool says, because it keeps its instance type until it is replaced. */
   private warnAboutResources(masters: IMesosMasters, agent: string, resources: readonly Resource[]): void {
-    const warn = (warning: string) => Annotations.of(this).addWarning(warning);
     misspelledResources(
       "resources",
       resources.map(({ name }) => name),
-    ).forEach(warn);
+    ).forEach(({ id, text }) => warn(this, id, text));
     masters._pools.forEach(this, (_, { node, _nodes, _offer = {} }) => {
       if (_nodes?._machines.fqdns?.includes(agent) === true) {
         excessAmounts(resources, _offer).forEach(({ name, amount, limit }) =>
           warn(
+            this,
+            "reservation-too-large",
             `the reservation needs ${name}:${amount}, but agents of ${node.path} offer at most ${name}:${limit}; reserve less, or use larger agents`,
           ),
         );

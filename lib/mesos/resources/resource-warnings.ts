@@ -1,16 +1,17 @@
+import { Warning } from "../../core/warning-ids";
 import { Resource } from "./resource-model";
 
 const SPELLINGS = { cpus: /^v?cpus?$/i, mem: /^(mem|memory|ram)$/i, disk: /^disks?$/i, gpus: /^gpus?$/i, ports: /^ports?$/i };
 
 /** Warnings about names that resemble Mesos' own. Mesos accepts them, and a framework could ask for them. */
-export function misspelledResources(property: string, names: readonly string[]): string[] {
+export function misspelledResources(property: string, names: readonly string[]): Warning[] {
   return [...new Set(names)].flatMap((name) =>
     Object.entries(SPELLINGS)
       .filter(([meant, spellings]) => name !== meant && spellings.test(name))
-      .map(
-        ([meant]) =>
-          `${name} in ${property} is a custom resource for Mesos, and has no effect on ${meant}; rename it to ${meant}`,
-      ),
+      .map(([meant]): Warning => ({
+        id: "misspelled-resource",
+        text: `${name} in ${property} is a custom resource for Mesos, and has no effect on ${meant}; rename it to ${meant}`,
+      })),
   );
 }
 

@@ -1,4 +1,4 @@
-import { ErrorDetails } from "../../core/errors";
+import { WarningDetails } from "../../core/warning-ids";
 import { SecurityModel } from "./security-model";
 
 /** A container of the Docker engine. */
@@ -17,7 +17,7 @@ export function dockerRootWarning(
   subject: string,
   task: DockerTask | undefined,
   fix = "use a bridge network with portMappings, or add the Docker parameter `user` with a user other than root",
-): ErrorDetails | undefined {
+): WarningDetails | undefined {
   if (closed?.isEnforced !== true || task === undefined) {
     return undefined;
   }
@@ -26,6 +26,7 @@ export function dockerRootWarning(
   const user = valuesOf("user").at(-1) ?? "root";
   return network === "host" && /^(root|0)(:|$)/.test(user)
     ? {
+        id: "docker-root-on-host-network",
         what: `${subject} can reach ZooKeeper and the masters if its image runs as root, because Docker ignores taskUser and uses the machine's network`,
         fix,
       }

@@ -1,3 +1,4 @@
+import { Warning } from "../../core/warning-ids";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
@@ -44,9 +45,12 @@ function daemonTlsFeature(tls: MesosTls, { os, packages, service }: FeatureConte
 
 /** Agents connect to executors of the old API by address, and certificates do not contain the addresses of CNI networks. */
 export function warnAboutTlsInCni(tls: MesosTls | undefined, { httpCommandExecutor }: MesosAgentFlags = {}): AgentFeature[] {
-  const warning =
-    "with tls, agents lose command tasks in cniNetworks, because they cannot connect to executors of the old API; " +
-    "set flags.httpCommandExecutor to true";
+  const warning: Warning = {
+    id: "tls-in-cni-networks",
+    text:
+      "with tls, agents lose command tasks in cniNetworks, because they cannot connect to executors of the old API; " +
+      "set flags.httpCommandExecutor to true",
+  };
   return tls === undefined || httpCommandExecutor === true ? [] : [{ property: "tls", warnings: [warning] }];
 }
 

@@ -1,3 +1,4 @@
+import { Warning } from "../../core/warning-ids";
 import { HostnameValidationScheme } from "../flags/flag-enums";
 import { LibprocessFlags } from "../flags/libprocess-flags";
 import { isAtLeast, MesosBuild } from "../flags/mesos-build";
@@ -84,11 +85,15 @@ export class MesosTls {
    * Warnings for synthesis.
    * @internal
    */
-  public get _warnings(): string[] {
+  public get _warnings(): Warning[] {
     return this._supportsDowngrade && !this._certificates._ofClosedCluster
       ? [
-          "tls.supportDowngrade accepts connections without TLS; remove it when the whole cluster uses TLS. " +
-            "Restart all tasks first, because its removal ends the tasks that started without TLS",
+          {
+            id: "tls-downgrade",
+            text:
+              "tls.supportDowngrade accepts connections without TLS; remove it when the whole cluster uses TLS. " +
+              "Restart all tasks first, because its removal ends the tasks that started without TLS",
+          },
         ]
       : [];
   }

@@ -1,4 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
+import { Warning } from "../../core/warning-ids";
 import { systemdUnit } from "../../machine/formats";
 import { combineFragments, DropIn } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
@@ -59,7 +60,7 @@ export function taskFirewallFeature(
     {
       property,
       configure: () => combineFragments(firewall(), { dropIns }),
-      warnings: gaps.map((gap) => `${property} cannot stop ${gap}`),
+      warnings: gaps.map(({ id, text }) => ({ id, text: `${property} cannot stop ${text}` })),
     },
   ];
 }
@@ -94,25 +95,37 @@ function checkRequirements(
 }
 
 /** Settings that let tasks run as a user that passes the firewall or can use sudo. */
-function userGaps(os: OperatingSystem, { acls, taskUser }: SecurityModel, flags: MesosAgentFlags): string[] {
+function userGaps(os: OperatingSystem, { acls, taskUser }: SecurityModel, flags: MesosAgentFlags): Warning[] {
   const rules = acls?.acls ?? {};
   const users = ["root", os._facts.imageUser, "ssm-user", METRICS_USER.name].filter((user) =>
     [undefined, ...aclPrincipals(rules)].some((principal) => canRunTasks(rules, principal, user)),
   );
   const fix = `allow only ${taskUser} in acls.runTasks of the masters${acls === undefined ? ", which this app cannot check" : ""}`;
   return [
-    ...(users.length === 0 ? [] : [`tasks that a framework runs as ${users.join(" or ")}; ${fix}`]),
+    ...(users.length === 0
+      ? []
+      : [{ id: "firewall-gap-users", text: `tasks that a framework runs as ${users.join(" or ")}; ${fix}` } as const]),
     ...(flags.authenticateHttpExecutors === true
-      ? ["tasks that start a container as root with their executor's token; set `security` on the masters"]
+      ? [
+          {
+            id: "firewall-gap-executor-token",
+            text: "tasks that start a container as root with their executor's token; set `security` on the masters",
+          } as const,
+        ]
       : []),
     ...(flags.authenticateHttpReadwrite === true
       ? []
-      : ["tasks that start a container as root through their agent's API; set `security` on the masters"]),
+      : [
+          {
+            id: "firewall-gap-agent-api",
+            text: "tasks that start a container as root through their agent's API; set `security` on the masters",
+          } as const,
+        ]),
   ];
 }
 
 /** Settings that give containers privileges, or a route that avoids the machine's firewall. */
-function containerGaps({ flags, cniNetworks = [] }: FirewallSettings): string[] {
+function containerGaps({ flags, cniNetworks = [] }: FirewallSettings): Warning[] {
   const { containerizers = [], isolation = [] } = flags;
   const unrouted = cniNetworks.filter(({ _config }) => {
     const { type } = (_config.delegate ?? _config) as { readonly type: string };
@@ -122,17 +135,31 @@ function containerGaps({ flags, cniNetworks = [] }: FirewallSettings): string[] 
   return [
     ...(containerizers.includes("docker")
       ? [
-          `Docker containers that are privileged, mount host paths, or run as root in the machine's network, which is their default; ${fix} Docker`,
+          {
+            id: "firewall-gap-docker",
+            text: `Docker containers that are privileged, mount host paths, or run as root in the machine's network, which is their default; ${fix} Docker`,
+          } as const,
         ]
       : []),
     ...(isolation.includes("filesystem/linux") && !isolation.includes("linux/nnp")
-      ? ["tasks that become root with a setuid program and their own image or mounts; add linux/nnp to isolators"]
+      ? [
+          {
+            id: "firewall-gap-setuid",
+            text: "tasks that become root with a setuid program and their own image or mounts; add linux/nnp to isolators",
+          } as const,
+        ]
       : []),
     ...(isolation.includes("linux/capabilities")
-      ? [`tasks with capabilities such as NET_ADMIN, NET_RAW, or SETUID; ${fix} the isolator linux/capabilities`]
+      ? [
+          {
+            id: "firewall-gap-capabilities",
+            text: `tasks with capabilities such as NET_ADMIN, NET_RAW, or SETUID; ${fix} the isolator linux/capabilities`,
+          } as const,
+        ]
       : []),
-    ...unrouted.map(
-      ({ name }) => `tasks in the CNI network ${name} unless the machine routes its packets; use CniNetwork.bridge()`,
-    ),
+    ...unrouted.map(({ name }): Warning => ({
+      id: "firewall-gap-cni",
+      text: `tasks in the CNI network ${name} unless the machine routes its packets; use CniNetwork.bridge()`,
+    })),
   ];
 }

@@ -4,8 +4,9 @@ import { checkProperties } from "../../core/check-properties";
 import type { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { RemovalPolicy } from "../../core/removal-policy";
-import { Annotations, ITerraformDependable, TerraformResource } from "../../core/terraform";
+import { ITerraformDependable, TerraformResource } from "../../core/terraform";
 import { readJsonFile } from "../../core/user-file";
+import { warn } from "../../core/warnings";
 import { Secret } from "../../machine/secret";
 import { dockerRootWarning } from "../../mesos/security/docker-root";
 import { requires } from "../../settings/check-value";
@@ -147,6 +148,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     if (jobs.length > 0 && !jobs.some((job) => "schedules" in lowerCaseKeys(job))) {
       source.warn(
         "no job has the field schedules, so the stack does not manage their schedules; export them with GET /v1/jobs?embed=schedules",
+        "unmanaged-schedules",
       );
     }
     return loadExport(source.reportTo(parent), file, jobs, (name, json) => fromJson(parent, name, file, json, options));
@@ -176,10 +178,12 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
       if (!isImported) {
         throw error;
       }
-      Annotations.of(this).addWarning(error.text);
+      warn(this, "gpus-not-enabled", error.text);
     }
     if (schedule !== undefined && hasExpired(schedule.cron as string)) {
-      Annotations.of(this).addWarning(
+      warn(
+        this,
+        "expired-schedule",
         "schedule.cron has no run in the future, which Metronome refuses; remove the schedule, or change its year",
       );
     }

@@ -1,8 +1,9 @@
 import { Construct } from "constructs";
 import { asJinjaTemplate } from "../../cloud-init/jinja";
 import { checkLater } from "../../core/check-later";
-import { ConfigurationError, ErrorDetails } from "../../core/errors";
+import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
+import { WarningDetails } from "../../core/warning-ids";
 import { volumesAsDirectories } from "../../machine/data-volume";
 import { OperatingSystem } from "../../machine/operating-system";
 import { isUnresolved } from "../../machine/unresolved";
@@ -167,12 +168,13 @@ export class AutoScalingNodes extends Construct implements INodes {
 }
 
 /** Auto Scaling launches machines with its own role. The default policy of a key excludes that role, and synthesis cannot read the policy. */
-function keyPolicyWarning({ rootVolumeKmsKeyId, kmsKeyArn }: MachineOptions): ErrorDetails | undefined {
+function keyPolicyWarning({ rootVolumeKmsKeyId, kmsKeyArn }: MachineOptions): WarningDetails | undefined {
   const key = rootVolumeKmsKeyId ?? kmsKeyArn;
   if (key === undefined || key.endsWith("alias/aws/ebs")) {
     return undefined;
   }
   return {
+    id: "key-policy-for-scaling",
     what: `with scaling, every launch fails unless the key policy of ${rootVolumeKmsKeyId === undefined ? "kmsKeyArn" : "rootVolumeKmsKeyId"} allows the role AWSServiceRoleForAutoScaling`,
     got: isUnresolved(key) ? undefined : key,
     fix: "let that role use the key and create grants, which a default key policy does not",

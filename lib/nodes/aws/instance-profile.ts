@@ -10,7 +10,9 @@ import {
 import { checkLater } from "../../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
 import { roleTags } from "../../core/tags";
-import { Annotations, Lazy, TerraformResource } from "../../core/terraform";
+import { Lazy, TerraformResource } from "../../core/terraform";
+import { WarningDetails } from "../../core/warning-ids";
+import { warn } from "../../core/warnings";
 import { SecretReference } from "../../machine/secret";
 import { checkUnique, checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
@@ -137,10 +139,12 @@ export class InstanceProfile {
     return this.statements.length === 0 ? "" : JSON.stringify({ Version: "2012-10-17", Statement: this.statements });
   }
 
-  private get warnings(): ErrorDetails[] {
+  private get warnings(): WarningDetails[] {
     const { size } = this.managedPolicies;
     const what = `the machines' role should have at most ${MAX_MANAGED_POLICIES} managed policies, which is IAM's default quota`;
-    return size > MAX_MANAGED_POLICIES ? [{ what, got: size, fix: "merge policies, or raise the account's quota" }] : [];
+    return size > MAX_MANAGED_POLICIES
+      ? [{ id: "managed-policy-quota", what, got: size, fix: "merge policies, or raise the account's quota" }]
+      : [];
   }
 
   private get secretsPolicy(): string {
@@ -237,7 +241,9 @@ export class InstanceProfile {
     this.managedPolicies.set(id, policyArn);
     addDependency(profile, [new IamRolePolicyAttachment(this.scope, `policy_${id}`, { role: role.name, policyArn })]);
     if (READS_ALL_PARAMETERS.test(policyArn)) {
-      Annotations.of(this.scope).addWarning(
+      warn(
+        this.scope,
+        "policy-reads-all-parameters",
         `the managed policy ${id} lets the machines read every parameter of the account, including the secrets of other machines; use a narrower policy`,
       );
     }

@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
-import { Annotations } from "../../core/terraform";
+import { warn } from "../../core/warnings";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { ComponentSecurityGroup } from "../../network/component-security-group";
 import { Connections } from "../../network/connections";
@@ -60,7 +60,9 @@ export class NodeSecurityGroups {
     }
     // Warns once.
     if (this.ids.length === DEFAULT_MAX_SECURITY_GROUPS + 1) {
-      Annotations.of(this.scope).addWarning(
+      warn(
+        this.scope,
+        "security-group-quota",
         `these machines have more than ${DEFAULT_MAX_SECURITY_GROUPS} security groups, the default quota of AWS; before you apply, increase the quota ` +
           `"Security groups per network interface" (L-2AFB9258) to at most ${MAX_SECURITY_GROUPS}, or use the same securityGroupId for several components`,
       );

@@ -4,6 +4,7 @@ import { renderCloudConfig } from "../../cloud-init/render";
 import { ErrorDetails } from "../../core/errors";
 import { stableDigest } from "../../core/stable-digest";
 import { TOKEN } from "../../core/tokens";
+import { WarningDetails } from "../../core/warning-ids";
 import { machineFiles } from "../../machine/machine-contents";
 import { OptionalPart } from "../../machine/machine-fragment";
 import { MachineConfig } from "../../machine/merge";
@@ -95,9 +96,10 @@ export class UserData {
   }
 
   /** Warnings for the validation of the construct. */
-  public get warnings(): ErrorDetails[] {
+  public get warnings(): WarningDetails[] {
     const { retries, excess } = this.current;
-    const warning = {
+    const warning: WarningDetails = {
+      id: "user-data-full",
       what: `user data has no room for retries within ${LIMIT} bytes, so one failed download stops the first boot; it also omits the size limit of Mesos' logs, and Jenkins' relay and repairs`,
       fix: "run fewer components on the machine, or shorten their settings",
     };

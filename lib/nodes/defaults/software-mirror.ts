@@ -7,6 +7,7 @@ import { COMMAND } from "../../core/command";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
 import { App, TerraformLocal, TerraformStack } from "../../core/terraform";
 import { hasToken } from "../../core/tokens";
+import { WarningDetails } from "../../core/warning-ids";
 import { DEFAULT_LOCK_FILE, Lock, readLock, requirementsOf } from "../../mirror/lock-file";
 import { REJECTED_STACKS } from "../../mirror/rejected-stacks";
 import { checkValue } from "../../settings/check-value";
@@ -107,10 +108,11 @@ function missingEntries(nodes: readonly INodes[], lockFile: string, lock: Lock |
   ];
 }
 
-function unmirroredHosts({ node, _machines }: INodes): ErrorDetails | undefined {
+function unmirroredHosts({ node, _machines }: INodes): WarningDetails | undefined {
   return requirementsOf(_machines.software).length === 0
     ? undefined
     : {
+        id: "hosts-without-mirror",
         what: `the existing hosts ${node.path} get no role to read the bucket, so they still install from the original addresses`,
         fix: "set `repository` and the URLs of their software to your own server",
       };

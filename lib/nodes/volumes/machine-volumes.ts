@@ -3,6 +3,7 @@ import { EbsVolume } from "../../core/aws";
 import { BACKUP_TAG } from "../../core/backup-tag";
 import { checkLater } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
+import { WarningDetails } from "../../core/warning-ids";
 import { terraformAddress } from "../../terraform/dependencies";
 import type { AwsMachines } from "../aws/aws-machines";
 import type { NodesManifest } from "../manifest";
@@ -46,7 +47,8 @@ export class MachineVolumes {
 
   /** Warns if a `backup` that the user set on these machines does nothing. It is no error, because components can share their options. */
   public expectBackup(): void {
-    const warning = {
+    const warning: WarningDetails = {
+      id: "nothing-to-back-up",
       what: "backup has no effect, because these machines have no data volume of ZooKeeper, a master, Jenkins, or a framework",
       fix: "set it on the machines of those components, or in MachineDefaults",
     };

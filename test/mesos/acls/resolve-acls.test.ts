@@ -244,7 +244,7 @@ describe("ACLs that are not permissive", () => {
   });
 
   test("warn about reading that they deny to everyone", () => {
-    expect(resolved(needed).warnings).toEqual([
+    expect(resolved(needed).warnings.map(({ text }) => text)).toEqual([
       "acls of the masters deny accessMesosLogs, toGetEndpoints, viewExecutors, viewFlags, viewFrameworks, viewRoles, viewTasks to everyone, " +
         "because permissive is false; add entries for the web UI, operators, and monitoring",
     ]);
@@ -270,8 +270,12 @@ describe("ACLs that are not permissive", () => {
       "launchNestedContainerSessionsUnderParentWithUser, launchNestedContainersAsUser, launchNestedContainersUnderParentWithUser, " +
       "removeNestedContainers, waitNestedContainers to everyone, because permissive is false; " +
       "add entries if executors run task groups or their health checks";
-    expect(resolved(acls, AGENT).warnings).toContain(executors);
-    expect(resolved(acls, { ...AGENT, executorsAuthenticate: true }).warnings.join()).not.toContain("NestedContainer");
+    expect(resolved(acls, AGENT).warnings).toContainEqual({ id: "acls-deny-nested-containers", text: executors });
+    expect(
+      resolved(acls, { ...AGENT, executorsAuthenticate: true })
+        .warnings.map(({ text }) => text)
+        .join(),
+    ).not.toContain("NestedContainer");
     expect(resolved({ permissive: false }, { daemon: "agent", build: mesosphere("1.1.3") }).warnings).toHaveLength(1);
   });
 });

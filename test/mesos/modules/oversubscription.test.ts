@@ -107,7 +107,7 @@ test("accepts resources of the role *", () => {
 
 test("warns about revocable resources without a QoS controller", () => {
   expect(warnings({ oversubscription: { resourceEstimator: cpus("cpus:4") } })).toEqual([
-    "test/Agents: Mesos never reclaims revocable resources from overloaded machines; set oversubscription.qosController",
+    "test/Agents: Mesos never reclaims revocable resources from overloaded machines; set oversubscription.qosController [ack: no-qos-controller]",
   ]);
   expect(warnings({ oversubscription: { resourceEstimator: cpus("cpus:4"), qosController: load } })).toEqual([]);
   expect(warnings({})).toEqual([]);

@@ -1,0 +1,68 @@
+import { IConstruct } from "constructs";
+import { ConfigurationError } from "./errors";
+import { suggest } from "./suggest";
+import { Annotations } from "./terraform";
+import { WARNING_IDS, WarningId } from "./warning-ids";
+
+/** Types of a construct's metadata. cdktf prints only its own types. */
+const WARNING = "@cdktf/warn";
+const ACKNOWLEDGED = "mesos-constructs:acknowledged";
+
+const acknowledged = new WeakMap<IConstruct, readonly string[]>();
+
+/**
+ * Hides warnings of this library that you have read and accept, like `acknowledgeWarning()` of the AWS CDK.
+ *
+ * Each warning ends with its ID, such as `[ack: single-voter]`.
+ */
+export class Warnings {
+  /**
+   * The warnings of a construct and of everything below it.
+   *
+   * @param scope a construct, a stack, or the app
+   */
+  public static of(scope: IConstruct): Warnings {
+    return new Warnings(scope);
+  }
+
+  private constructor(private readonly scope: IConstruct) {}
+
+  /**
+   * Hides all warnings with an ID, whether they arise before or after this call. An ID that the library does not have is an error.
+   *
+   * @param id the text after `ack:` in the warning, such as `single-voter`
+   */
+  public acknowledge(id: string): void {
+    const { scope } = this;
+    if (!WARNING_IDS.some((known) => known === id)) {
+      const similar = suggest(id, WARNING_IDS);
+      throw new ConfigurationError(scope.node.path || "App", {
+        what: "id must be the ID of a warning of this library",
+        got: id,
+        fix: similar === undefined ? 'use the text after "ack:" at the end of the warning' : `did you mean ${similar}?`,
+      });
+    }
+    acknowledged.set(scope, [...(acknowledged.get(scope) ?? []), id]);
+    // Constructs cannot remove metadata, so earlier warnings get a different type.
+    scope.node
+      .findAll()
+      .flatMap(({ node }) => node.metadata)
+      .filter(({ type, data }) => type === WARNING && String(data).endsWith(suffix(id)))
+      .forEach((entry) => Object.assign(entry, { type: ACKNOWLEDGED }));
+  }
+}
+
+/** Adds a warning to a construct, unless the user has acknowledged its ID. */
+export function warn(scope: IConstruct, id: WarningId, text: string): void {
+  const message = `${text}${suffix(id)}`;
+  const isAcknowledged = scope.node.scopes.some((each) => acknowledged.get(each)?.includes(id));
+  // A stack can be validated several times.
+  if (!isAcknowledged && !scope.node.metadata.some(({ data }) => data === message)) {
+    // eslint-disable-next-line no-restricted-syntax
+    Annotations.of(scope).addWarning(message);
+  }
+}
+
+function suffix(id: string): string {
+  return ` [ack: ${id}]`;
+}
