@@ -157,7 +157,8 @@ function declarations(machine: MachineConfig, stored?: StoredFiles): string {
   ].join("");
 }
 
-function inputLines({ restartTriggers }: MachineConfig): string[] {
+/** Each line has a service, and one thing that restarts it. */
+export function inputLines({ restartTriggers }: MachineConfig): string[] {
   return restartTriggers.flatMap(({ service, inputs }) => inputs.map((input) => `${service} ${input}`));
 }
 

@@ -52,6 +52,8 @@ export function marathonApi(
     masters: service.masters._nodes?.node.path,
     service: serviceName,
     client,
+    version,
+    servicePorts: servicePortsOf(options).map(String),
   });
   const facts = { client, version, options, principal: authentication?.principal, isClosed, allowedSecrets };
   const machine = deploymentMachine(service.nodes);
@@ -88,6 +90,10 @@ export class ImportedMarathon extends ImportedFramework {
   }
 }
 
+function servicePortsOf(options: MarathonOptions): [number, number] {
+  return [numberIn(options, "localPortMin"), numberIn(options, "localPortMax")];
+}
+
 const registries = new WeakMap<object, ApplicationRegistry>();
 
 function apiOn(service: DeployingService, machine: DeploymentMachine, facts: FrameworkFacts<MarathonOptions>): MarathonApi {
@@ -100,7 +106,7 @@ function apiOn(service: DeployingService, machine: DeploymentMachine, facts: Fra
     ...api,
     version,
     features: api.isImported ? undefined : (options.enableFeatures ?? []),
-    servicePorts: [numberIn(options, "localPortMin"), numberIn(options, "localPortMax")],
+    servicePorts: servicePortsOf(options),
     contents,
     masters,
     options,

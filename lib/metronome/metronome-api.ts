@@ -31,6 +31,13 @@ export function metronomeApi(
     endpoints: service.endpoints,
     ...(tls === undefined ? {} : { certificate: certificateFile(serviceName) }),
   };
+  service.nodes._machines.services.push({
+    kind: "metronome",
+    masters: service.masters._nodes?.node.path,
+    service: serviceName,
+    client,
+    version,
+  });
   const facts = { client, version, options, principal: authentication?.principal, allowedSecrets };
   const machine = deploymentMachine(service.nodes);
   return (

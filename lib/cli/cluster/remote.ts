@@ -11,6 +11,7 @@ import { namedIfSlow } from "../progress";
 import { attempt, Outcome, TimedOut, withFolder } from "../run";
 import { Located } from "./aws";
 import { ClusterMachine } from "./cluster-machine";
+import { withLongOutput } from "./long-output";
 import { runOverSsh, sshCommand } from "./ssh";
 
 /** What the agent of Systems Manager and `programs/local/run-command.sh` add to the errors of every script that fails. */
@@ -30,6 +31,8 @@ export interface RemoteOptions {
   readonly seconds: number;
   /** Whether the script's output goes to the user. Systems Manager returns it at the end. */
   readonly showsProgress?: boolean;
+  /** Whether the output can exceed the limit of Systems Manager. Each further 17 KB after compression then take one more command. */
+  readonly hasLongOutput?: boolean;
 }
 
 /**
@@ -44,6 +47,9 @@ export async function runScript(machine: ClusterMachine, script: string, options
       `${path} has no \`access\``,
       "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
     );
+  }
+  if (options.hasLongOutput === true && access.ssh === undefined) {
+    return withLongOutput(script, (each) => runScript(machine, each, { seconds: options.seconds }));
   }
   const start = () =>
     access.ssh === undefined
@@ -89,7 +95,7 @@ function runCommand(
     const env = {
       ...(await new AwsCli(machine.location?.region, credentials).variables(options.seconds)),
       INSTANCE: machine.instanceId ?? "",
-      SCRIPT: gzipSync(script).toString("base64"),
+      ...scriptVariables(script),
       // The machine stops the script one minute earlier.
       SECONDS_TO_RUN: String(Math.min(options.seconds + 60, MAX_COMMAND_SECONDS)),
       ACCEPTED_FILE: join(folder, "accepted"),
@@ -100,6 +106,15 @@ function runCommand(
         : error;
     });
   });
+}
+
+/** Linux limits one variable to 128 KiB. */
+function scriptVariables(script: string): Record<string, string> {
+  const encoded = gzipSync(script).toString("base64");
+  const parts = encoded.match(/.{1,100000}/g) ?? [];
+  return parts.length === 1
+    ? { SCRIPT: encoded }
+    : { SCRIPT: "", ...Object.fromEntries(parts.map((part, index) => [`SCRIPT_PART_${index}`, part])) };
 }
 
 /** Runs a Python program on a machine, and returns its output. */

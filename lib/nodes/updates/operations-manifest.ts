@@ -1,8 +1,10 @@
 import { Construct, IConstruct } from "constructs";
 import { EbsVolume, Instance, NetworkInterface } from "../../core/aws";
 import { TerraformResource } from "../../core/terraform";
-import { UpdateRecords, updateRecords } from "../../in-place-update/render-script";
+import { inputLines, UpdateRecords, updateRecords } from "../../in-place-update/render-script";
+import { FileForms, fileForms } from "../../machine/file-triggers";
 import { HealthCheck } from "../../machine/health-check";
+import { machineFiles } from "../../machine/machine-contents";
 import { AwsCredentials, awsCredentials } from "../../remote/aws-credentials";
 import { MachineAccess, SshAccessOptions } from "../../remote/machine-access";
 import { RemoteStep } from "../../remote/remote-step";
@@ -24,6 +26,7 @@ export interface OperationsManifest {
   readonly services: readonly ServiceManifest[];
   /** Files that can contain certificates. */
   readonly certificates: readonly string[];
+  readonly fileForms?: FileForms;
   /** The attributes of a new instance that an apply does not change on a running one. */
   readonly newInstance?: Readonly<Partial<Record<"ami" | "instance_type" | "key_name" | "kms_key_id", string>>>;
   readonly group?: GroupManifest;
@@ -38,6 +41,8 @@ export interface GroupManifest {
   readonly steps: readonly string[];
   /** No update runs on these machines, so they have no records. Undefined if they have no secrets. */
   readonly records?: UpdateRecords;
+  /** What restarts each service. */
+  readonly inputs?: readonly string[];
 }
 
 export interface AccessManifest {
@@ -63,7 +68,9 @@ export interface MachineManifest {
 }
 
 /** A service that commands need more of than its health check. */
-export type ServiceManifest = AgentsManifest | MarathonManifest;
+export type ServiceManifest = AgentsManifest | FrameworkManifest;
+
+export type FrameworkManifest = MarathonManifest | MetronomeManifest;
 
 export interface AgentsManifest {
   readonly kind: "agents";
@@ -81,6 +88,13 @@ export interface MarathonManifest {
   readonly service: string;
   /** Input of `programs/api/api-client.py`. */
   readonly client: { readonly endpoints: readonly string[] };
+  readonly version: string;
+  /** The first and the last port that it assigns to services. Text, because they can be references. */
+  readonly servicePorts: readonly string[];
+}
+
+export interface MetronomeManifest extends Omit<MarathonManifest, "kind" | "servicePorts"> {
+  readonly kind: "metronome";
 }
 
 /** Describes machines for commands. Call it during synthesis. */
@@ -102,11 +116,13 @@ export function operationsManifest(
       batchSize,
       services,
       certificates: secretFiles.map(({ path }) => path).filter((path) => /(?<!key)\.(pem|crt)$/.test(path)),
+      fileForms: fileForms(machines.flatMap((machine) => machineFiles(machine.builder.config))),
       group: scaling && {
         configuration: addressIn(nodes, "configuration"),
         template: addressIn(nodes, "template"),
         steps: lastSteps.map(terraformAddress),
         records: secretFiles.length === 0 ? undefined : updateRecords(builder.original),
+        inputs: inputLines(builder.config),
       },
     }),
     // Like the arguments of Terraform's resources, these values are not escaped.
