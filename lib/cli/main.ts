@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 import { Command } from "commander";
 import { checkCommand } from "./commands/check";
+import { costCommand } from "./commands/cost";
 import { createSecretsCommand } from "./commands/create-secrets";
 import { listSecretsCommand } from "./commands/list-secrets";
 import { mirrorCommand } from "./commands/mirror";
@@ -26,6 +27,7 @@ const program = new Command("mesos-constructs")
 
 for (const command of [
   checkCommand,
+  costCommand,
   mirrorCommand,
   listSecretsCommand,
   createSecretsCommand,

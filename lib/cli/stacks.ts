@@ -17,6 +17,7 @@ export interface Provider {
 
 export interface StackJson {
   readonly locals?: Readonly<Record<string, unknown>>;
+  readonly module?: Readonly<Record<string, unknown>>;
   readonly provider?: { readonly aws?: readonly Provider[] };
   readonly resource?: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, unknown>>>>>>;
 }

@@ -1,0 +1,112 @@
+import { rmSync } from "fs";
+import { DbInstance } from "@cdktf/provider-aws/lib/db-instance";
+import { EbsVolume } from "@cdktf/provider-aws/lib/ebs-volume";
+import { Instance } from "@cdktf/provider-aws/lib/instance";
+import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
+import { TerraformHclModule, TerraformStack, TerraformVariable } from "cdktf";
+import { AgentScaling, Capacity, NodeGroup, NodePool, Size } from "../../lib";
+import { estimate } from "../../lib/cli/cost/estimate";
+import { priceOf } from "../../lib/cli/cost/prices";
+import { AutoScalingNodes } from "../../lib/nodes/auto-scaling/auto-scaling-nodes";
+import { newNetwork, newStack } from "../support/cluster";
+import { Project } from "../support/project";
+import { asCommandsRead } from "../support/reference/examples";
+
+const rootVolumeSize = Size.gibibytes(100);
+
+function items(fill: (stack: TerraformStack) => void, provider?: string) {
+  const stack = newStack();
+  fill(stack);
+  const { priced, withoutPrice } = estimate([asCommandsRead(stack)], provider);
+  const asObject = (list: typeof withoutPrice) =>
+    Object.fromEntries(list.map(({ item, least, most }) => [item, least === most ? least : [least, most]]));
+  return { priced: asObject(priced), withoutPrice: asObject(withoutPrice) };
+}
+
+test.each([
+  ["t3.medium", 33.3],
+  ["t3.xlarge", 133.2],
+  ["m6i.4xlarge", 624],
+  ["m6i.metal", undefined],
+  ["m6id.large", undefined],
+  ["t3a.medium", undefined],
+  ["constructor", undefined],
+])("%s costs %s dollars a month", (type, price) => {
+  expect(priceOf(type)).toBe(price);
+});
+
+test("counts each machine of a pool, and a pool with scaling from its minimum to its maximum", () => {
+  const { priced } = items((stack) => {
+    const network = newNetwork(stack);
+    new NodePool(stack, "Pool", { network, size: 40, instanceType: "m6i.xlarge", rootVolumeSize });
+    new NodePool(stack, "Pool2", { network, size: 2, instanceType: "t3.large", rootVolumeSize });
+    const capacity = Capacity.spot({ instanceTypes: ["m6i.large", "m5.large"] });
+    const scaling = AgentScaling.between(1, 50);
+    new AutoScalingNodes(stack, "Spot", { network, hostnamePrefix: "spot", scaling, capacity, drainSeconds: 60, rootVolumeSize });
+  });
+
+  expect(priced).toEqual({
+    "m6i.xlarge": 40,
+    "t3.large": 2,
+    "m6i.large": [1, 50],
+    "GiB of gp3 volumes": [4300, 9200],
+    "NAT gateway with its address": 3,
+  });
+});
+
+test("counts the user's own resources, and names each one that it has no price for", () => {
+  const { priced, withoutPrice } = items((stack) => {
+    const unknown = new TerraformVariable(stack, "unknown", {});
+    const root = { rootBlockDevice: { volumeSize: 10, volumeType: "gp3" } };
+    new Instance(stack, "Two", { instanceType: "t3.small", count: 2, ...root });
+    new Instance(stack, "Gpu", { instanceType: "g5.xlarge" });
+    new Instance(stack, "Typed", { instanceType: unknown.stringValue, ...root });
+    new Instance(stack, "Counted", { instanceType: "t3.small", count: unknown.numberValue });
+    new EbsVolume(stack, "Fast", { availabilityZone: "eu-west-1a", size: 5, type: "gp3", iops: 4000, throughput: 125 });
+    new EbsVolume(stack, "Faster", { availabilityZone: "eu-west-1a", size: 50, type: "io2", iops: 2000 });
+    new DbInstance(stack, "Database", { instanceClass: "db.t3.micro" });
+    new TerraformHclModule(stack, "queue", { source: "example/queue/aws" });
+  });
+
+  expect(priced).toEqual({ "t3.small": 2, "GiB of gp3 volumes": 35 });
+  expect(withoutPrice).toEqual({
+    "g5.xlarge": 1,
+    "volume of a size or type that is known after apply": 1,
+    "instance of a type that is known after apply": 1,
+    "aws_instance with a count or for_each that is known after apply": 1,
+    "provisioned IOPS of gp3 volumes": 1000,
+    "GiB of io2 volumes": 50,
+    "provisioned IOPS of io2 volumes": 2000,
+    aws_db_instance: 1,
+    "module queue": 1,
+  });
+});
+
+describe("the command", () => {
+  const project = new Project();
+  afterAll(() => rmSync(project.folder, { recursive: true }));
+  beforeAll(() =>
+    project.synthesize((stack) => {
+      const provider = new AwsProvider(stack, "other", { region: "eu-west-1", alias: "other" });
+      new NodeGroup(stack, "Nodes", { network: newNetwork(stack), instanceType: "m6i.large", rootVolumeSize });
+      const network = newNetwork(stack, { provider, domainName: "other.example.internal" }, "Other");
+      new NodePool(stack, "Pool", { network, size: 2, instanceType: "r6i.large", rootVolumeSize });
+    }),
+  );
+
+  test("counts a stack with two providers once, and says that the sum is incomplete", async () => {
+    const { status, stdout } = await project.run("cost");
+
+    expect(status).toBe(0);
+    expect(stdout).toContain("mesos: about 512 US dollars a month, plus the items without a price\n");
+    expect(stdout).toMatch(/^ {2}m6i\.large +3 +78 +234$/m);
+    expect(stdout).toMatch(/without a price +number\n(.+\n)* {2}r6i\.large +2\n/);
+    expect(stdout).toContain("prices of October 2026 for eu-west-1");
+  });
+
+  test("prints JSON for one provider", async () => {
+    const { stdout } = await project.run("cost", "--json", "--provider", "aws.other");
+
+    expect(JSON.parse(stdout)).toMatchObject({ currency: "USD", least: 135, most: 135, stacks: [{ name: "mesos" }] });
+  });
+});
