@@ -11,6 +11,7 @@ import { terraformProgram } from "../../embedded-aws/terraform";
 import { defaultProviders, terraformEnvironment } from "../../embedded-aws/terraform-environment";
 import { AwsProvider } from "./aws-provider";
 import { Synthesized } from "./cluster";
+import { overrideInNativeSyntax } from "./native-syntax";
 import { AppliedResource } from "./plan/plan";
 import { ProviderProcess } from "./provider-process";
 import { awsProviderProgram, LOCK_FILE, providerFolder } from "./terraform-providers";
@@ -87,6 +88,7 @@ export class Terraform {
   ): Promise<Result> {
     const [awsProvider] = this.providers;
     const installed = this.install();
+    overrideInNativeSyntax(this.directory);
     const prefix = this.namespace === undefined ? [] : ["nsenter", `--net=${this.namespace}`];
     const env = {
       ...this.aws.environment(terraformEnvironment(this.providers)),
