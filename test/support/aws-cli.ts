@@ -2,8 +2,9 @@ import { writeFileSync } from "fs";
 import { join } from "path";
 import { pythonWith } from "../../embedded-aws/python";
 
-/** Installs the real AWS CLI in a folder. pip's own script does not work, because the virtual environment was moved. */
+/** Installs the real AWS CLI in a folder. Loading it takes a second, so only the first call does that; see aws-cli.py. */
 export function installAwsCli(folder: string): void {
   const python = pythonWith(join(__dirname, "aws-cli-requirements.txt"));
-  writeFileSync(join(folder, "aws"), `#!/bin/sh\nexec "${python}" -m awscli "$@"\n`, { mode: 0o755 });
+  const command = `"${python}" -IS "${join(__dirname, "aws-cli.py")}" "${folder}" ${process.pid}`;
+  writeFileSync(join(folder, "aws"), `#!/bin/sh\nexec ${command} "$@"\n`, { mode: 0o755 });
 }
