@@ -1,6 +1,7 @@
 import { existsSync, readdirSync } from "fs";
 import { homedir } from "os";
 import { delimiter, join } from "path";
+import { IS_LONG_RUN } from "./long-run";
 import { output } from "./tools";
 
 const PYENV = process.env.PYENV_ROOT ?? join(homedir(), ".pyenv");
@@ -38,10 +39,16 @@ export function pythonPath(command = "python3"): string {
 }
 
 /** The Python of CentOS 7 and the closest match for Ubuntu 16.04's Python, if they are installed. */
-const OLD_PYTHONS = [...oldest("python3.5", "python3.6"), ...oldest("python2.7")];
+export const OLD_PYTHONS = [...oldest("python2.7"), ...oldest("python3.5", "python3.6")];
 
-/** The Pythons that run the machines' programs in tests. The quick run omits the old ones. */
-export const PYTHONS: readonly string[] = ["python3", ...(process.env.QUICK_RUN === "1" ? [] : OLD_PYTHONS)];
+/** The Pythons that run the machines' programs in tests. The quick run omits 2.7, and only a long run has the old Python 3. */
+export const PYTHONS: readonly string[] = [
+  "python3",
+  ...(process.env.QUICK_RUN === "1" ? [] : IS_LONG_RUN ? OLD_PYTHONS : oldest("python2.7")),
+];
+
+/** The locale of a service or a remote command. The second variable makes a current Python use ASCII in it, as those before 3.7 do. */
+export const ASCII_LOCALE = { LC_ALL: "C", PYTHONUTF8: "0" };
 
 function oldest(...commands: readonly string[]): string[] {
   return commands.filter((command) => pythonNamed(command) !== undefined).slice(0, 1);

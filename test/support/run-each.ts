@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { promisify } from "util";
-import { pythonPath } from "./pythons";
+import { ASCII_LOCALE, pythonPath } from "./pythons";
 
 /** The arguments and standard input of one run. */
 export interface PythonRun {
@@ -26,7 +26,7 @@ export async function runEach(python: string, program: string, runs: readonly Py
     writeFileSync(programFile, program);
     writeFileSync(runsFile, JSON.stringify(runs.map(({ words = [], input = "" }) => ({ words, input }))));
     const { stdout } = await promisify(execFile)(pythonPath(python), [join(__dirname, "run-each.py"), programFile, runsFile], {
-      env: { PATH: process.env.PATH, LC_ALL: "C" },
+      env: { PATH: process.env.PATH, ...ASCII_LOCALE },
       maxBuffer: 2 ** 28,
     });
     return JSON.parse(stdout) as PythonResult[];

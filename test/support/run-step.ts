@@ -2,7 +2,7 @@ import { execFile } from "child_process";
 import { TerraformStack } from "cdktf";
 import { Synthesized } from "./cluster";
 import { FAKE_CLOCK } from "./fake-clock";
-import { pythonPath } from "./pythons";
+import { ASCII_LOCALE, pythonPath } from "./pythons";
 import { runEach } from "./run-each";
 
 /** The exit status and output of a step. */
@@ -41,7 +41,7 @@ export function runScript(script: string, python: string, texts: Readonly<Record
   return new Promise((resolve) => {
     const child = execFile(
       "/bin/sh",
-      { encoding: "utf8", env: { PATH: process.env.PATH, LC_ALL: "C" } },
+      { encoding: "utf8", env: { PATH: process.env.PATH, ...ASCII_LOCALE } },
       (error, stdout, stderr) =>
         resolve({ status: typeof error?.code === "number" ? error.code : error === null ? 0 : 1, stdout, stderr }),
     );

@@ -7,7 +7,7 @@ import { text } from "stream/consumers";
 import { TerraformStack } from "cdktf";
 import { Synthesized } from "../cluster";
 import { FAKE_CLOCK } from "../fake-clock";
-import { pythonPath } from "../pythons";
+import { ASCII_LOCALE, pythonPath } from "../pythons";
 import { runEach } from "../run-each";
 import { scriptParts } from "../run-step";
 
@@ -119,7 +119,7 @@ export async function runHere(
     writeFileSync(join(folder, "program"), `${realTime ? "" : FAKE_CLOCK}${moved}`);
     const child = spawn(pythonPath(python), [join(folder, "program"), ...args], {
       stdio: "pipe",
-      env: { ...process.env, LC_ALL: "C" },
+      env: { ...process.env, ...ASCII_LOCALE },
     });
     child.stdin.end(input);
     const exit = once(child, "exit") as Promise<[number]>;

@@ -1,0 +1,16 @@
+import { pythonProgram } from "../../lib/core/program";
+import { ENTRY_POINTS } from "../support/entry-points";
+import { OLD_PYTHONS, pythonPath } from "../support/pythons";
+import { output } from "../support/tools";
+
+/** Runs the imports and definitions of each program, without starting it. */
+const LOAD = `
+import json, sys
+for name, text in json.load(sys.stdin):
+    exec(compile(text.encode("utf-8"), name, "exec"), {"__name__": "loaded"})
+    print(name)`;
+
+test.each(["python3", ...OLD_PYTHONS])("%s loads every program", (python) => {
+  const input = JSON.stringify(ENTRY_POINTS.map((entry) => [entry, pythonProgram(entry)]));
+  expect(output(pythonPath(python), ["-c", LOAD], { input }).match(/.+/g) ?? []).toEqual(ENTRY_POINTS);
+});
