@@ -12,6 +12,7 @@ import {
 } from "../../lib";
 import { certificatesIn, isSignedBy } from "../../lib/cli/secrets/certificates";
 import { newNetwork } from "../support/cluster";
+import { IS_LONG_RUN } from "../support/long-run";
 import { FakeCluster } from "../support/operations/fake-cluster";
 import { FakeMachine } from "../support/operations/fake-machine";
 import { change } from "../support/operations/fake-terraform";
@@ -20,6 +21,7 @@ import { addWorkers, withWorkers } from "./deployed-stack";
 
 const FAULTS = ["failure", "interruption", "boot"] as const;
 const SHORT_RUN = 16;
+const SAMPLED_EVENTS = 18;
 const AUTHORITY = "/c/tls/authority";
 const VOTERS = ["zookeeper", "mesos-master"];
 
@@ -161,14 +163,17 @@ async function play(
   return count;
 }
 
-/** A short run gets each fault at each event. A long one repeats its kinds of events, and gets one fault at each. */
+/** A short run gets each fault at each event. A long one repeats its kinds of events, and gets one fault at a sample of them. */
 async function survivesEveryFault(form: Form): Promise<void> {
   const [[usual, offset]] = fc.sample(fc.tuple(circumstances, fc.nat(2)), 1);
   const count = await play(form, usual);
   expect(count).toBeGreaterThan(0);
-  const scenarios = Array.from({ length: count }, (_, position) =>
-    (count <= SHORT_RUN ? FAULTS : [FAULTS[(position + offset) % FAULTS.length]]).map((fault) => ({ fault, position })),
-  ).flat();
+  const positions = Array.from({ length: count }, (_, position) => position);
+  const size = IS_LONG_RUN ? count : Math.min(count, SAMPLED_EVENTS);
+  const [sample] = fc.sample(fc.subarray(positions, { minLength: size, maxLength: size }), { numRuns: 1, unbiased: true });
+  const scenarios = sample.flatMap((position, index) =>
+    (count <= SHORT_RUN ? FAULTS : [FAULTS[(index + offset) % FAULTS.length]]).map((fault) => ({ fault, position })),
+  );
   for (const [index, world] of fc.sample(circumstances, scenarios.length).entries()) {
     await play(form, world, scenarios[index].fault, scenarios[index].position);
   }
