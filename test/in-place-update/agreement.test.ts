@@ -1,10 +1,11 @@
-import { dirname } from "path";
+import { dirname, extname } from "path";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { MachineConfig } from "../../lib/machine/merge";
 import { PackageFormat } from "../../lib/machine/operating-system";
 import { isRelease } from "../../lib/machine/releases";
 import { describeUnless } from "../support/describe-unless";
+import { IS_LONG_RUN } from "../support/long-run";
 import { machineConfigs } from "../support/machine-configs";
 import { missingForSandbox, Run, Sandbox } from "../support/sandbox";
 import { SCENARIOS } from "../support/scenarios";
@@ -39,7 +40,7 @@ describeUnless(missingForSandbox, "machines from cloud-init and from the script"
 });
 
 /**
- * Machines of all scenarios that together cover every part, largest first. `machine-script.test` reads
+ * Machines of all scenarios that together cover every kind of part, largest first. `machine-script.test` reads
  * both forms of every machine.
  */
 function varied(scenarios: ReadonlyArray<[string, () => Parameters<typeof machineConfigs>[0]]>): Array<[string, MachineConfig]> {
@@ -68,25 +69,29 @@ function forSandbox(machine: MachineConfig): MachineConfig {
   };
 }
 
-/** The parts of a machine that renderers handle differently. Files of one directory count once. */
+/** The kinds of parts that the renderers handle differently. A long run also tells parts apart by their names and directories. */
 function partsOf(machine: MachineConfig): string[] {
   const { operatingSystem, files, directories, secretFiles, downloads, users, packages, unwantedPackages } = machine;
+  const named = (name: string) => (IS_LONG_RUN ? name.replace(/\d+/g, "0") : "");
+  const owned = (owner?: string) => `${owner === "root"} ${named(String(owner))}`;
   const parts = [
-    operatingSystem.name,
-    ...files.map(({ path, mode, encoding }) => `file ${dirname(path)} ${mode} ${encoding}`),
-    ...directories.map(({ path, mode, owner, purge: exclusive }) => `directory ${dirname(path)} ${mode} ${owner} ${exclusive}`),
-    ...secretFiles.map(({ path, mode, owner }) => `secret ${dirname(path)} ${mode} ${owner}`),
-    ...downloads.map((each) => `${each.kind} ${each.path} ${each.kind === "file" ? `${each.mode} ${each.owner}` : ""}`),
-    ...users.map(({ name }) => `user ${name}`),
-    ...packages.map(({ name }) => `package ${name}`),
-    ...unwantedPackages.map((name) => `no package ${name}`),
+    `${operatingSystem.packageFormat} ${named(operatingSystem.name)}`,
+    ...files.map(({ path, mode, encoding }) => `file ${named(dirname(path))} ${mode} ${encoding}`),
+    ...directories.map(({ path, mode, owner, purge }) => `directory ${named(dirname(path))} ${mode} ${owned(owner)} ${purge}`),
+    ...secretFiles.map(({ path, mode, owner }) => `secret ${named(dirname(path))} ${mode} ${owned(owner)}`),
+    ...downloads.map(
+      (each) => `${each.kind} ${named(each.path)} ${each.kind === "file" ? `${each.mode} ${owned(each.owner)}` : ""}`,
+    ),
+    ...users.map(({ name }) => `user ${named(name)}`),
+    ...packages.map(({ name }) => `package ${named(name)}`),
+    ...unwantedPackages.map((name) => `no package ${named(name)}`),
     ...machine.repositories.map(({ kind, key }) => `repository ${kind} ${key.kind}`),
-    ...machine.units.map(({ name }) => `unit ${name}`),
-    ...machine.dropIns.map(({ unit, name }) => `drop-in ${unit} ${name}`),
-    ...machine.services.map(({ name, state }) => `${state} ${name}`),
-    ...machine.volumes.map(({ name }) => `volume ${name}`),
+    ...machine.units.map(({ name }) => `unit ${extname(name)} ${named(name)}`),
+    ...machine.dropIns.map(({ unit, name }) => `drop-in ${named(`${unit} ${name}`)}`),
+    ...machine.services.map(({ name, state }) => `${state} ${named(name)}`),
+    ...machine.volumes.map(({ name }) => `volume ${named(name)}`),
   ];
-  return [...new Set(parts.map((part) => part.replace(/\d+/g, "0")))];
+  return [...new Set(parts)];
 }
 
 /** Whether a command of systemd changes running services. */
