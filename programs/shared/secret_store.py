@@ -1,0 +1,28 @@
+"""Reads secrets from the Parameter Store and from Secrets Manager."""
+
+import base64
+import json
+
+from programs.shared.aws_client import post_to_aws
+from programs.shared.instance_metadata import InstanceMetadata
+
+MYPY = False
+if MYPY:
+    from typing import Any, Dict, Optional  # noqa: F401
+
+
+def ask_secret_store(service, action, fields, region=None):
+    # type: (str, str, Dict[str, Any], Optional[str]) -> Dict[str, Any]
+    headers = {"content-type": "application/x-amz-json-1.1", "x-amz-target": action}
+    return json.loads(post_to_aws(InstanceMetadata(10), service, headers, json.dumps(fields).encode(), region).decode("utf-8"))
+
+
+def fetch_secret(name):
+    # type: (str) -> bytes
+    """The value of a parameter, or of the secret with this ARN. Raises AwsError or Unreachable."""
+    if not name.startswith("arn:"):
+        answer = ask_secret_store("ssm", "AmazonSSM.GetParameter", {"Name": name, "WithDecryption": True})
+        return answer["Parameter"]["Value"].encode("utf-8")
+    answer = ask_secret_store("secretsmanager", "secretsmanager.GetSecretValue", {"SecretId": name}, name.split(":")[3])
+    binary = answer.get("SecretBinary")
+    return base64.b64decode(binary) if binary else answer["SecretString"].encode("utf-8")
