@@ -1,26 +1,29 @@
-import { cpusOf, memoryOf } from "../../nodes/aws/instance-type";
-
 /** The prices are in US dollars for 730 hours on demand. examples/README.md says where they come from. */
 export const PRICE_LIST = { region: "eu-west-1", date: "October 2026" } as const;
 
 export const GP3 = "GiB of gp3 volumes";
 export const NAT_GATEWAY = "NAT gateway with its address";
 
-const FIXED: ReadonlyMap<string, number> = new Map([
+const SIZES = { large: 1, xlarge: 2, ...Object.fromEntries([2, 4, 8, 12, 16, 24, 32].map((n) => [`${n}xlarge`, 2 * n])) };
+
+/** Within a family, AWS's prices are proportional to the size. Each entry has the price of `large`, and the sizes that exist. */
+const FAMILIES: Array<[family: string, large: number, sizes: Record<string, number>]> = [
+  ["t3", 66.6, { nano: 1 / 16, micro: 1 / 8, small: 1 / 4, medium: 1 / 2, large: 1, xlarge: 2, "2xlarge": 4 }],
+  ["m6i", 78, SIZES],
+  ["c6i", 78, SIZES],
+];
+
+const PRICES: ReadonlyMap<string, number> = new Map([
   [GP3, 0.088],
   [NAT_GATEWAY, 39],
+  ...FAMILIES.flatMap(([family, large, sizes]) =>
+    Object.entries(sizes).map(([size, factor]) => [`${family}.${size}`, Math.round(large * factor * 100) / 100] as const),
+  ),
 ]);
 
-const T3_FOR_EACH_GIB = 8.325;
-const M6I_FOR_EACH_CPU = 39;
-
-/** The monthly price of an item, such as an instance type. Within a family, AWS's prices are proportional to the size. */
+/** The monthly price of an item, such as an instance type. */
 export function priceOf(item: string): number | undefined {
-  const [mebibytes, cpus] = [memoryOf(item)?.toMebibytes(), cpusOf(item)];
-  if (item.startsWith("t3.") && mebibytes !== undefined) {
-    return Math.round((mebibytes / 1024) * T3_FOR_EACH_GIB * 100) / 100;
-  }
-  return /^[mc]6i\./.test(item) && cpus !== undefined ? cpus * M6I_FOR_EACH_CPU : FIXED.get(item);
+  return PRICES.get(item);
 }
 
 /** AWS charges nothing for resources of these types. */
