@@ -2,16 +2,19 @@ import { Lazy } from "../core/terraform";
 import { AwsCredentials } from "./aws-credentials";
 
 /**
- * A provisioner that calls a shell function on the computer that runs Terraform. The program is in a variable, because Terraform prints the
- * whole command with every error.
+ * A provisioner that runs the program in the variable PROGRAM on the computer that runs Terraform. Terraform prints a command before it
+ * runs, unless it is `quiet`, and always with an error. cdktf passes `quiet` on, but its types lack it.
  */
+export const LOCAL_PROGRAM = {
+  type: "local-exec" as const,
+  command: 'eval "$PROGRAM"',
+  interpreter: ["/bin/sh", "-c"],
+  quiet: true,
+};
+
+/** A provisioner that calls a shell function of a program. */
 export function localStep(program: string, name: string, environment: Record<string, string>) {
-  return {
-    type: "local-exec" as const,
-    command: `eval "$PROGRAM"; ${name}`,
-    interpreter: ["/bin/sh", "-c"],
-    environment: { ...environment, PROGRAM: program },
-  };
+  return { ...LOCAL_PROGRAM, command: `${LOCAL_PROGRAM.command}; ${name}`, environment: { ...environment, PROGRAM: program } };
 }
 
 /** The variables that choose the account and the region in `local/aws-cli.sh`. */

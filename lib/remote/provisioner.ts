@@ -5,6 +5,7 @@ import { sharedText, shareParts } from "../terraform/shared-texts";
 import { lazyTemplate, lazyValue, quotedTemplate, renderTemplate, resolveTemplate } from "../terraform/template";
 import { AwsCredentials } from "./aws-credentials";
 import { chosenConnection, hostProbe } from "./host-choice";
+import { LOCAL_PROGRAM } from "./local-step";
 import { MachineAccess } from "./machine-access";
 import { RemoteTarget } from "./management-host";
 import { asRoot, RemoteScript } from "./remote-script";
@@ -54,18 +55,16 @@ export function provisioners(
   const environment = lazyValue((context) => {
     const whole = script();
     const compressed = `base64gzip(${quotedTemplate(textOf(whole), whole.references).slice(0, -1)}${ONLY_IN_APPLY}")`;
+    const program = scope === undefined ? RUN_COMMAND : sharedText(scope, RUN_COMMAND);
     return fitsOneVariable(whole)
-      ? { ...settings(), SCRIPT: resolveTemplate(context, `\${${compressed}}`) }
-      : resolveTemplate(context, withScriptInParts(settings(), compressed));
+      ? {
+          ...settings(),
+          PROGRAM: scope === undefined ? escapeTemplate(program) : program,
+          SCRIPT: resolveTemplate(context, `\${${compressed}}`),
+        }
+      : resolveTemplate(context, withScriptInParts(settings(), program, compressed));
   });
-  return [
-    {
-      type: "local-exec" as const,
-      command: scope === undefined ? escapeTemplate(RUN_COMMAND) : lazyTemplate(() => sharedText(scope, RUN_COMMAND)),
-      interpreter: ["/bin/sh", "-c"],
-      environment: Token.asStringMap(environment),
-    },
-  ];
+  return [{ ...LOCAL_PROGRAM, environment: Token.asStringMap(environment) }];
 }
 
 /** Empty text that is unknown before the apply. Otherwise, every plan would compress every script. */
@@ -96,12 +95,12 @@ function commandSettings({
 }
 
 /** An environment with as many variables as the script needs. Terraform's regular expressions repeat at most 1,000 times. */
-function withScriptInParts(settings: Record<string, string>, compressed: string): string {
+function withScriptInParts(settings: Record<string, string>, program: string, compressed: string): string {
   const fields = Object.entries({ ...settings, SCRIPT: "" }).map(
     ([name, value]) => `${name} = ${isTemplate(value) ? JSON.stringify(value) : quotedTemplate(value)}`,
   );
   const parts = `for index, part in regexall(".{1,1000}", ${compressed}) : "SCRIPT_PART_\${index}" => part`;
-  return `\${merge({${fields.join(", ")}}, {${parts}})}`;
+  return `\${merge({${fields.join(", ")}, PROGRAM = ${quotedTemplate(program)}}, {${parts}})}`;
 }
 
 /** Runs the script when Terraform destroys the resource. A failure does not prevent the destruction. */

@@ -244,6 +244,8 @@ describe("Terraform", () => {
     const said = failureOf("apply");
     expect(said).toMatch(/AccessDeniedException[^]*Systems Manager did not accept the command for i-1; see the error above/);
     expect(said).toMatch(new RegExp(`mesos-constructs: ${IF_LEFT.source}\n`));
+    // Terraform prints a command before it runs, and with its error. It also quotes a line of the stack, which has only one here.
+    expect(said.replace(/^ +1: .*/m, "")).not.toMatch(/aws_cli|Executing: \[/);
     // The command `status` lists this plan.
     expect(terraform("plan", "-no-color", "-refresh=false")).toContain('["weight"] will be destroyed');
     writeFileSync(join(folder, "aws"), FAKE_SYSTEMS_MANAGER);

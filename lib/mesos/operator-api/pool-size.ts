@@ -77,6 +77,7 @@ export class PoolSize extends TerraformResource {
       when: "destroy" as const,
       // Without an interpreter, so that Windows can run the second command.
       command: `\${self.output.size > ${size} ? "eval \\"$PROGRAM\\"; drain_removed" : "exit 0"}`,
+      quiet: true,
       environment: { ...variables, PROGRAM: renderTemplate(DRAIN_REMOVED), SIZE: String(size), RESOURCE: this.friendlyUniqueId },
     };
     this.provisioners = [provisioner];
