@@ -1,16 +1,30 @@
-import { isOutdated } from "../../lib/cli/cluster/auto-scaling";
+import { isOutdatedInGroup } from "../../lib/cli/cluster/outdated";
 import { program } from "../../lib/core/program";
 import { output } from "../support/tools";
 
 const WANTED = { template: "lt-1", version: "2", types: ["m5.large", "m6i.large"] };
+const STATES = [
+  ...[
+    "Pending",
+    "Pending:Wait",
+    "Pending:Proceed",
+    "InService",
+    "Quarantined",
+    "EnteringStandby",
+    "Standby",
+    "Detaching",
+    "Detached",
+  ],
+  ...["Terminating", "Terminating:Wait", "Terminating:Proceed", "Terminated", "Warmed:Pending", "Warmed:Running"],
+];
 
 test("the commands and the step of a pool with scaling call the same machines outdated", () => {
   const templates = [
     undefined,
     ...["lt-1", "lt-2"].flatMap((id) => ["2", "12"].map((Version) => ({ LaunchTemplateId: id, Version }))),
   ];
-  const machines = ["Pending", "Pending:Wait", "InService", "Standby", "Terminating:Wait"].flatMap((LifecycleState) =>
-    ["m5.large", "m6i.large", "m5.xlarge"].flatMap((InstanceType) =>
+  const machines = STATES.flatMap((LifecycleState) =>
+    ["m5.large", "m6i.large", "m5.xlarge", "6i.large"].flatMap((InstanceType) =>
       templates.map((LaunchTemplate) => ({ LifecycleState, InstanceType, LaunchTemplate })),
     ),
   );
@@ -25,6 +39,6 @@ fetch_group() { echo "${lines.join("\n")}" > "$work/$1"; }
 read_machines
 awk '$1 == "outdated" { print $2 }' "$work/machines"`;
   const ofStep = output("sh", ["-c", script]).trim().split("\n").map(Number);
-  expect(ofStep).toHaveLength(39);
-  expect(machines.flatMap((machine, index) => (isOutdated(machine, WANTED) ? index : []))).toEqual(ofStep);
+  expect(ofStep).toHaveLength(72);
+  expect(machines.flatMap((machine, index) => (isOutdatedInGroup(machine, WANTED) ? index : []))).toEqual(ofStep);
 });

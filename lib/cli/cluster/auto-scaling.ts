@@ -1,5 +1,6 @@
 import { Failure } from "../failure";
 import { callAws, checkAccount } from "./aws";
+import { isOutdatedInGroup, LaunchedInstance } from "./outdated";
 import { awsCommand } from "./remote";
 import { PoolMember, ScalingPool } from "./scaling-pool";
 
@@ -23,13 +24,7 @@ interface GroupJson {
   readonly MaxSize: number;
   readonly DesiredCapacity: number;
   readonly SuspendedProcesses: ReadonlyArray<{ readonly ProcessName: string }>;
-  readonly Instances: ReadonlyArray<{
-    readonly InstanceId: string;
-    readonly LifecycleState: string;
-    readonly HealthStatus: string;
-    readonly InstanceType: string;
-    readonly LaunchTemplate?: { readonly LaunchTemplateId: string; readonly Version: string };
-  }>;
+  readonly Instances: ReadonlyArray<LaunchedInstance & { readonly InstanceId: string; readonly HealthStatus: string }>;
 }
 
 /** The state has a group that AWS lacks. */
@@ -62,22 +57,9 @@ export async function describeGroup(pool: ScalingPool): Promise<GroupState> {
     max,
     desired,
     phases: new Map(members.map(({ member, phase }) => [member, phase])),
-    outdated: members.filter(({ instance }) => isOutdated(instance, wanted)).map(({ member }) => member),
+    outdated: members.filter(({ instance }) => isOutdatedInGroup(instance, wanted)).map(({ member }) => member),
     suspended: processes.map(({ ProcessName: name }) => name).filter((name) => name !== "AZRebalance"),
   };
-}
-
-/** The same definition as that of `read_machines` in `programs/local/replace-machines.sh`. A test compares them. */
-export function isOutdated(
-  {
-    LifecycleState: state,
-    InstanceType: type,
-    LaunchTemplate: booted,
-  }: Omit<GroupJson["Instances"][number], "InstanceId" | "HealthStatus">,
-  { template, version, types }: ScalingPool["wanted"],
-): boolean {
-  const isCurrent = booted?.LaunchTemplateId === template && booted.Version === version && types.includes(type);
-  return /^(Pending|InService)/.test(state) && !isCurrent;
 }
 
 /** The command that resumes these processes. Without their names, it would also resume `AZRebalance`. */

@@ -11,7 +11,7 @@ const PROPERTIES = {
   kms_key_id: "rootVolumeKmsKeyId",
 } as const;
 
-/** The machines that only a new instance brings up to date, each with its differences in words. */
+/** The fixed machines that only a new instance brings up to date, each with its differences in words. */
 export async function outdatedMachines(nodes: Nodes, plan: Plan): Promise<Map<ClusterMachine, string>> {
   const wanted = (await nodes.newInstance(plan.state)) ?? {};
   const reasonsOf = (machine: ClusterMachine) => {
@@ -29,6 +29,27 @@ export async function outdatedMachines(nodes: Nodes, plan: Plan): Promise<Map<Cl
   return new Map(
     nodes.machines.map((machine) => [machine, reasonsOf(machine).join(", ")] as const).filter(([, reason]) => reason !== ""),
   );
+}
+
+/** A machine as its Auto Scaling group describes it. */
+export interface LaunchedInstance {
+  readonly LifecycleState: string;
+  readonly InstanceType: string;
+  readonly LaunchTemplate?: { readonly LaunchTemplateId: string; readonly Version: string };
+}
+
+/**
+ * Whether the step of a pool with `scaling` would replace a machine.
+ *
+ * That step has only a shell and the AWS CLI, because Terraform can apply a synthesized stack without Node.js. So `read_machines` in
+ * `programs/local/replace-machines.sh` repeats this rule, and `test/cli/outdated.test.ts` runs both.
+ */
+export function isOutdatedInGroup(
+  { LifecycleState: state, InstanceType: type, LaunchTemplate: booted }: LaunchedInstance,
+  { template, version, types }: ScalingPool["wanted"],
+): boolean {
+  const isCurrent = booted?.LaunchTemplateId === template && booted.Version === version && types.includes(type);
+  return /^(Pending|InService)/.test(state) && !isCurrent;
 }
 
 /** The difference in words, if a lookup finds a newer image than a pool keeps, and no deployment would renew it. */
