@@ -14,7 +14,7 @@ import { RemoteStep } from "../remote/remote-step";
 import type { ExistingHost, ExistingHostsProps } from "./existing-hosts";
 import { IP_LENGTH, MachineBuilder } from "./machine-builder";
 import { Machine } from "./machine-set";
-import { BatchMember } from "./updates/rollout";
+import { BatchMember, Rollout } from "./updates/rollout";
 import { VolumeRequest } from "./volumes/data-volumes";
 
 /** The properties of the hosts, with their defaults. */
@@ -76,14 +76,14 @@ export class ExistingHostMachine extends Construct implements Machine {
   }
 
   /** The machine's part of a rolling update, which starts after all machines of the group are set up. */
-  public update(setups: readonly TerraformResource[]): BatchMember {
+  public update(rollout: Rollout, setups: readonly TerraformResource[]): BatchMember {
     return {
       scope: this,
       id: "rollout",
       fqdns: this.fqdn,
       target: this.target,
       script: () => this.builder.script,
-      triggers: () => ({ ...this.identity, ...this.builder.triggers }),
+      triggers: () => ({ ...this.identity, ...this.builder.triggers, ...rollout.impactOn(this.builder.config) }),
       dependsOn: setups,
     };
   }

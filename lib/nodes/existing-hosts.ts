@@ -151,7 +151,7 @@ export class ExistingHosts extends Construct implements INamedNodes {
     const setups = machines.map(({ resource }) => resource);
     const rollout = new Rollout(access);
     for (let first = 0; first < hosts.length; first += batchSize) {
-      rollout.addBatch(machines.slice(first, first + batchSize).map((host) => host.update(setups)));
+      rollout.addBatch(machines.slice(first, first + batchSize).map((host) => host.update(rollout, setups)));
     }
     this._machines = new MachineSet(this, {
       kind: "hosts",

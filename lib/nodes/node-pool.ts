@@ -170,11 +170,11 @@ export class NodePool extends Construct implements INodes {
       operatingSystem: this.operatingSystem,
       instance: aws.targetFor(instance, instanceId),
     };
-    // cdktf's own class for terraform_data runs `terraform version` for each one, and does not synthesize without Terraform.
-    const configuration = new TerraformResource(this, "configuration", { terraformResourceType: "terraform_data" });
-    const contents = () => ({ ...builder.triggersWith((name) => `<${name}>`), ...resources.sizeTriggers });
-    configuration.addOverride("input", Lazy.anyValue({ produce: contents }));
     const rollout = new Rollout(access);
+    const configuration = this.recordContents(() => ({
+      ...rollout.impactOn(builder.config, `${prefix}-*`),
+      machine: { ...builder.triggersWith((name) => `<${name}>`), ...resources.sizeTriggers },
+    }));
     for (let first = 1; first <= size; first += batchSize) {
       const name = `format("${prefix}-%04d", i)`;
       const numbers = `for i in ${range(first, Math.min(first + batchSize, size + 1))}`;
@@ -182,7 +182,7 @@ export class NodePool extends Construct implements INodes {
       rollout.add(this, `rollout-${String(first).padStart(4, "0")}`, {
         target,
         script: () => resources.updateScript(target),
-        triggers: () => ({ instance: instanceId, configuration: `\${sha256(jsonencode(${configuration.fqn}.input))}` }),
+        triggers: () => ({ instance: instanceId, configuration }),
         dependsOn: [instance],
         fqdns: Token.asString(ref(`join(" ", [${numbers} : format("${prefix}-%04d.${this.network.domainName}", i)])`)),
         zones: Token.asString(ref(`join(" ", [${numbers} : ${zoneOf(this.network, `${interfaces.fqn}[${name}].subnet_id`)}])`)),
@@ -190,6 +190,17 @@ export class NodePool extends Construct implements INodes {
       });
     }
     return rollout;
+  }
+
+  /** Shows the differences of the machines' contents in plans, and returns a reference to their digest. */
+  private recordContents(produce: () => { readonly machine: Record<string, string> }): string {
+    // cdktf's own class for terraform_data runs `terraform version` for each one, and does not synthesize without Terraform.
+    const record = (id: string) => new TerraformResource(this, id, { terraformResourceType: "terraform_data" });
+    const [contents, configuration] = [record("contents"), record("configuration")];
+    // After any change of an `input`, a plan prints all of it as the old `output`.
+    contents.addOverride("triggers_replace", Lazy.anyValue({ produce }));
+    configuration.addOverride("input", `\${sha256(jsonencode(${contents.fqn}.triggers_replace.machine))}`);
+    return configuration.getStringAttribute("input");
   }
 }
 

@@ -144,11 +144,22 @@ describeWithAws("a closed spot pool", (aws) => {
     );
     const before = idsOf(group());
     newerImage = await publishImage("base-2");
-    expect((await apply({ team: "b", scaling: AgentScaling.between(3, 200) })).errors).toBe("");
+    const { errors, output: plan } = await apply({ team: "b", scaling: AgentScaling.between(3, 200) });
+    expect(errors).toBe("");
+    expect(plan).not.toContain("IMPACT");
     const after = group();
     expect([after.DesiredCapacity, idsOf(after), versionsOf(after)]).toEqual([5, before, "1 1 1 1 1"]);
     expect(sizesOf(after)).toBe("3 to 200, base 10");
     expect(after.Tags).toContainEqual(expect.objectContaining({ Key: "Team", Value: "b" }));
+  });
+
+  test("says in its plan that a changed attribute replaces its machines", async () => {
+    terraform.write(stackOf({ ...settings, attributes: { rack: "a" } }));
+    const plan = await terraform.run("plan", "-refresh=false");
+    expect(plan.match(/. "IMPACT.*?"/g)).toEqual([
+      '~ "IMPACT: replaces all running machines of the pool workers, a tenth at a time, and ends their tasks"',
+    ]);
+    expect(plan).toContain("/etc/mesos-agent/attributes/rack");
   });
 
   test("fails the apply with the reason of a bad version, and can still launch the old one", async () => {

@@ -12,6 +12,7 @@ import { ZONE } from "../agents/agent-zones";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 import { IMesosMasters } from "../cluster";
 import { isAtLeast } from "../flags/mesos-build";
+import { agentImpact } from "./agent-impact";
 import { agentRestarts, firstDocker } from "./agent-restarts";
 import { MasterApi } from "./master-api";
 import { SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } from "./programs";
@@ -43,6 +44,10 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
     return {};
   }
   const obstacle = missingAccess(scope, masters, nodes);
+  const identity = identityOf(model);
+  const restarts = agentRestarts(nodes, model, identity);
+  const impact = (machines: string) =>
+    agentImpact(restarts(), { machines, drains: drains && obstacle === undefined, additive: identity.additive });
   if (obstacle !== undefined) {
     if (maxGracePeriod !== undefined) {
       throw new ConfigurationError(path, {
@@ -58,7 +63,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
           "resources change, or if Docker restarts. Put agents and masters with `access` into one stack",
       );
     }
-    return {};
+    return { impact };
   }
   const longest = Duration.seconds(MAX_WAIT.toSeconds() - SECONDS_TO_REGISTER);
   if (
@@ -69,10 +74,8 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
     throw tooLongForSystemsManager(path, "maxGracePeriod", `${maxGracePeriod}`, `${longest}`);
   }
   const api = new MasterApi(scope, masters);
-  const identity = identityOf(model);
   const hasZones = JSON.stringify(identity).includes(ZONE_MARK);
   const healthSeconds = recoverySeconds(nodes);
-  const restarts = agentRestarts(nodes, model, identity);
   const first = model.containerizers.includes("docker") ? { firstDocker: firstDocker(scope, restarts) } : {};
   const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts(), ...first });
   const needs = drains ? DRAIN_ACLS : [{ action: "get_maintenance_schedules" }, { action: "update_maintenance_schedules" }];
@@ -92,6 +95,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
   return {
     at: masters._nodes,
     drains,
+    impact,
     before: (batch) =>
       api.runForAgents("drain", {
         command: "drain",

@@ -1,24 +1,23 @@
 import { Construct } from "constructs";
-import { stableDigest } from "../../core/stable-digest";
-import { ref, TerraformResource, Token } from "../../core/terraform";
-import { TOKEN } from "../../core/tokens";
+import { TerraformResource } from "../../core/terraform";
 import { MachineConfig } from "../../machine/merge";
 import { serviceInputs } from "../../machine/service-inputs";
 import { INodes } from "../../nodes/nodes";
-import { lazyValue, quotedTemplate } from "../../terraform/template";
+import { changeDigest } from "../../terraform/change-digest";
+import { lazyValue } from "../../terraform/template";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 
 /** What masters compare to decide whether an update ends tasks. `programs/api/ended-tasks.py` describes the fields. */
-type AgentRestarts = Readonly<Record<"identity" | "agent" | "docker" | "executorKey" | "requiredKey", string>>;
+export type AgentRestarts = Readonly<Record<"identity" | "agent" | "docker" | "executorKey" | "requiredKey", string>>;
 
 /** Returns a function for synthesis, because other constructs can still add to the machines. */
 export function agentRestarts(nodes: INodes, model: MesosAgentModel, identity: object): () => AgentRestarts {
   const flag = (wanted: string) => model.flags.find(({ name }) => name === wanted)?.value;
   const key = flag("jwt_secret_key") ?? "none";
   const restartsOf = (machine: MachineConfig): AgentRestarts => ({
-    identity: digest(JSON.stringify(identity)),
-    agent: digest(serviceInputs(machine, model.packages.agentServiceName)),
-    docker: model.containerizers.includes("docker") ? digest(serviceInputs(machine, "docker")) : "",
+    identity: changeDigest(JSON.stringify(identity)),
+    agent: changeDigest(serviceInputs(machine, model.packages.agentServiceName)),
+    docker: model.containerizers.includes("docker") ? changeDigest(serviceInputs(machine, "docker")) : "",
     executorKey: flag("http_command_executor") === "true" ? key : "",
     requiredKey: flag("authenticate_http_executors") === "true" ? key : "",
   });
@@ -44,11 +43,4 @@ export function firstDocker(scope: Construct, restarts: () => AgentRestarts): st
     lazyValue(() => restarts().docker),
   );
   return first.getStringAttribute("output");
-}
-
-/** The numbers in tokens depend on the rest of the app, so Terraform adds their values. */
-function digest(text: string): string {
-  const known = stableDigest(text).slice(0, 16);
-  const tokens = text.match(TOKEN) ?? [];
-  return tokens.length === 0 ? known : Token.asString(ref(`sha256(${quotedTemplate([known, ...tokens].join(" "))})`));
 }

@@ -127,7 +127,8 @@ export class AutoScalingNodes extends Construct implements INodes {
     const lastStep = addReplacementStep(this, {
       group,
       resource,
-      template: template.resource,
+      template,
+      prefix,
       drainSeconds,
       access: options.access,
     });

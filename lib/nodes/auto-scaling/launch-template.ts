@@ -1,8 +1,9 @@
 import { Construct } from "constructs";
 import { DataAwsAmi, DataAwsDefaultTags, LaunchTemplate } from "../../core/aws";
 import { sentTags } from "../../core/tags";
-import { Fn, Lazy, TerraformResource, Token } from "../../core/terraform";
-import { lazyTemplate } from "../../terraform/template";
+import { Fn, Lazy, ref, TerraformLocal, TerraformResource, Token } from "../../core/terraform";
+import { terraformAddress } from "../../terraform/dependencies";
+import { lazyTemplate, lazyValue } from "../../terraform/template";
 import { AwsMachines } from "../aws/aws-machines";
 import { isBurstable } from "../aws/instance-type";
 import { instanceArguments } from "../aws/machine-spec";
@@ -26,6 +27,9 @@ export class MachineTemplate {
 
   /** Terraform reference to the tags of the machines, including the provider's default tags, which would not reach them. */
   public readonly tags: Record<string, string>;
+
+  /** Terraform reference that changes with each new version. A plan also marks `latest_version` as changed for new tags, which create none. */
+  public readonly digest: string;
 
   public constructor(nodes: Construct, { aws, name, instanceTypes, builder, userData }: MachineTemplateProps) {
     const { spec, imageId } = aws;
@@ -82,5 +86,19 @@ export class MachineTemplate {
       userData: lazyTemplate(() => userData.compressed),
       tags: aws.tags,
     });
+    this.digest = versionDigest(nodes, this.resource);
   }
+}
+
+/** Arguments that are in no version, or that a local cannot hold. The long user data comes from the resource instead. */
+const NOT_VERSIONED = /^(\/\/|depends_on|dynamic|lifecycle|provider|provisioner|tags|tags_all|user_data)$/;
+
+/** Reads the synthesized arguments, which include overrides. The provider fills in the attributes of nested blocks only during the apply. */
+function versionDigest(nodes: Construct, template: LaunchTemplate): string {
+  const versioned = () => {
+    const all: object = template.toTerraform().resource[template.terraformResourceType][template.friendlyUniqueId];
+    return Object.fromEntries(Object.entries(all).filter(([name]) => !NOT_VERSIONED.test(name)));
+  };
+  const { friendlyUniqueId: local } = new TerraformLocal(nodes, "launch settings", lazyValue(versioned));
+  return Token.asString(ref(`substr(sha256(jsonencode([local.${local}, ${terraformAddress(template)}.user_data])), 0, 16)`));
 }

@@ -1,5 +1,5 @@
 import { Construct, IConstruct } from "constructs";
-import { AutoscalingGroup, LaunchTemplate } from "../../core/aws";
+import { AutoscalingGroup } from "../../core/aws";
 import { program } from "../../core/program";
 import { Lazy, TerraformResource, Token } from "../../core/terraform";
 import { awsCredentials, warnAboutProvider } from "../../remote/aws-credentials";
@@ -9,6 +9,8 @@ import { MachineAccess } from "../../remote/machine-access";
 import { sharedText } from "../../terraform/shared-texts";
 import { lazyValue, renderTemplate } from "../../terraform/template";
 import { regionOf } from "../aws/location";
+import { impactTriggers } from "../updates/impact";
+import { MachineTemplate } from "./launch-template";
 import { addBaseRecord } from "./on-demand-base";
 import { hasOnDemandBase, HOOKS, ScalingGroup } from "./scaling-group";
 
@@ -39,7 +41,9 @@ export function requireBatches(nodes?: IConstruct): void {
 export interface ReplacementStepProps {
   readonly group: ScalingGroup;
   readonly resource: AutoscalingGroup;
-  readonly template: LaunchTemplate;
+  readonly template: MachineTemplate;
+  /** Names the pool in plans. */
+  readonly prefix: string;
   /** Time that a machine can take to end its tasks. */
   readonly drainSeconds: number;
   readonly access?: MachineAccess;
@@ -54,7 +58,8 @@ const LAUNCH_SECONDS = 2 * HOOKS.launch.heartbeatTimeout + 600;
  * The provider's `instance_refresh` does not wait. After a failed refresh, the apply would have succeeded, and the next plan would be empty.
  */
 export function addReplacementStep(nodes: Construct, props: ReplacementStepProps): TerraformResource {
-  const { group, resource, template, access } = props;
+  const { group, resource, prefix, access } = props;
+  const { resource: template, digest } = props.template;
   if ((access?._aws?.profile ?? access?._aws?.roleArn) === undefined) {
     warnAboutProvider(nodes, [resource], {
       what: "the step that replaces machines could use a different account",
@@ -90,7 +95,11 @@ export function addReplacementStep(nodes: Construct, props: ReplacementStepProps
     provisioners: [{ ...provisioner, environment: Token.asStringMap(variables) }],
   });
   const record = hasOnDemandBase(group) ? addBaseRecord(nodes, resource, { ...account, ...capacity }) : undefined;
+  const impact = impactTriggers({
+    [`replaces all running machines of the pool ${prefix}, a tenth at a time, and ends their tasks`]: digest,
+    [`replaces the machines of the pool ${prefix} whose type leaves this list, and ends their tasks`]: capacity.TYPES,
+  });
   // A replaced group has the same name, but a new ARN.
-  step.addOverride("triggers_replace", { ...wanted, GROUP: resource.arn, RECORD: record?.getStringAttribute("id") });
+  step.addOverride("triggers_replace", { ...impact, ...wanted, GROUP: resource.arn, RECORD: record?.getStringAttribute("id") });
   return step;
 }

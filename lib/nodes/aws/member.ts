@@ -72,7 +72,12 @@ export class Member extends Construct {
       zones: builder.reference("zone"),
       target: this.target,
       script: () => this.resources.updateScript(this.target),
-      triggers: () => ({ instance: instance.id, ...builder.triggers, ...this.resources.sizeTriggers }),
+      triggers: () => ({
+        instance: instance.id,
+        ...builder.triggers,
+        ...this.resources.sizeTriggers,
+        ...rollout.impactOn(builder.config),
+      }),
       dependsOn: instances,
     });
   }

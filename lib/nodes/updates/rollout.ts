@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { ITerraformIterator, TerraformResource } from "../../core/terraform";
 import { afterDrain, deferringLeader, ifDeferred, withHealthTimeout } from "../../in-place-update/render-script";
+import { MachineConfig } from "../../machine/merge";
 import { MachineAccess } from "../../remote/machine-access";
 import { RemoteTarget } from "../../remote/management-host";
 import { RemoteScript } from "../../remote/remote-script";
@@ -8,6 +9,7 @@ import { RemoteStep } from "../../remote/remote-step";
 import { integer, literal } from "../../settings/value-types";
 import { addDependency } from "../../terraform/dependencies";
 import type { INodes } from "../nodes";
+import { Impact, impactTriggers, restartImpact } from "./impact";
 
 /** One step of a rolling update: a machine, or a batch of pool machines. */
 export interface MachineUpdate {
@@ -50,6 +52,8 @@ export interface RolloutHooks {
   readonly at?: INodes;
   /** Whether `before` ends all tasks of the agents whose update would end some. */
   readonly drains?: boolean;
+  /** What an update of these machines does besides restarts. Called during synthesis. */
+  readonly impact?: (machines: string) => Impact;
   readonly before?: (update: BatchContext) => TerraformResource;
   readonly after?: (update: CompletedBatch) => TerraformResource;
 }
@@ -84,6 +88,7 @@ export class Rollout {
   private readonly others = new Set<Rollout>();
   /** The second round, which updates only a machine that has deferred its update. */
   private readonly leaderSteps: TerraformResource[] = [];
+  private readonly impacts: Array<(machines: string) => Impact> = [];
   private drains = false;
   private hasHooks = false;
 
@@ -117,6 +122,15 @@ export class Rollout {
       const step = this.addStep({ ...machines[0], id: "leader", triggers, dependsOn: this.lastSteps }, ifDeferred);
       this.leaderSteps.push(step.resource);
     }
+  }
+
+  /**
+   * The triggers with which plans say what an update disturbs. Call it during synthesis.
+   *
+   * @param machines a host name, or the pattern of those in a pool
+   */
+  public impactOn(machine: MachineConfig, machines = machine.hostname): Record<string, string> {
+    return impactTriggers(Object.assign({}, restartImpact(machine, machines), ...this.impacts.map((of) => of(machines))));
   }
 
   private addStep({ scope, id, ...update }: BatchMember, adapt: (script: string) => string): RemoteStep {
@@ -158,7 +172,8 @@ export class Rollout {
     return this === rollout || [...this.others].some((other) => other.isAfter(rollout));
   }
 
-  private addHooks({ before, after, drains = false }: RolloutHooks): void {
+  private addHooks({ before, after, impact, drains = false }: RolloutHooks): void {
+    this.impacts.push(...(impact === undefined ? [] : [impact]));
     this.drains ||= drains;
     this.hasHooks ||= before !== undefined || after !== undefined;
     this.batches.forEach((update, index) => {

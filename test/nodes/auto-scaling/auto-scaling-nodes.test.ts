@@ -55,7 +55,11 @@ describe("the group", () => {
     const { group, resource } = pool({ capacity: spot("m6i.large") });
     expect([group().min_size, group().lifecycle]).toEqual([3, undefined]);
     const triggers = resource("terraform_data", "replacement").triggers_replace as object;
-    expect(Object.keys(triggers).sort()).toEqual(["GROUP", "MIN", "TEMPLATE", "TYPES", "VERSION"]);
+    expect(
+      Object.keys(triggers)
+        .filter((name) => !name.startsWith("IMPACT"))
+        .sort(),
+    ).toEqual(["GROUP", "MIN", "TEMPLATE", "TYPES", "VERSION"]);
   });
 
   test.each(["kmsKeyArn", "rootVolumeKmsKeyId"])("warns about the key policy of %s", (property) => {

@@ -30,6 +30,11 @@ function cluster(pool: Partial<MesosAgentPoolProps> = {}, clientPort = 2181): Te
   return stack;
 }
 
+function poolContents(stack: TerraformStack): Record<string, string> {
+  const { triggers_replace: triggers } = Synthesized.of(stack).resource("terraform_data", "Agents/Nodes/contents");
+  return (triggers as { machine: Record<string, string> }).machine;
+}
+
 test("updates voters one at a time, ZooKeeper first and agents last", () => {
   const before = Object.fromEntries(
     Object.entries(steps(cluster()))
@@ -81,7 +86,7 @@ describe("a leader", () => {
 
 test("a larger volume runs the update of members and pools again", () => {
   const stack = cluster({ workDirVolume: { size: Size.gibibytes(77) } });
-  const { input } = Synthesized.of(stack).resource("terraform_data", "Agents/Nodes/configuration");
+  const input = poolContents(stack);
   expect(input).toMatchObject({ "size of the volume mesos-agent": "77 GiB" });
   const all = steps(stack);
   expect(all["Agents/Nodes/rollout-0001"].provisioner[0]["remote-exec"].inline[0]).toContain("VOLUME_SIZES='mesos-agent=77'\n");
@@ -149,7 +154,10 @@ test("starts updates after all instances exist, because voters need each other a
 
 test("plans show the changed files of a member", () => {
   const [before, after] = [2181, 2182].map((port) => steps(cluster({}, port))["Zk/Nodes/zk-2/rollout"].triggers);
-  expect(Object.keys(before).filter((name) => before[name] !== after[name])).toEqual(["/etc/zookeeper/conf/zoo.cfg"]);
+  expect(Object.keys(before).filter((name) => before[name] !== after[name])).toEqual([
+    "/etc/zookeeper/conf/zoo.cfg",
+    "IMPACT: a change restarts zookeeper on zk-2",
+  ]);
   expect(after["/etc/zookeeper/conf/zoo.cfg"]).toContain("clientPort=2182\n");
 });
 
@@ -188,12 +196,14 @@ describe("a pool", () => {
 
   test("contains its files once, with placeholders for values that differ between machines", () => {
     const json = Synthesized.of(cluster());
-    const { input } = json.resource("terraform_data", "Agents/Nodes/configuration") as { input: Record<string, string> };
+    const input = poolContents(cluster());
     expect(input["/etc/mesos-agent/hostname"]).toBe("<hostname>.mesos.example.internal\n");
     expect(input["/etc/mesos-agent/ip"]).toBe("<private_ip>\n");
     const triggers = steps(cluster())["Agents/Nodes/rollout-0001"].triggers;
-    expect(triggers.configuration).toMatch(
-      /^\$\{sha256\(jsonencode\(terraform_data\.Agents_Nodes_configuration_\w+\.input\)\)\}$/,
+    expect(triggers.configuration).toMatch(/^\$\{terraform_data\.Agents_Nodes_configuration_\w+\.input\}$/);
+    // A plan would print every file in an `input`, even if only one has changed.
+    expect(json.resource("terraform_data", "Agents/Nodes/configuration").input).toMatch(
+      /^\$\{sha256\(jsonencode\(terraform_data\.Agents_Nodes_contents_\w+\.triggers_replace\.machine\)\)\}$/,
     );
   });
 
