@@ -17,6 +17,8 @@ export interface PublicLoadBalancerProps {
   readonly certificateArn: string;
   /** Port for plain HTTP on the machines. */
   readonly port: number;
+  /** Time after which the load balancer closes a connection without traffic. */
+  readonly idleSeconds?: number;
   /** HTTP request that a healthy machine answers with status 200. */
   readonly healthCheck: { readonly port: number; readonly path: string };
   readonly tags?: Record<string, string>;
@@ -66,6 +68,7 @@ export class PublicLoadBalancer extends Construct implements IConnectable {
       subnets: publicSubnets(scope.node.path, network),
       securityGroups: [securityGroupId],
       dropInvalidHeaderFields: true,
+      idleTimeout: props.idleSeconds,
       tags,
     });
     this.dnsName = balancer.dnsName;

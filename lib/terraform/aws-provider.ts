@@ -4,6 +4,7 @@ import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { Aspects, TerraformDataSource, TerraformProvider, TerraformResource, TerraformStack, Token } from "../core/terraform";
 import { withId } from "../core/warning-ids";
 import { defaultTagWarnings } from "./default-tags";
+import { foreignArns } from "./foreign-arns";
 import { StackProviders } from "./stack-providers";
 
 /** A network. Everything in a VPC has the VPC's account and region, so the network chooses the provider. */
@@ -92,10 +93,13 @@ function checkFollowers(network: ProviderOwner, scopes: readonly Construct[]) {
   const byName = new Map(elements.map((element) => [providerName(element), element]));
   const providers = StackProviders.of(scopes[0]);
   const { provider } = network;
+  const regions = new Map([...byName.keys()].map((name) => [name, literalRegion(providers.named(name))]));
+  const arns = foreignArns(elements, (element) => regions.get(providerName(element)));
   return {
-    errors: [provider && byName.has(provider.fqn) ? missingInStack(network, provider, providers) : undefined],
+    errors: [provider && byName.has(provider.fqn) ? missingInStack(network, provider, providers) : undefined, ...arns.errors],
     // Not errors, because such stacks are deployed.
     warnings: [
+      ...arns.warnings,
       provider === undefined && byName.has(DEFAULT)
         ? withId("no-default-provider", withoutDefault(network, providers))
         : undefined,
@@ -124,8 +128,8 @@ function missingInStack(
     : undefined;
 }
 
-function literalRegion(provider: TerraformProvider): string | undefined {
-  const { region } = provider.toTerraform().provider.aws[0];
+function literalRegion(provider: TerraformProvider | undefined): string | undefined {
+  const { region } = provider?.toTerraform().provider.aws[0] ?? {};
   return Token.isUnresolved(region) ? undefined : region;
 }
 

@@ -30,6 +30,7 @@ export class PublicEntrance extends Construct {
       name: scope.node.id,
       certificateArn: model.certificateArn ?? (domain && createCertificate(this, domain, aws?.tags)) ?? "",
       port,
+      idleSeconds: model.idleSeconds,
       healthCheck: { port: healthPort, path: "/ping" },
       tags: aws?.tags,
     });

@@ -1,12 +1,13 @@
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { LABEL } from "../marathon/applications/route-model";
 import { checkValue } from "../settings/check-value";
-import { integer, literal, text } from "../settings/value-types";
+import { integer, literal, text, wholeSeconds } from "../settings/value-types";
 import { isWithin } from "./traefik-domain";
 import { TraefikPublicHttps } from "./traefik-props";
 
 /** The public side of Traefik, with all values checked. */
-export interface PublicModel extends TraefikPublicHttps {
+export interface PublicModel extends Omit<TraefikPublicHttps, "idleTimeout"> {
+  readonly idleSeconds?: number;
   /** Port for the load balancer's requests. */
   readonly port: number;
   readonly healthPort: number;
@@ -42,6 +43,8 @@ export function resolvePublicHttps(
   checkValue(path, { "publicHttps.hostedZoneId": hostedZoneId }, ZONE_ID);
   checkValue(path, { "publicHttps.certificateArn": certificateArn }, CERTIFICATE);
   checkValue(path, { "apiPort with publicHttps": apiPort }, literal(integer({ min: 1, max: 65_533, example: 8088 })));
+  const idleSeconds = wholeSeconds(path, "publicHttps.idleTimeout", given.idleTimeout);
+  checkValue(path, { "publicHttps.idleTimeout in seconds": idleSeconds }, integer({ min: 1, max: 4000 }));
   if (hostedZoneId === undefined && certificateArn === undefined) {
     throw new ConfigurationError(path, {
       what: "publicHttps requires hostedZoneId or certificateArn",
@@ -63,7 +66,7 @@ export function resolvePublicHttps(
       fix: "use a separate private name, such as marathon for `domain`, or mesos.example.internal for the network",
     });
   }
-  return { domainName, hostedZoneId, certificateArn, port: apiPort + 1, healthPort: apiPort + 2, balancerBlocks };
+  return { domainName, hostedZoneId, certificateArn, idleSeconds, port: apiPort + 1, healthPort: apiPort + 2, balancerBlocks };
 }
 
 /** A given certificate can have further names, and users can add records for them in other zones. */

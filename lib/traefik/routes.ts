@@ -6,6 +6,9 @@ import { PUBLIC_LABEL } from "../marathon/applications/route-labels";
 import { publicLabel } from "../marathon/applications/route-model";
 import { Workload } from "../marathon/applications/workload";
 import { IMesosMasters } from "../mesos/cluster";
+import { definitionWarnings, unusableLabels } from "./label-checks";
+import { Definitions, isEnabled } from "./label-definitions";
+import { referenceWarnings, usesOf } from "./label-references";
 import { checkPublicHost } from "./public-model";
 import { isVersion2 } from "./traefik-binary";
 import { isWithin } from "./traefik-domain";
@@ -16,25 +19,37 @@ const LABEL_OF_2 = /^traefik\.((http|tcp|udp)\.(routers|services|middlewares)|ma
 const LABEL_OF_BOTH = /^traefik\.(enable|tags)$/;
 
 /** Describes Traefik to the applications of its Marathon. */
-export function traefikProxy(model: TraefikModel, masters: IMesosMasters): Proxy {
+export function traefikProxy(model: TraefikModel, masters: IMesosMasters, definitions: Definitions): Proxy {
+  const hasUsableLabels = (each: Workload) =>
+    isVersion2(model.version) && isEnabled(model, each) && unusableLabels(model, each).length === 0;
   return {
     usesAgents: model.marathon.forceTaskHostname === true,
     defaultHost: (id, internetFacing) => (internetFacing ? publicHost(model, id) : privateHost(model, id)),
     checkPublicHost: (host, subject) => model.publicHttps && checkPublicHost(model.publicHttps, host, subject),
     serve: (application) => serve(model, masters, application),
+    checkNames: (application) =>
+      hasUsableLabels(application)
+        ? [
+            ...definitionWarnings(model, definitions, application),
+            ...usesOf(model, application).flatMap((use) => referenceWarnings(model, definitions, use)),
+          ]
+        : [],
   };
 }
 
 /** The addresses at which Traefik serves an application, as far as the stack shows them. */
 function serve(model: TraefikModel, masters: IMesosMasters, application: Workload): Served {
-  const { exposedByDefault, forceTaskHostname, constraints } = model.marathon;
-  const { labels, network, routes, subject } = application;
-  const isEnabled = routes === undefined ? (labels["traefik.enable"] ?? String(exposedByDefault)) === "true" : routes.length > 0;
-  const warnings = isEnabled ? [...ignoredLabels(model, application), ...publicWarnings(model, application)] : [];
+  const { forceTaskHostname, constraints } = model.marathon;
+  const { labels, network, subject, portCount = 0 } = application;
+  if (!isEnabled(model, application)) {
+    return { urls: [], warnings: disabledWarnings(application) };
+  }
+  const unusable = isVersion2(model.version) ? unusableLabels(model, application) : [];
+  const warnings = [...unusable, ...ignoredLabels(model, application), ...publicWarnings(model, application)];
   const portLabel = isVersion2(model.version) ? /^traefik\.http\.services\..*\.port$/i : /^traefik\.port$/;
-  const hasPort = application.hasPorts === true || Object.keys(labels).some((name) => portLabel.test(name));
+  const hasPort = portCount > 0 || Object.keys(labels).some((name) => portLabel.test(name));
   // With constraints or a template, only Traefik knows what it serves.
-  if (!isEnabled || !hasPort || constraints !== undefined || model.template !== undefined) {
+  if (unusable.length > 0 || !hasPort || constraints !== undefined || model.template !== undefined) {
     return { urls: [], warnings };
   }
   const offered = application.image === "docker" ? [] : masters._pools.all.flatMap(({ _offer }) => _offer?.cniNetworks ?? []);
@@ -49,7 +64,30 @@ function serve(model: TraefikModel, masters: IMesosMasters, application: Workloa
       "set forceTaskHostname of Traefik and map a hostPort with CniNetwork.portMapper(), or add the label traefik.enable=false";
     return { urls: [], warnings: [...warnings, { id: "unreachable-cni-bridge", what, fix }] };
   }
-  return { ...addressesOf(model, application), warnings };
+  const { urls, defaultName } = addressesOf(model, application);
+  const tooLong = urls.filter((url) => !isUnresolved(url) && /[^./:]{64}/.test(url.split("/")[2]));
+  const withoutName: WarningDetails = {
+    id: "default-name-too-long",
+    what: `the default name of ${subject} does not resolve, because a part of a name in DNS has at most 63 characters`,
+    got: tooLong[0],
+    fix: "set host in its routes",
+  };
+  return {
+    urls: urls.filter((url) => !tooLong.includes(url)),
+    defaultName,
+    // An application without routes may need no address.
+    warnings: tooLong.length > 0 && application.routes !== undefined ? [...warnings, withoutName] : warnings,
+  };
+}
+
+/** The label traefik.enable=false, or empty routes, show that the user wants no route. */
+function disabledWarnings({ labels, routes, subject }: Workload): WarningDetails[] {
+  const label = Object.keys(labels).find((name) => name.startsWith("traefik."));
+  const isIntended = routes !== undefined || /^(0|f|false)$/i.test(labels["traefik.enable"] ?? "");
+  const what = `the label ${label} of ${subject} has no effect, because Traefik does not read this application`;
+  return label === undefined || isIntended || isUnresolved(labels["traefik.enable"] ?? "")
+    ? []
+    : [{ id: "unread-traefik-labels", what, fix: "set its label traefik.enable to true or false, or use routes" }];
 }
 
 function addressesOf(model: TraefikModel, application: Workload): Omit<Served, "warnings"> {

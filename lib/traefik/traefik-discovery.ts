@@ -1,4 +1,5 @@
 import { Construct, IConstruct } from "constructs";
+import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { checkPort } from "../core/ports";
@@ -6,6 +7,7 @@ import { ITerraformDependable } from "../core/terraform";
 import { isListToken } from "../core/tokens";
 import { warn } from "../core/warnings";
 import { isUnresolved } from "../machine/unresolved";
+import { applicationsBehind } from "../marathon/applications/proxies";
 import { IMarathonService } from "../marathon/marathon-service";
 import { vpcBlocks } from "../network/addresses";
 import { parseAddress } from "../network/cidr";
@@ -22,6 +24,8 @@ import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { dnsmasqRole } from "./dnsmasq-role";
+import { flagWarnings } from "./flag-checks";
+import { Definitions } from "./label-definitions";
 import { MarathonAccess } from "./marathon-access";
 import { PublicEntrance } from "./public-entrance";
 import { PublicModel } from "./public-model";
@@ -74,7 +78,7 @@ export interface TraefikDiscoveryAttributes extends ConnectionsAttributes {
  *
  * @see https://doc.traefik.io/traefik/v2.11/providers/marathon/
  * @example
- * new TraefikDiscovery(stack, "Traefik", { marathon, domain: "marathon" });
+ * new TraefikDiscovery(stack, "Traefik", { marathon });
  */
 export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
   /**
@@ -142,7 +146,10 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
       resolveTraefik(path, { ...context, ...access.settings }, { ...props, basicAuth: access.settings.basicAuth });
     const model = resolve();
     this.domain = model.domain;
-    marathon._api?.proxies.push(traefikProxy(model, marathon.masters));
+    const proxies = marathon._api?.proxies ?? [];
+    const definitions = new Definitions(model, applicationsBehind(proxies));
+    proxies.push(traefikProxy(model, marathon.masters, definitions));
+    checkLater(this, () => ({ warnings: flagWarnings(model, definitions) }));
     const warning = versionWarning(model, marathon._version);
     if (warning !== undefined) {
       warn(this, "old-traefik", warning);

@@ -3,6 +3,7 @@ import { checkPort } from "../core/ports";
 import { MachineDownload } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
 import { checkSecret, Secret } from "../machine/secret";
+import { PUBLIC_ENTRY_POINT } from "../marathon/applications/route-labels";
 import { Entry, ProcessSettings, reserve, resolveProcess } from "../settings/pass-through";
 import { traefikFlags } from "./extra-flags";
 import { checkSince, marathonSection } from "./marathon-options";
@@ -63,7 +64,7 @@ export function resolveTraefik(
   if (is2) {
     checkVersion2(path, version, props);
   }
-  const domain = checkDomain(path, props.domain, domainName);
+  const domain = checkDomain(path, props.domain ?? "marathon", domainName);
   const apiPort = checkPort(path, "apiPort", props.apiPort ?? 8088);
   checkSince(path, version, "1.4.0", "accessLog", accessLog || undefined);
   checkSince(path, version, "1.4.0", "a closed cluster", authority);
@@ -99,6 +100,12 @@ export function resolveTraefik(
 /** Returns the ports for clients. */
 export function entryPointPorts({ httpPort, https }: TraefikModel): number[] {
   return [httpPort, ...(https === undefined ? [] : [https.port])];
+}
+
+/** The entry points on which Traefik 2 accepts clients. */
+export function entryPointsOf({ https, publicHttps, flags }: TraefikModel): string[] {
+  const added = flags.flatMap(([flag]) => /^entryPoints\.([^.]+)\.address$/i.exec(flag)?.[1] ?? []);
+  return ["http", ...(https ? ["https"] : []), ...(publicHttps ? [PUBLIC_ENTRY_POINT] : []), "traefik", ...added];
 }
 
 /** Returns the path of the health check on `apiPort`. Traefik 1.0 does not have /ping. */

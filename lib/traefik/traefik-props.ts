@@ -1,3 +1,4 @@
+import { Duration } from "../core/duration";
 import { Secret } from "../machine/secret";
 import { IMarathonService } from "../marathon/marathon-service";
 import { IClusterNetwork } from "../network/cluster-network";
@@ -114,6 +115,14 @@ export interface TraefikPublicHttps {
    * @default - a new certificate for `domainName` and one label below it, validated with a record in `hostedZoneId`
    */
   readonly certificateArn?: string;
+
+  /**
+   * Time after which the load balancer closes a connection without traffic (`idle_timeout`), in whole seconds up to 4,000. Raise it for quiet
+   * WebSockets, and for answers that take long to begin.
+   *
+   * @default Duration.seconds(60)
+   */
+  readonly idleTimeout?: Duration;
 }
 
 /** How Traefik discovers applications (`[marathon]` in its configuration, or `[providers.marathon]` in Traefik 2). */
@@ -163,8 +172,10 @@ export interface TraefikDiscoveryProps extends MachineOptions, DaemonProcessProp
   /**
    * Domain for application names, in lower case, such as `marathon` for `server.web.marathon`. Do not use an existing domain, such as the
    * domain of the machines or a public domain.
+   *
+   * @default "marathon"
    */
-  readonly domain: string;
+  readonly domain?: string;
 
   /**
    * Version and source of the Traefik binary.

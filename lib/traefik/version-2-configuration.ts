@@ -66,7 +66,7 @@ export function privateConfiguration(model: TraefikModel, certificate: Section):
 /** The process behind the load balancer. It has no API, and does not know the applications without an internet-facing route. */
 export function publicConfiguration(
   model: TraefikModel,
-  { domainName, port, healthPort, balancerBlocks }: PublicModel,
+  { domainName, port, healthPort, balancerBlocks, idleSeconds }: PublicModel,
 ): Configuration {
   // After a signal to stop, /ping fails, and Traefik serves requests until the load balancer has noticed.
   const transport = { lifeCycle: { requestAcceptGraceTimeout: `${UNHEALTHY_SECONDS}s` } };
@@ -79,7 +79,8 @@ export function publicConfiguration(
         // The security group admits only the load balancer to this port.
         forwardedHeaders: { trustedIPs: balancerBlocks },
         http: { middlewares: ["forgeable-headers@file", "next-task@file"] },
-        transport,
+        // If Traefik closed an unused connection before the load balancer does, a request on it could get 502.
+        transport: { ...transport, respondingTimeouts: idleSeconds && { idleTimeout: `${idleSeconds + 30}s` } },
       },
       ...Object.fromEntries(PRIVATE_ENTRY_POINTS.map((each) => [each, UNUSED])),
       traefik: { address: `:${healthPort}`, transport },

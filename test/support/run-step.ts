@@ -19,7 +19,11 @@ interface Resource {
 
 /** The script of an SSH step, as the machine receives it. */
 export function scriptOf(stack: TerraformStack, path: string): string {
-  const { provisioner } = Synthesized.of(stack).resource("null_resource", path) as unknown as Resource;
+  return scriptIn(Synthesized.of(stack).resource("null_resource", path));
+}
+
+export function scriptIn(step: object): string {
+  const { provisioner } = step as Resource;
   return literal(provisioner[provisioner.length - 1]["remote-exec"].inline[0]);
 }
 

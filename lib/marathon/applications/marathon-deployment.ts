@@ -12,7 +12,7 @@ import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secre
 import { DEPLOY_WITH_SECRETS, MarathonApi } from "../marathon-api";
 import { IMarathonService } from "../marathon-service";
 import { ApplicationModel } from "./application-model";
-import { checkRouting } from "./proxies";
+import { addToRouting } from "./proxies";
 import { Workload } from "./workload";
 import { checkWorkload } from "./workload-checks";
 
@@ -113,7 +113,7 @@ export function deploy(
   for (const { workload, definition: part } of parts) {
     warnWithoutSecretStore(scope, marathon, workload.subject, part);
     checkWorkload(scope, api, workload);
-    checkLater(scope, () => checkRouting(proxies, workload, api.isImported));
+    checkLater(scope, addToRouting(api, { workload, definition: part }, kind === "pods"));
   }
   const secrets = { service: marathon, secrets: parts.flatMap((part) => part.secrets), program: DEPLOY_WITH_SECRETS };
   return deployWithSecrets(api, secrets)(scope, "Deployment", {

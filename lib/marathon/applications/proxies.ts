@@ -1,5 +1,7 @@
+import type { Findings } from "../../core/check-later";
 import { ErrorDetails } from "../../core/errors";
 import { WarningDetails } from "../../core/warning-ids";
+import { JsonObject } from "../../workloads/definition-catalogue";
 import { needsDomain, publicLabel, RouteModel } from "./route-model";
 import { Workload } from "./workload";
 
@@ -13,6 +15,8 @@ export interface Proxy {
   checkPublicHost(host: string, subject: string): ErrorDetails | undefined;
   /** The addresses of an application, and why requests would fail. */
   serve(application: Workload): Served;
+  /** Why requests would fail because of the names in the labels of all applications. */
+  checkNames(application: Workload): WarningDetails[];
 }
 
 export interface Served {
@@ -30,12 +34,49 @@ export function hostsOf(proxies: readonly Proxy[], id: string, { host, internetF
 /** For the proxies of each Marathon, the application that has each address. */
 const claims = new WeakMap<readonly Proxy[], Map<string, Workload>>();
 
+const applications = new WeakMap<readonly Proxy[], Workload[]>();
+
+/** The applications of the Marathon with these proxies. The list grows until the end of the synthesis. */
+export function applicationsBehind(proxies: readonly Proxy[]): Workload[] {
+  return applications.get(proxies) ?? applications.set(proxies, []).get(proxies) ?? [];
+}
+
+/** Adds an application or a pod to those of its Marathon. Returns its check for the end of the synthesis. */
+export function addToRouting(
+  { proxies, isImported }: { readonly proxies: readonly Proxy[]; readonly isImported: boolean },
+  { workload, definition }: { readonly workload: Workload; readonly definition: JsonObject },
+  isPod: boolean,
+): () => Findings {
+  if (!isPod) {
+    applicationsBehind(proxies).push(workload);
+  }
+  return () => {
+    const { errors, warnings = [] }: Findings = isPod ? { errors: [] } : checkRouting(proxies, workload, isImported);
+    return { errors, warnings: [...warnings, unreadLabel(workload, isPod ? definition : { ...definition, labels: {} }, isPod)] };
+  };
+}
+
+/** Traefik reads only the labels of an application itself, not those of pods, ports, or Docker's containers. */
+function unreadLabel({ subject }: Workload, unread: JsonObject, isPod: boolean): WarningDetails | undefined {
+  const find = (value: unknown, key: string): string[] => {
+    const fields = typeof value === "object" && value !== null ? (value as Record<string, unknown>) : {};
+    const names = key === "labels" ? Object.keys(fields) : fields.key === "label" ? [String(fields.value).split("=")[0]] : [];
+    return [...names, ...Object.entries(fields).flatMap(([name, inner]) => find(inner, name))];
+  };
+  const label = find(unread, "").find((name) => /^traefik\./i.test(name));
+  const [place, fix] = isPod
+    ? ["pods", "use a MarathonApplication with routes"]
+    : ["ports and containers", "move it to the application's labels, or use routes"];
+  const what = `the label ${label} of ${subject} has no effect, because Traefik does not read the labels of ${place}`;
+  return label === undefined ? undefined : { id: "unread-traefik-labels", what, fix };
+}
+
 /**
- * Checks an application against the proxies and the other applications, at the end of the synthesis.
+ * Checks an application against the proxies and the other applications.
  *
  * @param isImported whether a different app can have proxies for this Marathon
  */
-export function checkRouting(proxies: readonly Proxy[], application: Workload, isImported: boolean) {
+function checkRouting(proxies: readonly Proxy[], application: Workload, isImported: boolean): Findings {
   const { id, subject, routes = [] } = application;
   const publicProxies = proxies.filter((proxy) => proxy.defaultHost(id, true) !== undefined);
   const hasPublic = publicProxies.length > 0;
@@ -67,6 +108,7 @@ export function checkRouting(proxies: readonly Proxy[], application: Workload, i
     errors: [...errors, ...defaultNames.map((name) => claim(proxies, application, { internetFacing: false, path: "" }, name))],
     warnings: [
       ...served.flatMap(({ warnings }) => warnings),
+      ...proxies.flatMap((proxy) => proxy.checkNames(application)),
       !isImported && !hasPublic && routes.some(({ internetFacing }) => internetFacing) ? unpublished : undefined,
     ],
   };

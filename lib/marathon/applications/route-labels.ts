@@ -34,8 +34,7 @@ export function withRouteLabels(
   routes: readonly RouteModel[],
   proxies: readonly Proxy[],
 ): JsonObject {
-  // Names are unique among all applications, and a dot would end them.
-  const names = routes.map((_, index) => `${id.slice(1).replaceAll("/", "_").replaceAll(".", "__")}_${index}`);
+  const names = routeNames(id, routes);
   const enable = String(routes.length > 0);
   const conflict = Object.keys(writer.texts("labels", labels) ?? {}).find(
     (name) =>
@@ -71,6 +70,11 @@ export function withRouteLabels(
       ? { "traefik.frontend.entryPoints": PUBLIC_ENTRY_POINT }
       : {},
   );
+}
+
+/** The name of each route's router and service in Traefik 2. Names are unique among all applications, and a dot would end them. */
+export function routeNames(id: string, routes: readonly RouteModel[]): string[] {
+  return routes.map((_, index) => `${id.slice(1).replaceAll("/", "_").replaceAll(".", "__")}_${index}`);
 }
 
 /** Refuses labels that look as if they protect a public route, but do not. */

@@ -79,7 +79,7 @@ function requirementsOf({ version, options }: Service, workload: Workload): Agen
   return {
     ...workload,
     user: workload.user ?? options.mesosUser,
-    needsPort: workload.hasPorts === true && (workload.network === undefined || workload.hasHostPorts === true),
+    needsPort: (workload.portCount ?? 0) > 0 && (workload.network === undefined || workload.hasHostPorts === true),
     avoidsGpus: behavior === "restricted" && !workload.resources.gpus,
   };
 }

@@ -14,7 +14,7 @@ export interface Workload extends AgentRequirements {
   readonly acceptedResourceRoles?: readonly string[];
   /** Whether agents must offer a port that Marathon assigns from its range for services. */
   readonly requiresServicePort?: boolean;
-  readonly hasPorts?: boolean;
+  readonly portCount?: number;
   /** Whether it maps ports of a named network to the machine. */
   readonly hasHostPorts?: boolean;
   /** The first named network. */
@@ -56,7 +56,7 @@ export function applicationWorkload(
     constraints: options.constraints,
     ports: ports.filter((port) => port !== 0),
     requiresServicePort: required.includes(0),
-    hasPorts: (hasOwnNetwork ? portMappings : portDefinitions).length > 0,
+    portCount: (hasOwnNetwork ? portMappings : portDefinitions).length,
     hasHostPorts: portMappings.some(({ hostPort }) => hostPort !== undefined),
     network: networks[0]?._name,
     dockerTask: image === "docker" ? { hasOwnNetwork, parameters: docker?.parameters } : undefined,
