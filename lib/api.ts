@@ -1,5 +1,6 @@
 export * from "./archive-builder";
 export * from "./core";
+export { Warnings } from "./core/warnings";
 export * from "./custom-framework";
 export * from "./frameworks";
 export * from "./jenkins";

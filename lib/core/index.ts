@@ -1,4 +1,3 @@
 export * from "./duration";
 export * from "./removal-policy";
 export * from "./size";
-export { Warnings } from "./warnings";
