@@ -48,6 +48,7 @@ export class Terraform {
     const { terraform: settings, ...json } = stack as Record<string, Record<string, unknown>>;
     const text = JSON.stringify({ ...json, terraform: { ...settings, backend: undefined } }, null, 2);
     writeFileSync(join(this.directory, "cdk.tf.json"), text);
+    overrideInNativeSyntax(this.directory);
   }
 
   /**
@@ -88,6 +89,7 @@ export class Terraform {
   ): Promise<Result> {
     const [awsProvider] = this.providers;
     const installed = this.install();
+    // Some tests change the file themselves.
     overrideInNativeSyntax(this.directory);
     const prefix = this.namespace === undefined ? [] : ["nsenter", `--net=${this.namespace}`];
     const env = {
@@ -179,11 +181,8 @@ export interface ResourceChange {
   readonly change: Change;
 }
 
-/**
- * Reduces garbage collection, which would take a quarter of the time of Terraform and its providers, although they run only for
- * seconds.
- */
-const LESS_TO_COLLECT = { GOGC: "off", GOMEMLIMIT: "1GiB" };
+/** Collects garbage less often than by default. Without any collection, the kernel's work for new memory would cost more than that saves. */
+const LESS_TO_COLLECT = { GOGC: "400", GOMEMLIMIT: "1GiB" };
 
 function differing({ before, after, after_unknown: unknown }: Change): string[] {
   if (before === null || after === null) {
