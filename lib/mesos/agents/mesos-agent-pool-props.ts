@@ -142,7 +142,7 @@ export interface MesosAgentPoolProps extends MachineOptions, MesosDaemonProps, M
   /**
    * Logger for the output of tasks, for example to rotate log files.
    *
-   * @default - files stdout and stderr in the sandbox, without a size limit
+   * @default - files stdout and stderr in the sandbox, which keep their last 50 MB while the disk is over 70% full
    */
   readonly containerLogger?: ContainerLogger;
 

@@ -13,6 +13,7 @@ import { isAtLeast } from "../flags/mesos-build";
 import { agentHealth } from "./agent-health";
 import { agentIdentity } from "./agent-identity";
 import { MesosAgentModel } from "./mesos-agent-model";
+import { taskOutputLimit } from "./task-output-limit";
 
 /** The contents of a machine with an agent. */
 export function mesosAgentRole(name: string, os: OperatingSystem, model: MesosAgentModel): MachineRole {
@@ -55,6 +56,7 @@ function configure(name: string, os: OperatingSystem, model: MesosAgentModel, ma
     files,
     agentIdentity(os, service, model.workDir),
     logLimit(os, service, model.logDir),
+    taskOutputLimit(os, service, model.workDir),
     ...features,
     {
       // HTTP health checks of tasks run curl. Systems with rpm always have it.

@@ -63,7 +63,7 @@ export interface LogrotateContainerLoggerProps {
 
 /**
  * Handles the output of tasks (flag `container_logger`). Without a logger, the output goes to the files `stdout` and `stderr` in the sandbox,
- * which can fill the disk.
+ * which keep their last 50 MB while the disk is over 70% full.
  *
  * @see https://mesos.apache.org/documentation/latest/logging/
  */

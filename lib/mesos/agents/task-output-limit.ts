@@ -1,0 +1,31 @@
+import { program } from "../../core/program";
+import { shellQuote, systemdUnit } from "../../machine/formats";
+import { MachineFragment } from "../../machine/machine-fragment";
+import { OperatingSystem } from "../../machine/operating-system";
+import { sandbox } from "../../machine/sandbox";
+
+const NAME = "mesos-output-limit";
+const SCRIPT = `/usr/local/sbin/${NAME}`;
+const PROGRAM = program("installed/limit-task-output.sh");
+
+/** Keeps the output of tasks from filling the disk. Unlike `containerLogger`, this needs no process for each task, and covers running tasks. */
+export function taskOutputLimit(os: OperatingSystem, service: string, workDir: string): MachineFragment {
+  if (os._hasUpstart) {
+    return {};
+  }
+  // Sandboxes belong to the users of their tasks. The work directory can be below /home or /tmp.
+  const limits = { ...sandbox(os, { local: true, capabilities: ["CAP_DAC_OVERRIDE"] }), ProtectHome: false, PrivateTmp: false };
+  return {
+    files: [{ path: SCRIPT, mode: "0755", content: `#!/bin/sh\nset -- ${shellQuote(workDir)}\n${PROGRAM}` }],
+    units: [
+      {
+        name: `${NAME}.service`,
+        content: systemdUnit({ Service: { Type: "oneshot", ExecStart: SCRIPT, TimeoutStartSec: 300, ...limits } }),
+      },
+      { name: `${NAME}.timer`, content: systemdUnit({ Timer: { OnCalendar: "minutely", AccuracySec: "5s" } }) },
+    ],
+    dropIns: [
+      { unit: `${service}.service`, name: "output-limit.conf", content: systemdUnit({ Unit: { Wants: `${NAME}.timer` } }) },
+    ],
+  };
+}
