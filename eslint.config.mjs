@@ -45,7 +45,7 @@ const MAY_IMPORT = {
   jenkins: ON_MESOS,
   "custom-framework": ON_MESOS,
   traefik: [...ON_MESOS, "marathon"],
-  monitoring: [...ON_MESOS, "marathon", "metronome"],
+  monitoring: [...ON_MESOS, "marathon", "metronome", "traefik"],
   cli: ["core", "machine", "in-place-update", "mirror", "terraform", "remote", "network", "nodes", "mesos"],
   testing: ["core", "machine", "cloud-init", "nodes"],
 };

@@ -201,6 +201,7 @@ export class MarathonService extends Construct implements IMarathonService {
       connections: this.connections,
       scheme: this.scheme,
       port: this.port,
+      runs: "applications",
       path: "/metrics",
       credentials: props.httpCredentials,
       authority: closed?.tls === props.tls ? closed?.authority : undefined,

@@ -144,6 +144,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
       connections: this.connections,
       scheme: this.scheme,
       port: this.port,
+      runs: "jobs",
       path: "/v1/metrics",
       authority: closed?.tls === props.tls ? closed?.authority : undefined,
     };

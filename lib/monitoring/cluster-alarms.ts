@@ -4,8 +4,9 @@ import { escapeTemplate } from "../core/template-text";
 import { Fn, Token } from "../core/terraform";
 import type { INamedNodes } from "../nodes/nodes";
 import { followNetwork } from "../terraform/aws-provider";
+import { FrameworkMetrics } from "../workloads/framework-api";
 import { quorumOf } from "../zookeeper/quorum";
-import { ALARM_METRICS, AlarmsModel } from "./mesos-metrics-model";
+import { ALARM_METRICS, AlarmsModel, healthMeasurement } from "./mesos-metrics-model";
 
 /** A cluster with alarms. */
 export interface WatchedCluster {
@@ -19,6 +20,9 @@ export interface WatchedCluster {
   /** Number of ZooKeeper members, if the cluster collects their metrics. */
   readonly zooKeeperMembers?: number;
   readonly expectedAgents: number;
+  readonly frameworks: readonly FrameworkMetrics[];
+  /** The dimension of each public load balancer, by the construct path of its Traefik. */
+  readonly balancers: ReadonlyMap<string, string>;
 }
 
 /** An alarm goes off below the threshold, or without metrics. */
@@ -26,7 +30,15 @@ interface Threshold {
   readonly metric: string;
   readonly threshold: number;
   readonly description: string;
+  /** Whether it goes off above the threshold instead. It then keeps its state without metrics, which a different alarm reports. */
+  readonly isLimit?: boolean;
+  readonly evaluationPeriods?: number;
 }
+
+/** Mesos deletes all old sandboxes at 90%, so this warns earlier. */
+const DISK_PERCENT = 85;
+
+const ERROR_PERCENT = 5;
 
 /**
  * Machines and the other alarms refer to the dimension of this alarm. It has no actions, because an action can depend on the machines, such as
@@ -41,7 +53,7 @@ const REFERENCE_ALARM = "no-elected-master";
  * path. Terraform ignores changes of both, so that deployed alarms keep their history.
  */
 export function createAlarms(scope: Construct, watched: WatchedCluster): string {
-  const { path, masters, isOneStack, alarms, zooKeeperMembers, expectedAgents } = watched;
+  const { path, masters, isOneStack, alarms, zooKeeperMembers, expectedAgents, frameworks, balancers } = watched;
   const { network } = masters._machines.networkContext;
   followNetwork(scope, network);
   const unique = `${network?.vpcId} ${masters.addresses[0]}`;
@@ -64,25 +76,45 @@ export function createAlarms(scope: Construct, watched: WatchedCluster): string 
       threshold: expectedAgents,
       description: "Fewer agents are active than expected",
     },
+    "disk-full": {
+      metric: `disk_${ALARM_METRICS.diskUsage}`,
+      threshold: DISK_PERCENT,
+      isLimit: true,
+      description: `A disk is over ${DISK_PERCENT}% full; mesos-constructs status names it`,
+    },
+    ...Object.assign({}, ...frameworks.map(frameworkThresholds)),
   };
-  const makeAlarm = (name: string, { metric, threshold, description }: Threshold, cluster: string) =>
+  const common = (name: string, description: string) => ({
+    alarmName: `${escapeTemplate(scope.node.path).replace(/\//g, "-")}-${name} ${unique}`,
+    alarmDescription: `Mesos cluster ${escapeTemplate(path)}: ${description}`,
+    evaluationPeriods: alarms.evaluationPeriods,
+    alarmActions: alarms.alarmActions,
+    okActions: alarms.okActions,
+    lifecycle: { ignoreChanges: ["alarm_name"] },
+  });
+  const makeAlarm = (
+    name: string,
+    { metric, threshold, description, isLimit = false, evaluationPeriods }: Threshold,
+    cluster: string,
+  ) =>
     new CloudwatchMetricAlarm(scope, name, {
-      alarmName: `${escapeTemplate(scope.node.path).replace(/\//g, "-")}-${name} ${unique}`,
-      alarmDescription: `Mesos cluster ${escapeTemplate(path)}: ${description}`,
+      ...common(name, description),
       namespace: alarms.namespace,
       metricName: metric,
       dimensions: { cluster },
-      // Only the value of the leader counts, which is the largest.
+      // Only the value of the leader or of the fullest disk counts, which is the largest.
       statistic: "Maximum",
-      comparisonOperator: "LessThanThreshold",
+      comparisonOperator: isLimit ? "GreaterThanThreshold" : "LessThanThreshold",
       threshold,
       period: alarms.period,
-      evaluationPeriods: alarms.evaluationPeriods,
-      treatMissingData: "breaching",
-      alarmActions: alarms.alarmActions,
-      okActions: alarms.okActions,
-      lifecycle: { ignoreChanges: ["alarm_name"] },
+      evaluationPeriods: evaluationPeriods ?? alarms.evaluationPeriods,
+      treatMissingData: isLimit ? "ignore" : "breaching",
     });
+  for (const [traefik, balancer] of balancers) {
+    const name = `${traefik.replace(/[^\w-]/g, "-")}-errors`;
+    const description = `More than ${ERROR_PERCENT}% of the requests to ${escapeTemplate(traefik)} fail`;
+    new CloudwatchMetricAlarm(scope, name, { ...common(name, description), ...errorRate(balancer, alarms.period) });
+  }
   const reference = makeAlarm(REFERENCE_ALARM, noLeader, isOneStack ? `${escapeTemplate(path)} ${unique}` : escapeTemplate(path));
   reference.lifecycle = { ignoreChanges: ["alarm_name", "dimensions"] };
   if (isOneStack) {
@@ -109,4 +141,51 @@ function zooKeeperThreshold(members: number): Threshold {
         threshold: quorumOf(members),
         description: "ZooKeeper has no leader, or would lose its quorum with the next failure",
       };
+}
+
+function frameworkThresholds({ serviceName, runs }: FrameworkMetrics): Record<string, Threshold> {
+  const measurement = healthMeasurement(serviceName);
+  const failing = { metric: `${measurement}_${ALARM_METRICS.failing}`, threshold: 0, isLimit: true };
+  return {
+    [`${serviceName}-no-leader`]: {
+      metric: `${measurement}_${ALARM_METRICS.frameworkLeader}`,
+      threshold: 1,
+      description: `No instance of ${serviceName} is leading, so it starts no tasks`,
+    },
+    ...(runs === "applications"
+      ? {
+          [`${serviceName}-application-down`]: {
+            ...failing,
+            description: `An application or a pod of ${serviceName} has no healthy instance; mesos-constructs status names it`,
+          },
+        }
+      : // The next run of a frequent job can succeed within a few periods.
+        {
+          [`${serviceName}-job-failed`]: {
+            ...failing,
+            evaluationPeriods: 1,
+            description: `The last run of a job of ${serviceName} has failed`,
+          },
+        }),
+  };
+}
+
+/** A load balancer has metrics only while it has requests or errors. Its count of requests lacks those for which it had no target. */
+function errorRate(balancer: string, period: number) {
+  const sum = (id: string, metricName: string) => ({
+    id,
+    metric: { namespace: "AWS/ApplicationELB", metricName, dimensions: { LoadBalancer: balancer }, period, stat: "Sum" },
+  });
+  const expression = "100 * (FILL(own, 0) + FILL(targets, 0)) / (FILL(own, 0) + FILL(requests, 0))";
+  return {
+    metricQuery: [
+      { id: "percent", expression, label: "Failed requests in percent", returnData: true },
+      sum("own", "HTTPCode_ELB_5XX_Count"),
+      sum("targets", "HTTPCode_Target_5XX_Count"),
+      sum("requests", "RequestCount"),
+    ],
+    comparisonOperator: "GreaterThanThreshold",
+    threshold: ERROR_PERCENT,
+    treatMissingData: "notBreaching",
+  };
 }

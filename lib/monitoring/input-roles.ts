@@ -117,9 +117,9 @@ export function frameworkInputRole(name: string, model: MetricsModel, framework:
   return { name, configure: (machine) => frameworkInput(model, framework, machine) };
 }
 
-function frameworkInput({ ca, cluster }: MetricsModel, framework: FrameworkMetrics, { fqdn }: MachineFacts): MachineFragment {
-  const { serviceName, scheme, port, path, credentials, authority } = framework;
-  const store = serviceName.replace(/\W/g, "_");
+function frameworkInput(model: MetricsModel, framework: FrameworkMetrics, { fqdn }: MachineFacts): MachineFragment {
+  const { serviceName, scheme, port, path, credentials } = framework;
+  const { store, caFile, secretFiles } = frameworkAccess(model, framework);
   const file = tomlFile(`${DIRECTORY}/${serviceName}.conf`, {
     ...(credentials === undefined ? {} : { secretstores: { docker: [{ id: store, path: SECRETS }] } }),
     inputs: {
@@ -127,23 +127,29 @@ function frameworkInput({ ca, cluster }: MetricsModel, framework: FrameworkMetri
         {
           urls: [`${scheme}://${fqdn}:${port}${path}`],
           ...(credentials === undefined ? {} : { username: credentials.user, password: `@{${store}:${store}_password}` }),
-          ...(scheme === "https" && ca !== undefined ? { tls_ca: CA_FILE } : {}),
-          ...(authority === undefined ? {} : { tls_ca: AUTHORITY }),
+          tls_ca: caFile,
           data_format: "json",
           name_override: serviceName,
           tagexclude: ["url"],
-          tags: { cluster },
+          tags: { cluster: model.cluster },
         },
       ],
     },
   });
+  return { files: [file], secretFiles };
+}
+
+/** The files with which the collector verifies a framework, and logs in. */
+export function frameworkAccess({ ca }: MetricsModel, { serviceName, scheme, credentials, authority }: FrameworkMetrics) {
+  const store = serviceName.replace(/\W/g, "_");
+  const passwordFile = `${SECRETS}/${store}_password`;
   return {
-    files: [file],
+    store,
+    caFile: authority !== undefined ? AUTHORITY : scheme === "https" && ca !== undefined ? CA_FILE : undefined,
+    passwordFile: credentials && passwordFile,
     secretFiles: [
       ...(authority === undefined ? [] : [authorityFile(authority)]),
-      ...(credentials === undefined
-        ? []
-        : [secretFile(`${SECRETS}/${store}_password`, [{ secret: credentials.password._reference }])]),
+      ...(credentials === undefined ? [] : [secretFile(passwordFile, [{ secret: credentials.password._reference }])]),
     ],
   };
 }

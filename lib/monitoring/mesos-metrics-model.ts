@@ -12,7 +12,7 @@ import { Destination } from "./metrics-destination";
 
 type Kind<K extends Destination["kind"]> = Extract<Destination, { kind: K }>;
 
-/** Metrics that alarms watch, by the names of the daemons. Telegraf sends them as `mesos` and `zookeeper`. */
+/** Metrics that alarms watch, by the names of the daemons. Telegraf sends them as `mesos`, `zookeeper`, `disk`, and `healthMeasurement()`. */
 export const ALARM_METRICS = {
   /** 1 on the leading master, 0 on the others. */
   elected: "master/elected",
@@ -24,7 +24,18 @@ export const ALARM_METRICS = {
   syncedFollowers: "synced_followers",
   /** On every ZooKeeper member that serves. */
   znodes: "znode_count",
+  /** Of each disk. */
+  diskUsage: "used_percent",
+  /** 1 on each instance of a framework that has a leader. */
+  frameworkLeader: "leader",
+  /** Applications and pods without a healthy instance, or jobs whose last run failed. */
+  failing: "failing",
 } as const;
+
+/** The measurement with the metrics `frameworkLeader` and `failing`. */
+export function healthMeasurement(serviceName: string): string {
+  return `${serviceName}_health`;
+}
 
 /** The metrics of a cluster with all defaults applied and all values checked. */
 export interface MetricsModel {
@@ -56,6 +67,7 @@ export interface AlarmsModel {
   readonly period: number;
   readonly evaluationPeriods: number;
   readonly expectedAgents?: number;
+  readonly agentDisks: boolean;
 }
 
 const DAY = 86_400;
@@ -109,7 +121,7 @@ export function resolveMetrics(
   };
 }
 
-/** Returns whether a destination gets more than the metrics for alarms, which only masters and ZooKeeper have. */
+/** Returns whether a destination gets more than the metrics for alarms. */
 export function collectsAllMetrics({ graphites, prometheus, cloudWatch }: MetricsModel): boolean {
   return graphites.length > 0 || prometheus !== undefined || (cloudWatch?.metrics.length ?? 0) > 0;
 }
@@ -147,7 +159,7 @@ function resolveAlarms(path: string, alarms: MetricsAlarms, interval: number, cl
       fix: "add MetricsDestination.cloudWatch() to destinations, or remove alarms",
     });
   }
-  const { alarmActions = [], okActions = [], evaluationPeriods = 3, expectedAgents } = alarms;
+  const { alarmActions = [], okActions = [], evaluationPeriods = 3, expectedAgents, agentDisks = false } = alarms;
   const period = (alarms.period ?? Duration.minutes(1)).toSeconds();
   // A period without metrics counts as a failure, and collections are not in step with CloudWatch's clock.
   if (period < 60 || period % 60 !== 0 || period < 2 * interval || period > DAY) {
@@ -160,5 +172,5 @@ function resolveAlarms(path: string, alarms: MetricsAlarms, interval: number, cl
   checkValue(path, { "alarms.evaluationPeriods": evaluationPeriods }, integer({ min: 1, max: Math.floor(DAY / period) }));
   checkValue(path, { "alarms.expectedAgents": expectedAgents }, integer({ min: 1 }));
   checkValue(path, { "alarms.alarmActions": alarmActions, "alarms.okActions": okActions }, ARN);
-  return { namespace: cloudWatch.namespace, alarmActions, okActions, period, evaluationPeriods, expectedAgents };
+  return { namespace: cloudWatch.namespace, alarmActions, okActions, period, evaluationPeriods, expectedAgents, agentDisks };
 }

@@ -4,9 +4,10 @@ import { IMesosMasters } from "../mesos/cluster";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { IMetronomeService } from "../metronome/metronome-service";
 import { TelegrafPackages } from "../packages/telegraf-packages";
+import { TraefikDiscovery } from "../traefik/traefik-discovery";
 import { MetricsDestination } from "./metrics-destination";
 
-/** CloudWatch alarms for a cluster that failed, or that cannot tolerate another failure. */
+/** CloudWatch alarms for a cluster that failed or cannot tolerate another failure, and for its applications and jobs. */
 export interface MetricsAlarms {
   /**
    * ARNs of actions to start when an alarm goes off (`alarm_actions`), such as SNS topics.
@@ -44,6 +45,20 @@ export interface MetricsAlarms {
    * define all pools
    */
   readonly expectedAgents?: number;
+
+  /**
+   * Whether the alarm for full disks includes the agents. All pools then get Telegraf, and their roles may write metrics. They must run on AWS.
+   *
+   * @default false - it watches the machines of masters, ZooKeeper, `marathons`, and `metronomes`
+   */
+  readonly agentDisks?: boolean;
+
+  /**
+   * Traefiks with `publicHttps`. An alarm goes off if more than 5% of the requests to one of their load balancers fail with a status from 500.
+   *
+   * @default - none
+   */
+  readonly traefiks?: TraefikDiscovery[];
 }
 
 /** Properties of the metrics of a cluster. */
@@ -55,14 +70,16 @@ export interface MesosMetricsProps {
   readonly destinations: MetricsDestination[];
 
   /**
-   * Marathon services of the cluster to collect metrics from (/metrics).
+   * Marathon services of the cluster to collect metrics from (/metrics). With `alarms`, an alarm goes off without a leader, and another if an
+   * application or a pod has no healthy instance.
    *
    * @default - none
    */
   readonly marathons?: IMarathonService[];
 
   /**
-   * Metronome services of the cluster to collect metrics from (/v1/metrics).
+   * Metronome services of the cluster to collect metrics from (/v1/metrics). With `alarms`, an alarm goes off without a leader, and another
+   * while the last run of a job has failed.
    *
    * @default - none
    */
@@ -106,7 +123,8 @@ export interface MesosMetricsProps {
   readonly ca?: string;
 
   /**
-   * CloudWatch alarms for too few ZooKeeper members, no leading master, a leading master that has not recovered, and lost agents. Requires
+   * CloudWatch alarms for too few ZooKeeper members, no leading master, a leading master that has not recovered, lost agents, full disks, and the
+   * services in `marathons` and `metronomes`. Requires
    * `MetricsDestination.cloudWatch()` in `destinations`. Missing metrics count as a failure, so alarms are on until the new cluster is up.
    *
    * @default - none

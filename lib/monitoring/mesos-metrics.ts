@@ -11,9 +11,11 @@ import { Connections } from "../network/connections";
 import { Port } from "../network/port";
 import { registerUnique } from "../network/unique-names";
 import { INodes } from "../nodes/nodes";
+import { TraefikDiscovery } from "../traefik/traefik-discovery";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
-import { createAlarms } from "./cluster-alarms";
+import { diskInputRole, healthInputRole } from "./alarm-inputs";
+import { createAlarms, WatchedCluster } from "./cluster-alarms";
 import { frameworkInputRole, MesosDaemon, mesosInputRole, zooKeeperInputRole } from "./input-roles";
 import { AlarmsModel, collectsAllMetrics, MetricsModel, resolveMetrics } from "./mesos-metrics-model";
 import { MesosMetricsProps } from "./mesos-metrics-props";
@@ -53,16 +55,25 @@ export class MesosMetrics extends Construct {
     const model = resolveMetrics(path, { name: masters.node.path, security: masters._security }, props);
     const zooKeeper = props.zooKeeper === false ? undefined : this.checkEnsemble(masters.zooKeeper);
     const members = zooKeeper?._nodes;
-    this.model = model.alarms === undefined ? model : { ...model, cluster: this.createAlarms(model.alarms, members) };
-    const frameworks = [...marathons, ...metronomes].map((framework) => this.checkFramework(framework));
+    const frameworks = [...marathons, ...metronomes].map((framework) => this.checkFramework(model, framework));
+    const watched = frameworks.filter((framework) => isWatched(model, framework));
+    const { alarms } = model;
+    const balancers = this.balancersOf(props.alarms?.traefiks ?? []);
+    this.model =
+      alarms === undefined
+        ? model
+        : { ...model, cluster: this.createAlarms(alarms, { frameworks: watched, balancers }, members) };
     this.collectFrom("master", masters);
     if (zooKeeper !== undefined && members !== undefined) {
-      this.collect(members, zooKeeper.connections, zooKeeperInputRole(path, this.model, zooKeeper.clientPort), true);
+      this.collect(members, zooKeeper.connections, [zooKeeperInputRole(path, this.model, zooKeeper.clientPort)], true);
     }
-    frameworks.forEach((framework) =>
-      this.collect(framework.nodes, framework.connections, frameworkInputRole(path, this.model, framework), false),
-    );
-    if (collectsAllMetrics(this.model)) {
+    for (const framework of frameworks) {
+      const { nodes, connections } = framework;
+      const all = collectsAllMetrics(model) ? [frameworkInputRole(path, this.model, framework)] : [];
+      const health = watched.includes(framework) ? [healthInputRole(path, nodes.operatingSystem, this.model, framework)] : [];
+      this.collect(nodes, connections, [...all, ...health], health.length > 0);
+    }
+    if (collectsAllMetrics(model) || alarms?.agentDisks === true) {
       masters._pools.forEach(this, (_, pool) => this.collectFrom("agent", pool));
     }
     // Agent pools can follow later.
@@ -90,14 +101,17 @@ export class MesosMetrics extends Construct {
     return zooKeeper;
   }
 
-  private checkFramework({ node, _metrics }: IConstruct & { readonly _metrics?: FrameworkMetrics }): FrameworkMetrics {
+  private checkFramework(
+    model: MetricsModel,
+    { node, _metrics }: IConstruct & { readonly _metrics?: FrameworkMetrics },
+  ): FrameworkMetrics {
     if (_metrics === undefined) {
       throw new ConfigurationError(this.node.path, {
         what: `cannot collect metrics from the imported service ${node.path}`,
         fix: "remove it, or create MesosMetrics in the app that defines it",
       });
     }
-    if (!collectsAllMetrics(this.model)) {
+    if (!collectsAllMetrics(model) && !isWatched(model, _metrics)) {
       throw new ConfigurationError(this.node.path, {
         what: `no destination receives the metrics of ${node.path}, because CloudWatch gets only the metrics for alarms`,
         fix: "set `metrics` in MetricsDestination.cloudWatch(), add another destination, or remove the service",
@@ -106,20 +120,40 @@ export class MesosMetrics extends Construct {
     return _metrics;
   }
 
+  private balancersOf(traefiks: readonly TraefikDiscovery[]): Map<string, string> {
+    return new Map(
+      traefiks.map(({ node, _publicBalancer: balancer }) => {
+        if (balancer === undefined) {
+          throw new ConfigurationError(this.node.path, {
+            what: "alarms.traefiks must have publicHttps, because only its load balancer counts errors",
+            got: node.path,
+            fix: "remove it from the list",
+          });
+        }
+        return [node.path, balancer.arnSuffix];
+      }),
+    );
+  }
+
   private collectFrom(kind: MesosDaemon["kind"], { _nodes, _scheme: scheme = "http", port, connections }: MesosDaemons): void {
     if (_nodes !== undefined) {
       const daemon = { kind, os: _nodes.operatingSystem, scheme, port };
-      this.collect(_nodes, connections, mesosInputRole(this.node.path, this.model, daemon), kind === "master");
+      const isMaster = kind === "master";
+      const roles = isMaster || collectsAllMetrics(this.model) ? [mesosInputRole(this.node.path, this.model, daemon)] : [];
+      this.collect(_nodes, connections, roles, isMaster || this.model.alarms?.agentDisks === true);
     }
   }
 
   /** @param alarmed whether alarms watch the metrics */
-  private collect(nodes: INodes, connections: Connections, role: MachineRole, alarmed: boolean): void {
+  private collect(nodes: INodes, connections: Connections, roles: readonly MachineRole[], alarmed: boolean): void {
     if (!this.collectors.has(nodes)) {
       this.collectors.add(nodes);
       this.installCollector(nodes, connections, alarmed);
+      if (alarmed && this.model.alarms !== undefined) {
+        nodes._machines.add({ role: diskInputRole(this.node.path, this.model) });
+      }
     }
-    nodes._machines.add({ role });
+    roles.forEach((role) => nodes._machines.add({ role }));
   }
 
   private installCollector(nodes: INodes, connections: Connections, alarmed: boolean): void {
@@ -159,7 +193,11 @@ export class MesosMetrics extends Construct {
   }
 
   /** Returns the value of the dimension `cluster`. */
-  private createAlarms(alarms: AlarmsModel, members?: INodes): string {
+  private createAlarms(
+    alarms: AlarmsModel,
+    services: Pick<WatchedCluster, "frameworks" | "balancers">,
+    members?: INodes,
+  ): string {
     const { _nodes: masters, _pools: pools, node } = this.masters;
     if (masters === undefined) {
       throw new ConfigurationError(this.node.path, {
@@ -184,10 +222,16 @@ export class MesosMetrics extends Construct {
     return createAlarms(this, {
       path: node.path,
       masters,
+      ...services,
       isOneStack: [masters, members ?? masters].every((nodes) => TerraformStack.of(nodes) === TerraformStack.of(this)),
       alarms,
       zooKeeperMembers: members?.hostnames.length,
       expectedAgents: alarms.expectedAgents ?? Lazy.numberValue({ produce: countAgents }),
     });
   }
+}
+
+/** Existing hosts cannot send metrics to CloudWatch. */
+function isWatched({ alarms }: MetricsModel, { nodes }: FrameworkMetrics): boolean {
+  return alarms !== undefined && nodes._machines.aws !== undefined;
 }

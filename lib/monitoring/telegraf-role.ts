@@ -6,7 +6,7 @@ import { MachineFacts } from "../machine/placeholders";
 import { escapeReferences } from "../machine/reference-escapes";
 import { sandbox } from "../machine/sandbox";
 import { InstalledTelegraf } from "../packages/telegraf-packages";
-import { ALARM_METRICS, MetricsModel } from "./mesos-metrics-model";
+import { ALARM_METRICS, healthMeasurement, MetricsModel } from "./mesos-metrics-model";
 
 export const SERVICE = "telegraf";
 export const USER = "telegraf";
@@ -84,6 +84,8 @@ function outputs({ model, region, alarmed, proxy }: Collector, source: "host" | 
       prefix,
       // The default template includes the state of a member, so names would change with the leader.
       template: "host.measurement.field",
+      // All disks of a machine would have one name.
+      namedrop: model.alarms && ["disk"],
     })),
     prometheus_client: [prometheus ?? []].flat().map(({ port }) => ({
       listen: `:${port}`,
@@ -108,7 +110,11 @@ function cloudWatchOutputs(
 ): object[] {
   const { namespace, metrics } = to;
   const output = { region, namespace, http_proxy_url: proxy };
-  const forAlarms = { namepass: ["mesos", "zookeeper"], fieldinclude: Object.values(ALARM_METRICS), taginclude: ["cluster"] };
+  const forAlarms = {
+    namepass: ["mesos", "zookeeper", "disk", healthMeasurement("*")],
+    fieldinclude: Object.values(ALARM_METRICS),
+    taginclude: ["cluster"],
+  };
   return [
     ...(alarmed ? [{ ...output, ...forAlarms }] : []),
     ...(metrics.length === 0 ? [] : [{ ...output, fieldinclude: metrics, taginclude: ["cluster", source] }]),

@@ -35,6 +35,8 @@ export class PublicLoadBalancer extends Construct implements IConnectable {
   public readonly connections: Connections;
   public readonly dnsName: string;
   public readonly zoneId: string;
+  /** Its dimension in CloudWatch. */
+  public readonly arnSuffix: string;
   public readonly targetGroupArn: string;
 
   public constructor(scope: Construct, id: string, props: PublicLoadBalancerProps) {
@@ -73,6 +75,7 @@ export class PublicLoadBalancer extends Construct implements IConnectable {
     });
     this.dnsName = balancer.dnsName;
     this.zoneId = balancer.zoneId;
+    this.arnSuffix = balancer.arnSuffix;
     this.targetGroupArn = new LbTargetGroup(this, "Targets", {
       port: props.port,
       protocol: "HTTP",

@@ -18,7 +18,7 @@ export interface PublicEntranceProps {
 
 /** The AWS resources between the internet and the public Traefik. */
 export class PublicEntrance extends Construct {
-  public readonly dnsName: string;
+  public readonly balancer: PublicLoadBalancer;
 
   public constructor(scope: Construct, id: string, { model, network, nodes, machines }: PublicEntranceProps) {
     super(scope, id);
@@ -34,7 +34,7 @@ export class PublicEntrance extends Construct {
       healthCheck: { port: healthPort, path: "/ping" },
       tags: aws?.tags,
     });
-    this.dnsName = balancer.dnsName;
+    this.balancer = balancer;
     const targets = new Construct(balancer, "Machines");
     aws?.machines.forEach((machine) => machine.addToTargetGroup(targets, balancer.targetGroupArn));
     for (const each of [port, healthPort]) {

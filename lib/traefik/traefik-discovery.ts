@@ -17,6 +17,7 @@ import { Connections, ConnectionsAttributes, IConnectable } from "../network/con
 import { checkSameVpc } from "../network/network-context";
 import { NetworkLoadBalancer } from "../network/network-load-balancer";
 import { Port } from "../network/port";
+import { PublicLoadBalancer } from "../network/public-load-balancer";
 import { registerHostname } from "../network/unique-names";
 import { WildcardDnsZone } from "../network/wildcard-zone";
 import { componentConnections, resolveNodes } from "../nodes/component-nodes";
@@ -120,6 +121,9 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
   /** DNS name of the load balancer of `publicHttps`, for your own DNS records. */
   public readonly publicLoadBalancerDnsName?: string;
 
+  /** @internal */
+  public readonly _publicBalancer?: PublicLoadBalancer;
+
   private readonly readiness: ReadinessProbe;
 
   public constructor(scope: Construct, id: string, props: TraefikDiscoveryProps) {
@@ -176,7 +180,8 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     access.connect(this.machineConnections);
     this.connect(Port.tcp(model.apiPort), props);
     const { publicHttps } = model;
-    this.publicLoadBalancerDnsName = publicHttps && this.publish(publicHttps, network);
+    this._publicBalancer = publicHttps && this.publish(publicHttps, network);
+    this.publicLoadBalancerDnsName = this._publicBalancer?.dnsName;
     if (publicHttps !== undefined && model.flags.some(([flag]) => /^metrics\.prometheus/i.test(flag))) {
       const port = Port.tcp(publicHttps.healthPort);
       props.operatorCidrs?.forEach((cidr) => this.machineConnections.allowFromCidr(cidr, port, "metrics of the public Traefik"));
@@ -235,9 +240,9 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     installDnsmasq(nodes, path, this.domain, addresses);
   }
 
-  private publish(model: PublicModel, known: IClusterNetwork | undefined): string {
+  private publish(model: PublicModel, known: IClusterNetwork | undefined): PublicLoadBalancer {
     const network = this.requireNetwork("publicHttps", known, "remove it, or run Traefik on a NodeGroup");
-    return new PublicEntrance(this, "Public", { model, network, nodes: this.nodes, machines: this.machineConnections }).dnsName;
+    return new PublicEntrance(this, "Public", { model, network, nodes: this.nodes, machines: this.machineConnections }).balancer;
   }
 
   private requireNetwork(

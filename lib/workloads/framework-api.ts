@@ -193,6 +193,7 @@ export interface FrameworkMetrics {
   readonly connections: Connections;
   readonly scheme: string;
   readonly port: number;
+  readonly runs: "applications" | "jobs";
   /** Path of a JSON document with the metrics. */
   readonly path: string;
   /** Credentials, if the endpoint requires authentication. */

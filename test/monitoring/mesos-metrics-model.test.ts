@@ -11,6 +11,7 @@ const admin = { principal: "admin", secret: Secret.fromParameter("/mesos/admin")
 test("alarms go off after three bad periods of one minute by default", () => {
   expect(alarmed({ alarmActions: [TOPIC] }).alarms).toEqual({
     namespace: "Mesos",
+    agentDisks: false,
     alarmActions: [TOPIC],
     okActions: [],
     period: 60,

@@ -198,7 +198,7 @@ describe("alarms", () => {
 
   test("watch the values of the leader, and treat missing metrics as a failure", () => {
     const { stack } = cluster({ destinations: [CLOUD_WATCH], alarms });
-    const made = alarmsOf(stack);
+    const { "Metrics/disk-full": _disks, ...made } = alarmsOf(stack);
     const watched = Object.entries(made).map(([path, { metric_name, threshold }]) => [path, metric_name, threshold]);
     expect(watched.sort()).toEqual([
       ["Metrics/agents-lost", "mesos_master/slaves_active", 4],
@@ -250,7 +250,7 @@ describe("alarms", () => {
     const { stack } = cluster({ destinations: [MetricsDestination.cloudWatch({ namespace: "Corp" })], alarms });
     const sent = SynthesizedCluster.fromStack(stack).machine("masters-1").file("/etc/telegraf/telegraf.d/outputs.conf").content;
     for (const { metric_name, namespace, dimensions } of Object.values(alarmsOf(stack))) {
-      const [, measurement, field] = /^(mesos|zookeeper)_(.*)$/.exec(String(metric_name)) as RegExpExecArray;
+      const [, measurement, field] = /^(mesos|zookeeper|disk)_(.*)$/.exec(String(metric_name)) as RegExpExecArray;
       expect(sent).toContain(`namespace = "${namespace}"`);
       expect(sent).toContain(`"${measurement}"`);
       expect(sent).toContain(`"${field}"`);
@@ -337,7 +337,7 @@ describe("metrics", () => {
     new MesosAgentPool(second, "Agents", { masters });
     expect(first.dependencies).toEqual([]);
     expect(JSON.stringify(Synthesized.of(first).json)).not.toContain("terraform_remote_state");
-    expect(Object.keys(Synthesized.of(second).resources("aws_cloudwatch_metric_alarm"))).toHaveLength(4);
+    expect(Object.keys(Synthesized.of(second).resources("aws_cloudwatch_metric_alarm"))).toHaveLength(5);
   });
 
   test("of imported masters include the machines that this app defines", () => {

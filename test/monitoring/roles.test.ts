@@ -143,7 +143,7 @@ describeUnless(missingTomllib, "the collector", () => {
     expect(outputs(metrics({ destinations }), true, "eu-west-1").cloudwatch).toEqual([
       {
         ...output,
-        namepass: ["mesos", "zookeeper"],
+        namepass: ["mesos", "zookeeper", "disk", "*_health"],
         fieldinclude: [
           "master/elected",
           "registrar/registry_size_bytes",

@@ -59,12 +59,24 @@ export const MARATHON = {
   path: "/metrics",
 } as FrameworkMetrics;
 
-const EVERY_PLUGIN = ["alias", "fieldinclude", "name_override", "namepass", "tagexclude", "taginclude", "tags", "data_format"];
+const EVERY_PLUGIN = [
+  "alias",
+  "fieldinclude",
+  "name_override",
+  "namedrop",
+  "namepass",
+  "tagexclude",
+  "taginclude",
+  "tags",
+  "data_format",
+];
 const TLS = ["tls_ca", "tls_cert", "tls_key", "tls_key_pwd", "tls_server_name", "insecure_skip_verify"];
 
 /** The options of Telegraf 1.39.3, from its source. Telegraf does not start with others. */
 const OPTIONS: Record<string, readonly string[]> = {
   agent: ["hostname", "interval", "flush_interval", "flush_jitter", "metric_buffer_limit", "round_interval"],
+  "inputs.disk": ["ignore_fs", "mount_points"],
+  "inputs.exec": ["commands", "timeout"],
   "inputs.mesos": ["timeout", "masters", "master_collections", "slaves", "slave_collections", ...TLS],
   "inputs.zookeeper": ["servers", "timeout", "parse_floats", "tls_enable", ...TLS],
   "inputs.http": ["urls", "method", "headers", "username", "password", "token", "timeout", "success_status_codes", ...TLS],

@@ -1,0 +1,53 @@
+import { pythonProgram } from "../core/program";
+import { MachineRole } from "../machine/machine-fragment";
+import { OperatingSystem } from "../machine/operating-system";
+import { escapeReferences } from "../machine/reference-escapes";
+import { FrameworkMetrics } from "../workloads/framework-api";
+import { frameworkAccess } from "./input-roles";
+import { healthMeasurement, MetricsModel } from "./mesos-metrics-model";
+import { DIRECTORY, tomlFile } from "./telegraf-role";
+
+const PROGRAM = "/usr/local/sbin/mesos-workload-health";
+
+/** Snap packages are always full, and the others are no disks. */
+const IGNORED_FILE_SYSTEMS = ["aufs", "devtmpfs", "efivarfs", "iso9660", "nsfs", "overlay", "squashfs", "tmpfs"];
+
+/** Collects how full the machine's disks are. */
+export function diskInputRole(name: string, { cluster }: MetricsModel): MachineRole {
+  const disk = [{ ignore_fs: IGNORED_FILE_SYSTEMS, fieldinclude: ["used_percent"], tags: { cluster } }];
+  return { name, configure: () => ({ files: [tomlFile(`${DIRECTORY}/disk.conf`, { inputs: { disk } })] }) };
+}
+
+/** Counts the applications or jobs that fail, because the frameworks' own metrics do not. */
+export function healthInputRole(
+  name: string,
+  os: OperatingSystem,
+  model: MetricsModel,
+  framework: FrameworkMetrics,
+): MachineRole {
+  const { serviceName, scheme, port, runs, credentials } = framework;
+  const { caFile, passwordFile, secretFiles } = frameworkAccess(model, framework);
+  const settings = `${DIRECTORY}/${serviceName}-health.json`;
+  const common = { runs, user: credentials?.user, passwordFile, authority: caFile };
+  const exec = {
+    commands: [`${PROGRAM} ${settings}`],
+    timeout: "25s",
+    data_format: "influx",
+    name_override: healthMeasurement(serviceName),
+    tags: { cluster: model.cluster },
+  };
+  return {
+    name,
+    configure: ({ fqdn }) => ({
+      files: [
+        { path: PROGRAM, mode: "0755", content: `#!${os._facts.python}\n${pythonProgram("installed.workload_health")}` },
+        {
+          path: settings,
+          content: escapeReferences(`${JSON.stringify({ url: `${scheme}://${fqdn}:${port}`, ...common })}\n`, "json"),
+        },
+        tomlFile(`${DIRECTORY}/${serviceName}-health.conf`, { inputs: { exec: [exec] } }),
+      ],
+      secretFiles,
+    }),
+  };
+}

@@ -1,0 +1,83 @@
+"""Prints the health of a framework's applications or jobs as a line for Telegraf. The argument is a JSON file with the settings.
+
+Without a leader, an instance of the framework cannot answer. The program then fails, and the missing metric sets off the alarm.
+"""
+
+import base64
+import calendar
+import io
+import json
+import ssl
+import sys
+import time
+
+from programs.shared.http_client import Unreachable, send
+
+MYPY = False
+if MYPY:
+    from typing import Any, Dict  # noqa: F401
+
+
+def read_list(settings, path):
+    # type: (Dict[str, Any], str) -> Any
+    headers = {"Accept": "application/json"}
+    if "user" in settings:
+        with io.open(settings["passwordFile"], encoding="utf-8") as stream:
+            login = "%s:%s" % (settings["user"], stream.read())
+        headers["Authorization"] = "Basic " + str(base64.b64encode(login.encode("utf-8")).decode("ascii"))
+    context = ssl.create_default_context(cafile=settings["authority"]) if "authority" in settings else None
+    try:
+        response = send("GET", settings["url"] + path, headers=headers, timeout=10, context=context)
+    except Unreachable as error:
+        sys.exit("%s%s: %s" % (settings["url"], path, error))
+    # Marathon has pods since 1.4.
+    if response.status == 404 and "pods" in path:
+        return []
+    if response.status != 200:
+        sys.exit("%s%s returned HTTP %d" % (settings["url"], path, response.status))
+    return json.loads(response.text)
+
+
+def is_application_down(application):
+    # type: (Dict[str, Any]) -> bool
+    working = application.get("tasksHealthy" if application.get("healthChecks") else "tasksRunning")
+    return application.get("instances", 0) > 0 and not working
+
+
+def is_pod_down(pod):
+    # type: (Dict[str, Any]) -> bool
+    wanted = pod["spec"].get("scaling", {}).get("instances", 1)
+    return wanted > 0 and not any(instance["status"] == "STABLE" for instance in pod.get("instances", []))
+
+
+def seconds_of(text):
+    # type: (str) -> float
+    """Reads a time of Metronome, such as 2026-10-25T02:30:00.250+0200."""
+    offset = (int(text[-4:-2]) * 60 + int(text[-2:])) * (-60 if text[-5] == "-" else 60)
+    return calendar.timegm(time.strptime(text[:19], "%Y-%m-%dT%H:%M:%S")) + float(text[19:-5] or 0) - offset
+
+
+def has_job_failed(job):
+    # type: (Dict[str, Any]) -> bool
+    history = job.get("historySummary") or {}
+    failure, success = history.get("lastFailureAt"), history.get("lastSuccessAt")
+    return failure is not None and (success is None or seconds_of(failure) > seconds_of(success))
+
+
+def count_failing(settings):
+    # type: (Dict[str, Any]) -> int
+    if settings["runs"] == "jobs":
+        return sum(map(has_job_failed, read_list(settings, "/v1/jobs?embed=historySummary")))
+    applications = read_list(settings, "/v2/apps?embed=apps.counts")["apps"]
+    return sum(map(is_application_down, applications)) + sum(map(is_pod_down, read_list(settings, "/v2/pods/::status")))
+
+
+def main():
+    # type: () -> None
+    with io.open(sys.argv[1], encoding="utf-8") as stream:
+        settings = json.load(stream)
+    print("health leader=1i,failing=%di" % count_failing(settings))
+
+
+if __name__ == "__main__":
+    main()
