@@ -9,6 +9,7 @@ import { SynthesizedCluster } from "../lib";
 import { Synthesized } from "./support/cluster";
 import { describeUnless } from "./support/describe-unless";
 import { commitProject, ConsumerApp, run, TIMEOUT } from "./support/installed-package";
+import { IS_LONG_RUN } from "./support/long-run";
 import { NEWEST_NODE, OLDEST_NODE, withNode } from "./support/node-versions";
 import { EXAMPLES } from "./support/scenarios/examples";
 import { snippets } from "./support/snippets/snippets";
@@ -27,10 +28,9 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), "package-"));
     const example = snippets().find(({ code }) => code.includes("new App()"));
-    app = new ConsumerApp(join(folder, "app"), example?.code ?? "");
-    const repository = join(folder, "repository");
-    await commitProject(repository);
-    await app.install(`git+file://${repository}`);
+    app = new ConsumerApp(join(folder, "cdktf"), example?.code ?? "");
+    // An install from a git URL builds the package again, which takes minutes.
+    await app.install(IS_LONG_RUN ? await commitProject(join(folder, "repository")) : await tarball());
   }, TIMEOUT);
 
   let packed: Promise<string> | undefined;
@@ -41,7 +41,7 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
 
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test("runs the README's first app after an install from a git URL", async () => {
+  test("runs the README's first app", async () => {
     expect(await app.synthesize(ModuleKind.CommonJS)).toContain("aws_instance");
   });
 
@@ -62,7 +62,8 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
       const guide = readFileSync(join(ROOT, "docs/getting-started.md"), "utf8");
       const found = (pattern: RegExp) => pattern.exec(guide)?.[1] ?? `no match for ${pattern}`;
       const cwd = join(folder, cli);
-      mkdirSync(cwd);
+      // The folder for cdktf is that of the tests above, so that npm unpacks the AWS provider once less.
+      mkdirSync(cwd, { recursive: true });
       writeFileSync(join(cwd, "cdktf.json"), found(/```json\n([^`]*)/));
       writeFileSync(join(cwd, "main.ts"), found(/```ts\n([^`]*)/));
       const install = found(new RegExp(`(npm install \\S+ ${cli}-cli@[^\n\`]*)`)).replace(/\S+\.tgz/, await tarball());

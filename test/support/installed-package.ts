@@ -35,8 +35,8 @@ export async function run(cwd: string, command: string, ...args: string[]): Prom
   return stdout;
 }
 
-/** Commits the project's current files to a new git repository, without the tests and their tools. */
-export async function commitProject(repository: string): Promise<void> {
+/** Commits the project's current files to a new git repository, without the tests and their tools. Returns its URL. */
+export async function commitProject(repository: string): Promise<string> {
   const files = await run(ROOT, "git", "ls-files", "--cached", "--others", "--exclude-standard", "--", ".", ":!test");
   for (const file of files.trimEnd().split("\n")) {
     if (existsSync(join(ROOT, file))) {
@@ -60,6 +60,7 @@ export async function commitProject(repository: string): Promise<void> {
     "--quiet",
     "--message=Test",
   );
+  return `git+file://${repository}`;
 }
 
 /** An app in a separate folder that imports the installed package. */
