@@ -31,6 +31,13 @@ describeWithAws("a running ensemble", (aws) => {
       ({ address, change }) => `${change.actions} ${address.replace(/ZooKeeper_Nodes_|_\w{8}$/g, "")}`,
     );
 
+  /** The command's own runs of Terraform share the test's AWS provider. */
+  const restore = (...args: string[]) =>
+    terraform.withEnvironment(({ TF_REATTACH_PROVIDERS }) => {
+      Object.assign(project.environment, { TF_REATTACH_PROVIDERS });
+      return project.run("restore", ...args);
+    });
+
   beforeAll(async () => {
     project = new Project();
     project.useAws(aws());
@@ -80,7 +87,7 @@ describeWithAws("a running ensemble", (aws) => {
         await callEc2(aws(), "CreateTags", { "ResourceId.1": id, "Tag.1.Key": key, "Tag.1.Value": value });
       }
     }
-    const { stdout, stderr } = await project.run("restore");
+    const { stdout, stderr } = await restore();
     snapshotIds = Object.fromEntries([...stdout.matchAll(/"(zk-\d)": "(snap-\w+)"/g)].map(([, name, id]) => [name, id]));
     expect([stderr, new Set(Object.values(snapshotIds)).size]).toEqual(["", 3]);
     write({ backup, dataVolume: { snapshotIds } });
@@ -93,9 +100,9 @@ describeWithAws("a running ensemble", (aws) => {
 
   test("is restored in place, keeps its old volumes, and does not change when snapshotIds is removed", async () => {
     const old = (await volumes()).map(({ values }) => values.id as string);
-    expect(await project.run("restore")).toMatchObject({ status: 1, stderr: expect.stringContaining("nothing was changed") });
+    expect(await restore()).toMatchObject({ status: 1, stderr: expect.stringContaining("nothing was changed") });
     expect(aws().machines()).toHaveLength(3);
-    const prepared = await project.run("restore", "--yes");
+    const prepared = await restore("--yes");
     expect(prepared).toMatchObject({ status: 0, stdout: expect.stringContaining("Deploy the stack now") });
     write({ backup, dataVolume: { snapshotIds, finalSnapshot: false } });
     await terraform.apply();
@@ -105,7 +112,7 @@ describeWithAws("a running ensemble", (aws) => {
       project.aws("ec2", "describe-volumes", "--volume-ids", ...old, "--query", "Volumes[].Tags[?Key=='Name'][].Value"),
     );
     expect(kept).toEqual(Array(3).fill(expect.stringMatching(/ zookeeper, replaced /)));
-    expect((await project.run("restore")).stdout).toContain("All volumes come from their snapshots.");
+    expect((await restore()).stdout).toContain("All volumes come from their snapshots.");
     // The plan's refusal of single volumes must also work without a refresh.
     expect((await volumes()).map(({ values }) => values.multi_attach_enabled)).toEqual([false, false, false]);
     write({ backup, dataVolume: { finalSnapshot: false } });
@@ -142,7 +149,7 @@ describeWithAws("a running ensemble", (aws) => {
       1,
       expect.stringMatching(/cannot restore some volumes beside existing ones.*mesos-constructs restore`/),
     ]);
-    expect((await project.run("restore", "--yes", "--force")).stdout).toContain("Deploy the stack now");
+    expect((await restore("--yes", "--force")).stdout).toContain("Deploy the stack now");
     expect(await created()).toHaveLength(6);
   });
 });

@@ -110,6 +110,5 @@ describeWithAws("running machines", (aws) => {
     expect(await volumes()).toEqual([left]);
     const attachment = (await terraform.resources()).find(({ type }) => type === "aws_volume_attachment");
     expect(attachment?.values).toMatchObject({ device_name: "/dev/sdj", volume_id: left });
-    await terraform.run("destroy", "-auto-approve", "-refresh=false");
   });
 });

@@ -45,6 +45,5 @@ describeWithAws("the endpoint for S3", (aws) => {
       "old.internal s3 com.amazonaws.eu-west-1.s3 0",
       "wanted.internal s3 com.amazonaws.eu-west-1.s3 1",
     ]);
-    await terraform.run("destroy", "-auto-approve");
   });
 });
