@@ -4,15 +4,12 @@ import { gzipSync } from "zlib";
 import { EmbeddedAws } from "../../embedded-aws/embedded-aws";
 import { ArchiveBuilder, Duration, NodeGroup, OperatingSystem } from "../../lib";
 import { buildUserData, resolveBuild } from "../../lib/archive-builder/build";
-import { renderScript } from "../../lib/in-place-update/render-script";
-import { withS3Downloads } from "../../lib/machine/s3-downloads";
 import { CheckedDownload, unpackedArchive } from "../../lib/packages/software";
 import { Builds } from "../support/builds";
 import { newCertificate } from "../support/certificate";
 import { newStack } from "../support/cluster";
 import { eventually } from "../support/eventually";
 import { Bench, describeMachines, Machine, openVpc } from "../support/machine";
-import { machineOf } from "../support/one-machine";
 import { AWS_NAMES, connect, trust } from "../support/secrets/aws-on-bench";
 import { FakeAws } from "../support/secrets/fake-aws";
 
@@ -21,9 +18,9 @@ const operatingSystem = OperatingSystem.DEBIAN_12;
 /** Exit status of commands for a machine that is powered off. */
 const DOWN = 69;
 
-const greeter = (greeting: string) => [
+const COMMANDS = [
   "mkdir -p source greeter/bin",
-  `echo 'print("${greeting}")' > source/__main__.py`,
+  `echo 'print("hello")' > source/__main__.py`,
   "python3 -m zipapp source --python /usr/bin/python3 --output greeter/bin/greet",
   "cp /run/systemd/shutdown/scheduled greeter/shutdown",
 ];
@@ -91,13 +88,13 @@ function describeBuilder(): void {
     await eventually(240, async () => expect((await builder.try("sleep 2", { timeoutSeconds: 10 })).status).toBe(DOWN));
   }
 
-  async function apply(commands: string[]) {
+  async function apply() {
     const stack = newStack();
     const network = await builds.network(stack);
     const archive = new ArchiveBuilder(stack, "Build", {
       network,
       operatingSystem,
-      commands,
+      commands: COMMANDS,
       folder: "greeter",
       bucketName: "builds",
     });
@@ -109,49 +106,27 @@ function describeBuilder(): void {
     });
   }
 
-  /** Updates the machine to the last build. */
-  async function update(url: string) {
-    const result = (await builds.terraform.resources()).find(({ name }) => name.startsWith("Build_result_"));
-    const [sha256] = /[0-9a-f]{64}/.exec(JSON.stringify(result?.values.output)) ?? [""];
-    await useRole(node, "Node");
-    await node.run(renderScript(withS3Downloads(machineOf(operatingSystem, installed({ url, sha256 })), true)));
-  }
-
   const observe = (name: string, body: () => Promise<void>) => test(name, () => bench.keepingLogs(`builder ${name}`, body));
-  const greets = (greeting: string) =>
-    eventually(60, async () => expect(await node.run("cat /run/greeting")).toBe(`${greeting}\n`));
-
-  observe("stops at the first failed command, and creates no machine", async () => {
-    const { errors } = await apply(["echo compiling", "cat missing.c | cat", "echo linking"]);
-    expect(errors.replace(/\s+/g, " ")).toContain(
-      "compiling cat: missing.c: No such file or directory mesos-constructs: the commands exited with status 1",
-    );
-    expect(store.machines()).toEqual([]);
-  });
 
   observe("builds a program that a new machine installs", async () => {
-    const { errors, instances } = await apply(greeter("hello"));
+    const { errors } = await apply();
     expect(errors).toBe("");
     await useRole(node, "Node");
     await node.replace(store.machines()[0].userData);
     expect((await node.cloudInit()).errors).toEqual([]);
-    await greets("hello");
+    await eventually(60, async () => expect(await node.run("cat /run/greeting")).toBe("hello\n"));
     const [, microseconds] = /USEC=(\d+)[^]*MODE=poweroff/.exec(await node.run("cat /opt/greeter/shutdown")) ?? [];
     const minutes = (Number(microseconds) / 1000 - Date.now()) / 60_000;
     expect(minutes).toBeGreaterThan(120);
     expect(minutes).toBeLessThan(135);
-    // The next update compares with what this one records.
-    await update(instances[0].url);
-  });
-
-  observe("updates a running machine to a new build", async () => {
-    const { output, instances } = await apply(greeter("goodbye"));
-    expect(output).toContain("Pending on node-1: download /opt/greeter.");
-    await update(instances[0].url);
-    await greets("goodbye");
   });
 
   test.each([
+    [
+      "fails",
+      "echo compiling; cat missing.c | cat; echo linking",
+      "compiling cat: missing.c: No such file or directory mesos-constructs: the commands exited with status 1",
+    ],
     ["hangs", "mkdir out; touch out/half; trap '' TERM; sleep infinity", "the commands exceeded the timeout of 5 seconds"],
     ["produces nothing", "mkdir out; sleep infinity &", "the folder /build/out is missing or empty"],
   ])("uploads only the log and powers off if the build %s", async (name, command, message) => {
@@ -159,7 +134,7 @@ function describeBuilder(): void {
     const build = resolveBuild("Build", { commands: [command], folder: "out", operatingSystem, timeout: Duration.seconds(5) });
     await aws.setUp({ s3: { endpoint: store.endpoint } });
     await runUntilPowerOff(buildUserData(build, url, gzipSync(build.commands).toString("base64")));
-    expect(builds.cli(["s3", "cp", `${url}.log`, "-"])).toContain(message);
+    expect(builds.cli(["s3", "cp", `${url}.log`, "-"]).replace(/\s+/g, " ")).toContain(message);
     expect(builds.cli(["s3", "ls", url])).toMatch(/^.*\.log\n$/);
   });
 

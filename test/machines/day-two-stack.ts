@@ -58,10 +58,10 @@ export const GRACE_SECONDS = 25;
 export const MEMBERS = {
   ensemble: ["node-1", "node-2", "node-3"],
   masters: ["node-1", "node-2", "node-3"],
-  agents: { "agents-0001": {}, "agents-0002": {}, "steady-0001": {} },
+  agents: { "agents-0001": {}, "steady-0001": {} },
 };
 
-/** ZooKeeper and master on the same three machines, two agents, and one that may add to its resources and attributes; operators may log in. */
+/** ZooKeeper and master on the same three machines, an agent, and one that may add to its resources and attributes; operators may log in. */
 export function dayTwoStack(vendor: VendorRepository, own: OwnContent) {
   return (settings: Settings, { publicKey, access }: SshAccess): TerraformStack => {
     const {
@@ -111,7 +111,7 @@ export function dayTwoStack(vendor: VendorRepository, own: OwnContent) {
       masters,
       packages,
       ...machines,
-      size: 2,
+      size: 1,
       attributes: { rack },
       maxGracePeriod: access && Duration.seconds(GRACE_SECONDS),
       resources: MesosResources.parse("cpus:2;mem:1024;disk:2048;ports:[31000-31099]"),

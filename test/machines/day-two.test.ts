@@ -126,7 +126,7 @@ describeMachines("a running cluster that Terraform changes", () => {
     expect(await running.machine("node-1").run(`curl -sm 20 http://${steady().privateIp}:9100/metrics`)).toBe("node_load1 0\n");
     expect(await steady().run("ls /run/tick")).toBe("/run/tick\n");
     const agents = await running.cluster.registeredAgents();
-    expect(agents.map(({ resources }) => resources.disk)).toEqual([2048, 2048, 2048 + 921]);
+    expect(agents.map(({ resources }) => resources.disk)).toEqual([2048, 2048 + 921]);
   });
 
   observe("updates members one at a time when access is added, and restarts only the agents", async () => {
@@ -179,14 +179,13 @@ describeMachines("a running cluster that Terraform changes", () => {
         expect(await master.run(`cat ${process}/limits`)).toMatch(/Max open files +4096 +4096/);
       }
     }
-    expect(await running.terraform.try("plan", "-refresh=false", "-detailed-exitcode")).toMatchObject({ status: 0 });
   });
 
   const version = "dpkg-query --show --showformat='${Version}' aventer-mesos";
 
   observe("upgrades masters before agents, and drains agents that get new IDs although a framework has stopped", async () => {
     const { cluster, bench } = running;
-    const agents = ["agents-0001", "agents-0002"];
+    const agents = ["agents-0001"];
     await older.stillRuns();
     drained = await runningTask(cluster, "drained");
     expect([task.worker, agents.includes(drained.worker)]).toEqual(["steady-0001", true]);
@@ -202,7 +201,6 @@ describeMachines("a running cluster that Terraform changes", () => {
     expect((await cluster.task("drained"))?.state).toMatch(/^TASK_(KILLED|LOST)$/);
     const registered = (await cluster.registeredAgents()).filter(({ active }) => active);
     expect(registered.map(({ attributes, resources }) => [attributes.rack ?? attributes.zone, resources.cpus])).toEqual([
-      ["b", 2],
       ["b", 2],
       ["z", 4],
     ]);

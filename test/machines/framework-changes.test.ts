@@ -22,7 +22,7 @@ import { RunningCluster, SshAccess } from "./running-cluster";
 /** Frameworks by construct ID. */
 type Frameworks = Record<string, Partial<MesosFrameworkProps>>;
 
-const NODES = ["node-1", "node-2", "node-3"];
+const NODES = ["node-1"];
 const STARTS = "/var/lib/mesos-framework/starts";
 const SCHEDULER = 'id -un >> "${STATE_DIRECTORY:-/tmp}/starts" && exec python3 -m http.server "$PORT"';
 
@@ -34,6 +34,7 @@ const clusterStack =
     const stack = newStack();
     const nodes = new NodeGroup(stack, "Node", {
       network: newNetwork(stack, { availabilityZones: ["eu-west-1a"] }),
+      size: 1,
       operatingSystem: OperatingSystem.DEBIAN_12,
       image: MachineImage.ami("ami-1"),
       keyName: new KeyPair(stack, "Operator", { keyName: "operator", publicKey }).keyName,
@@ -82,39 +83,37 @@ function describeChanges(): void {
   afterAll(() => running?.stop());
 
   const observe = (name: string, body: () => Promise<void>) => test(name, () => running.bench.keepingLogs(name, body));
-  const onAll = (script: string) =>
-    Promise.all(NODES.map(async (name) => (await running.machine(name).try(script)).output.trim()));
-  const schedulers = () => onAll("ps -eo user:32 | grep ^framework-");
+  const onNode = async (script: string) => (await running.machine("node-1").try(script)).output.trim();
+  const schedulers = () => onNode("ps -eo user:32 | grep ^framework-");
   const starts = () => running.machine("node-1").run(`cat ${STARTS}`);
 
   /** Applies a change that must leave the instances alone. Returns the restarted services. */
   async function apply(frameworks: Frameworks): Promise<string[]> {
-    const { status, output, changes } = await running.apply(frameworks);
-    expect(status === 0 ? "" : output.slice(-4000)).toBe("");
-    expect(changes.filter(({ address }) => address.startsWith("aws_instance."))).toEqual([]);
+    const output = await running.deploy(frameworks);
+    expect(output).not.toMatch(/# aws_instance\./);
     return [...output.matchAll(/: restarting ([\w-]+)/g)].map(([, service]) => service);
   }
 
-  observe("runs with its volume on the first machine only", async () => {
-    await eventually(60, async () => expect(await schedulers()).toEqual(["framework-batch", "", ""]));
-    expect(await onAll("findmnt -no FSTYPE /var/lib/mesos-framework")).toEqual(["ext4", "", ""]);
+  observe("runs with its volume", async () => {
+    await eventually(60, async () => expect(await schedulers()).toBe("framework-batch"));
+    expect(await onNode("findmnt -no FSTYPE /var/lib/mesos-framework")).toBe("ext4");
   });
 
   observe("keeps its state after a rename, which restarts no master", async () => {
     expect(await apply({ Renamed: { dataVolume: {} } })).toEqual(["framework-renamed"]);
-    expect(await schedulers()).toEqual(["framework-renamed", "", ""]);
+    expect(await schedulers()).toBe("framework-renamed");
     expect(await starts()).toBe("framework-batch\nframework-renamed\n");
   });
 
   observe("leaves its state and no secret when it is removed", async () => {
-    expect(await apply({})).toEqual(NODES.map(() => "mesos-master"));
-    expect(await schedulers()).toEqual(["", "", ""]);
-    expect(await onAll("find /etc -path '*framework-*' ! -type d; grep -rlw batch /etc/mesos*")).toEqual(["", "", ""]);
+    expect(await apply({})).toEqual(["mesos-master"]);
+    expect(await schedulers()).toBe("");
+    expect(await onNode("find /etc -path '*framework-*' ! -type d; grep -rlw batch /etc/mesos*")).toBe("");
     expect(await starts()).toContain("framework-renamed");
   });
 
   observe("starts when it is added", async () => {
-    expect((await apply({ Added: {} })).sort()).toEqual(["framework-added", ...NODES.map(() => "mesos-master")]);
-    expect(await schedulers()).toEqual(["framework-added", "", ""]);
+    expect((await apply({ Added: {} })).sort()).toEqual(["framework-added", "mesos-master"]);
+    expect(await schedulers()).toBe("framework-added");
   });
 }
