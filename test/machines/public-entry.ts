@@ -26,7 +26,7 @@ export async function answersDuring<T>(what: string, work: Promise<T>, request: 
   let isDone = false;
   const answers: string[] = [];
   const done = () => (isDone = true);
-  for (work.then(done, done); !isDone; await sleep(100)) {
+  for (work.then(done, done); !isDone; await sleep(250)) {
     answers.push(await request());
   }
   const different = [...new Set(answers)].sort();

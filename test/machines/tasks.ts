@@ -35,7 +35,7 @@ export interface RunningTask {
 export async function runningTask(cluster: Cluster, name: string, resources = "cpus:1;mem:64"): Promise<RunningTask> {
   const [agent] = cluster.agents;
   // systemd-run makes one of two dollars.
-  const command = `trap "date +%s%N > terminated" TERM; echo $$$$ > pid; while [ ! -e /var/tmp/stop-${name} ]; do date +%s%N > next && mv next tick; sleep 0.2; done`;
+  const command = `trap "date +%s%N > terminated" TERM; echo $$$$ > pid; while [ ! -e /var/tmp/stop-${name} ]; do date +%s%N > next && mv next tick; sleep 0.5; done`;
   const zk = (await agent.run("cat /etc/mesos/zk")).trim();
   await agent.run(
     `systemd-run --quiet --unit=framework-${name} mesos-execute --checkpoint --master=${zk} --name=${name} --resources='${resources}' --command='${command}'`,
