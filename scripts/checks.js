@@ -20,23 +20,22 @@ const WORKERS = `--maxWorkers=${Math.ceil(availableParallelism() * 1.5)}`;
 const TSC = "node_modules/typescript-7/bin/tsc";
 
 const run = new TestRun(join(__dirname, ".."));
-const lowPriority = (title, ...command) => run.check(title, "nice", "-n", "19", ...command);
-const tool = (title, name, ...args) => lowPriority(title, `node_modules/.bin/${name}`, ...args);
+const tool = (title, name, ...args) => run.check(title, `node_modules/.bin/${name}`, ...args);
 const allExcept = (...files) => [WORKERS, "--testPathIgnorePatterns", ...(HAS_SAMPLES ? [] : [SAMPLES]), ...files];
 
 /** Tests and benchmarks read the output of the build. */
 const build = () => run.check("build", "npm", "run", "--silent", "build");
 
 async function types() {
-  await lowPriority("types of tests and examples", "node", TSC, "-p", "tsconfig.test.json");
-  await lowPriority("types with version 21 of the AWS provider", "node", TSC, "-p", "tsconfig.provider-21.json");
+  await run.check("types of tests and examples", "node", TSC, "-p", "tsconfig.test.json");
+  await run.check("types with version 21 of the AWS provider", "node", TSC, "-p", "tsconfig.provider-21.json");
 }
 
 async function style() {
   await tool("eslint", "eslint", ".");
   await tool("oxlint", "oxlint");
   await tool("prettier", "prettier", "--check", ".", "!.work");
-  await lowPriority("Ruff and mypy", "scripts/lint-python");
+  await run.check("Ruff and mypy", "scripts/lint-python");
 }
 
 async function quickRun() {
@@ -51,19 +50,20 @@ async function quickRun() {
 /** The suites that boot machines have their own workers, so that only a few clusters compete for the processors at any time. */
 async function fullRun() {
   const built = build();
-  const machines = async () => {
-    await Promise.all([built, run.suite("the machines' file system", ["--runInBand", BASE])]);
-    await run.suite("machines", [MACHINES, WORKERS, "--testPathIgnorePatterns", BASE], { live: true });
-  };
-  const others = async () => {
-    await built;
-    await run.suite("tests", allExcept(MACHINES), { live: true });
+  const booting = Promise.all([built, run.suite("the machines' file system", ["--runInBand", BASE])]);
+  const machines = () => run.suite("machines", [MACHINES, WORKERS, "--testPathIgnorePatterns", BASE], { live: true });
+  const others = () => run.suite("tests", allExcept(MACHINES), { live: true });
+  // Each of these uses one core, so they must not be left for the end.
+  const serial = async () => {
+    await types();
+    await style();
     await run.suite("tests with version 21 of the AWS provider", ["--runInBand", ...WITH_PROVIDER_21], {
       env: { AWS_PROVIDER: "21" },
     });
+    await booting;
     await run.check("benchmarks", "node", "bench/bench.js", "--once");
   };
-  await Promise.all([machines(), others(), built.then(types).then(style)]);
+  await Promise.all([booting.then(machines), built.then(others), built.then(serial)]);
 }
 
 async function main() {
