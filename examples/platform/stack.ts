@@ -79,7 +79,7 @@ export class Platform extends TerraformStack {
     });
     // The apply waits for the certificate until the parent domain delegates to this zone.
     const publicZone = new Route53Zone(this, "PublicZone", { name: "apps.example.com" });
-    new TraefikDiscovery(this, "Traefik", {
+    const traefik = new TraefikDiscovery(this, "Traefik", {
       marathon,
       access,
       domain: "marathon",
@@ -96,7 +96,7 @@ export class Platform extends TerraformStack {
       marathons: [marathon],
       metronomes: [metronome],
       destinations: [MetricsDestination.prometheus({ cidrBlocks: operatorCidrs }), MetricsDestination.cloudWatch()],
-      alarms: {},
+      alarms: { agentDisks: true, traefiks: [traefik] },
     });
 
     // Frameworks in the role batch get at most half of the resources.
