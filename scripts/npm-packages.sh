@@ -4,7 +4,8 @@ if ! node -e 'process.exit(process.versions.node.localeCompare("20.9", undefined
   echo "Install Node.js 20.9 or later" >&2
   exit 1
 fi
-if [ ! -e node_modules/.package-lock.json ] || [ package-lock.json -nt node_modules/.package-lock.json ]; then
+# npm ci would empty the folder that a link points to, which other clones use.
+if [ ! -L node_modules ] && { [ ! -e node_modules/.package-lock.json ] || [ package-lock.json -nt node_modules/.package-lock.json ]; }; then
   echo "Installing npm packages" >&2
   # Without install scripts, npm does not build the library, and compiles no terminal module for cdktf.
   npm ci --ignore-scripts --no-progress --no-update-notifier --loglevel=error > /dev/null
