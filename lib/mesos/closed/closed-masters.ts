@@ -14,6 +14,7 @@ import { INodes } from "../../nodes/nodes";
 import { IMesosMasters } from "../cluster";
 import { ClosedCluster } from "./closed-cluster";
 import { hideRoleFromServices, keepApartFromAgents } from "./closed-machines";
+import { warnAboutSharedParameters } from "./shared-parameters";
 
 /** Closes what the flags of masters do not cover: their machines, their ensemble, and their znodes. */
 export function closeMasters(masters: IMesosMasters, nodes: INodes, closed: ClosedCluster): void {
@@ -21,15 +22,16 @@ export function closeMasters(masters: IMesosMasters, nodes: INodes, closed: Clos
   const machines = new Set([nodes, zooKeeper._nodes ?? nodes]);
   machines.forEach((each) => keepApartFromAgents(masters, each, closed));
   // Other stacks and other providers can be in other regions or accounts.
-  const provider = nodes._machines.networkContext.network?.provider?.alias ?? "";
-  const holder = registerUnique(masters, "secrets", TerraformStack.of(masters).node.path, provider, closed.options.parameters);
+  const [provider, { parameters }] = [nodes._machines.networkContext.network?.provider, closed.options];
+  const holder = registerUnique(masters, "secrets", TerraformStack.of(masters).node.path, provider?.alias ?? "", parameters);
   if (holder !== undefined) {
     throw new ConfigurationError(masters.node.path, {
       what: `parameters of security must differ from those of ${holder}, or both clusters would have the same secrets`,
-      got: closed.options.parameters,
+      got: parameters,
       fix: "use a different prefix",
     });
   }
+  warnAboutSharedParameters({ masters, parameters, provider });
   if (zooKeeper._authenticateMembers === undefined) {
     warn(
       masters,
@@ -51,7 +53,7 @@ export function closeMasters(masters: IMesosMasters, nodes: INodes, closed: Clos
     );
   }
   Annotations.of(masters).addInfo(
-    `machines need secrets below ${closed.options.parameters}; after you add machines or components, run \`${COMMAND} create-secrets\` between synth and deploy`,
+    `machines need secrets below ${parameters}; after you add machines or components, run \`${COMMAND} create-secrets\` between synth and deploy`,
   );
   checkLater(masters, () => ({
     errors: closed.unknownFrameworks.map((name) => ({
