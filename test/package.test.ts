@@ -91,9 +91,11 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
       [...guide.matchAll(/```\w+ title="(.+)"\n([^`]*)/g)].forEach(([, name, text]) => writeFileSync(join(cwd, name), text));
       writeFileSync(join(cwd, "main.ts"), main);
       const { stderr } = await shell(`${/npm install .*/.exec(guide)?.[0]} && npx jest --ci=false`);
-      expect(stderr).toContain("6 snapshots written");
+      expect(stderr).toContain("1 snapshot written");
       writeFileSync(join(cwd, "main.ts"), main.replace("mem:2048", "mem:1024"));
-      await expect(shell("npx jest --ci")).rejects.toThrow(/- Snapshot {2}- 1\n *\+ Received {2}\+ 1\n/);
+      await expect(shell("npx jest --ci")).rejects.toThrow(/\n *- .*mem:2048.*\n *\+ .*mem:1024/);
+      writeFileSync(join(cwd, "main.ts"), main.replace('"Masters", {', '"Masters", { colour: "red",'));
+      await expect(shell("npx jest --ci")).rejects.toThrow("the property colour does not exist");
     },
     TIMEOUT,
   );

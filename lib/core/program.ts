@@ -4,7 +4,7 @@ import { bundle } from "./python-bundle";
 import { parseModule } from "./python-module";
 
 /** In the package, one file at the top of `build` holds the whole library, and one in `build/cli` the command. */
-const PROGRAMS = join(__dirname.replace(/[\\/](lib|build)([\\/](core|cli))?$/, ""), "programs");
+export const PROGRAMS = join(__dirname.replace(/[\\/](lib|build)([\\/](core|cli))?$/, ""), "programs");
 
 /** The comment at the top of a program describes it for readers. Machines do not need it. */
 const DESCRIPTION = /^(#.*\n)+\n/;

@@ -12,13 +12,6 @@ export function settingsIn(stacks: SynthesizedStacks): Record<string, string> {
   return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-/** All settings in one text, each below its construct path. */
-export function settingsText(settings: Readonly<Record<string, string>>): string {
-  return Object.entries(settings)
-    .map(([path, text]) => `${path}:\n${text.replace(/^(?=.)/gm, "  ")}`)
-    .join("");
-}
-
 function valuesOf({ raw, readable }: SynthesizedResource): string {
   const show = (template: string, escape = (reference: string) => reference) =>
     joinParts(templateParts(template), (expression) => escape(`\${${readable(expression)}}`));

@@ -1,6 +1,8 @@
 import { ConfigurationError } from "../core/errors";
 import type { ManifestLocal, NodesManifest } from "../nodes/manifest";
+import { otherBlocksOf } from "./other-blocks";
 import { joinParts, templateParts } from "./terraform-template";
+import { mapTexts } from "./yaml-text";
 
 /** A Terraform resource in the JSON of a stack. */
 export interface SynthesizedResource {
@@ -81,6 +83,21 @@ export class SynthesizedStacks {
     return this.stacks.map(({ name }) => name);
   }
 
+  /** All resources and data sources. */
+  public get resources(): SynthesizedResource[] {
+    return [...this.byLabel.values()];
+  }
+
+  /** Providers, variables, outputs, and the other blocks that are not resources, by a name such as `output.Masters`. */
+  public get otherBlocks(): Array<[string, unknown]> {
+    return this.stacks.flatMap((stack) =>
+      otherBlocksOf(stack.json as Block).map(([name, block]): [string, unknown] => [
+        this.stacks.length > 1 ? `${stack.name}/${name}` : name,
+        mapTexts(block, (text) => this.readableText(stack, text)),
+      ]),
+    );
+  }
+
   /** Returns all resources of a type, in the order of the stacks. */
   public ofType(type: string): SynthesizedResource[] {
     return [...this.byLabel.values()].filter((resource) => resource.type === type);
@@ -119,10 +136,13 @@ export class SynthesizedStacks {
     const readable = (expression: string) => this.readable(stack, expression);
     return blocksOf(stack.json).map(([type, id, raw]) => {
       const label = stack.labels.get(`${type}.${id}`) as string;
-      const readableText = (text: string) => joinParts(templateParts(text), (expression) => `\${${readable(expression)}}`);
-      const args = JSON.parse(JSON.stringify(raw), (_, value) => (typeof value === "string" ? readableText(value) : value));
-      return { type, label, raw, readable, args, local: (name) => readableText(String(stack.json.locals?.[name])) };
+      const args = mapTexts<Block>(raw, (text) => this.readableText(stack, text));
+      return { type, label, raw, readable, args, local: (name) => this.readableText(stack, String(stack.json.locals?.[name])) };
     });
+  }
+
+  private readableText(stack: Stack, text: string): string {
+    return joinParts(templateParts(text), (expression) => `\${${this.readable(stack, expression)}}`);
   }
 
   private readable(stack: Stack, expression: string): string {

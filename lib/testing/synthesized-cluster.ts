@@ -4,11 +4,14 @@ import { ConfigurationError } from "../core/errors";
 import { TerraformStack, Testing } from "../core/terraform";
 import { clusterDiagram } from "./cluster-diagram";
 import { clusterTable } from "./cluster-table";
+import { clusterText } from "./cluster-text";
 import { synthesizedMachines } from "./machines";
 import { connectionsIn, dnsRecordLines, edgeLines } from "./network";
-import { settingsIn, settingsText } from "./settings";
+import { resourcesIn } from "./resources";
+import { settingsIn } from "./settings";
 import { SynthesizedStacks } from "./stacks";
 import { SynthesizedMachine } from "./synthesized-machine";
+import { namedTexts } from "./yaml-text";
 
 /**
  * The synthesized cluster for tests and snapshots: contents of the machines, connections, DNS records, applications, a table, and a diagram.
@@ -95,7 +98,10 @@ export class SynthesizedCluster {
    */
   public readonly diagram: string;
 
+  readonly #stacks: SynthesizedStacks;
+
   private constructor(stacks: SynthesizedStacks) {
+    this.#stacks = stacks;
     const connections = connectionsIn(stacks);
     this.machines = synthesizedMachines(stacks);
     this.settings = settingsIn(stacks);
@@ -110,6 +116,30 @@ export class SynthesizedCluster {
     this.dnsRecords = dnsRecordLines(stacks);
     this.table = clusterTable(this.machines);
     this.diagram = clusterDiagram(this.machines, connections);
+  }
+
+  /**
+   * All resources and data sources, including yours: IAM policies, alarms, backups, load balancers, and so on. The key is the construct path with
+   * the type, such as `Agents/Nodes/role (aws_iam_role)`, and the value is YAML. It omits user data, and the parts of rules that `edges` has.
+   *
+   * `after` names the constructs that a resource waits for. The type `step` has the options of an update or a deployment, such as timeouts and
+   * credentials. Providers, variables, and outputs have keys such as `output.Masters`.
+   */
+  public get resources(): Record<string, string> {
+    return resourcesIn(this.#stacks);
+  }
+
+  /**
+   * The complete cluster for one snapshot: machines, `settings`, `edges`, and `resources`. The library's programs appear only as checksums.
+   *
+   * @example
+   *
+   * test("the cluster", () => {
+   *   expect(SynthesizedCluster.fromStack(new MyCluster(Testing.app(), "cluster")).text).toMatchSnapshot();
+   * });
+   */
+  public get text(): string {
+    return clusterText(this);
   }
 
   /**
@@ -133,7 +163,7 @@ export class SynthesizedCluster {
 
   /**
    * Writes the cluster to a directory: a subdirectory for each machine (see `SynthesizedMachine.writeTo`), and the files `edges`, `dns`,
-   * `settings`, and `table`. Does not delete other files.
+   * `settings`, `resources`, and `table`. Does not delete other files.
    *
    * @param directory output directory, which is created if necessary
    */
@@ -142,7 +172,8 @@ export class SynthesizedCluster {
     mkdirSync(directory, { recursive: true });
     writeFileSync(join(directory, "edges"), this.edges.map((edge) => `${edge}\n`).join(""));
     writeFileSync(join(directory, "dns"), this.dnsRecords.map((record) => `${record}\n`).join(""));
-    writeFileSync(join(directory, "settings"), settingsText(this.settings));
+    writeFileSync(join(directory, "settings"), namedTexts(this.settings));
+    writeFileSync(join(directory, "resources"), namedTexts(this.resources));
     writeFileSync(join(directory, "table"), this.table);
   }
 }

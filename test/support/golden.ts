@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync
 import { basename, dirname, join } from "path";
 import { SynthesizedCluster, SynthesizedFile, SynthesizedMachine } from "../../lib/testing";
 import { machineText } from "../../lib/testing/machine-text";
-import { settingsText } from "../../lib/testing/settings";
+import { namedTexts } from "../../lib/testing/yaml-text";
 
 /** The folder of all golden files. */
 export const GOLDEN = join(__dirname, "..", "golden");
@@ -67,7 +67,7 @@ function goldenFiles(name: string, cluster: SynthesizedCluster): Map<string, str
 
 function clusterText({ table, edges, dnsRecords, settings }: SynthesizedCluster): string {
   const section = (title: string, lines: readonly string[]) => `\n${title}\n${lines.map((line) => `  ${line}\n`).join("")}`;
-  const lines = settingsText(settings).split("\n").slice(0, -1);
+  const lines = namedTexts(settings).split("\n").slice(0, -1);
   return (
     table +
     section("connections", edges) +

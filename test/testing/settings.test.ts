@@ -15,7 +15,7 @@ import {
   MetronomeService,
   SynthesizedCluster,
 } from "../../lib";
-import { settingsText } from "../../lib/testing/settings";
+import { namedTexts } from "../../lib/testing/yaml-text";
 import { application, Options, reached, WEB } from "../marathon/applications/applications";
 
 const VALUES = {
@@ -64,7 +64,7 @@ function everything(changed: Partial<typeof VALUES> = {}) {
 }
 
 const linesOf = (changed?: Partial<typeof VALUES>) =>
-  settingsText(SynthesizedCluster.fromStack(everything(changed)).settings).split("\n");
+  namedTexts(SynthesizedCluster.fromStack(everything(changed)).settings).split("\n");
 
 const textOf = (options: Partial<Options>) =>
   SynthesizedCluster.fromStack(application({ ...WEB, ...options }).stack).settings.App;

@@ -114,7 +114,7 @@ describe("the book's cluster", () => {
       cluster.writeTo(join(directory, "new"));
       const text = (path: string) => readFileSync(join(directory, "new", path), "utf8");
       expect(readdirSync(join(directory, "new")).sort()).toEqual(
-        ["agent-####", "centos7070", "centos7071", "centos7072", "dns", "edges", "settings", "table"].sort(),
+        ["agent-####", "centos7070", "centos7071", "centos7072", "dns", "edges", "resources", "settings", "table"].sort(),
       );
       expect(text("centos7072/rootfs/etc/zookeeper/conf/myid")).toBe("72\n");
       expect(text("table")).toBe(cluster.table);

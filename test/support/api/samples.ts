@@ -1,4 +1,5 @@
-import { TerraformStack } from "cdktf";
+import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
+import { TerraformResource, TerraformStack, TerraformVariable } from "cdktf";
 import { Construct } from "constructs";
 import * as mesos from "../../../lib";
 import { newStack } from "../cluster";
@@ -74,6 +75,40 @@ export const SAMPLES: Readonly<Record<string, string | number | undefined>> = {
   "MetronomeArchive.version": "0.6.33",
   "ZooKeeperArchiveProps.version": "3.9.2",
   "ZooKeeperEnsembleAttributes.hosts": "10.30.0.9:2181",
+};
+
+const each = (...values: unknown[]) => values.map((value) => () => value);
+const variable = (fixtures: Fixtures) => new TerraformVariable(fixtures.stack, "Input", {});
+
+const keyArn = "arn:aws:kms:eu-west-1:123456789012:key/0a1b2c3d-0000-4000-8000-123456789012";
+
+/** A second valid value for properties whose form is checked, by name. */
+export const OTHER_SAMPLES: Readonly<Record<string, string | number | undefined>> = {
+  cidrBlock: "10.20.0.0/17",
+  domainName: "other.example.com",
+  ecrRepositories: "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop",
+  executionRoleArn: "arn:aws:iam::123456789012:role/backup",
+  fingerprints: "AB".repeat(20),
+  hostedZoneId: "Z9876543210",
+  javaOpts: "-Dsample=1",
+  kmsKeyArn: keyArn,
+  kmsKeyArns: keyArn,
+  mode: "0750",
+  ports: 9100,
+  secretArnPrefixes: "arn:aws:secretsmanager:eu-west-1:123456789012:secret:shop/",
+  throughput: 250,
+};
+
+/** Values to try for a type. A reference passes most checks of a text's form. */
+export const VALUES: Readonly<Record<string, ReadonlyArray<(fixtures: Fixtures) => unknown> | undefined>> = {
+  string: [...each("sample"), (fixtures) => variable(fixtures).stringValue, ...each("other", "/srv/other", "10.30.0.0/24")],
+  number: each(2, 1, 0.5, 100, 3000, 9001, 9002),
+  boolean: each(true, false),
+  Duration: each(...[120, 7, 3 * 3600, 12 * 3600, 2 * 86400, 9 * 86400].map((seconds) => mesos.Duration.seconds(seconds))),
+  Size: each(...[1, 2, 30, 200].map((gibibytes) => mesos.Size.gibibytes(gibibytes))),
+  Secret: each(secret(), mesos.Secret.fromParameter("/mesos/other")),
+  ITerraformDependable: [({ stack }) => new TerraformResource(stack, "Database", { terraformResourceType: "aws_db_instance" })],
+  TerraformProvider: [({ stack }) => new AwsProvider(stack, "other", { region: "eu-west-1", alias: "other" })],
 };
 
 const machines = (fixtures: Fixtures) => ({ network: fixtures.of("IClusterNetwork"), size: 1 });

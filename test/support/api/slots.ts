@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as library from "../../../lib";
-import { COMPANIONS, Fixtures, SAMPLES, SIBLINGS } from "./samples";
+import { COMPANIONS, Fixtures, OTHER_SAMPLES, SAMPLES, SIBLINGS, VALUES } from "./samples";
 
 interface Type {
   readonly primitive?: string;
@@ -50,27 +50,40 @@ export interface Slot {
   create(fixtures: Fixtures, value: unknown): void;
 }
 
+/** A slot, or a place for an object. */
+export interface Place extends Omit<Slot, "type"> {
+  readonly type: Slot["type"] | "object";
+  /** Different values that the place might accept. Creating one can fail too. */
+  readonly values: ReadonlyArray<(fixtures: Fixtures) => unknown>;
+}
+
 /** Constructs to test first, in reverse order. They use every property of the types that they share with other constructs. */
 const FIRST = ["MarathonService", "ZooKeeperEnsemble", "MesosAgentPool", "MesosMasters", "NodeGroup"];
 
 type Create = Slot["create"];
 
-/** Lists each property and parameter that a construct accepts, at any depth, exactly once. */
+/** The places that accept a token. */
 export function allSlots(): Slot[] {
+  return allPlaces().filter((place): place is Place & Slot => place.type !== "object");
+}
+
+/** Lists each property and parameter that a construct accepts, at any depth, exactly once. */
+export function allPlaces(): Place[] {
   const seen = new Set<string>();
   const isNew = (key: string) => !seen.has(key) && seen.add(key).has(key);
 
-  const ofType = (label: string, name: string, { primitive, fqn = "", collection }: Type, create: Create): Slot[] => {
+  const ofType = (label: string, name: string, type: Type, create: Create): Place[] => [
+    { label, name, type: kindOf(type), create, values: valuesOf(name, type) },
+    ...inside(label, name, type, create),
+  ];
+
+  const inside = (label: string, name: string, { fqn = "", collection }: Type, create: Create): Place[] => {
     const declaration = TYPES[fqn];
     if (collection !== undefined) {
       const isList = collection.kind === "array";
       const createItem: Create = (fixtures, item) =>
         create(fixtures, isList ? [item, ...(SIBLINGS[label] ?? [])] : { KEY: item });
-      const items = ofType(`${label}${isList ? "[0]" : ".KEY"}`, name, collection.elementtype, createItem);
-      return [{ label, name, type: isList ? "list" : "map", create }, ...items];
-    }
-    if (primitive !== undefined || declaration?.kind === "enum") {
-      return [{ label, name, type: primitive === "any" ? "string" : ((primitive ?? "enum") as Slot["type"]), create }];
+      return ofType(`${label}${isList ? "[0]" : ".KEY"}`, name, collection.elementtype, createItem);
     }
     if (declaration?.datatype === true) {
       return (
@@ -93,7 +106,7 @@ export function allSlots(): Slot[] {
           .flatMap((method) => ofMethod(`${label} ${declaration.name}`, declaration, method, create));
   };
 
-  const ofMethod = (label: string, { name: owner }: Declaration, method: Method, create: Create): Slot[] =>
+  const ofMethod = (label: string, { name: owner }: Declaration, method: Method, create: Create): Place[] =>
     (isNew(`${owner}.${method.name}()`) ? (method.parameters ?? []) : [])
       // Construct IDs and local files must be known during synthesis, as everywhere in cdktf.
       .filter(({ name }) => !["scope", "id"].includes(name))
@@ -109,7 +122,7 @@ export function allSlots(): Slot[] {
   // A shared type is tested with the first construct that uses it.
   constructs.sort((a, b) => FIRST.indexOf(b.name) - FIRST.indexOf(a.name));
   const ofConstructors = constructs.flatMap(({ name, initializer }) =>
-    ofType(name, "props", initializer?.parameters?.[2].type ?? {}, (fixtures, props) => {
+    inside(name, "props", initializer?.parameters?.[2].type ?? {}, (fixtures, props) => {
       new EXPORTS[name](fixtures.scope, "Subject", { ...fixtures.machineOptions, ...(props as object) });
       fixtures.addUserOf(name);
     }),
@@ -122,6 +135,39 @@ export function allSlots(): Slot[] {
       ),
   );
   return [...ofConstructors, ...ofImports];
+}
+
+function kindOf({ primitive, fqn = "", collection }: Type): Place["type"] {
+  if (collection !== undefined) {
+    return collection.kind === "array" ? "list" : "map";
+  }
+  return primitive === "any" ? "string" : ((primitive ?? (TYPES[fqn]?.kind === "enum" ? "enum" : "object")) as Place["type"]);
+}
+
+function valuesOf(name: string, type: Type): Place["values"] {
+  const { primitive, fqn = "", collection } = type;
+  const [declaration, typeName] = [TYPES[fqn], fqn.slice(fqn.lastIndexOf(".") + 1)];
+  if (collection !== undefined) {
+    return valuesOf(name, collection.elementtype).map(
+      (item) => (fixtures) => (collection.kind === "array" ? [item(fixtures)] : { KEY: item(fixtures) }),
+    );
+  }
+  const known = [SAMPLES, OTHER_SAMPLES]
+    .flatMap((samples) => Object.entries(samples))
+    .flatMap(([key, value]) => (`.${key}`.endsWith(`.${name}`) && typeof value === primitive ? [() => value] : []));
+  const listed = VALUES[primitive === "any" ? "string" : (primitive ?? typeName)];
+  if (listed !== undefined || declaration === undefined) {
+    return [...known, ...(listed ?? [])];
+  }
+  const constants =
+    declaration.kind === "enum"
+      ? Object.keys(EXPORTS[typeName])
+      : (declaration.properties ?? []).flatMap((each) => (each.static === true ? each.name : []));
+  return [
+    (fixtures) => sampleOf(fixtures, "", { name, type }),
+    ...constants.map((constant) => () => EXPORTS[typeName][constant]),
+    ...factoriesOf(fqn).map((method) => (fixtures: Fixtures) => call(fixtures, typeName, method)),
+  ];
 }
 
 function propertiesOf({ name, interfaces = [], properties = [] }: Declaration): Array<Member & { readonly owner: string }> {

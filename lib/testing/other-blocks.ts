@@ -1,0 +1,50 @@
+import type { ManifestLocal } from "../nodes/manifest";
+import { without } from "./yaml-text";
+
+type Block = Readonly<Record<string, unknown>>;
+
+/** The others describe the history of a state, or are the library's notes in plans. */
+const KINDS = ["provider", "variable", "locals", "module", "output"];
+
+/** Arguments of providers and backends with credentials. Snapshots are committed. */
+const CREDENTIALS = /(secret|_key|token|password|conn_str)$/;
+
+/** The blocks of a stack that are not resources or data sources, by a name such as `output.Masters`. */
+export function otherBlocksOf(json: Block): Array<[string, unknown]> {
+  const { backend = {}, ...terraform } = (json.terraform ?? {}) as { readonly backend?: Block };
+  const named = KINDS.flatMap((kind) =>
+    Object.entries(json[kind] ?? {})
+      .filter(([name, block]) => !isInternal(name, block))
+      .map(([name, block]): [string, unknown] => [`${kind}.${name}`, kind === "provider" ? hideCredentials(block) : block]),
+  );
+  // The path of a local state differs between computers.
+  return [...manifestsOf(json), ["terraform", { ...terraform, backend: hideCredentials(without(backend, ["local"])) }], ...named];
+}
+
+/** What commands such as `status` and `replace` know about machines. */
+function manifestsOf({ locals = {} }: Block): Array<[string, unknown]> {
+  return Object.values(locals as Record<string, Partial<ManifestLocal> | null>).flatMap((local): Array<[string, unknown]> => {
+    const { path, operations } = local?.mesosConstructsNodes ?? {};
+    if (path === undefined || operations === undefined) {
+      return [];
+    }
+    const { access, batchSize, machines, services } = operations;
+    const checks = machines.map(({ hostname, checks }) => [hostname, checks.map((each) => JSON.stringify(each))]);
+    const shown = { access, batchSize, services };
+    return [[`${path.replace(/^[^/]*\//, "")} (operations)`, { ...shown, healthChecks: Object.fromEntries(checks) }]];
+  });
+}
+
+/** Most of the library's locals repeat the machines, and references between stacks appear as their values. */
+function isInternal(name: string, block: unknown): boolean {
+  return (
+    /^(mesos_text_|cross-stack-output-)|_(pendingchanges|storedfiles|storedboot|launchsettings)_/.test(name) ||
+    Object.keys(Object(block)).some((key) => /^mesosConstructs(?!Mirror$)/.test(key))
+  );
+}
+
+function hideCredentials(block: unknown): unknown {
+  return JSON.parse(JSON.stringify(block), (name, value) =>
+    CREDENTIALS.test(name) && typeof value === "string" && !value.startsWith("${") ? "(hidden)" : value,
+  );
+}

@@ -1,0 +1,74 @@
+import { posix } from "path";
+import { SHARED_TEXT } from "../core/template-text";
+import { withoutLibraryCode } from "./library-programs";
+import { naturalCompare } from "./names";
+import { SynthesizedResource, SynthesizedStacks } from "./stacks";
+import { isStep, stepOptions } from "./steps";
+import { contentsOf } from "./user-data";
+import { mapTexts, parsedJson, without, yamlText } from "./yaml-text";
+
+const RULE = [
+  ...["security_group_id", "referenced_security_group_id", "cidr_ipv4", "cidr_ipv6", "prefix_list_id"],
+  ...["ip_protocol", "from_port", "to_port", "description"],
+];
+
+/** Arguments that `edges` shows. Everything that is not named here appears, so a new resource or argument cannot be missed. */
+const IN_EDGES: Readonly<Record<string, readonly string[] | undefined>> = {
+  aws_vpc_security_group_ingress_rule: RULE,
+  aws_vpc_security_group_egress_rule: RULE,
+};
+
+/** The library's records of a machine's contents, with the argument that has a copy or a checksum of them. */
+const RECORDS: Readonly<Record<string, string | undefined>> = {
+  "booted-with": "input",
+  configuration: "triggers_replace",
+  contents: "triggers_replace",
+};
+
+/** The arguments of all resources and data sources, and the options of the library's steps, as YAML by construct path. */
+export function resourcesIn(stacks: SynthesizedStacks): Record<string, string> {
+  const machines = new Set(stacks.nodes.flatMap(({ resources }) => resources.map(({ label }) => posix.dirname(label))));
+  const entries = stacks.resources.flatMap((resource) => {
+    const { label, type } = resource;
+    const [kind, values] = isStep(resource)
+      ? ["step", stepOptions(resource)]
+      : [type, argumentsOf(resource, [...(IN_EDGES[type] ?? []), ...onMachines(resource, machines)])];
+    const shown = { ...values, ...dependenciesOf(resource) };
+    return Object.keys(shown).length === 0 && type in IN_EDGES
+      ? []
+      : [[`${label.replace(/\/Resource$/, "")} (${kind})`, yamlText(shown)]];
+  });
+  const blocks = stacks.otherBlocks.map(([name, block]) => [name, yamlText(mapTexts(block, parsedJson))]);
+  return Object.fromEntries([...entries.sort(([a], [b]) => naturalCompare(a, b)), ...blocks]);
+}
+
+function argumentsOf({ args, local }: SynthesizedResource, omitted: readonly string[]): object {
+  return mapTexts<object>(without(args, ["//", "depends_on", ...omitted]), (text) =>
+    parsedJson(withoutLibraryCode(text.replace(SHARED_TEXT, (_, name: string) => local(name)))),
+  );
+}
+
+/**
+ * The arguments that repeat what `SynthesizedMachine` shows.
+ *
+ * @param machines paths of the constructs that contain the library's instances and groups
+ */
+function onMachines(resource: SynthesizedResource, machines: ReadonlySet<string>): string[] {
+  const { type, label } = resource;
+  if (type === "terraform_data") {
+    const record = machines.has(posix.dirname(label)) ? RECORDS[posix.basename(label)] : undefined;
+    return record !== undefined ? [record] : /\/stored (files|boot)\//.test(label) ? ["triggers_replace"] : [];
+  }
+  const isMachine = ["aws_instance", "aws_launch_template"].includes(type) && contentsOf(resource) !== undefined;
+  return isMachine ? ["user_data", "user_data_base64"] : [];
+}
+
+/** A resource can depend on hundreds of others, so this names only the constructs around them. */
+function dependenciesOf({ label, raw, readable }: SynthesizedResource): { readonly after?: string } {
+  const own = label.split("/");
+  const constructs = ((raw.depends_on ?? []) as readonly string[]).map((address) => {
+    const path = readable(address.replace(/^\$\{(.*)\}$/, "$1")).split("/");
+    return path.slice(0, path.findIndex((id, index) => id !== own[index]) + 1).join("/");
+  });
+  return constructs.length === 0 ? {} : { after: [...new Set(constructs)].sort(naturalCompare).join(", ") };
+}

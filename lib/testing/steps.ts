@@ -1,0 +1,68 @@
+import { isPlainObject } from "../core/plain-object";
+import { SHARED_TEXT } from "../core/template-text";
+import { withoutLibraryCode } from "./library-programs";
+import { SynthesizedResource } from "./stacks";
+import { argumentParts, joinParts, templateParts } from "./terraform-template";
+import { mapTexts, parsedJson, without } from "./yaml-text";
+
+interface Provisioner {
+  readonly environment?: object | string;
+  readonly inline?: readonly string[];
+  readonly connection?: object;
+}
+
+/** Fields of a program's input that repeat the machines or the settings, or are checksums of them. */
+const REPEATED = ["definition", "identity", "restarts", "firstDocker", "acls", "what"];
+
+/** Whether a resource runs one of the library's scripts during an apply. */
+export function isStep({ raw }: SynthesizedResource): boolean {
+  return /mesos_text_|mesos-constructs/.test(JSON.stringify(raw.provisioner ?? ""));
+}
+
+/** Where a step runs, with which credentials, and what its program gets. Its triggers repeat the machines or the settings. */
+export function stepOptions({ raw, readable, local }: SynthesizedResource): object {
+  const provisioners = (raw.provisioner as ReadonlyArray<Record<string, Provisioner>>).flatMap(Object.values) as Provisioner[];
+  const options = Object.assign(
+    without(raw, ["//", "depends_on", "provisioner", "triggers", "triggers_replace"]),
+    ...provisioners.map(({ environment = {}, inline, connection }) => ({
+      ...without(variablesOf(environment), ["PROGRAM"]),
+      script: inline?.join("\n"),
+      connection,
+    })),
+  );
+  return mapTexts<object>(options, (template) => {
+    const parts = argumentParts("base64gzip", template) ?? templateParts(template);
+    const text = joinParts(parts, (expression) => `\${${readable(expression)}}`);
+    return optionsIn(text.replace(SHARED_TEXT, (_, name: string) => local(name)));
+  });
+}
+
+/** An environment for a long script is an expression, which splits the script into several variables. */
+const IN_PARTS = /^\$\{merge\(\{(.*?), PROGRAM = .*? regexall\("[^"]*", (base64gzip\(.*\))\) : "SCRIPT_PART_/s;
+
+function variablesOf(environment: object | string): object {
+  if (typeof environment !== "string") {
+    return environment;
+  }
+  const [, variables, script] = IN_PARTS.exec(environment) ?? [];
+  return script === undefined ? { variables: environment } : { variables, SCRIPT: `\${${script}}` };
+}
+
+/** Returns `undefined` for a text that says nothing about the cluster. */
+function optionsIn(text: string): unknown {
+  // The rest of an update's script installs what `SynthesizedMachine` shows.
+  if (/^first_boot$/m.test(text)) {
+    return { healthSeconds: Number(/HEALTH_SECONDS:?=(\d+)/.exec(text)?.[1]) };
+  }
+  const [, input] = /<<'PROGRAM' <<'INPUT'\n[^]*?\nPROGRAM\n([^]*?)\nINPUT$/m.exec(text) ?? [];
+  const value = parsedJson(input ?? withoutLibraryCode(text, { checksum: false }));
+  if (isPlainObject(value)) {
+    return Object.fromEntries(Object.entries(without(value as object, REPEATED)).map(([name, each]) => [name, inOneLine(each)]));
+  }
+  // Such values only pass on a different argument of the step.
+  return value === "" || /^\$\{[^{}]*\bself\.[^{}]*\}$/.test(String(value)) ? undefined : value;
+}
+
+function inOneLine(value: unknown): unknown {
+  return typeof value === "object" && value !== null ? JSON.stringify(value) : value;
+}
