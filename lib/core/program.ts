@@ -25,5 +25,9 @@ export const pythonProgram = cached((entry) => bundle(entry, loadModule));
 
 function cached<T>(create: (name: string) => T): (name: string) => T {
   const values = new Map<string, T>();
-  return (name) => values.get(name) ?? values.set(name, create(name)).get(name)!;
+  return (name) => {
+    const value = values.get(name) ?? create(name);
+    values.set(name, value);
+    return value;
+  };
 }
