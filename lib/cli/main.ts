@@ -4,11 +4,15 @@ import { checkCommand } from "./commands/check";
 import { costCommand } from "./commands/cost";
 import { createSecretsCommand } from "./commands/create-secrets";
 import { listSecretsCommand } from "./commands/list-secrets";
+import { logsCommand } from "./commands/logs";
 import { mirrorCommand } from "./commands/mirror";
 import { replaceCommand } from "./commands/replace";
 import { restoreCommand } from "./commands/restore";
 import { rotateCommand } from "./commands/rotate";
+import { runCommand } from "./commands/run-task";
+import { shellCommand } from "./commands/shell";
 import { statusCommand } from "./commands/status";
+import { uiCommand } from "./commands/ui";
 import { printError } from "./output";
 import { cleanUpOnInterrupt } from "./run";
 import { DEFAULT_OUTPUT } from "./stacks";
@@ -32,6 +36,10 @@ for (const command of [
   listSecretsCommand,
   createSecretsCommand,
   statusCommand,
+  logsCommand,
+  shellCommand,
+  runCommand,
+  uiCommand,
   replaceCommand,
   restoreCommand,
   rotateCommand,

@@ -17,6 +17,8 @@ function remove(folder: string): void {
 /** The process IDs of the programs that still run. */
 const running = new Set<number>();
 
+let interruptHandler: ((signal: string) => boolean) | undefined;
+
 /** Leaves no secrets on the disk, and no running downloads, if the user interrupts the command. */
 export function cleanUpOnInterrupt(): void {
   process.on("exit", () => {
@@ -25,7 +27,20 @@ export function cleanUpOnInterrupt(): void {
     }
     folders.forEach(remove);
   });
-  ["SIGINT", "SIGTERM", "SIGHUP"].forEach((signal) => process.on(signal, () => process.exit(1)));
+  ["SIGINT", "SIGTERM", "SIGHUP"].forEach((signal) => process.on(signal, () => interruptHandler?.(signal) || process.exit(1)));
+}
+
+/** While the action runs, a signal ends the command only if the handler returns false. */
+export async function handlingInterrupts<Result>(
+  handler: (signal: string) => boolean,
+  action: () => Promise<Result>,
+): Promise<Result> {
+  interruptHandler = handler;
+  try {
+    return await action();
+  } finally {
+    interruptHandler = undefined;
+  }
 }
 
 /** Runs an action with a private folder, and removes the folder afterwards. */
@@ -42,6 +57,16 @@ export async function withFolder<Result>(action: (folder: string) => Promise<Res
 /** The arguments of a program. Secrets go into private files, because all users can read the arguments of a process. */
 export type Arguments = (file: (content: string | Buffer) => string) => readonly string[];
 
+/** Writes the files of the arguments into a private folder. */
+export function argumentsIn(folder: string, args: Arguments): readonly string[] {
+  let count = 0;
+  return args((content) => {
+    const path = join(folder, String(count++));
+    writeFileSync(path, content, { mode: 0o600 });
+    return path;
+  });
+}
+
 export interface Outcome {
   readonly status: number | null;
   readonly stdout: Buffer;
@@ -51,6 +76,7 @@ export interface Outcome {
 const HOW_TO_INSTALL: Readonly<Record<string, string>> = {
   aws: "install the AWS CLI",
   gpg: "install GnuPG, for example with `brew install gnupg` or `apt-get install gnupg`",
+  "session-manager-plugin": "install the Session Manager plugin of the AWS CLI, which sessions of Systems Manager need",
   ssh: "install the OpenSSH client",
   terraform: "install Terraform or OpenTofu, or set TERRAFORM_BINARY_NAME",
 };
@@ -96,14 +122,8 @@ export function startFailure(program: string, error: unknown): unknown {
 export function attempt(program: string, args: Arguments, options: RunOptions = {}): Promise<Outcome> {
   const { showsProgress = false, input, cwd, env, seconds = DEFAULT_SECONDS } = options;
   return withFolder(async (folder) => {
-    let count = 0;
-    const file = (content: string | Buffer) => {
-      const path = join(folder, String(count++));
-      writeFileSync(path, content, { mode: 0o600 });
-      return path;
-    };
     // In its own process group, the AWS CLI would lose the terminal on which it asks for an MFA code.
-    const child = spawn(program, args(file), { env: { ...process.env, ...env }, cwd });
+    const child = spawn(program, argumentsIn(folder, args), { env: { ...process.env, ...env }, cwd });
     let family = child.pid === undefined ? [] : [child.pid];
     family.forEach((id) => {
       running.add(id);

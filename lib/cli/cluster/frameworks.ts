@@ -6,7 +6,7 @@ import { ClusterMachine } from "./cluster-machine";
 export type Framework = FrameworkManifest & { readonly nodes: Nodes };
 
 export function frameworksOf({ nodes: all }: Cluster): Framework[] {
-  return all.flatMap((nodes) => nodes.services.flatMap((service) => (service.kind === "agents" ? [] : { ...service, nodes })));
+  return all.flatMap((nodes) => nodes.services.flatMap((service) => ("client" in service ? { ...service, nodes } : [])));
 }
 
 /** The client of a program on one of the framework's machines. An instance on a machine that is down would use up its time. */

@@ -2,6 +2,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { OperatingSystem } from "../../machine/operating-system";
+import type { AccessManifest } from "../../nodes/updates/operations-manifest";
 import type { AwsCredentials } from "../../remote/aws-credentials";
 import { ProgramCall, scriptFor } from "../../remote/program-call";
 import { MAX_COMMAND_SECONDS, RUN_COMMAND } from "../../remote/systems-manager-command";
@@ -41,13 +42,7 @@ export interface RemoteOptions {
  * Systems Manager stores the script, so it must contain no secret. It returns at most 24,000 characters.
  */
 export async function runScript(machine: ClusterMachine, script: string, options: RemoteOptions): Promise<string> {
-  const { access, path } = machine.nodes;
-  if (access === undefined) {
-    throw new Failure(
-      `${path} has no \`access\``,
-      "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
-    );
-  }
+  const access = accessOf(machine);
   if (options.hasLongOutput === true && access.ssh === undefined) {
     return withLongOutput(script, (each) => runScript(machine, each, { seconds: options.seconds }));
   }
@@ -73,8 +68,18 @@ export async function runScript(machine: ClusterMachine, script: string, options
   return stdout.toString();
 }
 
+export function accessOf({ nodes: { access, path } }: ClusterMachine): AccessManifest {
+  if (access === undefined) {
+    throw new Failure(
+      `${path} has no \`access\``,
+      "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
+    );
+  }
+  return access;
+}
+
 /** The last two errors, preferably those of the script itself. */
-function reasonsIn(stderr: string): string[] {
+export function reasonsIn(stderr: string): string[] {
   const lines = stderr.split(/\r?\n/).map((line) =>
     line
       .replace(/^mesos-constructs: /, "")
@@ -142,7 +147,7 @@ export function awsCommand({ location, nodes: { credentials } }: Located, words:
   return `aws ${words} --region ${location?.region}${profile === undefined ? "" : ` --profile ${profile}`}`;
 }
 
-function loginOf(machine: ClusterMachine): string {
+export function loginOf(machine: ClusterMachine): string {
   return machine.nodes.access?.ssh?.user ?? systemOf(machine)._facts.imageUser;
 }
 

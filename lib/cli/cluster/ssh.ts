@@ -3,7 +3,7 @@ import { resolve } from "node:path";
 import type { AccessManifest } from "../../nodes/updates/operations-manifest";
 import { publicKeys, SSH_PORT } from "../../remote/host-keys";
 import { Failure } from "../failure";
-import { attempt, Outcome, RunOptions } from "../run";
+import { Arguments, attempt, Outcome, RunOptions } from "../run";
 import { callAws } from "./aws";
 import { ClusterMachine } from "./cluster-machine";
 
@@ -28,37 +28,42 @@ export async function runOverSsh(
   script: string,
   options: RunOptions,
 ): Promise<Outcome> {
+  const args = await sshArguments(machine, ssh, user, ["-T", "machine", AS_ROOT]);
+  // The braces keep the script's commands from reading the rest of it.
+  return attempt("ssh", args, { ...options, input: `{\n${script}\n} < /dev/null\n` });
+}
+
+/** The settings of Terraform's connection, followed by `words`. These call the host `machine`. */
+export async function sshArguments(
+  machine: ClusterMachine,
+  ssh: SshSettings,
+  user: string,
+  words: readonly string[],
+): Promise<Arguments> {
   const { bastion, hostCertificateAuthority: authority = "" } = ssh;
   const keys = [...pinnedKeys(machine), ...(await newHostKeys(machine))];
-  return attempt(
-    "ssh",
-    (file) => {
-      const section = (name: string, host: NonNullable<SshSettings["bastion"]>, known: readonly string[]) => {
-        const lines = [...known, ...publicKeys(authority)].flatMap((key) => [`* ${key}\n`, `@cert-authority * ${key}\n`]);
-        const keyFile = host.privateKeyPath ?? ssh.privateKeyPath;
-        return [
-          `Host ${name}`,
-          `HostName ${quoted(host.host)}`,
-          `User ${JSON.stringify(host.user ?? user)}`,
-          `Port ${host.port ?? SSH_PORT}`,
-          `UserKnownHostsFile ${quoted(file(lines.join("")))}`,
-          // Synthesis warns about machines without known keys.
-          `StrictHostKeyChecking ${lines.length > 0 ? "yes" : "no"}`,
-          ...(keyFile === undefined ? [] : [`IdentityFile ${quoted(keyPath(machine, keyFile))}`, "IdentitiesOnly yes"]),
-        ];
-      };
-      const configuration = [
-        ...section("machine", { host: machine.address, port: ssh.port }, keys),
-        ...(bastion === undefined
-          ? []
-          : ["ProxyJump bastion", ...section("bastion", bastion, publicKeys(bastion.hostKey ?? ""))]),
-        ...COMMON,
+  return (file) => {
+    const section = (name: string, host: NonNullable<SshSettings["bastion"]>, known: readonly string[]) => {
+      const lines = [...known, ...publicKeys(authority)].flatMap((key) => [`* ${key}\n`, `@cert-authority * ${key}\n`]);
+      const keyFile = host.privateKeyPath ?? ssh.privateKeyPath;
+      return [
+        `Host ${name}`,
+        `HostName ${quoted(host.host)}`,
+        `User ${JSON.stringify(host.user ?? user)}`,
+        `Port ${host.port ?? SSH_PORT}`,
+        `UserKnownHostsFile ${quoted(file(lines.join("")))}`,
+        // Synthesis warns about machines without known keys.
+        `StrictHostKeyChecking ${lines.length > 0 ? "yes" : "no"}`,
+        ...(keyFile === undefined ? [] : [`IdentityFile ${quoted(keyPath(machine, keyFile))}`, "IdentitiesOnly yes"]),
       ];
-      return ["-F", file(`${configuration.join("\n")}\n`), "-T", "machine", AS_ROOT];
-    },
-    // The braces keep the script's commands from reading the rest of it.
-    { ...options, input: `{\n${script}\n} < /dev/null\n` },
-  );
+    };
+    const configuration = [
+      ...section("machine", { host: machine.address, port: ssh.port }, keys),
+      ...(bastion === undefined ? [] : ["ProxyJump bastion", ...section("bastion", bastion, publicKeys(bastion.hostKey ?? ""))]),
+      ...COMMON,
+    ];
+    return ["-F", file(`${configuration.join("\n")}\n`), ...words];
+  };
 }
 
 /** The command with which the user logs in. */

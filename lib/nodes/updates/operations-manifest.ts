@@ -68,7 +68,7 @@ export interface MachineManifest {
 }
 
 /** A service that commands need more of than its health check. */
-export type ServiceManifest = AgentsManifest | FrameworkManifest;
+export type ServiceManifest = AgentsManifest | FrameworkManifest | TraefikManifest;
 
 export type FrameworkManifest = MarathonManifest | MetronomeManifest;
 
@@ -95,6 +95,14 @@ export interface MarathonManifest {
 
 export interface MetronomeManifest extends Omit<MarathonManifest, "kind" | "servicePorts"> {
   readonly kind: "metronome";
+}
+
+export interface TraefikManifest {
+  readonly kind: "traefik";
+  /** Traefik does not connect to masters. */
+  readonly masters?: undefined;
+  /** The port of its dashboard. */
+  readonly port: number;
 }
 
 /** Describes machines for commands. Call it during synthesis. */

@@ -1,0 +1,119 @@
+import { Failure } from "../failure";
+import { printable } from "./text";
+
+interface Id {
+  readonly value: string;
+}
+
+interface TaskStatus {
+  readonly state: string;
+  readonly timestamp?: number;
+  readonly message?: string;
+  readonly reason?: string;
+  readonly healthy?: boolean;
+  readonly container_status?: { readonly container_id?: Id; readonly executor_pid?: number };
+}
+
+/** A task in version 1 of Mesos' operator API. */
+export interface TaskJson {
+  readonly task_id: Id;
+  readonly framework_id: Id;
+  readonly agent_id: Id;
+  readonly executor_id?: Id;
+  readonly state: string;
+  readonly statuses?: readonly TaskStatus[];
+  readonly container?: { readonly type: string };
+}
+
+const LIVE = ["TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING"];
+
+/** What follows the application in a task's ID: the instance, and since Marathon 1.8 the container and the number of the attempt. */
+const INSTANCE = String.raw`\.(?:instance-|marathon-)?([0-9a-f]{8})-[0-9a-f-]{27}([\w.-]*)$`;
+
+const SEGMENT = "[a-z0-9](?:[a-z0-9.-]*[a-z0-9])?";
+
+/** Whether a name is that of an application or a pod. Jobs, services, and machines have no slash. */
+export function isApplication(name: string): boolean {
+  return name.startsWith("/");
+}
+
+export function checkId(id: string): void {
+  if (!new RegExp(`^(?:(?:/${SEGMENT})+|${SEGMENT})$`).test(id)) {
+    throw new Failure(`${JSON.stringify(id)} is not the ID of an application or a job`, "write it like /shop/web or nightly");
+  }
+}
+
+/** An expression for the IDs of the tasks of an application, a job, or one run of a job. It is also valid in Python. */
+export function taskPattern(id: string, run = String.raw`\d{14}[A-Za-z0-9]{5}`): string {
+  checkId(id);
+  const path = isApplication(id) ? id.slice(1).replaceAll("/", "_").replaceAll(".", "\\.") : `${id.replaceAll(".", "_")}_${run}`;
+  return `^${path}${INSTANCE}`;
+}
+
+/** A task of Marathon or Metronome at one moment. */
+export class Task {
+  public readonly id: string;
+  public readonly agentId: string;
+  /** The task's own state can be ahead of this update, and would not fit its message. */
+  private readonly status: TaskStatus;
+
+  public constructor(private readonly json: TaskJson) {
+    this.id = json.task_id.value;
+    this.agentId = json.agent_id.value;
+    this.status = json.statuses?.at(-1) ?? { state: json.state };
+  }
+
+  /** Such as `1f0c9a2e.3` for the third attempt of an instance. */
+  public get name(): string {
+    const [, instance, rest] = new RegExp(INSTANCE).exec(this.id) ?? [];
+    return instance + rest.replace("._app", "");
+  }
+
+  public get state(): string {
+    return this.status.state;
+  }
+
+  public get hasEnded(): boolean {
+    return !LIVE.includes(this.state);
+  }
+
+  /** Whether it ended although nobody asked for it, or was killed for its health. */
+  public get hasCrashed(): boolean {
+    return this.hasEnded && this.state !== "TASK_FINISHED" && (this.state !== "TASK_KILLED" || this.status.healthy === false);
+  }
+
+  /** The time of the last update, in seconds since 1970. */
+  public get updated(): number {
+    return this.status.timestamp ?? 0;
+  }
+
+  /** The result of an ended task, as a shell would report it. */
+  public get exitStatus(): number {
+    const status = Number(/exited with status (\d+)/.exec(this.status.message ?? "")?.[1]);
+    return this.state === "TASK_FINISHED" ? 0 : status > 0 && status < 256 ? status : 1;
+  }
+
+  /** When and why it ended. */
+  public get ending(): string {
+    const { state, reason, message, healthy } = this.status;
+    const time = new Date(this.updated * 1000).toISOString().replace(/\.\d+/, "");
+    const causes = [message?.trim().slice(0, 1000), reason, healthy === false && "its health check failed"].filter(Boolean);
+    return printable(`${this.name} ended at ${time} with ${state}${causes.length > 0 ? `: ${causes.join("; ")}` : ""}`);
+  }
+
+  /** The path under which an agent serves the sandbox, since Mesos 1.5. */
+  public get sandbox(): string {
+    const executor = this.json.executor_id?.value ?? this.id;
+    const folder = `/frameworks/${this.json.framework_id.value}/executors/${executor}/runs/latest`;
+    // The containers of a pod share this executor.
+    return executor.startsWith("instance-") ? `${folder}/tasks/${this.id}` : folder;
+  }
+
+  public get isInDocker(): boolean {
+    return this.json.container?.type === "DOCKER";
+  }
+
+  public get container(): NonNullable<TaskStatus["container_status"]> {
+    return this.status.container_status ?? {};
+  }
+}

@@ -1,0 +1,56 @@
+"""Requests with the logins and certificates that a machine has for the cluster's services. They never leave the machine."""
+
+import base64
+import io
+import json
+import re
+import ssl
+
+from programs.shared.http_client import open_url
+
+MYPY = False
+if MYPY:
+    from typing import Any, Dict, Optional  # noqa: F401
+
+# Trusts a certificate even if its issuer is unknown.
+X509_V_FLAG_PARTIAL_CHAIN = 0x80000
+
+tls_contexts = {}  # type: Dict[str, ssl.SSLContext]
+
+
+def login_text(login):
+    # type: (Dict[str, str]) -> Any
+    """Reads `user:password` from a framework's variables, or from the operator's credential of Mesos."""
+    with io.open(login["file"], encoding="utf-8") as stream:
+        text = stream.read()
+    if "variable" in login:
+        value = re.search('^%s="(.*)"$' % login["variable"], text, re.M)
+        if value is None:
+            raise IOError("%(file)s does not set %(variable)s" % login)
+        return re.sub(r"\\(.)", r"\1", value.group(1))
+    credential = json.loads(text)
+    # Agents of a closed cluster have their own login, and must not learn the operator's secret.
+    return "%(principal)s:%(secret)s" % credential.get(login.get("field"), credential)
+
+
+def context_for(tls):
+    # type: (Dict[str, str]) -> ssl.SSLContext
+    name = json.dumps(tls, sort_keys=True)
+    if name not in tls_contexts:
+        context = ssl.create_default_context(cafile=tls.get("authority"))
+        if "trusted" in tls:
+            context.load_verify_locations(tls["trusted"])
+            context.verify_flags |= X509_V_FLAG_PARTIAL_CHAIN
+        if "certificate" in tls:
+            context.load_cert_chain(tls["certificate"], tls["key"])
+        tls_contexts[name] = context
+    return tls_contexts[name]
+
+
+def open_as(client, method, url, body=None, headers=None):
+    # type: (Dict[str, Any], str, str, Optional[bytes], Optional[Dict[str, str]]) -> Any
+    headers = dict((str(name), str(value)) for name, value in (headers or {}).items())
+    if "login" in client:
+        encoded = base64.b64encode(login_text(client["login"]).encode("utf-8"))
+        headers["Authorization"] = "Basic " + str(encoded.decode("ascii"))
+    return open_url(method, url, body, headers, 60, context_for(client["tls"]) if "tls" in client else None)

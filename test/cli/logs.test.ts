@@ -1,0 +1,146 @@
+import { renameSync, rmSync, truncateSync } from "fs";
+import { join } from "path";
+import { PYTHONS } from "../support/pythons";
+import { DOMAIN } from "../support/tasks/fake-services";
+import { FRAMEWORK, firstTaskId } from "../support/tasks/fake-tasks";
+import { TaskCluster } from "../support/tasks/task-cluster";
+import { closedPlatform } from "./task-stacks";
+
+let tasks: TaskCluster;
+
+beforeAll(async () => {
+  tasks = await TaskCluster.start(closedPlatform);
+});
+beforeEach(() => tasks.reset());
+afterAll(() => tasks.stop());
+
+test.each(PYTHONS)(
+  "prints both streams of all instances as harmless text, and nothing of similar applications (%s)",
+  async (python) => {
+    tasks.reset(python);
+    const { services } = tasks;
+    const first = services
+      .addTask("/shop/web")
+      .write("one\r\n\x1b[31mred\x1b[0m \x1b]0;title\x07\rforged\u009b\u202e\n")
+      .write("warning", "stderr");
+    // The first read of 64 KiB ends within a character.
+    const long = `x${"é".repeat(32_768)}`;
+    const second = services
+      .addTask("/shop/web", "S2")
+      .write(`${long}\n`)
+      .write(Buffer.from([0xff, 10]));
+    services.addTask("/shop/web").write("old\n").update("TASK_KILLED");
+    ["/shop/web2", "/shop/web.canary", "/shop/web/api", "/other/shop/web"].forEach((id) => services.addTask(id).write("other\n"));
+    const { status, stdout, stderr } = await tasks.run("logs", "/shop/web");
+    expect([status, stderr]).toEqual([0, ""]);
+    expect(stdout.split("\n")).toEqual([
+      `${first.name} | one`,
+      String.raw`${first.name} | red \x1b]0;title\x07\x0dforged\x9b\u202e`,
+      `${first.name} | warning`,
+      `${second.name} | ${long.slice(0, -1)}`,
+      `${second.name} | é`,
+      `${second.name} | \ufffd`,
+      "",
+    ]);
+    expect(tasks.sessions).toHaveLength(1);
+  },
+);
+
+test("reads only the tail of a log of 1 GB, even if it has no lines", async () => {
+  const { services } = tasks;
+  const task = services.addTask("/web");
+  ["stdout", "stderr"].forEach((file) => truncateSync(join(task.sandbox, file), 2 ** 30));
+  task.write("\na\nb\nc\n").write("x".repeat(50_000), "stderr");
+  const { stdout } = await tasks.run("logs", "/web", "--tail", "2");
+  expect(stdout.replaceAll(`${task.name} | `, "")).toBe(`b\nc\n${"x".repeat(32_768)}\n`);
+  expect(services.bytesRead).toBeLessThan(200_000);
+});
+
+test("shows the crash before a later deployment, and the last run of a job", async () => {
+  const { services } = tasks;
+  const fields = { message: "Memory limit\nexceeded", reason: "REASON_CONTAINER_LIMITATION_MEMORY" };
+  const crashed = services.addTask("/web").write("last words\n").update("TASK_FAILED", fields);
+  services.addTask("/web").write("replaced\n").update("TASK_KILLED");
+  services.addTask("/web").write("current\n");
+  expect(await tasks.run("logs", "/web", "--previous")).toEqual({
+    status: 0,
+    stdout: `${crashed.name} | last words\n`,
+    stderr: expect.stringMatching(
+      /^\w{8}\.1 ended at 2026-01-01T[\d:]+Z with TASK_FAILED: Memory limit\\x0aexceeded; REASON_CONTAINER_LIMITATION_MEMORY\n$/,
+    ),
+  });
+  services.addTask("/db/nightly/20260101000000aaaaa").write("yesterday\n").update("TASK_FAILED");
+  const last = services.addTask("/db/nightly/20260102000000Bbb1b").write("today\n").update("TASK_FINISHED");
+  expect(await tasks.run("logs", "db.nightly")).toMatchObject({ status: 0, stdout: `${last.name} | today\n` });
+});
+
+test("reads the containers of a pod, and fails for a task whose agent has left", async () => {
+  const { services } = tasks;
+  const id = firstTaskId("/pod").replace("_app", "proxy");
+  const task = services
+    .addTask("/pod", "S1", id, `/frameworks/${FRAMEWORK}/executors/instance-pod.1/runs/latest/tasks/${id}`)
+    .write("hello\n");
+  task.fields = { executor_id: { value: "instance-pod.1" } };
+  const lost = services.addTask("/pod", "S9");
+  expect(await tasks.run("logs", "/pod")).toEqual({
+    status: 1,
+    stdout: expect.stringMatching(/^\w{8}\.proxy\.1 \| hello\n$/),
+    stderr: `cannot read the output of ${lost.name}: its agent has left the cluster\n`,
+  });
+});
+
+test("follows across a rotation, a restart, a new leader, and a lost connection, and prints each line once", async () => {
+  const { services } = tasks;
+  services.addTask("/web").write("history\n").update("TASK_FAILED");
+  const first = services.addTask("/web").write("skipped\n1\n");
+  const logs = tasks.start("logs", "/web", "--follow", "--tail", "1");
+  await logs.prints("| 1\n");
+  renameSync(join(first.write("2\n").sandbox, "stdout"), join(first.sandbox, "stdout.1"));
+  first.write("3\n");
+  await logs.prints("| 3\n");
+  services.leader = `node-3.${DOMAIN}`;
+  process.kill(tasks.sessions[0].pid, "SIGKILL");
+  first.write("4").update("TASK_KILLED");
+  const brief = services.addTask("/web", "S2").write("5\n6\n").update("TASK_FAILED", { message: "Command exited with status 2" });
+  await logs.prints("status 2");
+  await logs.prints("TASK_KILLED");
+  const { stdout, stderr } = await logs.signal();
+  expect(stdout.trim().split("\n").sort()).toEqual(
+    [...[1, 2, 3, 4].map((line) => `${first.name} | ${line}`), `${brief.name} | 5`, `${brief.name} | 6`].sort(),
+  );
+  expect(stderr).toContain(`${brief.name} started\n`);
+  expect(tasks.sessions.map(({ text }) => text)).toEqual(
+    ["node-1", "node-2"].map((name) => `ssh ${tasks.cluster.machine(name).address} -T`),
+  );
+});
+
+test("sends the operator's login to no leader outside the stack", async () => {
+  tasks.services.leader = `elsewhere.${DOMAIN}`;
+  const { status, stderr } = await tasks.run("logs", "/web");
+  expect([status, stderr]).toEqual([1, expect.stringContaining("is not a master of this stack")]);
+  expect(tasks.services.received.map(({ host }) => host)).not.toContain(tasks.services.leader);
+});
+
+test("prints the log of a service from each machine that answers, and from one machine of a pool", async () => {
+  tasks.install("journalctl", '#!/bin/sh\necho "$*"\n');
+  tasks.install("systemctl", "#!/bin/sh\nexit 3\n");
+  tasks.environment.UNREACHABLE = tasks.cluster.machine("node-2").address;
+  const { status, stdout, stderr } = await tasks.run("logs", "mesos-master", "-n", "7");
+  expect(stdout.trim().split("\n").sort()).toEqual(
+    [1, 3].map((number) => `node-${number} | --no-pager -q -o short-iso -u mesos-master -n 7`),
+  );
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/^cannot read the log on node-2: .*Connection timed out/)]);
+  expect((await tasks.run("logs", "mesos-agent", "--machine", "ip-10-0-1-2")).stdout).toMatch(
+    /^ip-10-0-1-2 \| .* -u mesos-agent -n 100\n$/,
+  );
+  ["journalctl", "systemctl"].forEach((name) => rmSync(join(tasks.folder, name)));
+});
+
+test.each([
+  [["/typo"], "the leading master knows no task of /typo"],
+  [["/web|.*"], '"/web|.*" is not the ID of an application or a job'],
+  [["marathon", "--previous"], "--previous needs an application or a job"],
+  [["/web", "--tail", "-1"], 'Use a number, such as 20, or "all".'],
+])("refuses %j", async (args, message) => {
+  expect(await tasks.run("logs", ...args)).toEqual({ status: 1, stdout: "", stderr: expect.stringContaining(message) });
+});

@@ -1,0 +1,53 @@
+import { TerraformStack } from "cdktf";
+import {
+  ClusterSecurity,
+  JenkinsMesos,
+  MachineAccess,
+  MachineImage,
+  MarathonService,
+  MesosMasters,
+  MetronomeService,
+  NativeJavaLibrary,
+  Secret,
+  TraefikDiscovery,
+} from "../../lib";
+import { withWorkers } from "./deployed-stack";
+
+const archive = (name: string) => ({ url: `https://example.com/${name}.tar.gz`, sha256: "a".repeat(64) });
+
+function addMetronome(stack: TerraformStack): MesosMasters {
+  const masters = stack.node.findChild("Masters") as MesosMasters;
+  const nativeJavaLibrary = NativeJavaLibrary.archive(archive("libmesos"));
+  new MetronomeService(stack, "Metronome", {
+    masters,
+    nativeJavaLibrary,
+    archive: { version: "0.6.48", ...archive("metronome") },
+  });
+  return masters;
+}
+
+/** A closed cluster with SSH, Marathon, Metronome, and a pool with `scaling`. */
+export function closedPlatform(stack: TerraformStack): void {
+  withWorkers({}, { masters: { security: ClusterSecurity.closed({ parameters: "/c" }) } })(stack);
+  addMetronome(stack);
+}
+
+/** An open cluster with Systems Manager, Marathon, Jenkins, Traefik, and a pool with `scaling`. */
+export function managedPlatform(stack: TerraformStack): void {
+  const machines = { access: MachineAccess.systemsManager(), image: MachineImage.ami("ami-1") };
+  withWorkers(machines, machines)(stack);
+  const masters = stack.node.findChild("Masters") as MesosMasters;
+  const administrator = { password: Secret.fromParameter("/jenkins") };
+  new JenkinsMesos(stack, "Jenkins", {
+    masters,
+    administrator,
+    agentTemplates: [{ label: "mesos" }],
+    httpPort: 8090,
+    ...machines,
+  });
+  new TraefikDiscovery(stack, "Traefik", {
+    marathon: stack.node.findChild("Marathon") as MarathonService,
+    domain: "marathon",
+    ...machines,
+  });
+}

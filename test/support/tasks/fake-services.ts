@@ -1,0 +1,166 @@
+import { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "http";
+import { text } from "stream/consumers";
+import { FakeTask, firstTaskId, readFile } from "./fake-tasks";
+
+export const DOMAIN = "mesos.example.internal";
+export const POOL_DOMAIN = "eu-west-1.compute.internal";
+
+/** The logins of a closed cluster. */
+export const LOGINS = {
+  master: "terraform:operator-secret",
+  agent: "agents-http:agent-secret",
+  marathon: 'admin:mara"thon-secret',
+};
+
+const KINDS: Readonly<Record<string, string>> = {
+  5050: "master",
+  5051: "agent",
+  8080: "marathon",
+  8443: "marathon",
+  9000: "metronome",
+  9942: "metronome",
+};
+
+export const AGENTS = [`agents-0001.${DOMAIN}`, `agents-0002.${DOMAIN}`, `ip-10-0-1-2.${POOL_DOMAIN}`].map((hostname, index) => ({
+  id: `S${index}`,
+  hostname,
+  pid: `slave(1)@10.0.0.${index}:5051`,
+}));
+
+export interface Received {
+  /** Such as `master`, or the port of an unknown service. */
+  readonly kind: string;
+  readonly host: string;
+  readonly method: string;
+  readonly url: URL;
+  readonly headers: IncomingHttpHeaders;
+  readonly body: string;
+}
+
+/** A status, a body or a document, and headers. With the status 0, the connection breaks. */
+export type Reply = readonly [status: number, body?: string | object, headers?: Readonly<Record<string, string>>];
+
+type Application = Record<string, unknown> & { id: string; cmd?: string; env?: object };
+
+/** Masters, agents, Marathon, and Metronome in one server. The header Host chooses among them. */
+export class FakeServices {
+  public leader = `node-2.${DOMAIN}`;
+  public tasks: FakeTask[] = [];
+  public readonly applications = new Map<string, Application>();
+  /** The command of each job. */
+  public readonly jobs = new Map<string, string>();
+  public readonly received: Received[] = [];
+  public bytesRead = 0;
+  /** Can replace a reply. `usual()` handles the request, and returns its normal reply. */
+  public intercept: (request: Received, usual: () => Reply) => Reply | Promise<Reply> = (_, usual) => usual();
+
+  private readonly runs = new Map<string, FakeTask>();
+
+  /** @param root the folder of the sandboxes */
+  public constructor(
+    public readonly root: string,
+    private readonly isClosed: boolean,
+  ) {}
+
+  public addTask(path: string, agent = "S0", id = firstTaskId(path), sandbox?: string): FakeTask {
+    const task = new FakeTask(this.root, id, agent, sandbox);
+    this.tasks.push(task);
+    return task;
+  }
+
+  public stop(): void {
+    this.applications.clear();
+    this.tasks.forEach((task) => task.kill());
+  }
+
+  public async handle(message: IncomingMessage, response: ServerResponse): Promise<void> {
+    const url = new URL(`http://${message.headers.host}${message.url}`);
+    const { method = "", headers } = message;
+    const request = { kind: KINDS[url.port] ?? url.port, host: url.hostname, method, url, headers, body: await text(message) };
+    this.received.push(request);
+    const login = this.isClosed ? (LOGINS as Record<string, string | undefined>)[request.kind] : undefined;
+    const isAllowed = headers.authorization === (login && `Basic ${Buffer.from(login).toString("base64")}`);
+    const [status, body = "", more] = isAllowed ? await this.intercept(request, () => this.reply(request)) : ([401] as Reply);
+    if (status === 0) {
+      response.destroy();
+    } else {
+      response.writeHead(status, more).end(typeof body === "string" || Buffer.isBuffer(body) ? body : JSON.stringify(body));
+    }
+  }
+
+  private reply(request: Received): Reply {
+    const { kind, url } = request;
+    if (kind === "agent" && url.pathname === "/files/read") {
+      const isHere = this.tasks.some(
+        ({ id, agent }) => url.search.includes(id) && AGENTS.some((each) => each.id === agent && each.hostname === request.host),
+      );
+      const body = isHere ? readFile(this.root, url.searchParams) : undefined;
+      this.bytesRead += body?.length ?? 0;
+      return body === undefined ? [404] : [200, body];
+    }
+    return kind === "master"
+      ? this.master(request)
+      : kind === "marathon"
+        ? this.marathon(request)
+        : kind === "metronome"
+          ? this.metronome(request)
+          : [404];
+  }
+
+  private master({ host, url, body }: Received): Reply {
+    if (url.pathname === "/redirect" || host !== this.leader) {
+      return [307, "", { Location: `//${this.leader}:5050${url.pathname.replace("/redirect", "")}` }];
+    }
+    if (url.pathname === "/slaves") {
+      return [200, { slaves: AGENTS.filter(({ id }) => id === (url.searchParams.get("slave_id") ?? id)) }];
+    }
+    if (url.pathname === "/api/v1" && JSON.parse(body).type === "GET_TASKS") {
+      const list = (hasEnded: boolean) => this.tasks.filter((task) => task.hasEnded === hasEnded).map(({ json }) => json);
+      return [200, { type: "GET_TASKS", get_tasks: { tasks: list(false), completed_tasks: list(true) } }];
+    }
+    return [404];
+  }
+
+  private marathon({ method, url, body }: Received): Reply {
+    if (method === "POST" && url.pathname === "/v2/apps") {
+      const app: Application = JSON.parse(body);
+      this.applications.set(app.id, app);
+      this.launch(app, firstTaskId(app.id));
+      return [201, app];
+    }
+    const app = this.applications.get(url.pathname.replace("/v2/apps", ""));
+    if (app !== undefined && method === "DELETE") {
+      this.applications.delete(app.id);
+      this.tasks.filter(({ id }) => id.startsWith(`${app.id.slice(1).replaceAll("/", "_")}.`)).forEach((task) => task.kill());
+      return [200, { deploymentId: "1" }];
+    }
+    return app === undefined ? [404, { message: "App does not exist" }] : [200, { app }];
+  }
+
+  /** It restarts the first task at once, as Marathon does after a kill. */
+  private launch(app: Application, id: string): void {
+    const restart = () => this.applications.has(app.id) && id.endsWith(".1") && this.launch(app, id.replace(/1$/, "2"));
+    this.addTask(app.id, "S2", id).run(String(app.cmd), app.env ?? {}, restart);
+  }
+
+  private metronome({ method, url }: Received): Reply {
+    const [, job, runs, id] = /^\/v1\/jobs\/([^/]+)(\/runs)?(?:\/(\w+)\/actions\/stop)?$/.exec(url.pathname) ?? [];
+    const command = this.jobs.get(job);
+    if (command === undefined || (id !== undefined && this.runs.get(id)?.hasEnded !== false)) {
+      return [404, { message: "not found" }];
+    }
+    if (id !== undefined) {
+      this.runs.get(id)?.kill();
+      return [200, { id }];
+    }
+    if (method === "POST" && runs !== undefined) {
+      const run = `2026010100000${this.runs.size}aB3dE`;
+      this.runs.set(run, this.addTask(`/${job.replaceAll(".", "/")}/${run}`).run(command, {}));
+      return [201, { id: run, jobId: job, status: "INITIAL", tasks: [] }];
+    }
+    const ended = (isGood: boolean) =>
+      [...this.runs].flatMap(([id, task]) => (task.hasEnded && (task.process?.exitCode === 0) === isGood ? { id } : []));
+    const history = { successfulFinishedRuns: ended(true), failedFinishedRuns: ended(false) };
+    return [200, { id: job, ...(url.searchParams.get("embed") === "history" && { history }) }];
+  }
+}
