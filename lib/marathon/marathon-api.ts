@@ -1,6 +1,5 @@
 import { Construct } from "constructs";
 import satisfies from "semver/functions/satisfies";
-import { program } from "../core/program";
 import { secretsFile } from "../frameworks/framework-role";
 import { ImportedFramework } from "../frameworks/imported-framework";
 import { certificateFile } from "../frameworks/java-keystore";
@@ -10,7 +9,6 @@ import { lazyJson } from "../workloads/definition-catalogue";
 import { DeployingService, DeploymentMachine } from "../workloads/deployment-stacks";
 import { deploymentMachine, deploymentTargetOf, FrameworkFacts, importTarget } from "../workloads/deployment-target";
 import { FrameworkApi, frameworkApi } from "../workloads/framework-api";
-import { SECRET_PROGRAMS } from "../workloads/secret-deployment";
 import { MarathonCapabilities } from "./applications/application-model";
 import { ApplicationRegistry } from "./applications/application-registry";
 import { Proxy } from "./applications/proxies";
@@ -99,7 +97,7 @@ const registries = new WeakMap<object, ApplicationRegistry>();
 function apiOn(service: DeployingService, machine: DeploymentMachine, facts: FrameworkFacts<MarathonOptions>): MarathonApi {
   const { client, version, options, principal, isClosed = false } = facts;
   const { masters } = service;
-  const api = frameworkApi(service, machine, client, { deploy: DEPLOY_PROGRAM, remove: REMOVAL_PROGRAM });
+  const api = frameworkApi(service, machine, client, { deploy: "api.deploy", remove: "api.remove_application" });
   const contents = registries.get(api.identity) ?? new ApplicationRegistry();
   registries.set(api.identity, contents);
   return {
@@ -120,13 +118,3 @@ function apiOn(service: DeployingService, machine: DeploymentMachine, facts: Fra
         : undefined,
   };
 }
-
-const CLIENT = ["api/api-client.py", "api/marathon-counts.py", "api/marathon-client.py"];
-
-const DEPLOY_PARTS = [...CLIENT, "api/comparison.py", "api/deployment-status.py"];
-
-export const DEPLOY_PROGRAM = program(...DEPLOY_PARTS, "api/deploy.py");
-
-export const DEPLOY_WITH_SECRETS = program(...DEPLOY_PARTS, ...SECRET_PROGRAMS, "api/deploy.py");
-
-export const REMOVAL_PROGRAM = program(...CLIENT, "api/remove-application.py");

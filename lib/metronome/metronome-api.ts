@@ -1,13 +1,10 @@
 import { Construct } from "constructs";
-import { program } from "../core/program";
 import { ImportedFramework } from "../frameworks/imported-framework";
 import { certificateFile } from "../frameworks/java-keystore";
-import { asciiJson } from "../machine/formats";
 import { checkValue } from "../settings/check-value";
 import { DeployingService, DeploymentMachine } from "../workloads/deployment-stacks";
 import { deploymentMachine, deploymentTargetOf, FrameworkFacts, importTarget } from "../workloads/deployment-target";
 import { FrameworkApi, frameworkApi } from "../workloads/framework-api";
-import { SECRET_PROGRAMS } from "../workloads/secret-deployment";
 import { JobDependencies } from "./jobs/dependents";
 import { MetronomeModel, VERSION } from "./metronome-model";
 import { MetronomeServiceProps } from "./metronome-props";
@@ -64,18 +61,8 @@ export class ImportedMetronome extends ImportedFramework {
 
 function apiOn(service: DeployingService, machine: DeploymentMachine, facts: FrameworkFacts<MetronomeOptions>): MetronomeApi {
   const { client, version, options, principal } = facts;
-  const remove = (scope: Construct) => jobRemovalProgram(JobDependencies.of(scope, api.identity).imported);
-  const api: FrameworkApi = frameworkApi(service, machine, client, { deploy: JOB_PROGRAM, remove });
+  // The input of a removal is from the last apply, so only its arguments can have what the stack declares now.
+  const removalArgs = (scope: Construct) => JobDependencies.of(scope, api.identity).imported;
+  const api: FrameworkApi = frameworkApi(service, machine, client, { deploy: "api.job", remove: "api.remove_job", removalArgs });
   return { ...api, version, options, principal };
-}
-
-export const JOB_PROGRAM = program("api/api-client.py", "api/comparison.py", "api/job.py");
-
-export const JOB_WITH_SECRETS = program("api/api-client.py", "api/comparison.py", ...SECRET_PROGRAMS, "api/job.py");
-
-const REMOVE_JOB = program("api/api-client.py", "api/remove-job.py");
-
-/** The input of a removal is from the last apply, so only its program can know what the stack declares now. */
-export function jobRemovalProgram(imported: Record<string, string[]>): string {
-  return `${REMOVE_JOB}\nremove(${asciiJson(imported)})\n`;
 }

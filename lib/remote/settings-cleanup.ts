@@ -10,7 +10,7 @@ import { shareParts } from "../terraform/shared-texts";
 import { lazyValue, referencesInJson, renderTemplate } from "../terraform/template";
 import { AwsCredentials, awsCredentials } from "./aws-credentials";
 import { ManagementHost, RemoteTarget } from "./management-host";
-import { scriptFor } from "./program-call";
+import { ProgramCall, scriptFor } from "./program-call";
 import { provisioners } from "./provisioner";
 import { fieldsText } from "./step-script";
 import { storedSsh } from "./stored-ssh";
@@ -31,8 +31,8 @@ export interface CleanupEntry {
   readonly manualCommand: string;
 }
 
-/** The text of a program, or a function that returns it for the stack of the scope during synthesis. */
-export type CleanupProgram = string | ((scope: Construct) => string);
+/** The text of a program, or a function that returns it with its arguments for the stack of the scope during synthesis. */
+export type CleanupProgram = string | ((scope: Construct) => Pick<ProgramCall, "program" | "args">);
 
 /** Up to this number, the settings stay in the block of their resource, where they are easier to read. */
 const MAX_INLINE = 10;
@@ -62,7 +62,7 @@ export class SettingsCleanup extends Construct {
     const { host, instance, candidates } = target;
     this.credentials = () => (access._ssh === undefined ? awsCredentials(this, access, instance?.resource) : {});
     const each = TerraformIterator.fromMap(this.instances());
-    const call = () => ({ program: typeof program === "string" ? program : program(this), input: () => placeholder("input") });
+    const call = () => ({ ...(typeof program === "string" ? { program } : program(this)), input: () => placeholder("input") });
     const stored = () => access._ssh && storedSsh(this, access._ssh, target);
     this.resource = new CleanupResource(this, each, () =>
       provisioners({

@@ -129,7 +129,7 @@ export class DefinitionWriter {
   }
 
   /**
-   * Returns the variables of `secretEnv` with their references, which programs/api/secret-env.py replaces with values.
+   * Returns the variables of `secretEnv` with their references, which programs/api/secret_env.py replaces with values.
    *
    * @param others the other variables, by their property
    */

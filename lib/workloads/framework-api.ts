@@ -1,18 +1,19 @@
 import { Construct, IConstruct } from "constructs";
 import { ConfigurationError } from "../core/errors";
+import { pythonProgram } from "../core/program";
 import { RemovalPolicy } from "../core/removal-policy";
 import { ITerraformDependable, TerraformResource } from "../core/terraform";
+import { shellQuote } from "../machine/formats";
 import { Secret } from "../machine/secret";
 import { isUnresolved } from "../machine/unresolved";
 import { Connections } from "../network/connections";
 import { INodes } from "../nodes/nodes";
 import { ClusterSetting, ClusterSettingProps } from "../remote/cluster-setting";
-import { CleanupProgram } from "../remote/settings-cleanup";
 import { createAfter } from "../terraform/stack-order";
 import { DeployingService, DeploymentMachine, DeploymentStacks } from "./deployment-stacks";
 import { StepOrder } from "./step-order";
 
-/** How `programs/api/api-client.py` connects to a framework. */
+/** How `programs/api/framework_client.py` connects to a framework. */
 export interface ApiEndpoint {
   readonly endpoints: readonly string[];
   /** File with the certificate of the instances, if they use TLS. */
@@ -21,15 +22,17 @@ export interface ApiEndpoint {
   readonly credentials?: { readonly file: string; readonly variable: string };
 }
 
-/** Python programs that deploy and remove one definition. They get the `ApiEndpoint` with their input. */
+/** Entry points of the programs that deploy and remove one definition. They get the `ApiEndpoint` with their input. */
 export interface FrameworkPrograms {
   readonly deploy: string;
-  readonly remove: CleanupProgram;
+  readonly remove: string;
+  /** Returns the arguments of the removal for the stack of the scope. Called during synthesis. */
+  readonly removalArgs?: (scope: Construct) => readonly string[];
 }
 
 /** An application, a group, a pod, or a job. */
 export interface Deployment extends Pick<ClusterSettingProps, "values" | "input" | "seconds"> {
-  /** Replaces the framework's deploy program. */
+  /** Replaces the entry point of the framework's deploy program. */
   readonly program?: string;
   /** ID in the framework. */
   readonly id: string;
@@ -72,7 +75,10 @@ export function frameworkApi(
   client: ApiEndpoint,
   programs: FrameworkPrograms,
 ): FrameworkApi {
-  const stacks = new DeploymentStacks(service, machine, programs.remove);
+  const stacks = new DeploymentStacks(service, machine, (scope) => ({
+    program: pythonProgram(programs.remove),
+    args: programs.removalArgs?.(scope).map(shellQuote),
+  }));
   const definitions = definitionsOf(service, machine, client);
   const { order, owners } = definitions;
   return {
@@ -99,7 +105,7 @@ export function frameworkApi(
         host,
         common: client,
         values,
-        program,
+        program: pythonProgram(program),
         input: () => ({ ...client, ...input() }),
         seconds,
         removal: {

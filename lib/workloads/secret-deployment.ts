@@ -7,14 +7,11 @@ import { Json, JsonObject } from "./definition-catalogue";
 import { FrameworkApi } from "./framework-api";
 import { FrameworkSecrets } from "./framework-secrets";
 
-/** The parts of a deploy program that insert secrets. They follow comparison.py. */
-export const SECRET_PROGRAMS = ["installed/fetch-secret.py", "api/secret-env.py"];
-
 /** The secrets of a deployment. */
 export interface DeployedSecrets {
   readonly service: IConstruct;
   readonly secrets: readonly Secret[];
-  /** The deploy program with `SECRET_PROGRAMS`. */
+  /** Entry point of the deploy program that inserts secrets. */
   readonly program: string;
 }
 

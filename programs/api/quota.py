@@ -1,50 +1,102 @@
-# Sets the quota of a role. Before Mesos 1.9, the program must remove the old quota first. It restores that quota if Mesos rejects the new
-# one.
+"""Sets the quota of a role. `v1` in the input says whether the masters have the calls of Mesos 1.9."""
 
-def quota():
-  try: from urllib.parse import quote
-  except ImportError: from urllib import quote
-  role, parts = params["role"], ("limits", "guarantees")
-  wanted = dict((part, {} if removing else params.get(part, {})) for part in parts)
+import sys
 
-  def current_quota():
-    if params["v1"]:
-      status = call_leader("POST", "/api/v1", {"type": "GET_QUOTA"}).get("get_quota", {}).get("status", {})
-      matching = [config for config in status.get("configs", []) if config["role"] == role]
-      return dict((part, dict((name, float(amount["value"])) for config in matching for name, amount in config.get(part, {}).items())) for part in parts)
-    matching = [info for info in call_leader("GET", "/quota").get("infos", []) if info["role"] == role]
-    return {"limits": {}, "guarantees": dict((each["name"], float(each["scalar"]["value"])) for info in matching for each in info["guarantee"])}
+from programs.api.mesos_client import ApiError, MesosClient, format_number
+from programs.api.reconcile import reconcile
+from programs.api.step import read_input
 
-  def scalars(amounts):
-    return dict((name, {"value": amount}) for name, amount in amounts.items())
+if sys.version_info[0] >= 3:
+    from urllib.parse import quote
+else:
+    from urllib import quote
 
-  def post(guarantees, force):
-    items = [{"name": name, "type": "SCALAR", "scalar": {"value": amount}} for name, amount in sorted(guarantees.items())]
-    call_leader("POST", "/quota", {"role": role, "guarantee": items, "force": force})
+MYPY = False
+if MYPY:
+    from typing import List  # noqa: F401
 
-  def update(before):
-    force = removing or params["force"]
-    if params["v1"]:
-      config = dict([(part, scalars(wanted[part])) for part in parts if wanted[part]], role=role)
-      call_leader("POST", "/api/v1", {"type": "UPDATE_QUOTA", "update_quota": {"force": force, "quota_configs": [config]}})
-      return
-    old, new = before["guarantees"], wanted["guarantees"]
-    if old: call_leader("DELETE", "/quota/" + quote(role.encode("utf-8"), safe=""))
-    try:
-      if new: post(new, force)
-    except ApiError:
-      if old: post(old, True)
-      raise
+    from programs.api.aliases import Change, Json  # noqa: F401
 
-  def plan():
-    before = current_quota()
+QUOTA_PARTS = ("limits", "guarantees")
+
+
+def read_quota(mesos, role, has_v1):
+    # type: (MesosClient, str, bool) -> Json
+    """Returns the amounts of each part, by resource."""
+    if has_v1:
+        status = mesos.call_leader("POST", "/api/v1", {"type": "GET_QUOTA"}).get("get_quota", {}).get("status", {})
+        configs = [config for config in status.get("configs", []) if config["role"] == role]
+        return {
+            part: {name: float(amount["value"]) for each in configs for name, amount in each.get(part, {}).items()}
+            for part in QUOTA_PARTS
+        }
+    infos = [info for info in mesos.call_leader("GET", "/quota").get("infos", []) if info["role"] == role]
+    return {
+        "limits": {},
+        "guarantees": {each["name"]: float(each["scalar"]["value"]) for info in infos for each in info["guarantee"]},
+    }
+
+
+def quota_differences(before, wanted):
+    # type: (Json, Json) -> List[str]
     lines = []
-    for part in parts:
-      # A zero guarantee is the same as no guarantee.
-      old, new = [dict((n, a) for n, a in side[part].items() if a or part == "limits") for side in (before, wanted)]
-      for name in sorted(set(old) | set(new)):
-        formatted = [number(side[name]) if name in side else "none" for side in (old, new)]
-        if formatted[0] != formatted[1]: lines.append("%s %s %s -> %s" % (part[:-1], name, formatted[0], formatted[1]))
-    return [("%s: %s" % (params["what"], ", ".join(lines)), lambda: update(before))] if lines else []
+    for part in QUOTA_PARTS:
+        # A zero guarantee is the same as no guarantee.
+        old, new = [
+            {name: format_number(amount) for name, amount in side[part].items() if amount or part == "limits"}
+            for side in (before, wanted)
+        ]
+        for name in sorted(set(old) | set(new)):
+            if old.get(name) != new.get(name):
+                lines.append("%s %s %s -> %s" % (part[:-1], name, old.get(name, "none"), new.get(name, "none")))
+    return lines
 
-  reconcile(plan, lambda status: "adjust the quota, or set force: true to apply it anyway (running tasks keep their resources)")
+
+def update_quota(mesos, role, wanted, force):
+    # type: (MesosClient, str, Json, bool) -> None
+    config = {part: {name: {"value": amount} for name, amount in wanted[part].items()} for part in QUOTA_PARTS if wanted[part]}
+    call = {"force": force, "quota_configs": [dict(config, role=role)]}
+    mesos.call_leader("POST", "/api/v1", {"type": "UPDATE_QUOTA", "update_quota": call})
+
+
+def post_guarantees(mesos, role, guarantees, force):
+    # type: (MesosClient, str, Json, bool) -> None
+    if guarantees:
+        items = [{"name": name, "type": "SCALAR", "scalar": {"value": amount}} for name, amount in sorted(guarantees.items())]
+        mesos.call_leader("POST", "/quota", {"role": role, "guarantee": items, "force": force})
+
+
+def replace_guarantees(mesos, role, old, new, force):
+    # type: (MesosClient, str, Json, Json, bool) -> None
+    """Before Mesos 1.9, the old quota must be removed first. It is restored if Mesos rejects the new one."""
+    if old:
+        mesos.call_leader("DELETE", "/quota/" + quote(role.encode("utf-8"), safe=""))
+    try:
+        post_guarantees(mesos, role, new, force)
+    except ApiError:
+        post_guarantees(mesos, role, old, True)
+        raise
+
+
+def plan_quota(mesos, params):
+    # type: (MesosClient, Json) -> List[Change]
+    role, removing = params["role"], params.get("remove", False)
+    wanted = {part: {} if removing else params.get(part, {}) for part in QUOTA_PARTS}  # type: Json
+    before = read_quota(mesos, role, params["v1"])
+    lines = quota_differences(before, wanted)
+    if not lines:
+        return []
+    text, force = "%s: %s" % (params["what"], ", ".join(lines)), removing or params["force"]
+    if params["v1"]:
+        return [(text, lambda: update_quota(mesos, role, wanted, force))]
+    return [(text, lambda: replace_guarantees(mesos, role, before["guarantees"], wanted["guarantees"], force))]
+
+
+def set_quota(mesos):
+    # type: (MesosClient) -> None
+    advice = "adjust the quota, or set force: true to apply it anyway (running tasks keep their resources)"
+    reconcile(mesos, lambda: plan_quota(mesos, mesos.params), lambda status: advice)
+
+
+if __name__ == "__main__":
+    set_quota(MesosClient(read_input()))

@@ -1,39 +1,85 @@
-# Runs before each batch that replaces machines of an Auto Scaling group, and after the last one. It waits for the applications of the previous
-# batch. The arguments are a name for the new configuration, and the addresses of the next candidates. The last line of the output has those that can
-# end together. The machines end their tasks themselves. Addresses after `or` are substitutes, in case no candidate can end.
-#
-# The record has the group's name, `agents`, in place of host names. So the next apply finds the entries of machines that are gone.
+"""Runs before each batch that replaces machines of an Auto Scaling group, and after the last one.
 
-def renew():
-  # type: () -> None
-  change, addresses, since = sys.argv[1], sys.argv[2:], {}
+It waits for the applications of the previous batch. The arguments are a name for the new configuration, and the addresses of the next
+candidates. The last line of the output has those that can end together. The machines end their tasks themselves. Addresses after `or` are
+substitutes, in case no candidate can end.
 
-  def recovered_agents():
-    listed = call_leader("GET", "/slaves")
-    # The master knows only the tasks of registered agents.
-    wait_for_registration(listed.get("recovered_slaves", []), since)
-    # Agents of a failed batch keep running. The last call also waits for the applications that an earlier change broke.
-    check_recovery([agent["id"] for agent in listed["slaves"] if agent["active"]], change if addresses else None)
-    return listed["slaves"]
+The record has the group's name, `agents`, in place of host names. So the next apply finds the entries of machines that are gone.
+"""
 
-  def cancel():
-    try: recovered_agents()
-    except Recovering: pass
+import sys
 
-  def choose():
-    agents = recovered_agents()
-    first, _, substitutes = " ".join(addresses).partition(" or ")
-    try: return choose_from(agents, first.split())
-    except Recovering:
-      if not substitutes: raise
-    return choose_from(agents, substitutes.split())
+from programs.api.agents import Registration
+from programs.api.mesos_client import MesosClient, agent_address, used_resources
+from programs.api.recovery import Recovering, admit, check_recovery, wait_for_applications
+from programs.api.step import read_input
 
-  def choose_from(agents, offered):
-    candidates = [agent for agent in agents if address(agent)[0] in offered and used_resources(agent)]
-    free, holding = admit(candidates, read_frameworks(), params["agents"], change) if candidates else ([], [])
-    held = set(address(agent)[0] for agent in candidates if agent["id"] not in free)
-    if held and held == set(offered): raise Recovering(holding, "")
-    return [each for each in offered if each not in held]
+MYPY = False
+if MYPY:
+    from typing import List  # noqa: F401
 
-  if change == "cancel": return wait_for_applications(cancel)
-  print(" ".join(["admitted:"] + wait_for_applications(choose)))
+    from programs.api.aliases import Json  # noqa: F401
+
+
+class Renewal(object):
+    def __init__(self, mesos, change, addresses):
+        # type: (MesosClient, str, List[str]) -> None
+        self.mesos = mesos
+        self.group = mesos.params["agents"]
+        self.change = change
+        self.addresses = addresses
+        self.registration = Registration()
+
+    def choose(self):
+        # type: () -> List[str]
+        agents = self._recovered_agents()
+        first, _, substitutes = " ".join(self.addresses).partition(" or ")
+        try:
+            return self._choose_from(agents, first.split())
+        except Recovering:
+            if not substitutes:
+                raise
+        return self._choose_from(agents, substitutes.split())
+
+    def cancel(self):
+        # type: () -> None
+        """Records that the agents of a failed batch keep running."""
+        try:
+            self._recovered_agents()
+        except Recovering:
+            pass
+
+    def _recovered_agents(self):
+        # type: () -> List[Json]
+        listed = self.mesos.call_leader("GET", "/slaves")
+        # The master knows only the tasks of registered agents.
+        self.registration.wait_for(listed.get("recovered_slaves", []))
+        # Agents of a failed batch keep running. The last call also waits for the applications that an earlier change broke.
+        active = [agent["id"] for agent in listed["slaves"] if agent["active"]]
+        check_recovery(self.mesos, [self.group], active, self.change if self.addresses else None)
+        return listed["slaves"]
+
+    def _choose_from(self, agents, offered):
+        # type: (List[Json], List[str]) -> List[str]
+        candidates = [agent for agent in agents if agent_address(agent)[0] in offered and used_resources(agent)]
+        if not candidates:
+            return offered
+        free, holding = admit(self.mesos, candidates, self.mesos.call_leader("GET", "/frameworks"), self.group, self.change)
+        held = {agent_address(agent)[0] for agent in candidates if agent["id"] not in free}
+        if held == set(offered):
+            raise Recovering(holding, "")
+        return [each for each in offered if each not in held]
+
+
+def main():
+    # type: () -> None
+    mesos = MesosClient(read_input())
+    renewal = Renewal(mesos, sys.argv[1], sys.argv[2:])
+    if renewal.change == "cancel":
+        wait_for_applications(mesos, renewal.cancel)
+    else:
+        print(" ".join(["admitted:"] + wait_for_applications(mesos, renewal.choose)))
+
+
+if __name__ == "__main__":
+    main()

@@ -1,34 +1,64 @@
-# Drains the agents that a smaller pool loses, in batches, and waits for the applications after each. The input describes the pool of the last
-# apply, and the argument is its new size. Agents that are not registered need no drain.
+"""Drains the agents that a smaller pool loses, in batches, and waits for the applications after each.
 
-def reactivate(names):
-  # type: (list) -> None
-  """After a failure, the machines stay, and can be the only ones with room for the applications."""
-  params["agents"] = " ".join(names)
-  try:
-    agents = of_batch(call_leader("GET", "/slaves")["slaves"])
-    drained = [agent for agent in agents if drain_state(agent) == "DRAINED"]
-    # Masters refuse to reactivate an agent before its tasks have ended.
-    for agent in agents:
-      if drain_state(agent) == "DRAINING": log("%s is still draining, and gets no tasks until you send REACTIVATE_AGENT" % agent["hostname"], sys.stderr)
-    for text, send_call in map(reactivation, drained):
-      log(text)
-      send_call()
-    check_recovery([agent["id"] for agent in drained])
-  except Recovering: pass
-  except (RetryableError, ApiError) as error: log("agents can still be drained: %s" % error, sys.stderr)
+The input describes the pool of the last apply, and the argument is its new size. Agents that are not registered need no drain.
+"""
 
-def shrink():
-  # type: () -> None
-  names = ["%s-%04d.%s" % (params["prefix"], number, params["domain"]) for number in range(int(sys.argv[1]) + 1, params["size"] + 1)]
-  params["reason"] = "the pool shrinks"
-  params["advice"] = "Scale down the applications that do not fit, repair them, or raise healthTimeout of the agents' access"
-  for start in range(0, len(names), params["batchSize"]):
-    end = start + params["batchSize"]
-    params["agents"] = " ".join(names[start:end])
+import functools
+import sys
+
+from programs.api.agents import agents_named, drain_state, reactivation
+from programs.api.drain import Drain
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce
+from programs.api.recovery import Recovering, check_recovery, wait_for_applications
+from programs.api.step import read_input
+
+MYPY = False
+if MYPY:
+    from typing import List  # noqa: F401
+
+
+def reactivate(mesos, hostnames):
+    # type: (MesosClient, List[str]) -> None
+    """After a failure, the machines stay, and can be the only ones with room for the applications."""
     try:
-      drain()
-      wait_for_applications(lambda: check_recovery([]))
-    except SystemExit:
-      reactivate(names[:end])
-      raise
+        agents = agents_named(hostnames, mesos.call_leader("GET", "/slaves")["slaves"])
+        # Masters refuse to reactivate an agent before its tasks have ended.
+        for agent in agents:
+            if drain_state(agent) == "DRAINING":
+                announce(
+                    "%s is still draining, and gets no tasks until you send REACTIVATE_AGENT" % agent["hostname"], sys.stderr
+                )
+        drained = [agent for agent in agents if drain_state(agent) == "DRAINED"]
+        for agent in drained:
+            text, send_call = reactivation(mesos, agent)
+            announce(text)
+            send_call()
+        check_recovery(mesos, hostnames, [agent["id"] for agent in drained])
+    except Recovering:
+        pass
+    except (RetryableError, ApiError) as error:
+        announce("agents can still be drained: %s" % error, sys.stderr)
+
+
+def shrink(mesos, size):
+    # type: (MesosClient, int) -> None
+    pool = mesos.params
+    hostnames = ["%s-%04d.%s" % (pool["prefix"], number, pool["domain"]) for number in range(size + 1, pool["size"] + 1)]
+    for start in range(0, len(hostnames), pool["batchSize"]):
+        end = start + pool["batchSize"]
+        try:
+            Drain(mesos, hostnames[start:end]).run()
+            wait_for_applications(mesos, functools.partial(check_recovery, mesos, hostnames[start:end], []))
+        except SystemExit:
+            reactivate(mesos, hostnames[:end])
+            raise
+
+
+def main():
+    # type: () -> None
+    advice = "Scale down the applications that do not fit, repair them, or raise healthTimeout of the agents' access"
+    shrink(MesosClient(dict(read_input(), reason="the pool shrinks", advice=advice)), int(sys.argv[1]))
+
+
+if __name__ == "__main__":
+    main()

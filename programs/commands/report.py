@@ -1,30 +1,48 @@
-# The result of a program for a command, and concurrent requests. Runs with Python 2.7 and 3.
+"""The result of a program for a command, and concurrent requests."""
 
-import threading, zlib
+import base64
+import json
+import sys
+import threading
+import time
+import zlib
+
+MYPY = False
+if MYPY:
+    from typing import Any, Callable, Dict, Iterable  # noqa: F401
 
 # The limit of each list in a report.
-MAX_LISTED = 200
+MAX_REPORTED = 200
+
 
 def report(value):
-  # type: (dict) -> None
-  """Prints a value in compressed form, because Systems Manager returns at most 24,000 characters."""
-  sys.stdout.write("report %s\n" % base64.b64encode(zlib.compress(json.dumps(value).encode("ascii"), 9)).decode("ascii"))
+    # type: (Dict[str, Any]) -> None
+    """Prints a value in compressed form, because Systems Manager returns at most 24,000 characters."""
+    sys.stdout.write("report %s\n" % base64.b64encode(zlib.compress(json.dumps(value).encode("ascii"), 9)).decode("ascii"))
+
 
 def in_parallel(function, items, seconds):
-  # type: (object, list, int) -> dict
-  """Returns the results by item. Omits items that fail, or that are not done in time."""
-  results, pending, end = {}, list(items), time.time() + seconds
+    # type: (Callable[[Any], Any], Iterable[Any], float) -> Dict[Any, Any]
+    """Returns the results by item. Omits items that fail, or that are not done in time."""
+    pending, end = list(items), time.time() + seconds
+    results = {}  # type: Dict[Any, Any]
 
-  def work():
-    while time.time() < end:
-      try: item = pending.pop()
-      except IndexError: return
-      try: results[item] = function(item)
-      except Exception: pass
+    def work():
+        # type: () -> None
+        while time.time() < end:
+            try:
+                item = pending.pop()
+            except IndexError:
+                return
+            try:
+                results[item] = function(item)
+            except Exception:
+                pass
 
-  threads = [threading.Thread(target=work) for _ in range(min(len(pending), 64))]
-  for thread in threads:
-    thread.daemon = True
-    thread.start()
-  for thread in threads: thread.join(max(end - time.time(), 0))
-  return dict(results)
+    threads = [threading.Thread(target=work) for _ in range(min(len(pending), 64))]
+    for thread in threads:
+        thread.daemon = True
+        thread.start()
+    for thread in threads:
+        thread.join(max(end - time.time(), 0))
+    return dict(results)

@@ -4,7 +4,8 @@ import { once } from "events";
 import { createServer } from "http";
 import { AddressInfo } from "net";
 import { promisify } from "util";
-import { parseReport, STATUS_PROGRAMS } from "../../lib/cli/health/reports";
+import { parseReport } from "../../lib/cli/health/reports";
+import { pythonProgram } from "../../lib/core/program";
 import { FakeCluster } from "../support/operations/fake-cluster";
 import { pythonPath, PYTHONS } from "../support/pythons";
 import { withWorkers } from "./deployed-stack";
@@ -205,7 +206,7 @@ test.each(PYTHONS)(
 test("finds the frameworks that have tasks and no checkpoints", () => {
   const masters = { hosts: [`node-2.${DOMAIN}`], port: 5050, scheme: "http" };
   const input = JSON.stringify({ masters, checkpoints: true, inspect: false, new: "" });
-  const running = promisify(execFile)(pythonPath(PYTHONS[0]), ["-c", toServer() + STATUS_PROGRAMS.mesos]);
+  const running = promisify(execFile)(pythonPath(PYTHONS[0]), ["-c", toServer() + pythonProgram("commands.mesos_status")]);
   running.child.stdin?.end(input);
   return expect(running.then(({ stdout }) => parseReport(stdout))).resolves.toMatchObject({ withoutCheckpoints: ["batch"] });
 });

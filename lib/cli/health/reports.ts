@@ -1,18 +1,10 @@
 import { inflateSync } from "node:zlib";
-import { program } from "../../core/program";
+import { program, pythonProgram } from "../../core/program";
 import { HEALTH_RECORD } from "../../in-place-update/health";
 import type { HealthCheck, MesosMasterHealth } from "../../machine/health-check";
 import type { MarathonManifest } from "../../nodes/updates/operations-manifest";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { runProgram } from "../cluster/remote";
-
-const REPORT = "commands/report.py";
-
-export const STATUS_PROGRAMS = {
-  machine: program("update/health.py", REPORT, "commands/machine-status.py"),
-  mesos: program("api/mesos-client.py", REPORT, "commands/mesos-status.py"),
-  marathon: program("api/api-client.py", "api/marathon-counts.py", REPORT, "commands/marathon-status.py"),
-};
 
 /** From best to worst. A waiting member runs, but does not vote. */
 export const MEMBER_STATES = ["leader", "follower", "waiting", "down"] as const;
@@ -117,7 +109,7 @@ export async function askMesos(
   };
 }
 
-/** Reverses `distances()` in `programs/commands/mesos-status.py`. */
+/** Reverses `address_distances()` in `programs/commands/mesos_status.py`. */
 function ec2Names(distances: readonly number[], domain: string): string[] {
   let address = 0;
   return distances.map((distance) => {
@@ -132,7 +124,7 @@ export function askMarathon(machine: ClusterMachine, { client }: MarathonManifes
   return ask(machine, "marathon", { ...client, endpoints, seconds: 0 });
 }
 
-/** The field `masters` in the input of `programs/api/mesos-client.py`, on one of the masters' machines. */
+/** The field `masters` in the input of `programs/api/mesos_client.py`, on one of the masters' machines. */
 export function mastersInput({ fqdn }: ClusterMachine, checks: readonly HealthCheck[]): object {
   const { url, names, tls, credential } = checks.find(({ kind }) => kind === "mesos-master") as MesosMasterHealth;
   if (tls !== undefined && tls.authority === undefined) {
@@ -152,10 +144,10 @@ function ownFirst(items: readonly string[], isOwn: (item: string) => boolean): s
   return [...items.filter(isOwn), ...items.filter((item) => !isOwn(item))];
 }
 
-async function ask<Report>(machine: ClusterMachine, name: keyof typeof STATUS_PROGRAMS, input: object): Promise<Report> {
+async function ask<Report>(machine: ClusterMachine, name: "machine" | "mesos" | "marathon", input: object): Promise<Report> {
   const output = await runProgram(
     machine,
-    { program: STATUS_PROGRAMS[name], input: () => input },
+    { program: name === "machine" ? program("update/health.py", "commands/report.py", "commands/machine-status.py") : pythonProgram(`commands.${name}_status`), input: () => input },
     { seconds: name === "mesos" ? 120 : 60 },
   );
   return parseReport(output);

@@ -9,7 +9,7 @@ import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definition-catalogue";
 import { comparingAllFields } from "../../workloads/file-properties";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
-import { DEPLOY_WITH_SECRETS, MarathonApi } from "../marathon-api";
+import { MarathonApi } from "../marathon-api";
 import { IMarathonService } from "../marathon-service";
 import { ApplicationModel } from "./application-model";
 import { addToRouting } from "./proxies";
@@ -115,7 +115,7 @@ export function deploy(
     checkWorkload(scope, api, workload);
     checkLater(scope, addToRouting(api, { workload, definition: part }, kind === "pods"));
   }
-  const secrets = { service: marathon, secrets: parts.flatMap((part) => part.secrets), program: DEPLOY_WITH_SECRETS };
+  const secrets = { service: marathon, secrets: parts.flatMap((part) => part.secrets), program: "api.deploy_with_secrets" };
   return deployWithSecrets(api, secrets)(scope, "Deployment", {
     id,
     noun: NOUNS[kind],

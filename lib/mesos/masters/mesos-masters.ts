@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
+import { pythonProgram } from "../../core/program";
 import { Size } from "../../core/size";
 import { Annotations, ITerraformDependable } from "../../core/terraform";
 import { warn } from "../../core/warnings";
@@ -28,7 +29,6 @@ import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
 import { LibprocessFlags } from "../flags/libprocess-flags";
 import { behindBarrier } from "../operator-api/cluster-barrier";
-import { REMOVAL_PROGRAM } from "../operator-api/programs";
 import { resolveSecurity, SecurityModel } from "../security/security-model";
 import { ImportedMasters, MesosMastersAttributes } from "./imported-masters";
 import { mastersApi } from "./master-endpoint";
@@ -187,7 +187,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this._security.authentication.onCredentialAdded(() => nodes._machines.refresh());
     this._security.frameworkRoles.onAclAdded(() => nodes._machines.refresh());
     const host = nodes._machines.managementHost;
-    this._settings = host && new SettingsCleanup(this, "settings", behindBarrier(this, sticky(host), this), REMOVAL_PROGRAM);
+    this._settings = host && new SettingsCleanup(this, "settings", behindBarrier(this, sticky(host), this), () => ({ program: pythonProgram("api.remove_setting") }));
     if (security.closed !== undefined) {
       closeMasters(this, nodes, security.closed);
     }

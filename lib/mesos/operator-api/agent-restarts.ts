@@ -7,7 +7,7 @@ import { changeDigest } from "../../terraform/change-digest";
 import { lazyValue } from "../../terraform/template";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 
-/** What masters compare to decide whether an update ends tasks. `programs/api/ended-tasks.py` describes the fields. */
+/** What masters compare to decide whether an update ends tasks. `programs/api/ended_tasks.py` describes the fields. */
 export type AgentRestarts = Readonly<Record<"identity" | "agent" | "docker" | "executorKey" | "requiredKey", string>>;
 
 /** Returns a function for synthesis, because other constructs can still add to the machines. */

@@ -28,16 +28,13 @@ export class JobDependencies {
     return dependents;
   }
 
-  /** The dependents of each job that the stack does not deploy. A destroy provisioner can have no references, so their ID is empty. */
-  public get imported(): Record<string, string[]> {
-    const result = new Map<string, string[]>();
-    for (const [parent, dependents] of this.dependents) {
-      if (!this.jobs.has(parent)) {
-        const key = isUnresolved(parent) ? "" : parent;
-        result.set(key, [...(result.get(key) ?? []), ...dependents.filter((id) => !isUnresolved(id))]);
-      }
-    }
-    return Object.fromEntries(result);
+  /** `parent/dependent` for each dependency on a job that the stack does not deploy. A destroy provisioner can have no references, so their ID is empty. */
+  public get imported(): string[] {
+    return [...this.dependents]
+      .filter(([parent]) => !this.jobs.has(parent))
+      .flatMap(([parent, dependents]) =>
+        dependents.filter((id) => !isUnresolved(id)).map((id) => `${isUnresolved(parent) ? "" : parent}/${id}`),
+      );
   }
 }
 

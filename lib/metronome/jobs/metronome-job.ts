@@ -17,7 +17,6 @@ import { comparingAllFields, filePartsOf } from "../../workloads/file-properties
 import { requireApi } from "../../workloads/framework-api";
 import { validatePlacement } from "../../workloads/placement-checks";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
-import { JOB_WITH_SECRETS } from "../metronome-api";
 import type { IMetronomeService } from "../metronome-service";
 import { JobDependencies } from "./dependents";
 import { readJob } from "./job-file";
@@ -192,7 +191,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const { run, ...fields } = definition;
     const shown = { ...fields, ...(run as object), ...(schedule === undefined ? {} : { schedule }) };
     warnWithoutSecretStore(this, metronome, `the job ${jobId}`, run as JsonObject);
-    const secrets = { service: metronome, secrets: Object.values(props.secretEnv ?? {}), program: JOB_WITH_SECRETS };
+    const secrets = { service: metronome, secrets: Object.values(props.secretEnv ?? {}), program: "api.job_with_secrets" };
     const ofStack = JobDependencies.of(this, api.identity);
     const { step, hasCycle } = deployWithSecrets(api, secrets)(this, "Job", {
       id: jobId,

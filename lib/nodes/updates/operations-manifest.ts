@@ -86,7 +86,7 @@ export interface MarathonManifest {
   readonly masters?: string;
   /** Name of the systemd service. */
   readonly service: string;
-  /** Input of `programs/api/api-client.py`. */
+  /** Input of `programs/api/framework_client.py`. */
   readonly client: { readonly endpoints: readonly string[] };
   readonly version: string;
   /** The first and the last port that it assigns to services. Text, because they can be references. */

@@ -1,4 +1,4 @@
-import { DEPLOY_PROGRAM, REMOVAL_PROGRAM } from "../../../lib/marathon/marathon-api";
+import { pythonProgram } from "../../../lib/core/program";
 import catalogue from "../../../lib/marathon/pods/catalogue.json";
 import { DefinitionCatalogue, DefinitionField } from "../../../lib/workloads/definition-catalogue";
 import { FAKE_CLOCK } from "../../support/fake-clock";
@@ -17,11 +17,11 @@ async function start(version = "1.11.24") {
 
 afterEach(() => marathon.close());
 
-function run(inputs: object[], python = "python3", program = DEPLOY_PROGRAM) {
+function run(inputs: object[], python = "python3", program = "api.deploy") {
   const common = { endpoints, seconds: 60, id: "/web", merges: false, decided: { "/web": ["role"] }, comparison: { cmd: null } };
   return runEach(
     python,
-    FAKE_CLOCK + program,
+    FAKE_CLOCK + pythonProgram(program),
     inputs.map((input) => ({ input: JSON.stringify({ ...common, ...input }) })),
   );
 }
@@ -54,7 +54,7 @@ test.each(PYTHONS)("%s deploys, updates, and removes a pod without printing the 
   const [third] = await run([pod({ containers: [containers[1]] })], python);
   expect(third.stdout).toContain('"environment": ["KEY"]');
   expect(second.stdout + third.stdout).not.toContain("hunter");
-  const removals = await run([{ kind: "pods" }, { kind: "pods" }], python, REMOVAL_PROGRAM);
+  const removals = await run([{ kind: "pods" }, { kind: "pods" }], python, "api.remove_application");
   expect(removals.map(({ stdout }) => stdout)).toEqual([
     "/web: stopping instances (deployment deployment-4)\nremoved /web\n",
     "/web is already removed\n",
@@ -148,7 +148,7 @@ describe("a deployment", () => {
         { kind: "groups", id: "/shop/apps" },
       ],
       "python3",
-      REMOVAL_PROGRAM,
+      "api.remove_application",
     );
     results.forEach(({ stderr }) => expect(stderr).toContain("Marathon's API reserves the path"));
     expect(marathon.writes).toEqual([]);

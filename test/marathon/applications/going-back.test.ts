@@ -1,4 +1,4 @@
-import { DEPLOY_PROGRAM, REMOVAL_PROGRAM } from "../../../lib/marathon/marathon-api";
+import { pythonProgram } from "../../../lib/core/program";
 import catalogue from "../../../lib/marathon/pods/catalogue.json";
 import { DefinitionCatalogue, DefinitionField } from "../../../lib/workloads/definition-catalogue";
 import { FAKE_CLOCK } from "../../support/fake-clock";
@@ -27,11 +27,11 @@ afterEach(async () => {
   expect(marathon.violations).toEqual([]);
 });
 
-function run(inputs: object[], python = "python3", program = DEPLOY_PROGRAM) {
+function run(inputs: object[], python = "python3", program = "api.deploy") {
   const common = { endpoints, seconds: 60, id: "/web", merges: false, decided: { "/web": ["role"] } };
   return runEach(
     python,
-    FAKE_CLOCK + program,
+    FAKE_CLOCK + pythonProgram(program),
     inputs.map((input) => ({ input: JSON.stringify({ ...common, ...input }) })),
   );
 }
@@ -93,14 +93,14 @@ describe.each([
 
   test("a removal works", async () => {
     await run([release("broken")]);
-    expect(await run([release("broken")], "python3", REMOVAL_PROGRAM)).toMatchObject([{ status: 0, stderr: "" }]);
+    expect(await run([release("broken")], "python3", "api.remove_application")).toMatchObject([{ status: 0, stderr: "" }]);
     expect(marathon.apps.size + marathon.pods.size).toBe(0);
   });
 });
 
 test.each([
-  ["a deployment", DEPLOY_PROGRAM],
-  ["a removal", REMOVAL_PROGRAM],
+  ["a deployment", "api.deploy"],
+  ["a removal", "api.remove_application"],
 ])("%s of a group does not cancel a deployment that affects a neighbor with a similar ID", async (_, program) => {
   await run([group("good")]);
   marathon.deployments.push({ id: "theirs", affectedApps: ["/web/a", "/website"], looks: Infinity });

@@ -120,7 +120,7 @@ test("hides old and new values in differences and in the failures of tasks", asy
 });
 
 test("prints no value when the program crashes", async () => {
-  const texts = { "def deploy():\n": "def deploy():\n  raise KeyError(definition)\n" };
+  const texts = { "def deploy(step):\n": "def deploy(step):\n  raise KeyError(step.config)\n" };
   const result = await run(application(WITH_SECRET).stack, { texts });
   expect(result).toEqual({ status: 1, output: expect.stringContaining("[test/App] unexpected KeyError\n") });
 });

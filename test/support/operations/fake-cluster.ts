@@ -3,6 +3,7 @@ import { join } from "path";
 import { deflateSync, gunzipSync } from "zlib";
 import { TerraformStack } from "cdktf";
 import type { Status } from "../../../lib/cli/status/status";
+import { agentsProgram } from "../../../lib/mesos/operator-api/programs";
 import type { ManifestLocal, NodesManifest } from "../../../lib/nodes/manifest";
 import { FakeProgram, installFake, Invocation } from "../fake-programs";
 import { Ended, Project } from "../project";
@@ -282,13 +283,14 @@ export class FakeCluster {
     if (!script.includes("\nINPUT")) {
       return this.runScript?.(script) ?? this.rotateOn(machine, script);
     }
-    const [, last, json] = /^(.*)\nPROGRAM\n(.*)\nINPUT/m.exec(script) ?? [];
+    const [, json] = /^PROGRAM\n(.*)\nINPUT/m.exec(script) ?? [];
     const input = JSON.parse(json);
-    if (/drain\(\)$/.test(last)) {
+    const command = (["drain", "undrain"] as const).find((each) => script.includes(agentsProgram(each)));
+    if (command !== undefined) {
       const named = this.machines.filter(({ fqdn }) => input.agents.split(" ").includes(fqdn));
       const agents = named.filter((each) => each.runs("mesos-agent") && each.agent !== "inactive");
-      agents.forEach((agent) => (agent.agent = last === "drain()" ? "drained" : "active"));
-      await this.record(`${last.slice(0, -2)} ${agents.map(({ hostname }) => hostname).join(" ") || "nothing"}`);
+      agents.forEach((agent) => (agent.agent = command === "drain" ? "drained" : "active"));
+      await this.record(`${command} ${agents.map(({ hostname }) => hostname).join(" ") || "nothing"}`);
       return "";
     }
     if (this.runProgram !== undefined && !("checks" in input)) {

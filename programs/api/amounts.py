@@ -1,0 +1,123 @@
+"""Arithmetic on Mesos resources. Amounts are compared by name, type, and disk source. Scalars count in thousandths, as in Mesos."""
+
+import json
+
+from programs.api.mesos_client import format_number
+
+MYPY = False
+if MYPY:
+    from typing import Any, Iterable, List, Optional, Tuple  # noqa: F401
+
+    from programs.api.aliases import Json  # noqa: F401
+
+    # The name, the type, and the disk source as JSON.
+    ResourceKey = Tuple[str, str, str]
+
+ZERO = {"SCALAR": 0, "SET": frozenset(), "RANGES": ()}
+DISK = ("disk", "SCALAR", "")
+
+
+def resource_key(resource):
+    # type: (Json) -> ResourceKey
+    source = resource.get("disk", {}).get("source")
+    return resource["name"], resource["type"], json.dumps(source, sort_keys=True) if source else ""
+
+
+def thousandths(number):
+    # type: (float) -> int
+    return int(round(number * 1000))
+
+
+def amount_of(resource):
+    # type: (Json) -> Any
+    kind = resource["type"]
+    field = resource.get(kind.lower(), {})
+    if kind == "SCALAR":
+        return thousandths(field.get("value", 0))
+    if kind == "SET":
+        return frozenset(field.get("item", []))
+    return tuple(sorted((int(each["begin"]), int(each["end"])) for each in field.get("range", [])))
+
+
+def subtract_amount(kind, one, other):
+    # type: (str, Any, Any) -> Any
+    """Returns the part of the first amount that the second does not cover."""
+    if kind == "SCALAR":
+        return max(0, one - other)
+    if kind == "SET":
+        return one - other
+    for begin, end in other:
+        one = [
+            part for low, high in one for part in ((low, min(high, begin - 1)), (max(low, end + 1), high)) if part[0] <= part[1]
+        ]
+    return tuple(one)
+
+
+def combine_amounts(kind, one, other):
+    # type: (str, Any, Any) -> Any
+    if kind == "SCALAR":
+        return one + other
+    if kind == "SET":
+        return one | other
+    merged = []  # type: List[Tuple[int, int]]
+    for begin, end in sorted(one + other):
+        if merged and begin <= merged[-1][1] + 1:
+            merged[-1] = (merged[-1][0], max(end, merged[-1][1]))
+        else:
+            merged.append((begin, end))
+    return tuple(merged)
+
+
+def format_amount(amount, kind="SCALAR"):
+    # type: (Any, str) -> str
+    if kind == "SCALAR":
+        return format_number(amount / 1000.0)
+    if kind == "SET":
+        return "{%s}" % ",".join(sorted(amount))
+    return "[%s]" % ",".join("%s-%s" % part for part in amount)
+
+
+class Amounts(dict):
+    """Amounts by key."""
+
+    def add(self, key, amount):
+        # type: (ResourceKey, Any) -> None
+        self[key] = combine_amounts(key[1], self.get(key, ZERO[key[1]]), amount)
+
+    def without(self, other):
+        # type: (Amounts) -> Amounts
+        rest = ((key, subtract_amount(key[1], amount, other.get(key, ZERO[key[1]]))) for key, amount in self.items())
+        return Amounts((key, amount) for key, amount in rest if amount)
+
+    def __str__(self):
+        # type: () -> str
+        items = sorted(self.items())
+        return ", ".join(
+            "%s %s%s" % (name, format_amount(amount, kind), disk and " on " + disk) for (name, kind, disk), amount in items
+        )
+
+
+def sum_resources(resources):
+    # type: (Iterable[Json]) -> Amounts
+    amounts = Amounts()
+    for each in resources:
+        amounts.add(resource_key(each), amount_of(each))
+    return amounts
+
+
+def build_resource(key, amount, owner, disk=None):
+    # type: (ResourceKey, Any, Json, Optional[Json]) -> Json
+    """Uses the format that all versions since Mesos 1.0 accept. `owner` has the fields `role` and `reservation`."""
+    name, kind, source = key
+    resource = dict(owner, name=name, type=kind)
+    if kind == "SCALAR":
+        resource["scalar"] = {"value": amount / 1000.0}
+    elif kind == "SET":
+        resource["set"] = {"item": sorted(amount)}
+    else:
+        resource["ranges"] = {"range": [{"begin": begin, "end": end} for begin, end in amount]}
+    if source:
+        disk = dict(disk or {}, source=json.loads(source))
+    if disk:
+        resource["disk"] = disk
+    return resource

@@ -1,0 +1,90 @@
+"""Creates or updates an application, a group, or a pod, and waits until all instances are healthy. An unchanged definition is a no-op."""
+
+import functools
+
+from programs.api.comparison import format_value, normalize, without_empty
+from programs.api.deployment_status import Progress, log_addresses
+from programs.api.marathon_client import MarathonResource
+from programs.api.marathon_comparison import UNORDERED_LISTS, comparable, definition_changes, rules_of
+from programs.api.marathon_counts import restarts_pod
+from programs.api.step import log
+
+MYPY = False
+if MYPY:
+    from typing import Optional  # noqa: F401
+
+    from programs.api.aliases import Json  # noqa: F401
+    from programs.api.step import Step  # noqa: F401
+
+
+def with_resets(step, definition, current):
+    # type: (Step, Json, Json) -> Json
+    """Before Marathon 1.4, an omitted field keeps its value, so the request must contain the default."""
+    body, app_id = dict(definition), step.config["id"]
+    for field, rule in rules_of(step.config, app_id).items():
+        if field in body or normalize(current.get(field), rule, UNORDERED_LISTS) == normalize(None, rule, UNORDERED_LISTS):
+            continue
+        body[field] = rule.get("=", [] if "*" in rule else None) if isinstance(rule, dict) else rule
+        if body[field] is None:
+            shown = format_value(without_empty(current[field]), step.hide)
+            step.fail(
+                "Marathon before 1.4 cannot unset %s of %s, which is %s; set a value, or use a new ID" % (field, app_id, shown)
+            )
+    return body
+
+
+def must_finish(config, current, deployment):
+    # type: (Json, Optional[Json], Json) -> bool
+    """Whether a running deployment does work that the new one would not take over."""
+    # The deployment still stops the instances of a removed definition.
+    if current is None:
+        return True
+    definition = config["definition"]
+    if not restarts_pod(deployment, config["id"]) or definition.get("scaling", {}).get("instances") == 0:
+        return False
+    # A pod that is only scaled keeps its old instances, and Marathon has no request to restart it.
+    return comparable(config, dict(current, scaling={})) == comparable(config, dict(definition, scaling={}))
+
+
+def start_deployment(resource):
+    # type: (MarathonResource) -> None
+    step = resource.step
+    config = step.config
+    while True:
+        current = resource.read()
+        if current and resource.kind == "pods":
+            current = current["spec"]
+        lines = definition_changes(config, current, step.hide)
+        if not lines:
+            log("%s is up to date" % resource.id)
+            return
+        for line in lines:
+            step.log_once(line)
+        body, query = config["definition"], ""
+        if resource.kind == "apps" and not config["merges"]:
+            query = "&partialUpdate=false"
+        elif resource.kind == "apps" and current:
+            body = with_resets(step, body, current)
+        answer = resource.change("PUT", query, body, functools.partial(must_finish, config, current))
+        if answer:
+            status, response = answer
+            if status not in (200, 201):
+                step.fail("Marathon rejected %s: %s" % (resource.id, resource.error_text(status, response)))
+            log("started deployment %s" % response.get("deploymentId"))
+            return
+
+
+def deploy(step):
+    # type: (Step) -> None
+    resource = MarathonResource(step)
+    start_deployment(resource)
+    progress = Progress(resource)
+    lines = progress.wait()
+    if lines and progress.is_deploying:
+        lines.append(
+            "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and apply again"
+        )
+    if lines:
+        step.time_out("\n  ".join(lines))
+    log("%s is deployed and healthy" % resource.id)
+    log_addresses(resource)

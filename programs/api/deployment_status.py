@@ -1,0 +1,144 @@
+"""Follows a deployment, and reports the addresses of its instances. The optional input `addresses` has more URLs, by application ID."""
+
+from programs.api.framework_client import Unavailable
+from programs.api.marathon_client import wait_until_done
+from programs.api.marathon_comparison import applications_of
+from programs.api.marathon_counts import instance_counts, pod_as_application
+from programs.api.step import log
+
+MYPY = False
+if MYPY:
+    from typing import List, Set  # noqa: F401
+
+    from programs.api.aliases import Json  # noqa: F401
+    from programs.api.marathon_client import MarathonResource  # noqa: F401
+    from programs.api.step import Step  # noqa: F401
+
+MAX_LISTED = 10
+DECLINE_REASONS = {
+    "AgentMaintenance": "agent in maintenance",
+    "DeclinedScarceResources": "agent kept free for tasks with GPUs",
+    "InsufficientCpus": "not enough CPUs",
+    "InsufficientDisk": "not enough disk space",
+    "InsufficientGpus": "not enough GPUs",
+    "InsufficientMemory": "not enough memory",
+    "InsufficientPorts": "host ports in use or not offered",
+    "NoCorrespondingReservationFound": "agent lacks the instance's reservation",
+    "UnfulfilledConstraint": "constraints not met",
+    "UnfulfilledRole": "no resources in the accepted roles",
+}
+
+
+def statuses(resource, current):
+    # type: (MarathonResource, Json) -> List[Json]
+    if resource.kind == "groups":
+        return [app for _, app in sorted(applications_of(current).items())]
+    return [pod_as_application(current, resource.deployments()) if resource.kind == "pods" else current]
+
+
+def is_ready(app):
+    # type: (Json) -> bool
+    wanted = app["instances"]
+    return instance_counts(app) == (wanted, wanted, 0) and not app.get("tasksStaged") and not app.get("deployments")
+
+
+def offer_status(summary):
+    # type: (Json) -> str
+    # This list has the last offer of each agent, so its numbers do not grow with every poll.
+    filters = summary.get("rejectSummaryLastOffers") or []
+    reasons = [
+        "%s (%d of %d agents)" % (DECLINE_REASONS.get(each["reason"], each["reason"]), each["declined"], filters[0]["processed"])
+        for each in filters
+        if each["declined"]
+    ]
+    return "offers declined: " + ", ".join(reasons) if reasons else "waiting for offers"
+
+
+def status_lines(step, app, queued):
+    # type: (Step, Json, Json) -> List[str]
+    running, healthy, outdated = instance_counts(app)
+    older = ", and %d of an older version" % outdated if outdated else ""
+    lines = ["%d of %d instances started, %d healthy%s" % (running, app["instances"], healthy, older)]
+    timed_out = step.is_overdue()
+    if timed_out or healthy >= app["instances"]:
+        lines += ["deployment %s is still running" % item["id"] for item in app.get("deployments") or []]
+    delay = queued.get("delay", {}).get("timeLeftSeconds", 0)
+    failure = app.get("lastTaskFailure")
+    # Without a delay, the failure can be from an earlier deployment.
+    if failure and (timed_out or delay > 0):
+        cause = " ".join(step.hide(failure[name]) for name in ("state", "message") if failure.get(name))
+        lines.append("last failure%s: %s" % (" on " + failure["host"] if failure.get("host") else "", cause))
+    if delay > 0:
+        lines.append("instances failed, so Marathon delays the next start" + (" by %d s" % delay if timed_out else ""))
+    elif queued.get("count"):
+        lines.append(offer_status(queued.get("processedOffersSummary", {})))
+    return ["%s: %s" % (app["id"], line) for line in lines]
+
+
+def pending_lines(resource, pending):
+    # type: (MarathonResource, List[Json]) -> List[str]
+    queue = {(item.get("app") or item["pod"])["id"]: item for item in resource.call("GET", "/v2/queue")[1].get("queue", [])}
+    # List queued applications first, because the others may only be waiting for them.
+    listed = sorted(pending, key=lambda app: app["id"] not in queue)[:MAX_LISTED]
+    lines = [line for app in listed for line in status_lines(resource.step, app, queue.get(app["id"], {}))]
+    if len(pending) > MAX_LISTED:
+        lines.append("and %d more applications" % (len(pending) - MAX_LISTED))
+    return lines
+
+
+class Progress(object):
+    """Waits until all instances of the current version are healthy."""
+
+    def __init__(self, resource):
+        # type: (MarathonResource) -> None
+        self.resource = resource
+        self.is_deploying = False
+        self.left_behind = set()  # type: Set[str]
+        self.restarted = set()  # type: Set[str]
+
+    def wait(self):
+        # type: () -> List[str]
+        """Returns the lines that describe what is not healthy at the deadline."""
+        return wait_until_done(self.resource.step, self._poll)
+
+    def _poll(self):
+        # type: () -> List[str]
+        resource = self.resource
+        current = resource.read()
+        pending = [app for app in statuses(resource, current) if not is_ready(app)] if current else []
+        self.is_deploying = any(app.get("deployments") for app in pending)
+        if current is None:
+            return ["%s no longer exists in Marathon" % resource.id]
+        self._restart_left_behind([] if self.is_deploying or resource.kind == "pods" else pending)
+        return pending_lines(resource, pending) if pending else []
+
+    def _restart_left_behind(self, idle):
+        # type: (List[Json]) -> None
+        """Marathon deploys only what a request changes. After a canceled deployment, the other applications would keep their old instances."""
+        found = {app["id"] for app in idle if instance_counts(app)[2] or app["id"] in self.resource.interrupted} - self.restarted
+        # Two polls must agree, because Marathon reads instances and deployments at different moments.
+        for app_id in sorted(found & self.left_behind):
+            try:
+                status, _ = self.resource.call("POST", "/v2/apps%s/restart?force=false" % app_id, {})
+            except Unavailable:
+                continue
+            if status == 200:
+                log("restarting %s, because a canceled deployment did not finish it" % app_id)
+                self.restarted.add(app_id)
+        self.left_behind = found
+
+
+def log_addresses(resource):
+    # type: (MarathonResource) -> None
+    current = resource.read(["tasks"])
+    for app in statuses(resource, current) if current else []:
+        tasks = [task for task in app.get("tasks") or [] if task.get("state", "TASK_RUNNING") == "TASK_RUNNING"]
+        addresses = sorted(
+            ", ".join("%s:%d" % (task["host"], port) for port in task.get("ports") or []) or task["host"] for task in tasks
+        )
+        for address in addresses[:MAX_LISTED]:
+            log("%s runs on %s" % (app["id"], address))
+        if len(addresses) > MAX_LISTED:
+            log("%s has %d more instances" % (app["id"], len(addresses) - MAX_LISTED))
+        for url in resource.step.config.get("addresses", {}).get(app["id"], []):
+            log("%s is available at %s" % (app["id"], url))

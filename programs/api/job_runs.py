@@ -1,0 +1,69 @@
+"""Lets Metronome's jobs finish before a drain. A run that a drain kills counts as failed, and Metronome does not repeat it by default."""
+
+import re
+import time
+
+from programs.api.marathon_tasks import MARATHON_TASK, METRONOME_RUN, running_tasks
+from programs.api.mesos_client import announce, listing
+
+MYPY = False
+if MYPY:
+    from typing import Any, Callable, List, Set  # noqa: F401
+
+    from programs.api.aliases import Json  # noqa: F401
+
+
+class JobsRunning(Exception):
+    """Runs of jobs are active on agents that must be drained. The argument lists them."""
+
+
+def job_runs(agents, frameworks):
+    # type: (List[Json], Json) -> List[str]
+    hostnames, runs = {agent["id"]: agent["hostname"] for agent in agents}, []
+    for framework, task in running_tasks(frameworks):
+        match = re.match(MARATHON_TASK, task["id"])
+        if match and re.search(METRONOME_RUN, match.group(1)) and task["slave_id"] in hostnames:
+            job = re.sub(METRONOME_RUN, "", match.group(1)).replace("_", ".")
+            runs.append("%s of %s on %s" % (job, framework["name"], hostnames[task["slave_id"]]))
+    return runs
+
+
+class JobGrace(object):
+    """The time that jobs get to finish. It starts with the first run that holds back a drain."""
+
+    def __init__(self, seconds):
+        # type: (int) -> None
+        self.seconds = seconds
+        self.end = 0.0
+        self.named = set()  # type: Set[str]
+
+    def check(self, runs):
+        # type: (List[str]) -> None
+        """Raises JobsRunning until the time is over. Then it warns once about each run."""
+        if not runs:
+            return
+        self.end = self.end or time.time() + self.seconds
+        if time.time() < self.end:
+            raise JobsRunning(listing(runs))
+        unnamed = set(runs) - self.named
+        if unnamed:
+            announce(
+                "warning: the drain has waited %d seconds, and now ends these jobs: %s. To let them finish, raise maxGracePeriod"
+                % (self.seconds, listing(unnamed))
+            )
+        self.named |= unnamed
+
+
+def wait_for_jobs(attempt):
+    # type: (Callable[[], Any]) -> Any
+    """Repeats a function while it raises JobsRunning."""
+    logged = None
+    while True:
+        try:
+            return attempt()
+        except JobsRunning as error:
+            runs = error.args[0]
+        if runs != logged:
+            announce("waiting for jobs to finish: " + runs)
+        logged = runs
+        time.sleep(3)

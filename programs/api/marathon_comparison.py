@@ -1,0 +1,101 @@
+"""Compares an application, a group, or a pod in Marathon with the input of its step, which has these fields:
+
+- `kind`: "apps", "groups", or "pods"
+- `id` and `definition`
+- `comparison`: the relevant fields with their defaults, because Marathon adds fields to a definition
+- `decided`: the fields that Marathon chooses, by application ID
+"""
+
+import copy
+
+from programs.api.comparison import field_changes, normalize, without_empty
+
+MYPY = False
+if MYPY:
+    from typing import Dict, List, Optional  # noqa: F401
+
+    from programs.api.aliases import Hide, Json  # noqa: F401
+
+UNORDERED_LISTS = ("acceptedResourceRoles", "constraints", "dependencies", "healthChecks", "httpStatusCodesForReady")
+
+
+def groups_of(group):
+    # type: (Json) -> List[Json]
+    """The group and all groups below it."""
+    return [group] + [each for child in group.get("groups") or [] for each in groups_of(child)]
+
+
+def applications_of(group):
+    # type: (Json) -> Dict[str, Json]
+    return {app["id"]: app for each in groups_of(group) for app in each.get("apps") or []}
+
+
+def parts_of(config, resource):
+    # type: (Json, Json) -> Dict[str, Json]
+    """The applications or the pod of a definition, by ID."""
+    return applications_of(resource) if config["kind"] == "groups" else {config["id"]: resource}
+
+
+def rules_of(config, app_id):
+    # type: (Json, str) -> Json
+    decided = config["decided"].get(app_id, [])
+    return {field: rule for field, rule in config["comparison"].items() if field not in decided}
+
+
+def with_pod_defaults(original, rules):
+    # type: (Json, Json) -> Json
+    """Adds the defaults that the catalogue cannot express: objects that Marathon always reports, and values that depend on other fields."""
+    pod = copy.deepcopy(original)
+    for name in ("executorResources", "scaling", "scheduling"):
+        pod.setdefault(name, {})
+    disks = [volume["persistent"] for volume in pod.get("volumes", []) if "persistent" in volume]
+    for disk in disks:
+        disk.setdefault("type", "mount" if "profileName" in disk else "root")
+    scheduling = pod["scheduling"]
+    scheduling.setdefault("backoff", {})
+    scheduling.setdefault("upgrade", {"minimumHealthCapacity": 0.5, "maximumOverCapacity": 0} if disks else {})
+    strategy = scheduling.setdefault("unreachableStrategy", "disabled" if disks else {})
+    if strategy != "disabled":
+        scheduling["unreachableStrategy"] = dict(rules["scheduling"]["unreachableStrategy"]["="], **strategy)
+    pod["networks"] = pod.get("networks") or [{"mode": "host"}]
+    for container in pod.get("containers", []):
+        # Marathon discards this field.
+        container.pop("check", None)
+        if pod["networks"][0].get("mode", "container") != "container":
+            for endpoint in container.get("endpoints", []):
+                endpoint.setdefault("hostPort", 0)
+    return pod
+
+
+def comparable(config, resource):
+    # type: (Json, Json) -> Dict[str, Json]
+    """The applications or the pod of a definition, normalized and by ID."""
+    if config["kind"] == "pods":
+        resource = with_pod_defaults(resource, config["comparison"])
+    return {name: normalize(part, rules_of(config, name), UNORDERED_LISTS) for name, part in parts_of(config, resource).items()}
+
+
+def group_dependencies(group):
+    # type: (Json) -> Dict[str, Json]
+    return {each["id"]: {"dependencies": without_empty(sorted(each.get("dependencies") or []))} for each in groups_of(group)}
+
+
+def changes_by_id(old, new, hide, noun=""):
+    # type: (Dict[str, Json], Dict[str, Json], Hide, str) -> List[str]
+    lines = []
+    for name in sorted(set(old) | set(new)):
+        if name in old and name in new:
+            lines += field_changes(name, old[name], new[name], hide)
+        else:
+            lines.append(("removing " if name in old else "creating ") + noun + name)
+    return lines
+
+
+def definition_changes(config, current, hide):
+    # type: (Json, Optional[Json], Hide) -> List[str]
+    """Returns a line for each difference. `current` is the application, the group, or the pod's `spec`, or None if Marathon lacks it."""
+    definition = config["definition"]
+    lines = changes_by_id(comparable(config, current) if current else {}, comparable(config, definition), hide)
+    if config["kind"] == "groups":
+        lines += changes_by_id(group_dependencies(current) if current else {}, group_dependencies(definition), hide, "the group ")
+    return lines

@@ -1,0 +1,30 @@
+"""Sets the weight of a role, or resets it to the default of 1."""
+
+from programs.api.mesos_client import MesosClient
+from programs.api.reconcile import reconcile
+from programs.api.step import read_input
+
+MYPY = False
+if MYPY:
+    from typing import List  # noqa: F401
+
+    from programs.api.aliases import Change, Json  # noqa: F401
+
+
+def plan_weight(mesos, params):
+    # type: (MesosClient, Json) -> List[Change]
+    role, wanted = params["role"], 1.0 if params.get("remove") else float(params["weight"])
+    current = float({info["role"]: info["weight"] for info in mesos.call_leader("GET", "/weights")}.get(role, 1))
+    if abs(current - wanted) <= 1e-9 * wanted:
+        return []
+    text = "%s: %.10g -> %.10g" % (params["what"], current, wanted)
+    return [(text, lambda: mesos.call_leader("PUT", "/weights", [{"role": role, "weight": wanted}]))]
+
+
+def set_weight(mesos):
+    # type: (MesosClient) -> None
+    reconcile(mesos, lambda: plan_weight(mesos, mesos.params))
+
+
+if __name__ == "__main__":
+    set_weight(MesosClient(read_input()))

@@ -1,0 +1,82 @@
+"""The input, the output, and the time limit of a program that talks to Marathon or Metronome.
+
+The input is JSON with these fields:
+
+- `seconds`: timeout of the whole program
+- `path` (optional): construct path for error messages
+- `ifLeft` (optional): advice to print if a removal fails
+"""
+
+import json
+import sys
+import time
+
+MYPY = False
+if MYPY:
+    from typing import Any, NoReturn, Optional, Set  # noqa: F401
+
+    from programs.api.aliases import Json  # noqa: F401
+
+PAUSE = 2
+
+
+def read_input():
+    # type: () -> Any
+    stream = getattr(sys.stdin, "buffer", sys.stdin)  # type: Any
+    return json.loads(stream.read().decode("utf-8"))
+
+
+def log(text, stream=sys.stdout):
+    # type: (str, Any) -> None
+    stream.write(text.encode("ascii", "backslashreplace").decode("ascii") + "\n")
+    stream.flush()
+
+
+class Mask(object):
+    """Keeps secrets out of the output. This one knows none, see `SecretMask`."""
+
+    def hide(self, text):
+        # type: (str) -> str
+        return text
+
+    def learn(self, document):
+        # type: (Any) -> None
+        """Sees each response of the framework."""
+
+
+class Step(object):
+    def __init__(self, config, mask=None):
+        # type: (Json, Optional[Mask]) -> None
+        self.config = config
+        self.mask = mask or Mask()
+        self.hide = self.mask.hide
+        self.logged = set()  # type: Set[str]
+        self.deadline = time.time() + config["seconds"]
+
+    def is_overdue(self):
+        # type: () -> bool
+        return time.time() >= self.deadline
+
+    def log_once(self, text):
+        # type: (str) -> None
+        if text not in self.logged:
+            log(text)
+        self.logged.add(text)
+
+    def fail(self, text):
+        # type: (str) -> NoReturn
+        path = self.config.get("path")
+        log("mesos-constructs: %s%s" % ("[%s] " % path if path else "", text), sys.stderr)
+        if "ifLeft" in self.config:
+            log("mesos-constructs: " + self.config["ifLeft"], sys.stderr)
+        sys.exit(1)
+
+    def time_out(self, reason):
+        # type: (str) -> NoReturn
+        self.fail("timed out after %d s: %s" % (self.config["seconds"], reason))
+
+    def wait_or_fail(self, reason):
+        # type: (str) -> None
+        if self.is_overdue():
+            self.time_out(reason)
+        time.sleep(PAUSE)
