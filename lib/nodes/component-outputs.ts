@@ -1,10 +1,11 @@
 import { Construct, IConstruct } from "constructs";
 import { Fn, ref, TerraformOutput, TerraformStack, Token } from "../core/terraform";
+import { lazyValue } from "../terraform/template";
 import { INodes } from "./nodes";
 
 const DISABLED = new WeakSet<IConstruct>();
 
-/** The outputs that `cdktn deploy` prints for masters and services: their addresses, and commands that connect to them. */
+/** The outputs that `cdktn deploy` prints for masters, services, and applications: their addresses, and commands that connect to them. */
 export class ComponentOutputs {
   /**
    * Removes these outputs.
@@ -74,15 +75,49 @@ export function addOutput(
   return commands;
 }
 
+type Entries = () => ReadonlyArray<readonly [key: string, value: string]>;
+
+/** Adds values to an output that has a list for each key. The stack has the output only if there are values. */
+export function addToStackOutput(component: Construct, name: string, entries: Entries): void {
+  const stack = TerraformStack.of(component);
+  const id = `mesos-constructs-${name}`;
+  const output = (stack.node.tryFindChild(id) as StackOutput | undefined) ?? new StackOutput(stack, id, name);
+  output.sources.push(() => (isDisabled(component) ? [] : entries()));
+}
+
+function isDisabled({ node }: IConstruct): boolean {
+  return node.scopes.some((scope) => DISABLED.has(scope));
+}
+
 class ComponentOutput extends TerraformOutput {
   public override toTerraform(): Record<string, unknown> {
     // cdktf would merge this output with a namesake that the user defines.
     const isNamesake = (other: IConstruct) =>
       TerraformOutput.isTerraformOutput(other) &&
-      other.constructor !== ComponentOutput &&
+      ![ComponentOutput, StackOutput].some((kind) => other.constructor === kind) &&
       other.friendlyUniqueId === this.friendlyUniqueId;
-    const isHidden =
-      TerraformStack.of(this).node.findAll().some(isNamesake) || this.node.scopes.some((scope) => DISABLED.has(scope));
+    const isHidden = TerraformStack.of(this).node.findAll().some(isNamesake) || isDisabled(this);
     return isHidden ? {} : (super.toTerraform() as Record<string, unknown>);
+  }
+}
+
+class StackOutput extends ComponentOutput {
+  public readonly sources: Entries[] = [];
+
+  public constructor(stack: TerraformStack, id: string, name: string) {
+    super(stack, id, { value: lazyValue(() => Object.fromEntries(this.lists())) });
+    this.overrideLogicalId(name);
+  }
+
+  public override toTerraform(): Record<string, unknown> {
+    return this.sources.some((source) => source().length > 0) ? super.toTerraform() : {};
+  }
+
+  private lists(): Map<string, string[]> {
+    const lists = new Map<string, string[]>();
+    for (const [key, value] of this.sources.flatMap((source) => source())) {
+      lists.set(key, [...(lists.get(key) ?? []), value]);
+    }
+    return lists;
   }
 }

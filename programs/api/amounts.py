@@ -1,4 +1,7 @@
-"""Arithmetic on Mesos resources. Amounts are compared by name, type, and disk source. Scalars count in thousandths, as in Mesos."""
+"""Arithmetic on Mesos resources.
+
+Amounts are compared by name, type, and disk source. Scalars count in thousandths, as in Mesos.
+"""
 
 import json
 

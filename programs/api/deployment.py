@@ -1,12 +1,23 @@
-"""Creates or updates an application, a group, or a pod, and waits until all instances are healthy. An unchanged definition is a no-op."""
+"""Creates or updates an application, a group, or a pod, and waits until all instances are healthy.
+
+An unchanged definition is a no-op.
+"""
 
 import functools
 
 from programs.api.comparison import format_value, normalize, without_empty
 from programs.api.deployment_status import Progress, log_addresses
 from programs.api.marathon_client import MarathonResource
-from programs.api.marathon_comparison import UNORDERED_LISTS, comparable, definition_changes, rules_of
+from programs.api.marathon_comparison import (
+    UNORDERED_LISTS,
+    autoscaled_counts,
+    comparable,
+    definition_changes,
+    rules_of,
+    wanted_definition,
+)
 from programs.api.marathon_counts import restarts_pod
+from programs.api.rollback import roll_back, working_version
 from programs.api.step import log
 
 MYPY = False
@@ -39,7 +50,7 @@ def must_finish(config, current, deployment):
     # The deployment still stops the instances of a removed definition.
     if current is None:
         return True
-    definition = config["definition"]
+    definition = wanted_definition(config, current)
     if not restarts_pod(deployment, config["id"]) or definition.get("scaling", {}).get("instances") == 0:
         return False
     # A pod that is only scaled keeps its old instances, and Marathon has no request to restart it.
@@ -47,20 +58,24 @@ def must_finish(config, current, deployment):
 
 
 def start_deployment(resource):
-    # type: (MarathonResource) -> None
+    # type: (MarathonResource) -> bool
+    """Returns whether the definition differed."""
     step = resource.step
-    config = step.config
+    config, differed = step.config, False
     while True:
         current = resource.read()
         if current and resource.kind == "pods":
             current = current["spec"]
+        for name, count in sorted(autoscaled_counts(config, current).items()):
+            step.log_once("%s is autoscaled, and keeps instances: %d" % (name, count))
         lines = definition_changes(config, current, step.hide)
         if not lines:
             log("%s is up to date" % resource.id)
-            return
+            return differed
+        differed = True
         for line in lines:
             step.log_once(line)
-        body, query = config["definition"], ""
+        body, query = wanted_definition(config, current), ""
         if resource.kind == "apps" and not config["merges"]:
             query = "&partialUpdate=false"
         elif resource.kind == "apps" and current:
@@ -71,15 +86,23 @@ def start_deployment(resource):
             if status not in (200, 201):
                 step.fail("Marathon rejected %s: %s" % (resource.id, resource.error_text(status, response)))
             log("started deployment %s" % response.get("deploymentId"))
-            return
+            return True
 
 
 def deploy(step):
     # type: (Step) -> None
     resource = MarathonResource(step)
-    start_deployment(resource)
+    rolls_back = step.config.get("rollback")
+    previous = working_version(resource) if rolls_back else None
+    differed = start_deployment(resource)
     progress = Progress(resource)
     lines = progress.wait()
+    if lines and previous and differed:
+        step.time_out("\n  ".join(lines + roll_back(resource, previous)))
+    if lines and rolls_back:
+        lines.append(
+            "no rollback, because " + ("this apply changed nothing" if previous else "no healthy version ran before this apply")
+        )
     if lines and progress.is_deploying:
         lines.append(
             "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and apply again"

@@ -1,4 +1,7 @@
-"""Follows a deployment, and reports the addresses of its instances. The optional input `addresses` has more URLs, by application ID."""
+"""Follows a deployment, and reports the addresses of its instances.
+
+The optional input `addresses` has more URLs, by application ID.
+"""
 
 from programs.api.framework_client import Unavailable
 from programs.api.marathon_client import wait_until_done
@@ -114,7 +117,10 @@ class Progress(object):
 
     def _restart_left_behind(self, idle):
         # type: (List[Json]) -> None
-        """Marathon deploys only what a request changes. After a canceled deployment, the other applications would keep their old instances."""
+        """Marathon deploys only what a request changes.
+
+        After a canceled deployment, the other applications would keep their old instances.
+        """
         found = {app["id"] for app in idle if instance_counts(app)[2] or app["id"] in self.resource.interrupted} - self.restarted
         # Two polls must agree, because Marathon reads instances and deployments at different moments.
         for app_id in sorted(found & self.left_behind):

@@ -1,7 +1,7 @@
 """Drains the `agents` that will get new IDs with their next configuration, or that would lose tasks otherwise.
 
-Mesos 1.9 and later can drain agents, which the input `drains` says. With older masters, an immediate maintenance window asks frameworks to move
-their tasks. The command `replace` has no `identity`, and drains all agents for its own `reason`.
+Mesos 1.9 and later can drain agents, which the input `drains` says. With older masters, an immediate maintenance window asks
+frameworks to move their tasks. The command `replace` has no `identity`, and drains all agents for its own `reason`.
 """
 
 import functools

@@ -1,15 +1,16 @@
 """Finds agents that keep their ID in the next update, but would lose tasks in it.
 
-Masters cannot see the files of an agent. So a file on this master records the input `restarts` for each agent after its update, and the next
-update compares with it. `restarts` has these fields:
+Masters cannot see the files of an agent. So a file on this master records the input `restarts` for each agent after its
+update, and the next update compares with it. `restarts` has these fields:
 
-- `identity`, `agent`, and `docker`: digests of the agent's registration, and of everything that restarts the agent and Docker. `docker` is
-  empty without Docker
+- `identity`, `agent`, and `docker`: digests of the agent's registration, and of everything that restarts the agent and Docker.
+  `docker` is empty without Docker
 - `executorKey`: the key that signs the tokens of HTTP executors, or "none". It is empty if commands use the old executor
 - `requiredKey`: the key that the tokens must match, or empty if the agent checks no tokens
 
-New agents have no record, and neither have any after an upgrade of the library or on a new master. For them, the input `firstDocker` is the
-first value of `docker` that Terraform has seen. The command `rotate` has no `restarts`, and restarts only the agent.
+New agents have no record, and neither have any after an upgrade of the library or on a new master. For them, the input
+`firstDocker` is the first value of `docker` that Terraform has seen. The command `rotate` has no `restarts`, and restarts only
+the agent.
 """
 
 from programs.api.marathon_tasks import running_tasks

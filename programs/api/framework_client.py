@@ -58,7 +58,8 @@ class FrameworkClient(object):
         # type: (str, str, Any) -> Tuple[int, Any]
         """Returns the status and the document.
 
-        Retries only GET. A write can succeed although its response is lost, so it raises Unavailable, and the caller must read again.
+        Retries only GET. A write can succeed although its response is lost, so it raises Unavailable, and the caller must read
+        again.
         """
         while True:
             reasons = []

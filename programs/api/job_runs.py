@@ -1,4 +1,7 @@
-"""Lets Metronome's jobs finish before a drain. A run that a drain kills counts as failed, and Metronome does not repeat it by default."""
+"""Lets Metronome's jobs finish before a drain.
+
+A run that a drain kills counts as failed, and Metronome does not repeat it by default.
+"""
 
 import re
 import time

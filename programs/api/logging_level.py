@@ -1,6 +1,7 @@
 """Raises the logging level of every daemon temporarily. The level expires, so it needs no removal.
 
-Each daemon gets a share of the remaining time, so an unresponsive daemon cannot block the others. The program retries it afterwards.
+Each daemon gets a share of the remaining time, so an unresponsive daemon cannot block the others. The program retries it
+afterwards.
 """
 
 import time

@@ -1,4 +1,7 @@
-"""Reads and changes one application, group, or pod. The step's input has its `kind` ("apps", "groups", or "pods"), `id`, and `force`."""
+"""Reads and changes one application, group, or pod.
+
+The step's input has its `kind` ("apps", "groups", or "pods"), `id`, and `force`.
+"""
 
 import time
 
@@ -64,7 +67,8 @@ class MarathonResource(FrameworkClient):
         # type: (str, str, Optional[Json], Callable[[Json], bool]) -> Optional[Tuple[int, Json]]
         """Returns the status and the response. Returns None after a pause if the caller must read again and retry.
 
-        The change replaces deployments that affect nothing else, because a release that never becomes healthy would block its own repair.
+        The change replaces deployments that affect nothing else, because a release that never becomes healthy would block its
+        own repair.
         """
         step = self.step
 

@@ -4,6 +4,7 @@
 - `id` and `definition`
 - `comparison`: the relevant fields with their defaults, because Marathon adds fields to a definition
 - `decided`: the fields that Marathon chooses, by application ID
+- `autoscaled` (optional): IDs of the applications or the pod that keep their current number of instances
 """
 
 import copy
@@ -36,6 +37,26 @@ def parts_of(config, resource):
     return applications_of(resource) if config["kind"] == "groups" else {config["id"]: resource}
 
 
+def autoscaled_counts(config, current):
+    # type: (Json, Optional[Json]) -> Dict[str, int]
+    """The number of instances of each autoscaled application or pod that Marathon has."""
+    parts = parts_of(config, current) if current else {}
+    scalings = {name: parts[name].get("scaling", parts[name]) for name in config.get("autoscaled", []) if name in parts}
+    return {name: scaling.get("instances", 1) for name, scaling in scalings.items()}
+
+
+def wanted_definition(config, current):
+    # type: (Json, Optional[Json]) -> Json
+    """The definition with the numbers that autoscalers have chosen. Omitting them would reset them to 1."""
+    definition = copy.deepcopy(config["definition"])
+    parts = parts_of(config, definition)
+    for name, count in autoscaled_counts(config, current).items():
+        if name in parts:
+            holder = parts[name].setdefault("scaling", {"kind": "fixed"}) if config["kind"] == "pods" else parts[name]
+            holder["instances"] = count
+    return definition
+
+
 def rules_of(config, app_id):
     # type: (Json, str) -> Json
     decided = config["decided"].get(app_id, [])
@@ -44,7 +65,9 @@ def rules_of(config, app_id):
 
 def with_pod_defaults(original, rules):
     # type: (Json, Json) -> Json
-    """Adds the defaults that the catalogue cannot express: objects that Marathon always reports, and values that depend on other fields."""
+    """Adds the defaults that the catalogue cannot express: objects that Marathon always reports, and values that depend on other
+    fields.
+    """
     pod = copy.deepcopy(original)
     for name in ("executorResources", "scaling", "scheduling"):
         pod.setdefault(name, {})
@@ -93,8 +116,11 @@ def changes_by_id(old, new, hide, noun=""):
 
 def definition_changes(config, current, hide):
     # type: (Json, Optional[Json], Hide) -> List[str]
-    """Returns a line for each difference. `current` is the application, the group, or the pod's `spec`, or None if Marathon lacks it."""
-    definition = config["definition"]
+    """Returns a line for each difference.
+
+    `current` is the application, the group, or the pod's `spec`, or None if Marathon lacks it.
+    """
+    definition = wanted_definition(config, current)
     lines = changes_by_id(comparable(config, current) if current else {}, comparable(config, definition), hide)
     if config["kind"] == "groups":
         lines += changes_by_id(group_dependencies(current) if current else {}, group_dependencies(definition), hide, "the group ")

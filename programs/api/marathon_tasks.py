@@ -1,6 +1,9 @@
-"""The applications and pods of all Marathons, as the leading master sees them. This needs no connection to Marathon and no credential for it.
+"""The applications and pods of all Marathons, as the leading master sees them.
 
-Masters know the results of the health checks that Mesos runs. They know neither Marathon's own checks, nor the number of instances that it wants.
+This needs no connection to Marathon and no credential for it.
+
+Masters know the results of the health checks that Mesos runs. They know neither Marathon's own checks, nor the number of
+instances that it wants.
 """
 
 import re
@@ -30,7 +33,10 @@ def changed_at(task):
 
 
 class Application(object):
-    """The tasks of an application or a pod. A task without a visible health check must run for `settle_seconds` to count as healthy."""
+    """The tasks of an application or a pod.
+
+    A task without a visible health check must run for `settle_seconds` to count as healthy.
+    """
 
     def __init__(self, framework, path, settle_seconds):
         # type: (Json, str, int) -> None
@@ -53,7 +59,10 @@ class Application(object):
 
     def healthy(self, since, hidden_check):
         # type: (float, bool) -> List[str]
-        """The agent ID of each healthy instance. Tasks without a check that started before `since` need not settle, unless others have crashed."""
+        """The agent ID of each healthy instance.
+
+        Tasks without a check that started before `since` need not settle, unless others have crashed.
+        """
         crashes = any(task["state"] in ("TASK_FAILED", "TASK_FINISHED") for task in self.ended)
 
         def is_healthy(tasks):

@@ -1,7 +1,8 @@
 """Finds agents that will get a new ID with their next configuration, which is the input `identity`.
 
-Masters report an agent's registered port, domain, and attributes. Only the agent's flags distinguish configured from auto-detected resources.
-An agent also counts if its flags cannot be read, or if earlier additive changes hide the original registration.
+Masters report an agent's registered port, domain, and attributes. Only the agent's flags distinguish configured from
+auto-detected resources. An agent also counts if its flags cannot be read, or if earlier additive changes hide the original
+registration.
 """
 
 import json

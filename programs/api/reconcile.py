@@ -1,7 +1,7 @@
 """Applies changes to a Mesos cluster until none remain.
 
-It reads the state again before it repeats a request, because a change can succeed even if its response is lost. The input has the timeout in
-`seconds`, the name of the setting in `what`, and `remove` if the setting leaves its stack.
+It reads the state again before it repeats a request, because a change can succeed even if its response is lost. The input has
+the timeout in `seconds`, the name of the setting in `what`, and `remove` if the setting leaves its stack.
 """
 
 import fcntl
@@ -30,7 +30,8 @@ def reconcile(mesos, plan, advice=lambda status: SEE_LOG, lock_file=None):
     # type: (MesosClient, Callable[[], List[Change]], Callable[[int], str], Any) -> None
     """Without a lock file, an accepted change is sent only once, even if Mesos is slow to show it.
 
-    With a lock file, local programs cannot interfere between reading and writing. A missing change was then overwritten, and is sent again.
+    With a lock file, local programs cannot interfere between reading and writing. A missing change was then overwritten, and
+    is sent again.
     """
     seconds, removing = mesos.params["seconds"], mesos.params.get("remove")
     end, conflicts = time.time() + seconds, 0
@@ -58,7 +59,8 @@ def reconcile(mesos, plan, advice=lambda status: SEE_LOG, lock_file=None):
         except ApiError as error:
             status = error.args[1]
             reason, wait, conflicts = "%s; %s" % (error.describe(), advice(status)), True, conflicts + 1
-            # Retry conflicts, because resources in an offer can become available soon. In a destroy, their tasks can still be ending.
+            # Retry conflicts, because resources in an offer can become available soon. In a destroy, their tasks can still be
+            # ending.
             if status != 409 or (conflicts > 4 and not removing):
                 mesos.fail(reason)
         finally:

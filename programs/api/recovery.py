@@ -1,12 +1,13 @@
 """Keeps Marathon's applications available while agents are drained. The input has the time that they get in `healthSeconds`.
 
-Before an agent is drained, a file on this master records each application that has healthy instances there. The entry stays until the
-application has as many healthy instances as before. An entry has these fields:
+Before an agent is drained, a file on this master records each application that has healthy instances there. The entry stays
+until the application has as many healthy instances as before. An entry has these fields:
 
 - `name`, and `wanted`: the number of healthy instances before the drain
 - `since`: the time of the first drain
 - `hiddenCheck`: see `has_hidden_check`
-- `drained`: host names by agent ID, or the name of their Auto Scaling group. Instances on these agents do not count, unless the ID is also in `back`
+- `drained`: host names by agent ID, or the name of their Auto Scaling group. Instances on these agents do not count, unless
+  the ID is also in `back`
 - `changes`: by Auto Scaling group, the configuration whose rollout last ended instances
 """
 
@@ -70,7 +71,10 @@ def forget_recovered(record, applications, frameworks):
 
 def is_inherited(entry, group, change):
     # type: (Json, Optional[str], Optional[str]) -> bool
-    """Whether an earlier change of the group left the entry. This change may be the repair, so it cannot wait for that recovery."""
+    """Whether an earlier change of the group left the entry.
+
+    This change may be the repair, so it cannot wait for that recovery.
+    """
     return change is not None and entry.get("changes", {}).get(group, change) != change
 
 
@@ -91,7 +95,9 @@ def note_drain(entry, agent, healthy, group, change):
 
 def admit(mesos, candidates, frameworks, group=None, change=None):
     # type: (MesosClient, List[Json], Json, Optional[str], Optional[str]) -> Tuple[List[str], List[str]]
-    """Returns the IDs of the agents that can be drained now, and descriptions of the applications that hold the other agents back."""
+    """Returns the IDs of the agents that can be drained now, and descriptions of the applications that hold the other agents
+    back.
+    """
     admitted, holding, stopping, unchecked = [], set(), [], set()
     visible = {task["slave_id"] for _, task in running_tasks(frameworks)}
     applications = applications_in(frameworks, settle_time(mesos))
@@ -137,7 +143,8 @@ def check_recovery(mesos, names, active, change=None):
     # type: (MesosClient, List[str], List[str], Optional[str]) -> None
     """Raises Recovering for the applications that lost instances in a batch. `active` has the IDs of its updated agents.
 
-    `names` has the host names of the batch, or the name of its Auto Scaling group. With the group's `change`, inherited entries do not count.
+    `names` has the host names of the batch, or the name of its Auto Scaling group. With the group's `change`, inherited
+    entries do not count.
     """
     batch = set(names)
     with locked_record(RECOVERY_RECORD) as record:

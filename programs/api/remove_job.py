@@ -1,7 +1,8 @@
 """Removes a job. Waits for active runs, or stops them if `stopCurrentJobRuns` is set.
 
-The input is from the last apply. Its `dependents` are the jobs of the same stack that depended on the job then. The arguments are from the
-current stack: `PARENT/DEPENDENT` for each dependency on a job that it does not deploy. PARENT is empty if it is known only after apply.
+The input is from the last apply. Its `dependents` are the jobs of the same stack that depended on the job then. The arguments
+are from the current stack: `PARENT/DEPENDENT` for each dependency on a job that it does not deploy. PARENT is empty if it is
+known only after apply.
 """
 
 import sys

@@ -1,10 +1,11 @@
 """Runs before each batch that replaces machines of an Auto Scaling group, and after the last one.
 
-It waits for the applications of the previous batch. The arguments are a name for the new configuration, and the addresses of the next
-candidates. The last line of the output has those that can end together. The machines end their tasks themselves. Addresses after `or` are
-substitutes, in case no candidate can end.
+It waits for the applications of the previous batch. The arguments are a name for the new configuration, and the addresses of
+the next candidates. The last line of the output has those that can end together. The machines end their tasks themselves.
+Addresses after `or` are substitutes, in case no candidate can end.
 
-The record has the group's name, `agents`, in place of host names. So the next apply finds the entries of machines that are gone.
+The record has the group's name, `agents`, in place of host names. So the next apply finds the entries of machines that are
+gone.
 """
 
 import sys

@@ -42,7 +42,8 @@ def finish_drain(mesos, agent, since):
             "%s kept its ID, and gets no tasks until %s acknowledges the end of its tasks; "
             "start that framework, or remove it with POST /master/teardown, and apply again" % (agent["hostname"], culprit)
         )
-    # Masters do not check the agent when they remove a framework, but they do on this call. It would cancel an operator's mark_gone.
+    # Masters do not check the agent when they remove a framework, but they do on this call. It would cancel an operator's
+    # mark_gone.
     if agent["drain_info"].get("config", {}).get("mark_gone"):
         return
     try:

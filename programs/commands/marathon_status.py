@@ -1,4 +1,6 @@
-"""Reports the leader of Marathon, its running deployments, and its applications and pods that lack healthy instances of their current version."""
+"""Reports the leader of Marathon, its running deployments, and its applications and pods that lack healthy instances of their
+current version.
+"""
 
 import calendar
 import time

@@ -2,7 +2,8 @@
 
 - `inspect`: whether to ask all agents for their disk and their certificate
 - `checkpoints`: whether to list the frameworks whose tasks end when their agent restarts
-- `new`: host names of new agents, separated by spaces. The master can take the old machine for connected, so the agents must confirm it
+- `new`: host names of new agents, separated by spaces. The master can take the old machine for connected, so the agents must
+  confirm it
 """
 
 import json
@@ -46,7 +47,10 @@ def name_ranges(names):
 
 def address_distances(names):
     # type: (List[str]) -> Dict[str, List[int]]
-    """For each domain of EC2's names, the differences between the sorted addresses. The names of 10,000 agents would be too long."""
+    """For each domain of EC2's names, the differences between the sorted addresses.
+
+    The names of 10,000 agents would be too long.
+    """
     by_domain = {}  # type: Dict[str, List[int]]
     for name in names:
         match = re.match(EC2_NAME, name)

@@ -147,7 +147,13 @@ function ownFirst(items: readonly string[], isOwn: (item: string) => boolean): s
 async function ask<Report>(machine: ClusterMachine, name: "machine" | "mesos" | "marathon", input: object): Promise<Report> {
   const output = await runProgram(
     machine,
-    { program: name === "machine" ? program("update/health.py", "commands/report.py", "commands/machine-status.py") : pythonProgram(`commands.${name}_status`), input: () => input },
+    {
+      program:
+        name === "machine"
+          ? program("update/health.py", "commands/report.py", "commands/machine-status.py")
+          : pythonProgram(`commands.${name}_status`),
+      input: () => input,
+    },
     { seconds: name === "mesos" ? 120 : 60 },
   );
   return parseReport(output);

@@ -40,6 +40,8 @@ export interface ApplicationModel {
   readonly workload: Workload;
   /** The values of `secretEnv`. */
   readonly secrets: readonly Secret[];
+  /** Set if an application of a group differs from the group. */
+  readonly autoscaled?: boolean;
 }
 
 export const CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);

@@ -40,9 +40,10 @@ export function resolveGroup(path: string, group: MarathonInnerGroup, marathon: 
 function resolve(path: string, group: MarathonInnerGroup, marathon: MarathonCapabilities): GroupModel {
   const id = checkApplicationId(path, "a group", group.id);
   const { dependencies = [] } = group;
-  const apps = (group.applications ?? []).map((application) =>
-    resolveApplication(path, application, marathon, ids(path, application.dependencies ?? [])),
-  );
+  const apps = (group.applications ?? []).map((application) => ({
+    ...resolveApplication(path, application, marathon, ids(path, application.dependencies ?? [])),
+    autoscaled: application.autoscaled,
+  }));
   const groups = (group.groups ?? []).map((inner) => resolve(path, inner, marathon));
   checkNestedGroups(
     path,

@@ -8,6 +8,13 @@ export interface MarathonGroupedApplication extends MarathonApplicationOptions {
    * @default - none
    */
   readonly dependencies?: string[];
+
+  /**
+   * Whether an autoscaler or an operator sets the number of instances. `instances` then counts only when the application is created.
+   *
+   * @default - `autoscaled` of the `MarathonGroup`
+   */
+  readonly autoscaled?: boolean;
 }
 
 /** A group inside a group. */

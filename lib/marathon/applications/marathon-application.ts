@@ -10,6 +10,7 @@ import { checkKind, readApplication } from "../files/application-file";
 import type { IMarathonService } from "../marathon-service";
 import { ADDRESS, comparison, resolveApplication } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
+import { firstUrl } from "./application-urls";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
 
 /** An application of a Marathon service: one of the library's, or an existing one. */
@@ -107,6 +108,9 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
    */
   public readonly _deployed: TerraformResource;
 
+  private readonly findUrl: () => string;
+  private foundUrl?: string;
+
   public constructor(scope: Construct, id: string, props: MarathonApplicationProps) {
     super(scope, id);
     props = checkProperties(this, "MarathonApplicationProps", props);
@@ -120,6 +124,7 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     ]);
     checkValue(path, { id: application.id }, ADDRESS);
     this.applicationId = application.id;
+    this.findUrl = () => firstUrl(this, api, application.workload);
     api.contents.addApplication(path, application.id);
     api.contents.addDependencies(path, [application]);
     const deployed = {
@@ -136,6 +141,14 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
       props,
       dependencies.flatMap(({ _deployed }) => _deployed ?? []),
     );
+  }
+
+  /**
+   * Address of the first route, or of the application's default name, such as `https://web.example.com`. It requires a `TraefikDiscovery` in
+   * this app, and does not wait for the deployment. The stack's output `application_urls` has all addresses.
+   */
+  public get url(): string {
+    return (this.foundUrl ??= this.findUrl());
   }
 
   /** Dependency for jobs and resources that need the application, for use in `dependsOn`. It is available when every instance is healthy. */

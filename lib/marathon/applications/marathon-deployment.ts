@@ -12,19 +12,35 @@ import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secre
 import { MarathonApi } from "../marathon-api";
 import { IMarathonService } from "../marathon-service";
 import { ApplicationModel } from "./application-model";
+import { addUrlsToOutput, urlsOf } from "./application-urls";
 import { addToRouting } from "./proxies";
-import { Workload } from "./workload";
 import { checkWorkload } from "./workload-checks";
 
 /** Options for deploying an application, a group, or a pod. */
 export interface MarathonDeploymentOptions {
   /**
    * How long to wait until every instance is healthy, in whole seconds. After this time, the apply fails and lists unhealthy instances. The deployment
-   * continues with its new instances. The next apply waits for it, or replaces it if the definition has changed.
+   * continues with its new instances, unless you set `rollback`. The next apply waits for it, or replaces it if the definition has changed.
    *
    * @default Duration.minutes(5)
    */
   readonly timeout?: Duration;
+
+  /**
+   * Whether to restore the previous version if a release is not healthy after `timeout`. The apply waits for that version, and still fails. The
+   * next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays.
+   *
+   * @default false - the new instances stay, and Marathon keeps trying
+   */
+  readonly rollback?: boolean;
+
+  /**
+   * Whether an autoscaler or an operator sets the number of instances. `instances` then counts only when the application or the pod is created.
+   * Deployments keep the current number, and `drift` ignores it. For a group or a file, this is the default of all its applications.
+   *
+   * @default false - each deployment sets the number to `instances`
+   */
+  readonly autoscaled?: boolean;
 
   /**
    * Whether to cancel a running deployment that also affects other applications or pods. Marathon does not undo its changes. A deployment that
@@ -67,8 +83,8 @@ export interface MarathonFileOptions extends MarathonDeploymentOptions {
 
 /** The options that a file's definitions get. Other properties of the user's object must not override the file. */
 export function fileOptions(options: MarathonFileOptions): MarathonFileOptions {
-  const { marathon, timeout, force, dependsOn, removalPolicy, secretEnv } = options;
-  return { marathon, timeout, force, dependsOn, removalPolicy, secretEnv };
+  const { marathon, timeout, rollback, autoscaled, force, dependsOn, removalPolicy, secretEnv } = options;
+  return { marathon, timeout, rollback, autoscaled, force, dependsOn, removalPolicy, secretEnv };
 }
 
 const DEFAULT_SECONDS = 300;
@@ -100,16 +116,17 @@ export function deploy(
   scope: Construct,
   api: MarathonApi,
   { kind, id, definition, parts, comparison, values, dependencies }: DeploymentDefinition,
-  { marathon, timeout, force = false, dependsOn, removalPolicy }: MarathonFileOptions,
+  { marathon, timeout, rollback, autoscaled, force = false, dependsOn, removalPolicy }: MarathonFileOptions,
   after: readonly TerraformResource[] = [],
 ): TerraformResource {
   const { version } = api;
   const { path } = scope.node;
   const seconds = wholeSeconds(path, "timeout", timeout) ?? DEFAULT_SECONDS;
   const common = { kind, id, force };
+  const scaled = parts.filter((part) => part.autoscaled ?? autoscaled).map((part) => part.id);
   // Traefik does not read pods.
-  const proxies = kind === "pods" ? [] : api.proxies;
-  const urlsOf = (workload: Workload) => proxies.flatMap((proxy) => proxy.serve(workload).urls);
+  const addresses = () => Object.fromEntries(parts.map((part) => [part.id, kind === "pods" ? [] : urlsOf(api, part.workload)]));
+  addUrlsToOutput(scope, addresses);
   for (const { workload, definition: part } of parts) {
     warnWithoutSecretStore(scope, marathon, workload.subject, part);
     checkWorkload(scope, api, workload);
@@ -119,7 +136,8 @@ export function deploy(
   return deployWithSecrets(api, secrets)(scope, "Deployment", {
     id,
     noun: NOUNS[kind],
-    values,
+    // `drift` reads this key from the state.
+    values: scaled.length === 0 ? values : { ...values, "autoscaled instances": scaled },
     dependencies,
     after,
     options: { dependsOn, removalPolicy },
@@ -131,7 +149,9 @@ export function deploy(
       definition,
       decided: Object.fromEntries(parts.map((part) => [part.id, part.decided])),
       comparison: parts.reduce((rules, part) => comparingAllFields(rules, part.definition), comparison),
-      addresses: Object.fromEntries(parts.map((part) => [part.id, urlsOf(part.workload)])),
+      addresses: addresses(),
+      ...(scaled.length > 0 && { autoscaled: scaled }),
+      ...(rollback === true && { rollback }),
     }),
     seconds,
     removal: { input: common, path: `/v2/${kind}${id}?force=true` },

@@ -187,7 +187,11 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this._security.authentication.onCredentialAdded(() => nodes._machines.refresh());
     this._security.frameworkRoles.onAclAdded(() => nodes._machines.refresh());
     const host = nodes._machines.managementHost;
-    this._settings = host && new SettingsCleanup(this, "settings", behindBarrier(this, sticky(host), this), () => ({ program: pythonProgram("api.remove_setting") }));
+    this._settings =
+      host &&
+      new SettingsCleanup(this, "settings", behindBarrier(this, sticky(host), this), () => ({
+        program: pythonProgram("api.remove_setting"),
+      }));
     if (security.closed !== undefined) {
       closeMasters(this, nodes, security.closed);
     }

@@ -111,8 +111,12 @@ export enum MetronomeConcurrencyPolicy {
 
 /** When a job runs. */
 export interface MetronomeSchedule {
-  /** Name of the schedule: at least two lowercase letters, digits, and dashes. Changing the ID replaces the schedule. */
-  readonly id: string;
+  /**
+   * Name of the schedule: at least two lowercase letters, digits, and dashes. Changing the ID replaces the schedule.
+   *
+   * @default "default"
+   */
+  readonly id?: string;
 
   /**
    * Cron expression: minute, hour, day of the month, month, day of the week, and optionally the year. If both days are set, both must match. `L`, `W`,

@@ -11,7 +11,13 @@ const SCHEDULE_ID = text(/^[a-z0-9][a-z0-9-]*[a-z0-9]$/, "at least two lowercase
 
 /** Writes all defaults, because the versions have different ones for `concurrencyPolicy`. */
 export function scheduleDefinition(writer: DefinitionWriter, schedule: MetronomeSchedule): JsonObject {
-  const { id, cron, timezone = "UTC", concurrencyPolicy = MetronomeConcurrencyPolicy.ALLOW, enabled = true } = schedule;
+  const {
+    id = "default",
+    cron,
+    timezone = "UTC",
+    concurrencyPolicy = MetronomeConcurrencyPolicy.ALLOW,
+    enabled = true,
+  } = schedule;
   writer.value("schedule.id", id, SCHEDULE_ID);
   writer.value(
     "schedule.timezone",

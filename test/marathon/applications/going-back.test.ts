@@ -148,3 +148,75 @@ test("a new application waits for the removal of its predecessor", async () => {
   expect(await run([app("good")])).toMatchObject([{ status: 0 }]);
   expect(marathon.asked.filter(({ query }) => query.get("force") === "true")).toEqual([]);
 });
+
+const running = () => JSON.stringify([...marathon.apps.values(), ...marathon.pods.values()].map((each) => each.definition));
+
+describe.each([
+  ["an application", app],
+  ["a group", group],
+  ["a pod", pod],
+])("%s", (_, release: (cmd: string) => object) => {
+  const guarded = (cmd: string) => ({ ...release(cmd), rollback: true, seconds: 12 });
+
+  test.each(PYTHONS)("with rollback returns to its last version, fails, and tries again (%s)", async (python) => {
+    const [, ...failed] = await run(["good", "broken", "broken"].map(guarded), python);
+    for (const { status, stdout, stderr } of failed) {
+      expect([status, stdout]).toEqual([1, expect.stringContaining("started deployment")]);
+      expect(stderr).toContain(": 2 of 2 instances started, 0 healthy, and 2 of an older version\n");
+      expect(stderr).toMatch(
+        /rolled back \/web to its version 2020\S+, which is healthy; the next apply tries the release again\n$/,
+      );
+    }
+    expect([running().includes("good"), running().includes("broken"), outdated()]).toEqual([true, false, 0]);
+  });
+
+  test("with rollback keeps a release that has no healthy predecessor", async () => {
+    for (const { status, stderr } of await run(["broken", "broken too"].map(guarded))) {
+      expect([status, stderr]).toEqual([
+        1,
+        expect.stringContaining("no rollback, because no healthy version ran before this apply"),
+      ]);
+    }
+    expect(running()).toContain("broken too");
+  });
+
+  test("that is autoscaled starts with `instances`, and then keeps the current number", async () => {
+    const scaled = (cmd: string) => ({ ...release(cmd), autoscaled: ["/web", "/web/a"] });
+    const numbers = () =>
+      running()
+        .match(/(?<="instances":)\d+/g)
+        ?.join();
+    await run([scaled("good")]);
+    const initial = numbers() as string;
+    expect(initial).toMatch(/^2(,2)?$/);
+    // The autoscaler changes the first application or the pod.
+    await run([JSON.parse(JSON.stringify(release("good")).replace('"instances":2', '"instances":0'))]);
+    const [same, next] = await run([scaled("good"), scaled("better")]);
+    expect(same.stdout).toMatch(/^\/web(\/a)? is autoscaled, and keeps instances: 0\n\/web is up to date\n/);
+    expect([next.status, running().includes("better"), numbers()]).toEqual([0, true, initial.replace("2", "0")]);
+  });
+});
+
+describe("a rollback", () => {
+  const guarded = (cmd: string) => ({ ...app(cmd), rollback: true, seconds: 12 });
+  const isRollback = (body?: Definition) => body?.version !== undefined;
+
+  test("also follows a finished deployment whose instances crash", async () => {
+    marathon.progress = ({ cmd }) => ({ running: cmd === "good" ? 2 : 0, healthy: cmd === "good" ? 2 : 0, done: true });
+    const [, { stderr }] = await run(["good", "crashes"].map(guarded));
+    expect([stderr, running()]).toEqual([expect.stringContaining("which is healthy"), expect.stringContaining("good")]);
+  });
+
+  test("says if the earlier version does not recover", async () => {
+    marathon.hook = ({ body }) =>
+      void (isRollback(body) && (marathon.progress = () => ({ running: 1, healthy: 0, done: false })));
+    const [, { stderr }] = await run(["good", "broken"].map(guarded));
+    expect(stderr).toContain("which is not healthy yet:\n  /web: 1 of 2 instances started");
+  });
+
+  test("says if Marathon refuses it", async () => {
+    marathon.hook = ({ body }, _, response) => isRollback(body) && Boolean(response.writeHead(404).end('{"message":"gone"}'));
+    const [, { status, stderr }] = await run(["good", "broken"].map(guarded));
+    expect([status, stderr]).toEqual([1, expect.stringMatching(/Marathon refused to roll back \/web .*: gone \(HTTP 404\)\n$/)]);
+  });
+});

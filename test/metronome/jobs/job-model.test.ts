@@ -88,6 +88,10 @@ test.each<[string, Partial<MetronomeJobOptions>, string]>([
   expect(() => job(options, version)).toThrow(new RegExp(message));
 });
 
+test("a schedule needs no ID", () => {
+  expect(schedule({ id: undefined })).toMatchObject({ id: "default" });
+});
+
 test("dependencies require 0.6.70, and exclude a schedule", () => {
   expect(job({}, "0.6.70", ["first"]).definition).toMatchObject({ dependencies: [{ id: "first" }] });
   expect(() => job({}, "0.6.44", ["first"])).toThrow(/dependencies\[\].id .*>=0.6.70/);

@@ -9,6 +9,7 @@ import { MarathonSettings } from "./app-definition";
 import { isIn } from "./app-rules";
 import { appSchema, groupSchema } from "./app-schema";
 import { changed, deploymentsOf, StubApp, versionTime } from "./deployments";
+import { History } from "./history";
 import { Definition, normalized } from "./normalized-app";
 import { normalizedPod, podInstance, podSchema } from "./pods";
 import { Content, contentErrors, Kind, readRequest } from "./read-request";
@@ -66,6 +67,7 @@ export class StubMarathon {
   public readonly groups = new Map<string, readonly string[]>();
   private readonly server: Server;
   private count = 0;
+  private readonly history = new History();
 
   public constructor(
     public readonly version: string,
@@ -236,7 +238,8 @@ export class StubMarathon {
     const children = (ids: Iterable<string>) => [...ids].filter((one) => one.slice(0, one.lastIndexOf("/")) === id).reverse();
     return {
       id,
-      version: "2020-01-01T00:00:00.000Z",
+      // Each change gives all groups the version of the root.
+      version: versionTime(this.count),
       dependencies: [...(this.groups.get(id) ?? [])].reverse(),
       apps: children(this.apps.keys()).map((one) => this.shown(one, embeds)),
       groups: children(this.groups.keys()).map((one) => this.shownGroup(one, embeds)),
@@ -257,9 +260,18 @@ export class StubMarathon {
     if (!isObject(body)) {
       return [typeof body === "string" ? 400 : 422, { message: "Invalid JSON" }];
     }
+    const isPartial = updatesApp && (merges || query.get("partialUpdate") !== "false");
+    if (method === "PUT" && typeof body.version === "string" && (isPartial || kind === "groups")) {
+      if (Object.keys(body).some((name) => name !== "version" && (kind === "groups" || name !== "id"))) {
+        return [422, { message: "Object is not valid" }];
+      }
+      const earlier = this.history.contentOf(kind, pathId, body.version);
+      return earlier === undefined
+        ? [kind === "apps" ? 404 : 422, { message: `${pathId} is not available in version ${body.version}` }]
+        : this.deploy(kind, pathId, asked, earlier);
+    }
     const sent = { ...body, id: pathId || body.id };
     this.violations.push(...schemaErrors(sent, SCHEMAS[kind](this.version)));
-    const isPartial = updatesApp && (merges || query.get("partialUpdate") !== "false");
     const content = readRequest(kind, { ...(isPartial ? this.apps.get(pathId)?.definition : {}), ...sent }, this.version);
     if (content.errors.length > 0) {
       return refusal(content.errors);
@@ -285,6 +297,7 @@ export class StubMarathon {
     if (locked !== undefined) {
       return locked;
     }
+    this.history.add(this.count, this.apps, this.groups);
     const deployment = `deployment-${++this.count}`;
     const status = method === "POST" || (kind === "apps" && !this.apps.has(id)) ? 201 : 200;
     if (method === "DELETE") {

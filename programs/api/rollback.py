@@ -1,0 +1,56 @@
+"""Restores the version that ran before a release.
+
+Marathon can revert a deployment only while it runs. Without health checks, a deployment ends as soon as its tasks have
+started, even if they crash a moment later. So the rollback requests the earlier version instead.
+"""
+
+import time
+
+from programs.api.deployment_status import Progress, statuses
+from programs.api.marathon_counts import instance_counts
+from programs.api.step import log
+
+MYPY = False
+if MYPY:
+    from typing import List, Optional  # noqa: F401
+
+    from programs.api.aliases import Json  # noqa: F401
+    from programs.api.marathon_client import MarathonResource  # noqa: F401
+
+# Systems Manager gives a step one hour more than its timeout.
+MAX_ROLLBACK_SECONDS = 1800
+
+
+def working_version(resource):
+    # type: (MarathonResource) -> Optional[Json]
+    """Returns the current definition, if each application that wants instances has a healthy one."""
+    current = resource.read()
+    apps = statuses(resource, current) if current else []
+    if not current or not apps or any(app["instances"] and not instance_counts(app)[1] for app in apps):
+        return None
+    return current["spec"] if resource.kind == "pods" else current
+
+
+def roll_back(resource, previous):
+    # type: (MarathonResource, Json) -> List[str]
+    """Returns the lines that describe the outcome."""
+    step, spec = resource.step, dict(previous)
+    version = spec.pop("version")
+    # Pods have no request for a version.
+    body = spec if resource.kind == "pods" else {"version": version}
+    target = "%s to its version %s" % (resource.id, version)
+    log("the release is not healthy; rolling back " + target)
+    step.deadline = time.time() + min(step.config["seconds"], MAX_ROLLBACK_SECONDS)
+    # A complete update would ignore the version.
+    query = "&partialUpdate=true" if resource.kind == "apps" and not step.config["merges"] else ""
+    answer = None
+    while answer is None:
+        if resource.read() is None:
+            return ["no rollback, because somebody has removed " + resource.id]
+        answer = resource.change("PUT", query, body)
+    if answer[0] not in (200, 201):
+        return ["Marathon refused to roll back %s: %s" % (target, resource.error_text(*answer))]
+    lines = Progress(resource).wait()
+    if lines:
+        return ["rolled back %s, which is not healthy yet:" % target] + lines
+    return ["rolled back %s, which is healthy; the next apply tries the release again" % target]

@@ -1,0 +1,32 @@
+import { isIn } from "./app-rules";
+import { StubApp, versionTime } from "./deployments";
+import { Content, Kind } from "./read-request";
+
+interface Root {
+  readonly version: number;
+  readonly apps: readonly StubApp[];
+  readonly groups: ReadonlyArray<readonly [id: string, dependencies: readonly string[]]>;
+}
+
+/** The earlier versions of the root group, which a PUT with only `version` restores. */
+export class History {
+  private readonly roots: Root[] = [];
+
+  public add(version: number, apps: ReadonlyMap<string, StubApp>, groups: ReadonlyMap<string, readonly string[]>): void {
+    this.roots.push({ version, apps: [...apps.values()], groups: [...groups] });
+  }
+
+  public contentOf(kind: Kind, id: string, time: string): Content | undefined {
+    const isWanted = ({ version }: { version: number }) => versionTime(version) === time;
+    const own = ({ apps }: Root) => apps.filter(({ definition }) => isIn(definition.id as string, id));
+    const root = this.roots.find((each) => (kind === "groups" ? isWanted(each) : own(each).some(isWanted)));
+    return (
+      root && {
+        apps: own(root).map(({ definition }) => definition),
+        groups: root.groups.filter(([name]) => isIn(name, id)).map(([name, dependencies]) => ({ id: name, dependencies })),
+        pods: [],
+        errors: [],
+      }
+    );
+  }
+}
