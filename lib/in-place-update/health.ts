@@ -1,4 +1,4 @@
-import { program } from "../core/program";
+import { pythonProgram } from "../core/program";
 import { MachineConfig } from "../machine/merge";
 import { jsonText } from "../machine/reference-escapes";
 
@@ -24,4 +24,6 @@ export function healthChecks({ hostname, health }: Pick<MachineConfig, "hostname
  *
  * `goes-last SERVICE 0 FILE` does not wait. It prints `yes` if the service leads, and the other members can be updated before its machine.
  */
-export const HEALTH_PROGRAM = `${program("update/health.py")}\nmain(*sys.argv[1:])\n`;
+export function healthProgram(): string {
+  return pythonProgram("update.health");
+}

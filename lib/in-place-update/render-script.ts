@@ -1,4 +1,4 @@
-import { program } from "../core/program";
+import { program, pythonProgram } from "../core/program";
 import { dataVolumeUnit, mountCommand, volumeDevice } from "../machine/data-volume";
 import { isYamlSafe, shellQuote } from "../machine/formats";
 import { allPackages, keyDownloads, machineFiles, namesOf, sysctlCommands } from "../machine/machine-contents";
@@ -12,10 +12,9 @@ import { S3_COPY } from "../machine/s3-downloads";
 import { SECRETS_FILE, SECRETS_SCRIPT } from "../machine/secret-files";
 import { inlineFiles, readStoredFiles, StoredFiles } from "../machine/stored-files";
 import { downloadCommands, downloadFunctions, downloadLine } from "./downloads";
-import { healthChecks, HEALTH_PROGRAM } from "./health";
+import { healthChecks, healthProgram } from "./health";
 
-/** The functions that the scripts of all machines use. */
-export const LIBRARY = program(
+const SHELL_FUNCTIONS = program(
   "update/begin.sh",
   "update/files.sh",
   "installed/retry.sh",
@@ -36,6 +35,12 @@ export const UPSTART =
 const MIRRORED_PACKAGES = program("update/mirrored-packages.sh");
 const PINNED_KEYS = program("installed/check-signer.sh", "installed/export-key.sh", "update/pinned-keys.sh");
 
+/** The functions that the scripts of all machines use. */
+export function updateLibrary(): string {
+  const listing = heredoc('"$PYTHON" - "$@"', pythonProgram("update.first_boot_contents"));
+  return `${SHELL_FUNCTIONS}\nfirst_boot_contents() {\n${listing}}\n`;
+}
+
 /**
  * Renders a machine as a POSIX shell script that updates it while it runs, with the same files, packages, and services as the cloud-config.
  *
@@ -47,7 +52,7 @@ export function renderScript(machine: MachineConfig, stored?: StoredFiles): stri
   const pins = keyDownloads(machine).some(({ pin }) => pin !== undefined) ? [PINNED_KEYS] : [];
   return [
     variables(machine),
-    LIBRARY,
+    updateLibrary(),
     packageManager,
     ...pins,
     ...(mirroredPackages(machine).length === 0 ? [] : [MIRRORED_PACKAGES]),
@@ -63,13 +68,13 @@ const LONG_FILE = 1000;
 /** The parts of a machine's script that other machines can have too: the library's programs, and long files such as installed programs. */
 export function commonParts(machine: MachineConfig): string[] {
   const programs = [
-    LIBRARY,
+    updateLibrary(),
     APT,
     YUM,
     UPSTART,
     MIRRORED_PACKAGES,
     PINNED_KEYS,
-    HEALTH_PROGRAM,
+    healthProgram(),
     ...downloadFunctions(machine.downloads),
   ];
   const files = machineFiles(machine).flatMap(({ content }) => (content.length < LONG_FILE ? [] : content));
@@ -153,7 +158,7 @@ function declarations(machine: MachineConfig, stored?: StoredFiles): string {
     table("downloads", downloads.map(downloadLine)),
     table("inputs", inputLines(machine)),
     heredoc('cat > "$NEW/health.json"', healthChecks(machine)),
-    heredoc('cat > "$NEW/health.py"', HEALTH_PROGRAM),
+    heredoc('cat > "$NEW/health.py"', healthProgram()),
   ].join("");
 }
 

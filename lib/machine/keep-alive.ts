@@ -1,11 +1,10 @@
-import { program } from "../core/program";
 import { WarningDetails } from "../core/warning-ids";
 import { systemdUnit } from "./formats";
 import { MachineFragment } from "./machine-fragment";
 import { OperatingSystem } from "./operating-system";
+import { pythonFile } from "./python-file";
 
 const SCRIPT = "/usr/local/sbin/mesos-keep-alive";
-const PROGRAM = program("installed/keep-alive.py");
 
 /** Whether the system has Linux 5.6 or later, as all systems with this systemd do. */
 export function canKeepAlive(os: OperatingSystem): boolean {
@@ -23,7 +22,7 @@ export function keepAlive(os: OperatingSystem, service: string): MachineFragment
   // The program stays in the service's control group, and ends with it.
   const content = systemdUnit({ Service: { ExecStartPost: `-+${SCRIPT} $MAINPID` } });
   return {
-    files: [{ path: SCRIPT, mode: "0755", content: `#!${os._facts.python}\n${PROGRAM}`, isOptional: true }],
+    files: [{ ...pythonFile(os, SCRIPT, "installed.keep_alive"), isOptional: true }],
     dropIns: [{ unit: `${service}.service`, name: "keep-alive.conf", content, isOptional: true }],
   };
 }

@@ -12,6 +12,9 @@ export interface RestartTriggers {
   readonly setupUnits: readonly string[];
 }
 
+/** It runs only before an agent starts, so a new version needs no restart. */
+export const AGENT_IDENTITY = "/usr/local/sbin/mesos-agent-identity";
+
 /** Files that only package managers and cleaners read. */
 const NOT_READ_BY_SERVICES = /^\/etc\/(apt|yum\.repos\.d|pki\/rpm-gpg|tmpfiles\.d)\//;
 
@@ -49,7 +52,7 @@ function startedIn({ services = [] }: MachineFragment): Service[] {
 export function allInputs(fragment: MachineFragment): string[] {
   const { files = [], units = [], packages = [], downloads = [], secretFiles = [], directories = [] } = fragment;
   return [
-    ...files.map(({ path }) => path).filter((path) => !NOT_READ_BY_SERVICES.test(path)),
+    ...files.map(({ path }) => path).filter((path) => !NOT_READ_BY_SERVICES.test(path) && path !== AGENT_IDENTITY),
     ...units.map(({ name }) => `${UNITS}/${name}`),
     ...packages.map(({ name }) => `package ${name}`),
     ...downloads.map(({ path }) => `download ${path}`),

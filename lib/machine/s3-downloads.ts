@@ -1,15 +1,13 @@
 import { ConfigurationError } from "../core/errors";
-import { program } from "../core/program";
 import { dcosFiles, isPlainDownload } from "./dcos-packages";
 import { Download, MachineFile } from "./machine-fragment";
 import { MachineConfig } from "./merge";
 import { OperatingSystem } from "./operating-system";
+import { pythonFile } from "./python-file";
 import { isRelease } from "./releases";
 
 /** The program that copies files from and to S3 with the machine's role. */
 export const S3_COPY = "/usr/local/sbin/s3-copy";
-
-const PROGRAM = program("installed/s3-copy.py");
 
 export function isInS3({ url }: Pick<Download, "url">): boolean {
   return url.startsWith("s3://");
@@ -23,8 +21,8 @@ export function s3Downloads({ downloads }: MachineConfig): Array<Pick<Download, 
 }
 
 /** Uses only Python, because images contain no AWS CLI, and curl cannot sign requests on old systems. */
-export function s3CopyFile({ _facts: { python } }: OperatingSystem): MachineFile {
-  return { path: S3_COPY, mode: "0755", content: `#!${python}\n${PROGRAM}` };
+export function s3CopyFile(os: OperatingSystem): MachineFile {
+  return pythonFile(os, S3_COPY, "installed.s3_copy");
 }
 
 /** Adds the program to a machine that has downloads from S3 or stored files. */

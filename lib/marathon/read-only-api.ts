@@ -1,5 +1,5 @@
 import { checkUnprivilegedPort } from "../core/ports";
-import { program } from "../core/program";
+import { pythonProgram } from "../core/program";
 import { ClosedFramework } from "../frameworks/closed-framework";
 import { frameworkUnit } from "../frameworks/framework-role";
 import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
@@ -12,7 +12,7 @@ import { MarathonHttpCredentials, MarathonServiceProps } from "./marathon-props"
 
 /**
  * Marathon has one user, who can do everything. This proxy on its machines can only read applications. Without secrets, it is nginx. With secrets,
- * it is a program that also hides every field that routing does not need. That program needs 1.4 KB of user data, which deployed masters can lack.
+ * it is a program that also hides every field that routing does not need.
  */
 export interface ReadOnlyApi {
   readonly endpoints: string[];
@@ -34,9 +34,6 @@ interface ProxiedMarathon {
 }
 
 const USER = "marathon-reader";
-
-/** Without comments, because machines with all services are close to the limit of user data. */
-export const FILTER_PROGRAM = program("installed/read-only-api.py").replace(/^ *#.*\n/gm, "");
 
 export function readOnlyApi(
   path: string,
@@ -71,7 +68,7 @@ export function readOnlyApi(
     login === undefined ? [] : [file(name, [encoded(login)])];
   const filter = ({ privateIp, fqdn }: MachineFacts): MachineFragment => ({
     files: [
-      { path: `${folder}/proxy.py`, content: FILTER_PROGRAM },
+      { path: `${folder}/proxy.py`, content: pythonProgram("installed.read_only_api") },
       {
         path: `${folder}/proxy.json`,
         content: `${jsonText({ port, marathon: [privateIp, api.port, fqdn], tls: tls !== undefined, login: httpCredentials !== undefined, users: access !== undefined })}\n`,

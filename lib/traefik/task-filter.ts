@@ -1,4 +1,4 @@
-import { program } from "../core/program";
+import { pythonProgram } from "../core/program";
 import { systemdUnit } from "../machine/formats";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
@@ -29,8 +29,6 @@ export const NEXT_TASK = { retry: { attempts: 10 } };
 
 /** Traefik's defaults for its connections to Marathon, in seconds. */
 const TIMES = { dialerTimeout: 5, TLSHandshakeTimeout: 5, responseHeaderTimeout: 60, keepAlive: 10 };
-
-const PROGRAM = program("installed/task-filter-health.py", "installed/task-filter-server.py").replace(/^ *#.*\n/gm, "");
 
 /** Traefik ignores Marathon's health checks. It therefore reads Marathon through this program, which hides the tasks that are not healthy. */
 export function taskFilter(os: OperatingSystem, user: string, model: TraefikModel): MachineFragment {
@@ -65,7 +63,7 @@ export function taskFilter(os: OperatingSystem, user: string, model: TraefikMode
   });
   return {
     files: [
-      { path: script, content: PROGRAM },
+      { path: script, content: pythonProgram("installed.task_filter") },
       { path: file, content: `${jsonText(settings)}\n` },
     ],
     units: [{ name: `${FILTER_SERVICE}.service`, content: unit }],

@@ -20,7 +20,7 @@ import type { ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
 export const QUORUM_PORT = 2888;
 export const ELECTION_PORT = 3888;
 
-/** programs/update/health.py has the same default. */
+/** programs/update/zookeeper_health.py has the same default. */
 export const DEFAULT_DATA_DIR = "/var/lib/zookeeper";
 
 /** The sandbox of the service hides some directories, or makes them read-only. */

@@ -1,4 +1,5 @@
-# The start and end of an update script, in POSIX sh. Requires the variables HOST, PYTHON, SERVICES, MASKED, and EXCLUSIVE.
+# The start and end of an update script, in POSIX sh. Requires the variables HOST, PYTHON, SERVICES, MASKED, and EXCLUSIVE, and
+# the function first_boot_contents, which runs the Python program of that name.
 #
 # The script records pending changes and restarts before it makes them, and clears the records after they succeed. This lets the next run
 # resume an interrupted update, without restarting a service twice.
@@ -83,18 +84,7 @@ adopt() {
   : > "$NEW/adopted-files"
   : > "$NEW/adopted-services"
   : > "$NEW/adopted-places"
-  ! grep -qs 'mesos-constructs: stopped while' "$CLOUD_CONFIG" || "$PYTHON" - "$CLOUD_CONFIG" "$NEW/adopted-files" "$NEW/adopted-services" "$NEW/adopted-places" << 'ADOPT'
-import io, re, shlex, sys, yaml
-config = yaml.safe_load(io.open(sys.argv[1], encoding="utf-8")) or {}
-paths = [file["path"] for file in config.get("write_files") or []]
-units = [word for command in config.get("bootcmd") or [] if "mask-services" in command for word in command]
-services = [unit[: -len(".service")] for unit in units if unit.endswith(".service")]
-placing = [line for line in config.get("runcmd") or [] if re.match("install -D |tar -xf |dcos_unpack ", u"%s" % line)]
-placing += [command[-1] for command in config.get("bootcmd") or [] if "key-of-" in " ".join(command)]
-places = [shlex.split(line)[-1] for line in placing]
-for path, lines in zip(sys.argv[2:], (paths, services, places)):
-  io.open(path, "w", encoding="utf-8").write(u"".join(u"%s\n" % line for line in lines))
-ADOPT
+  ! grep -qs 'mesos-constructs: stopped while' "$CLOUD_CONFIG" || first_boot_contents "$CLOUD_CONFIG" "$NEW/adopted-files" "$NEW/adopted-services" "$NEW/adopted-places"
   [ ! -e "$STATE/stored-files" ] || cat "$STATE/stored-files" >> "$NEW/adopted-files"
   # Adopt only drop-in directories. The origin of other directories is unknown.
   sed -n 's|^\(/etc/systemd/system/[^/]*\.d\)/[^/]*$|\1|p' "$NEW/adopted-files" | sort -u > "$STATE/directories"

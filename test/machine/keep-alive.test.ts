@@ -1,6 +1,6 @@
 import { spawnSync } from "child_process";
 import { MesosMasters, OperatingSystem, ZooKeeperEnsemble, ZooKeeperEnsembleProps, ZooKeeperPackages } from "../../lib";
-import { program } from "../../lib/core/program";
+import { pythonProgram } from "../../lib/core/program";
 import { SynthesizedCluster } from "../../lib/testing";
 import { newNetwork, newStack, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
@@ -72,7 +72,7 @@ print(options(), "POSIX" in open("/proc/self/fdinfo/%d" % locked.fileno()).read(
 
 describeUnless(process.getuid?.() === 0 ? [] : ["root"], "the program", () => {
   test("turns on keep-alive for another process, leaves its locks, and ends with it", () => {
-    const impatient = program("installed/keep-alive.py").replace("sleep(60)", "sleep(0.1)");
+    const impatient = pythonProgram("installed.keep_alive").replace("sleep(60)", "sleep(0.1)");
     // The program shares the output, so this returns only after it has ended.
     const { stdout } = spawnSync(pythonPath(), ["-c", SERVICE, impatient], { encoding: "utf8" });
     expect(stdout).toBe("[(1, 120), (1, 120)] True\n");

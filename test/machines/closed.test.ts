@@ -200,10 +200,10 @@ function describeCluster(): void {
   observe("lets the agents' role read only their own secrets, and no role the authority's key", async () => {
     const readable = async (machine: Machine) => {
       const script = [
-        'exec(open("/usr/local/sbin/write-secrets").read().split("def fetch_with_retries")[0])',
+        'import runpy; fetch = runpy.run_path("/usr/local/sbin/write-secrets")["fetch_secret"]',
         `for name in ${JSON.stringify(Object.keys(parameters).sort())}:`,
         "  try: fetch(name); print(name)",
-        '  except Exception as error: assert b"AccessDenied" in error.read()',
+        '  except Exception as error: assert b"AccessDenied" in error.body',
       ];
       return (await machine.run(`set -a; . /etc/mesos-constructs/proxy.env; python3 - <<'E'\n${script.join("\n")}\nE`))
         .trim()

@@ -1,5 +1,5 @@
 import { TerraformStack } from "cdktf";
-import { HEALTH_PROGRAM } from "../../lib/in-place-update/health";
+import { healthProgram } from "../../lib/in-place-update/health";
 import { Synthesized } from "../support/cluster";
 import { Machine } from "../support/machine";
 import { Plan } from "../support/plan/plan";
@@ -42,7 +42,7 @@ export class HealthOfMachines {
     const { status, output } = await machine.try(
       [
         "cat > /run/health.py <<'PROGRAM'",
-        `${HEALTH_PROGRAM}PROGRAM`,
+        `${healthProgram()}PROGRAM`,
         `python3 /run/health.py ${command} ${service} ${seconds} <<'INPUT' 2>&1`,
         JSON.stringify(input),
         "INPUT",

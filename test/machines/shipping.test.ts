@@ -128,9 +128,9 @@ function describeCluster(): void {
         [node, 8444],
       ]),
     ).toEqual(["node-1 8444"]);
-    const fetch = `python3 -c 'exec(open("/usr/local/sbin/write-secrets").read().split("def fetch_with_retries")[0])
+    const fetch = `python3 -c 'import runpy; fetch = runpy.run_path("/usr/local/sbin/write-secrets")["fetch_secret"]
 try: print(fetch("${PASSWORD_PARAMETER}"))
-except Exception as error: print(error.read())'`;
+except Exception as error: print(error.body)'`;
     expect([await node.run(fetch), await traefik.run(fetch)]).toEqual([
       expect.stringContaining(MARK),
       expect.stringContaining("AccessDenied"),

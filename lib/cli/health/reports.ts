@@ -1,5 +1,5 @@
 import { inflateSync } from "node:zlib";
-import { program, pythonProgram } from "../../core/program";
+import { pythonProgram } from "../../core/program";
 import { HEALTH_RECORD } from "../../in-place-update/health";
 import type { HealthCheck, MesosMasterHealth } from "../../machine/health-check";
 import type { MarathonManifest } from "../../nodes/updates/operations-manifest";
@@ -147,13 +147,7 @@ function ownFirst(items: readonly string[], isOwn: (item: string) => boolean): s
 async function ask<Report>(machine: ClusterMachine, name: "machine" | "mesos" | "marathon", input: object): Promise<Report> {
   const output = await runProgram(
     machine,
-    {
-      program:
-        name === "machine"
-          ? program("update/health.py", "commands/report.py", "commands/machine-status.py")
-          : pythonProgram(`commands.${name}_status`),
-      input: () => input,
-    },
+    { program: pythonProgram(`commands.${name}_status`), input: () => input },
     { seconds: name === "mesos" ? 120 : 60 },
   );
   return parseReport(output);

@@ -1,9 +1,9 @@
-import { program } from "../../core/program";
-import { HEALTH_PROGRAM, healthChecks } from "../../in-place-update/health";
-import { LIBRARY, UPSTART } from "../../in-place-update/render-script";
+import { program, pythonProgram } from "../../core/program";
+import { healthChecks, healthProgram } from "../../in-place-update/health";
+import { updateLibrary, UPSTART } from "../../in-place-update/render-script";
 import { shellQuote } from "../../machine/formats";
 import { UNITS } from "../../machine/restart-triggers";
-import { SECRETS_FILE, SECRETS_SCRIPT, withFileWriting } from "../../machine/secret-files";
+import { SECRETS_FILE, SECRETS_SCRIPT } from "../../machine/secret-files";
 import { leavingDropIn } from "../../nodes/auto-scaling/scaling-group";
 import { describeGroup } from "../cluster/auto-scaling";
 import { ClusterMachine } from "../cluster/cluster-machine";
@@ -17,8 +17,6 @@ export const CONNECTIONS = 10;
 
 /** The wait for a different update of the machine, and for AWS. */
 const SECONDS_TO_FETCH = 900;
-
-const CHANGED_SECRETS = withFileWriting(program("commands/report.py", "commands/changed-secrets.py"));
 
 /** The answer of a machine that needs no secrets. */
 const SKIPPED = "skipped";
@@ -109,7 +107,7 @@ async function run(machine: ClusterMachine, commands: readonly string[], restart
   const script = [
     `HOST=${shellQuote(machine.hostname)} PYTHON=${system._facts.python} HEALTH_SECONDS=${healthSeconds} FIRST=`,
     `SECRETS=${SECRETS_FILE} WRITE_SECRETS=${SECRETS_SCRIPT} UNITS=${UNITS}`,
-    LIBRARY,
+    updateLibrary(),
     program("commands/rotate.sh"),
     "first_boot",
     `[ -e "$SECRETS" ] || { echo ${SKIPPED}; exit; }`,
@@ -117,8 +115,8 @@ async function run(machine: ClusterMachine, commands: readonly string[], restart
     system._hasUpstart ? UPSTART : "",
     ...(machine instanceof PoolMember ? [SKIP_IF_LEAVING, ...recording(machine)] : []),
     "require_update",
-    file("changed-secrets.py", CHANGED_SECRETS),
-    restarts > 0 ? file("health.py", HEALTH_PROGRAM) : "",
+    file("changed-secrets.py", pythonProgram("commands.changed_secrets")),
+    restarts > 0 ? file("health.py", healthProgram()) : "",
     ...commands,
   ].join("\n");
   // A restart waits for the quorum, for systemd, and for health.

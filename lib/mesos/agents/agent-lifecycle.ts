@@ -1,10 +1,10 @@
 import { ConfigurationError } from "../../core/errors";
-import { program } from "../../core/program";
 import { systemdUnit } from "../../machine/formats";
 import { MachineRole } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { LIFECYCLE_UNIT } from "../../machine/outbound";
 import { MachineFacts } from "../../machine/placeholders";
+import { pythonFile } from "../../machine/python-file";
 import { jsonText } from "../../machine/reference-escapes";
 import { sandbox } from "../../machine/sandbox";
 import { allocationMetric, HOOKS, leavingDropIn, ScalingGroup } from "../../nodes/auto-scaling/scaling-group";
@@ -13,11 +13,6 @@ import { MesosAgentModel } from "./mesos-agent-model";
 
 export const LIFECYCLE_SCRIPT = "/usr/local/sbin/mesos-agent-lifecycle";
 export const LIFECYCLE_SETTINGS = "/etc/mesos-constructs/lifecycle.json";
-
-/** Without comments and empty lines, because user data is limited. */
-export const LIFECYCLE_PROGRAM = program(
-  ...["begin", "aws", "agent", "watch", "leave"].map((part) => `installed/lifecycle-${part}.py`),
-).replace(/^( *#.*)?\n/gm, "");
 
 /** How long an agent can be dead, hung, or refused by a leading master. */
 const PATIENCE_SECONDS = 300;
@@ -44,7 +39,7 @@ export function agentLifecycleRole(path: string, props: AgentLifecycleProps): Ma
     name: path,
     configure: (machine) => ({
       files: [
-        { path: LIFECYCLE_SCRIPT, mode: "0755", content: `#!${os._facts.python}\n${LIFECYCLE_PROGRAM}` },
+        pythonFile(os, LIFECYCLE_SCRIPT, "installed.lifecycle"),
         { path: LIFECYCLE_SETTINGS, content: `${jsonText(settings(props, machine))}\n` },
       ],
       units: [{ name: LIFECYCLE_UNIT, content: unit(props), startsFirst: true }],
@@ -90,7 +85,7 @@ function unit({ os, model, graceSeconds }: AgentLifecycleProps): string {
   });
 }
 
-/** The input of programs/installed/lifecycle-*.py. */
+/** The input of programs/installed/lifecycle.py. */
 function settings({ model, group, graceSeconds }: AgentLifecycleProps, machine: MachineFacts): object {
   const agent = `${model.packages.agentServiceName}.service`;
   const { namespace, metricName, unit: metricUnit, dimension } = allocationMetric(group);

@@ -1,12 +1,12 @@
 import { checkLater } from "../../core/check-later";
 import { COMMAND } from "../../core/command";
 import { ConfigurationError } from "../../core/errors";
-import { program } from "../../core/program";
 import { Annotations, TerraformStack } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { systemdUnit } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
+import { pythonFile } from "../../machine/python-file";
 import { sandbox } from "../../machine/sandbox";
 import { SECRETS_UNIT } from "../../machine/secret-files";
 import { registerUnique } from "../../network/unique-names";
@@ -82,7 +82,7 @@ function protectedZnodes(os: OperatingSystem): MachineFragment {
   });
   return {
     packages: [{ name: "python3-kazoo" }],
-    files: [{ path: PROGRAM, mode: "0755", content: `#!${os._facts.python}\n${program("installed/protect-znodes.py")}` }],
+    files: [pythonFile(os, PROGRAM, "installed.protect_znodes")],
     units: [{ name: `${SERVICE}.service`, content }],
     services: [{ name: SERVICE, state: "started" }],
   };

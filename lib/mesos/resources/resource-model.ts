@@ -24,10 +24,10 @@ export interface DiskSource {
   readonly root: string;
 }
 
-/** Ports of an agent without a resource `ports` (DEFAULT_PORTS in slave/constants.hpp). programs/installed/agent-info.py has the same range. */
+/** Ports of an agent without a resource `ports` (DEFAULT_PORTS in slave/constants.hpp). programs/shared/agent_info.py has the same range. */
 export const DEFAULT_PORTS: ValueRange = { begin: 31000, end: 32000 };
 
-/** Resources that an agent detects if they are not set. programs/installed/agent-info.py has the same list. */
+/** Resources that an agent detects if they are not set. programs/shared/agent_info.py has the same list. */
 export const AUTO_DETECTED: readonly string[] = ["cpus", "mem", "disk", "ports"];
 
 /** The name of a resource in errors and in Mesos' text format: `ports(develop)`. */

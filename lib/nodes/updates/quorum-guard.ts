@@ -1,10 +1,10 @@
 import { Construct } from "constructs";
 import { DataAwsSsmParametersByPath, SsmParameter } from "../../core/aws";
 import { ConfigurationError } from "../../core/errors";
-import { program } from "../../core/program";
+import { pythonProgram } from "../../core/program";
 import { restrictedTags } from "../../core/tags";
 import { escapeTemplate } from "../../core/template-text";
-import { HEALTH_PROGRAM, HEALTH_RECORD } from "../../in-place-update/health";
+import { HEALTH_RECORD } from "../../in-place-update/health";
 import { MachineRole } from "../../machine/machine-fragment";
 import { registerUnique } from "../../network/unique-names";
 import { RemoteStep } from "../../remote/remote-step";
@@ -25,8 +25,6 @@ export interface QuorumGuardProps {
   /** Quorum of the masters. Without it, the quorum is a majority, and members can only change one at a time. */
   readonly quorum?: number;
 }
-
-const OWN_INPUT = program("update/own-input.py");
 
 /**
  * Rejects changes of voting members that could lose data. It does so before any machine changes, because new members start before the running
@@ -88,7 +86,7 @@ export class QuorumGuard extends Construct {
       access,
       target,
       run: {
-        program: `${OWN_INPUT}${HEALTH_PROGRAM}`,
+        program: pythonProgram("update.health_on_any_host"),
         args: ["change", service, "10", HEALTH_RECORD],
         input: () => ({
           ...machineChecks(nodes, role, 0),

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { ITerraformDependable } from "../../core/terraform";
-import { HEALTH_PROGRAM } from "../../in-place-update/health";
+import { healthProgram } from "../../in-place-update/health";
 import { MachineRole } from "../../machine/machine-fragment";
 import { RemoteStep } from "../../remote/remote-step";
 import { renderTemplate } from "../../terraform/template";
@@ -69,7 +69,7 @@ export class ReadinessProbe {
       // A component is ready only if all its members are, so no other machine can replace the first. Any master can report the agents.
       target: agents === undefined ? nodes._machines.targets[0] : target,
       seconds,
-      run: { program: HEALTH_PROGRAM, args, input },
+      run: { program: healthProgram(), args, input },
       triggers: () => ({
         machines: machines.flatMap(({ rollout }) => rollout?.steps ?? []).join(" "),
         ...(fqdns === undefined ? {} : { agents: renderTemplate(summary(fqdns)) }),

@@ -31,7 +31,7 @@ function run(seconds: number, timeline: Scenario["timeline"], { settings, certif
   const { events, polls } = simulate({ script, settings: { ...SETTINGS, ...settings }, seconds, timeline, certificate }, python);
   const of = (name: string): Event[] => events.filter(({ what }) => what === name);
   // The program survives its own faults, and logs them with the name of the step.
-  const faults = of("log").filter(({ text = "" }) => /^(watch|leave): (?!.*HTTPError)/.test(text));
+  const faults = of("log").filter(({ text = "" }) => /^(watch|leave): (?!.*AwsError)/.test(text));
   expect(faults).toEqual([]);
   return {
     polls,

@@ -2,7 +2,7 @@ import { execFile } from "child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import { HEALTH_PROGRAM, healthChecks } from "../../../lib/in-place-update/health";
+import { healthChecks, healthProgram } from "../../../lib/in-place-update/health";
 import { HealthCheck } from "../../../lib/machine/health-check";
 import { FAKE_CLOCK } from "../fake-clock";
 import { pythonPath } from "../pythons";
@@ -39,7 +39,7 @@ export async function health(
     writeFileSync(join(folder, "systemctl"), `#!/bin/sh\ncat <<'END'\n${said.join("\n")}\nEND\n`, { mode: 0o755 });
     writeFileSync(join(folder, "journalctl"), `#!/bin/sh\necho '${log}'\n`, { mode: 0o755 });
     const program = join(folder, "health.py");
-    writeFileSync(program, `${realTime ? "" : FAKE_CLOCK}${HEALTH_PROGRAM}`);
+    writeFileSync(program, `${realTime ? "" : FAKE_CLOCK}${healthProgram()}`);
     const record = join(folder, "health.json");
     if (before !== undefined) {
       writeFileSync(record, healthChecks({ hostname: "machine-1", health: before }));

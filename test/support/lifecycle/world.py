@@ -209,7 +209,7 @@ def serve(handler, certificate=None):
 def program():
     # type: () -> None
     try:
-        exec(compile(scenario["script"], "mesos-agent-lifecycle", "exec"), {})
+        exec(compile(scenario["script"], "mesos-agent-lifecycle", "exec"), {"__name__": "__main__"})
     except SystemExit:
         note("exit")
         del clock.sleepers[:]

@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "fs";
 import { AddressInfo, connect, createServer } from "net";
 import { tmpdir } from "os";
 import { join } from "path";
-import { FILTER_PROGRAM } from "../../../lib/marathon/read-only-api";
+import { pythonProgram } from "../../../lib/core/program";
 import { Certificate } from "../certificate";
 import { eventually } from "../eventually";
 import { pythonPath } from "../pythons";
@@ -32,7 +32,7 @@ export async function startProxy(marathonPort: number, { python, tls, login, use
   const folder = mkdtempSync(join(tmpdir(), "read-only-"));
   const marathon = ["127.0.0.1", marathonPort, "marathon-1"];
   const files = {
-    "proxy.py": FILTER_PROGRAM.replace('Server(("", ', 'Server(("127.0.0.1", '),
+    "proxy.py": pythonProgram("installed.read_only_api").replace('(self, ("", ', '(self, ("127.0.0.1", '),
     "proxy.json": JSON.stringify({ port, marathon, tls: Boolean(tls), login: Boolean(login), users: Boolean(users) }),
     login: btoa(login ?? ""),
     users: btoa(users ?? ""),

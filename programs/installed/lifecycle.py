@@ -1,0 +1,43 @@
+"""mesos-agent-lifecycle SETTINGS: connects an agent with its Auto Scaling group.
+
+lib/mesos/agents/agent-lifecycle.ts writes the settings.
+"""
+
+import json
+import signal
+import sys
+import time
+
+from programs.installed.background import in_background
+from programs.installed.lifecycle_leave import Leaver
+from programs.installed.lifecycle_machine import log
+from programs.installed.lifecycle_watch import Watcher
+
+MYPY = False
+if MYPY:
+    from typing import Callable  # noqa: F401
+
+
+def repeat(step, seconds):
+    # type: (Callable[[], None], float) -> None
+    while True:
+        try:
+            step()
+        except Exception as error:
+            log("%s: %r" % (step.__name__, error))
+        time.sleep(seconds)
+
+
+def main():
+    # type: () -> None
+    with open(sys.argv[1]) as file:
+        settings = json.load(file)
+    leaver = Leaver(settings)
+    signal.signal(signal.SIGTERM, leaver.on_sigterm)
+    # An agent or an API that hangs must not delay a notice.
+    in_background(repeat, Watcher(settings).watch, 5)
+    repeat(leaver.leave, 2)
+
+
+if __name__ == "__main__":
+    main()

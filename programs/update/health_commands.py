@@ -1,0 +1,137 @@
+"""The commands that wait for a check to pass. lib/in-place-update/health.ts describes them."""
+
+import json
+import os
+import sys
+import time
+
+from programs.update.check_errors import AccessDenied, CheckError, PermanentError, StartError, describe_error
+from programs.update.mesos_health import MasterService
+from programs.update.service_kinds import service_for
+
+MYPY = False
+if MYPY:
+    from typing import Any, Callable, Dict, List, Optional, Set  # noqa: F401
+
+    from programs.update.probes import Check  # noqa: F401
+    from programs.update.service import Service  # noqa: F401
+
+MAX_EXITS = 5
+FAILURE_MESSAGES = {
+    "wait": "is not healthy after {} seconds",
+    "can-restart": "must not be restarted now",
+    "ready": "is not healthy on every machine after {} seconds",
+    "agents": "is still missing agents after {} seconds",
+    "change": "must not be changed",
+}
+
+
+def recorded_checks(record, name):
+    # type: (Optional[str], str) -> List[Check]
+    """The service's checks at the last update. Empty before the first update."""
+    if record is None or not os.path.exists(record):
+        return []
+    with open(record) as file:
+        return [check for check in json.load(file)["checks"] if check["service"] == name]
+
+
+def goes_last(service, checks, record):
+    # type: (Service, List[Check], Optional[str]) -> bool
+    """Whether a leader's machine can be updated last. The others could wait for a broken voter on it, or for its new members."""
+    try:
+        for check in [each for each in checks if "members" in each]:
+            service_for(check["service"], check).serves()
+            for before in recorded_checks(record, check["service"]):
+                if any(before.get(key) != check.get(key) for key in ("members", "leaving", "quorum")):
+                    return False
+        return service.leads()
+    except CheckError:
+        return False
+
+
+class RestartCheck(object):
+    """Restarting a service that is not serving cannot harm its cluster. It must fail three times in a row to count as such."""
+
+    def __init__(self, service):
+        # type: (Service) -> None
+        self.service = service
+        self.failures = 0
+
+    def attempt(self):
+        # type: () -> None
+        if self.service.unit()["ActiveState"] != "active":
+            return
+        try:
+            self.service.serves()
+        except AccessDenied:
+            raise
+        except CheckError:
+            self.failures += 1
+            if self.failures == 3:
+                return
+            raise
+        self.failures = 0
+        self.service.check_can_restart()
+
+
+def attempt_for(command, service, params, record):
+    # type: (str, Service, Dict[str, Any], Optional[str]) -> Callable[[], None]
+    def check_change():
+        # type: () -> None
+        for before in recorded_checks(record, service.name):
+            service.change(before)
+
+    return {
+        "wait": service.healthy,
+        "ready": service.ready,
+        "can-restart": RestartCheck(service).attempt,
+        "agents": lambda: MasterService(service.name, service.check).check_agents(params["agents"].split()),
+        "change": check_change,
+    }[command]
+
+
+def wait_until_passed(command, attempt, service, hostname, seconds):
+    # type: (str, Callable[[], None], Service, str, int) -> None
+    subject = "%s on %s" % (service.name, hostname)
+    starts = set()  # type: Set[str]
+    end = time.time() + seconds
+    while True:
+        try:
+            attempt()
+            return
+        except StartError as error:
+            sys.exit("%s cannot start: %s" % (subject, error))
+        except Exception as error:
+            failure, is_permanent = describe_error(error), isinstance(error, PermanentError)
+        if command == "wait":
+            starts.add(service.unit()["ExecMainStartTimestampMonotonic"])
+        # systemd would restart the service forever.
+        if len(starts) > MAX_EXITS:
+            sys.exit("%s is not healthy and has exited %d times: %s" % (subject, MAX_EXITS, failure))
+        if is_permanent or time.time() > end:
+            break
+        time.sleep(1)
+    line = "%s %s: %s" % (subject, FAILURE_MESSAGES[command].format(seconds), failure)
+    if command != "wait" or not service.quorum_impossible():
+        sys.exit(line)
+    # Failing here would prevent the update from starting the other members.
+    sys.stdout.write("mesos-constructs: %s; continuing, because too few other members are running for a quorum\n" % line)
+
+
+def has_new_registration(service, record):
+    # type: (Service, Optional[str]) -> bool
+    if record is None or "registration" not in service.check:
+        return False
+    return service.check["registration"] not in [before.get("registration") for before in recorded_checks(record, service.name)]
+
+
+def run_health_command(params, command, name, seconds="300", record=None):
+    # type: (Dict[str, Any], str, str, str, Optional[str]) -> None
+    checks = [check for check in params["checks"] if check["service"] == name]
+    service = service_for(name, checks[0] if checks else {})
+    if command == "goes-last":
+        sys.stdout.write("yes\n" if goes_last(service, params["checks"], record) else "no\n")
+    elif command == "wait" and has_new_registration(service, record):
+        sys.stdout.write("mesos-constructs: checking %s later, when all masters know its role and credential\n" % name)
+    else:
+        wait_until_passed(command, attempt_for(command, service, params, record), service, params["hostname"], int(seconds))

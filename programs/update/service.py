@@ -1,0 +1,115 @@
+"""The health of a local service. Each check returns if it passes, and raises CheckError otherwise."""
+
+import re
+import subprocess
+
+from programs.update.check_errors import CheckError, StartError
+from programs.update.probes import host_of
+
+MYPY = False
+if MYPY:
+    from typing import Any, Callable, Dict, List  # noqa: F401
+
+    from programs.update.probes import Check  # noqa: F401
+
+# A misconfigured process exits within this time.
+MIN_UPTIME_SECONDS = 10
+# Exit statuses for a missing library (127) and a missing program (203).
+CANNOT_RUN = ["127", "203"]
+
+
+def output_lines(command):
+    # type: (List[str]) -> List[str]
+    return subprocess.Popen(command, stdout=subprocess.PIPE).communicate()[0].decode("utf-8", "replace").split("\n")
+
+
+class Service(object):
+    """By default, a service is healthy if its unit stays active."""
+
+    def __init__(self, name, check):
+        # type: (str, Check) -> None
+        self.name = name
+        self.check = check
+        self.others = check.get("others", [])  # type: List[str]
+        # If the quorum needs every member, accept a short outage. Otherwise, no member could ever restart.
+        self.minimum = min(check.get("quorum", 1), len(self.others))
+
+    def unit(self):
+        # type: () -> Dict[str, str]
+        names = ["ActiveState", "SubState", "ExecMainStatus", "ExecMainStartTimestampMonotonic"]
+        command = ["systemctl", "show"] + ["--property=" + name for name in names] + [self.name + ".service"]
+        return dict(line.split("=", 1) for line in output_lines(command) if "=" in line)
+
+    def active(self):
+        # type: () -> Dict[str, str]
+        unit = self.unit()
+        if unit["ActiveState"] == "active":
+            return unit
+        if unit["ExecMainStatus"] in CANNOT_RUN:
+            log = output_lines(["journalctl", "-b", "-o", "cat", "-n", "1", "_SYSTEMD_UNIT=%s.service" % self.name])
+            raise StartError(re.sub("[^ -~]", "?", log[0]))
+        raise CheckError("its unit is %(ActiveState)s (%(SubState)s)" % unit)
+
+    def check_uptime(self):
+        # type: () -> None
+        with open("/proc/uptime") as file:
+            now = float(file.read().split()[0])
+        age = now - int(self.active()["ExecMainStartTimestampMonotonic"]) / 1e6
+        if age < MIN_UPTIME_SECONDS:
+            raise CheckError("its unit was started only %d seconds ago" % age)
+
+    def healthy(self):
+        # type: () -> None
+        self.check_uptime()
+
+    def ready(self):
+        # type: () -> None
+        """Checks all members of the service's cluster."""
+        self.healthy()
+
+    def serves(self):
+        # type: () -> None
+        """Checks that the service contributes to its cluster."""
+
+    def check_can_restart(self):
+        # type: () -> None
+        """Checks that the cluster has a quorum without this service."""
+
+    def change(self, before):
+        # type: (Check) -> None
+        """Checks that the change from the previous members is safe."""
+
+    def leads(self):
+        # type: () -> bool
+        return False
+
+    def runs(self, other):
+        # type: (str) -> bool
+        """Whether another member is running, healthy or not."""
+        return True
+
+    def quorum_impossible(self):
+        # type: () -> bool
+        """Whether too few members are running for a quorum, even with this one."""
+        running = [other for other in self.others if self.runs(other)]
+        return bool(self.others) and 1 + len(running) < self.check.get("quorum", 1)
+
+    def removed(self, before):
+        # type: (Check) -> List[str]
+        """The addresses of removed members. A member with a new scheme or port is the same member."""
+        return [other for other in before["others"] if host_of(other) not in map(host_of, self.others)]
+
+    def check_quorum(self, probe, members, verbs):
+        # type: (Callable[[str], Any], str, List[str]) -> Dict[str, Any]
+        """Probes the other members and returns the results. Fails unless a quorum passes. `verbs` has a singular and a plural."""
+        passed, failures = {}, []
+        for other in self.others:
+            try:
+                passed[other] = probe(other)
+            except CheckError as error:
+                failures.append(str(error))
+        if len(passed) < self.minimum:
+            names = sorted(host_of(other) for other in passed)
+            who = ("only " + " and ".join(names) if names else "none") + " " + verbs[len(names) > 1]
+            raise CheckError("of the other %s, %s (%s), but the quorum is %d" % (members, who, "; ".join(failures), self.minimum))
+        return passed

@@ -1,0 +1,56 @@
+"""The class for each kind of health check, and the two simple kinds."""
+
+import socket
+
+from programs.update.check_errors import TIMEOUT_SECONDS, CheckError, describe_error
+from programs.update.mesos_health import AgentService, MasterService
+from programs.update.probes import probe_url
+from programs.update.service import Service
+from programs.update.zookeeper_health import ZooKeeperService
+
+MYPY = False
+if MYPY:
+    from programs.update.probes import Check  # noqa: F401
+
+
+class HttpService(Service):
+    def check_url(self, url):
+        # type: (str) -> None
+        summary, response = probe_url(self.check, url, self.check["path"])
+        if response.status == 404 or response.status >= 500:
+            raise CheckError(summary)
+
+    def healthy(self):
+        # type: () -> None
+        self.active()
+        self.check_url(self.check["url"])
+
+    def ready(self):
+        # type: () -> None
+        self.active()
+        for url in [self.check["url"]] + self.others:
+            self.check_url(url)
+
+
+class PortService(Service):
+    def healthy(self):
+        # type: () -> None
+        self.active()
+        try:
+            socket.create_connection((self.check["host"], self.check["port"]), TIMEOUT_SECONDS).close()
+        except Exception as error:
+            raise CheckError("%s:%d: %s" % (self.check["host"], self.check["port"], describe_error(error)))
+
+
+SERVICE_KINDS = {
+    "zookeeper": ZooKeeperService,
+    "mesos-master": MasterService,
+    "mesos-agent": AgentService,
+    "http": HttpService,
+    "port": PortService,
+}
+
+
+def service_for(name, check):
+    # type: (str, Check) -> Service
+    return SERVICE_KINDS.get(check.get("kind", ""), Service)(name, check)
