@@ -133,7 +133,8 @@ export class Secret {
 
 const MAX_PARAMETER_NAME_LENGTH = 1011;
 const PARAMETER_NAME = /^([\w.-]+|(\/[\w.-]+){1,15})$/;
-const SECRET_ARN = /^arn:aws[a-z-]*:secretsmanager:[a-z0-9-]+:\d{12}:secret:[\w/+=.@-]+-[A-Za-z0-9]{6}$/;
+/** Only secrets that a service of AWS manages have a `!`, such as `rds!db-...`. */
+const SECRET_ARN = /^arn:aws[a-z-]*:secretsmanager:[a-z0-9-]+:\d{12}:secret:[\w/+=.@!-]+-[A-Za-z0-9]{6}$/;
 export const KMS_KEY_ARN = /^arn:aws[a-z-]*:kms:[a-z0-9-]+:\d{12}:key\/[\w-]+$/;
 
 function encryption({ kmsKeyArn }: SecretParameterProps): SecretParameterProps {

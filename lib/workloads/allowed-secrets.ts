@@ -30,7 +30,7 @@ export interface AllowedSecrets {
 
 const PATH = literal(text(/^(\/[\w.-]+){1,14}\/?$/, "a path with at least one level, without wildcards", "/apps"));
 const PREFIX = text(
-  /^arn:aws[a-z-]*:secretsmanager:[a-z0-9-]+:\d{12}:secret:[\w/+=.@-]+$/,
+  /^arn:aws[a-z-]*:secretsmanager:[a-z0-9-]+:\d{12}:secret:[\w/+=.@!-]+$/,
   "the beginning of a secret's ARN with a part of its name, without wildcards",
   "arn:aws:secretsmanager:eu-west-1:123456789012:secret:apps/",
 );

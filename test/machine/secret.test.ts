@@ -104,3 +104,11 @@ describe("Secret rejects", () => {
     );
   });
 });
+
+test.each(["rds!db-0b1c2d3e-AbC123", "events!connection/web/0b1c2d3e-AbC123"])(
+  "accepts the secret %s, which AWS manages",
+  (name) => {
+    const secretArn = `arn:aws:secretsmanager:eu-central-1:123456789012:secret:${name}`;
+    expect(Secret.fromSecretsManager(secretArn)._reference).toMatchObject({ secretArn });
+  },
+);

@@ -10,6 +10,7 @@ import { ConnectionRule } from "../../network/connection-rule";
 import { Connections } from "../../network/connections";
 import { checkSameVpc } from "../../network/network-context";
 import { Port } from "../../network/port";
+import { uncomparedTypesWarning } from "../../nodes/auto-scaling/capacity";
 import { componentConnections } from "../../nodes/component-nodes";
 import { MachineContent } from "../../nodes/content/machine-content";
 import { INodes } from "../../nodes/nodes";
@@ -200,7 +201,10 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     }
     [...model.warnings, ...(inherited?.warnings ?? [])].forEach(({ id, text }) => warn(this, id, text));
     warnAboutDiscontinuedRepository(this, model.packages);
-    checkLater(this, () => ({ errors: roleErrors(model.roles, masters._security) }));
+    checkLater(this, () => ({
+      errors: roleErrors(model.roles, masters._security),
+      warnings: [uncomparedTypesWarning(props.capacity)],
+    }));
     checkFaultDomain(this, masters, props.flags?.domain !== undefined);
     warnAboutOneSidedTls(this, masters, props.libprocess);
     if ((props.libprocess?.glogV ?? 0) !== 0) {

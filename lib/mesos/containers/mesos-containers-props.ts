@@ -96,7 +96,8 @@ export interface MesosContainersProps {
    * contain `*`, and a registry alone stands for all of its repositories. The machines' role gets permission to pull, and machines renew their
    * tokens without a restart, for `docker` and for `imageProviders`. Requires Debian 12, or Ubuntu 22.04 or later.
    *
-   * As with `dockerRegistries`, Docker's client then ignores a `.docker/config.json` in the URIs of a task.
+   * As with `dockerRegistries`, Docker's client then ignores a `.docker/config.json` in the URIs of a task. To fill a pull-through cache, the role
+   * also needs `ecr:BatchImportUpstreamImage` and `ecr:CreateRepository`; add them with `NodeRole`.
    *
    * @default - none; agents cannot pull from ECR
    */

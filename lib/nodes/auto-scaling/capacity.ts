@@ -1,5 +1,6 @@
 import { ConfigurationError } from "../../core/errors";
 import { isListToken } from "../../core/tokens";
+import { WarningDetails } from "../../core/warning-ids";
 import { checkUnique, checkValue } from "../../settings/check-value";
 import { integer, literal, text } from "../../settings/value-types";
 import { architectureOf, cpusOf, hasAccelerators, memoryOf } from "../aws/instance-type";
@@ -76,4 +77,18 @@ function checkAlike(instanceTypes: readonly string[]): void {
       });
     }
   }
+}
+
+/** The warning for types that `checkAlike()` cannot compare, because their names do not tell their hardware. */
+export function uncomparedTypesWarning(capacity: Capacity | undefined): WarningDetails | undefined {
+  const types = capacity?._instanceTypes ?? [];
+  const unknown = types.filter((type) => memoryOf(type) === undefined);
+  if (types.length < 2 || unknown.length === 0) {
+    return undefined;
+  }
+  return {
+    id: "uncompared-instance-types",
+    what: `instanceTypes of capacity must have the same CPUs, memory, and GPUs, which the library does not know for ${unknown.join(" and ")}`,
+    fix: "compare them with `aws ec2 describe-instance-types`, and then acknowledge this warning, or use separate pools",
+  };
 }

@@ -5,7 +5,7 @@ import { unitFiles } from "../../machine/machine-contents";
 import { Connections, IConnectable } from "../../network/connections";
 import { componentConnections } from "../component-nodes";
 import { INodes } from "../nodes";
-import { contentConflicts } from "./content-conflicts";
+import { contentFindings } from "./content-findings";
 import { notOnTheMachines, resolveContent } from "./content-model";
 import { MachineContentProps } from "./content-props";
 import { contentRole } from "./content-role";
@@ -49,8 +49,12 @@ export class MachineContent extends Construct implements IConnectable {
       this.addGroup(securityGroupId);
     }
     checkLater(this, () => {
-      const errors = machines.builders.flatMap((builder) => contentConflicts(path, builder));
-      return { errors: [...new Map(errors.map((error) => [error.what, error])).values()] };
+      const findings = machines.builders.map((builder) => contentFindings(path, builder, machines.users !== undefined));
+      const errors = findings.flatMap((each) => each.errors);
+      return {
+        errors: [...new Map(errors.map((error) => [`${error.what} ${String(error.got)}`, error])).values()],
+        warnings: findings.flatMap((each) => each.warnings),
+      };
     });
   }
 

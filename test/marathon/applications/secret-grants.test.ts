@@ -97,6 +97,13 @@ describe("permission", () => {
     expect(steps(stack)[STEP].depends_on).toContainEqual(expect.stringMatching(/^aws_iam_role_policy\.Nodes_secrets_/));
   });
 
+  test("can cover all passwords that RDS manages", () => {
+    const prefix = PREFIX.replace("apps/", "rds!db-");
+    const props = { ...WEB, secretEnv: { A: Secret.fromSecretsManager(`${prefix}0b1c2d3e-AbC123`) } };
+    const policy = policyOf(application(props, undefined, { allowedSecrets: { secretArnPrefixes: [prefix] } }).stack);
+    expect(String(policy).match(/rds![^"]*/g)).toEqual(["rds!db-*"]);
+  });
+
   test("of a further secret changes no machine", () => {
     const { stack, marathon } = application({ ...WEB, secretEnv });
     const machines = () => [

@@ -270,3 +270,14 @@ function secondLargePool(): ConstructorParameters<typeof MesosAgentPool> {
   const { stack, masters } = pool({ scaling: large });
   return [stack, "Others", { masters, scaling: large }];
 }
+
+test.each([
+  [["r5.xlarge", "c5n.xlarge"], ["c5n.xlarge"]],
+  [["g4dn.8xlarge", "g4ad.8xlarge"], ["g4dn.8xlarge and g4ad.8xlarge"]],
+  [["r5.xlarge", "r6i.xlarge"], []],
+  [["c5n.xlarge"], []],
+])("warns about those of the spot types %j that it cannot compare", (types, unknown) => {
+  const { stack, agents } = pool({ capacity: spot(...types) });
+  agents.node.validate();
+  expect(warnings(stack).flatMap((warning) => /does not know for (.*); compare/.exec(warning)?.[1] ?? [])).toEqual(unknown);
+});
