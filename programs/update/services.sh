@@ -14,8 +14,7 @@ skip_setup_if_running() {
 # Finds services with a changed or removed input, and stopped services. Each line of `inputs` has a service and one input.
 find_affected() {
   step="finding the affected services"
-  # Older versions have recorded a program as an input that runs only before an agent starts.
-  { sed '/ \/usr\/local\/sbin\/mesos-agent-identity$/d' "$STATE/inputs" && cat "$NEW/inputs" && outbound_inputs; } | awk 'FILENAME != "-" { changed[$0]; next }
+  { cat "$STATE/inputs" "$NEW/inputs" && outbound_inputs; } | awk 'FILENAME != "-" { changed[$0]; next }
     { service = $1; input = substr($0, length($1) + 2) }
     input in changed { print service; next }
     input ~ /\/$/ { for (name in changed) if (index(name, input) == 1) { print service; next } }' \

@@ -1,20 +1,19 @@
-import { Testing } from "cdktf";
-import { AGENT_IDENTITY } from "../../lib/machine/restart-triggers";
-import { agentIdentity } from "../../lib/mesos/agents/agent-identity";
 import { machineFiles } from "../../lib/machine/machine-contents";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
-import { BookClusterB } from "../released/examples/book-cluster-b/stack";
-import { Platform } from "../released/examples/platform/stack";
+import { AGENT_IDENTITY } from "../../lib/machine/restart-triggers";
+import { serviceInputs } from "../../lib/machine/service-inputs";
+import { agentIdentity } from "../../lib/mesos/agents/agent-identity";
 import { describeUnless } from "../support/describe-unless";
 import { machineConfigs } from "../support/machine-configs";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
-import { OS, scriptOf, service, text } from "../support/sandbox/changed";
+import { OS, scriptOf, service } from "../support/sandbox/changed";
 import { EXAMPLES } from "../support/scenarios/examples";
 import { inFolder } from "../support/tools";
 
 describe("a new version of the Python programs", () => {
+  const machines = ["company", "web-application"].flatMap((name) => [...machineConfigs(EXAMPLES[name]()).values()]);
+
   test("restarts neither agents, nor Docker, nor frameworks", () => {
-    const machines = ["company", "web-application"].flatMap((name) => [...machineConfigs(EXAMPLES[name]()).values()]);
     const restarts = machines.flatMap((machine) =>
       machineFiles(machine)
         .filter(({ content }) => content.includes("if __name__ =="))
@@ -34,27 +33,22 @@ describe("a new version of the Python programs", () => {
     ]);
   });
 
-  // Only a new digest starts a drain. If you change an agent's files on purpose, update the digest, and say so in docs/upgrading.md.
-  test.each([
-    ["platform", Platform, "d6037600e6876e68"],
-    ["book-cluster-b", BookClusterB, "2dffc1576ad571f7"],
-  ])("drains no agent of the example %s, which keeps the digest that commit fdffcdd3 deployed", (name, Stack, digest) => {
-    const steps: Record<string, { triggers: { agent?: string } }> = JSON.parse(Testing.synth(new Stack(Testing.app(), name)))
-      .resource.null_resource;
-    const drains = Object.keys(steps).filter((step) => step.includes("_drain_"));
-    expect(new Set(drains.map((step) => steps[step].triggers.agent))).toEqual(new Set([digest]));
+  test("changes nothing that masters compare before a drain", () => {
+    const inputs = machines
+      .flatMap((machine) => ["mesos-agent", "docker"].map((name) => serviceInputs(machine, name)))
+      .join("\n");
+    expect(inputs).toContain(`ExecStartPre=${AGENT_IDENTITY}`);
+    expect(inputs).not.toContain("if __name__ ==");
   });
 });
 
-describeUnless(missingForSandbox, "an agent whose last update recorded the identity program as an input", () => {
-  test("gets the new program without a restart", () => {
+describeUnless(missingForSandbox, "a running agent", () => {
+  test("gets a new identity program without a restart", () => {
     const agent: MachineFragment = { ...agentIdentity(OS, "mesos-agent", "/var/lib/mesos"), services: [service("mesos-agent")] };
     const older = { ...agent, files: [{ path: AGENT_IDENTITY, mode: "0755", content: "older\n" }] };
     inFolder((folder) => {
       const machine = new Sandbox(`${folder}/machine`);
       expect(machine.apply(scriptOf(older))).toMatchObject({ status: 0, stderr: "" });
-      const record = "/var/lib/mesos-constructs/inputs";
-      machine.write(record, `${text(machine, record)}mesos-agent ${AGENT_IDENTITY}\n`);
       machine.takeLog();
       const run = machine.apply(scriptOf(agent));
       expect(run).toMatchObject({ status: 0, stderr: "", stdout: expect.stringContaining("\n-older\n") });

@@ -1,7 +1,5 @@
-import { program } from "../../core/program";
 import { systemdUnit } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
-import { MachineConfig } from "../../machine/merge";
 import { OperatingSystem } from "../../machine/operating-system";
 import { pythonFile } from "../../machine/python-file";
 import { AGENT_IDENTITY } from "../../machine/restart-triggers";
@@ -17,18 +15,5 @@ export function agentIdentity(os: OperatingSystem, service: string, workDir: str
         content: systemdUnit({ Service: { ExecStartPre: `${AGENT_IDENTITY} /etc/${service} ${workDir}` } }),
       },
     ],
-  };
-}
-
-/**
- * The machine as the digests of an agent's inputs see it. Deployed digests include the first version of this program, and a different digest
- * drains agents with tasks of frameworks without checkpoints. So that version stands for all later ones.
- */
-export function withFirstIdentityProgram(machine: MachineConfig): MachineConfig {
-  const content = `#!${machine.operatingSystem._facts.python}\n${program("installed/agent-identity-in-digests.txt")}`;
-  return {
-    ...machine,
-    files: machine.files.map((file) => (file.path === AGENT_IDENTITY ? { ...file, content } : file)),
-    restartTriggers: machine.restartTriggers.map((each) => ({ ...each, inputs: [...each.inputs, AGENT_IDENTITY] })),
   };
 }

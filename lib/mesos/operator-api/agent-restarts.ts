@@ -5,7 +5,6 @@ import { serviceInputs } from "../../machine/service-inputs";
 import { INodes } from "../../nodes/nodes";
 import { changeDigest } from "../../terraform/change-digest";
 import { lazyValue } from "../../terraform/template";
-import { withFirstIdentityProgram } from "../agents/agent-identity";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 
 /** What masters compare to decide whether an update ends tasks. `programs/api/ended_tasks.py` describes the fields. */
@@ -17,7 +16,7 @@ export function agentRestarts(nodes: INodes, model: MesosAgentModel, identity: o
   const key = flag("jwt_secret_key") ?? "none";
   const restartsOf = (machine: MachineConfig): AgentRestarts => ({
     identity: changeDigest(JSON.stringify(identity)),
-    agent: changeDigest(serviceInputs(withFirstIdentityProgram(machine), model.packages.agentServiceName)),
+    agent: changeDigest(serviceInputs(machine, model.packages.agentServiceName)),
     docker: model.containerizers.includes("docker") ? changeDigest(serviceInputs(machine, "docker")) : "",
     executorKey: flag("http_command_executor") === "true" ? key : "",
     requiredKey: flag("authenticate_http_executors") === "true" ? key : "",
