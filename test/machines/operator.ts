@@ -81,6 +81,11 @@ export class Operator {
     await following;
   }
 
+  /** The process of the command that started last. */
+  public get lastCommand(): ChildProcess {
+    return this.command as ChildProcess;
+  }
+
   /** Kills the running command with its whole process group, like a CI runner. */
   public kill(): void {
     process.kill(-Number(this.command?.pid), "SIGKILL");

@@ -10,6 +10,7 @@ import { FakeAws } from "../support/secrets/fake-aws";
 import { generateSecrets } from "../support/secrets/generated";
 import { temporaryFolder } from "../support/tools";
 import { awsCertificate, DOMAIN } from "./closed-cluster";
+import { dailyWork } from "./daily-work";
 import { connections } from "./ports";
 import { answersDuring, publicRequest, publicTarget } from "./public-entry";
 import { BeforeBoot, RunningCluster } from "./running-cluster";
@@ -90,6 +91,8 @@ function describeCluster(): void {
   observe("get requests from the public entry point, and have their secret", async () => {
     await eventually(60, async () => expect(await request(SHOP)).toBe(SHOP_ANSWER));
   });
+
+  observe("have logs, web UIs, shells, and commands that run once", () => dailyWork(running, "/shop", digest(PASSWORD)));
 
   observe("are not public unless they ask for it, and neither is the dashboard", async () => {
     const privately = (options: string) => traefik.run(`curl -fsS ${options}`);

@@ -1,4 +1,5 @@
 """The agent's endpoints."""
+import os
 import time
 
 from . import log, resources
@@ -17,7 +18,7 @@ class AgentRoutes(Routes):
         self.agent = agent
         self.table.update({"/state": ("readonly", {"GET": lambda r, p: Answer(200, self.state())}),
                            "/monitor/statistics": ("readonly", {"GET": self._statistics}), "/containers": ("readonly", {"GET": self._containers}),
-                           "/files/read": ("readonly", {"GET": self._read_log}), "/api/v1": ("readwrite", {"POST": self._v1})})
+                           "/files/read": ("readonly", {"GET": self._read_file}), "/api/v1": ("readwrite", {"POST": self._v1})})
 
     def internal(self, request):
         agent, path = self.agent, request.path
@@ -49,16 +50,31 @@ class AgentRoutes(Routes):
             stream.seek(int(request.query.get("from", 0)))
             return Answer(200, {"text": stream.read(65536)})
 
-    def _read_log(self, request: Request, principal: str | None) -> Answer:
-        if request.query.get("path") != "/slave/log" or not self.flags.log_dir:
-            raise Answer(404, "")
-        self.demand("access_mesos_logs", principal)
-        with open(log.link(self.flags.logging_level), "rb") as stream:
-            text = stream.read()
-        offset = int(request.query.get("offset", -1))
-        start = len(text) if offset == -1 else min(offset, len(text))
-        length = min(int(request.query.get("length", 65536)), 65536)
-        return Answer(200, {"offset": start, "data": text[start:start + length].decode(errors="replace")})
+    def _read_file(self, request: Request, principal: str | None) -> Answer:
+        with open(self._file_at(request.query.get("path", ""), principal), "rb") as stream:
+            size, offset, length = stream.seek(0, os.SEEK_END), int(request.query.get("offset", -1)), int(request.query.get("length", -1))
+            stream.seek(size if offset == -1 else offset)
+            data = stream.read(65536 if length == -1 else min(length, 65536))
+        answer = Answer(200, {"offset": size if offset == -1 else offset, "data": data.decode("latin-1")})
+        # Mesos copies the bytes above 127 into the JSON.
+        answer.body = answer.body.decode().encode("latin-1")
+        return answer
+
+    def _file_at(self, path: str, principal: str | None) -> str:
+        """The agent's log, or a file below the virtual path of a sandbox."""
+        if path == "/slave/log" and self.flags.log_dir:
+            self.demand("access_mesos_logs", principal)
+            return log.link(self.flags.logging_level)
+        for task in list(self.agent.tasks.running.values()):
+            prefix = f"/frameworks/{task['framework']}/executors/{task['id']}/runs/latest/"
+            if path.startswith(prefix):
+                self.demand("access_sandboxes", principal, task["user"])
+                found = os.path.realpath(os.path.join(task["place"], path.removeprefix(prefix)))
+                if not found.startswith(os.path.realpath(task["place"]) + "/"):
+                    raise Answer(400, "the path leaves the sandbox")
+                if os.path.isfile(found):
+                    return found
+        raise Answer(404, "")
 
     def _running(self):
         return [t for t in self.agent.tasks.running.values() if t["state"] in LIVE]

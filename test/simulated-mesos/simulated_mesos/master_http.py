@@ -21,7 +21,7 @@ class MasterRoutes(Routes):
         self.table.update({
             "/redirect": (None, {"GET": lambda r, p: self._to_leader("")}),
             "/state": ("readonly", get(self.state)), "/state-summary": ("readonly", get(self.summary)),
-            "/slaves": ("readonly", get(self.slaves)), "/frameworks": ("readonly", get(self.frameworks)), "/tasks": ("readonly", get(self.tasks)),
+            "/slaves": ("readonly", {"GET": lambda r, p: Answer(200, self.slaves(r.query.get("slave_id")))}), "/frameworks": ("readonly", get(self.frameworks)), "/tasks": ("readonly", get(self.tasks)),
             "/roles": ("readonly", get(self.roles)), "/registrar(1)/registry": ("readonly", get(lambda: master.registry.data)),
             "/weights": ("readwrite", {"GET": op.weights, "PUT": op.put_weights}),
             "/quota": ("readwrite", {"GET": op.quota, "POST": op.post_quota, "DELETE": op.bad_path}), "/quota/*": ("readwrite", {"DELETE": op.delete_quota}),
@@ -101,8 +101,9 @@ class MasterRoutes(Routes):
             shown["domain"] = info["domain"]
         return shown
 
-    def slaves(self):
-        return {"slaves": [self.agent(a) for a in self.master.agents.values()], "recovered_slaves": self._recovered()}
+    def slaves(self, only=None):
+        return {"slaves": [self.agent(a) for a in self.master.agents.values() if only in (None, a["id"])],
+                "recovered_slaves": [a for a in self._recovered() if only in (None, a["id"])]}
 
     def _recovered(self):
         return [{"id": i, **{k: v[k] for k in ("hostname", "port", "pid")}} for i, v in self.master.registry.data["slaves"].items() if i not in self.master.agents]

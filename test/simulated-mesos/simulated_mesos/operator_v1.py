@@ -77,7 +77,12 @@ class V1:
                                for f in self.master.frameworks.values() if f["active"]]}
 
     def do_get_tasks(self, argument, principal):
-        return {"tasks": [{"task_id": {"value": t["id"]}, "name": t["name"], "state": t["state"], "agent_id": {"value": t["agent"]}} for t in self.master.tasks.values()]}
+        lists = {}
+        for task in list(self.master.tasks.values()):
+            ids = {"task_id": {"value": task["id"]}, "framework_id": {"value": task["framework"]}, "agent_id": {"value": task["agent"]}}
+            shown = {**ids, "name": task["name"], "state": task["state"], "statuses": task["statuses"]}
+            lists.setdefault("tasks" if self.master.holds(task) else "completed_tasks", []).append(shown)
+        return lists
 
     def do_get_executors(self, argument, principal):
         return {}

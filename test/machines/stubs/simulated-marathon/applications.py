@@ -10,6 +10,8 @@ import logback
 DEFAULTS = {"cmd": None, "env": {}, "labels": {}, "instances": 1, "cpus": 1.0, "mem": 128.0, "constraints": [], "healthChecks": [],
             "portDefinitions": [{"port": 0}], "networks": [{"mode": "host"}]}
 CHECK_DEFAULTS = {"path": "/", "portIndex": 0, "gracePeriodSeconds": 300, "intervalSeconds": 60, "timeoutSeconds": 20, "delaySeconds": 15}
+# Tasks restart without a delay, and never become unreachable.
+IGNORED = {"backoffSeconds", "maxLaunchDelaySeconds", "unreachableStrategy"}
 UNIQUE = ["hostname", "UNIQUE"]
 LIVE = ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING")
 
@@ -27,6 +29,8 @@ class Applications:
         self.definitions, self.tasks, self.deployments, self.subscribers = {}, {}, {}, []
         # The IDs of the tasks that must end.
         self.doomed, self.kills = set(), queue.Queue()
+        # The next task IDs of instances whose task has ended, by application and version.
+        self.restarts = {}
         self.lock = threading.Lock()
         # No port is used twice, so that a stale route fails.
         self.ports = itertools.count(31000)
@@ -36,7 +40,7 @@ class Applications:
         version = _now()
         app = {**DEFAULTS, **definition, "version": version, "versionInfo": {"lastConfigChangeAt": version, "lastScalingAt": version}}
         app["healthChecks"] = [{**CHECK_DEFAULTS, **check} for check in app["healthChecks"]]
-        unsupported = [*(definition.keys() - {"id", *DEFAULTS}), *(each for each in app["constraints"] if each != UNIQUE),
+        unsupported = [*(definition.keys() - {"id", *DEFAULTS, *IGNORED}), *(each for each in app["constraints"] if each != UNIQUE),
                        *(check["protocol"] for check in app["healthChecks"] if check["protocol"] != "MESOS_HTTP")]
         if unsupported:
             raise Unsupported(unsupported)
@@ -47,6 +51,14 @@ class Applications:
         self.publish("api_post_event", appDefinition=app)
         self.proceed(app)
         return {"version": version, "deploymentId": self.deployments[app["id"]]["id"]}
+
+    def delete(self, app_id: str) -> dict:
+        for task in self.tasks_of(self.definitions.pop(app_id)):
+            self.doomed.add(task["id"])
+            self.kills.put(task)
+        self.deployments.pop(app_id, None)
+        self.publish("app_terminated_event", appId=app_id)
+        return {"version": _now(), "deploymentId": str(uuid.uuid4())}
 
     def tasks_of(self, app: dict, current: bool | None = None) -> list[dict]:
         return [task for task in self.tasks.values() if task["appId"] == app["id"] and current in (None, task["version"] == app["version"])]
@@ -59,7 +71,8 @@ class Applications:
         return self.missing(app) > 0 and not (UNIQUE in app["constraints"] and any(task["host"] == host for task in self.tasks_of(app, current=True)))
 
     def add_task(self, app: dict, host: str, agent_id: str) -> dict:
-        task_id = f"{app['id'][1:].replace('/', '_')}.instance-{uuid.uuid1()}._app.1"
+        restarts = self.restarts.get((app["id"], app["version"]))
+        task_id = restarts.pop() if restarts else f"{app['id'][1:].replace('/', '_')}.instance-{uuid.uuid1()}._app.1"
         self.tasks[task_id] = {"id": task_id, "appId": app["id"], "host": host, "slaveId": agent_id, "state": "TASK_STAGING", "version": app["version"],
                                "ports": [next(self.ports) for _ in app["portDefinitions"]], "stagedAt": _now(), "healthCheckResults": []}
         logback.info("core.launchqueue.impl.TaskLauncherActor", f"Synced single {task_id} from InstanceTracker: {logback.definition_text(app)}")
@@ -69,19 +82,22 @@ class Applications:
         task = self.tasks.get(status["task_id"]["value"])
         if task is None:
             return
-        app = self.definitions[task["appId"]]
+        app_id = task["appId"]
         if status["state"] != task["state"]:
             task["state"] = status["state"]
             if task["state"] == "TASK_RUNNING":
                 task["startedAt"] = _now()
             if task["state"] not in LIVE:
                 del self.tasks[task["id"]]
-            self.publish("status_update_event", appId=app["id"], taskId=task["id"], taskStatus=task["state"], host=task["host"], ports=task["ports"])
+                if task["id"] not in self.doomed:
+                    instance, _, incarnation = task["id"].rpartition(".")
+                    self.restarts.setdefault((app_id, task["version"]), []).append(f"{instance}.{int(incarnation) + 1}")
+            self.publish("status_update_event", appId=app_id, taskId=task["id"], taskStatus=task["state"], host=task["host"], ports=task["ports"])
         if "healthy" in status and status["healthy"] != _is_healthy(task):
             task["healthCheckResults"] = [{"alive": status["healthy"], "consecutiveFailures": 0 if status["healthy"] else 1}]
-            self.publish("health_status_changed_event", appId=app["id"], alive=status["healthy"])
-        if app["id"] in self.deployments:
-            self.proceed(app)
+            self.publish("health_status_changed_event", appId=app_id, alive=status["healthy"])
+        if app_id in self.deployments:
+            self.proceed(self.definitions[app_id])
 
     def proceed(self, app: dict) -> None:
         """Kills the old tasks that the application can spare, the unhealthy ones first. It waits for no load balancer."""
