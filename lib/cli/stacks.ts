@@ -16,6 +16,8 @@ export interface Provider {
 }
 
 export interface StackJson {
+  readonly data?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
+  readonly output?: Readonly<Record<string, { readonly value: unknown }>>;
   readonly locals?: Readonly<Record<string, unknown>>;
   readonly module?: Readonly<Record<string, unknown>>;
   readonly provider?: { readonly aws?: readonly Provider[] };

@@ -39,12 +39,12 @@ def marathon_status(client):
     status, pods = client.call("GET", "/v2/pods/::status")
     if status == 200:
         apps += [pod_as_application(pod, deployments) for pod in pods]
-    unhealthy = sorted(
-        (item for item in map(application_health, apps) if item["healthy"] < item["wanted"]), key=lambda item: item["id"]
-    )
+    healths = sorted(map(application_health, apps), key=lambda item: item["id"])
+    unhealthy = [item for item in healths if item["healthy"] < item["wanted"]]
     return {
         "leader": client.get("/v2/leader")["leader"].split(":")[0],
         "applications": len(apps),
+        "listed": [[item["id"], item["healthy"], item["wanted"]] for item in healths[:MAX_REPORTED]],
         "unhealthy": unhealthy[:MAX_REPORTED],
         "unhealthyCount": len(unhealthy),
         "deployments": [deployment_summary(item) for item in deployments[:MAX_DEPLOYMENTS]],

@@ -136,8 +136,10 @@ test.each(PYTHONS)("%s reports 250 agents with their disks, frameworks, applicat
   const lengths = usePython(python);
   const { agents, marathons, problems } = await cluster.status();
   expect(agents).toEqual({ active: SIZE - 4, expected: SIZE + 3 });
+  const counts = { "/checked": [1, 2], "/degraded": [1, 2], "/stable": [2, 2], "/suspended": [0, 0], "/unchecked": [2, 2] };
+  const listed = Object.entries(counts).map(([id, [healthy, wanted]]) => ({ id, healthy, wanted, urls: [] }));
   expect(marathons).toEqual([
-    { name: "marathon", leader: "node-3", applications: 5, unhealthyCount: 2, unhealthy: ["/checked", "/degraded"] },
+    { name: "marathon", leader: "node-3", applications: 5, listed, unhealthyCount: 2, unhealthy: ["/checked", "/degraded"] },
   ]);
   expect(problems.map(({ subject, what }) => `${subject}: ${what}`)).toEqual([
     "agents-0010: workDir is at least 95% full",
@@ -218,5 +220,6 @@ test("counts 5,000 unhealthy applications within the limit of Systems Manager", 
   Object.assign(DOCUMENTS, { "/slaves": { slaves: [] }, "/v2/apps": { apps: ids.map((id) => ({ id, instances: 1 })) } });
   const { stdout } = await cluster.project.run("status").finally(() => Object.assign(DOCUMENTS, original));
   expect(stdout).toContain("1 of 5002 applications healthy");
+  expect(stdout).toContain("\n4982 more; --json lists the first 200\n");
   expect(Math.max(...lengths)).toBeLessThan(12_000);
 });

@@ -6,7 +6,7 @@ import { connectionFailure, healthProblems, listProblems, Problem } from "../hea
 import { disksOf } from "../health/readings";
 import { Survey } from "../health/survey";
 import { print, printError } from "../output";
-import { StackOptions, STACKS_ARGUMENT } from "../stacks";
+import { StackOptions, stackReader, STACKS_ARGUMENT } from "../stacks";
 import { capacityProblems, groupWarnings } from "../status/pool-problems";
 import { screen, screenWithoutMachines, uncheckedIn } from "../status/screen";
 import { statusOf } from "../status/status";
@@ -19,7 +19,7 @@ export function statusCommand(): Command {
   return new Command("status")
     .summary("show the health of a running cluster, and the next command for each problem")
     .description(
-      "Shows the machines, quorums, agents, frameworks, and applications of a running cluster, and its disks, pending changes, backups, and " +
+      "Shows the machines, quorums, agents, frameworks, and applications of a running cluster, with their addresses, and its disks, pending changes, backups, and " +
         "certificates. Exits with 0 if it is healthy, even with warnings, with 2 if it is not, and with 1 if the command cannot tell. " +
         "Changes nothing in the cluster or its state, but runs terraform init if a stack's folder needs it. Needs Terraform, the AWS CLI, and the machines' access.",
     )
@@ -36,7 +36,8 @@ export function statusCommand(): Command {
       const { json, wait, timeout, ...options } = command.optsWithGlobals<
         StackOptions & { json?: boolean; wait?: boolean; timeout: number }
       >();
-      const cluster = await Cluster.find(options, names);
+      const read = stackReader(options);
+      const cluster = await Cluster.find(options, names, read);
       cluster.requireAccess();
       const [{ survey, health }, pending, backup] = await Promise.all([
         healthySurvey(cluster, wait === true ? timeout : 0),
@@ -60,7 +61,13 @@ export function statusCommand(): Command {
         ...[...health, ...upkeepProblems(survey, disks), ...sample.problems, ...ofGroups],
         ...[...pending.problems(survey), ...backup.problems],
       ];
-      const status = statusOf(survey, problems, disks, { pendingChanges: pending.changes, lastBackup: backup.time });
+      const status = statusOf(
+        survey,
+        problems,
+        disks,
+        { pendingChanges: pending.changes, lastBackup: backup.time },
+        read([], {}),
+      );
       if (status.healthy) {
         // Without a group's machines, nobody has checked their agents.
         cluster.pools.forEach((pool) => survey.requireGroup(pool));

@@ -45,6 +45,8 @@ export interface MesosReport {
 export interface MarathonReport {
   readonly leader: string;
   readonly applications: number;
+  /** The first applications and pods, by ID. */
+  readonly listed?: ReadonlyArray<readonly [id: string, healthy: number, wanted: number]>;
   readonly unhealthyCount: number;
   /** The first of them, by ID. `healthy` counts the current version, and `outdated` the running instances of older ones. */
   readonly unhealthy: ReadonlyArray<{

@@ -1,6 +1,7 @@
 import { shortList } from "../cluster/names";
 import { Survey } from "../health/survey";
 import { columns } from "../output";
+import { applicationTable } from "./applications";
 import { Status } from "./status";
 import { dateOf } from "./upkeep";
 
@@ -33,7 +34,12 @@ export function uncheckedIn(survey: Survey, backup: boolean): Unchecked {
 /** The status as text. Its length does not depend on the number of agents. */
 export function screen(status: Status, unchecked: Unchecked): string {
   const verdict = status.healthy ? "The cluster is healthy." : "The cluster is not healthy.";
-  return paragraphs(machineTable(status, unchecked), columns(summary(status, unchecked)), problemLines(status), [verdict]);
+  const applications = status.marathons.map(({ name, listed = [], applications: count = 0 }) =>
+    applicationTable(status.marathons.length > 1 ? `Application of ${name}` : "Application", listed, count),
+  );
+  return paragraphs(machineTable(status, unchecked), columns(summary(status, unchecked)), ...applications, problemLines(status), [
+    verdict,
+  ]);
 }
 
 /** The part of the status that comes from AWS. It is all that is known if no machine answers. */

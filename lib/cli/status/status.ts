@@ -4,6 +4,8 @@ import { ScalingPool } from "../cluster/scaling-pool";
 import { ListedProblem, listProblems, Problem } from "../health/problems";
 import { certificatesOf, Disk } from "../health/readings";
 import { agentsOf, areAsked, Survey } from "../health/survey";
+import { Stack } from "../stacks";
+import { applicationsOf, ListedApplication } from "./applications";
 
 /** The output of `status --json`. Unknown values are omitted. */
 export interface Status {
@@ -35,6 +37,8 @@ export interface Status {
     readonly name: string;
     readonly leader?: string;
     readonly applications?: number;
+    /** The first 200 applications and pods, by ID. */
+    readonly listed?: readonly ListedApplication[];
     readonly unhealthyCount?: number;
     /** At most 200 IDs. */
     readonly unhealthy?: readonly string[];
@@ -50,6 +54,7 @@ export function statusOf(
   problems: readonly Problem[],
   disks: readonly Disk[],
   others: Pick<Status, "pendingChanges" | "lastBackup">,
+  stacks: readonly Stack[] = [],
 ): Status {
   const { nodes, pools } = survey.cluster;
   const reports = survey.masters.flatMap(({ report }) => report ?? []);
@@ -79,10 +84,11 @@ export function statusOf(
       reports.length === 0
         ? undefined
         : reports.flatMap(({ frameworks }) => frameworks.map(({ name, connected }) => ({ name, connected }))),
-    marathons: survey.marathons.map(({ marathon, report }) => ({
+    marathons: survey.marathons.map(({ marathon, nodes: own, report }) => ({
       name: marathon.service,
       leader: report?.leader.replace(/^(?![\d.]+$)([^.]+).*/, "$1"),
       applications: report?.applications,
+      listed: report && applicationsOf(report, own, stacks),
       unhealthyCount: report?.unhealthyCount,
       unhealthy: report?.unhealthy.map(({ id }) => id),
     })),

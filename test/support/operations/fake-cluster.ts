@@ -37,6 +37,8 @@ export class FakeCluster {
   public leaders: Record<string, string> = {};
   /** The services whose members run, but have no leader. */
   public readonly electing = new Set<string>();
+  /** The ID, and the healthy and the wanted instances of each application that `status` lists. */
+  public listedApplications: Array<[string, number, number]> = [];
   public unhealthyApplications: string[] = [];
   /** Frameworks that have tasks, and no checkpoints. */
   public withoutCheckpoints: string[] = [];
@@ -107,6 +109,7 @@ export class FakeCluster {
       otherAgents: [],
       secrets: new FakeSecrets(),
       leaders: {},
+      listedApplications: [],
       unhealthyApplications: [],
       withoutCheckpoints: [],
       snapshot: undefined,
@@ -377,6 +380,7 @@ export class FakeCluster {
     return {
       leader: this.electing.has("marathon") ? undefined : (this.leaderOf("marathon")?.fqdn ?? fqdn),
       applications: 5,
+      listed: this.listedApplications,
       unhealthy: unhealthy.slice(0, 200),
       unhealthyCount: unhealthy.length,
     };
