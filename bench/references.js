@@ -8,7 +8,7 @@
  */
 function textCode(text, known, each) {
   // Inside an expression, cdktf would write references without their braces.
-  if (text.startsWith("${base64gzip(")) {
+  if (text.startsWith("${sensitive(base64gzip(")) {
     return JSON.stringify(text);
   }
   const parts = text.split(/((?<!\$)\$\{[^{}]*\})/).map((part, index) => {

@@ -1,3 +1,5 @@
+const { readFileSync } = require("node:fs");
+const { join } = require("node:path");
 const { gzipSync } = require("node:zlib");
 const { AwsProvider } = require("@cdktf/provider-aws/lib/provider");
 const { TerraformStack } = require("cdktf");
@@ -44,6 +46,7 @@ const KINDS = {
   Agents: "agent",
   Services: "ZooKeeper, master, Marathon, Metronome",
   Secured: "the same with TLS and passwords",
+  Company: "the same with a proxy and ten certificates",
 };
 
 /** These kinds must stay readable in plans. Terraform can compress the others. */
@@ -57,15 +60,17 @@ function userDataBenchmark() {
       const [, { user_data: text, user_data_base64: compressed }] = instances.find(([name]) => name.startsWith(`${id}_`));
       const readable = compressed === undefined;
       const bytes = readable ? Buffer.byteLength(onMachine(text)) : gzipSync(uncompressed(compressed)).length;
+      const isStored = (text ?? compressed).includes("boot_from");
+      const isSmall = id !== "Company";
       return {
         cells: [
           `${kind}, ${system.operatingSystem}`,
-          `${bytes} bytes${readable ? "" : ", compressed"}`,
+          `${bytes} bytes${readable ? "" : ", compressed"}${isStored ? ", boots from S3" : ""}`,
           `${BUDGET} bytes`,
           (bytes / BUDGET).toFixed(2),
-          READABLE.includes(id) ? "at most 1, not compressed" : "at most 1",
+          READABLE.includes(id) ? "at most 1, not compressed" : `at most 1${isSmall ? ", no bucket" : ""}`,
         ],
-        met: bytes <= BUDGET && (readable || !READABLE.includes(id)),
+        met: bytes <= BUDGET && !(isSmall && isStored) && (readable || !READABLE.includes(id)),
       };
     });
   });
@@ -73,7 +78,7 @@ function userDataBenchmark() {
 
 /** The text inside a `base64gzip()` expression. It is quoted like JSON, except for references, which can contain quotes. */
 function uncompressed(expression) {
-  return JSON.parse(onMachine(expression.slice("${base64gzip(".length, -")}".length)));
+  return JSON.parse(onMachine(expression.slice("${sensitive(base64gzip(".length, -"))}".length)));
 }
 
 function onMachine(text) {
@@ -94,14 +99,14 @@ function machinesOf({ packages, nativeJavaLibrary, ...machines }) {
       const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { ...machines, network });
       const masters = new MesosMasters(this, "Masters", { ...machines, packages, zooKeeper });
       new MesosAgentPool(this, "Agents", { ...machines, packages, masters });
-      const shared = (name, instanceType) => {
-        const nodes = new NodeGroup(this, name, { ...machines, network, instanceType });
+      const shared = (name, options) => {
+        const nodes = new NodeGroup(this, name, { ...machines, network, ...options });
         const ensemble = new ZooKeeperEnsemble(this, `${name}ZooKeeper`, { nodes });
         return new MesosMasters(this, `${name}Masters`, { packages, nodes, zooKeeper: ensemble });
       };
       shared("Both");
-      const services = (name, marathon, metronome) => {
-        const framework = { masters: shared(name, "m6i.xlarge"), nativeJavaLibrary };
+      const services = (name, marathon, metronome, options) => {
+        const framework = { masters: shared(name, { instanceType: "m6i.xlarge", ...options }), nativeJavaLibrary };
         new MarathonService(this, `${name}Marathon`, {
           ...framework,
           packages: MarathonPackages.archive(archive("marathon", "1.11.24")),
@@ -114,6 +119,8 @@ function machinesOf({ packages, nativeJavaLibrary, ...machines }) {
       const tls = { certificate: secret("tls/certificate"), privateKey: secret("tls/private-key") };
       const httpCredentials = { user: "operators", password: secret("marathon/password") };
       services("Secured", { tls, httpCredentials }, { tls });
+      const caCertificates = [readFileSync(join(__dirname, "../test/support/authorities.pem"), "utf8")];
+      services("Company", { tls, httpCredentials }, { tls }, { proxy: { url: "http://10.0.0.9:3128" }, caCertificates });
     }
   };
 }

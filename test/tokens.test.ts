@@ -133,6 +133,8 @@ function standIn(attribute: string): string {
 /** The environment of a step whose script can need several variables. */
 const IN_PARTS = /^\$\{merge\(.*? regexall\("[^"]*", (base64gzip\(.*\))\) : "SCRIPT_PART_.*$/s;
 
+const SENSITIVE = /^\$\{sensitive\((base64gzip.*)\)\}$/s;
+
 const LEFTOVER = /TfToken|\de\+\d{3}|unresolved-|\[object Object\]|\bNaN\b/;
 
 /** The texts of the subject that match a pattern, or else those of the whole stack, which takes longer. */
@@ -140,7 +142,15 @@ function templatesWith({ stack, subject }: Fixtures, pattern: RegExp): string[] 
   const own = textsOf(subject).filter((text) => pattern.test(text));
   const texts = own.length > 0 || subject === stack ? own : textsOf(stack).filter((text) => pattern.test(text));
   return texts
-    .flatMap((text) => partsOf(text.replace(IN_PARTS, "${$1}").replace(/^\$\{(base64gzip|file)/, "${"), pattern))
+    .flatMap((text) =>
+      partsOf(
+        text
+          .replace(IN_PARTS, "${$1}")
+          .replace(SENSITIVE, "${$1}")
+          .replace(/^\$\{(base64gzip|file)/, "${"),
+        pattern,
+      ),
+    )
     .map((text) => text.replace(ATTRIBUTE, standIn));
 }
 

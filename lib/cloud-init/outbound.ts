@@ -14,8 +14,9 @@ export function outboundBootCommands(machine: MachineConfig): string[][] {
     return [];
   }
   const dropIns = imageDropIns(machine, outbound);
-  // A stage of cloud-init is not active yet, and most other units start later too.
-  const units = dropIns.map(({ path }) => path.replace(/.*\/(.*)\.service\.d\/.*/, "$1")).join(" ");
+  // Most units start later. A stage of cloud-init must not run twice.
+  const names = dropIns.map(({ path }) => path.replace(/.*\/(.*)\.service\.d\/.*/, "$1"));
+  const units = names.filter((name) => !name.startsWith("cloud-")).join(" ");
   const script = [
     ...setUpSystem(operatingSystem, outbound),
     ...dropIns.map(writeFile),

@@ -46,7 +46,7 @@ function strictVersion({ version, fallbackVersion }: Package): string | undefine
 }
 
 /** cloud-init tries only once to install the packages. These commands try again, and leave the names of missing packages in `missing`. */
-export function retryPackages(machine: MachineConfig, retries: boolean): string[] {
+export function retryPackages(machine: MachineConfig): string[] {
   const packages = allPackages(machine);
   const apt = usesApt(machine.operatingSystem);
   const installed = apt
@@ -67,8 +67,8 @@ export function retryPackages(machine: MachineConfig, retries: boolean): string[
   ];
   return [
     `has_packages() { missing=; for package in ${names}; do ${installed} || missing="$missing $package"; done; [ -z "$missing" ]; }`,
-    ...(retries || mirrored.length > 0 ? [`install_packages() {\n  ${install.join("\n  ")}\n}`] : []),
-    ...(mirrored.length > 0 ? installMirrored(mirrored) : [retries ? RETRY_MISSING : "has_packages || :"]),
+    `install_packages() {\n  ${install.join("\n  ")}\n}`,
+    ...(mirrored.length > 0 ? installMirrored(mirrored) : [RETRY_MISSING]),
   ];
 }
 

@@ -10,7 +10,7 @@ import { isRelease } from "../machine/releases";
 import { centosRepositories } from "../machine/repository-files";
 import { S3_COPY, s3Downloads } from "../machine/s3-downloads";
 import { SECRETS_ERROR_PATTERN, SECRETS_UNIT } from "../machine/secret-files";
-import { inlineFiles, readStoredFiles, StoredFiles } from "../machine/stored-files";
+import { inlineFiles, runObject, StoredFiles } from "../machine/stored-files";
 import { CloudConfig, CloudConfigFile, cloudConfigText } from "./cloud-config";
 import { checkCommand, dcosCommands } from "./dcos-packages";
 import { outboundBootCommands, outboundFirst, readProxy, trustInJava } from "./outbound";
@@ -22,12 +22,7 @@ import { downloadKey, keyChecks } from "./signing-keys";
 const DEFAULT_MODE = "0644";
 
 /** The output goes to /run, which has space even if the disk is full. */
-const RETRY = `ATTEMPT=\${TMPDIR:-/run}/attempt.log\n${program("installed/retry.sh").trimEnd()}`;
-
-/** The same functions without retries and without their messages. */
-const SINGLE_ATTEMPT = `ATTEMPT=/var/log/cloud-init-output.log
-retry() { "$@"; }
-wrong_checksum() { exit 1; }`;
+export const RETRY = `ATTEMPT=\${TMPDIR:-/run}/attempt.log\n${program("installed/retry.sh").trimEnd()}`;
 
 const WRITE_STORED_FILES = program("installed/stored-files.sh").trimEnd();
 
@@ -40,10 +35,8 @@ const WRITE_STORED_FILES = program("installed/stored-files.sh").trimEnd();
  *    directories, downloads archives, and fetches secrets. It stops at the first failure, before any service runs. Only units
  *    with `startsFirst` already run.
  * 4. `runcmd` starts the services without waiting for them. A service that cannot run is an error.
- *
- * @param retries whether to wait for servers that fail, which takes about 1 KB after compression
  */
-export function renderCloudConfig(machine: MachineConfig, stored?: StoredFiles, retries = true): string {
+export function renderCloudConfig(machine: MachineConfig, stored?: StoredFiles): string {
   const files = inlineFiles(machineFiles(machine), stored);
   const config: CloudConfig = {
     hostname: machine.hostname,
@@ -57,15 +50,9 @@ export function renderCloudConfig(machine: MachineConfig, stored?: StoredFiles, 
     packages: allPackages(machine)
       .filter(({ isMirrored }) => isMirrored !== true)
       .map((each) => cloudConfigPackage(each, machine.operatingSystem)),
-    runcmd: runCommands(machine, files, retries, stored),
+    runcmd: runCommands(machine, files, stored),
   };
   return cloudConfigText(config);
-}
-
-/** What the first boot runs before it downloads the stored files. The programs that this text names must stay in the user data. */
-export function beforeStoredFiles(machine: MachineConfig): string {
-  const units = machine.units.filter(({ startsFirst }) => startsFirst === true).map(({ content }) => content);
-  return [...bootCommands(machine).flat(), ...units, ...firstCommands(machine, true), S3_COPY].join("\n");
 }
 
 function bootCommands(machine: MachineConfig): ReadonlyArray<readonly string[]> {
@@ -87,12 +74,12 @@ function users(machine: MachineConfig) {
   }));
 }
 
-function maskServices(machine: MachineConfig): string[][] {
+export function maskServices(machine: MachineConfig): string[][] {
   const units = machine.services.map(({ name }) => `${name}.service`);
   return units.length === 0 ? [] : [["cloud-init-per", "instance", "mask-services", "systemctl", "mask", ...units]];
 }
 
-function cloudConfigFile({ path, content, mode, encoding, encoded }: MachineFile): CloudConfigFile {
+export function cloudConfigFile({ path, content, mode, encoding, encoded }: MachineFile): CloudConfigFile {
   const file = { path, ...(mode === undefined || mode === DEFAULT_MODE ? {} : { permissions: mode }) };
   if (encoded !== undefined) {
     return { ...file, encoding: "b64", content: encoded };
@@ -107,12 +94,8 @@ function step(name: string, commands: readonly string[]): string[] {
   return commands.length === 0 ? [] : [`step=${shellQuote(name)}`, ...commands];
 }
 
-function retryFunction(retries: boolean): string {
-  return retries ? RETRY : SINGLE_ATTEMPT;
-}
-
 /** The start of `runcmd`, until all packages are installed. */
-function firstCommands(machine: MachineConfig, retries: boolean): string[] {
+function firstCommands(machine: MachineConfig): string[] {
   return [
     "set -eu",
     ...readProxy(machine),
@@ -123,32 +106,26 @@ function firstCommands(machine: MachineConfig, retries: boolean): string[] {
         startsFirst === true ? [`systemctl enable ${name}`, `systemctl start --no-block ${name}`] : [],
       ),
     ),
-    ...step(
-      "checking the installed packages",
-      allPackages(machine).length === 0 ? [] : [retryFunction(retries), ...retryPackages(machine, retries)],
-    ),
+    ...step("checking the installed packages", allPackages(machine).length === 0 ? [] : [RETRY, ...retryPackages(machine)]),
     ...keyChecks(keyDownloads(machine)),
     ...packageChecks(machine),
   ];
 }
 
-function runCommands(machine: MachineConfig, files: readonly MachineFile[], retries: boolean, stored?: StoredFiles): string[] {
+function runCommands(machine: MachineConfig, files: readonly MachineFile[], stored?: StoredFiles): string[] {
   const started = namesOf(machine.services, "started").map((name) => `${name}.service`);
   const exclusive = machine.directories.filter((directory) => directory.purge === true).map(({ path }) => shellQuote(path));
   const volumes = machine.volumes.map(dataVolumeUnit);
   const withSecrets = machine.secretFiles.length > 0;
   return [
-    ...firstCommands(machine, retries),
+    ...firstCommands(machine),
     ...step("writing the configuration", [
       ...(exclusive.length === 0 ? [] : [`find ${exclusive.join(" ")} -mindepth 1 -delete`]),
       "cloud-init single --name write_files --frequency always",
       // cloud-init first writes the files before their owners exist.
       ...files.flatMap(({ path, owner }) => (owner === undefined ? [] : `chown ${owner}:${owner} ${shellQuote(path)}`)),
     ]),
-    ...step(
-      "downloading the stored files",
-      stored === undefined ? [] : writeStoredFiles(machine, retryFunction(retries), stored),
-    ),
+    ...step("downloading the stored files", stored === undefined ? [] : writeStoredFiles(machine, stored)),
     ...sysctlCommands(machine),
     ...step("mounting the data volumes", ["systemctl daemon-reload", ...volumes.map((unit) => `systemctl start ${unit}`)]),
     // After the volumes, because directories below a mount point belong on the volume.
@@ -173,13 +150,13 @@ function runCommands(machine: MachineConfig, files: readonly MachineFile[], retr
   ];
 }
 
-function writeStoredFiles(machine: MachineConfig, retry: string, stored: StoredFiles): string[] {
+function writeStoredFiles(machine: MachineConfig, stored: StoredFiles): string[] {
   const file = "/var/cache/stored-files";
   return [
-    ...(allPackages(machine).length === 0 ? [retry] : []),
+    ...(allPackages(machine).length === 0 ? [RETRY] : []),
     WRITE_STORED_FILES,
     `install -m 0600 /dev/null ${file}`,
-    ...readStoredFiles(stored, S3_COPY, file),
+    ...runObject(stored, S3_COPY, file),
     `rm ${file}`,
   ];
 }
@@ -208,7 +185,7 @@ done
  * Prints one line with the reason if the script fails. Messages reach the logs after a moment. The script reads both logs, because a full disk
  * stops cloud-init's log, and the journal can drop messages.
  */
-const reportFailure = (units: readonly string[]): string[] => [
+export const reportFailure = (units: readonly string[]): string[] => [
   "reasons='No space left|^data volume of '",
   `stopped() {
   [ "$1" -ne 0 ] || return 0

@@ -65,6 +65,7 @@ export const WARNING_IDS = [
   "old-terraform",
   "old-traefik",
   "one-sided-tls",
+  "own-role-reads-configuration",
   "packages-not-inherited",
   "passwords-in-marathon-log",
   "policy-reads-all-parameters",

@@ -1,7 +1,5 @@
 import { isUtf8 } from "node:buffer";
 import { basename } from "node:path";
-import { gzipSync } from "node:zlib";
-import { ConfigurationError } from "../core/errors";
 import { readBinaryFile } from "../core/user-file";
 import { MachineFragment } from "../machine/machine-fragment";
 import { hasTerraformReference } from "../machine/placeholders";
@@ -21,9 +19,6 @@ export interface FrameworkDownload {
 const PATH = "FrameworkProgram";
 
 const FILE_NAME = literal(text(/^\w[\w.+-]*$/, "letters, digits, and . _ + -", "scheduler.js"));
-
-/** Of the 16 KiB of user data, the smallest machine needs about 2 KiB for itself. */
-const MAX_COMPRESSED_BYTES = 14 * 1024;
 
 /** The program of a `MesosFramework`. Machines install it in the scheduler's working directory. */
 export class FrameworkProgram {
@@ -52,8 +47,8 @@ export class FrameworkProgram {
   }
 
   /**
-   * One small local file, which becomes an executable file of the same name. It is part of the user data, the plan, and the state, so it must
-   * not contain secrets. EC2 limits all user data of a machine to 16 KiB after compression.
+   * One small local file, which becomes an executable file of the same name. It is part of the plan and the state, so it must not contain
+   * secrets. For more than about 1 MB, use `fromUrl()`.
    *
    * @param file path of the file, absolute or relative to the app's working directory
    */
@@ -61,14 +56,6 @@ export class FrameworkProgram {
     const bytes = readBinaryFile(PATH, file);
     const name = basename(file);
     checkValue(PATH, { "the name of file": name }, FILE_NAME);
-    const size = gzipSync(bytes).length;
-    if (size > MAX_COMPRESSED_BYTES) {
-      throw new ConfigurationError(PATH, {
-        what: `the file ${file} must have at most ${MAX_COMPRESSED_BYTES} bytes after compression, because EC2 limits user data to 16 KiB`,
-        got: size,
-        fix: "publish it on a web server, and use FrameworkProgram.fromUrl()",
-      });
-    }
     const isText = isUtf8(bytes) && !hasTerraformReference(bytes.toString());
     const content = isText ? { content: bytes.toString() } : { content: bytes.toString("base64"), encoding: "b64" as const };
     return new FrameworkProgram(

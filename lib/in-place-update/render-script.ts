@@ -10,7 +10,7 @@ import { centosRepositories, KeyDownload, usesApt } from "../machine/repository-
 import { UNITS } from "../machine/restart-triggers";
 import { S3_COPY } from "../machine/s3-downloads";
 import { SECRETS_FILE, SECRETS_SCRIPT } from "../machine/secret-files";
-import { inlineFiles, readStoredFiles, StoredFiles } from "../machine/stored-files";
+import { inlineFiles, runObject, StoredFiles } from "../machine/stored-files";
 import { downloadCommands, downloadFunctions, downloadLine } from "./downloads";
 import { healthChecks, healthProgram } from "./health";
 
@@ -186,7 +186,7 @@ function pathsOf(items: ReadonlyArray<{ readonly path: string }>): string[] {
 
 /** Uses the staged s3-copy, because the machine can still lack it. */
 function stageStoredFiles(stored: StoredFiles): string[] {
-  return ['step="downloading the stored files"', ...readStoredFiles(stored, `"$PYTHON" "$NEW/root${S3_COPY}"`, '"$NEW/stored"')];
+  return ['step="downloading the stored files"', ...runObject(stored, `"$PYTHON" "$NEW/root${S3_COPY}"`, '"$NEW/stored"')];
 }
 
 /** The commands that stage a file. */

@@ -56,7 +56,7 @@ function configure(installed: InstalledJenkins, model: JenkinsModel, machine: Ma
       { path: `${CONFIGURATION}/security.groovy`, content: securityScript(model) },
       ...cloudFiles(model, library, masters.url),
       ...jobFiles(model),
-      ...(repairs === undefined ? [] : [{ path: `${CONFIGURATION}/repairs.groovy`, content: repairs, isOptional: true }]),
+      ...(repairs === undefined ? [] : [{ path: `${CONFIGURATION}/repairs.groovy`, content: repairs }]),
     ],
     secretFiles: [...secretFiles(model), ...(library === undefined ? [] : masters.secretFiles)],
     downloads: [
@@ -90,8 +90,8 @@ function cloudFiles(model: JenkinsModel, library: InstalledLibrary | undefined, 
   if (library === undefined) {
     return [
       { path: `${CONFIGURATION}/jenkins.yaml`, content: cloudYaml(cloud) },
-      { path: MASTERS_FILE, content: `${cloud.masters.zkUrl}\n`, isOptional: true },
-      { path: `${CONFIGURATION}/relay.groovy`, content: RELAY_SCRIPT, isOptional: true },
+      { path: MASTERS_FILE, content: `${cloud.masters.zkUrl}\n` },
+      { path: `${CONFIGURATION}/relay.groovy`, content: RELAY_SCRIPT },
     ];
   }
   const credentialsId = authentication === undefined ? undefined : CREDENTIALS_ID;

@@ -82,12 +82,12 @@ function workaroundScripts(model: JenkinsModel): Record<string, boolean> {
   return { relay: model.cloud.plugin.isHttp, repairs: repairScript(model) !== undefined };
 }
 
-/** Jenkins also starts without these scripts, so user data can omit them. systemd reads this file after the one that deletes old scripts. */
+/** systemd reads this file after the one that deletes old scripts. */
 function workarounds(model: JenkinsModel): DropIn[] {
   const commands = installScripts(workaroundScripts(model));
   const variables = model.cloud.plugin.isHttp ? [`${RELAY_VARIABLE}=${RELAY_URL}`] : [];
   const content = systemdUnit({ Service: { Environment: variables, ExecStartPre: commands } });
-  return commands.length === 0 ? [] : [{ unit: "jenkins.service", name: "workarounds.conf", content, isOptional: true }];
+  return commands.length === 0 ? [] : [{ unit: "jenkins.service", name: "workarounds.conf", content }];
 }
 
 function installScripts(scripts: Readonly<Record<string, boolean>>): string[] {

@@ -3,7 +3,7 @@ import { GENERATED } from "../machine/formats";
 /** Port of the relay on the controller's loopback interface. */
 export const RELAY_PORT = 5049;
 
-/** The variable with the address that plugin 2.0 gets for the masters. It is unset on a machine whose user data had no room for the relay. */
+/** The variable with the address that plugin 2.0 gets for the masters. */
 export const RELAY_VARIABLE = "MESOS_RELAY";
 
 export const RELAY_URL = `http://127.0.0.1:${RELAY_PORT}`;

@@ -22,8 +22,8 @@ export function keepAlive(os: OperatingSystem, service: string): MachineFragment
   // The program stays in the service's control group, and ends with it.
   const content = systemdUnit({ Service: { ExecStartPost: `-+${SCRIPT} $MAINPID` } });
   return {
-    files: [{ ...pythonFile(os, SCRIPT, "installed.keep_alive"), isOptional: true }],
-    dropIns: [{ unit: `${service}.service`, name: "keep-alive.conf", content, isOptional: true }],
+    files: [pythonFile(os, SCRIPT, "installed.keep_alive")],
+    dropIns: [{ unit: `${service}.service`, name: "keep-alive.conf", content }],
   };
 }
 

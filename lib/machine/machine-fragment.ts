@@ -67,7 +67,7 @@ export interface Directory {
   readonly purge?: boolean;
 }
 
-export interface MachineFile extends OptionalPart {
+export interface MachineFile {
   readonly path: string;
   readonly content: string;
   /** Octal, four digits. The default is 0644. */
@@ -162,7 +162,7 @@ export interface ReleaseDownload extends Pick<Download, "url" | "path"> {
 export type MachineDownload = Download | DcosDownload | ReleaseDownload;
 
 /** A systemd unit of the library. */
-export interface Unit extends OptionalPart {
+export interface Unit {
   /** With its suffix, for example `zookeeper.service`. */
   readonly name: string;
   readonly content: string;
@@ -171,7 +171,7 @@ export interface Unit extends OptionalPart {
 }
 
 /** A drop-in for a unit. */
-export interface DropIn extends OptionalPart {
+export interface DropIn {
   readonly unit: string;
   readonly name: string;
   readonly content: string;
@@ -278,9 +278,4 @@ export function combineFragments(...fragments: readonly MachineFragment[]): Mach
     }
   }
   return combined;
-}
-
-export interface OptionalPart {
-  /** Whether the first boot omits it if the user data would be too large. Deployed machines can be close to the limit. */
-  readonly isOptional?: boolean;
 }

@@ -1,12 +1,14 @@
 import { shellQuote } from "./formats";
 import { MachineFile } from "./machine-fragment";
 
-/** Files that are too large for user data. They are in one object of S3, as the commands of an update script that write them. */
-export interface StoredFiles {
+/** An object of S3 that Terraform uploads for machines. */
+export interface StoredObject {
   readonly url: string;
-  /** Pattern of the objects that the machines can read: this one, and those of configurations that can still boot. */
-  readonly readableUrls: string;
   readonly sha256: string;
+}
+
+/** The user's files, if they are too large for user data. They are in one object, as the commands of an update script that write them. */
+export interface StoredFiles extends StoredObject {
   readonly paths: ReadonlySet<string>;
 }
 
@@ -17,15 +19,19 @@ export function inlineFiles(files: readonly MachineFile[], stored?: StoredFiles)
 }
 
 /**
- * Downloads and verifies the object, and runs its commands.
+ * Downloads and verifies an object.
  *
  * @param copy the command of s3-copy
  * @param file path for the download, as a word of the shell
  */
-export function readStoredFiles({ url, sha256 }: StoredFiles, copy: string, file: string): string[] {
+export function downloadObject({ url, sha256 }: StoredObject, copy: string, file: string): string[] {
   return [
     `retry ${copy} ${shellQuote(url)} ${file}`,
     `[ "$(sha256sum < ${file})" = '${sha256}  -' ] || { fix='The object differs from the configuration; apply again'; exit 1; }`,
-    `. ${file}`,
   ];
+}
+
+/** Also runs the object's commands. */
+export function runObject(object: StoredObject, copy: string, file: string): string[] {
+  return [...downloadObject(object, copy, file), `. ${file}`];
 }

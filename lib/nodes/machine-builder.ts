@@ -136,7 +136,7 @@ export class MachineBuilder {
 
   /** URLs of the objects that the roles download from S3. */
   public get s3Urls(): string[] {
-    return [...s3Downloads(this.sum).map(({ url }) => url), ...(this.stored === undefined ? [] : [this.stored.readableUrls])];
+    return s3Downloads(this.sum).map(({ url }) => url);
   }
 
   /** Script that updates a running machine to its current configuration. */

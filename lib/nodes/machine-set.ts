@@ -124,6 +124,11 @@ export class MachineSet {
     this.scaling = scaling;
     checkStackOf(nodes);
     this.startAfter(this.records);
+    // Certificates alone can exceed the user data.
+    if (this.aws?.outbound !== undefined) {
+      this.aws.fitUserData();
+      this.allow([]);
+    }
     addManifest(
       nodes,
       { kind, pool, scaling },
@@ -289,7 +294,7 @@ export class MachineSet {
       this.aws.allowSecrets(secrets, this.props.pool);
       // One pattern, because the objects of Jenkins' plugins alone would fill the policy.
       const mirrored = this.lock !== undefined && requirementsOf(this.software).length > 0 ? [`${this.lock.location}/*`] : [];
-      this.aws.instanceProfile.allowObjects("s3:GetObject", [...this.s3Urls, ...mirrored]);
+      this.aws.instanceProfile.allowObjects("s3:GetObject", [...this.s3Urls, ...this.aws.storedUrls, ...mirrored]);
       this.aws.instanceProfile.addPermissions(permissions);
     }
   }

@@ -32,7 +32,7 @@ export interface FoundMachine extends MachineInStack {
  */
 export class SynthesizedMachine {
   /**
-   * Reads a machine from its user data, for example from EC2.
+   * Reads a machine from its user data, for example from EC2. A machine that boots from S3 has only its settings and services there.
    *
    * @param userData complete, decoded user data, which start with `#cloud-config`, or with `## template: jinja` for a pool with `scaling`
    * @param privateIp address of the machine, if it is known

@@ -1,4 +1,5 @@
 import { JINJA_HEADER, LITERAL_BRACE } from "../cloud-init/jinja";
+import { LOADER_FOLDER, SERVICES_NOTE, VALUES_FILE } from "../cloud-init/stored-boot";
 import { fillPlaceholders, placeholder } from "../machine/placeholders";
 import { BOOT_VALUES } from "../nodes/auto-scaling/machine-names";
 import { MachineContents, readCloudConfig } from "./cloud-config";
@@ -17,7 +18,7 @@ export function contentsOf(resource: SynthesizedResource): MachineContents | und
   const text = joinParts(userDataParts(resource), (expression) =>
     placeholder(ZONE.test(expression) ? "zone" : `reference:${references.push(resource.readable(expression)) - 1}`),
   );
-  const contents = readUserData(text, references);
+  const contents = readUserData(storedCloudConfig(resource, text, references) ?? text, references);
   if (contents === undefined) {
     return undefined;
   }
@@ -27,16 +28,44 @@ export function contentsOf(resource: SynthesizedResource): MachineContents | und
   return { ...contents, files: [...contents.files, ...stored].sort((a, b) => naturalCompare(a.path, b.path)) };
 }
 
+/** The cloud-config that this user data downloads, if any. */
+function storedCloudConfig(resource: SynthesizedResource, text: string, references: readonly string[]): string | undefined {
+  const loader = text.includes(VALUES_FILE) ? readCloudConfig(asCloudConfig(text)) : undefined;
+  const file = loader?.files.find(({ path }) => path === VALUES_FILE);
+  if (loader === undefined || file === undefined) {
+    return undefined;
+  }
+  const values = JSON.parse(file.content) as Record<string, string>;
+  // The last checksum is that of the cloud-config.
+  const [, local] = [...shown(loader.firstBoot, references).matchAll(/sha256\(local\.([\w-]+)\)/g)].pop() ?? [];
+  return fillPlaceholders(resource.local(local), (name) => values[name]);
+}
+
 /**
  * Reads a cloud-config, or the Jinja template of one. Placeholders appear as `${name}`.
  *
  * @param references expressions for the placeholders `reference:<index>`
  */
 export function readUserData(text: string, references: readonly string[] = []): MachineContents | undefined {
-  const cloudConfig = text.startsWith(JINJA_HEADER) ? withoutJinja(text.slice(JINJA_HEADER.length)) : text;
-  return readCloudConfig(cloudConfig, (piece) =>
-    fillPlaceholders(piece, (name) => `\${${references[Number(name.replace("reference:", ""))] ?? name}}`),
-  );
+  const contents = readCloudConfig(asCloudConfig(text), (piece) => shown(piece, references));
+  const note = text.split("\n", 4).find((line) => line.startsWith(SERVICES_NOTE));
+  if (contents === undefined || note === undefined) {
+    return contents;
+  }
+  const started = note.slice(SERVICES_NOTE.length).match(/\S+/g) ?? [];
+  return {
+    ...contents,
+    files: contents.files.filter(({ path }) => !path.startsWith(`${LOADER_FOLDER}/`)),
+    services: { ...contents.services, ...Object.fromEntries(started.map((name) => [name, "started"])) },
+  };
+}
+
+function shown(text: string, references: readonly string[]): string {
+  return fillPlaceholders(text, (name) => `\${${references[Number(name.replace("reference:", ""))] ?? name}}`);
+}
+
+function asCloudConfig(text: string): string {
+  return text.startsWith(JINJA_HEADER) ? withoutJinja(text.slice(JINJA_HEADER.length)) : text;
 }
 
 /** One pass, because the user's text can look like a boot value once its braces are back. */
@@ -48,5 +77,10 @@ function withoutJinja(template: string): string {
 
 function userDataParts({ type, raw }: SynthesizedResource): TemplatePart[] {
   const [plain, compressed] = type === "aws_instance" ? [raw.user_data, raw.user_data_base64] : [undefined, raw.user_data];
-  return typeof plain === "string" ? templateParts(plain) : (argumentParts("base64gzip", String(compressed)) ?? []);
+  return typeof plain === "string" ? templateParts(plain) : (compressedParts(String(compressed)) ?? []);
+}
+
+/** The template inside of compressed user data. Older versions did not mark it as sensitive. */
+export function compressedParts(argument: string): TemplatePart[] | undefined {
+  return argumentParts("base64gzip", argument.replace(/^\$\{sensitive\((.*)\)\}$/s, "$${$1}"));
 }

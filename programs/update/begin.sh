@@ -11,7 +11,9 @@ STATE=/var/lib/mesos-constructs
 NEW=$STATE/new
 # Space for staged files and state. The package manager checks the space for packages.
 MIN_FREE_KIB=8192
-CLOUD_CONFIG=/var/lib/cloud/instance/cloud-config.txt
+# The first file exists if the cloud-config came from S3. cloud-init resets the second one to the user data at every boot.
+CLOUD_CONFIG=/var/lib/cloud/instance/stored-cloud-config.txt
+[ -e "$CLOUD_CONFIG" ] || CLOUD_CONFIG=/var/lib/cloud/instance/cloud-config.txt
 # cloud-init creates this file when it starts runcmd.
 RUNCMD_MARKER=/var/lib/cloud/instance/sem/config_scripts_user
 # The output of the last command that retry() ran, and the remedy for its failure.

@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { randomBytes } from "node:crypto";
-import { FrameworkProgram } from "../../lib";
+import { FrameworkProgram, SynthesizedCluster } from "../../lib";
 import { savedFile } from "../support/user-files";
 import { DOWNLOAD, newCluster } from "./cluster";
 
@@ -43,16 +43,12 @@ test("rejects a script without an interpreter", () => {
   );
 });
 
-test("rejects a local file that fits no machine", () => {
-  expect(() => FrameworkProgram.fromFile(savedFile("big", randomBytes(15_000)))).toThrow(
-    /big must have at most 14336 bytes after compression.*use FrameworkProgram.fromUrl\(\)/,
-  );
-});
-
-test("names a local file that does not fit beside a master", () => {
-  const { add, synth } = newCluster();
-  add({ program: FrameworkProgram.fromFile(savedFile("big", randomBytes(14_000))) });
-  expect(synth).toThrow(/user data must have at most 16384 bytes.*largest files: \/opt\/framework-batch\/big/);
+test("installs a local file that exceeds the user data", () => {
+  const { add, stack } = newCluster();
+  const bytes = randomBytes(50_000);
+  add({ program: FrameworkProgram.fromFile(savedFile("big", bytes)) });
+  const [machine] = SynthesizedCluster.fromStack(stack).machines.filter(({ services }) => "framework-batch" in services);
+  expect(machine.file("/opt/framework-batch/big").content).toBe(bytes.toString("base64"));
 });
 
 test.each([

@@ -32,7 +32,9 @@ describe("Terraform references", () => {
       environment: { ALL: references.join("'$"), PADDING: "x".repeat(padding) },
     });
     const instance = Synthesized.of(stack).resource("aws_instance", "Batch/Nodes/batch-1/instance");
-    const script = appliedFiles(instance[argument] as string).get("/usr/local/sbin/start-framework-batch") as string;
+    const script = appliedFiles((instance[argument] as string).replace(/^\$\{sensitive/, "${")).get(
+      "/usr/local/sbin/start-framework-batch",
+    ) as string;
     expect(execFileSync("bash", ["-c", script], { encoding: "utf8" }).split("|")).toEqual([...VALUES, VALUES.join("'$"), ""]);
   });
 });

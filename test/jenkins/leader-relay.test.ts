@@ -1,8 +1,6 @@
 import { createHash } from "crypto";
 import { writeFileSync } from "fs";
 import { join } from "path";
-import { TerraformStack } from "cdktf";
-import { Synthesized } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
 import { missingGroovy } from "../support/jenkins/run-scripts";
 import { inFolder, output } from "../support/tools";
@@ -75,19 +73,11 @@ test("Jenkins starts the relay, and its plugin never gives up", () => {
   expect(machine.file(`${DROP_INS}/mesos-constructs.conf`).content).toContain(" -Dusi.jenkins.connection-retries=2147483647");
 });
 
-test.each<[string, number, (props: object) => { readonly stack: TerraformStack }]>([
-  ["2.0", 10_608, withJenkins],
-  ["1.0.0", 12_464, (props: object) => withOldJenkins("1.0.0", props)],
-])(
-  "with plugin %s, a job of %d characters, which commit 58da46a3 just accepted, fits without the workarounds",
-  (_, length, create) => {
-    const digests = Array.from({ length: 200 }, (__, index) => createHash("sha256").update(`${index}`).digest("hex"));
-    const { stack } = create({ jobs: [{ name: "a", label: "mesos", command: `echo ${digests.join("").slice(0, length)}` }] });
-    const userData = String(Synthesized.of(stack).resource("aws_instance", "Jenkins/Nodes/jenkins-1/instance").user_data_base64);
-    expect(userData).toContain("/etc/jenkins/security.groovy");
-    expect(userData).not.toMatch(/\/etc\/jenkins\/(relay|repairs)\.groovy|MESOS_RELAY=/);
-  },
-);
+test("a controller that exceeds its user data keeps the workarounds", () => {
+  const digests = Array.from({ length: 400 }, (_, index) => createHash("sha256").update(`${index}`).digest("hex"));
+  const machine = machineOf(withJenkins({ jobs: [{ name: "a", label: "mesos", command: `echo ${digests.join("")}` }] }));
+  expect(machine.file(`${DROP_INS}/workarounds.conf`).content).toContain("MESOS_RELAY=");
+});
 
 test("old plugins get no relay, because Mesos' library follows the leader", () => {
   expect(machineOf(withOldJenkins("1.0.0", {})).text).not.toContain(SCRIPT);

@@ -1,8 +1,12 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "fs";
 import { join } from "path";
 import {
+  Capacity,
   ClusterSecurity,
+  DockerEngine,
   JavaRuntime,
+  JenkinsMesos,
+  JenkinsPackages,
   MachineDefaults,
   MachineDefaultsProps,
   MachineImage,
@@ -10,19 +14,24 @@ import {
   MarathonService,
   MesosAgentPool,
   MesosMasters,
+  MesosMetrics,
   MesosPackages,
+  MetricsDestination,
+  MetronomeService,
   NativeJavaLibrary,
   NodeGroup,
   OperatingSystem,
   PackageRepository,
   RepositoryKey,
+  Secret,
   Size,
+  TelegrafPackages,
   TraefikDiscovery,
   ZooKeeperEnsemble,
 } from "../../lib";
 import { TOKEN } from "../../lib/core/tokens";
 import { fillPlaceholders } from "../../lib/machine/placeholders";
-import { certificateOf, newAuthority } from "../support/certificate";
+import { certificateOf, newAuthority, tenAuthorities } from "../support/certificate";
 import { newNetwork, newStack } from "../support/cluster";
 import { eventually } from "../support/eventually";
 import { Bench, buildPackagesLayer, describeMachines, Machine, vendorRepository, VendorRepository } from "../support/machine";
@@ -36,7 +45,7 @@ import { generateSecrets } from "../support/secrets/generated";
 import { temporaryFolder } from "../support/tools";
 import { AUTHORITY, awsCertificate, documented, DOMAIN, execute, isElectionOpen, lookAround } from "./closed-cluster";
 import { connections, listen } from "./ports";
-import { started, stub, StubDownload, StubServices } from "./stub-services";
+import { JENKINS_POSTINST, JENKINS_UNIT, started, stub, StubDownload, stubOf, StubServices } from "./stub-services";
 import { FINISHED } from "./tasks";
 import { Worker, WORKERS } from "./worker";
 
@@ -51,16 +60,31 @@ function addSystemsManager(image: string): void {
   symlinkSync("../amazon-ssm-agent.service", join(units, "multi-user.target.wants/amazon-ssm-agent.service"));
 }
 
+/** Agents ask the client only for its version and for their containers. */
+const DOCKER = {
+  "usr/bin/docker":
+    '#!/bin/sh\ncase "$*" in *--version) echo "Docker version 20.10.24, build 297e128" ;; *) echo "CONTAINER ID" ;; esac\n',
+  "lib/systemd/system/docker.service": "[Service]\nExecStart=/bin/sleep infinity\n[Install]\nWantedBy=multi-user.target\n",
+};
+
 function downloads(stubs: StubServices) {
+  // The version is above Debian's.
+  stubs.package("docker.io", "99", DOCKER);
+  const jenkins = { "usr/bin/jenkins": stubOf("jenkins"), "lib/systemd/system/jenkins.service": JENKINS_UNIT };
+  stubs.package("jenkins", "2.541.3", jenkins, JENKINS_POSTINST);
+  stubs.package("telegraf", "1.39.3-1", { "usr/bin/telegraf": "#!/bin/sh\nexec sleep infinity\n" });
+  const plugin = (name: string) => ({ name, version: "1.0.0", ...stubs.file(`${name}.hpi`, `plugin ${name}`) });
   const withTls = ({ url, sha256 }: StubDownload) => ({ url: url.replace(/.*\/vendor/, SERVER), sha256 });
   return {
     marathon: withTls(stubs.archive("marathon", { marathon: "echo-api" })),
+    metronome: stubs.archive("metronome", { metronome: "run-dump" }),
+    plugins: ["mesos", "credentials", "metrics"].map(plugin),
     library: stubs.archive("libmesos", {}, { "lib/libmesos.so": "" }),
     traefik: stubs.file("traefik", stub("dump-start").replace("sys.argv[1], sys.argv[2:]", '"traefik", sys.argv[1:]')),
   };
 }
 
-/** One machine with all services, one agent, and a pool with `scaling`. */
+/** One machine with all services that a closed cluster lets share one. Metronome, one agent, and a spot pool have their own. */
 function closedStack(vendor: VendorRepository, files: ReturnType<typeof downloads>, company: MachineDefaultsProps) {
   const stack = newStack();
   const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"] });
@@ -70,8 +94,9 @@ function closedStack(vendor: VendorRepository, files: ReturnType<typeof download
     ...company,
   });
   const key = RepositoryKey.fromUrl(`${SERVER}/key.asc`);
-  const packages = MesosPackages.clusterd({ repository: PackageRepository.apt({ uri: vendor.uri, suite: "./", key }) });
-  const nodes = new NodeGroup(stack, "Node", { network, size: 1 });
+  const repository = PackageRepository.apt({ uri: vendor.uri, suite: "./", key });
+  const packages = MesosPackages.clusterd({ repository });
+  const nodes = new NodeGroup(stack, "Node", { network, size: 1, instanceType: "m6i.2xlarge" });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128) });
   const masters = new MesosMasters(stack, "Masters", {
     nodes,
@@ -79,13 +104,29 @@ function closedStack(vendor: VendorRepository, files: ReturnType<typeof download
     packages,
     security: ClusterSecurity.closed({ parameters: "/c" }),
   });
-  new MesosAgentPool(stack, "Agents", { masters, packages });
-  new MesosAgentPool(stack, "Workers", { masters, packages, ...WORKERS });
-  const marathon = new MarathonService(stack, "Marathon", {
+  const withDocker = { masters, packages, docker: DockerEngine.distribution() };
+  new MesosAgentPool(stack, "Agents", withDocker);
+  const capacity = Capacity.spot({ instanceTypes: ["m6i.large", "m5.large"] });
+  new MesosAgentPool(stack, "Workers", { ...withDocker, ...WORKERS, capacity });
+  const framework = { masters, java: JavaRuntime.distribution(17), nativeJavaLibrary: NativeJavaLibrary.archive(files.library) };
+  new MetronomeService(stack, "Metronome", { ...framework, size: 1, archive: { version: "0.6.70", ...files.metronome } });
+  new JenkinsMesos(stack, "Jenkins", {
+    ...framework,
+    nodes,
+    httpPort: 8180,
+    administrator: { password: Secret.unsafePlainText("administrator") },
+    packages: JenkinsPackages.stable({ version: "2.541.3", repository }),
+    plugins: files.plugins,
+    agentTemplates: [{ label: "java", cpus: 1, mem: Size.gibibytes(1) }],
+  });
+  new MesosMetrics(stack, "Metrics", {
     masters,
-    java: JavaRuntime.distribution(17),
+    packages: TelegrafPackages.repository({ repository }),
+    destinations: [MetricsDestination.prometheus()],
+  });
+  const marathon = new MarathonService(stack, "Marathon", {
+    ...framework,
     packages: MarathonPackages.archive({ version: "1.11.24", ...files.marathon }),
-    nativeJavaLibrary: NativeJavaLibrary.archive(files.library),
   });
   new TraefikDiscovery(stack, "Traefik", {
     marathon,
@@ -117,7 +158,9 @@ function describeCluster(): void {
     stubs.file("key.asc", vendor.publicKey);
     const authority = newAuthority();
     const certificate = awsCertificate(folder);
-    company = { proxy: { url: CompanyNetwork.PROXY }, caCertificates: [authority.certificate, certificate.certificate] };
+    // The last one vouches for S3, as the authority of a proxy that inspects TLS would.
+    const caCertificates = [...tenAuthorities(), authority.certificate, certificate.certificate];
+    company = { proxy: { url: CompanyNetwork.PROXY }, caCertificates };
     stackWith = (defaults) => closedStack(vendor, files, defaults);
     const stack = stackWith(company);
     await generateSecrets(stack, parameters);
@@ -161,8 +204,11 @@ function describeCluster(): void {
     expect((await agent.try(`curl -m 2 ${SERVER}`)).status).toBe(28);
   });
 
-  observe("has got the programs that do not fit into its user data from S3", async () => {
-    expect(await node.run("cat /var/lib/mesos-constructs/stored-files")).toContain("/usr/local/sbin/write-secrets\n");
+  observe("runs all services from a cloud-config that does not fit into user data", async () => {
+    expect(node.userData).not.toContain("path: /usr/local/sbin/write-secrets");
+    const services = "zookeeper mesos-master marathon traefik jenkins telegraf".split(" ");
+    await eventually(120, () => node.run(services.map((name) => `systemctl is-active ${name}`).join(" && ")));
+    await started(bench.machine("metronome-1"), "metronome");
   });
 
   observe("gives the proxy to agents, Java, and the Systems Manager agent", async () => {
@@ -170,7 +216,7 @@ function describeCluster(): void {
     await agent.run(like("amazon-ssm-agent", FETCH));
     const keytool = like("marathon", "keytool -printcert -sslserver packages.example.com");
     expect(await node.run(keytool)).toContain("Issuer: CN=authority");
-    expect(await node.run("keytool -list -cacerts -storepass changeit | grep -c ^debian:mesos-constructs-")).toBe("2\n");
+    expect(await node.run("keytool -list -cacerts -storepass changeit | grep -c ^debian:mesos-constructs-")).toBe("12\n");
   });
 
   observe("denies a task everything in the manual's table", async () => {
@@ -285,7 +331,10 @@ function describeCluster(): void {
     const inJava = () =>
       agent.run(`for store in /etc/ssl/certs/java /opt/java-99/lib/security; do
         keytool -list -keystore $store/cacerts -storepass changeit 2>&1 | grep -c ^debian:mesos-constructs- || true; done`);
+    // cloud-init then forgets the cloud-config from S3.
+    await agent.reboot();
     expect(await update(company)).toContain("nothing to change");
+    expect(await agent.run("cat /var/lib/mesos-constructs/files")).not.toContain("/run/");
 
     expect(await update({})).toContain("restarting mesos-agent");
     // 60 is an untrusted certificate.
@@ -299,7 +348,7 @@ function describeCluster(): void {
     await agent.run("rm /etc/mesos/credential /etc/apt/keyrings/*.asc");
     expect(await update(company)).toMatch(/Running timer as unit[^]*: changed/);
     await agent.run(`test -s /etc/mesos/credential && ${like("mesos-agent", FETCH)}`);
-    expect(await inJava()).toBe("2\n2\n");
+    expect(await inJava()).toBe("12\n12\n");
   });
 
   observe("accepts a machine from a launch template, which ends its task after a spot notice", async () => {
@@ -307,6 +356,8 @@ function describeCluster(): void {
     const { machine } = worker;
     await worker.launch();
     await worker.completes("launch");
+    expect(machine.userData).toContain("boot_from");
+    await machine.run("systemctl is-active docker && systemctl is-active telegraf");
     const slaves = () => agent.run(`curl -sf --cacert ${AUTHORITY} ${login("admin")} ${MASTER}/slaves`);
     expect(JSON.parse(await slaves()).slaves).toContainEqual(expect.objectContaining(worker.registration));
     // Mesos compares certificates with these names, also when an executor connects to its agent.

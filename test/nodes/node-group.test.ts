@@ -367,21 +367,4 @@ describe("a group is an error if", () => {
       /\[test\/Zk\/zk-1\] two roles set different content for the file \/etc\/x: One and Two/,
     );
   });
-
-  test("user data is too large", () => {
-    const stack = newStack();
-    const nodes = new NodeGroup(stack, "Zk", { network: newNetwork(stack), size: 1 });
-    const noise = Array.from({ length: 9000 }, (_, i) => Math.imul(i + 1, 2654435761).toString(36)).join("");
-    component(nodes, "Role", {
-      configure: () => ({
-        files: [
-          { path: "/etc/large", content: noise },
-          { path: "/etc/small", content: "x" },
-        ],
-      }),
-    });
-    expect(() => Synthesized.of(stack)).toThrow(
-      /test\/Zk\/zk-1.*user data must have at most 16384 bytes.*\/etc\/large \(\d+ bytes\)/s,
-    );
-  });
 });

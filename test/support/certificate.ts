@@ -57,3 +57,8 @@ export function certificateOf(authority: Certificate, names: readonly string[]):
 export function certificateOfAuthority(names: readonly string[]): Certificate {
   return certificateOf(newAuthority(), names);
 }
+
+/** Ten different authorities with RSA keys of 4,096 bits, which take seconds to generate. Their private keys were discarded. */
+export function tenAuthorities(): string[] {
+  return readFileSync(join(__dirname, "authorities.pem"), "utf8").split(/(?<=END CERTIFICATE-----\n)/);
+}

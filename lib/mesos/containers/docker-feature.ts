@@ -53,11 +53,10 @@ const NO_QUOTA: Warning = {
 
 /** The script stays if flags name a different client, because running executors still call it. */
 function limitingClient(service: string, { docker, dockerMesosImage }: MesosAgentFlags): MachineFragment {
-  // Unlike a flag file, the variable is left out together with the script.
   const content = systemdUnit({ Service: { Environment: `MESOS_DOCKER=${CLIENT}` } });
-  const dropIn = { unit: `${service}.service`, name: "docker-client.conf", content, isOptional: true };
+  const dropIn = { unit: `${service}.service`, name: "docker-client.conf", content };
   return {
-    files: [{ path: CLIENT, mode: "0755", content: `#!/bin/sh\n${CLIENT_PROGRAM}`, isOptional: true }],
+    files: [{ path: CLIENT, mode: "0755", content: `#!/bin/sh\n${CLIENT_PROGRAM}` }],
     dropIns: (docker ?? dockerMesosImage) === undefined ? [dropIn] : [],
   };
 }

@@ -35,8 +35,8 @@ export function visibleLimitsFeature({ os, packages, service }: FeatureContext, 
     },
   });
   const configure = (): MachineFragment => ({
-    files: [{ path: SCRIPT, mode: "0755", content: `${header}\n${PROGRAM}`, isOptional: true }],
-    dropIns: [{ unit: `${service}.service`, name: "launcher.conf", content: dropIn, isOptional: true }],
+    files: [{ path: SCRIPT, mode: "0755", content: `${header}\n${PROGRAM}` }],
+    dropIns: [{ unit: `${service}.service`, name: "launcher.conf", content: dropIn }],
   });
   return [{ property: "flags.launcher", configure }];
 }

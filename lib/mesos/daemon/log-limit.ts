@@ -36,10 +36,9 @@ export function logLimit(os: OperatingSystem, service: string, logDir: string): 
     { path: script, mode: "0755", content: `#!/bin/sh\ncd ${shellQuote(logDir)} || exit\n${PROGRAM}` },
     { path: "/etc/rsyslog.d/49-mesos.conf", content: SYSLOG_FILTER },
   ];
-  const optional = <Part>(parts: readonly Part[]) => parts.map((part) => ({ ...part, isOptional: true }));
   return {
-    files: optional(files),
-    units: optional(os._hasUpstart ? [] : units),
-    dropIns: optional([{ unit: `${service}.service`, name: "log-limit.conf", content: dropIn }]),
+    files,
+    units: os._hasUpstart ? [] : units,
+    dropIns: [{ unit: `${service}.service`, name: "log-limit.conf", content: dropIn }],
   };
 }

@@ -103,7 +103,7 @@ export class AutoScalingNodes extends Construct implements INodes {
       builder.setPlaceholder(name, { reference, longest: reference.length }),
     );
     const userData = new UserData(builder, "", asJinjaTemplate);
-    checkLater(this, () => ({ errors: userData.validate(), warnings: userData.warnings }));
+    checkLater(this, () => ({ errors: userData.validate() }));
     aws.setTemplate({ builder, userData });
 
     // Two VPCs can have the same domain.

@@ -84,7 +84,7 @@ export class MachineResources implements Machine {
     }
     const userData = new UserData(this.builder, instanceDigestInput(spec, imageId));
     this.userData = userData;
-    checkLater(scope, () => ({ errors: userData.validate(), warnings: userData.warnings }));
+    checkLater(scope, () => ({ errors: userData.validate() }));
     this.resource = new Instance(scope, "instance", {
       ...instanceArguments(spec),
       ami: imageId,

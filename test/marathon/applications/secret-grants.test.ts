@@ -1,8 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import { App, TerraformStack, TerraformVariable, Testing } from "cdktf";
-import { Platform } from "../../../examples/platform/stack";
+import { App, TerraformStack, TerraformVariable } from "cdktf";
 import {
   ClusterSecurity,
   MachineAccess,
@@ -145,13 +144,6 @@ describe("permission", () => {
     [{ parameterPaths: ["/apps"], kmsKeyArns: ["alias/apps"] }, "the ARN of a key"],
   ])("rejects allowedSecrets: %j", (given, message) => {
     expect(() => reached(undefined, { allowedSecrets: given })).toThrow(message);
-  });
-
-  test("fits into the user data of masters that run all services", () => {
-    const stack = new Platform(Testing.app(), "platform");
-    const marathon = stack.node.findChild("Marathon") as MarathonService;
-    new MarathonApplication(stack, "Secret", { marathon, id: "/secret", cmd: "run", secretEnv });
-    expect(() => stack.runAllValidations()).not.toThrow();
   });
 
   test("never covers the secrets of a closed cluster", () => {

@@ -2,23 +2,13 @@ import { gunzipSync } from "zlib";
 import { TerraformStack, TerraformVariable } from "cdktf";
 import { parse } from "yaml";
 import { pythonWithMoto } from "../../../embedded-aws/python";
-import {
-  ClusterSecurity,
-  DockerEngine,
-  Duration,
-  MesosAgentPool,
-  MesosMasters,
-  MesosMetrics,
-  MetricsDestination,
-  OperatingSystem,
-  Recover,
-} from "../../../lib";
+import { ClusterSecurity, Duration, MesosAgentPool, Recover } from "../../../lib";
 import { machineFiles } from "../../../lib/machine/machine-contents";
 import { LIFECYCLE_UNIT } from "../../../lib/machine/outbound";
 import { LIFECYCLE_SCRIPT, LIFECYCLE_SETTINGS } from "../../../lib/mesos/agents/agent-lifecycle";
 import { groupPermissions } from "../../../lib/nodes/auto-scaling/scaling-group";
 import { ReadConfig } from "../../support/cloud-config";
-import { newStack, Synthesized, warnings } from "../../support/cluster";
+import { newStack, Synthesized } from "../../support/cluster";
 import { evaluate } from "../../support/evaluate";
 import { scalingPool } from "../../support/scaling-pool";
 import { output } from "../../support/tools";
@@ -32,7 +22,9 @@ const fileOf = (pool: MesosAgentPool, path: string) =>
 function userData(pool: MesosAgentPool, variables: Record<string, string> = {}): Buffer {
   const [template] = Object.values(Synthesized.of(TerraformStack.of(pool)).resources("aws_launch_template"));
   const references = /(?<![\w./-])((data\.)?(aws_\w+|terraform_data)\.[\w-]+\.\w+|local\.[\w-]+)/g;
-  const filled = String(template.user_data).replace(references, '"vpc-0123456789abcdef0"');
+  const filled = String(template.user_data)
+    .replace(/^\$\{sensitive/, "${")
+    .replace(references, '"vpc-0123456789abcdef0"');
   return Buffer.from(evaluate<string>(filled, variables), "base64");
 }
 
@@ -71,24 +63,6 @@ test("rejects settings that would break the drain", () => {
   expect(() => scalingPool({ maxGracePeriod: Duration.minutes(501) })).toThrow(/maxGracePeriod must be at most 500 minutes/);
   expect(() => scalingPool({ flags: { recover: Recover.RECONNECT } })).toThrow(/flags.recover cannot be combined/);
 });
-
-test.each([OperatingSystem.UBUNTU_24_04, OperatingSystem.DEBIAN_12])(
-  "a closed agent on %s with Docker and metrics fits into the user data with retries",
-  (operatingSystem) => {
-    const pool = scalingPool({ operatingSystem, docker: DockerEngine.distribution() }, CLOSED);
-    const stack = TerraformStack.of(pool);
-    new MesosMetrics(stack, "Metrics", {
-      masters: pool.masters as MesosMasters,
-      destinations: [MetricsDestination.cloudWatch()],
-    });
-    const compressed = userData(pool);
-    expect(compressed.length).toBeLessThanOrEqual(16_384);
-    expect(gunzipSync(compressed).toString()).toMatch(/telegraf[^]*attempt\.log/);
-    // It reports a failed download of the other programs.
-    expect(gunzipSync(compressed).toString()).toContain(`path: ${LIFECYCLE_SCRIPT}`);
-    expect(warnings(stack).join()).not.toContain("no room");
-  },
-);
 
 test("Jinja fills in the address and the zone, and keeps the user's text", () => {
   const text = "{{ a }} {% if b %} {# c #} {{{ {%- }} %} #} {";

@@ -1,17 +1,12 @@
 import { createHash } from "crypto";
 import { gunzipSync } from "zlib";
-import { AclEntity, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
-import { ConfigurationError } from "../../../lib/core/errors";
 import { MachineFile } from "../../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
 import { placeholder } from "../../../lib/machine/placeholders";
 import { UserData } from "../../../lib/nodes/aws/user-data";
 import { MachineBuilder } from "../../../lib/nodes/machine-builder";
-import { RepositoryKey } from "../../../lib/packages";
-import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
 import { MACHINE } from "../../support/one-machine";
 import { synthesized, TOKEN } from "../../support/references";
-import { armored } from "../../support/signing-key";
 import { appliedOutputs } from "../../support/terraform-outputs";
 
 const LIMIT = 16_384;
@@ -69,7 +64,7 @@ test("user data is compressed above 16,384 bytes", () => {
   expect(fits.compressed).toBeUndefined();
   const more = userData(fileFor(LIMIT + 1));
   expect(more.plain).toBeUndefined();
-  expect(more.compressed).toMatch(/^\$\{base64gzip\("#cloud-config\\n.*"\)\}$/);
+  expect(more.compressed).toMatch(/^\$\{sensitive\(base64gzip\("#cloud-config\\n.*"\)\)\}$/);
   expect([fits.validate(), more.validate()]).toEqual([[], []]);
 });
 
@@ -94,37 +89,6 @@ test("escapes do not count, because the machine does not get them", () => {
   const data = userData({ path: "/etc/a", content: `${"${".repeat(1000)}${content.slice(2000)}` });
   expect(data.plain).toContain("$${".repeat(1000));
   expect(bytesOf(data.plain as string)).toBe(LIMIT);
-});
-
-test("rejects user data that is too large after compression, and lists the largest files", () => {
-  const small = Array.from({ length: 5 }, (_, i) => ({ path: `/etc/small-${i}`, content: "small\n" }));
-  const data = userData(
-    ...small,
-    { path: "/etc/largest", content: random(20_000) },
-    { path: "/etc/second", content: `é${random(10_000)}` },
-    { path: "/etc/third", content: random(5_000) },
-  );
-  const [error, ...more] = data.validate();
-  expect(more).toEqual([]);
-  expect(new ConfigurationError("", error).text).toMatch(
-    /^user data must have at most 16384 bytes after compression, got "\d+ bytes"; run fewer components on the machine, or shrink its largest files: \/etc\/largest \(20000 bytes\), \/etc\/second \(10002 bytes\), \/etc\/third \(5000 bytes\)$/,
-  );
-});
-
-test("lists units, drop-ins, and keys among the largest files", () => {
-  const machine = configured();
-  const key = RepositoryKey.fromText(armored(Buffer.from(random(20_000))))._key;
-  machine.addRole({
-    name: "Stack/Other",
-    configure: () => ({
-      repositories: [{ kind: "apt", name: "mesos", uri: "https://example.com", suite: "./", components: [], key }],
-      units: [{ name: "a.service", content: random(9_000) }],
-      dropIns: [{ unit: "a.service", name: "b.conf", content: random(8_000) }],
-    }),
-  });
-  expect(new UserData(machine, "").validate()[0].fix).toMatch(
-    /largest files: \/etc\/apt\/keyrings\/mesos\.asc \(\d+ bytes\), \/usr\/local\/lib\/systemd\/system\/a\.service \(9000 bytes\), \/etc\/systemd\/system\/a\.service\.d\/b\.conf \(8000 bytes\)$/,
-  );
 });
 
 test("many references count as text that does not compress", () => {
@@ -158,7 +122,7 @@ describe("Terraform compresses user data", () => {
     let [fits, tooLarge] = [0, 400_000];
     while (tooLarge - fits > 8) {
       const middle = Math.floor((fits + tooLarge) / 2);
-      if (userData({ path: "/etc/a", content: content(middle) }).validate().length === 0) {
+      if (userData({ path: "/etc/a", content: content(middle) }).fits) {
         fits = middle;
       } else {
         tooLarge = middle;
@@ -180,7 +144,7 @@ describe("Terraform compresses user data", () => {
   let applied: string[] = [];
 
   beforeAll(() => {
-    const templates = machines.map(([, data]) => synthesized(data.compressed as string));
+    const templates = machines.map(([, data]) => synthesized(`\${nonsensitive(${data.compressed?.slice(2, -1)})}`));
     applied = appliedOutputs({ address: "255.255.255.255" }, { machines: templates }).machines;
   });
 
@@ -193,26 +157,4 @@ describe("Terraform compresses user data", () => {
     expect(text).toContain("- path: /etc/a\n");
     expect(text).not.toContain("TfToken");
   });
-});
-
-test.each([
-  [500, true],
-  [904, false],
-])("a master with %d ACLs, of which commit 58da46a3 accepted 904, fits; with retries: %s", (count, retries) => {
-  const stack = newStack();
-  const network = newNetwork(stack, { availabilityZones: ["eu-west-1a"], domainName: "m.internal" });
-  const zooKeeper = new ZooKeeperEnsemble(stack, "Z", { network, size: 1 });
-  const names = Array.from(
-    { length: count },
-    (_, index) => `p${createHash("md5").update(`${index}`).digest("hex").slice(0, 20)}`,
-  );
-  const principals = [...names.map((name) => AclEntity.some(name)), AclEntity.NONE];
-  new MesosMasters(stack, "M", {
-    zooKeeper,
-    size: 1,
-    acls: { runTasks: principals.map((each) => ({ principals: each, users: AclEntity.ANY })) },
-  });
-  const userData = String(Synthesized.of(stack).resource("aws_instance", "M/Nodes/m-1/instance").user_data_base64);
-  expect(userData.includes("retrying in")).toBe(retries);
-  expect(warnings(stack).some((warning) => warning.includes("user data has no room for retries"))).toBe(!retries);
 });

@@ -1,7 +1,8 @@
 import { createHash } from "crypto";
 import { TerraformStack } from "cdktf";
 import { Address4 } from "ip-address";
-import { argumentParts, joinParts, templateParts } from "../../../lib/testing/terraform-template";
+import { joinParts, templateParts } from "../../../lib/testing/terraform-template";
+import { compressedParts } from "../../../lib/testing/user-data";
 import { Synthesized } from "../cluster";
 import { evaluate as inTerraform } from "../evaluate";
 import { evaluate, listOf } from "./expression";
@@ -82,7 +83,7 @@ export class Plan {
 
   /** What Terraform passes to `base64gzip()`, its references filled in. */
   public compressedText({ args, key }: PlannedResource, argument: string): string {
-    const parts = argumentParts("base64gzip", String(args[argument]));
+    const parts = compressedParts(String(args[argument]));
     if (parts === undefined) {
       throw new Error(`${argument} is not compressed text`);
     }
