@@ -50,6 +50,7 @@ from moto.moto_server.werkzeug_app import (
     MotoRequestHandler,
     create_backend_app,
 )
+from moto.route53 import models as route53_models
 from moto.route53.responses import Route53
 from moto.route53resolver.responses import Route53ResolverResponse
 from werkzeug.serving import make_server
@@ -134,6 +135,12 @@ def zones_change_at_once(change, self):
     answer = change(self)
     answer.result.pop("ChangeInfo")
     return answer
+
+
+@repair(route53_models, "create_route53_zone_id")
+def zone_id_starts_with_z(create: Callable[..., str], *args: Any, **kwargs: Any) -> str:
+    """moto's IDs start with any character."""
+    return "Z" + create(*args, **kwargs)[1:]
 
 
 @repair(EC2Response, "create_dhcp_options")

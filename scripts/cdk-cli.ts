@@ -7,7 +7,7 @@ import { satisfies } from "semver";
 import { PROJECT } from "../embedded-aws/folders";
 import { SetupError } from "../embedded-aws/setup-error";
 
-const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
 /** Runs the command line of CDK for Terraform in one folder. Shows progress, and logs all other output. */
 export class CdkCli {
@@ -15,8 +15,14 @@ export class CdkCli {
   public readonly name = satisfies(process.version, ">=22.19") ? "cdktn" : "cdktf";
   public readonly log: string;
 
-  public constructor(private readonly folder: string) {
+  /** Settings that keep the CLI off the network, and out of the home folder. */
+  public readonly variables: NodeJS.ProcessEnv;
+
+  public wasInterrupted = false;
+
+  public constructor(public readonly folder: string) {
     this.log = join(folder, "log");
+    this.variables = { DISABLE_VERSION_CHECK: "1", CDKTF_HOME: join(folder, "home"), CDKTF_DISABLE_PLUGIN_CACHE_ENV: "1" };
   }
 
   /** cdktf starts Terraform through a compiled module, which exists only for some platforms and versions of Node.js. */
@@ -39,18 +45,14 @@ export class CdkCli {
         ...environment,
         // Makes the CLI print lines instead of repainting the screen.
         CI: "true",
-        DISABLE_VERSION_CHECK: "1",
-        // Both default to the home folder.
-        CDKTF_HOME: join(this.folder, "home"),
-        CDKTF_DISABLE_PLUGIN_CACHE_ENV: "1",
+        ...this.variables,
       },
       stdio: ["ignore", "pipe", "pipe"],
       // With a separate process group, an interrupt reaches Terraform exactly once.
       detached: true,
     });
-    let interrupted = false;
     const interrupt = (): void => {
-      interrupted = true;
+      this.wasInterrupted = true;
       if (child.pid !== undefined && child.exitCode === null) {
         process.kill(-child.pid, "SIGTERM");
       }
@@ -67,9 +69,9 @@ export class CdkCli {
     SIGNALS.forEach((signal) => process.off(signal, interrupt));
     await new Promise((done) => log.end(done));
     progress.end();
-    if (interrupted || status !== 0) {
+    if (this.wasInterrupted || status !== 0) {
       const tail = readFileSync(this.log, "utf8").trimEnd().split("\n").slice(-40).join("\n");
-      throw new Error(interrupted ? "interrupted" : `${this.name} ${args[0]} failed:\n${tail}`);
+      throw new Error(this.wasInterrupted ? "interrupted" : `${this.name} ${args[0]} failed:\n${tail}`);
     }
   }
 }

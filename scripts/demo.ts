@@ -1,27 +1,21 @@
 import { execFileSync } from "child_process";
-import { mkdirSync, readdirSync, readFileSync, realpathSync, rmSync, writeFileSync } from "fs";
-import { basename, dirname, join, relative, resolve } from "path";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { basename, join, relative, resolve } from "path";
 import { EmbeddedAws, withoutMachines } from "../embedded-aws/embedded-aws";
 import { PROJECT, WORK } from "../embedded-aws/folders";
 import { Provider } from "../embedded-aws/providers";
 import { pythonWithMoto } from "../embedded-aws/python";
-import { missingFor, SetupError } from "../embedded-aws/setup-error";
+import { missingFor } from "../embedded-aws/setup-error";
 import { terraformProgram, UNATTENDED } from "../embedded-aws/terraform";
 import { terraformEnvironment } from "../embedded-aws/terraform-environment";
 import { SynthesizedCluster, SynthesizedMachine } from "../lib/testing";
 import { clusterTable } from "../lib/testing/cluster-table";
 import { CdkCli } from "./cdk-cli";
-
-/** The parts of `cdk.tf.json` that the demo reads. */
-interface Stack {
-  readonly terraform?: {
-    readonly required_providers?: Record<string, { readonly version: string }>;
-    readonly backend?: { readonly local?: { readonly path?: string } };
-  };
-  readonly provider?: { readonly aws?: ReadonlyArray<{ readonly region?: string }> };
-}
+import { checkIsolation, isolated, Stack, stackTexts } from "./demo-isolation";
+import { keepRunning } from "./demo-keep";
 
 const EXAMPLE = process.argv[2];
+const KEEP = process.argv[3] === "--keep";
 const NAME = EXAMPLE === PROJECT ? "small-cluster" : basename(EXAMPLE);
 const MACHINES = join(WORK, "demo", NAME);
 
@@ -46,6 +40,7 @@ async function main(): Promise<void> {
   showFiles(cluster);
   if (reason !== undefined) {
     say(`Synthesized but not deployed: ${reason}`);
+    process.exitCode = KEEP ? 1 : 0;
   }
 }
 
@@ -59,27 +54,17 @@ async function synthesize(): Promise<string[]> {
   const app = settings.app.replace(/\S+\.[cm]?[jt]s(?!\S)/, (main) => JSON.stringify(resolve(EXAMPLE, main)));
   // The demo uses the Terraform that it finds, whichever version the app names.
   const context = { ...settings.context, "mesos-constructs:terraformVersion": undefined };
-  writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, context }));
+  writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, context, output: undefined }));
   say(`Synthesizing ${NAME}: ${cli.name} synth`);
   // The library asks Terraform for its version, but also works without it.
   const terraform = missingFor(terraformProgram).length === 0 ? terraformEnvironment([]) : process.env;
   await cli.run({ ...terraform, ...UNATTENDED }, "synth");
-  const folder = join(DEPLOYMENT, "cdktf.out", "stacks");
-  return readdirSync(folder).map((stack) => readFileSync(join(folder, stack, "cdk.tf.json"), "utf8"));
+  return stackTexts(DEPLOYMENT);
 }
 
 /** @throws SetupError if the stacks cannot be deployed on this computer */
 function setUp(stacks: readonly Stack[]): void {
-  // The demo would deploy into the state of a real cluster, and then destroy everything in it.
-  if (stacks.some(({ terraform }) => dirname(terraform?.backend?.local?.path ?? "") !== realpathSync(DEPLOYMENT))) {
-    throw new SetupError(
-      "the app has its own backend, whose state may be that of a real cluster; remove the backend for the demo",
-    );
-  }
-  // The addresses could belong to real machines in the user's network.
-  if (JSON.stringify(stacks).includes('"remote-exec"')) {
-    throw new SetupError("Terraform would connect to its machines over SSH, which the emulated AWS cannot offer");
-  }
+  checkIsolation(stacks, DEPLOYMENT);
   cli.checkCanDeploy();
   terraformEnvironment(providersOf(stacks));
   pythonWithMoto();
@@ -88,7 +73,7 @@ function setUp(stacks: readonly Stack[]): void {
 async function deploy(stacks: readonly Stack[]): Promise<void> {
   const aws = await EmbeddedAws.start();
   try {
-    const environment = withoutMachines(aws.environment(terraformEnvironment(providersOf(stacks))));
+    const environment = isolated(withoutMachines(aws.environment(terraformEnvironment(providersOf(stacks)))));
     const regions = new Set(stacks.flatMap(({ provider }) => provider?.aws ?? []).map(({ region }) => region));
     const running = () => [...regions].flatMap((region) => aws.machines(region));
     // Locking providers for other platforms needs the registry. High parallelism helps because Terraform mostly waits for AWS.
@@ -96,11 +81,24 @@ async function deploy(stacks: readonly Stack[]): Promise<void> {
     say(
       `Deploying ${NAME} to an emulated AWS, whose machines do not boot: ${cli.name} deploy (log: ${relative(PROJECT, cli.log)})`,
     );
-    await cli.run(environment, "deploy", ...options);
+    try {
+      await cli.run(environment, "deploy", ...options);
+    } catch (error) {
+      // An app can fail because its VPC or its zone does not exist yet.
+      if (KEEP && !cli.wasInterrupted) {
+        say(`${(error as Error).message}\n`);
+        await keepRunning(cli, environment, EXAMPLE);
+        throw new Error(`The first deployment failed; see ${cli.log}`, { cause: error });
+      }
+      throw error;
+    }
     const machines = running().map(({ userData, privateIp }) => SynthesizedMachine.fromUserData(userData, privateIp));
     machines.forEach((machine) => machine.writeTo(join(MACHINES, machine.name)));
     say(`The outputs (their commands need real machines):\n\n${outputs(environment)}`);
     say(`The cluster, read back from the emulated AWS:\n\n${clusterTable(machines)}`);
+    if (KEEP) {
+      return await keepRunning(cli, environment, EXAMPLE);
+    }
     say(`Destroying the cluster: ${cli.name} destroy`);
     await cli.run(environment, "destroy", ...options);
     say(`Machines left: ${running().length}\n`);

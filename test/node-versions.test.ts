@@ -1,8 +1,11 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
-import { WORK } from "../embedded-aws/folders";
+import { execFile } from "node:child_process";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { promisify } from "node:util";
+import { PROJECT, WORK } from "../embedded-aws/folders";
 import { demo } from "./support/demo";
-import { NEWEST_NODE, OLDEST_NODE, withNode } from "./support/node-versions";
+import { NEWEST_NODE, withNode } from "./support/node-versions";
+import { savedDirectory } from "./support/user-files";
 
 jest.setTimeout(1_200_000);
 
@@ -11,18 +14,46 @@ const ROWS = [1, 2, 3].map(
   (n) => new RegExp(`ZooKeeper \\+ Mesos master \\+ Mesos agent +10\\.20\\.\\d+\\.\\d+ +mesos-${n} +small +${n} +2\\b`),
 );
 
-test.each([
-  [OLDEST_NODE, "cdktf"],
-  [NEWEST_NODE, "cdktn"],
-])("with Node.js %s and %s, the demo deploys the small cluster, prints it, and destroys it", async (version, cli) => {
-  const { output, ...result } = await demo([], withNode(version));
+const app = (change = "") => `const { App, LocalBackend, TerraformOutput } = require("${PROJECT}/node_modules/cdktf");
+  const { Route53Zone } = require("${PROJECT}/node_modules/@cdktf/provider-aws/lib/route53-zone");
+  const { SmallCluster } = require("${PROJECT}/examples/small-cluster/stack.ts");
+  const app = new App();
+  const stack = new SmallCluster(app, "own");
+  ${change}
+  app.synth();`;
+
+test("with the newest Node.js, the demo deploys a user's app, prints it, and keeps it for a change", async () => {
+  const project = savedDirectory({
+    "cdktf.json": JSON.stringify({ language: "typescript", app: "npx tsx main.js", projectId: "own", sendCrashReports: "false" }),
+    "main.js": app(),
+  });
+  let launcher = "";
+  const { output, ...result } = await demo(["--keep", project], withNode(NEWEST_NODE), async (printed) => {
+    [, launcher] = /^ {2}emulated=(.*)/m.exec(printed) ?? [];
+    const env = { ...process.env, AWS_PROFILE: "production", CI: "true", NO_COLOR: "1" };
+    const run = async (command: string) =>
+      (await promisify(execFile)("sh", ["-c", `emulated=${launcher}; ${command}`], { env })).stdout;
+    const [deploy] = /"\$emulated" cdktn deploy.*/.exec(printed) ?? [];
+    expect(await run('"$emulated" env')).not.toContain("AWS_PROFILE");
+
+    const zone = `new TerraformOutput(stack, "zone", { value: new Route53Zone(stack, "Public", { name: "example.com" }).zoneId });`;
+    writeFileSync(join(project, "main.js"), app(zone));
+    expect(await run(`${deploy} --auto-approve --no-color`)).toMatch(
+      /Plan: 1 to add, 0 to change, 0 to destroy[^]*zone = "?Z\w{21}\b/,
+    );
+
+    const refused = (reason: string) => ({ code: 1, message: expect.stringContaining(reason) });
+    writeFileSync(join(project, "main.js"), app(`new LocalBackend(stack, { path: __dirname + "/real.tfstate" });`));
+    await expect(run('"$emulated" cdktn synth >&2')).rejects.toMatchObject(refused("the app has its own backend"));
+    await expect(run('"$emulated" env -u AWS_ENDPOINT_URL cdktn synth >&2')).rejects.toMatchObject(refused("with ./emulated"));
+  });
   expect(result).toEqual({ status: 0, errors: [] });
-  expect(output).toContain(`${cli} deploy`);
+  expect(launcher).toMatch(/\/emulated$/);
+  expect(existsSync(launcher)).toBe(false);
   expect(output).toContain("read back from the emulated AWS");
   expect(output).toMatch(/"shell" = "aws ssm start-session --region eu-west-1 --target i-[0-9a-f]+"/);
-  expect(output).toContain("Machines left: 0");
   ROWS.forEach((row) => expect(output).toMatch(row));
-  const written = (path: string) => readFileSync(join(WORK, "demo/small-cluster", path), "utf8");
+  const written = (path: string) => readFileSync(join(WORK, "demo", basename(project), path), "utf8");
   expect(written("cluster.mmd")).toContain("mesos-1 to -3");
   expect(written("mesos-2/rootfs/etc/mesos-master/quorum")).toBe("2\n");
 });

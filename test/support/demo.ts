@@ -1,6 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
+import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { PROJECT } from "../../embedded-aws/folders";
 
@@ -11,9 +12,27 @@ export interface DemoResult {
   readonly errors: readonly string[];
 }
 
-/** Runs `scripts/demo`, with these variables added. */
-export async function demo(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<DemoResult> {
+/**
+ * Runs `scripts/demo`, with these variables added.
+ *
+ * @param whileKept gets the output so far when a demo with `--keep` waits. Afterwards, the demo is interrupted
+ */
+export async function demo(
+  args: readonly string[],
+  env: NodeJS.ProcessEnv = {},
+  whileKept?: (output: string) => Promise<void>,
+): Promise<DemoResult> {
   const child = spawn(join(PROJECT, "scripts/demo"), args, { cwd: PROJECT, env: { ...process.env, ...env }, stdio: "pipe" });
-  const [output, errors, [status]] = await Promise.all([text(child.stdout), text(child.stderr), once(child, "exit")]);
+  const follow = async (): Promise<string> => {
+    let output = "";
+    for await (const line of createInterface(child.stdout)) {
+      output += `${line}\n`;
+      if (line.includes("Ctrl-C")) {
+        await Promise.resolve(whileKept?.(output)).finally(() => child.kill("SIGINT"));
+      }
+    }
+    return output;
+  };
+  const [output, errors, [status]] = await Promise.all([follow(), text(child.stderr), once(child, "exit")]);
   return { status, output, errors: errors.split("\n").filter((line) => !/^(Installing |Downloading |$)/.test(line)) };
 }

@@ -1,0 +1,49 @@
+import { readFileSync, writeFileSync } from "fs";
+import { delimiter, join } from "path";
+import { PROJECT } from "../embedded-aws/folders";
+import { shellQuote } from "../lib/machine/formats";
+import { CdkCli, SIGNALS } from "./cdk-cli";
+
+/** Prints how to use the emulated AWS, and waits for an interrupt. */
+export async function keepRunning(cli: CdkCli, environment: NodeJS.ProcessEnv, project: string): Promise<void> {
+  checkEachSynthesis(cli.folder, String(environment.AWS_ENDPOINT_URL));
+  const launcher = join(cli.folder, "emulated");
+  writeFileSync(launcher, launcherText(cli.folder, { ...environment, ...cli.variables }), { mode: 0o755 });
+  const interrupted = new Promise((resolve) => SIGNALS.forEach((signal) => process.once(signal, resolve)));
+  process.stdout.write(`The emulated AWS keeps running. Change the app in ${project}, and use a second terminal:
+
+  emulated=${shellQuote(launcher)}
+  "$emulated" ${cli.name} diff --skip-provider-lock
+  "$emulated" ${cli.name} deploy --skip-provider-lock
+
+It runs a command with a separate state, and with AWS_ENDPOINT_URL=${environment.AWS_ENDPOINT_URL} and dummy credentials instead of yours.
+To list all variables: "$emulated" env
+
+To stop the emulated AWS and delete its cluster, press Ctrl-C here, or run: kill ${process.pid}
+`);
+  await interrupted;
+}
+
+/** A change of the app can add what the demo refused at the start. */
+function checkEachSynthesis(folder: string, endpoint: string): void {
+  const file = join(folder, "cdktf.json");
+  const settings = JSON.parse(readFileSync(file, "utf8")) as { readonly app: string };
+  const check = [process.execPath, "--require", require.resolve("tsx/cjs"), join(__dirname, "demo-check.ts"), endpoint];
+  writeFileSync(file, JSON.stringify({ ...settings, app: `${settings.app} && ${check.map(shellQuote).join(" ")}` }));
+}
+
+/** Variables in the user's shell would outlive the demo, and could combine the emulator with the state of a real cluster. */
+function launcherText(folder: string, environment: NodeJS.ProcessEnv): string {
+  const { PATH, ...others } = environment;
+  const path = [join(PROJECT, "node_modules/.bin"), PATH].join(delimiter);
+  const own = Object.entries(others).filter(
+    ([name, value]) =>
+      value !== undefined && (value !== process.env[name] || /^(AWS_|TF_CLI_CONFIG|TERRAFORM_)|_PROXY$/i.test(name)),
+  );
+  return `#!/bin/sh
+# Runs a command against the emulated AWS of scripts/demo --keep.
+unset TF_DATA_DIR TF_PLUGIN_CACHE_DIR $(env | sed -n -E 's/^((AWS_|TF_CLI_ARGS)[A-Za-z0-9_]*)=.*/\\1/p')
+${[...own, ["PATH", path]].map(([name, value]) => `export ${name}=${shellQuote(String(value))}`).join("\n")}
+cd ${shellQuote(folder)} && exec "$@"
+`;
+}
