@@ -38,7 +38,9 @@ test("with the newest Node.js, the demo deploys a user's app, prints it, and kee
 
     const zone = `new TerraformOutput(stack, "zone", { value: new Route53Zone(stack, "Public", { name: "example.com" }).zoneId });`;
     writeFileSync(join(project, "main.js"), app(zone));
-    expect(await run(`${deploy} --auto-approve --no-color`)).toMatch(
+    // The first deployment has used cdktn. Its predecessor needs the Node.js of this test.
+    const withCdktf = deploy?.replace("cdktn", `"${process.execPath}" "${PROJECT}/node_modules/.bin/cdktf"`);
+    expect(await run(`${withCdktf} --auto-approve --no-color`)).toMatch(
       /Plan: 1 to add, 0 to change, 0 to destroy[^]*zone = "?Z\w{21}\b/,
     );
 
