@@ -11,9 +11,8 @@ import base64
 import io
 import json
 import re
-import ssl
 
-from programs.shared.http_client import Unreachable, send
+from programs.shared.http_client import Unreachable, send, trusting
 
 MYPY = False
 if MYPY:
@@ -25,15 +24,6 @@ if MYPY:
 
 class Unavailable(Exception):
     """An instance cannot answer now."""
-
-
-def trusting(certificate):
-    # type: (str) -> ssl.SSLContext
-    context = ssl.create_default_context()
-    context.load_verify_locations(certificate)
-    # X509_V_FLAG_PARTIAL_CHAIN: trust the certificate even if its issuer is unknown.
-    context.verify_flags |= 0x80000
-    return context
 
 
 def detail_lines(detail):

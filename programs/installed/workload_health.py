@@ -3,15 +3,13 @@
 Without a leader, an instance of the framework cannot answer. The program then fails, and the missing metric sets off the alarm.
 """
 
-import base64
 import calendar
 import io
 import json
-import ssl
 import sys
 import time
 
-from programs.shared.http_client import Unreachable, send
+from programs.shared.http_client import Unreachable, basic_authorization, send, trusting
 
 MYPY = False
 if MYPY:
@@ -23,9 +21,8 @@ def read_list(settings, path):
     headers = {"Accept": "application/json"}
     if "user" in settings:
         with io.open(settings["passwordFile"], encoding="utf-8") as stream:
-            login = "%s:%s" % (settings["user"], stream.read())
-        headers["Authorization"] = "Basic " + str(base64.b64encode(login.encode("utf-8")).decode("ascii"))
-    context = ssl.create_default_context(cafile=settings["authority"]) if "authority" in settings else None
+            headers["Authorization"] = basic_authorization(settings["user"], stream.read())
+    context = trusting(settings["authority"]) if "authority" in settings else None
     try:
         response = send("GET", settings["url"] + path, headers=headers, timeout=10, context=context)
     except Unreachable as error:

@@ -77,11 +77,25 @@ def send(method, url, body=None, headers=None, timeout=30, context=None, use_pro
 def read_response(stream):
     # type: (Any) -> Response
     try:
-        return Response(stream.getcode(), stream.info(), stream.read(), stream.msg)
+        body = stream.read()
+        length = stream.info().get("Content-Length", "").strip()
+        # Python 2 does not notice a response that ends early.
+        if length.isdigit() and len(body) < int(length) and stream.getcode() not in (204, 304):
+            raise IOError("the response ended after %d of %s bytes" % (len(body), length))
+        return Response(stream.getcode(), stream.info(), body, stream.msg)
     except CONNECTION_ERRORS as error:
         raise Unreachable(error)
     finally:
         stream.close()
+
+
+def trusting(certificate):
+    # type: (str) -> ssl.SSLContext
+    context = ssl.create_default_context()
+    context.load_verify_locations(certificate)
+    # X509_V_FLAG_PARTIAL_CHAIN: trust the certificate even if its issuer is unknown.
+    context.verify_flags |= 0x80000
+    return context
 
 
 def basic_authorization(user, password):

@@ -37,6 +37,27 @@ describe.each(PYTHONS)("with %s,", (python) => {
     ]);
   });
 
+  test("a response that ends early counts as no response", () => {
+    const script = `__name__ = "test"
+${pythonProgram("installed.workload_health")}
+import socket, threading
+server = socket.socket()
+server.bind(("127.0.0.1", 0))
+server.listen(1)
+def answer():
+  client = server.accept()[0]
+  client.recv(4096)
+  client.sendall(b"HTTP/1.1 200 OK\\r\\nContent-Length: 10\\r\\n\\r\\n{")
+  client.close()
+threading.Thread(target=answer).start()
+try:
+  print(send("GET", "http://127.0.0.1:%d/" % server.getsockname()[1]).text)
+except Unreachable:
+  print("unreachable")
+`;
+    expect(output(pythonPath(python), ["-"], { input: script })).toBe("unreachable\n");
+  });
+
   test("the head of a response ends at its first empty line", () => {
     const parsed = (answer: string) =>
       `[[r.status, r.status_text, r.headers, r.stream.read().decode()] for r in [OpenResponse(io.BytesIO(b${JSON.stringify(answer)}))]][0]`;
