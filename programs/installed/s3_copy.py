@@ -1,7 +1,7 @@
 """Copies a file from or to S3 with the machine's role.
 
 - s3-copy URL FILE downloads an object.
-- s3-copy --unverified URL FILE accepts any certificate. It is for a machine that still lacks its authorities, and that checks the
+- s3-copy --unverified URL FILE accepts any certificate after one has failed. It is for a machine that still lacks its authorities, and that checks the
   file's SHA-256.
 - s3-copy FILE URL uploads a file with its SHA-256 as metadata. An existing object stays unchanged.
 """
@@ -16,7 +16,7 @@ import time
 from programs.shared.aws_client import signed_request
 from programs.shared.aws_errors import AwsError, with_aws_message
 from programs.shared.aws_signature import sha256_of
-from programs.shared.http_client import open_url, read_response
+from programs.shared.http_client import Unreachable, open_url, read_response
 from programs.shared.instance_metadata import InstanceMetadata
 
 if sys.version_info[0] >= 3:
@@ -63,7 +63,7 @@ def download(name, path, region, context):
 def main():
     # type: () -> None
     source, target = sys.argv[-2:]
-    context = ssl._create_unverified_context() if sys.argv[1] == "--unverified" else None
+    context = None
     region = None
     # New permissions take a moment to apply.
     for _ in range(30):
@@ -75,6 +75,8 @@ def main():
             return
         except Exception as error:
             reason = with_aws_message(error)
+            if sys.argv[1] == "--unverified" and isinstance(error, Unreachable) and error.is_about_certificate():
+                context = ssl._create_unverified_context()
             if isinstance(error, AwsError):
                 # The object exists.
                 if error.status == 412:
