@@ -11,7 +11,7 @@ const LARGE = [MACHINES, "test/terraform/", "test/outside/", "test/package.test.
 /** These files take more than about 10 CPU seconds each, mostly because they start Terraform, Python, or the command for every test. */
 const HEAVY = [
   "test/(demo|providers|readme|recipes|reference|tokens).test",
-  "test/cli/(create-secrets|faults|logs|next-steps|quotas|replace|replace-progress|restore|rotate|run-task|sessions).test",
+  "test/cli/(create-secrets|drift|faults|logs|next-steps|quotas|replace|replace-progress|restore|rotate|run-task|sessions).test",
   "test/cli/(scaling-replace|scaling-rotate|scaling-status|status|status-causes).test",
   "test/cloud-init/runcmd.test",
   "test/core/error-output.test",
@@ -26,13 +26,13 @@ const HEAVY = [
   "test/mesos/(operator-api/leaving-agents|operator-api/programs/ended-tasks|scaling/other-constructs).test",
   "test/mesos/security/authentication.test",
   "test/metronome/jobs/tell.test",
-  "test/nodes/(auto-scaling/replace-machines|auto-scaling/replacement-batches|aws/stored-programs).test",
+  "test/nodes/(auto-scaling/replace-machines|auto-scaling/replacement-batches|aws/stored-boot).test",
   "test/nodes/(content/large-content|updates/quorum-guard|updates/rollout).test",
   "test/packages/pinned-keys.test",
   "test/remote/(busy-machines|cluster-setting|systems-manager-command).test",
   "test/scheduler/scheduler.test",
   "test/testing/completeness.test",
-  "test/traefik/task-filter.test",
+  "test/traefik/(silent-labels|task-filter).test",
   "test/zookeeper/quorum-authentication.test",
 ];
 

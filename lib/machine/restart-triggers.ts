@@ -15,6 +15,9 @@ export interface RestartTriggers {
 /** It runs only before an agent starts, so a new version needs no restart. */
 export const AGENT_IDENTITY = "/usr/local/sbin/mesos-agent-identity";
 
+/** A timer starts it anew each time. */
+export const OUTPUT_LIMIT = "/usr/local/sbin/mesos-output-limit";
+
 /** Files that only package managers and cleaners read. */
 const NOT_READ_BY_SERVICES = /^\/etc\/(apt|yum\.repos\.d|pki\/rpm-gpg|tmpfiles\.d)\//;
 
@@ -52,7 +55,9 @@ function startedIn({ services = [] }: MachineFragment): Service[] {
 export function allInputs(fragment: MachineFragment): string[] {
   const { files = [], units = [], packages = [], downloads = [], secretFiles = [], directories = [] } = fragment;
   return [
-    ...files.map(({ path }) => path).filter((path) => !NOT_READ_BY_SERVICES.test(path) && path !== AGENT_IDENTITY),
+    ...files
+      .map(({ path }) => path)
+      .filter((path) => !NOT_READ_BY_SERVICES.test(path) && ![AGENT_IDENTITY, OUTPUT_LIMIT].includes(path)),
     ...units.map(({ name }) => `${UNITS}/${name}`),
     ...packages.map(({ name }) => `package ${name}`),
     ...downloads.map(({ path }) => `download ${path}`),

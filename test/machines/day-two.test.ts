@@ -179,6 +179,7 @@ describeMachines("a running cluster that Terraform changes", () => {
         expect(await master.run(`cat ${process}/limits`)).toMatch(/Max open files +4096 +4096/);
       }
     }
+    expect(await running.terraform.try("plan", "-refresh=false", "-detailed-exitcode")).toMatchObject({ status: 0 });
   });
 
   const version = "dpkg-query --show --showformat='${Version}' aventer-mesos";

@@ -39,6 +39,7 @@ describe("a new version of the Python programs", () => {
       .join("\n");
     expect(inputs).toContain(`ExecStartPre=${AGENT_IDENTITY}`);
     expect(inputs).not.toContain("if __name__ ==");
+    expect(inputs).not.toContain("fallocate -npl $((");
   });
 });
 

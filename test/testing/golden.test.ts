@@ -37,6 +37,7 @@ test("accepts the written files, which contain each program once", () => {
     expect.stringMatching(/^mesos-keep-alive-[0-9a-f]{8}$/),
     expect.stringMatching(/^mesos-launcher-[0-9a-f]{8}$/),
     expect.stringMatching(/^mesos-log-limit-[0-9a-f]{8}$/),
+    expect.stringMatching(/^mesos-output-limit-[0-9a-f]{8}$/),
     expect.stringMatching(/^mount-data-volume-[0-9a-f]{8}$/),
   ]);
   expect(readFileSync(machine, "utf8")).toMatch(

@@ -2,10 +2,10 @@ import { program } from "../../core/program";
 import { shellQuote, systemdUnit } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
+import { OUTPUT_LIMIT } from "../../machine/restart-triggers";
 import { sandbox } from "../../machine/sandbox";
 
 const NAME = "mesos-output-limit";
-const SCRIPT = `/usr/local/sbin/${NAME}`;
 const PROGRAM = program("installed/limit-task-output.sh");
 
 /** Keeps the output of tasks from filling the disk. Unlike `containerLogger`, this needs no process for each task, and covers running tasks. */
@@ -16,11 +16,11 @@ export function taskOutputLimit(os: OperatingSystem, service: string, workDir: s
   // Sandboxes belong to the users of their tasks. The work directory can be below /home or /tmp.
   const limits = { ...sandbox(os, { local: true, capabilities: ["CAP_DAC_OVERRIDE"] }), ProtectHome: false, PrivateTmp: false };
   return {
-    files: [{ path: SCRIPT, mode: "0755", content: `#!/bin/sh\nset -- ${shellQuote(workDir)}\n${PROGRAM}` }],
+    files: [{ path: OUTPUT_LIMIT, mode: "0755", content: `#!/bin/sh\nset -- ${shellQuote(workDir)}\n${PROGRAM}` }],
     units: [
       {
         name: `${NAME}.service`,
-        content: systemdUnit({ Service: { Type: "oneshot", ExecStart: SCRIPT, TimeoutStartSec: 300, ...limits } }),
+        content: systemdUnit({ Service: { Type: "oneshot", ExecStart: OUTPUT_LIMIT, TimeoutStartSec: 300, ...limits } }),
       },
       { name: `${NAME}.timer`, content: systemdUnit({ Timer: { OnCalendar: "minutely", AccuracySec: "5s" } }) },
     ],
