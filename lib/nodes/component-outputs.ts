@@ -1,5 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { Fn, ref, TerraformOutput, TerraformStack, Token } from "../core/terraform";
+import { isUnresolved } from "../machine/unresolved";
 import { lazyValue } from "../terraform/template";
 import { INodes } from "./nodes";
 
@@ -110,7 +111,10 @@ class StackOutput extends ComponentOutput {
   }
 
   public override toTerraform(): Record<string, unknown> {
-    return this.sources.some((source) => source().length > 0) ? super.toTerraform() : {};
+    const texts = [...this.lists()].flat(2);
+    // Terraform rejects an ordinary output with a sensitive value, and only Terraform knows whether a reference is one.
+    this.sensitive = texts.some(isUnresolved) || undefined;
+    return texts.length > 0 ? super.toTerraform() : {};
   }
 
   private lists(): Map<string, string[]> {

@@ -1,5 +1,5 @@
+import { TerraformOutput, TerraformVariable, Testing } from "cdktf";
 import { ComponentOutputs, MarathonApplication, MarathonGroup, MarathonPod, TraefikDiscovery } from "../../../lib";
-import { TerraformOutput, Testing } from "cdktf";
 import { Synthesized } from "../../support/cluster";
 import { scriptOf, scriptParts } from "../../support/run-step";
 import { savedFile } from "../../support/user-files";
@@ -40,7 +40,16 @@ describe("addresses", () => {
     new TraefikDiscovery(stack, "Traefik", { marathon, domain: "marathon" });
     const { own, application_urls: all } = JSON.parse(Testing.synth(stack, true)).output;
     expect(own.value).toBe("http://web-server.marathon/health");
-    expect(all.value).toEqual({ "/web/server": ["http://web-server.marathon"], "/shop/web": ["http://shop-web.marathon"] });
+    expect(all).toEqual({ value: { "/web/server": ["http://web-server.marathon"], "/shop/web": ["http://shop-web.marathon"] } });
+  });
+
+  test("are a sensitive output if they contain a reference", () => {
+    const { stack, marathon } = reached();
+    const { stringValue } = new TerraformVariable(stack, "host", { sensitive: true });
+    new TraefikDiscovery(stack, "Traefik", { marathon, domain: "marathon" });
+    new MarathonApplication(stack, "Web", { marathon, ...WEB, labels: { "traefik.frontend.rule": `Host:${stringValue}` } });
+    const { application_urls: all } = JSON.parse(Testing.synth(stack)).output;
+    expect(all).toEqual({ sensitive: true, value: { "/web/server": ["http://${var.host}"] } });
   });
 
   test("are no output without Traefik, and the attribute is an error", () => {

@@ -168,7 +168,7 @@ test("reaches AWS through the machine's proxy, and the metadata service directly
   const AWS_ENDPOINT_URL = aws.environment.AWS_ENDPOINT_URL.replace("127.0.0.1", "localhost");
   await run(application(WITH_SECRET).stack, { texts: { [PROXY_FILE]: file }, environment: { AWS_ENDPOINT_URL } });
   proxy.close();
-  expect(urls).toEqual([AWS_ENDPOINT_URL]);
+  expect(urls).toEqual([`${AWS_ENDPOINT_URL}/`]);
   expect(deployed()).toMatchObject({ PASSWORD: "proxied" });
 });
 
