@@ -46,7 +46,20 @@ const MAY_IMPORT = {
   "custom-framework": ON_MESOS,
   traefik: [...ON_MESOS, "marathon"],
   monitoring: [...ON_MESOS, "marathon", "metronome", "traefik"],
-  cli: ["core", "machine", "in-place-update", "mirror", "terraform", "remote", "network", "nodes", "mesos"],
+  cli: [
+    "core",
+    "machine",
+    "in-place-update",
+    "mirror",
+    "terraform",
+    "remote",
+    "network",
+    "nodes",
+    "mesos",
+    "workloads",
+    "marathon",
+    "metronome",
+  ],
   testing: ["core", "machine", "cloud-init", "nodes"],
 };
 
@@ -58,7 +71,7 @@ const layers = Object.entries(MAY_IMPORT).map(([layer, allowed]) => ({
 }));
 
 /** Each of these folders in lib/cli belongs to one command. Only its own files and its file in commands/ import it. */
-const COMMANDS = ["cost", "logs", "replace", "restore", "rotate", "run-task", "shell", "status", "ui"];
+const COMMANDS = ["cost", "drift", "logs", "replace", "restore", "rotate", "run-task", "shell", "status", "ui"];
 
 const commands = COMMANDS.map((command) => ({
   target: [`./lib/cli/!(${command}|commands)/**/*`, "./lib/cli/*.ts", `./lib/cli/commands/!(${command}).ts`],

@@ -6,8 +6,8 @@ import { print } from "./output";
 export const YES_OPTION = ["-y, --yes", "do not ask for a confirmation"] as const;
 
 /** Prints a plan. Throws an error unless the user agrees to it. */
-export async function confirm(plan: string, yes = false): Promise<void> {
-  print(plan);
+export async function confirm(plan: string, yes = false, show = print): Promise<void> {
+  show(plan);
   if (yes) {
     return;
   }

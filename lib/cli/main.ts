@@ -3,6 +3,7 @@ import { Command } from "commander";
 import { checkCommand } from "./commands/check";
 import { costCommand } from "./commands/cost";
 import { createSecretsCommand } from "./commands/create-secrets";
+import { driftCommand } from "./commands/drift";
 import { listSecretsCommand } from "./commands/list-secrets";
 import { logsCommand } from "./commands/logs";
 import { mirrorCommand } from "./commands/mirror";
@@ -36,6 +37,7 @@ for (const command of [
   listSecretsCommand,
   createSecretsCommand,
   statusCommand,
+  driftCommand,
   logsCommand,
   shellCommand,
   runCommand,

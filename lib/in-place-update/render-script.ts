@@ -48,18 +48,22 @@ export function updateLibrary(): string {
  * the cluster has a quorum without the service, and afterwards until the service is healthy.
  */
 export function renderScript(machine: MachineConfig, stored?: StoredFiles): string {
-  const packageManager = usesApt(machine.operatingSystem) ? APT : YUM;
   const pins = keyDownloads(machine).some(({ pin }) => pin !== undefined) ? [PINNED_KEYS] : [];
   return [
     variables(machine),
     updateLibrary(),
-    packageManager,
+    packageManagerOf(machine.operatingSystem),
     ...pins,
     ...(mirroredPackages(machine).length === 0 ? [] : [MIRRORED_PACKAGES]),
     ...downloadFunctions(machine.downloads),
     declarations(machine, stored),
     work(machine),
   ].join("\n");
+}
+
+/** The functions that read and install packages. */
+export function packageManagerOf(system: MachineConfig["operatingSystem"]): string {
+  return usesApt(system) ? APT : YUM;
 }
 
 /** Shorter files save too little as a local of their own. */
@@ -203,7 +207,7 @@ export function putFile({ path, content, mode = "0644", encoding, encoded, owner
 }
 
 /** Passes text to a command unchanged. */
-function heredoc(command: string, text: string): string {
+export function heredoc(command: string, text: string): string {
   const lines = new Set(text.split("\n"));
   let end = "END";
   for (let count = 2; lines.has(end); count++) {
@@ -287,8 +291,12 @@ const FIRST = ["kernel-headers", "docker", "zookeeper", "mesos-master", "mesos-a
 
 /** The running services, in the order of their restarts. */
 function startedServices({ services }: MachineConfig): string[] {
+  return inRestartOrder(namesOf(services, "started"));
+}
+
+export function inRestartOrder(services: readonly string[]): string[] {
   const rank = (name: string) => (FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length);
-  return namesOf(services, "started").sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
+  return [...services].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
 }
 
 function keyCommands({ path, url, command, dearmor, pin }: KeyDownload): string[] {

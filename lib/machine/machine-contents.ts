@@ -91,6 +91,8 @@ export function keyDownloads({ repositories, operatingSystem }: MachineConfig): 
   return repositories.flatMap((repository) => renderRepository(repository, operatingSystem).download ?? []);
 }
 
+export const ANY_VERSION = "any version";
+
 /** Everything on a machine by name, as plans show it. A difference here is a difference on the machine. */
 export function rolloutTriggers(machine: MachineConfig): Record<string, string> {
   const files = machineFiles(machine);
@@ -98,7 +100,7 @@ export function rolloutTriggers(machine: MachineConfig): Record<string, string> 
   return Object.fromEntries([
     ...(mirror === undefined ? [] : [["mirror of CentOS", mirror]]),
     ...Object.entries(fileTriggers(files)),
-    ...allPackages(machine).map(({ name, version }) => [`package ${name}`, version ?? "any version"]),
+    ...allPackages(machine).map(({ name, version }) => [`package ${name}`, version ?? ANY_VERSION]),
     ...keyDownloads(machine).map(({ path, url, pin }) => [`key ${path}`, pin === undefined ? url : `${url} ${pin.fingerprints}`]),
     ...machine.downloads.map((download) => [`download ${download.path}`, downloadTrigger(download)]),
     ...machine.users.map(({ name, home }) => [`user ${name}`, home]),

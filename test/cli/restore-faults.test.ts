@@ -75,7 +75,7 @@ test.each(["a failure", "an interruption"])("restore completes after %s at any e
     expect(first.stderr).toMatch(/zk-1, zk-2, zk-3 (may be|are) terminated/);
     expect(await cluster.run("restore", "--yes", "--force")).toMatchObject({
       status: 0,
-      stdout: expect.stringContaining("Deploy the stack now"),
+      stdout: expect.stringMatching(/Deploy the stack now.*\n.* drift --repair\n/),
     });
     expect(cluster.machines.map(({ power, volumeIds }) => [power, volumeIds])).toEqual([1, 2, 3].map(() => ["terminated", {}]));
     expect([...tagged]).toEqual([]);

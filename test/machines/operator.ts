@@ -30,6 +30,8 @@ export class Operator {
   private readonly project = new Project();
   private readonly machinesById = new Map<string, Machine>();
 
+  private readonly stacks: Record<string, object> = {};
+
   private command?: ChildProcess;
 
   /** @param beforeAws shell commands that can change the arguments and variables of the AWS CLI */
@@ -39,16 +41,19 @@ export class Operator {
   ) {
     const { folder } = this.project;
     mkdirSync(join(folder, "cdktf.out/stacks"), { recursive: true });
-    symlinkSync(running.folder, join(folder, "cdktf.out/stacks/mesos"));
-    writeFileSync(
-      join(folder, "cdktf.out/manifest.json"),
-      JSON.stringify({ stacks: { mesos: { workingDirectory: "stacks/mesos" } } }),
-    );
+    this.addStack("mesos", running.folder);
     installAwsCli(folder);
     renameSync(join(folder, "aws"), join(folder, "real-aws"));
     // The emulated AWS does not know the consoles of the bench.
     const aws = `[ "$2" != get-console-output ] || exec ${folder}/console "$@"\nexec ${folder}/real-aws "$@"`;
     writeFileSync(join(folder, "aws"), `#!/bin/sh\n${beforeAws}\n${aws}\n`, { mode: 0o755 });
+  }
+
+  /** Lets the commands see a stack, such as that of `applySecondStack()`. */
+  public addStack(name: string, directory = join(this.running.folder, name)): void {
+    symlinkSync(directory, join(this.project.folder, "cdktf.out/stacks", name));
+    this.stacks[name] = { workingDirectory: `stacks/${name}` };
+    writeFileSync(join(this.project.folder, "cdktf.out/manifest.json"), JSON.stringify({ stacks: this.stacks }));
   }
 
   /** Lets an action run commands. The status of a killed command is -1. */

@@ -15,6 +15,7 @@ import {
   MesosAgentPool,
   MesosMasters,
   MesosPackages,
+  MesosQuota,
   MetronomeJob,
   MetronomeService,
   NodeGroup,
@@ -28,6 +29,7 @@ import { newNetwork, newStack } from "../support/cluster";
 import { VendorRepository } from "../support/machine";
 import { INTERNET } from "../support/machine/internet";
 import { inFolder } from "../support/tools";
+import { QUOTA_CPUS, QUOTA_ROLE } from "./drift";
 import { mirror } from "./mirror";
 import { SshAccess } from "./running-cluster";
 import { stub, StubDownload } from "./stub-services";
@@ -47,6 +49,8 @@ export interface Settings {
   readonly shop?: string;
   /** The commands of jobs that run every minute, by ID. */
   readonly jobs?: Readonly<Record<string, string>>;
+  /** Adds the quota and the application that `driftAndRepair()` changes. */
+  readonly forDrift?: boolean;
   /** Adds an application that crashes, a job that Metronome refuses, and an application that Marathon refuses if `/taken` exists. */
   readonly withMistakes?: boolean;
 }
@@ -96,6 +100,16 @@ export const platformStack =
       publicHttps: { domainName: PUBLIC_DOMAIN, certificateArn: certificate.arn },
     });
     addWorkloads(stack, marathon, metronome, settings);
+    if (settings.forDrift === true) {
+      new MesosQuota(stack, "Quota", { masters, role: QUOTA_ROLE, limits: { cpus: QUOTA_CPUS } });
+      new MarathonApplication(stack, "Idle", {
+        marathon,
+        id: "/idle",
+        cmd: "sleep infinity",
+        cpus: 0.1,
+        mem: Size.mebibytes(32),
+      });
+    }
     return stack;
   };
 

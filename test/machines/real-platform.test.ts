@@ -5,6 +5,7 @@ import { describeWithTerraform } from "../support/embedded-aws";
 import { eventually } from "../support/eventually";
 import { describeMachines } from "../support/machine";
 import { temporaryFolder } from "../support/tools";
+import { driftAndRepair } from "./drift";
 import { Operator } from "./operator";
 import { AGENTS, RealPlatform } from "./real-platform";
 import { MARK, PASSWORD_DIGEST, Settings } from "./real-platform-stack";
@@ -165,8 +166,16 @@ function describePlatform(): void {
     expect(answers).toEqual([answerOf("second")]);
   });
 
+  observe("finds and repairs what was changed by hand, and nothing else", async () => {
+    await apply({ forDrift: true });
+    const node = platform.running.machine("node-1");
+    const password = platform.parameters["/c/frameworks/marathon/admin"];
+    const flag = { machine: node, path: "/etc/mesos-master/quorum", service: "mesos-master" };
+    printed += await driftAndRepair({ operator, node, password, application: "/idle", job: "report", flag });
+  });
+
   observe("removes the application and the jobs", async () => {
-    await apply({ shop: undefined, jobs: {} });
+    await apply({ shop: undefined, jobs: {}, forDrift: false });
     expect([await applications(), await jobs()]).toEqual([[], {}]);
     await eventually(60, async () => expect(await platform.request()).toMatch(/ 404$/));
     expect(await status()).toMatchObject({ healthy: true, marathons: [{ applications: 0 }] });

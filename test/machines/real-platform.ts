@@ -53,7 +53,7 @@ export class RealPlatform {
     public readonly running: RunningCluster<Settings>,
     private readonly aws: FakeAws,
     private readonly target: string,
-    private readonly parameters: Readonly<Record<string, string>>,
+    public readonly parameters: Readonly<Record<string, string>>,
   ) {}
 
   /** Requests the shop from the internet. */

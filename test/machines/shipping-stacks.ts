@@ -14,6 +14,9 @@ import {
   MesosAgentPool,
   MesosMasters,
   MesosPackages,
+  MesosQuota,
+  MetronomeJob,
+  MetronomeService,
   NativeJavaLibrary,
   NodeGroup,
   OperatingSystem,
@@ -26,6 +29,7 @@ import { newNetwork, newStack } from "../support/cluster";
 import { VendorRepository } from "../support/machine";
 import { INTERNET } from "../support/machine/internet";
 import { realTraefikRelease } from "../support/real-traefik";
+import { QUOTA_CPUS, QUOTA_ROLE } from "./drift";
 import { mirror } from "./mirror";
 import { useRealInstaller } from "./real-installer";
 import { SshAccess } from "./running-cluster";
@@ -39,29 +43,35 @@ export interface Settings {
   readonly rack: string;
 }
 
-/** The real Traefik, and Marathon, which is simulated unless DCOS_INSTALLER is set. */
+/** The real Traefik, and Marathon and Metronome, which are simulated unless DCOS_INSTALLER is set. */
 export function downloads(stubs: StubServices) {
   const [traefik] = realTraefikRelease().values();
+  const real = process.env.DCOS_INSTALLER ? { dcosInstallerUrl: useRealInstaller(stubs.folder) } : undefined;
   return {
-    marathon: process.env.DCOS_INSTALLER ? { dcosInstallerUrl: useRealInstaller(stubs.folder) } : simulatedMarathon(stubs),
+    ...(real === undefined ? simulatedFrameworks(stubs) : { marathon: real, metronome: real }),
     traefik: stubs.file("traefik.tar.gz", traefik),
   };
 }
 
-function simulatedMarathon(stubs: StubServices) {
+function simulatedFrameworks(stubs: StubServices) {
   const programs = ["marathon", "applications.py", "logback.py", "scheduler.py"].map((name) => [
     name,
     `simulated-marathon/${name}`,
   ]);
-  return {
+  const common = {
     java: JavaRuntime.distribution(17),
-    packages: MarathonPackages.archive({ version: "1.11.24", ...stubs.archive("marathon", Object.fromEntries(programs)) }),
     nativeJavaLibrary: NativeJavaLibrary.archive(stubs.archive("libmesos", {}, { "lib/libmesos.so": "" })),
+  };
+  const marathon = stubs.archive("marathon", Object.fromEntries(programs));
+  const metronome = stubs.archive("metronome", { metronome: "simulated-metronome" });
+  return {
+    marathon: { ...common, packages: MarathonPackages.archive({ version: "1.11.24", ...marathon }) },
+    metronome: { ...common, archive: { version: "0.6.48", ...metronome } },
   };
 }
 
 /**
- * A closed cluster: one machine with ZooKeeper, the master, and Marathon, one with Traefik, and two agents.
+ * A closed cluster: one machine with ZooKeeper, the master, Marathon, and Metronome, one with Traefik, and two agents.
  *
  * @param authority the certificate of the bench's AWS
  */
@@ -90,6 +100,10 @@ export const clusterStack =
       ...files.marathon,
       allowedSecrets: { parameterPaths: ["/apps"] },
     });
+    new MetronomeService(stack, "Metronome", { masters, ...files.metronome, heapSize: Size.mebibytes(256) });
+    if (access !== undefined) {
+      new MesosQuota(stack, "Quota", { masters, role: QUOTA_ROLE, limits: { cpus: QUOTA_CPUS } });
+    }
     new TraefikDiscovery(stack, "Traefik", {
       marathon,
       size: 1,
@@ -109,7 +123,7 @@ export interface Release {
   readonly timeout?: Duration;
 }
 
-/** A public application with a secret and two instances that start slowly, and a private one. */
+/** A public application with a secret and two instances that start slowly, a private one, and a job. */
 export function applicationStack(cluster: TerraformStack, release: Release = { name: "shop", startSeconds: 25 }): TerraformStack {
   const marathon = cluster.node.findChild("Marathon") as MarathonService;
   const stack = new TerraformStack(App.of(cluster), "applications");
@@ -133,5 +147,7 @@ export function applicationStack(cluster: TerraformStack, release: Release = { n
     routes: [{ internetFacing: true }],
   });
   new MarathonApplication(stack, "Backoffice", { ...server("backoffice", 0), routes: [{}] });
+  const metronome = cluster.node.findChild("Metronome") as MetronomeService;
+  new MetronomeJob(stack, "Report", { metronome, id: "report", cmd: "true", schedule: { id: "nightly", cron: "0 3 * * *" } });
   return stack;
 }

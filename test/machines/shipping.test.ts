@@ -11,6 +11,8 @@ import { generateSecrets } from "../support/secrets/generated";
 import { temporaryFolder } from "../support/tools";
 import { awsCertificate, DOMAIN } from "./closed-cluster";
 import { dailyWork } from "./daily-work";
+import { driftAndRepair } from "./drift";
+import { Operator } from "./operator";
 import { connections } from "./ports";
 import { answersDuring, publicRequest, publicTarget } from "./public-entry";
 import { BeforeBoot, RunningCluster } from "./running-cluster";
@@ -181,6 +183,18 @@ except Exception as error: print(error.body)'`;
       expect.stringContaining("/shop is deployed and healthy"),
       [answerOf("good")],
     ]);
+  });
+
+  observe("answer every request while drift repairs what was changed by hand", async () => {
+    const operator = new Operator(running);
+    operator.addStack("applications");
+    // The simulated Marathon would forget its applications in a restart of the master.
+    const flag = { machine: running.machine(AGENTS[0]), path: "/etc/mesos-agent/attributes/rack", service: "mesos-agent" };
+    const password = parameters["/c/frameworks/marathon/admin"];
+    const scenario = driftAndRepair({ operator, node, password, application: "/backoffice", job: "report", flag });
+    const [printed, answers] = await during("the repair", scenario).finally(() => operator.remove());
+    expect(printed).toContain(`drain ${AGENTS[0]}; restore ${AGENTS[0]}; restart mesos-agent`);
+    expect([printed.includes(MARK), answers]).toEqual([false, [expect.stringMatching(/ 200$/)]]);
   });
 
   observe("have left their secret in no journal or file of any machine", async () => {

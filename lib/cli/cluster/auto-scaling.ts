@@ -24,7 +24,9 @@ interface GroupJson {
   readonly MaxSize: number;
   readonly DesiredCapacity: number;
   readonly SuspendedProcesses: ReadonlyArray<{ readonly ProcessName: string }>;
-  readonly Instances: ReadonlyArray<LaunchedInstance & { readonly InstanceId: string; readonly HealthStatus: string }>;
+  readonly Instances: ReadonlyArray<
+    LaunchedInstance & { readonly InstanceId: string; readonly HealthStatus: string; readonly AvailabilityZone?: string }
+  >;
 }
 
 /** The state has a group that AWS lacks. */
@@ -49,7 +51,8 @@ export async function describeGroup(pool: ScalingPool): Promise<GroupState> {
   const { wanted } = pool;
   const members = listed.map((instance) => {
     const { state, address } = inEc2.get(instance.InstanceId) ?? {};
-    return { member: pool.member(instance.InstanceId, address), phase: phaseOf(instance, state), instance };
+    const member = Object.assign(pool.member(instance.InstanceId, address), { zone: instance.AvailabilityZone });
+    return { member, phase: phaseOf(instance, state), instance };
   });
   members.sort((a, b) => a.member.hostname.localeCompare(b.member.hostname, "en", { numeric: true }));
   return {

@@ -89,6 +89,7 @@ export class ScalingPool {
 /** A machine of an Auto Scaling group. It has EC2's host name, or its instance ID until it has an address. */
 export class PoolMember extends ClusterMachine {
   public privateIp?: string;
+  public zone?: string;
 
   public constructor(
     public readonly pool: ScalingPool,

@@ -10,7 +10,10 @@ export interface StateJson {
     readonly instances: ReadonlyArray<{
       readonly index_key?: string | number;
       readonly deposed?: string;
-      readonly attributes: Attributes;
+      readonly status?: string;
+      readonly dependencies?: readonly string[];
+      readonly sensitive_attributes?: readonly unknown[];
+      readonly attributes?: Attributes;
     }>;
   }>;
 }
@@ -30,12 +33,29 @@ export function stateOf({ resources = [] }: StateJson): State {
       .flatMap(({ mode, type, name, instances }) =>
         instances
           .filter(({ deposed }) => deposed === undefined)
-          .map(
-            ({ index_key: key, attributes }) =>
-              [withKey(`${mode === "data" ? "data." : ""}${type}.${name}`, key), attributes] as const,
-          ),
+          .map(({ index_key: key, attributes = {}, status, dependencies = [], sensitive_attributes: sensitive = [] }) => {
+            histories.set(attributes, { isTainted: status === "tainted", isSensitive: sensitive.length > 0, dependencies });
+            return [withKey(`${mode === "data" ? "data." : ""}${type}.${name}`, key), attributes] as const;
+          }),
       ),
   );
+}
+
+/** What the state knows about the creation of a resource. */
+export interface History {
+  /** Whether it failed. */
+  readonly isTainted: boolean;
+  /** Whether it got a value that Terraform does not print. */
+  readonly isSensitive: boolean;
+  /** Addresses of the resources that came before it, without keys. */
+  readonly dependencies: readonly string[];
+}
+
+const histories = new WeakMap<Attributes, History>();
+
+/** @param attributes a value of `stateOf()` */
+export function historyOf(attributes: Attributes): History {
+  return histories.get(attributes) ?? { isTainted: false, isSensitive: false, dependencies: [] };
 }
 
 /** An escape, or the start of an expression. The groups are the address and the attribute of a plain reference. */

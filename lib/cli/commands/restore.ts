@@ -1,4 +1,5 @@
 import { Command, InvalidArgumentError } from "commander";
+import { COMMAND } from "../../core/command";
 import { awsOf, checkedLocation } from "../account";
 import { AwsCli } from "../aws-cli";
 import { checkLocation, locationOf } from "../cluster/location";
@@ -28,6 +29,8 @@ interface Target {
 }
 
 const repeatable = (value: string, previous: readonly string[] = []) => [...previous, value];
+
+const AFTER_RESTORE = `To bring back newer applications, jobs, and settings after the deployment, run ${COMMAND} drift --repair`;
 
 export function restoreCommand(): Command {
   return new Command("restore")
@@ -124,6 +127,7 @@ async function prepare(
     print(
       "All volumes come from their snapshots. Remove snapshotIds from the program, which changes nothing, or restore them again with --force.",
     );
+    print(AFTER_RESTORE);
     return;
   }
   const choices = await Promise.all(pending.map((component) => checkedChoice(aws, component)));
@@ -144,4 +148,5 @@ async function prepare(
     warnings.forEach(print);
   }
   print("Deploy the stack now, which creates the volumes from the snapshots. Then remove snapshotIds from the program.");
+  print(AFTER_RESTORE);
 }

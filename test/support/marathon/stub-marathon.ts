@@ -136,6 +136,9 @@ export class StubMarathon {
       this.violations.push(`${method} ${path} is no endpoint`);
       return [404, { message: `no ${path}` }];
     }
+    if (method === "GET" && id === "") {
+      return [200, this.listed(kind)];
+    }
     if (method === "POST" && kind === "apps" && id.endsWith("/restart")) {
       return this.restart(id.slice(0, -"/restart".length), query);
     }
@@ -159,6 +162,14 @@ export class StubMarathon {
         ? { app: this.shown(id, (name) => embed.includes(`app.${name}`)) }
         : this.shownGroup(id, (name) => embed.includes(`group.apps.${name}`)),
     ];
+  }
+
+  private listed(kind: Kind): object {
+    if (kind === "groups") {
+      return { ...this.shownGroup("", () => false), id: "/" };
+    }
+    const ids = [...this[kind].keys()];
+    return kind === "pods" ? ids.map((id) => this.podStatus(id).spec) : { apps: ids.map((id) => this.shown(id, () => false)) };
   }
 
   /** Handles paths that Marathon routes to a part of the parent, such as its tasks. */

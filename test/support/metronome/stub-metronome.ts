@@ -75,6 +75,9 @@ export class StubMetronome {
     }
     const [, id, schedule] = /^\/v1\/jobs(?:\/([^/]+))?(?:\/schedules(?:\/([^/]+))?)?$/.exec(path) ?? [];
     const ofSchedules = path.includes("/schedules");
+    if (method === "GET" && path === "/v1/jobs") {
+      return [200, [...this.jobs.values()].map((job) => this.shown(job))];
+    }
     if (id === undefined) {
       return method === "POST" && path === "/v1/jobs" ? this.createJob(body) : [404, { message: `no ${path}` }];
     }
@@ -214,7 +217,13 @@ export class StubMetronome {
           : { docker: { privileged: false, parameters: [], forcePullImage: false, ...(run.docker as Json) } }),
         ...(run.ucr === undefined
           ? {}
-          : { ucr: { privileged: false, image: { kind: "docker", forcePull: false, ...((run.ucr as Json).image as Json) } } }),
+          : {
+              ucr: {
+                privileged: false,
+                ...(run.ucr as Json),
+                image: { kind: "docker", forcePull: false, ...((run.ucr as Json).image as Json) },
+              },
+            }),
       },
       schedules: schedules.map((one) => ({ ...one, nextRunAt: "2030-01-01T00:00:00Z" })),
     };

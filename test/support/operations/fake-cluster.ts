@@ -15,7 +15,7 @@ import { InProcess } from "./in-process";
 
 const VOLUME_TAGS = ["Name", "mesos-constructs:backup"];
 
-const encoded = (report: object) => `report ${deflateSync(JSON.stringify(report)).toString("base64")}`;
+export const encoded = (report: object) => `report ${deflateSync(JSON.stringify(report)).toString("base64")}`;
 
 /** A deployed cluster as the commands see it through Terraform, the AWS CLI, and SSH. */
 export class FakeCluster {
@@ -58,6 +58,8 @@ export class FakeCluster {
   public runProgram?: (script: string) => Promise<string>;
   /** Runs the scripts of `rotate`. If unset, `secrets` fakes them. */
   public runScript?: (script: string) => Promise<string>;
+  /** Sees each script first. Unless it returns `undefined`, it has run the script. */
+  public onScript?: (machine: FakeMachine, script: string) => Promise<string> | undefined;
   /** Replaces the output of the AWS CLI, unless it returns `undefined`. */
   public awsOutput?: (args: readonly string[]) => string | undefined;
   /** The last SSH configuration for each machine, with the contents of its known_hosts files. */
@@ -75,15 +77,16 @@ export class FakeCluster {
   private readonly invocations: Array<Record<string, string>> = [];
 
   /** Synthesizes a stack, and sets up a healthy fake cluster from it. */
-  public deploy(fill: (stack: TerraformStack) => void): void {
+  public deploy(fill: (stack: TerraformStack) => void): TerraformStack {
     rmSync(join(this.project.folder, "cdktf.out"), { recursive: true, force: true });
-    this.project.synthesize(fill);
+    const synthesized = this.project.synthesize(fill);
     const folder = join(this.project.folder, "cdktf.out/stacks");
     this.manifests = readdirSync(folder).map((stack) => {
       const { locals = {} } = JSON.parse(readFileSync(join(folder, stack, "cdk.tf.json"), "utf8"));
       return [stack, Object.values<Partial<ManifestLocal>>(locals).flatMap((local) => local.mesosConstructsNodes ?? [])];
     });
     this.reset();
+    return synthesized;
   }
 
   /** Sets up a healthy fake cluster from the last synthesis again. */
@@ -211,7 +214,7 @@ export class FakeCluster {
     );
   }
 
-  private async record(event: string): Promise<void> {
+  public async record(event: string): Promise<void> {
     this.events.push(event);
     await this.onEvent(event);
   }
@@ -278,6 +281,10 @@ export class FakeCluster {
     this.requests.push(`run on ${machine.hostname}`);
     if (!machine.isReachable || machine.power !== "running") {
       throw new Error("Connection timed out");
+    }
+    const answer = this.onScript?.(machine, script);
+    if (answer !== undefined) {
+      return answer;
     }
     const [, action, units] = /^(?:\{\n)?systemctl (start|stop) (.*)/.exec(script) ?? [];
     if (action !== undefined) {

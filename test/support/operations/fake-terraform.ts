@@ -147,7 +147,11 @@ export class FakeTerraform {
   }
 }
 
-function inState([address, attributes]: [string, object]): object {
+/** Beside the attributes of a resource, this key has its `status` and its `dependencies`. */
+export const HISTORY = "//";
+
+function inState([address, all]: [string, object]): object {
+  const { [HISTORY]: history, ...attributes } = all as Record<string, object>;
   const [, data, type, name, key] = /^(data\.)?(\w+)\.([\w-]+)(?:\["(.*)"\])?$/.exec(address) ?? [];
-  return { mode: data === undefined ? "managed" : "data", type, name, instances: [{ index_key: key, attributes }] };
+  return { mode: data === undefined ? "managed" : "data", type, name, instances: [{ index_key: key, attributes, ...history }] };
 }

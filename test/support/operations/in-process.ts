@@ -9,6 +9,7 @@ import timers from "timers/promises";
 import { runInThisContext } from "vm";
 import { Command } from "commander";
 import { createSecretsCommand } from "../../../lib/cli/commands/create-secrets";
+import { driftCommand } from "../../../lib/cli/commands/drift";
 import { replaceCommand } from "../../../lib/cli/commands/replace";
 import { restoreCommand } from "../../../lib/cli/commands/restore";
 import { rotateCommand } from "../../../lib/cli/commands/rotate";
@@ -21,7 +22,7 @@ const host: typeof globalThis = runInThisContext("globalThis");
 const { spawnSync } = childProcess;
 const { createPrivateKey, X509Certificate } = crypto;
 
-const COMMANDS = [createSecretsCommand, replaceCommand, restoreCommand, rotateCommand];
+const COMMANDS = [createSecretsCommand, driftCommand, replaceCommand, restoreCommand, rotateCommand];
 
 const parseCertificate = remembering((pem) => new X509Certificate(pem));
 const parseKey = remembering(createPrivateKey);

@@ -1,0 +1,127 @@
+import { createHash, randomBytes } from "crypto";
+import { DeployedStack } from "../../lib/cli/cluster/cluster";
+import { ClusterMachine } from "../../lib/cli/cluster/cluster-machine";
+import { DeployedMachine, DeployedMachines } from "../../lib/cli/drift/deployed-machines";
+import { comparingScript, repairingScript } from "../../lib/cli/drift/machine-script";
+import { parseReport } from "../../lib/cli/health/reports";
+import { fileForms, fileTriggers } from "../../lib/machine/file-triggers";
+import { machineFiles, rolloutTriggers } from "../../lib/machine/machine-contents";
+import { MachineFile, MachineFragment } from "../../lib/machine/machine-fragment";
+import { fillPlaceholders, placeholder } from "../../lib/machine/placeholders";
+import { describeUnless } from "../support/describe-unless";
+import { machineOf } from "../support/one-machine";
+import { MachineDrift } from "../support/operations/drifting";
+import { missingForSandbox, Sandbox } from "../support/sandbox";
+import { file, MARATHON, MASTER, OS, scriptOf, text } from "../support/sandbox/changed";
+import { temporaryFolder } from "../support/tools";
+
+function machineWith(kind: string, files: readonly MachineFile[]): ClusterMachine {
+  const nodes = { kind, operatingSystem: String(OS), fileForms: fileForms(files) };
+  const volumes = [{ name: "data", id: "vol-1" }];
+  const names = { hostname: "a-0001", fqdn: "a-0001.example", address: "10.0.0.1" };
+  return {
+    nodes,
+    ...names,
+    volumes,
+    instance: { availability_zone: "z" },
+    instanceId: kind === "hosts" ? undefined : "i-1",
+  } as never;
+}
+
+const deployedOn = (machine: ClusterMachine, state: Record<string, object>) =>
+  new DeployedMachines({ name: "mesos", state: new Map(Object.entries(state)) } as unknown as DeployedStack).of(machine);
+
+describe("the state", () => {
+  const contentsOf = ({ files }: DeployedMachine) => files.map(({ content }) => content?.toString("latin1"));
+
+  test("gives back long and binary files, except for the content of large binary ones", () => {
+    const long = Array.from({ length: 6000 }, (_, index) => `line ${index % 500}\n`).join("");
+    const [small, large] = [randomBytes(30), randomBytes(30_000)];
+    const binary = (path: string, bytes: Buffer) => ({ path, content: bytes.toString("base64"), encoding: "b64" as const });
+    const files = [file("/long", long), file("/word", "true"), binary("/small", small), binary("/large", large)];
+    const deployed = deployedOn(machineWith("group", files), { step: { triggers: { instance: "i-1", ...fileTriggers(files) } } });
+    expect(contentsOf(deployed)).toEqual([long, "true", small.toString("latin1"), undefined]);
+    expect(deployed.files[3].sha256).toBe(createHash("sha256").update(large).digest("hex"));
+  });
+
+  test.each([
+    ["the current version", (machine: object) => ({ triggers_replace: { value: { machine } } })],
+    ["an older version", (value: object) => ({ input: { value } })],
+  ])("of %s gives each machine of a pool its own values", (_, resource) => {
+    const own = ["hostname", "private_ip", "zone", "volume:data"].map(placeholder).join(" ");
+    const files = [file("/own", `<zone> ${own} <hostname>`)];
+    const contents = { "/own": fillPlaceholders(files[0].content, (name) => `<${name}>`) };
+    // As Terraform's jsonencode() writes it.
+    const json = JSON.stringify(contents).replaceAll("<", "\\u003c").replaceAll(">", "\\u003e");
+    const triggers = { instance: "i-1", configuration: createHash("sha256").update(json).digest("hex") };
+    const deployed = deployedOn(machineWith("pool", files), { "terraform_data.pool": resource(contents), step: { triggers } });
+    expect(contentsOf(deployed)).toEqual(["<zone> a-0001 10.0.0.1 z vol1 <hostname>"]);
+  });
+});
+
+describeUnless(missingForSandbox, "an existing host", () => {
+  const own: MachineFragment = { files: [{ ...file("/etc/private", "old\n"), mode: "0600" }, file("/etc/list", "a\nb\nc\n")] };
+  const config = machineOf(OS, MASTER, MARATHON, own);
+  const machine = machineWith("hosts", machineFiles(config));
+  const deployed = deployedOn(machine, { step: { triggers: { fqdn: machine.fqdn, ...rolloutTriggers(config) } } });
+  const folder = temporaryFolder();
+  let host: Sandbox;
+
+  const shell = (script: string) => expect(host.run("sh", "-ec", script)).toMatchObject({ status: 0 });
+  const repair = () => host.apply(repairingScript(machine, deployed, deployed.files, false));
+
+  function compare(): string[] {
+    const { stdout, stderr } = host.apply(
+      comparingScript(machine, deployed, ["/etc/mesos-master/quorum", "/etc/private", "/etc/list"]),
+    );
+    expect(stderr).toBe("");
+    const { differences = [], added = [] } = parseReport<MachineDrift>(stdout);
+    return [...differences.map(({ name, changes, restarts }) => `${name}: ${changes.join(", ")} [${restarts}]`), ...added];
+  }
+
+  beforeAll(() => {
+    host = new Sandbox(`${folder}/machine`);
+    expect(host.apply(scriptOf(MASTER, MARATHON, own))).toMatchObject({ status: 0 });
+  });
+
+  test("shows its changes without secrets, and gets back all that the library has created", () => {
+    shell(`echo 1 > /etc/mesos-master/quorum; echo hunter2 > /etc/private; rm /etc/tmpfiles.d/logs.conf; chmod 0666 /etc/mesos/zk
+      printf 'a\\nB\\nc\\npassword = hunter2\\n' > /etc/list; echo 1 > /etc/mesos-master/theirs; echo 1.9.0-1 > /fake/packages/mesos
+      systemctl disable --now marathon; systemctl unmask mesos-agent; systemctl start mesos-agent`);
+    host.takeLog();
+    const before = host.state;
+    expect(compare()).toEqual([
+      '/etc/list: line 2: "B" -> "b", line 4: "password = (secret)" -> none []',
+      '/etc/mesos-master/quorum: "1" -> "2" [mesos-master]',
+      "/etc/mesos/zk: mode 0666 -> 0644 [marathon,mesos-master]",
+      "/etc/private: the content differs []",
+      "/etc/tmpfiles.d/logs.conf: missing []",
+      "mesos: 1.9.0-1 -> 1.10.0-* [mesos-master]",
+      "marathon: stopped -> running [marathon]",
+      "marathon: disabled -> enabled []",
+      "mesos-agent: running -> stopped []",
+      "mesos-agent: unmasked -> masked []",
+      "/etc/mesos-master/theirs",
+    ]);
+    expect([host.state, host.takeLog()]).toEqual([before, []]);
+    expect(repair()).toMatchObject({ status: 0, stderr: "" });
+    expect(host.takeLog().filter((line) => line.startsWith("restart "))).toEqual([
+      "restart mesos-master.service",
+      "restart marathon.service",
+    ]);
+    expect(compare()).toEqual(["/etc/mesos-master/theirs"]);
+  });
+
+  test("is not clean until the restart of a failed repair has succeeded", () => {
+    shell(
+      "rm -f /etc/mesos-master/theirs; echo 1 > /etc/mesos-master/quorum; mkdir /fake/unhealthy; : > /fake/unhealthy/mesos-master",
+    );
+    expect(repair()).toMatchObject({ status: 1, stderr: expect.stringContaining("journalctl -u mesos-master") });
+    expect([text(host, "/etc/mesos-master/quorum"), ...compare()]).toEqual([
+      "2\n",
+      "mesos-master: its restart has not finished [mesos-master]",
+    ]);
+    shell("rm /fake/unhealthy/mesos-master");
+    expect([repair().status, compare()]).toEqual([0, []]);
+  });
+});

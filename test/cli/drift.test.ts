@@ -1,0 +1,250 @@
+import { TerraformStack } from "cdktf";
+import {
+  MarathonApplication,
+  MarathonGroup,
+  MarathonService,
+  MesosMasters,
+  MesosQuota,
+  MesosReservation,
+  MesosResources,
+  MesosRoleWeight,
+  MetronomeJob,
+  MetronomeService,
+  Secret,
+} from "../../lib";
+import { COMMAND } from "../../lib/core/command";
+import { DriftingCluster, settingsState } from "../support/operations/drifting";
+import { FakeCluster } from "../support/operations/fake-cluster";
+import { HISTORY } from "../support/operations/fake-terraform";
+import { PYTHONS } from "../support/pythons";
+import { withWorkers } from "./deployed-stack";
+
+jest.setTimeout(120_000);
+
+const SHOP = [
+  { id: "/shop/db", cmd: "store", autoscaled: true },
+  { id: "/shop/api", cmd: "answer", dependencies: ["/shop/db"] },
+];
+
+function fill(stack: TerraformStack, instances = 2): void {
+  withWorkers()(stack);
+  const [masters, marathon] = ["Masters", "Marathon"].map((id) => stack.node.findChild(id)) as [MesosMasters, MarathonService];
+  const metronome = new MetronomeService(stack, "Metronome", { masters });
+  const secretEnv = { PASSWORD: Secret.unsafePlainText("first-value") };
+  new MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "12", instances, env: { MODE: "a" }, secretEnv });
+  new MarathonGroup(stack, "Shop", { marathon, id: "/shop", applications: SHOP });
+  new MetronomeJob(stack, "Report", { metronome, id: "report", cmd: "true", schedule: { id: "nightly", cron: "0 3 * * *" } });
+  new MesosQuota(stack, "Quota", { masters, role: "dev", limits: { cpus: 4 } });
+  new MesosRoleWeight(stack, "Weight", { masters, role: "dev", weight: 2 });
+  new MesosReservation(stack, "Reserved", {
+    masters,
+    agent: "agents-0001",
+    role: "db",
+    resources: MesosResources.parse("cpus:1"),
+  });
+}
+
+let cluster: FakeCluster;
+let world: DriftingCluster;
+let state: ReturnType<typeof settingsState>;
+/** What the services have after a deployment. */
+let healthy: { apps: object[]; job: object; resources: object[]; quotas: object[] };
+
+const run = (...args: string[]) => cluster.run("drift", ...args);
+const linesOf = async (...args: string[]) => (await run(...args)).stdout.split("\n").filter((line) => /^[ ~+?]/.test(line));
+const writes = () => [...world.marathon.writes, ...world.metronome.writes, ...world.mesos.changes];
+const edit = (id: string, fields: object) => world.marathon.has({ ...world.marathon.apps.get(id)?.definition, id, ...fields });
+const editFile = (hostname: string, name: string, ...restarts: string[]) =>
+  world.drift.set(hostname, { differences: [{ kind: "file", name, changes: ['"a" -> "b"'], restarts }] });
+
+function markWeb(history: object): void {
+  const [web, attributes] = [...state].find(([, { triggers }]) => (triggers as { id?: string })?.id === "/web") ?? ["", {}];
+  cluster.terraform.state.set(web, { ...attributes, [HISTORY]: { ...(attributes[HISTORY] as object), ...history } });
+}
+
+async function start(): Promise<void> {
+  world = await new DriftingCluster(cluster).start(state);
+  const { configuration } = cluster.group.addresses;
+  cluster.terraform.state.set(configuration, { triggers_replace: { value: { machine: { "/etc/flag": "<hostname>\n" } } } });
+}
+
+beforeAll(async () => {
+  cluster = await FakeCluster.start();
+  state = settingsState(cluster.deploy(fill), cluster);
+  await start();
+  // As after the restore of an empty cluster.
+  const { status, stdout, stderr } = await run("--repair", "--yes");
+  expect(status === 0 ? stdout : stdout + stderr).toMatch(/The cluster is as it was deployed/);
+  const { marathon, metronome, mesos } = world;
+  const apps = [...marathon.apps.values()].map(({ definition }) => definition);
+  healthy = { apps, job: metronome.jobs.get("report") as object, resources: mesos.agent.resources, quotas: mesos.quotas };
+  await world.stop();
+});
+beforeEach(async () => {
+  await start();
+  const { apps, job, resources, quotas } = JSON.parse(JSON.stringify(healthy));
+  apps.forEach((app: never) => world.marathon.has(app));
+  world.marathon.groups.set("/shop", []);
+  world.metronome.jobs.set("report", job);
+  Object.assign(world.mesos, { quotas }).agent.resources = resources;
+  world.mesos.weights.dev = 2;
+});
+afterEach(() => world.stop());
+afterAll(() => cluster.stop());
+
+test.each(PYTHONS)("finds each kind of change with %s, changes nothing, and repairs all of them", async (python) => {
+  world.python = python;
+  edit("/web", { instances: 5 });
+  world.marathon.apps.delete("/shop/db");
+  world.metronome.jobs.delete("report");
+  world.mesos.quotas = [{ role: "dev", limits: { cpus: { value: 9 } } }];
+  world.mesos.weights.dev = 7;
+  world.mesos.agent.resources = [{ name: "cpus", type: "SCALAR", scalar: { value: 8 }, role: "*" }];
+  ["agents-0001", "agents-0002", "agents-0003"].forEach((name) => editFile(name, "/etc/flag"));
+  const found = await run();
+  expect([found.status, ...found.stdout.split("\n").sort()]).toEqual([
+    2,
+    ...[
+      "Differences (running -> deployed):",
+      '~ file /etc/flag on agents-0001..agents-0003: "a" -> "b"',
+      "~ quota of role dev: limit cpus 9 -> 4",
+      "~ weight of role dev: 7 -> 2",
+      "~ reservation for role db at agents-0001.mesos.example.internal: cpus 1: unreserved -> reserved",
+      "~ application /web: instances: 5 -> 2",
+      "+ application /shop/db: missing",
+      "+ job report: missing",
+      "",
+      `To restore the deployed state, run ${COMMAND} drift --repair`,
+      "",
+    ].sort(),
+  ]);
+  expect([...writes(), ...cluster.events]).toEqual([]);
+  expect(await run("--repair", "--yes")).toMatchObject({ status: 0 });
+  expect(world.marathon.apps.get("/web")?.definition).toMatchObject({
+    cmd: "12",
+    instances: 2,
+    env: { PASSWORD: "first-value" },
+  });
+  expect([...world.marathon.violations, ...world.metronome.violations]).toEqual([]);
+});
+
+test("is silent about a cluster as it was deployed, whatever the code or an autoscaler has changed since", async () => {
+  cluster.project.synthesize((stack) => fill(stack, 9));
+  edit("/shop/db", { instances: 7 });
+  expect(await run()).toEqual({ status: 0, stdout: "", stderr: "" });
+  // One program for each service, which asks a fixed number of questions.
+  expect(world.stored.filter((text) => text.includes('"definitions":'))).toHaveLength(3);
+  expect(world.marathon.asked.map(({ path }) => path).sort()).toEqual(["/v2/apps", "/v2/groups", "/v2/pods"]);
+});
+
+test("shows no secret, and lets none reach Systems Manager", async () => {
+  const env = { MODE: "hunter2-mode", PASSWORD: "hunter2-rotated", EXTRA: "hunter2-extra" };
+  edit("/web", {
+    env,
+    cmd: "run --password hunter2-flag db://me:hunter2-url@db hunter2-rotated",
+    labels: { API_TOKEN: "hunter2" },
+  });
+  const { stdout, stderr } = await run("--repair", "--yes");
+  expect(stdout).toContain("~ application /web: env.PASSWORD: changed");
+  expect(stdout).toContain('~ application /web: cmd: "run --password (secret) db://(secret)@db (secret)" -> "12"');
+  expect([stdout, stderr, ...world.stored].filter((text) => text.includes("hunter2"))).toEqual([]);
+  edit("/web", { cmd: "edited" });
+  markWeb({ sensitive_attributes: [[{ type: "get_attr", value: "triggers" }]] });
+  expect(await linesOf()).toEqual(["~ application /web: cmd: (secret) -> (secret)"]);
+});
+
+test("lists what is in no stack apart, and a repair keeps it", async () => {
+  edit("/shop/extra", { cmd: "theirs" });
+  edit("/shop/api", { cpus: 3 });
+  world.marathon.groups.set("/shop", ["/web"]);
+  world.metronome.jobs.set("theirs", { definition: { id: "theirs", run: { cmd: "true" } }, schedules: [] });
+  Object.assign(world.metronome.jobs.get("report")?.schedules[0] ?? {}, { id: "hourly" });
+  world.mesos.weights.other = 3;
+  world.drift.set("node-1", { added: ["/etc/mesos-master/extra"] });
+  const { status, stdout } = await run("--repair", "--yes", "--json");
+  const { differences, unmanaged } = JSON.parse(stdout);
+  expect([status, writes(), cluster.events]).toEqual([2, ["PUT /v2/apps/shop/api"], []]);
+  expect(differences).toEqual([
+    { kind: "file", name: "/etc/mesos-master/extra", machine: "node-1", changes: ["added"], manualFix: expect.any(String) },
+    { kind: "group", name: "/shop", changes: ['/shop.dependencies: ["/web"] -> unset'], manualFix: expect.any(String) },
+    { kind: "job", name: "report", changes: ["schedule nightly is missing"], manualFix: expect.any(String) },
+  ]);
+  expect(unmanaged).toEqual([
+    { kind: "weight", name: "of role other" },
+    { kind: "application", name: "/shop/extra" },
+    { kind: "job", name: "theirs" },
+    { kind: "schedule", name: "hourly of report" },
+  ]);
+});
+
+test("does not call clean what it could not check", async () => {
+  markWeb({ status: "tainted" });
+  edit("/web", { instances: 5 });
+  cluster.terraform.state.set(cluster.machine("agents-0001").step, { triggers: { instance: "i-earlier" } });
+  cluster.machine("agents-0002").isReachable = false;
+  cluster.machine("agents-0003").power = "stopped";
+  cluster.group.members[0].version = 0;
+  cluster.machines.forEach(({ broken }) => broken.add("metronome"));
+  world.mesos.instead["GET /slaves"] = Array(2).fill([403, ""]);
+  const { status, stdout } = await run("--repair", "--yes");
+  expect([status, writes(), ...stdout.trim().split("\n")]).toEqual([
+    1,
+    [],
+    "Not checked:",
+    "? agents-0001: its last update has not finished; deploy the stack mesos",
+    "? agents-0002: Connection timed out",
+    `? agents-0003: its instance is stopped; run ${COMMAND} status`,
+    "? ip-10-0-1-1: it has booted with an earlier configuration; deploy the stack mesos",
+    expect.stringMatching(/^\? reservation for role db .* denied access/),
+    expect.stringMatching(/^\? what else is in mesos-master: .* denied access/),
+    `? everything in metronome of mesos/Node: it is healthy on no machine; run ${COMMAND} status`,
+    "? application /web: its last deployment or removal has not finished; deploy the stack mesos",
+  ]);
+});
+
+describe("a repair", () => {
+  test("needs a confirmation, and a state that is still current", async () => {
+    editFile("node-1", "/etc/flag", "mesos-master");
+    expect(await run("--repair")).toMatchObject({ status: 1, stderr: expect.stringContaining("add --yes") });
+    let pulls = 0;
+    cluster.terraform.before = () => void cluster.terraform.state.set("null_resource.new", { id: pulls++ });
+    expect(await run("--repair", "--yes")).toMatchObject({ status: 1, stderr: expect.stringContaining("has changed since") });
+    expect(cluster.events).toEqual([]);
+  });
+
+  test("takes the leader last, agents after masters, and drains only where tasks would end", async () => {
+    ["node-1", "node-2"].forEach((name) => editFile(name, "/etc/flag", "mesos-master"));
+    editFile("agents-0001", "/etc/mesos-slave/attributes/rack", "mesos-agent");
+    editFile("agents-0002", "/etc/flag", "mesos-agent");
+    editFile("agents-0003", "/etc/docker/daemon.json", "docker");
+    cluster.machine("agents-0003").agent = "drained";
+    editFile("ip-10-0-1-1", "/etc/flag", "mesos-agent");
+    editFile("ip-10-0-1-2", "/etc/docker/daemon.json", "docker");
+    expect(await linesOf("--repair", "--yes")).toContain(`    --repair leaves this alone; run ${COMMAND} replace ip-10-0-1-2`);
+    expect(cluster.events).toEqual([
+      ...["repair node-2", "repair node-1", "repair agents-0003"],
+      ...["mark agents-0001", "drain agents-0001", "repair agents-0001", "undrain agents-0001"],
+      ...["repair agents-0002", "repair ip-10-0-1-1", "unmark agents-0001"],
+    ]);
+  });
+
+  test("stops at a machine that does not become healthy", async () => {
+    ["node-2", "node-3"].forEach((name) => editFile(name, "/etc/flag", "mesos-master"));
+    edit("/web", { instances: 5 });
+    cluster.onEvent = () => void cluster.machine("node-2").broken.add("mesos-master");
+    expect(await run("--repair", "--yes")).toMatchObject({ status: 1, stderr: expect.stringContaining("stopped after waiting") });
+    expect([...cluster.events, ...writes()]).toEqual(["repair node-2"]);
+  });
+
+  test("reactivates the agent that an interrupted one has drained", async () => {
+    world.drift.set("agents-0001", { isDrained: true });
+    cluster.machine("agents-0001").agent = "drained";
+    expect([(await run("--repair", "--yes")).status, cluster.machine("agents-0001").agent]).toEqual([0, "active"]);
+  });
+
+  test("restores what an application depends on first", async () => {
+    SHOP.forEach(({ id }) => edit(id, { cmd: "edited" }));
+    await run("--repair", "--yes");
+    expect(writes()).toEqual(["PUT /v2/apps/shop/db", "PUT /v2/apps/shop/api"]);
+  });
+});
