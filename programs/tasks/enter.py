@@ -1,17 +1,18 @@
 """Starts a shell beside the process of a task in the Mesos containerizer: with its namespaces, root directory, user, and variables.
 
-The arguments are the process ID of the task's executor, and the task's ID. The task controls its files and variables, so this program
-gives up its privileges before it uses them.
+The arguments are the process ID of the task's executor, the task's ID, and its user. The task controls its files and variables, so
+this program gives up its privileges before it uses them.
 """
 
 import ctypes
 import os
+import pwd
 import signal
 import sys
 
 MYPY = False
 if MYPY:
-    from typing import Dict, List  # noqa: F401
+    from typing import Dict, List, Tuple  # noqa: F401
 
 PR_CAPBSET_DROP = 24
 PR_SET_NO_NEW_PRIVS = 38
@@ -33,23 +34,44 @@ def variables_of(pid):
     return dict((name, value) for name, separator, value in pairs if name and separator)
 
 
-def task_process(executor, task_id):
-    # type: (int, str) -> int
-    """The oldest descendant that has the task's variables, and is no part of Mesos. Health checks are younger."""
+def status_of(pid):
+    # type: (int) -> Dict[str, List[str]]
+    lines = [line.split() for line in process_file(pid, "status").decode("ascii", "replace").splitlines()]
+    return dict((words[0], words[1:]) for words in lines if words)
+
+
+def family_of(executor):
+    # type: (int) -> List[int]
+    """A process and its descendants, the oldest first."""
     stats = dict((int(name), process_file(int(name), "stat")) for name in os.listdir("/proc") if name.isdigit())
     fields = dict((pid, text.rpartition(b")")[2].split()) for pid, text in stats.items() if text)
-    family = [executor]
+    family = [executor] if executor in fields else []
     for parent in family:
         family += [pid for pid in fields if int(fields[pid][1]) == parent]
-    found = [
-        (int(fields[pid][19]), pid)
-        for pid in family[1:]
-        if not process_file(pid, "comm").startswith(b"mesos-")
-        and variables_of(pid).get(b"MESOS_TASK_ID") == task_id.encode("ascii")
-    ]
-    if not found:
-        sys.exit("mesos-constructs: found no process of %s on this machine; run the command again" % task_id)
-    return min(found)[1]
+    return sorted(family, key=lambda pid: int(fields[pid][19]))
+
+
+def task_process(executor, task_id, user):
+    # type: (int, str, str) -> Tuple[int, Dict[str, List[str]], Dict[bytes, bytes]]
+    """The oldest process of the task, its status, and its variables.
+
+    Health checks and setuid programs can run as root, so only the task's user counts. A task of root can have changed to any user.
+    """
+    try:
+        uid = str(pwd.getpwnam(user).pw_uid)
+    except KeyError:
+        sys.exit("mesos-constructs: this machine has no user %s; open a shell on the machine instead" % user)
+    family = family_of(executor)
+    known = dict((pid, variables_of(pid)) for pid in family)
+    marked = [pid for pid in family if known[pid].get(b"MESOS_TASK_ID") == task_id.encode("ascii")]
+    for pid in family if marked else []:
+        status = status_of(pid)
+        uids = set(status.get("Uid:", []))
+        is_mesos = pid == executor or process_file(pid, "comm").startswith(b"mesos-")
+        if not is_mesos and len(uids) == 1 and (uid == "0" or uid in uids):
+            # Servers such as nginx overwrite their variables, but the executor has them too.
+            return pid, status, known[pid if pid in marked else marked[0]]
+    sys.exit("mesos-constructs: %s has no process of its user %s; open a shell on its machine instead" % (task_id, user))
 
 
 def check_call(result):
@@ -58,11 +80,9 @@ def check_call(result):
         raise OSError(ctypes.get_errno(), os.strerror(ctypes.get_errno()))
 
 
-def join_process(pid):
-    # type: (int) -> None
+def join_process(pid, status):
+    # type: (int, Dict[str, List[str]]) -> None
     libc = ctypes.CDLL(None, use_errno=True)
-    lines = [line.split() for line in process_file(pid, "status").decode("ascii", "replace").splitlines()]
-    status = dict((words[0], words[1:]) for words in lines if words)
     paths = ["/proc/%d/ns/%s" % (pid, name) for name in ("ipc", "uts", "net", "pid", "mnt")]
     differs = [
         path
@@ -92,10 +112,9 @@ def join_process(pid):
 
 def main():
     # type: () -> None
-    pid = task_process(int(sys.argv[1]), sys.argv[2])
-    variables = variables_of(pid)
+    pid, status, variables = task_process(int(sys.argv[1]), sys.argv[2], sys.argv[3])
     variables[b"TERM"] = os.environ.get("TERM", "dumb").encode("ascii")
-    join_process(pid)
+    join_process(pid, status)
     # Only a child is in the task's PID namespace.
     child = os.fork()
     if child == 0:

@@ -56,6 +56,17 @@ test("reads only the tail of a log of 1 GB, even if it has no lines", async () =
   expect(services.bytesRead).toBeLessThan(200_000);
 });
 
+test("skips the hole that limits a file, also for an application that is named like a pod's executor", async () => {
+  const task = tasks.services.addTask("/instance-manager");
+  truncateSync(join(task.sandbox, "stdout"), 2 ** 30);
+  task.write("line\n".repeat(10_000)).write("\0text\n", "stderr");
+  const { stdout } = await tasks.run("logs", "/instance-manager", "--tail", "all");
+  expect(stdout.replaceAll(`${task.name} | `, "") === `${"line\n".repeat(10_000)}\\x00text\n`).toBe(true);
+  expect(tasks.services.bytesRead).toBeLessThan(1_000_000);
+  tasks.services.addTask("/instance-manager").fields = { framework_id: { value: "f-2" } };
+  expect((await tasks.run("logs", "/instance-manager")).stderr).toContain("2 frameworks run tasks with this ID");
+});
+
 test("shows the crash before a later deployment, and the last run of a job", async () => {
   const { services } = tasks;
   const fields = { message: "Memory limit\nexceeded", reason: "REASON_CONTAINER_LIMITATION_MEMORY" };

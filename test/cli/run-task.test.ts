@@ -94,7 +94,11 @@ test("stays in the group of the application's role, and takes no port of the hos
 });
 
 test.each([[WEB.id, "--", "sh", "-c", WAITS], ["db.nightly"]])("has stopped %s when it exits after Ctrl-C", async (...args) => {
-  const { status, stderr } = await (await begun(...args)).signal();
+  const started = await begun(...args);
+  const ended = started.signal();
+  // npx passes the signal on.
+  started.child.stderr.once("data", () => started.child.kill("SIGINT"));
+  const { status, stderr } = await ended;
   expect([status, stderr]).toEqual([130, expect.stringContaining("TASK_KILLED")]);
   expectNothingLeft();
 });

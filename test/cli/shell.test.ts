@@ -48,6 +48,21 @@ test("opens a shell on a fixed machine or on one of a pool, and exits with its s
   },
 );
 
+(existsSync("/proc/self/ns") ? test : test.skip)(
+  "enters a task that has cleared its variables, but no process of a different user",
+  async () => {
+    const task = tasks.services.addTask("/web").run("exec env -i /bin/sh -c ': > begun; exec /bin/sleep 600'", { NAME: "web" });
+    await eventually(30, async () => expect(existsSync(join(task.sandbox, "begun"))).toBe(true));
+    expect(await shell("echo $NAME", "/web")).toMatchObject({ status: 0, stdout: "web\n" });
+    task.fields = { user: "nobody" };
+    expect(await shell("id", "/web")).toEqual({
+      status: 1,
+      stdout: "",
+      stderr: expect.stringContaining("has no process of its user nobody"),
+    });
+  },
+);
+
 test("enters the container of a Docker task", async () => {
   tasks.install("docker", '#!/bin/sh\necho "$1 $2 $3 $4"\n');
   const task = tasks.services.addTask("/web").update("TASK_RUNNING", { container_status: { container_id: { value: "c-1" } } });

@@ -13,6 +13,9 @@ const REMINDER_SECONDS = 30;
 /** The longest time without a task, for example while no agent has room for it. */
 const IDLE_MINUTES = 10;
 const STOP_SECONDS = 120;
+const LAST_READS = 5;
+/** npx passes on a signal that the command has also got from the terminal. */
+const ECHO_MILLISECONDS = 1000;
 
 /** Starts a run, prints its output, and returns its exit status. In the end, nothing of it is left. */
 export async function complete(run: Run, mesos: Mesos): Promise<number> {
@@ -33,17 +36,25 @@ export async function complete(run: Run, mesos: Mesos): Promise<number> {
       if (result instanceof Error) {
         throw result;
       }
+      if (result === 0 && watch.lacksOutput) {
+        throw new Failure(
+          `${run.name} has succeeded, but its output is incomplete`,
+          "read it with the command logs, and do not repeat the run",
+        );
+      }
       return result;
     },
   );
 }
 
 class Watch {
+  public lacksOutput = false;
+
   private readonly outputs = new Map<string, TaskOutput>();
   private readonly finished = new Set<string>();
   private readonly troubles = new Troubles();
   private list?: TaskList;
-  private isInterrupted = false;
+  private interrupted?: number;
 
   /** @param relay stops the run when its connection ends */
   public constructor(
@@ -54,8 +65,11 @@ class Watch {
 
   /** Returns false the second time, so that the command exits at once. */
   public interrupt(): boolean {
-    const isFirst = !this.isInterrupted;
-    this.isInterrupted = true;
+    if (this.interrupted !== undefined && Date.now() - this.interrupted < ECHO_MILLISECONDS) {
+      return true;
+    }
+    const isFirst = this.interrupted === undefined;
+    this.interrupted = Date.now();
     printError(
       isFirst ? `stopping ${this.run.name}` : `${this.relay.machine.hostname} stops ${this.run.name} without this command`,
     );
@@ -66,7 +80,7 @@ class Watch {
     const { run, troubles } = this;
     const list = (this.list = new TaskList(this.mesos, await run.start()));
     printError(`started ${run.name}`);
-    for (let busy = Date.now(), reminded = busy; !this.isInterrupted; await pause()) {
+    for (let busy = Date.now(), reminded = busy; this.interrupted === undefined; await pause()) {
       if (this.relay.failure !== undefined) {
         throw new Error(
           `lost the connection to ${this.relay.failure.message}; this stops ${run.name}, and its result is unknown`,
@@ -80,9 +94,16 @@ class Watch {
         await this.printOutput(await troubles.tolerate("the list of tasks", () => list.fresh()));
         return status;
       }
-      if (tasks?.some(({ hasEnded }) => !hasEnded) === true) {
+      // A task goes on while the masters have no leader.
+      if (tasks === undefined || tasks.some(({ hasEnded }) => !hasEnded)) {
         busy = reminded = Date.now();
       } else if (Date.now() - busy > IDLE_MINUTES * 60_000) {
+        if (this.outputs.size > 0) {
+          throw new Failure(
+            `${run.name} has had a task, but its result is unknown`,
+            "check what it has done before you repeat it",
+          );
+        }
         throw new Failure(
           `${run.name} has had no task for ${IDLE_MINUTES} minutes`,
           "check that an agent has room for it and meets its constraints",
@@ -132,8 +153,13 @@ class Watch {
         this.outputs.get(task.id) ??
         new TaskOutput(this.mesos, task, (line, stream) => (stream === "stdout" ? print : printError)(line));
       this.outputs.set(task.id, output);
-      await this.troubles.tolerate(`the output of ${task.name}`, () => output.read());
+      const read = () => this.troubles.tolerate(`the output of ${task.name}`, () => output.read());
+      let exists = await read();
       if (task.hasEnded) {
+        for (let left = LAST_READS; exists === undefined && left > 0; left--) {
+          exists = await pause().then(read);
+        }
+        this.lacksOutput ||= exists === undefined || (!exists && task.exitStatus === 0);
         output.flush();
         printError(task.ending);
         this.finished.add(task.id);

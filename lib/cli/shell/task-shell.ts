@@ -21,7 +21,7 @@ export async function taskShell(
   id: string,
   chosen = "",
 ): Promise<{ machine: ClusterMachine; words: string[] }> {
-  const { task, agent } = await Relays.during(async (relays) => {
+  const { task, agent, user } = await Relays.during(async (relays) => {
     const mesos = new Mesos(cluster, relays);
     const running = (await mesos.tasks(taskPattern(id))).filter(({ state }) => state === "TASK_RUNNING");
     const task = running.find(({ name }) => name.startsWith(chosen));
@@ -30,21 +30,24 @@ export async function taskShell(
         ? new Failure(`${id} has no running task`, `see why with ${cluster.command(`logs ${id}`)}`)
         : new Failure(`${id} has no running task ${chosen}`, `use one of ${shortList(running.map(({ name }) => name))}`);
     }
-    return { task, agent: await mesos.agentOf(task) };
+    return { task, agent: await mesos.agentOf(task), user: await mesos.userOf(task) };
   });
   const machine = await findMachine(cluster, agent.hostname);
   printError(`opening a shell in ${task.name} on ${machine.hostname}`);
-  return { machine, words: wordsFor(task, machine) };
+  return { machine, words: wordsFor(task, machine, user) };
 }
 
 /** The API of a closed agent starts no processes, so the shell starts from the machine. */
-function wordsFor({ id, name, isInDocker, container }: Task, machine: ClusterMachine): string[] {
+function wordsFor({ id, name, isInDocker, container }: Task, machine: ClusterMachine, user?: string): string[] {
   const { container_id: containerId, executor_pid: pid } = container;
   if (isInDocker && containerId !== undefined) {
     return ["docker", "exec", process.stdin.isTTY ? "-it" : "-i", `mesos-${containerId.value}`, "/bin/sh", "-c", BEST_SHELL];
   }
-  if (isInDocker || pid === undefined) {
-    throw new Failure(`Mesos does not report the container of ${name}`, `open a shell on ${machine.hostname} instead`);
+  if (isInDocker || pid === undefined || user === undefined) {
+    throw new Failure(
+      `Mesos does not report the container or the user of ${name}`,
+      `open a shell on ${machine.hostname} instead`,
+    );
   }
-  return pythonWords(machine, "tasks.enter", [String(pid), id]);
+  return pythonWords(machine, "tasks.enter", [String(pid), id, user]);
 }

@@ -75,7 +75,22 @@ export class Mesos {
   public async tasks(pattern: string): Promise<Task[]> {
     const response = await this.askLeader("/api/v1", { ...jsonCall("POST", { type: "GET_TASKS" }), tasks: pattern });
     const tasks = documentOf<TaskJson[]>("Mesos", await answerOf(response)).map((json) => new Task(json));
+    const frameworks = new Set(tasks.flatMap((task) => (task.hasEnded ? [] : task.frameworkId)));
+    if (frameworks.size > 1) {
+      throw new Failure(`${frameworks.size} frameworks run tasks with this ID`, "give them different IDs, or use the command ui");
+    }
     return tasks.sort((a, b) => a.updated - b.updated);
+  }
+
+  /** The user that a task runs as. */
+  public async userOf({ user, frameworkId }: Task): Promise<string | undefined> {
+    type Frameworks = { frameworks?: Array<{ framework_info: { id: { value: string }; user: string } }> };
+    if (user !== undefined) {
+      return user;
+    }
+    const response = await this.askLeader("/api/v1", jsonCall("POST", { type: "GET_FRAMEWORKS" }));
+    const { frameworks = [] } = documentOf<{ get_frameworks: Frameworks }>("Mesos", await answerOf(response)).get_frameworks;
+    return frameworks.find(({ framework_info: info }) => info.id.value === frameworkId)?.framework_info.user;
   }
 
   /** The registered agents, or only the one with this ID. */

@@ -10,6 +10,7 @@ export type Stream = (typeof STREAMS)[number];
 /** Agents return at most 16 pages. */
 const READ_BYTES = 65_536;
 const SEARCH_BYTES = 16_384;
+const PROBE_BYTES = 256;
 const NEWLINE = 10;
 
 /** A file in a task's sandbox. The agent reads it, and follows no link that leaves the sandbox. */
@@ -44,6 +45,22 @@ class SandboxFile {
       }
     }
     return earliest;
+  }
+
+  /** An agent limits a file by turning its start into a hole, which reads as zeros. Returns the first offset from `offset` on that is not in it. */
+  public async afterHole(offset: number, size: number): Promise<number> {
+    const isZero = async (at: number) => (await this.read(at, PROBE_BYTES)).every((byte) => byte === 0);
+    if (!(await isZero(0))) {
+      return offset;
+    }
+    let [low, high] = [offset, size];
+    while (high - low > SEARCH_BYTES) {
+      const middle = Math.floor((low + high) / 2);
+      [low, high] = (await isZero(middle)) ? [middle, high] : [low, middle];
+    }
+    const data = await this.read(low, Math.min(high + PROBE_BYTES, size) - low);
+    const index = data.findIndex((byte) => byte !== 0);
+    return low + (index === -1 ? data.length : index);
   }
 
   private async ask(query: string): Promise<{ offset: number; data: string } | undefined> {
@@ -108,8 +125,11 @@ export class TaskOutput {
       if (data.length === 0) {
         return;
       }
-      this.offsets.set(stream, (offset += data.length));
-      this.splitters[stream].write(data);
+      const start = data[0] === 0 ? await file.afterHole(offset, end) : offset;
+      if (start === offset) {
+        this.splitters[stream].write(data);
+      }
+      this.offsets.set(stream, (offset = start === offset ? offset + data.length : start));
     }
   }
 }

@@ -20,6 +20,7 @@ export interface TaskJson {
   readonly framework_id: Id;
   readonly agent_id: Id;
   readonly executor_id?: Id;
+  readonly user?: string;
   readonly state: string;
   readonly statuses?: readonly TaskStatus[];
   readonly container?: { readonly type: string };
@@ -54,12 +55,17 @@ export function taskPattern(id: string, run = String.raw`\d{14}[A-Za-z0-9]{5}`):
 export class Task {
   public readonly id: string;
   public readonly agentId: string;
+  public readonly frameworkId: string;
+  /** Undefined if it runs as its framework's user. */
+  public readonly user?: string;
   /** The task's own state can be ahead of this update, and would not fit its message. */
   private readonly status: TaskStatus;
 
   public constructor(private readonly json: TaskJson) {
     this.id = json.task_id.value;
     this.agentId = json.agent_id.value;
+    this.frameworkId = json.framework_id.value;
+    this.user = json.user;
     this.status = json.statuses?.at(-1) ?? { state: json.state };
   }
 
@@ -103,10 +109,10 @@ export class Task {
 
   /** The path under which an agent serves the sandbox, since Mesos 1.5. */
   public get sandbox(): string {
-    const executor = this.json.executor_id?.value ?? this.id;
-    const folder = `/frameworks/${this.json.framework_id.value}/executors/${executor}/runs/latest`;
+    const executor = this.json.executor_id?.value;
+    const folder = `/frameworks/${this.frameworkId}/executors/${executor ?? this.id}/runs/latest`;
     // The containers of a pod share this executor.
-    return executor.startsWith("instance-") ? `${folder}/tasks/${this.id}` : folder;
+    return executor?.startsWith("instance-") ? `${folder}/tasks/${this.id}` : folder;
   }
 
   public get isInDocker(): boolean {

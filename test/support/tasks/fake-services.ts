@@ -1,6 +1,7 @@
 import { IncomingHttpHeaders, IncomingMessage, ServerResponse } from "http";
+import { userInfo } from "os";
 import { text } from "stream/consumers";
-import { FakeTask, firstTaskId, readFile } from "./fake-tasks";
+import { FakeTask, firstTaskId, FRAMEWORK, readFile } from "./fake-tasks";
 
 export const DOMAIN = "mesos.example.internal";
 export const POOL_DOMAIN = "eu-west-1.compute.internal";
@@ -113,6 +114,12 @@ export class FakeServices {
     }
     if (url.pathname === "/slaves") {
       return [200, { slaves: AGENTS.filter(({ id }) => id === (url.searchParams.get("slave_id") ?? id)) }];
+    }
+    if (url.pathname === "/api/v1" && JSON.parse(body).type === "GET_FRAMEWORKS") {
+      return [
+        200,
+        { get_frameworks: { frameworks: [{ framework_info: { id: { value: FRAMEWORK }, user: userInfo().username } }] } },
+      ];
     }
     if (url.pathname === "/api/v1" && JSON.parse(body).type === "GET_TASKS") {
       const list = (hasEnded: boolean) => this.tasks.filter((task) => task.hasEnded === hasEnded).map(({ json }) => json);

@@ -1,0 +1,61 @@
+import { Readable } from "stream";
+import timers from "timers/promises";
+import { runInThisContext } from "vm";
+import { Run } from "../../lib/cli/run-task/run";
+import { complete } from "../../lib/cli/run-task/watch";
+import { Mesos } from "../../lib/cli/tasks/mesos";
+import { Task } from "../../lib/cli/tasks/task";
+
+/** The library runs outside of jest's sandbox. */
+const host: typeof globalThis = runInThisContext("globalThis");
+
+afterEach(() => jest.restoreAllMocks());
+
+/** Each pause takes a minute. `stateAt` returns `undefined` while Mesos lists no task, and throws while it has no leader. */
+function watch(
+  stateAt: (minute: number) => string | undefined,
+  canRead: (minute: number) => boolean = () => true,
+): Promise<number> {
+  let minute = 0;
+  jest.spyOn(timers, "setTimeout").mockImplementation(async () => void minute++);
+  jest.spyOn(host.Date, "now").mockImplementation(() => 1e12 + minute * 60_000);
+  jest.spyOn(host.process.stderr, "write").mockReturnValue(true);
+  const id = { value: "web.instance-00000000-0000-1000-0000-000000000000._app.1" };
+  const mesos = {
+    listAgents: async () => [],
+    agentOf: async () => ({}),
+    askAgent: async () => ({ status: canRead(minute) ? 200 : 500, body: Readable.from(['{"offset":0,"data":""}']) }),
+    tasks: async () =>
+      [stateAt(minute) ?? []].flat().map((state) => new Task({ task_id: id, framework_id: id, agent_id: id, state })),
+  };
+  const run = {
+    service: { name: "Marathon", relay: async () => ({}) },
+    name: "/run",
+    start: async () => "",
+    shown: (tasks: readonly Task[]) => tasks,
+    result: async ([task]: readonly Task[]) => (task?.hasEnded ? task.exitStatus : undefined),
+    stop: async () => undefined,
+  };
+  return complete(run as unknown as Run, mesos as unknown as Mesos);
+}
+
+test("a run goes on while the masters have no leader", async () => {
+  const stateAt = (minute: number) => {
+    if (minute > 0 && minute < 30) {
+      throw new Error("no leader");
+    }
+    return minute < 32 ? "TASK_RUNNING" : "TASK_FINISHED";
+  };
+  expect(await watch(stateAt)).toBe(0);
+});
+
+test("tells a task that never started from one that has vanished", async () => {
+  await expect(watch(() => undefined)).rejects.toThrow("has had no task for 10 minutes");
+  await expect(watch((minute) => (minute === 0 ? "TASK_RUNNING" : undefined))).rejects.toThrow("its result is unknown");
+});
+
+test("reads the last output again, and fails without it", async () => {
+  const finished = () => "TASK_FINISHED";
+  expect(await watch(finished, (minute) => minute > 2)).toBe(0);
+  await expect(watch(finished, () => false)).rejects.toThrow("/run has succeeded, but its output is incomplete");
+});
