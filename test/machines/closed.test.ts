@@ -168,7 +168,7 @@ function describeCluster(): void {
     await aws.setUp({ parameters, instances: plannedRoles(stack), s3: { objects: plannedObjects(stack) } });
     const image = join(folder, "image");
     addSystemsManager(image);
-    const vpc = CompanyNetwork.withoutInternet(plannedVpc(stack));
+    const vpc = CompanyNetwork.withoutInternet(plannedVpc(stack, { hasS3: true }));
     bench = await Bench.start(vpc, { vendor, image: `${image}:${await buildPackagesLayer()}` });
     network = await CompanyNetwork.start(bench, folder, stubs.folder, certificateOf(authority, ["packages.example.com"]));
     await connect(aws, bench, certificate.file);

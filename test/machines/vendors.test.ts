@@ -129,7 +129,7 @@ describeMachines("all seven constructs with their defaults", () => {
     writeFileSync(certificate, authority.certificate + authority.privateKey, { mode: 0o600 });
 
     const stack = project.synthesize(addAllSeven);
-    const vpc = plannedVpc(stack);
+    const vpc = plannedVpc(stack, { hasS3: true });
     const vendors = VENDOR_HOSTS.map((name) => ({ name, type: "A", values: [INTERNET.webServer] }));
     bench = await Bench.start(
       { ...vpc, records: [...vpc.records, ...vendors] },
@@ -247,7 +247,7 @@ describeMachines("all seven constructs with their defaults", () => {
   test("without the vendors, a machine with yum boots and downgrades from the bucket", async () => {
     await bench.stop();
     const stack = onCentos("2");
-    const [{ hostname, privateIp, userData }] = plannedVpc(stack).machines;
+    const [{ hostname, privateIp, userData }] = plannedVpc(stack, { hasS3: true }).machines;
     bench = await Bench.start(openVpc([{ hostname, privateIp, userData }]), { format: "yum", image });
     await Promise.all([applyToAws(stack), connect(aws, bench, certificate)]);
     await bench.keepingLogs("vendors yum", async () => {

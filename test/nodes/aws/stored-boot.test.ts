@@ -38,6 +38,7 @@ import { newNetwork, newStack, Synthesized, warnings } from "../../support/clust
 import { largeText } from "../../support/large-content";
 import { Plan } from "../../support/plan/plan";
 import { plannedObjects } from "../../support/plan/planned-objects";
+import { plannedVpc } from "../../support/plan/planned-vpc";
 import { appliedOutputs } from "../../support/terraform-outputs";
 import { inFolder, output } from "../../support/tools";
 
@@ -161,6 +162,13 @@ function masterWith(acls: number, options: Partial<NodeGroupProps> = {}): Terraf
   new MesosMasters(stack, "Masters", { nodes, zooKeeper, acls: { runTasks } });
   return stack;
 }
+
+test("a bench without S3 boots the complete cloud-config", () => {
+  const [{ userData, privateIp }] = plannedVpc(masterWith(600)).machines;
+  const machine = SynthesizedMachine.fromUserData(userData);
+  expect(machine.file("/etc/mesos-master/acls").content).toContain(sha256("599"));
+  expect([machine.file("/etc/mesos-master/ip").content, userData.includes("boot_from")]).toEqual([`${privateIp}\n`, false]);
+});
 
 test("a small cluster needs no bucket", () => {
   expect(plannedObjects(masterWith(1))).toEqual({});

@@ -1,5 +1,9 @@
 import { TerraformStack } from "cdktf";
+import { parse } from "yaml";
 import { RunningMachine } from "../../../embedded-aws/embedded-aws";
+import { JINJA_HEADER } from "../../../lib/cloud-init/jinja";
+import { VALUES_FILE } from "../../../lib/cloud-init/stored-boot";
+import { fillPlaceholders } from "../../../lib/machine/placeholders";
 import { renderTemplate } from "../../../lib/terraform/template";
 import { INTERNET } from "../machine/internet";
 import { DnsRecord, SecurityGroupRule, Volume, Vpc, VpcMachine } from "../machine/vpc";
@@ -9,9 +13,30 @@ import { AppliedResource, Plan, PlannedResource } from "./plan";
 /** Disks hold little data in tests, so each GiB in the plan becomes this many MiB. */
 const MIB_PER_GIB = 16;
 
-/** Describes a stack for a bench: its user data, addresses, volumes, DNS records, and security group rules. Routes are ignored. */
-export function plannedVpc(stack: TerraformStack): Vpc {
-  return vpcOf(Plan.of(stack));
+/**
+ * Describes a stack for a bench: its user data, addresses, volumes, DNS records, and security group rules. Routes are ignored.
+ *
+ * @param hasS3 whether the bench serves `plannedObjects()`. Otherwise, machines that would boot from S3 get that cloud-config as user data
+ */
+export function plannedVpc(stack: TerraformStack, { hasS3 = false } = {}): Vpc {
+  const plan = Plan.of(stack);
+  const vpc = vpcOf(plan);
+  return hasS3
+    ? vpc
+    : { ...vpc, machines: vpc.machines.map((each) => ({ ...each, userData: withoutLoader(plan, each.userData) })) };
+}
+
+/** The loader of a launch template stays, because its values are Jinja. */
+function withoutLoader(plan: Plan, userData: string): string {
+  const key = /s3:\/\/[^/]+\/(files-boot[^']*)'/.exec(userData)?.[1];
+  if (key === undefined || userData.startsWith(JINJA_HEADER)) {
+    return userData;
+  }
+  const url = (object: PlannedResource) => `s3://${plan.text(object, "bucket")}/${plan.text(object, "key")}'`;
+  const [object] = plan.ofType("aws_s3_object").filter((each) => userData.includes(url(each)));
+  const files = (parse(userData) as { write_files: Array<{ path: string; content: string }> }).write_files;
+  const values = JSON.parse(files.find(({ path }) => path === VALUES_FILE)?.content ?? "") as Record<string, string>;
+  return fillPlaceholders(plan.text(object, "content") ?? "", (name) => values[name]);
 }
 
 /**
