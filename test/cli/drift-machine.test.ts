@@ -1,6 +1,7 @@
 import { createHash, randomBytes } from "crypto";
 import { DeployedStack } from "../../lib/cli/cluster/cluster";
 import { ClusterMachine } from "../../lib/cli/cluster/cluster-machine";
+import { withLongOutput } from "../../lib/cli/cluster/long-output";
 import { DeployedMachine, DeployedMachines } from "../../lib/cli/drift/deployed-machines";
 import { comparingScript, repairingScript } from "../../lib/cli/drift/machine-script";
 import { parseReport } from "../../lib/cli/health/reports";
@@ -70,11 +71,14 @@ describeUnless(missingForSandbox, "an existing host", () => {
   const shell = (script: string) => expect(host.run("sh", "-ec", script)).toMatchObject({ status: 0 });
   const repair = () => host.apply(repairingScript(machine, deployed, deployed.files, false));
 
-  function compare(): string[] {
-    const { stdout, stderr } = host.apply(
-      comparingScript(machine, deployed, ["/etc/mesos-master/quorum", "/etc/private", "/etc/list"]),
-    );
-    expect(stderr).toBe("");
+  /** As through Systems Manager. */
+  async function compare(): Promise<string[]> {
+    const shown = ["/etc/mesos-master/quorum", "/etc/private", "/etc/list"];
+    const stdout = await withLongOutput(comparingScript(machine, deployed, shown), async (script) => {
+      const run = host.apply(script);
+      expect(run.stderr).toBe("");
+      return run.stdout;
+    });
     const { differences = [], added = [] } = parseReport<MachineDrift>(stdout);
     return [...differences.map(({ name, changes, restarts }) => `${name}: ${changes.join(", ")} [${restarts}]`), ...added];
   }
@@ -84,13 +88,13 @@ describeUnless(missingForSandbox, "an existing host", () => {
     expect(host.apply(scriptOf(MASTER, MARATHON, own))).toMatchObject({ status: 0 });
   });
 
-  test("shows its changes without secrets, and gets back all that the library has created", () => {
+  test("shows its changes without secrets, and gets back all that the library has created", async () => {
     shell(`echo 1 > /etc/mesos-master/quorum; echo hunter2 > /etc/private; rm /etc/tmpfiles.d/logs.conf; chmod 0666 /etc/mesos/zk
       printf 'a\\nB\\nc\\npassword = hunter2\\n' > /etc/list; echo 1 > /etc/mesos-master/theirs; echo 1.9.0-1 > /fake/packages/mesos
       systemctl disable --now marathon; systemctl unmask mesos-agent; systemctl start mesos-agent`);
     host.takeLog();
     const before = host.state;
-    expect(compare()).toEqual([
+    expect(await compare()).toEqual([
       '/etc/list: line 2: "B" -> "b", line 4: "password = (secret)" -> none []',
       '/etc/mesos-master/quorum: "1" -> "2" [mesos-master]',
       "/etc/mesos/zk: mode 0666 -> 0644 [marathon,mesos-master]",
@@ -109,19 +113,19 @@ describeUnless(missingForSandbox, "an existing host", () => {
       "restart mesos-master.service",
       "restart marathon.service",
     ]);
-    expect(compare()).toEqual(["/etc/mesos-master/theirs"]);
+    expect(await compare()).toEqual(["/etc/mesos-master/theirs"]);
   });
 
-  test("is not clean until the restart of a failed repair has succeeded", () => {
+  test("is not clean until the restart of a failed repair has succeeded", async () => {
     shell(
       "rm -f /etc/mesos-master/theirs; echo 1 > /etc/mesos-master/quorum; mkdir /fake/unhealthy; : > /fake/unhealthy/mesos-master",
     );
     expect(repair()).toMatchObject({ status: 1, stderr: expect.stringContaining("journalctl -u mesos-master") });
-    expect([text(host, "/etc/mesos-master/quorum"), ...compare()]).toEqual([
+    expect([text(host, "/etc/mesos-master/quorum"), ...(await compare())]).toEqual([
       "2\n",
       "mesos-master: its restart has not finished [mesos-master]",
     ]);
     shell("rm /fake/unhealthy/mesos-master");
-    expect([repair().status, compare()]).toEqual([0, []]);
+    expect([repair().status, await compare()]).toEqual([0, []]);
   });
 });

@@ -26,7 +26,7 @@ test.each([
 });
 
 test("a script that fails keeps its status and its error", async () => {
-  await expect(withLongOutput("echo half; echo broken >&2; exit 3", run)).rejects.toMatchObject({
+  await expect(withLongOutput("set -e; echo half; echo broken >&2; (exit 3); echo whole", run)).rejects.toMatchObject({
     status: 3,
     stderr: "broken\n",
   });

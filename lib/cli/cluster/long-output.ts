@@ -28,13 +28,15 @@ export async function withLongOutput(script: string, run: (script: string) => Pr
   return gunzipSync(Buffer.from(encoded, "base64")).toString();
 }
 
-/** This also deletes the files of interrupted commands after an hour. */
+/** This also deletes the files of interrupted commands after an hour. In a condition, the shell would ignore the script's `set -e`. */
 function keepingOutput(script: string): string {
   return `find "\${TMPDIR:-/run}/" -maxdepth 1 -name 'mesos-constructs-output.*' -mmin +60 -exec rm -f {} +
 output=$(umask 077 && mktemp "\${TMPDIR:-/run}/mesos-constructs-output.XXXXXX") || exit
 (
 ${script}
-) > "$output" || { status=$?; rm -f "$output"; exit $status; }
+) > "$output"
+status=$?
+[ $status -eq 0 ] || { rm -f "$output"; exit $status; }
 encoded=$(gzip < "$output" | base64 -w 0)
 if [ \${#encoded} -gt ${PART_LENGTH} ]; then printf %s "$encoded" > "$output"; else rm -f "$output"; fi
 printf 'output %s %s %.${PART_LENGTH}s\\n' "$output" \${#encoded} "$encoded"
