@@ -70,6 +70,7 @@ restore_services() {
   step="reloading the units"
   systemctl daemon-reload
   update_outbound_of_services
+  # shellcheck disable=SC2013 # the names contain no spaces
   for unit in $(cut -d ' ' -f 1 "$NEW/inputs" | sort -u); do
     case " $SERVICES " in *" $unit "*) ;; *) rerun "$unit" ;; esac
   done

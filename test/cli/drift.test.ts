@@ -1,3 +1,4 @@
+import { readFileSync } from "fs";
 import { TerraformStack } from "cdktf";
 import {
   MarathonApplication,
@@ -200,6 +201,10 @@ test("does not call clean what it could not check", async () => {
     `? everything in metronome of mesos/Node: it is healthy on no machine; run ${COMMAND} status`,
     "? application /web: its last deployment or removal has not finished; deploy the stack mesos",
   ]);
+});
+
+test("gets the rules of the frameworks without loading cdktf", () => {
+  expect(readFileSync(cluster.project.program, "utf8").includes("node_modules/cdktf")).toBe(false);
 });
 
 describe("a repair", () => {

@@ -1,8 +1,8 @@
 import satisfies from "semver/functions/satisfies";
-import { CATALOGUE, comparison } from "../../marathon/applications/application-model";
-import { POD_CATALOGUE } from "../../marathon/pods/pod-model";
+import { CATALOGUE, comparison } from "../../marathon/applications/application-catalogue";
+import { POD_CATALOGUE } from "../../marathon/pods/pod-catalogue";
 import { parseResources, resourceJson } from "../../mesos/resources/resource-parser";
-import { CATALOGUE as JOB_CATALOGUE, jobComparison } from "../../metronome/jobs/job-model";
+import { CATALOGUE as JOB_CATALOGUE, jobComparison } from "../../metronome/jobs/job-catalogue";
 import type { FrameworkManifest, MarathonManifest } from "../../nodes/updates/operations-manifest";
 import type { Json, JsonObject } from "../../workloads/definition-catalogue";
 import { comparingAllFields } from "../../workloads/file-properties";

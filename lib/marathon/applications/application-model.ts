@@ -3,12 +3,12 @@ import { Secret } from "../../machine/secret";
 import { isUnresolved } from "../../machine/unresolved";
 import { mebibytes, number, seconds, text } from "../../settings/value-types";
 import { checkConstraint, Constraint } from "../../workloads/constraints";
-import { DefinitionCatalogue, DefinitionField, Json, JsonObject } from "../../workloads/definition-catalogue";
+import { Json, JsonObject } from "../../workloads/definition-catalogue";
 import { DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
 import { withUnknownFields } from "../../workloads/file-properties";
+import { CATALOGUE } from "./application-catalogue";
 import { MarathonPortDefinition } from "./application-fields";
 import { MarathonApplicationOptions } from "./application-options";
-import entries from "./catalogue.json";
 import { containerFields } from "./container-definition";
 import { checkDefinition, checkHealthChecks, checkReadiness, healthCheckDefinition } from "./health-definition";
 import { MarathonNetwork } from "./network";
@@ -42,18 +42,6 @@ export interface ApplicationModel {
   readonly secrets: readonly Secret[];
   /** Set if an application of a group differs from the group. */
   readonly autoscaled?: boolean;
-}
-
-export const CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
-
-/**
- * Returns the rules that two applications are compared by.
- *
- * @param servicePorts first and last port that Marathon assigns to services
- */
-export function comparison(version: string, servicePorts: readonly [number, number]): JsonObject {
-  const isServicePort = /\.servicePort$|^portDefinitions\[\]\.port$/;
-  return CATALOGUE.comparison(version, (field) => (isServicePort.test(field) ? servicePorts : undefined));
 }
 
 /** One part of a path. It can have several names with dots between them. */

@@ -8,7 +8,7 @@ import { requireApi } from "../../workloads/framework-api";
 import { checkKind, readGroup } from "../files/application-file";
 import { checkApplicationsOfGroup } from "../files/group-file";
 import type { IMarathonService } from "../marathon-service";
-import { comparison } from "./application-model";
+import { comparison } from "./application-catalogue";
 import { resolveGroup } from "./group-model";
 import { MarathonGroupedApplication, MarathonInnerGroup } from "./group-options";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";

@@ -4,7 +4,7 @@ import { Size } from "../../core/size";
 import { DefinitionCatalogue } from "../../workloads/definition-catalogue";
 import { DefinitionFile, FileJson, lowerCaseKeys } from "../../workloads/definition-file";
 import { environmentOf, filePartsOf, FROM_FILE, networksOf, propertiesOf } from "../../workloads/file-properties";
-import { CATALOGUE } from "../applications/application-model";
+import { CATALOGUE } from "../applications/application-catalogue";
 import { MarathonApplicationOptions, MarathonUnreachableStrategy } from "../applications/application-options";
 import { MarathonConstraint } from "../applications/constraint";
 import * as enums from "../applications/field-types";

@@ -9,7 +9,8 @@ import { requireApi } from "../../workloads/framework-api";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "../applications/marathon-deployment";
 import { checkKind } from "../files/application-file";
 import { IMarathonService } from "../marathon-service";
-import { POD_CATALOGUE, resolvePod } from "./pod-model";
+import { POD_CATALOGUE } from "./pod-catalogue";
+import { resolvePod } from "./pod-model";
 
 /** Properties of a pod. */
 export interface MarathonPodProps extends MarathonDeploymentOptions {

@@ -1,7 +1,6 @@
 import { posix } from "node:path";
 import { Secret } from "../../machine/secret";
 import { isUnresolved } from "../../machine/unresolved";
-import { DefinitionCatalogue, DefinitionField } from "../../workloads/definition-catalogue";
 import { DefinitionFile, FileJson } from "../../workloads/definition-file";
 import { DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
 import { FROM_FILE, networksOf, withUnknownFields } from "../../workloads/file-properties";
@@ -11,10 +10,8 @@ import { MarathonNetwork } from "../applications/network";
 import { Workload } from "../applications/workload";
 import { checkKind, constraintOf } from "../files/application-file";
 import type { MarathonApi } from "../marathon-api";
-import entries from "./catalogue.json";
+import { POD_CATALOGUE } from "./pod-catalogue";
 import { sharingOf } from "./shared-cgroups";
-
-export const POD_CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
 
 const IN_FILES = POD_CATALOGUE.with({
   id: "string",

@@ -2,7 +2,7 @@ import { Duration } from "../../core/duration";
 import { DefinitionFile, FileJson, lowerCaseKeys } from "../../workloads/definition-file";
 import { environmentOf, FROM_FILE, networksOf, propertiesOf } from "../../workloads/file-properties";
 import { MetronomeConstraint } from "./constraint";
-import { CATALOGUE } from "./job-model";
+import { CATALOGUE } from "./job-catalogue";
 import { MetronomeJobOptions } from "./job-options";
 import { MetronomeNetwork } from "./network";
 

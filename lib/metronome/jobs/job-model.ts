@@ -1,29 +1,22 @@
 import { checkValue } from "../../settings/check-value";
 import { seconds, text } from "../../settings/value-types";
 import { checkConstraint } from "../../workloads/constraints";
-import { DefinitionCatalogue, DefinitionField, JsonObject } from "../../workloads/definition-catalogue";
+import { JsonObject } from "../../workloads/definition-catalogue";
 import { DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
 import { withUnknownFields } from "../../workloads/file-properties";
 import { AgentRequirements, cniNetworksOf } from "../../workloads/matching-agents";
-import entries from "./catalogue.json";
 import { MetronomeConstraint } from "./constraint";
 import { MetronomeVolumeMode } from "./field-types";
+import { CATALOGUE } from "./job-catalogue";
 import { MetronomeVolume } from "./job-fields";
 import { MetronomeJobOptions } from "./job-options";
 import { scheduleDefinition } from "./schedule-model";
-
-export const CATALOGUE = new DefinitionCatalogue(entries as readonly DefinitionField[]);
 
 /** A job as a version of Metronome reads it. */
 export interface JobModel {
   readonly id: string;
   readonly definition: JsonObject;
   readonly schedule?: JsonObject;
-}
-
-/** Returns the rules that two jobs are compared by. */
-export function jobComparison(version: string): JsonObject {
-  return CATALOGUE.comparison(version);
 }
 
 const ID = text(

@@ -19,8 +19,9 @@ import { validatePlacement } from "../../workloads/placement-checks";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import type { IMetronomeService } from "../metronome-service";
 import { JobDependencies } from "./dependents";
+import { jobComparison } from "./job-catalogue";
 import { readJob } from "./job-file";
-import { jobComparison, jobRequirements, resolveJob } from "./job-model";
+import { jobRequirements, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
 import { hasExpired } from "./schedule-model";
 
