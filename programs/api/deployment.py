@@ -6,7 +6,7 @@ An unchanged definition is a no-op.
 import functools
 
 from programs.api.comparison import format_value, normalize, without_empty
-from programs.api.deployment_status import Progress, log_addresses
+from programs.api.deployment_status import Progress, log_addresses, statuses
 from programs.api.marathon_client import MarathonResource
 from programs.api.marathon_comparison import (
     UNORDERED_LISTS,
@@ -89,9 +89,24 @@ def start_deployment(resource):
             return True
 
 
+def wait_for_one_off_tasks(resource):
+    # type: (MarathonResource) -> None
+    """A deployment of their group would end them, and its rollback would run their commands again."""
+    while resource.kind == "groups":
+        current = resource.read()
+        apps = statuses(resource, current) if current else []
+        names = [app["id"] for app in apps if "mesos-constructs.run" in (app.get("labels") or {})]
+        if not names:
+            return
+        reason = "a one-off task runs in %s; wait for it, or delete that application" % " and ".join(names)
+        resource.step.log_once(reason)
+        resource.step.wait_or_fail(reason)
+
+
 def deploy(step):
     # type: (Step) -> None
     resource = MarathonResource(step)
+    wait_for_one_off_tasks(resource)
     rolls_back = step.config.get("rollback")
     previous = working_version(resource) if rolls_back else None
     differed = start_deployment(resource)

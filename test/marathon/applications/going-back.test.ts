@@ -220,3 +220,14 @@ describe("a rollback", () => {
     expect([status, stderr]).toEqual([1, expect.stringMatching(/Marathon refused to roll back \/web .*: gone \(HTTP 404\)\n$/)]);
   });
 });
+
+test("a group's release waits for a one-off task in it, which it would end, and its rollback repeat", async () => {
+  const oneOff = { ...app("migrate", 1), id: "/web/run-a-1" };
+  const labelled = {
+    ...oneOff,
+    definition: { ...oneOff.definition, id: oneOff.id, labels: { "mesos-constructs.run": "/web/a" } },
+  };
+  const [, , { status, stderr }] = await run([group("good"), labelled, { ...group("better"), seconds: 4 }]);
+  expect([status, stderr]).toEqual([1, expect.stringContaining("a one-off task runs in /web/run-a-1; wait for it")]);
+  expect([running().includes("migrate"), running().includes("better")]).toEqual([true, false]);
+});
