@@ -8,7 +8,7 @@ const ROOT = join(__dirname, "../..");
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
 test("the manual's policy for Systems Manager reaches the machines of the README's platform, and no others", async () => {
-  const [, json = ""] = /```json\n([^`]*ssm:SendCommand[^`]*)```/.exec(read("docs/operations.md")) ?? [];
+  const [, json = ""] = /```json\n([^`]*ssm:SendCommand[^`]*)```/.exec(read("docs/machines.md")) ?? [];
   const stack = Synthesized.of(STACKS.README());
   const names = [
     ...Object.values(stack.resources("aws_instance")).map(({ tags }) =>
