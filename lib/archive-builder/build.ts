@@ -100,6 +100,7 @@ const PROGRAM = program("installed/build-instance.sh");
 export function buildUserData(build: Build, url: string, encodedCommands: string): string {
   const { operatingSystem } = build.spec;
   const { path, mode, content } = s3CopyFile(operatingSystem);
+  const [interpreter, ...lines] = content.split("\n");
   return [
     "#!/bin/sh",
     `COMMANDS=${shellQuote(encodedCommands)}`,
@@ -107,7 +108,9 @@ export function buildUserData(build: Build, url: string, encodedCommands: string
     `URL=${shellQuote(url)}`,
     `TIMEOUT_SECONDS=${build.timeoutSeconds}`,
     `LIFETIME_MINUTES=${build.lifetimeMinutes}`,
-    `cat > ${path} <<'END'\n${content}END`,
+    `echo ${shellQuote(interpreter)} > ${path}`,
+    // As text, the program would leave too little room for the commands.
+    `echo ${gzipSync(lines.join("\n")).toString("base64")} | base64 -d | gunzip >> ${path}`,
     `chmod ${mode} ${path}`,
     ...outboundCommands(operatingSystem, build.outbound),
     ...centosRepositories(operatingSystem).map((command) => command.map(shellQuote).join(" ")),

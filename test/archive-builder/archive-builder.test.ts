@@ -75,7 +75,7 @@ test("fits the longest commands into user data, with the mirror of CentOS", () =
   });
   const userData = buildUserData(build, `s3://${"b".repeat(180)}`, gzipSync(build.commands).toString("base64"));
   expect(userData.length).toBeLessThan(16_000);
-  expect(userData).toMatch(/#!\/usr\/bin\/python2\.7\n[^]*baseurl=https:\/\/mirror\.example\.com/);
+  expect(userData).toMatch(/#!\/usr\/bin\/python2\.7'[^]*baseurl=https:\/\/mirror\.example\.com/);
 });
 
 test.each<[string, Changes]>([

@@ -74,6 +74,7 @@ test.each(PYTHONS)("with %s, rotate restarts the agent of a machine that no upda
   expect(read("/run/calls").match(/^(restart|stop|wait) .*/gm)).toEqual([
     "stop mesos-cgroups.service",
     "stop mesos-log-limit.service",
+    "stop mesos-output-limit.service",
     "restart mesos-agent.service",
     expect.stringMatching(/^wait mesos-agent .*"ip-10-0-1-1\.eu-west-1\.compute\.internal".*"http:\/\/10\.0\.1\.1:5051"/),
   ]);

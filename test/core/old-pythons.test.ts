@@ -10,7 +10,10 @@ for name, text in json.load(sys.stdin):
     exec(compile(text.encode("utf-8"), name, "exec"), {"__name__": "loaded"})
     print(name)`;
 
+/** Two programs import packages that only machines have: kazoo, and the YAML parser of cloud-init. Suites with machines run them. */
+const LOADED = ENTRY_POINTS.filter((entry) => !["installed.protect_znodes", "update.first_boot_contents"].includes(entry));
+
 test.each(["python3", ...OLD_PYTHONS])("%s loads every program", (python) => {
-  const input = JSON.stringify(ENTRY_POINTS.map((entry) => [entry, pythonProgram(entry)]));
-  expect(output(pythonPath(python), ["-c", LOAD], { input }).match(/.+/g) ?? []).toEqual(ENTRY_POINTS);
+  const input = JSON.stringify(LOADED.map((entry) => [entry, pythonProgram(entry)]));
+  expect(output(pythonPath(python), ["-c", LOAD], { input }).match(/.+/g) ?? []).toEqual(LOADED);
 });

@@ -19,7 +19,7 @@ const pull = (repository: string) =>
 
 /** The calls of the lifecycle service that name no other service than Auto Scaling. */
 const GROUP_ACTIONS = readdirSync(INSTALLED)
-  .filter((file) => file.startsWith("lifecycle-"))
+  .filter((file) => file.startsWith("lifecycle_"))
   .flatMap((file) => [...readFileSync(join(INSTALLED, file), "utf8").matchAll(/\bcall\([^,]+, "(\w+)"(?!.*"monitoring")/g)])
   .map(([, action]) => action);
 

@@ -108,8 +108,8 @@ test("checks a change of members on a running host before it sets up new ones", 
   const { program, input } = scriptParts(scriptOf(stack, "Masters/membership/asked/Resource"));
   const checked = inFolder((folder) => {
     writeFileSync(`${folder}/record`, '{"hostname":"host-2"}');
-    const printing = program.replace("main(*sys.argv[1:])", 'print(json.load(sys.stdin)["checks"][0]["url"])');
-    return output(pythonPath(), ["-c", printing, `${folder}/record`], { input });
+    const printing = program.replace("def main():", 'run_health_command = lambda own, *_: print(own["checks"][0]["url"])\n$&');
+    return output(pythonPath(), ["-c", printing, "check", "mesos-master", "1", `${folder}/record`], { input });
   });
   expect(checked.trim()).toBe("http://10.10.0.2:5050");
   for (const number of [1, 2, 3]) {

@@ -7,6 +7,18 @@ import { missingSystemdAnalyze, unitComplaints } from "../support/systemd-analyz
 /** How exposed services may be, of 10, by what they do and by the version of systemd that they run under. */
 const LIMITS = [
   {
+    services: /^mesos-output-limit\.service$/,
+    under: [249],
+    atMost: 3.8,
+    reason: "It shortens files of every user, in a work directory that can be below /home or /tmp.",
+  },
+  {
+    services: /^mesos-output-limit\.service$/,
+    under: [219, 229],
+    atMost: 6.8,
+    reason: "The same, with the fewer restrictions of an old systemd.",
+  },
+  {
     services: /^mesos-(master|agent|slave)\.service$/,
     under: [219, 229, 249],
     atMost: 9.6,

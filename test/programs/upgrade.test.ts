@@ -28,7 +28,6 @@ describe("a new version of the Python programs", () => {
       "/usr/local/sbin/mesos-agent-identity",
       "/usr/local/sbin/mesos-keep-alive mesos-master",
       "/usr/local/sbin/protect-znodes mesos-znodes",
-      "/usr/local/sbin/s3-copy",
       "/usr/local/sbin/write-secrets",
     ]);
   });

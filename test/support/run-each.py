@@ -16,8 +16,8 @@ def text(file):
 program, runs = sys.argv[1:]
 with open(program, "rb") as file:
     code = compile(file.read(), program, "exec")
-with open(runs) as file:
-    runs = json.load(file)
+with open(runs, "rb") as file:
+    runs = json.loads(file.read().decode("utf-8"))
 results = []
 for run in runs:
     stdin, stdout, stderr = files = [tempfile.TemporaryFile() for _ in range(3)]

@@ -197,7 +197,8 @@ describeWithAws("a closed spot pool", (aws) => {
       "Cancelled",
     ]);
     expect(await ec2("DescribeInstances", { "InstanceId.1": idsOf(after)[0] }, "imageId")).toBe(newerImage);
-    expect(await storedKeys()).toHaveLength(1);
+    // The stored file, and the cloud-config.
+    expect(await storedKeys()).toHaveLength(2);
     expect(await terraform.plannedChanges()).toEqual([]);
   });
 

@@ -26,10 +26,10 @@ const PROPS: readonly ExampleProps[] = [
     variables: { mesos_url: "https://files.example.com/mesos.tgz", mesos_sha256: "5".repeat(64) },
   },
   { name: "production" },
-  { name: "company", before: join(__dirname, "company-before.tf") },
+  { name: "company", hasProvider6: true, before: join(__dirname, "company-before.tf") },
   {
     name: "platform",
-    hasProvider6: true,
+    // Provider 6 reads the tags of a bucket from a host name that begins with the account, which the emulator does not have.
     prepare: async (aws) => {
       for (const name of SECRETS) {
         await putParameter(aws, name, `${MARK} ${name}`);
@@ -123,6 +123,8 @@ describeWithAws("the example", (aws) => {
 
   test("company has an empty plan after an apply into existing infrastructure", async () => {
     const { terraform, machines } = await example("company");
+    // Only provider 6 has this attribute.
+    expect(JSON.stringify(await terraform.resources())).toContain('"primary_network_interface":[{');
     expect(await terraform.plannedChanges()).toEqual([]);
     expect(machines).toHaveLength(7);
     const resources = await terraform.resources();
@@ -136,8 +138,6 @@ describeWithAws("the example", (aws) => {
   test("platform has an empty plan after an apply, and contains no secret values from AWS", async () => {
     const { terraform, machines, plan, state, userData } = await example("platform");
     expect(await terraform.plannedChanges()).toEqual([]);
-    // Only provider 6 has this attribute.
-    expect(JSON.stringify(await terraform.resources())).toContain('"primary_network_interface":[{');
     for (const [where, text] of Object.entries({ plan, state, userData: userData.join("") })) {
       const known = SECRETS.filter((name) => text.includes(name));
       expect([where, known, text.includes(MARK)]).toEqual([where, SECRETS, false]);

@@ -113,7 +113,7 @@ describe("a pool with a size", () => {
 
 describe("a pool with scaling", () => {
   const stepOf = (stack: TerraformStack) => Synthesized.of(stack).resource("terraform_data", "Agents/Nodes/replacement");
-  const asksMaster = (stack: TerraformStack) => JSON.stringify(stepOf(stack)).includes("\\nrenew()\\n");
+  const asksMaster = (stack: TerraformStack) => JSON.stringify(stepOf(stack)).includes("if __name__ ==");
 
   test("asks a master between batches, which is no reason to run the step again", () => {
     const [reached, unreached] = [stackOf({ scaling }), stackOf({ scaling }, ssh, { access: undefined })];
