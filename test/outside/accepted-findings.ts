@@ -66,6 +66,14 @@ export const ACCEPTED_IN_PLANS: readonly Accepted[] = [
     ["CKV2_AWS_28", "A web application firewall costs extra, and its rules depend on the applications."],
     ["CKV2_AWS_71", "Applications get their names without a change of the cluster's stack, which takes a wildcard."],
   ].map(([finding, reason]) => ({ finding, at: /: aws_\w+\.\S*Public_(LoadBalancer|Certificate)_/, reason })),
+  ...[
+    ["CKV_AWS_18", "Access logs need a further bucket, of the account's choice."],
+    ["CKV_AWS_21", "An object never changes, and the stack writes a missing one again."],
+    ["CKV_AWS_144", "The stack writes the objects again, and only machines of this region read them."],
+    ["CKV_AWS_145", "S3 encrypts the objects with its own key. They hold what user data would hold."],
+    ["CKV2_AWS_61", "Terraform deletes the objects that no machine needs any more."],
+    ["CKV2_AWS_62", "Nothing has to react to a new object."],
+  ].map(([finding, reason]) => ({ finding, at: /: aws_s3_bucket\.\S*_storedfiles_bucket_/, reason })),
   {
     finding: "CKV2_AWS_38",
     at: /: aws_route53_zone\.PublicZone$/,

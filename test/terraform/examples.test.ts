@@ -239,7 +239,12 @@ describeWithAws("the example", (aws) => {
       // The policy of a pool with `scaling` names its group, which has the VPC's ID. auto-scaling-nodes.test.ts checks that policy.
       const isOfGroup = (plan: string, address: string) =>
         plan.includes(`"aws_autoscaling_group.${/\.(\S+)_permissions_/.exec(address)?.[1]}_group_`);
-      const unknown = all.flatMap(({ plan }) => unknownPoliciesOf(plan).filter((address) => !isOfGroup(plan, address)));
+      // The policy of machines that boot from S3 has their bucket's name. test/iam evaluates it.
+      const isOfBucket = (plan: string, address: string) =>
+        plan.includes(`"aws_s3_bucket.${/\.(\S+)_permissions_/.exec(address)?.[1]}_storedfiles_bucket_`);
+      const unknown = all.flatMap(({ plan }) =>
+        unknownPoliciesOf(plan).filter((address) => !isOfGroup(plan, address) && !isOfBucket(plan, address)),
+      );
       // One policy of a backup has the ID of the snapshot policy. test/iam evaluates it.
       expect(unknown.filter((address) => !address.includes("_Backup_own-snapshots_"))).toEqual([]);
       const own = all.flatMap(({ name, plan }) =>
