@@ -140,7 +140,7 @@ export const ACCEPTED_WILDCARDS: readonly Accepted[] = [
   },
   {
     finding: "Allow Resource *",
-    at: /^platform: aws_iam_role_policy\.Nodes_permissions_/,
+    at: /^platform: aws_iam_role_policy\.Agents_Nodes_permissions_/,
     reason: "cloudwatch:PutMetricData knows no resources; a condition keeps the machines to the namespace of the metrics.",
   },
 ];
