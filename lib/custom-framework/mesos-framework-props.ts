@@ -36,14 +36,15 @@ export interface MesosFrameworkProps extends MachineOptions {
   readonly packages?: string[];
 
   /**
-   * Additional environment variables. They cannot replace the library's variables.
+   * Additional environment variables. They cannot replace the library's variables. For passwords, use `secretEnvironment` instead.
    *
    * @default - only the library's variables
    */
   readonly environment?: Record<string, string>;
 
   /**
-   * Environment variables with secret values. Each value must be one line.
+   * Environment variables with secret values, like `secretEnv` of an application. Each value must be one line; for a key or a certificate, use
+   * `secretFiles` instead.
    *
    * @default - none
    */

@@ -52,7 +52,8 @@ export interface MachineOptions extends CommonMachineOptions {
   readonly kmsKeyArn?: string;
 
   /**
-   * ARN of the KMS key that encrypts the root disk. Existing instances keep their key until you replace them.
+   * ARN of the KMS key that encrypts the root disk. Most users want `kmsKeyArn` instead, which covers the data volumes too. Existing instances
+   * keep their key until you replace them.
    *
    * @default - `kmsKeyArn`
    */

@@ -65,6 +65,8 @@ const SIZE = literal(integer({ min: 1, example: 3 }));
 /**
  * Named machines, for services with a quorum and services that clients find by name.
  *
+ * Pass the group as `nodes` to components that share its machines. For many agents, use `MesosAgentPool` with `size` instead.
+ *
  * Each machine keeps its IP address, data volumes, and DNS records when you replace its instance. An apply never replaces instances because of a
  * changed configuration, image, instance type, or key, so it cannot restart all members at once. Until you replace an instance, every plan lists
  * it as pending. With `access`, rolling updates apply a changed configuration to running machines.

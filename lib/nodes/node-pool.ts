@@ -61,6 +61,8 @@ const MAX_BATCHES = 10;
 /**
  * A pool of identical machines. Each keeps its IP address, data volumes, and DNS records when you replace its instance.
  *
+ * For agents, most users want `MesosAgentPool` with `size`, which creates such a pool itself. For voters, use a `NodeGroup`.
+ *
  * The pool has one Terraform resource of each kind with `for_each`, so the size of the synthesized stack does not depend on the number of machines.
  * @example
  * new NodePool(stack, "Workers", { network, size: 10 });

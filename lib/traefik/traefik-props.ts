@@ -98,7 +98,7 @@ export interface TraefikHttps {
 
 /** HTTPS from the internet, through an Application Load Balancer. Set `hostedZoneId`, `certificateArn`, or both. */
 export interface TraefikPublicHttps {
-  /** Public domain of the applications, such as `apps.example.com` for `web.apps.example.com`. A lowercase literal. */
+  /** Public domain of the applications, such as `apps.example.com` for `web.apps.example.com`. A lowercase literal. Private names use `domain`. */
   readonly domainName: string;
 
   /**
@@ -170,8 +170,8 @@ export interface TraefikDiscoveryProps extends MachineOptions, DaemonProcessProp
   readonly marathon: IMarathonService;
 
   /**
-   * Domain for application names, in lower case, such as `marathon` for `server.web.marathon`. Do not use an existing domain, such as the
-   * domain of the machines or a public domain.
+   * Private domain for application names, in lower case, such as `marathon` for `server.web.marathon`. For names on the internet, set
+   * `publicHttps.domainName` instead. Do not use an existing domain, such as the domain of the machines or a public domain.
    *
    * @default "marathon"
    */

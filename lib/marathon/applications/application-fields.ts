@@ -156,8 +156,8 @@ export interface ApplicationFields {
   readonly role?: string;
 
   /**
-   * Secrets in the secret store of Mesos: the `source` of each secret, by a name of your choice. Marathon needs the feature
-   * `secrets` and a plugin. Without a store, use `secretEnv`.
+   * Most users want `secretEnv` instead. This property needs a secret store of Mesos, and gives the `source` of each secret a
+   * name of your choice. Marathon needs the feature `secrets` and a plugin.
    *
    * @default - none
    */

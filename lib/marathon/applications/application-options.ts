@@ -34,7 +34,7 @@ export interface MarathonApplicationOptions extends ApplicationFields {
   readonly id: string;
 
   /**
-   * Environment variables with values from Parameter Store or Secrets Manager.
+   * Environment variables with values from Parameter Store or Secrets Manager. Unlike `envSecrets` and `secrets`, this needs no plugin.
    * A machine of Marathon fetches the values during the deployment, so plans and the state contain only the references. Clients of its API can
    * read the values. Outside of the service's stack, its `allowedSecrets` must cover them.
    *
@@ -64,7 +64,7 @@ export interface MarathonApplicationOptions extends ApplicationFields {
   readonly executorResources?: MarathonExecutorResources;
 
   /**
-   * Container of each instance.
+   * Container of each instance. For a Docker image, set `container: { docker: { image } }`.
    *
    * @default - a container of Mesos with the file system of the machine
    */
@@ -121,7 +121,7 @@ export interface MarathonApplicationOptions extends ApplicationFields {
   readonly constraints?: MarathonConstraint[];
 
   /**
-   * Files that Mesos downloads before an instance starts.
+   * Files that Mesos downloads before an instance starts. Jobs call them `artifacts`.
    *
    * @default - none
    */

@@ -38,7 +38,8 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
   readonly marathon: IMarathonService;
 
   /**
-   * Applications that must be healthy before this one starts, and that stop after it.
+   * Applications that must be healthy before this one starts, and that stop after it. To wait for a Terraform resource, such as a database, use
+   * `dependsOn` instead.
    *
    * @default - none
    */

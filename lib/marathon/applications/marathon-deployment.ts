@@ -52,7 +52,7 @@ export interface MarathonDeploymentOptions {
 
   /**
    * Resources, data sources, modules, or `ready` of components that Terraform completes before the deployment. If one is in a different stack, that
-   * stack is deployed first.
+   * stack is deployed first. Between applications, most users want `dependencies` instead, which also orders their restarts.
    *
    * @default - the deployment waits only for the service and the agents
    */

@@ -54,7 +54,8 @@ export interface MarathonGroupProps extends MarathonDeploymentOptions {
   readonly groups?: MarathonInnerGroup[];
 
   /**
-   * Groups that must be healthy before any application of this group starts, and that stop after it.
+   * Groups that must be healthy before any application of this group starts, and that stop after it. To wait for a Terraform resource, such as a
+   * database, use `dependsOn` instead.
    *
    * @default - none
    */

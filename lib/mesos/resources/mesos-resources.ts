@@ -26,7 +26,11 @@ export interface MesosResourceOptions {
   readonly role?: string;
 }
 
-/** A resource of an agent. The construct that uses the resource checks it. */
+/**
+ * One resource of an agent. Most users want `MesosResources.parse()` instead, which reads all resources from one text.
+ *
+ * The construct that uses the resource checks it.
+ */
 export class MesosResource {
   /**
    * CPUs for tasks.

@@ -89,8 +89,8 @@ export interface JobFields {
   readonly mem?: Size;
 
   /**
-   * Secrets in the secret store of Mesos: the `source` of each secret, by a name of your choice. `envSecrets` or `volumes` must
-   * use each name. Without a store, use `secretEnv`.
+   * Most users want `secretEnv` instead. This property needs a secret store of Mesos, and gives the `source` of each secret a
+   * name of your choice. `envSecrets` or `volumes` must use each name.
    *
    * Since Metronome 0.4.2.
    *

@@ -31,14 +31,15 @@ export interface MetronomeJobOptions extends JobFields {
   readonly envSecrets?: Record<string, string>;
 
   /**
-   * Image that the Docker engine of the agent runs. Excludes `ucr`.
+   * Image that the Docker engine of the agent runs, like `container.docker` of an application. Excludes `ucr`.
    *
    * @default - none; without `ucr`, the job uses the file system of the machine
    */
   readonly docker?: MetronomeDocker;
 
   /**
-   * Image that Mesos runs (universal container runtime). Excludes `docker`. Since Metronome 0.6.10.
+   * Image that Mesos runs (universal container runtime). Most users want `docker` instead, because Mesos cannot read many current images.
+   * Excludes `docker`. Since Metronome 0.6.10.
    *
    * @default - none; without `docker`, the job uses the file system of the machine
    */
@@ -52,7 +53,7 @@ export interface MetronomeJobOptions extends JobFields {
   readonly networks?: MetronomeNetwork[];
 
   /**
-   * Files that Mesos downloads before a run starts.
+   * Files that Mesos downloads before a run starts. Applications call them `fetch`.
    *
    * @default - none
    */

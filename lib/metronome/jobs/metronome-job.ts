@@ -51,7 +51,8 @@ export interface MetronomeDeploymentOptions {
   readonly metronome: IMetronomeService;
 
   /**
-   * Environment variables with values from Parameter Store or Secrets Manager. With `fromExport()`, every job gets them.
+   * Environment variables with values from Parameter Store or Secrets Manager. Unlike `envSecrets` and `secrets`, this needs no plugin.
+   * With `fromExport()`, every job gets them.
    * A machine of Metronome fetches the values during the deployment, so plans and the state contain only the references. Clients of its API can
    * read the values. Outside of the service's stack, its `allowedSecrets` must cover them.
    *
@@ -75,7 +76,7 @@ export interface MetronomeDeploymentOptions {
 
   /**
    * Resources, data sources, modules, or `ready` of components that Terraform completes before the deployment. If one is in a different stack, that
-   * stack is deployed first.
+   * stack is deployed first. To order the runs of jobs, use `dependencies` instead.
    *
    * @default - the deployment waits only for the service and the agents
    */
@@ -92,7 +93,8 @@ export interface MetronomeDeploymentOptions {
 /** Properties of a job. */
 export interface MetronomeJobProps extends MetronomeJobOptions, MetronomeDeploymentOptions {
   /**
-   * Jobs that must succeed before each run of this job. Excludes `schedule`. Since Metronome 0.6.70.
+   * Jobs that must succeed before each run of this job. Excludes `schedule`. Since Metronome 0.6.70. To wait for a Terraform
+   * resource, such as a database, use `dependsOn` instead.
    *
    * @default - none; the job runs by its schedule, or on request
    */

@@ -36,7 +36,8 @@ export interface DataVolumeProps {
   readonly throughput?: number;
 
   /**
-   * ARN of the KMS key that encrypts the volume. Existing volumes keep their key.
+   * ARN of the KMS key that encrypts the volume. Most users want `kmsKeyArn` of `MachineDefaults` instead, which covers all disks. Existing
+   * volumes keep their key.
    *
    * @default - `kmsKeyArn` of the machines, or the account's default key for EBS
    */
