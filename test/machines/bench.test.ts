@@ -102,7 +102,23 @@ describeMachines("a bench machine", () => {
     );
     const instance = "cat /var/lib/cloud/data/instance-id";
     const first = await one.run(instance);
-    await one.cutPower();
+    // A large process takes a while to end, and keeps the volume mounted meanwhile.
+    const large = 'import time; memory = b"x" * 2**31; open("/run/allocated", "w"); time.sleep(999)';
+    await one.run(`systemd-run --quiet python3 -c '${large}'; until [ -e /run/allocated ]; do sleep 0.2; done`);
+    await one.run("head -c 40M /dev/urandom > /mnt/data/large");
+    const checksum = await one.run("sha256sum < /mnt/data/large");
+    const folder = mkdtempSync(join(tmpdir(), "copy-"));
+    try {
+      await one.cutPower();
+      await bench().copyVolume("one", join(folder, "volume"));
+      const copied = execFileSync("sh", ["-c", "e2fsck -fn volume >&2 && debugfs -R 'cat large' volume | sha256sum"], {
+        cwd: folder,
+        stdio: "pipe",
+      });
+      expect(copied.toString()).toBe(checksum);
+    } finally {
+      rmSync(folder, { recursive: true });
+    }
     expect((await one.try("true")).status).toBe(69);
     await one.powerOn();
     await one.cloudInit();

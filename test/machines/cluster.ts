@@ -159,6 +159,17 @@ export class Cluster {
       if (missing.length > 0) {
         throw new Error(`not formed: ${missing.join("; ")}`);
       }
+    }).catch(async (error: Error) => {
+      throw new Error([error.message, ...(await this.logsOfSilentMembers())].join("\n"), { cause: error });
     });
+  }
+
+  /** Goes into the error, because CI keeps the tests' output and not the machines' logs. */
+  private async logsOfSilentMembers(): Promise<string[]> {
+    const journal = "journalctl --no-pager --lines=15 --output=cat --unit=zookeeper | cut -c -200";
+    const logs = this.ensemble.map(async (member) =>
+      (await this.mode(member)) === undefined ? [`${member.hostname}: ${(await member.try(journal, POLL)).output}`] : [],
+    );
+    return (await Promise.all(logs)).flat();
   }
 }

@@ -102,7 +102,7 @@ export class Bench {
   /** Copies the only volume of a powered-off machine to a file. */
   public async copyVolume(hostname: string, file: string): Promise<void> {
     const [{ id }] = this.vpc.machines.flatMap((machine) => (machine.hostname === hostname ? machine.volumes : []));
-    const copy = ["dd", `if=/run/bench/${diskId(id)}.device`, `of=${file}`, "bs=1M", "conv=sparse"];
+    const copy = [scriptPath("copy-volume.sh"), `/run/bench/${diskId(id)}.device`, file];
     const { status, output } = await run([...this.enter(), ...copy], { timeoutSeconds: 300 });
     if (status !== 0) {
       throw new Error(`cannot copy the volume of ${hostname}: ${output}`);
