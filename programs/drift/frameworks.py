@@ -1,12 +1,15 @@
 """Compares one definition of Marathon or Metronome as its deployment does."""
 
-from programs.api.secret_env import SecretStep
+import json
+
+from programs.api.comparison import redact
+from programs.api.secret_env import SecretStep, is_text
 from programs.drift.comparing import NotCompared, without_prefix
-from programs.drift.redaction import redacted
+from programs.drift.redaction import known_words, redacted, with_known_words
 
 MYPY = False
 if MYPY:
-    from typing import Callable, List, NoReturn  # noqa: F401
+    from typing import Any, Callable, List, NoReturn  # noqa: F401
 
     from programs.api.aliases import Hide, Json  # noqa: F401
 
@@ -23,15 +26,31 @@ class DefinitionStep(SecretStep):
         pass
 
 
+def with_texts(value, change):
+    # type: (Any, Callable[[str], Any]) -> Any
+    """Changes each text in a document, but no name of a field."""
+    if isinstance(value, dict):
+        return {name: with_texts(item, change) for name, item in value.items()}
+    if isinstance(value, list):
+        return [with_texts(item, change) for item in value]
+    return change(value) if is_text(value) else value
+
+
 def changes_of(step, config, field, rules, current, compare):
     # type: (DefinitionStep, Json, str, Json, Json, Callable[[Json, Hide], List[str]]) -> List[str]
     """`compare` gets the input of a deployment, whose `field` has the definition."""
+    deployed = []  # type: List[str]
+    with_texts(redact([config[field], config.get("schedule"), rules]), deployed.append)
+    known = known_words(" ".join(deployed))
     step.insert_secrets(config[field])
     step.mask.learn(current)
 
     def hide(text):
         # type: (str) -> str
-        return "(secret)" if config.get("isSensitive") else redacted(step.hide(text))
+        if config.get("isSensitive"):
+            return "(secret)"
+        value = with_texts(json.loads(text), lambda each: with_known_words(each, known))
+        return redacted(step.hide(json.dumps(value, sort_keys=True)))
 
     lines = compare(dict(config, comparison=rules), hide)
     if "comparison" in config:

@@ -2,7 +2,7 @@
 
 The arguments are the folder with `input.json` and `software`, and the folder with the records of updates. The input has these fields:
 
-- `files`: each with `path`, `mode`, `sha256`, and optionally `owner`, and `text` if the report is to list its different lines
+- `files`: each with `path`, `mode`, `sha256`, and optionally `owner` and `decodedSha256`. With `text`, the report lists its different lines
 - `places`: paths of downloads and signing keys
 - `exclusive`: directories in which a daemon reads every file
 - `secrets`: the file that lists the secret files
@@ -22,7 +22,7 @@ import sys
 import unicodedata
 
 from programs.commands.report import report
-from programs.drift.redaction import is_secret_name, redacted
+from programs.drift.redaction import is_secret_name, known_words, redacted, with_known_words
 
 MYPY = False
 if MYPY:
@@ -57,13 +57,13 @@ def text_of(path):
         return None
 
 
-def has_digest(path, sha256):
-    # type: (str, str) -> bool
-    digest = hashlib.sha256()
+def has_digest(wanted):
+    # type: (Dict[str, Any]) -> bool
+    path, sha256, digest = wanted["path"], wanted["sha256"], hashlib.sha256()
     with open(native(path), "rb") as stream:
         for block in iter(lambda: stream.read(1 << 16), b""):
             digest.update(block)
-    if digest.hexdigest() == sha256:
+    if digest.hexdigest() in (sha256, wanted.get("decodedSha256")):
         return True
     # Terraform normalizes the text in its state, but not a file that it sends in base64.
     text = text_of(path)
@@ -81,10 +81,10 @@ def quoted_line(line):
 def changed_lines(running, deployed):
     # type: (str, str) -> List[str]
     old, new = running.splitlines(), deployed.splitlines()
-    changes = []
+    changes, known = [], known_words(deployed)
     for action, old_start, old_end, new_start, new_end in difflib.SequenceMatcher(None, old, new).get_opcodes():
         for offset in range(0 if action == "equal" else max(old_end - old_start, new_end - new_start)):
-            before = old[old_start + offset] if old_start + offset < old_end else None
+            before = with_known_words(old[old_start + offset], known) if old_start + offset < old_end else None
             after = new[new_start + offset] if new_start + offset < new_end else None
             place = "line %d: " % (min(old_start + offset, old_end) + 1) if max(len(old), len(new)) > 1 else ""
             changes.append("%s%s -> %s" % (place, quoted_line(before), quoted_line(after)))
@@ -118,7 +118,7 @@ def file_changes(wanted):
     if not stat.S_ISREG(status.st_mode):
         return ["not a regular file"]
     mode, owner = stat.S_IMODE(status.st_mode), "{0}:{0}".format(wanted.get("owner", "root"))
-    changes = [] if "sha256" not in wanted or has_digest(path, wanted["sha256"]) else content_changes(wanted, mode)
+    changes = [] if "sha256" not in wanted or has_digest(wanted) else content_changes(wanted, mode)
     if mode != int(wanted["mode"], 8):
         changes.append("mode %04o -> %s" % (mode, wanted["mode"]))
     if owner_of(status) != owner:

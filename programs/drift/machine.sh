@@ -10,6 +10,11 @@ begin_comparison() {
     echo "an update or a different command is changing it" >&2
     exit 1
   }
+  # A leader's step succeeds without a change. A repair would apply only a part of that update, without its checks.
+  [ ! -e "$STATE/deferred" ] || {
+    echo "its last update has not finished; deploy the stack" >&2
+    exit 1
+  }
 }
 
 # Completes lines with a name and a version for compare_packages(). A fallback that the machine has installed still counts.

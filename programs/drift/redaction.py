@@ -1,10 +1,22 @@
-"""Hides what looks like a secret. The library does not know the secrets that somebody has added by hand."""
+"""Keeps secrets out of differences.
+
+Nothing can recognize every secret that somebody has pasted into a command or a file, so `with_known_words()` shows only the
+words of the deployment. Those can include a password too, which `redacted()` hides if it looks like one.
+"""
 
 import re
 
+MYPY = False
+if MYPY:
+    from typing import Set  # noqa: F401
+
+HIDDEN = "(hidden)"
+# Any short number is known, and these words too. They include the defaults that only the code of a comparison has.
+COMMON_WORDS = "0 true false disabled host mount root IS"
+
 SECRET_NAME = r"(?:passw(?:or)?d|pwd|passphrase|secret|token|credential|authorization|(?:api|access|private|[_.-])key)"
 # These words of a comparison follow a name in place of its value.
-NOT_A_VALUE = r"(?!(?:added|changed|removed|unset)$|unset -> |\(secret\)(?![\w-]))"
+NOT_A_VALUE = r"(?!(?:added|changed|removed|unset)$|unset -> |\(secret\)(?![\w-])|\\*\x22?\(hidden\)(?![\w-]))"
 # A value ends with its quotes, or else with its word.
 NAMED_VALUE = re.compile(
     r"""(%s[\w.-]*(?:\\*["'])?[\s=:,>]+(?:Basic |Bearer )?)%s(\\"(?:(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|[^\s=:,>]\S*)"""
@@ -13,6 +25,24 @@ NAMED_VALUE = re.compile(
 )
 LOGIN_IN_URL = re.compile(r"(://)[^\s/]+@")
 PEM_BODY = re.compile(r"[A-Za-z0-9+/]{60,}={0,2}")
+
+
+def shape_of(word):
+    # type: (str) -> str
+    """The same for words that differ only in short numbers, such as `-Xmx512m` and `-Xmx1024m`."""
+    return re.sub(r"(?<!\d)\d{1,5}(?!\d)", "0", word)
+
+
+def known_words(deployed):
+    # type: (str) -> Set[str]
+    return {shape_of(word) for word in deployed.split() + COMMON_WORDS.split()}
+
+
+def with_known_words(text, known):
+    # type: (str, Set[str]) -> str
+    """Replaces each run of unknown words with one mark."""
+    marked = re.sub(r"(?u)\S+", lambda word: word.group() if shape_of(word.group()) in known else HIDDEN, text)
+    return re.sub(r"(?u)\(hidden\)(\s+\(hidden\))+", HIDDEN, marked)
 
 
 def redacted(text):

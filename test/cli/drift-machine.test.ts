@@ -61,7 +61,9 @@ describe("the state", () => {
 });
 
 describeUnless(missingForSandbox, "an existing host", () => {
-  const own: MachineFragment = { files: [{ ...file("/etc/private", "old\n"), mode: "0600" }, file("/etc/list", "a\nb\nc\n")] };
+  const own: MachineFragment = {
+    files: [{ ...file("/etc/private", "old\n"), mode: "0600" }, file("/etc/list", "a\n-Xmx2g b\nc\n")],
+  };
   const config = machineOf(OS, MASTER, MARATHON, own);
   const machine = machineWith("hosts", machineFiles(config));
   const deployed = deployedOn(machine, { step: { triggers: { fqdn: machine.fqdn, ...rolloutTriggers(config) } } });
@@ -90,12 +92,12 @@ describeUnless(missingForSandbox, "an existing host", () => {
 
   test("shows its changes without secrets, and gets back all that the library has created", async () => {
     shell(`echo 1 > /etc/mesos-master/quorum; echo hunter2 > /etc/private; rm /etc/tmpfiles.d/logs.conf; chmod 0666 /etc/mesos/zk
-      printf 'a\\nB\\nc\\npassword = hunter2\\n' > /etc/list; echo 1 > /etc/mesos-master/theirs; echo 1.9.0-1 > /fake/packages/mesos
+      printf 'a\\n-Xmx16g -u me:hunter2\\nc\\nhunter2\\n' > /etc/list; echo 1 > /etc/mesos-master/theirs; echo 1.9.0-1 > /fake/packages/mesos
       systemctl disable --now marathon; systemctl unmask mesos-agent; systemctl start mesos-agent`);
     host.takeLog();
     const before = host.state;
     expect(await compare()).toEqual([
-      '/etc/list: line 2: "B" -> "b", line 4: "password = (secret)" -> none []',
+      '/etc/list: line 2: "-Xmx16g (hidden)" -> "-Xmx2g b", line 4: "(hidden)" -> none []',
       '/etc/mesos-master/quorum: "1" -> "2" [mesos-master]',
       "/etc/mesos/zk: mode 0666 -> 0644 [marathon,mesos-master]",
       "/etc/private: the content differs []",
@@ -114,6 +116,21 @@ describeUnless(missingForSandbox, "an existing host", () => {
       "restart marathon.service",
     ]);
     expect(await compare()).toEqual(["/etc/mesos-master/theirs"]);
+  });
+
+  test("has no drift in a binary file that the code has dropped since, and a repair keeps that file", async () => {
+    const content = randomBytes(30).toString("base64");
+    const withImage = deployedOn(machine, { step: { triggers: { fqdn: machine.fqdn, "/etc/image": content } } });
+    shell(`echo ${content} | base64 -d > /etc/image`);
+    const { stdout } = host.apply(comparingScript(machine, withImage, []));
+    expect([parseReport<MachineDrift>(stdout).differences, withImage.files[0].content]).toEqual([[], undefined]);
+  });
+
+  test("is not compared while it has deferred an update", () => {
+    shell(": > /var/lib/mesos-constructs/deferred");
+    const run = host.apply(comparingScript(machine, deployed, []));
+    shell("rm /var/lib/mesos-constructs/deferred");
+    expect(run).toMatchObject({ status: 1, stderr: "its last update has not finished; deploy the stack\n" });
   });
 
   test("is not clean until the restart of a failed repair has succeeded", async () => {

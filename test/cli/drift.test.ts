@@ -142,12 +142,16 @@ test("shows no secret, and lets none reach Systems Manager", async () => {
   const env = { MODE: "hunter2-mode", PASSWORD: "hunter2-rotated", EXTRA: "hunter2-extra" };
   edit("/web", {
     env,
-    cmd: "run --password hunter2-flag db://me:hunter2-url@db hunter2-rotated",
-    labels: { API_TOKEN: "hunter2" },
+    cmd: "mysql -phunter2 34 db://me:hunter2-url@db 1234567890 a",
+    labels: { API_TOKEN: "4321", note: "hunter2" },
+    fetch: [{ uri: "https://hooks.example/hunter2" }],
   });
+  Object.assign(world.metronome.jobs.get("report")?.definition.run ?? {}, { cmd: "true hunter2" });
   const { stdout, stderr } = await run("--repair", "--yes");
   expect(stdout).toContain("~ application /web: env.PASSWORD: changed");
-  expect(stdout).toContain('~ application /web: cmd: "run --password (secret) db://(secret)@db (secret)" -> "12"');
+  expect(stdout).toContain('~ application /web: cmd: "(hidden) 34 (hidden)" -> "12"');
+  expect(stdout).toContain('~ job report: run.cmd: "true (hidden)" -> "true"');
+  expect(stdout).not.toContain("4321");
   expect([stdout, stderr, ...world.stored].filter((text) => text.includes("hunter2"))).toEqual([]);
   edit("/web", { cmd: "edited" });
   markWeb({ sensitive_attributes: [[{ type: "get_attr", value: "triggers" }]] });
@@ -231,6 +235,33 @@ describe("a repair", () => {
       ...["mark agents-0001", "drain agents-0001", "repair agents-0001", "undrain agents-0001"],
       ...["repair agents-0002", "repair ip-10-0-1-1", "unmark agents-0001"],
     ]);
+  });
+
+  test("drains an agent that restarts with an added attribute, and announces a restart without a drain", async () => {
+    editFile("agents-0001", "/etc/flag", "mesos-agent");
+    world.drift.set("agents-0001", { ...world.drift.get("agents-0001"), added: ["/etc/mesos-agent/attributes/rack"] });
+    editFile("agents-0002", "/etc/docker/daemon.json", "docker");
+    cluster.machine("agents-0002").agent = "inactive";
+    expect((await linesOf("--repair")).slice(-2)).toEqual([
+      "  1. restore agents-0002; restart docker; this can end tasks on agents-0002 without a drain",
+      "  2. drain agents-0001; restore agents-0001; restart mesos-agent",
+    ]);
+  });
+
+  test("shrinks no volume that somebody has grown", async () => {
+    const [address, step] = [...state].find(([, { triggers }]) => "resources" in Object(triggers)) ?? ["", {}];
+    const deploy = (size: string) =>
+      cluster.terraform.state.set(address, {
+        ...step,
+        triggers: { ...(step.triggers as object), "volume db": `${size} at data` },
+      });
+    world.mesos.agent.resources.push({ name: "disk", type: "SCALAR", scalar: { value: 100 }, role: "*" });
+    deploy("20MB");
+    expect(await run("--repair", "--yes")).toMatchObject({ status: 0 });
+    const before = writes();
+    deploy("10MB");
+    const { status, stdout } = await run("--repair", "--yes");
+    expect([status, writes(), stdout]).toEqual([2, before, expect.stringContaining("put that size into your code")]);
   });
 
   test("stops at a machine that does not become healthy", async () => {

@@ -162,7 +162,7 @@ export function mesosDefinition(removal: Removal, values: Values): Definition {
         ? { v1, limits: amounts("limit "), guarantees: amounts("guarantee "), force: "force" in values }
         : {
             ...{ agent, principal, label, resources: resourcesIn(values.resources), volumes: named("volume ").map(volumeOf) },
-            // A repair deletes no data. Only a Mesos that can resize volumes can have one with a different size.
+            // A repair destroys no volume. Only a Mesos that can resize volumes can have one with a different size.
             ...{ destroys: false, resizes: true },
           };
   return {

@@ -19,6 +19,8 @@ export interface DeployedFile {
   readonly content?: Buffer;
   /** Undefined if the state has neither. */
   readonly sha256?: string;
+  /** A second right digest, if the state does not tell base64 text from a binary file. */
+  readonly decodedSha256?: string;
 }
 
 /** What the last deployment put on a machine. */
@@ -135,6 +137,10 @@ function fileOf(machine: ClusterMachine, triggers: Triggers, path: string): Depl
   }
   const { binary = [], literals = {} } = machine.nodes.fileForms ?? {};
   const isBinary = binary.includes(path) && /^[\w+/=\n]*$/.test(text);
+  // Only the synthesized stack lists the binary files, and the code can have dropped this one since the deployment.
+  if (!isBinary && text.length >= 32 && Buffer.from(text, "base64").toString("base64") === text) {
+    return { ...file, sha256: digestOf(text), decodedSha256: digestOf(Buffer.from(text, "base64")) };
+  }
   const content = isBinary ? Buffer.from(text, "base64") : Buffer.from(withOwnValues(machine, text, literals[path]));
   return { ...file, content, sha256: digestOf(content) };
 }

@@ -26,6 +26,7 @@ export interface MachineRepair {
   readonly deployed: DeployedMachine;
   readonly differences: readonly Difference[];
   readonly restarts: readonly string[];
+  readonly restartsAgent: boolean;
   /** Why the restarts can end all tasks of its agent, if they can. */
   readonly endsTasks?: string;
   /** Whether an earlier run has drained its agent. */
@@ -36,9 +37,13 @@ export type MachineFindings = Findings & { readonly repairs: readonly MachineRep
 
 type Compared = Partial<Findings> & { readonly repair?: MachineRepair };
 
-/** An agent that starts with different values of these flags gets a new ID, or cannot recover its tasks. */
-const AGENT_IDENTITY =
-  /^\/etc\/mesos-(agent|slave)\/(attributes\/.*|resources|default_role|domain|hostname|ip|(advertise_)?port|work_dir|isolation|containerizers)$/;
+/** An agent that starts with different values of these flags gets a new ID, cannot recover its tasks, or rejects their executors. */
+const AGENT_IDENTITY = new RegExp(
+  `^/etc/mesos-(agent|slave)/(${[
+    "attributes/.*|resources|default_role|domain|hostname|ip|(advertise_)?port|reconfiguration_policy",
+    "work_dir|isolation|containerizers|authenticate_http_executors|jwt_secret_key",
+  ].join("|")})$`,
+);
 
 /** Compares every machine. Those that start or leave in an Auto Scaling group do not count. */
 export async function compareMachines(survey: Survey): Promise<MachineFindings> {
@@ -106,10 +111,14 @@ async function compareMachine({ cluster }: Survey, machine: ClusterMachine, depl
     kind === "download" || deployed.files.some(({ path, content }) => path === name && content === undefined);
   const repairable = found.filter((each) => !lacksContent(each));
   const restarts = [...new Set(repairable.flatMap((each) => each.restarts))];
-  const identity = repairable.find(({ name }) => AGENT_IDENTITY.test(name));
+  // The agent can have started before somebody added a flag.
+  const restartsAgent = machine.checks.some(({ kind, service }) => kind === "mesos-agent" && restarts.includes(service));
+  const identity = [...repairable.map(({ name }) => name), ...(restartsAgent ? added : [])].find((name) =>
+    AGENT_IDENTITY.test(name),
+  );
   const endsTasks = restarts.includes("docker")
     ? "the repair restarts Docker"
-    : identity && `the repair restores ${identity.name}`;
+    : identity && `the agent restarts with a different ${identity}`;
   // Masters never drain the machines of an Auto Scaling group.
   const needsReplacement = machine instanceof PoolMember && endsTasks !== undefined;
   const differences: Difference[] = [
@@ -123,6 +132,6 @@ async function compareMachine({ cluster }: Survey, machine: ClusterMachine, depl
     unchecked: deployed.files
       .filter(({ sha256 }) => sha256 === undefined)
       .map(({ path }) => ({ subject: machine, reason: `the state does not show the whole content of ${path}` })),
-    repair: own.length === 0 ? undefined : { machine, deployed, differences: own, restarts, endsTasks, isDrained },
+    repair: own.length === 0 ? undefined : { machine, deployed, differences: own, restarts, restartsAgent, endsTasks, isDrained },
   };
 }

@@ -23,11 +23,15 @@ export function machinePlan(survey: Survey, repairs: readonly MachineRepair[]): 
   return batchesOf(survey, [...byMachine.keys()]).map((batch) => {
     const own = batch.map((machine) => byMachine.get(machine) as MachineRepair);
     const drained = own.filter((repair) => needsDrain(survey, repair)).map(({ machine }) => machine);
+    const exposed = own
+      .filter((repair) => losesTasks(survey, repair) && !needsDrain(survey, repair) && canHaveTasks(survey, repair.machine))
+      .map(({ machine }) => machine);
     const restarts = [...new Set(own.flatMap((repair) => repair.restarts))];
     return [
       ...(drained.length > 0 ? [`drain ${namesOf(drained)}`] : []),
       `restore ${namesOf(batch)}`,
       restarts.length > 0 ? `restart ${restarts.join(", ")}` : "restart nothing",
+      ...(exposed.length > 0 ? [`this can end tasks on ${namesOf(exposed)} without a drain`] : []),
     ].join("; ");
   });
 }
@@ -68,16 +72,21 @@ export async function repairMachines(cluster: Cluster, repairs: readonly Machine
   await mark([...withoutTasks], "rm -f");
 }
 
-/**
- * An agent that an operator has drained stays as it is.
- *
- * @param first the survey that knows the frameworks without checkpoints
- */
-function needsDrain(survey: Survey, { machine, restarts, endsTasks, isDrained }: MachineRepair, first = survey): boolean {
-  const restartsAgent = machine.checks.some(({ kind, service }) => kind === "mesos-agent" && restarts.includes(service));
+/** @param first the survey that knows the frameworks without checkpoints */
+function losesTasks(first: Survey, { machine, restartsAgent, endsTasks }: MachineRepair): boolean {
   const hasFragileTasks = (first.mastersOf(machine.nodes)?.report?.withoutCheckpoints.length ?? 0) > 0;
-  const losesTasks = endsTasks !== undefined || (restartsAgent && hasFragileTasks);
-  return losesTasks && !(machine instanceof PoolMember) && (survey.agentState(machine) === "active" || isDrained);
+  return endsTasks !== undefined || (restartsAgent && hasFragileTasks);
+}
+
+function canHaveTasks(survey: Survey, machine: ClusterMachine): boolean {
+  const isEmpty = survey.agentState(machine) === "drained" && !survey.isDraining(machine);
+  return machine.checks.some(({ kind }) => kind === "mesos-agent") && !isEmpty;
+}
+
+/** An agent that an operator has drained stays as it is. */
+function needsDrain(survey: Survey, repair: MachineRepair, first = survey): boolean {
+  const { machine, isDrained } = repair;
+  return losesTasks(first, repair) && !(machine instanceof PoolMember) && (survey.agentState(machine) === "active" || isDrained);
 }
 
 async function mark(machines: readonly ClusterMachine[], command: "touch" | "rm -f"): Promise<void> {

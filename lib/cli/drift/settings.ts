@@ -111,10 +111,13 @@ async function compareService(survey: Survey, service: Service): Promise<Setting
   };
 }
 
-/** The manual fix, if a deployment would have to remove something that the library did not create. */
+/** The manual fix, if a deployment would have to remove something that the library did not create, or take space from data. */
 function obstacleTo({ kind, name, changes }: Difference, unmanaged: readonly Subject[]): string | undefined {
   if (kind === "group" && unmanaged.some((other) => other.name.startsWith(`${name}/`))) {
     return "Marathon would remove what others have added to the group, so move that out of it first";
+  }
+  if (kind === "reservation" && changes.some((change) => change.endsWith("regardless of its contents"))) {
+    return "the volume's data may need its new size, so put that size into your code";
   }
   const lacksSchedule = kind === "job" && changes.some((change) => /^schedule .* is missing$/.test(change));
   return lacksSchedule && unmanaged.some((other) => other.name.endsWith(` of ${name}`))
