@@ -15,14 +15,20 @@ export function taskOutputLimit(os: OperatingSystem, service: string, workDir: s
   }
   // Sandboxes belong to the users of their tasks. The work directory can be below /home or /tmp.
   const limits = { ...sandbox(os, { local: true, capabilities: ["CAP_DAC_OVERRIDE"] }), ProtectHome: false, PrivateTmp: false };
+  // Otherwise, systemd logs each run. Versions before 249 always do.
+  const quiet = os._facts.systemdVersion >= 249 && { SyslogLevel: "notice", LogLevelMax: "notice" };
+  const Unit = { Description: "Limit of the output of Mesos tasks" };
   return {
     files: [{ path: OUTPUT_LIMIT, mode: "0755", content: `#!/bin/sh\nset -- ${shellQuote(workDir)}\n${PROGRAM}` }],
     units: [
       {
         name: `${NAME}.service`,
-        content: systemdUnit({ Service: { Type: "oneshot", ExecStart: OUTPUT_LIMIT, TimeoutStartSec: 300, ...limits } }),
+        content: systemdUnit({
+          Unit,
+          Service: { Type: "oneshot", ExecStart: OUTPUT_LIMIT, TimeoutStartSec: 300, ...quiet, ...limits },
+        }),
       },
-      { name: `${NAME}.timer`, content: systemdUnit({ Timer: { OnCalendar: "minutely", AccuracySec: "5s" } }) },
+      { name: `${NAME}.timer`, content: systemdUnit({ Unit, Timer: { OnCalendar: "minutely", AccuracySec: "5s" } }) },
     ],
     dropIns: [
       { unit: `${service}.service`, name: "output-limit.conf", content: systemdUnit({ Unit: { Wants: `${NAME}.timer` } }) },

@@ -58,3 +58,11 @@ test("touches no other file, even if a task links to it", () => {
 test("succeeds before the agent has a sandbox", () => {
   expect(limit(1)).toBe("");
 });
+
+test("describes its units, and logs only what it shortens if systemd can do that", () => {
+  const [current, old] = [OperatingSystem.UBUNTU_22_04, OperatingSystem.CENTOS_7].map((os) =>
+    (taskOutputLimit(os, "mesos-agent", "/work").units ?? []).map(({ content }) => content.match(/^(Description|\w*Level.*)/gm)),
+  );
+  expect(current).toEqual([["Description", "SyslogLevel=notice", "LogLevelMax=notice"], ["Description"]]);
+  expect(old).toEqual([["Description"], ["Description"]]);
+});
