@@ -133,6 +133,8 @@ export interface WarningDetails extends ErrorDetails {
 }
 
 /** Turns the result of a check into a warning. */
+export function withId(id: WarningId, details: ErrorDetails): WarningDetails;
+export function withId(id: WarningId, details: ErrorDetails | undefined): WarningDetails | undefined;
 export function withId(id: WarningId, details: ErrorDetails | undefined): WarningDetails | undefined {
   return details && { ...details, id };
 }

@@ -1,5 +1,5 @@
 import { ErrorDetails } from "../core/errors";
-import { WarningDetails, WarningId } from "../core/warning-ids";
+import { WarningDetails, withId } from "../core/warning-ids";
 import { isUnresolved } from "../machine/unresolved";
 import { PUBLIC_ENTRY_POINT } from "../marathon/applications/route-labels";
 import { Workload } from "../marathon/applications/workload";
@@ -11,8 +11,6 @@ import { entryPointsOf, TraefikModel } from "./traefik-model";
 /** Traefik 2 parses these labels, and ignores all others. */
 const PARSED = /^traefik\.(enable|marathon\.|http|tcp|udp|tls)/i;
 
-const withId = (id: WarningId, details: ErrorDetails[]): WarningDetails[] => details.map((each) => ({ ...each, id }));
-
 /** Labels with which Traefik 2 does not serve an application as its deployment says, whatever the other applications have. */
 export function unusableLabels(model: TraefikModel, application: Workload): WarningDetails[] {
   const { labels, subject } = application;
@@ -22,13 +20,10 @@ export function unusableLabels(model: TraefikModel, application: Workload): Warn
     return fault ? { what: `Traefik cannot use the label ${label} of ${subject}, because ${fault.what}`, fix: fault.fix } : [];
   });
   if (unreadable.length > 0) {
-    return withId("invalid-traefik-label", unreadable);
+    return unreadable.map((fault) => withId("invalid-traefik-label", fault));
   }
   const routers = definitionsOf(application).filter(({ kind }) => kind.endsWith(".routers"));
-  return withId(
-    "unknown-entry-point",
-    routers.flatMap((router) => entryPointFaults(model, router)),
-  );
+  return routers.flatMap((router) => entryPointFaults(model, router)).map((fault) => withId("unknown-entry-point", fault));
 }
 
 function entryPointFaults(model: TraefikModel, router: Definition): ErrorDetails[] {
@@ -45,16 +40,14 @@ export function definitionWarnings(model: TraefikModel, all: Definitions, applic
   const own = definitionsOf(application);
   const services = own.filter(({ kind }) => kind.endsWith(".services"));
   const routers = application.routes === undefined ? own.filter(({ kind }) => kind.endsWith(".routers")) : [];
+  const faults = [
+    ...own.filter(({ kind }) => kind === "http.middlewares").flatMap(middlewareFaults),
+    ...routers.flatMap((router) => routerFaults(model, router, services)),
+    ...services.flatMap(serviceFaults),
+  ];
   return [
-    ...withId("invalid-traefik-label", [
-      ...own.filter(({ kind }) => kind === "http.middlewares").flatMap(middlewareFaults),
-      ...routers.flatMap((router) => routerFaults(model, router, services)),
-      ...services.flatMap(serviceFaults),
-    ]),
-    ...withId(
-      "traefik-name-clash",
-      own.flatMap((definition) => clashOf(all, definition)),
-    ),
+    ...faults.map((fault) => withId("invalid-traefik-label", fault)),
+    ...own.flatMap((definition) => clashOf(all, definition)).map((clash) => withId("traefik-name-clash", clash)),
   ];
 }
 
