@@ -101,6 +101,7 @@ describe("the command", () => {
     expect(stdout).toContain("mesos: about 512 US dollars a month, plus the items without a price\n");
     expect(stdout).toMatch(/^ {2}m6i\.large +3 +78 +234$/m);
     expect(stdout).toMatch(/without a price +number\n(.+\n)* {2}r6i\.large +2\n/);
+    expect(stdout).toContain("counts as m6i");
     expect(stdout).toContain("prices of October 2026 for eu-west-1");
   });
 

@@ -6,7 +6,8 @@ import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../stacks";
 
 const BASIS =
   `These are on-demand prices of ${PRICE_LIST.date} for ${PRICE_LIST.region}, whatever your region is, without traffic and taxes.\n` +
-  "A pool with scaling counts from its minimum to its maximum size, with its first instance type. Spot instances cost less.";
+  "A pool with scaling counts from its minimum to its maximum size, with its first instance type. Spot instances cost less.\n" +
+  "The family c6i has no price of its own here, and counts as m6i.";
 
 export function costCommand(): Command {
   return new Command("cost")
