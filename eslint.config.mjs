@@ -59,6 +59,8 @@ const MAY_IMPORT = {
     "workloads",
     "marathon",
     "metronome",
+    "settings",
+    "zookeeper",
   ],
   testing: ["core", "machine", "cloud-init", "nodes"],
 };
