@@ -79,8 +79,10 @@ export interface SshLogin {
   readonly hostKeys: readonly string[];
   /** The key file that the machine accepted, with `~` for the home folder. Missing for a key that only an agent has. */
   readonly privateKeyPath?: string;
-  /** The `ProxyJump` of the connection, as `[user@]host[:port]`, with commas between several. */
+  /** The `ProxyJump` of the connection, as `user@host:port` without aliases, with commas between several. */
   readonly proxyJump?: string;
+  /** The keys that the user's `known_hosts` has for the last host of `proxyJump`. */
+  readonly proxyHostKeys?: readonly string[];
 }
 
 export interface MachineSystem {
@@ -113,6 +115,8 @@ export interface PackageSource {
   readonly components?: readonly string[];
   /** apt's `signed-by`, or yum's `gpgkey`. */
   readonly key?: string;
+  /** The content of `key`, if that is an armored key on the machine. */
+  readonly keyText?: string;
   /** False with apt's `trusted=yes`, or yum's `gpgcheck=0`. */
   readonly isSigned: boolean;
 }
@@ -183,6 +187,8 @@ export interface Daemon {
   readonly files: readonly NamedFile[];
   /** Settings that the next restart would change. */
   readonly disagreements: readonly Disagreement[];
+  /** Why the next start would fail, such as a flag that is set twice. */
+  readonly startFailures?: readonly string[];
   /** Files and variables that look like settings, but have no effect, such as `/etc/mesos/logging_level` or a misspelled `MESOS_*`. */
   readonly ignored: readonly IgnoredSetting[];
   /** For ZooKeeper. */
@@ -207,6 +213,10 @@ export interface NamedFile {
   readonly credentials?: CredentialsFile;
   /** For a file that is one password, such as Marathon's secret file: the marker of its exact content. */
   readonly secret?: string;
+  /** With `secret`: whether the password ends with a line break. */
+  readonly endsWithNewline?: boolean;
+  /** Whether it has changed since the daemon started, so that the daemon may use an older content. */
+  readonly isNewerThanDaemon?: boolean;
 }
 
 export interface CredentialsFile {
@@ -229,6 +239,7 @@ export interface Disagreement {
 export interface IgnoredSetting {
   /** A variable or a path. */
   readonly name: string;
+  /** Empty for a file whose name is no known flag, because it could be a password. */
   readonly value: string;
   readonly file?: string;
   readonly reason: string;

@@ -1,0 +1,165 @@
+"""Replaces passwords with markers before anything leaves the machine.
+
+A marker holds a keyed digest, so that the command can tell which passwords are equal. The key is new for each run, and is never stored.
+"""
+
+import hashlib
+import hmac
+import json
+import re
+
+MYPY = False
+if MYPY:
+    from typing import Any, Dict, List, Set  # noqa: F401
+
+TEXT_TYPES = (str, type(b"".decode("ascii")))
+MARKER = re.compile(r"(\(secret [0-9a-f]{24}\))")
+
+SECRET_WORD = re.compile(
+    r"(?:^|_)(?:\w*passw(?:or)?ds?|passphrase|(?:store|key|db)?pass|pwd?|\w*secrets?|\w*token|credentials?|creds|authorization)\d*(?:_|$)"
+    r"|(?:^|_)(?:auth|salt|dsn|super_digest|(?:api|access|private|license)_?key(?:_\w+)?)$|_key$"
+)
+# These names describe a password, or say where it is.
+DESCRIBING_WORD = re.compile(
+    r"_(?:file|path|dir|url|uri|endpoint|host|port|id|name|user|username|type|enabled|required|ttl|timeout|interval|length|resolver)$"
+    r"|(?:public|routing|partition|sort|primary|cache)_key$|^(?:old)?pwd$"
+)
+NO_PASSWORD = re.compile(r"(?:|true|false|(?:file://)?(?:/[a-z0-9_.-]+){2,}|\$[A-Z_][A-Z0-9_]*|\$\{\w+\}|\$\(cat [^()]*\))\Z")
+
+# The last group of each pattern is a password.
+PASSWORD_FORMS = [
+    re.compile(pattern)
+    for pattern in (
+        r"(?s)(-----BEGIN [A-Z ]*PRIVATE KEY.*?(?:-----END [A-Z ]*-----|\Z))",
+        r"\Azk://[^:/@]*:(.+)@",
+        r"://[^\s/:@]*:(?!\d+[/?,])((?:(?!://)\S)+)@",
+        r"://([^\s/:@]{16,})@",
+        r"\b(?:Bearer|Basic) ((?=[a-z]*[A-Z0-9])[\w.~+/=-]{12,})",
+        r"\bcurl\b[^|;&\n]*?\s(?:-u|--user)[ =]?[\"']?[^\s:]+:([^\s\"']+)",
+        r"\b(?:mysql\w*|sshpass|docker login)\b[^|;&\n]*?\s-p ?(\"[^\"]*\"|'[^']*'|[^\s-]\S*)",
+        r"hooks\.slack\.com/services/([\w/]+)",
+        r"(\$(?:apr1|2[aby]|[156])\$[\w./$]{20,})",
+        r"\b(eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]+|(?:gh[pousr]_|glpat-|xox[abprs]-|[sr]k_live_|AIza)[\w-]{16,})",
+    )
+]
+# A name, and what separates it from its value.
+NAME_IN_TEXT = re.compile(
+    r"""(?<![\w.-])(?:(--?[A-Za-z][\w.-]*)[ \t]+(?![-=])|([\w.-]+)(?:[ \t]*=[ \t]*|\\?["']\s*:\s*(?=\\?["'])|:[ \t]+))"""
+)
+QUOTED_VALUE = re.compile(r"""\\"((?:(?!\\").)*)|"((?:\\.|[^"\\])*)|'([^']*)""")
+OPTION = re.compile(r"--?[\w.-]+\Z")
+
+
+def names_password(name):
+    # type: (str) -> bool
+    words = re.sub(r"[\W_]+", "_", re.sub(r"([a-z])([A-Z])", r"\1_\2", re.sub("^-D", "", name))).strip("_").lower()
+    is_option = words in ("requirepass", "masterauth")
+    return is_option or (SECRET_WORD.search(words) is not None and DESCRIBING_WORD.search(words) is None)
+
+
+def has_marker(text):
+    # type: (str) -> bool
+    return MARKER.search(text) is not None
+
+
+def value_span(text, name):
+    # type: (str, Any) -> Any
+    """Where the value after a name starts and ends."""
+    quoted = QUOTED_VALUE.match(text, name.end())
+    if quoted:
+        return quoted.span(quoted.lastindex or 0)
+    before = text[name.start() - 1 : name.start()]
+    # The quotes can include the name, as in Environment="PASSWORD=a b".
+    ends = before if before in ('"', "'") else r"\s&\"'" if before in ("?", "&") else r"\s"
+    value = re.compile(r"(?:(?:Basic|Bearer) )?(%s|\$\(cat [^()]*\)|[^%s]*)" % (MARKER.pattern, ends)).match(text, name.end())
+    return value.span(1) if value else (name.end(), name.end())
+
+
+class Hider(object):
+    def __init__(self, key):
+        # type: (str) -> None
+        self.key = key
+        self.seen = set()  # type: Set[str]
+
+    def marker(self, password):
+        # type: (str) -> str
+        # A plain word, such as "marathon", also occurs where it is no password.
+        if len(password) >= 8 and not re.match(r"[a-z_/-]+\Z|\d+\Z", password):
+            self.seen.add(password)
+        return "(secret %s)" % hmac.new(self.key.encode("ascii"), password.encode("utf-8"), hashlib.sha256).hexdigest()[:24]
+
+    def named(self, name, value):
+        # type: (str, str) -> str
+        """The value of a variable, an option, or a label."""
+        if names_password(name) and not NO_PASSWORD.match(value):
+            return self.marker(value)
+        if value.lstrip()[:1] in ("{", "["):
+            try:
+                document = json.loads(value)
+            except ValueError:
+                return self.text(value)
+            hidden = self.document(document, True)
+            return value if hidden == document else json.dumps(hidden, sort_keys=True)
+        return self.text(value)
+
+    def text(self, text):
+        # type: (str) -> str
+        """Free text, such as a command or a URL."""
+        for password in sorted(self.seen, key=len, reverse=True):
+            if password in text:
+                parts = MARKER.split(text)
+                parts[::2] = [part.replace(password, self.marker(password)) for part in parts[::2]]
+                text = "".join(parts)
+        for form in PASSWORD_FORMS:
+            text = self.without(text, [match.span(form.groups) for match in form.finditer(text)])
+        names = [match for match in NAME_IN_TEXT.finditer(text) if names_password(match.group(1) or match.group(2))]
+        return self.without(text, [value_span(text, name) for name in names])
+
+    def without(self, text, spans):
+        # type: (str, List[Any]) -> str
+        parts, position = [], 0
+        for start, end in spans:
+            value = text[start:end]
+            if start >= position and not NO_PASSWORD.match(value) and not value.startswith("(secret"):
+                parts += [text[position:start], self.marker(value)]
+                position = end
+        return "".join(parts) + text[position:]
+
+    def document(self, value, is_free=False, has_names=False):
+        # type: (Any, bool, bool) -> Any
+        """JSON. In free JSON, every key is a name. In a definition, `{"secret": "db"}` only refers to a secret."""
+        if isinstance(value, TEXT_TYPES):
+            return self.text(value)
+        if isinstance(value, list):
+            return [
+                self.named(option, item) if is_option_value(option, item) else self.document(item, is_free)
+                for option, item in zip([""] + value, value)
+            ]
+        if not isinstance(value, dict):
+            return value
+        result = {}  # type: Dict[str, Any]
+        for key, item in sorted(value.items()):
+            pair_name = value.get("key", value.get("name")) if key == "value" else None
+            name = pair_name if isinstance(pair_name, TEXT_TYPES) else key if is_free or has_names else None
+            if name is not None and isinstance(item, TEXT_TYPES):
+                result[key] = self.named(name, item)
+            else:
+                result[key] = self.document(item, is_free, key in ("env", "environment", "labels", "options"))
+        return result
+
+    def definition(self, definition):
+        # type: (Any) -> Any
+        """An application, a pod, or a job. The first pass finds passwords that also occur elsewhere in it."""
+        own = Hider(self.key)
+        own.seen = set(self.seen)
+        hidden = own.document(definition)
+        if own.seen != self.seen:
+            hidden = own.document(definition)
+        # Its ID is public, even if a password has the same text.
+        return dict(hidden, id=definition.get("id"))
+
+
+def is_option_value(option, item):
+    # type: (Any, Any) -> bool
+    are_texts = isinstance(option, TEXT_TYPES) and isinstance(item, TEXT_TYPES)
+    return are_texts and OPTION.match(option) is not None and not item.startswith("--")
