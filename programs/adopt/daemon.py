@@ -8,7 +8,7 @@ from programs.adopt.host import Host  # noqa: F401
 from programs.adopt.named_files import describe_files
 from programs.adopt.processes import Process  # noqa: F401
 from programs.adopt.software import Software  # noqa: F401
-from programs.adopt.units import Unit, unit_of, usual_units, without_comments  # noqa: F401
+from programs.adopt.units import Unit, manager_variables, unit_of, usual_units, without_comments  # noqa: F401
 from programs.adopt.variables import COMPUTED, Variables
 from programs.adopt.znodes import Znodes, ZooKeeperUrl
 
@@ -18,12 +18,18 @@ if MYPY:
 
     Settings = Dict[str, Dict[str, str]]
 
-# The init system, the shell, and a login set these.
+# The init system, a login, and the start scripts set these.
 AMBIENT_VARIABLE = re.compile(
     r"(PATH|HOME|LANG|LANGUAGE|LC_\w+|(OLD)?PWD|SHLVL|_|USER(NAME)?|LOGNAME|SHELL|TERM|MAIL|HOSTNAME|HIST\w+|LESS\w+|LS_COLORS|MOTD_SHOWN"
     r"|INVOCATION_ID|JOURNAL_STREAM|NOTIFY_SOCKET|(SYSTEMD|MEMORY_PRESSURE|UPSTART|SSH|SUDO|XDG|DBUS)_\w+|(RUN|PREV)LEVEL|PIDFILE"
-    r"|(RUNTIME|STATE|LOGS|CACHE|CONFIGURATION)_DIRECTORY|NLSPATH|XFILESEARCHPATH)\Z"
+    r"|(RUNTIME|STATE|LOGS|CACHE|CONFIGURATION)_DIRECTORY|NLSPATH|XFILESEARCHPATH|[a-z_]+(?<!_proxy))\Z"
 )
+CLUSTER_VARIABLE = re.compile("MESOS_|MARATHON_|METRONOME_|LIBPROCESS_|SSL_|GLOG_")
+
+
+def is_ambient(name, value, inherited):
+    # type: (str, str, List[str]) -> bool
+    return AMBIENT_VARIABLE.match(name) is not None or (name + "=" + value in inherited and not CLUSTER_VARIABLE.match(name))
 
 
 def unit_report(unit, software, hider):
@@ -42,7 +48,8 @@ class Daemon(object):
         # type: (Host, Hider, Software, str, Process) -> None
         self.host, self.hider, self.software, self.kind, self.process = host, hider, software, kind, process
         self.unit = unit_of(host, kind, process)
-        self.environment = dict(item for item in process.environment().items() if not AMBIENT_VARIABLE.match(item[0]))
+        inherited = manager_variables(host)
+        self.environment = dict(item for item in process.environment().items() if not is_ambient(item[0], item[1], inherited))
         self.running = {}  # type: Settings
         # The settings of the next start. Without a unit, that is the start of the usual unit.
         self.configured = {}  # type: Settings

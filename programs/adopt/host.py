@@ -3,12 +3,14 @@
 import os
 import socket
 import subprocess
+from itertools import islice
 
 MYPY = False
 if MYPY:
     from typing import List, Optional  # noqa: F401
 
 NOBODY = 65534
+CHUNK_BYTES = 65536
 
 
 def decoded(data):
@@ -44,7 +46,9 @@ class Host(object):
             return None
         try:
             with open(self.path(path), "rb") as stream:
-                return stream.read(limit)
+                # Files in /proc/sys refuse a large buffer.
+                parts = islice(iter(lambda: stream.read(CHUNK_BYTES), b""), limit // CHUNK_BYTES + 1)
+                return b"".join(parts)[:limit]
         except EnvironmentError:
             return None
 

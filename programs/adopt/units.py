@@ -29,6 +29,13 @@ def init_system(host):
     return "upstart" if host.is_file("/sbin/initctl") else "other"
 
 
+def manager_variables(host):
+    # type: (Host) -> List[str]
+    """What systemd gives to every service, as NAME=VALUE."""
+    text = "\n".join(map(host.text, ["/etc/systemd/system.conf"] + host.files("/etc/systemd/system.conf.d", ".conf")))
+    return [word for line in re.findall("(?m)^DefaultEnvironment=(.*)", text) for word in unit_words(line)]
+
+
 def without_comments(text):
     # type: (str) -> str
     return "".join(line + "\n" for line in text.split("\n") if line.strip() and line.strip()[0] not in "#;")

@@ -12,20 +12,31 @@ interface Running {
 /** Joins the reports of the machines. */
 export function surveyOf({ visits, leads, unreachable }: Discovery): Survey {
   const expected = (visit: Visit) => leads.filter((lead) => lead.visit === visit);
-  const [first, ...others] = visits.map((visit) => ({ visit, machine: machineOf(visit, expected(visit).map(({ address }) => address)) }));
+  const [first, ...others] = visits.map((visit) => ({
+    visit,
+    machine: machineOf(
+      visit,
+      expected(visit).map(({ address }) => address),
+    ),
+  }));
   const all = [first, ...others.sort((a, b) => a.machine.address.localeCompare(b.machine.address, "en", { numeric: true }))];
   const running = all.flatMap(({ visit, machine }) => visit.report.daemons.map((daemon) => ({ machine, daemon })));
   const gaps: Note[] = all.flatMap(({ visit, machine }) => {
     const kinds = expectedKinds(expected(visit).flatMap(({ peers }) => peers.filter(({ mayBeTask }) => !mayBeTask)));
     const stopped = kinds.filter((kind) => !machine.daemons.some((daemon) => daemon.kind === kind));
-    const texts = stopped.map((kind) => `the cluster expects ${NAMES[kind]} here, but none runs; start it, or remove it from the cluster`);
+    const texts = stopped.map(
+      (kind) => `the cluster expects ${NAMES[kind]} here, but none runs; start it, or remove it from the cluster`,
+    );
     return [...visit.report.gaps, ...texts].map((text) => ({ machine: machine.hostname, text }));
   });
   const notUnderstood = all.flatMap(({ visit: { report }, machine }) =>
-    [...new Set([...report.notes, ...report.daemons.flatMap(computedSettings)])].map((text) => ({ machine: machine.hostname, text })),
+    [...new Set([...report.notes, ...report.daemons.flatMap(computedSettings)])].map((text) => ({
+      machine: machine.hostname,
+      text,
+    })),
   );
 
-  const leaders = running.filter(({ daemon }) => daemon.mesos !== undefined);
+  const leaders = running.flatMap(({ machine, daemon: { mesos } }) => (mesos === undefined ? [] : [{ machine, state: mesos }]));
   if (leaders.length !== 1) {
     const names = leaders.map(({ machine }) => machine.hostname);
     gaps.push({
@@ -35,19 +46,19 @@ export function surveyOf({ visits, leads, unreachable }: Discovery): Survey {
           : `${names.join(" and ")} each lead a cluster, and only the state of the first was kept; stop the masters that do not belong to yours`,
     });
   }
-  const registered = leaders[0]?.daemon.mesos?.frameworks ?? [];
-  const marathons = frameworkStates(running, "marathon", gaps).map(({ machines, daemon }) => ({ ...daemon.marathon!, machines }));
-  const metronomes = frameworkStates(running, "metronome", gaps).map(({ machines, daemon }) => {
+  const registered = leaders[0]?.state.frameworks ?? [];
+  const marathons = frameworkStates(running, "marathon", gaps).map(({ machines, state }) => ({ ...state, machines }));
+  const metronomes = frameworkStates(running, "metronome", gaps).map(({ machines, daemon, state }) => {
     const name = daemon.settings.METRONOME_FRAMEWORK_NAME?.value ?? "metronome";
     const named = registered.filter((framework) => framework.name === name);
-    return { ...daemon.metronome!, machines, frameworkId: (named.find(({ isActive }) => isActive) ?? named[0])?.id };
+    return { ...state, machines, frameworkId: (named.find(({ isActive }) => isActive) ?? named[0])?.id };
   });
   const kinds = new Map([
     ...marathons.map(({ frameworkId }) => [frameworkId, "marathon"] as const),
     ...metronomes.map(({ frameworkId }) => [frameworkId, "metronome"] as const),
   ]);
   const mesos: MesosState | undefined = leaders[0] && {
-    ...leaders[0].daemon.mesos!,
+    ...leaders[0].state,
     leader: leaders[0].machine.address,
     frameworks: registered.map((framework) => ({ ...framework, kind: kinds.get(framework.id) })),
   };
@@ -66,7 +77,13 @@ const NAMES: Readonly<Record<DaemonKind, string>> = {
 /** @param knownAs the addresses by which other machines refer to it */
 function machineOf({ report, ssh }: Visit, knownAs: ReadonlyArray<string | undefined>): SurveyedMachine {
   const { hostname, fqdn, addresses, resolves, system, packages, daemons, idleUnits } = report;
-  const candidates = [...daemons.map(({ listensOn }) => listensOn), ...knownAs, ssh.host, ...(resolves[fqdn] ?? []), ...addresses];
+  const candidates = [
+    ...daemons.map(({ listensOn }) => listensOn),
+    ...knownAs,
+    ssh.host,
+    ...(resolves[fqdn] ?? []),
+    ...addresses,
+  ];
   const usable = candidates.filter((each): each is string => each !== undefined && isIPv4(each) && !isLoopback(each));
   // Behind address translation, the cluster knows an address that the machine does not have.
   const address = usable.find((each) => addresses.includes(each)) ?? usable[0] ?? ssh.host;
@@ -74,7 +91,7 @@ function machineOf({ report, ssh }: Visit, knownAs: ReadonlyArray<string | undef
 }
 
 /** Instances with the same znode are one cluster, and one answer is enough for it. */
-function frameworkStates(running: readonly Running[], kind: "marathon" | "metronome", gaps: Note[]) {
+function frameworkStates<Kind extends "marathon" | "metronome">(running: readonly Running[], kind: Kind, gaps: Note[]) {
   const clusters = new Map<string, Running[]>();
   for (const each of running.filter(({ daemon }) => daemon.kind === kind)) {
     const { zk, METRONOME_ZK_URL: url = zk } = each.daemon.settings;
@@ -83,11 +100,12 @@ function frameworkStates(running: readonly Running[], kind: "marathon" | "metron
   }
   return [...clusters.values()].flatMap((instances) => {
     const answered = instances.find(({ daemon }) => daemon[kind] !== undefined);
-    if (answered === undefined) {
+    const state = answered?.daemon[kind];
+    if (answered === undefined || state === undefined) {
       gaps.push(...instances.map(({ machine, daemon }) => ({ machine: machine.hostname, text: daemon.apiFailure ?? "" })));
       return [];
     }
-    return [{ machines: instances.map(({ machine }) => machine.address), daemon: answered.daemon }];
+    return [{ machines: instances.map(({ machine }) => machine.address), daemon: answered.daemon, state }];
   });
 }
 

@@ -139,8 +139,12 @@ export class Connections {
       const [host, port] = [last("hostname")[0], last("port")[0]];
       const name = last("hostkeyalias")[0] ?? (port === "22" ? host : `[${host}]:${port}`);
       const files = [...last("userknownhostsfile"), ...last("globalknownhostsfile")].flatMap((paths) => paths.split(" "));
-      const found = await Promise.all(files.map((path) => attempt("ssh-keygen", () => ["-F", name, "-f", path.replace(/^~/, homedir())])));
-      const keys = found.flatMap(({ stdout }) => [...stdout.toString().matchAll(/^[^#@\s]\S* (\S+ \S+)/gm)].map(([, key]) => key));
+      const found = await Promise.all(
+        files.map((path) => attempt("ssh-keygen", () => ["-F", name, "-f", path.replace(/^~/, homedir())])),
+      );
+      const keys = found.flatMap(({ stdout }) =>
+        [...stdout.toString().matchAll(/^[^#@\s]\S* (\S+ \S+)/gm)].map(([, key]) => key),
+      );
       return {
         proxyJump: hops.map((hop) => `${hop("user")[0]}@${hop("hostname")[0]}:${hop("port")[0]}`).join(","),
         proxyHostKeys: [...new Set(keys)],
@@ -156,7 +160,9 @@ export class Connections {
 const FINAL = /open failed|Host key verification failed|Permission denied|Could not resolve|connect to host/;
 
 function errorLines({ stderr }: Outcome): string[] {
-  return stderr.split(/\r?\n/).filter((line) => !/^(debug\d|OpenSSH_|Authenticated to|Transferred|Bytes per second|\s*$)/.test(line));
+  return stderr
+    .split(/\r?\n/)
+    .filter((line) => !/^(debug\d|OpenSSH_|Authenticated to|Transferred|Bytes per second|\s*$)/.test(line));
 }
 
 function explained(host: string, outcome: Outcome): NotRead {

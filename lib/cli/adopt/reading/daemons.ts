@@ -5,6 +5,9 @@ import { Configured, DaemonReport } from "./machine-report";
 /** The start scripts of the frameworks use these, and `javaOptions` has the result. */
 const JAVA_VARIABLES = ["JAVA_OPTS", "JAVA_HOME"];
 
+/** Start scripts add other variables, so only these must come from a file. */
+const OWN_VARIABLE = /^(LIBPROCESS|SSL|GLOG|MESOSPHERE)_/;
+
 /** A daemon with the file of each setting, and with what its next start would change. */
 export function daemonOf(report: DaemonReport): Daemon {
   const { kind, version, executable, installation, user, unit, reportedFlags, javaOptions, openFiles, files, ignored } = report;
@@ -18,7 +21,10 @@ export function daemonOf(report: DaemonReport): Daemon {
     settings: Object.fromEntries(settings.values),
     environment: Object.fromEntries(environment.values.filter(([name]) => !JAVA_VARIABLES.includes(name))),
     ...{ reportedFlags, javaOptions, openFiles, files },
-    disagreements: [...settings.disagreements, ...environment.disagreements],
+    disagreements: [
+      ...settings.disagreements,
+      ...environment.disagreements.filter(({ setting, file }) => file !== undefined || OWN_VARIABLE.test(setting)),
+    ],
     startFailures: [...(report.startFailures ?? []), ...failures],
     ...{ ignored, zookeeper: report.zookeeper, agentId: report.agentId },
   };
@@ -74,6 +80,7 @@ function compared(running: Readonly<Record<string, Setting>>, configured: Readon
 
 /** clusterd's wrapper lists the files of attributes and resources in the order of their directory. */
 function isSame(name: string, a: string, b: string): boolean {
-  const normal = (value: string) => (["attributes", "resources"].includes(name) ? value.split(";").sort().join(";") : value.trim());
+  const normal = (value: string) =>
+    ["attributes", "resources"].includes(name) ? value.split(";").sort().join(";") : value.trim();
   return normal(a) === normal(b);
 }

@@ -36,15 +36,16 @@ function peersOf({ daemons, resolves }: MachineReport): Peer[] {
     ...daemon.peers,
     ...(daemon.mesos?.agents ?? []).map(({ hostname, address }) => ({ kind: "agent" as const, name: hostname, address })),
   ]);
-  return peers.flatMap((peer) => {
+  return peers.flatMap((peer): Peer[] => {
     const { name = "" } = peer;
     const resolved = isIPv4(name) ? [name] : Object.hasOwn(resolves, name) ? resolves[name] : [];
     // One name can stand for all members of ZooKeeper.
     const addresses = peer.address ? [peer.address] : resolved;
     const own = addresses.length > 1 || isIPv4(name) || name === "" ? undefined : name;
-    return addresses.length === 0
-      ? own === undefined || isLoopback(own) ? [] : [{ ...peer, address: undefined }]
-      : addresses.filter((address) => !isLoopback(address)).map((address) => ({ ...peer, name: own, address }));
+    if (addresses.length === 0) {
+      return own === undefined || isLoopback(own) ? [] : [{ ...peer, address: undefined }];
+    }
+    return addresses.filter((address) => !isLoopback(address)).map((address) => ({ ...peer, name: own, address }));
   });
 }
 
@@ -91,7 +92,11 @@ export async function discover(
         const visit = await visitor(host, false);
         // On this computer, the name can belong to a machine of a different cluster.
         if (host !== lead.address && lead.address !== undefined && !visit.report.addresses.includes(lead.address)) {
-          throw new NotRead(`${host} is a machine without the address ${lead.address}`, "correct your DNS or your SSH configuration", true);
+          throw new NotRead(
+            `${host} is a machine without the address ${lead.address}`,
+            "correct your DNS or your SSH configuration",
+            true,
+          );
         }
         lead.visit = keep(visit);
         prefersAddress = failures.length > 0 ? isIPv4(host) : prefersAddress;
@@ -129,7 +134,9 @@ export async function discover(
 
 /** For a name that the cluster's machines cannot resolve. */
 function namedVisit(visits: ReadonlyMap<string, Visit>, { address, names }: Lead): Visit | undefined {
-  return address === undefined ? [...visits.values()].find(({ report }) => names.has(report.fqdn) || names.has(report.hostname)) : undefined;
+  return address === undefined
+    ? [...visits.values()].find(({ report }) => names.has(report.fqdn) || names.has(report.hostname))
+    : undefined;
 }
 
 export function expectedKinds(peers: readonly Peer[]): DaemonKind[] {

@@ -1,14 +1,5 @@
 import { flagsOf } from "../../../mesos/flags/flag-catalogue";
-import {
-  Daemon,
-  DaemonKind,
-  MarathonState,
-  MesosState,
-  MetronomeState,
-  Setting,
-  SshLogin,
-  SurveyedMachine,
-} from "../survey";
+import { Daemon, DaemonKind, MarathonState, MesosState, MetronomeState, Setting, SshLogin, SurveyedMachine } from "../survey";
 
 /** The input of `programs/adopt/machine.py`. */
 export interface MachineRequest {

@@ -1,0 +1,112 @@
+import { hasSecret, Survey } from "../survey";
+import { Danger } from "./danger";
+import { DAEMON_NAMES, daemonsOf, dangerOn, isOn, Running, valueOf, zooKeeperUrl } from "./running";
+
+function hasTls({ daemon: { environment } }: Running): boolean {
+  return ["1", "true"].includes((environment.LIBPROCESS_SSL_ENABLED ?? environment.SSL_ENABLED)?.value);
+}
+
+export function securityDangers(survey: Survey): Danger[] {
+  const [masters, agents] = [daemonsOf(survey, "master"), daemonsOf(survey, "agent")];
+  const without = (daemons: readonly Running[], flag: string) => daemons.filter((each) => !isOn(each, flag));
+  const isOpen = (marathon: Running) =>
+    !["http_credentials", "plugin_conf"].some((name) => valueOf(marathon, name)) &&
+    marathon.daemon.environment.MESOSPHERE_HTTP_CREDENTIALS === undefined;
+  const hasOpenZnode = (running: Running) => {
+    const url = zooKeeperUrl(valueOf(running, "zk") ?? valueOf(running, "METRONOME_ZK_URL"));
+    return url !== undefined && url.login === undefined;
+  };
+  return [
+    ...dangerOn(without(masters, "authenticate_frameworks"), "high", {
+      title: "The masters do not authenticate frameworks.",
+      why: "Anybody who reaches a master's port can run commands on all agents.",
+      fix: "Give each framework a credential, and then set authentication on the masters. Until then, restrict the port with a firewall.",
+    }),
+    ...dangerOn(
+      without(masters, "authenticate_http_frameworks").filter((master) => isOn(master, "authenticate_frameworks")),
+      "high",
+      {
+        title: "The masters authenticate frameworks, except those that use the HTTP API.",
+        why: "Such a framework, for example mesos-execute, needs no password, and can claim any principal.",
+        fix: "Set authenticate_http_frameworks, with http_framework_authenticators=basic.",
+      },
+    ),
+    ...dangerOn(without(masters, "authenticate_agents"), "medium", {
+      title: "The masters do not authenticate agents.",
+      why: "Any machine can join as an agent, and then receives tasks with their secrets.",
+      fix: "Give the agents a credential, and then set authenticate_agents.",
+    }),
+    ...dangerOn(without([...masters, ...agents], "authenticate_http_readwrite"), "high", {
+      title: "The operator API needs no login.",
+      why: "Anybody who reaches the port can end frameworks on a master, or start containers on an agent, unless ACLs forbid it.",
+      fix: "Set authenticate_http_readwrite and authenticate_http_readonly, with credentials for your operators.",
+    }),
+    ...dangerOn(daemonsOf(survey, "marathon").filter(isOpen), "high", {
+      title: "Marathon needs no login.",
+      why: "Anybody who reaches its port can run commands on the agents, and read the variables of all applications.",
+      fix: "Set a login for its API. Until then, restrict the port with a firewall.",
+    }),
+    ...dangerOn(
+      daemonsOf(survey, "metronome").filter((each) => !valueOf(each, "METRONOME_PLUGIN_CONF")),
+      "medium",
+      {
+        title: "Metronome needs no login.",
+        why: "Anybody who reaches its port can run commands on the agents.",
+        fix: "Restrict the port with a firewall.",
+      },
+    ),
+    ...dangerOn(daemonsOf(survey, "master", "marathon", "metronome").filter(hasOpenZnode), "medium", {
+      title: "The cluster's znodes have no password.",
+      why: "Any client of ZooKeeper can take over as the leader, or change and delete the state of the frameworks.",
+      fix: "Restrict ZooKeeper's client port to the cluster's machines.",
+    }),
+    ...dangerOn(
+      [...masters, ...agents].filter((each) => !hasTls(each)),
+      "low",
+      {
+        title: "Mesos does not use TLS.",
+        why: "Passwords of HTTP logins and the variables of tasks cross the network in plain text.",
+        fix: "Set tls on the masters and agents, or keep the network private.",
+      },
+    ),
+    ...daemonsOf(survey).flatMap(exposedPasswords),
+    ...daemonsOf(survey, "marathon", "metronome").flatMap(passwordsWithNewline),
+  ];
+}
+
+function exposedPasswords(running: Running): Danger[] {
+  const { kind, files, settings, javaOptions = [] } = running.daemon;
+  const readable = files.filter(({ isSecret, mode = "0" }) => isSecret && (parseInt(mode, 8) & 0o004) !== 0);
+  const shown = [
+    ...Object.entries(settings).flatMap(([name, { source, value, valueFile }]) =>
+      source === "argument" && !valueFile && hasSecret(value) ? [name] : [],
+    ),
+    ...javaOptions.filter(hasSecret).map((option) => option.split("=")[0]),
+  ];
+  return [
+    ...readable.flatMap(({ path }) =>
+      dangerOn([running], "medium", {
+        title: `${path} has a password or a key, and its mode lets every user read it.`,
+        why: "Tasks and local users can read it, unless its folder is closed.",
+        fix: "Run chmod o-r on it, after you have made the daemon's user its owner. Then change the password.",
+      }),
+    ),
+    ...dangerOn(shown.length > 0 ? [running] : [], "medium", {
+      title: `${DAEMON_NAMES[kind]} has a password in its arguments: ${shown.join(", ")}.`,
+      why: "Every local user and most tasks see it in the list of processes.",
+      fix: "Pass it in a file or a variable, and then change the password.",
+    }),
+  ];
+}
+
+function passwordsWithNewline(running: Running): Danger[] {
+  return running.daemon.files
+    .filter(({ endsWithNewline }) => endsWithNewline)
+    .flatMap(({ path }) =>
+      dangerOn([running], "medium", {
+        title: `The password in ${path} ends with a line break.`,
+        why: "The framework sends the line break as a part of its password, so masters that check it refuse the framework.",
+        fix: "Write the file with printf %s, unless the masters' credentials have the line break too.",
+      }),
+    );
+}

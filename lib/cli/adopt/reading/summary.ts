@@ -1,0 +1,36 @@
+import { DaemonKind, Survey } from "../survey";
+
+function counted(count: number, one: string, many = `${one}s`): string[] {
+  return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+}
+
+/** One line that says what was read. */
+export function summaryOf({ machines, marathons, metronomes }: Survey): string {
+  const daemons = (kind: DaemonKind) =>
+    machines.flatMap((machine) => machine.daemons.filter((daemon) => daemon.kind === kind)).length;
+  const parts = [
+    ...counted(daemons("zookeeper"), "ZooKeeper member"),
+    ...counted(daemons("master"), "master"),
+    ...counted(daemons("agent"), "agent"),
+    ...counted(daemons("marathon"), "Marathon instance"),
+    ...counted(daemons("metronome"), "Metronome instance"),
+    ...counted(marathons.flatMap(({ applications }) => applications).length, "application"),
+    ...counted(marathons.flatMap(({ pods }) => pods).length, "pod"),
+    ...counted(metronomes.flatMap(({ jobs }) => jobs).length, "job"),
+  ];
+  return `Read ${counted(machines.length, "machine")}: ${parts.join(", ") || "no daemon of a cluster"}.`;
+}
+
+/** Lines that name everything that could not be read. Machines with the same problem share one. */
+export function missingParts({ unreachable, gaps }: Survey): string[] {
+  const problems = [
+    ...unreachable.map(({ host, reason, fix }) => ({ machine: host, text: `not reached: ${reason}; ${fix}` })),
+    ...gaps,
+  ];
+  const machines = new Map<string, string[]>();
+  for (const { machine, text } of problems) {
+    machines.set(text, [...(machines.get(text) ?? []), ...(machine === undefined ? [] : [machine])]);
+  }
+  // Text from the cluster must not control the terminal.
+  return [...machines].map(([text, names]) => `  ${names.join(", ") || "cluster"}: ${text}`.replace(/\p{Cc}/gu, "?"));
+}
