@@ -15,6 +15,15 @@ export interface RunningMachine {
   readonly userData: string;
 }
 
+/** A request of Terraform's AWS provider. */
+export interface ProviderCall {
+  /** As in the request's signature, such as `monitoring` for CloudWatch. */
+  readonly service: string;
+  readonly operation: string;
+  /** The name of a bucket, an object with its bucket, or a parameter. Empty for other services. */
+  readonly resource: string;
+}
+
 /** An emulated AWS on this computer, based on moto's server. It starts empty, and keeps nothing after it stops. */
 export class EmbeddedAws {
   public static async start(): Promise<EmbeddedAws> {
@@ -84,6 +93,13 @@ export class EmbeddedAws {
     const env = { ...this.environment(), AWS_REGION: region };
     const json = execFileSync(this.python, [join(__dirname, "machines.py")], { env, encoding: "utf8" });
     return (JSON.parse(json) as RunningMachine[]).map(({ privateIp, userData }) => ({ privateIp, userData: decode(userData) }));
+  }
+
+  /** The distinct calls that Terraform's AWS provider has made in this account since this method last returned. */
+  public async takeCalls(): Promise<ProviderCall[]> {
+    const authorization = `AWS4-HMAC-SHA256 Credential=${this.accessKeyId}/20200101/${REGION}/sts/aws4_request`;
+    const answer = await fetch(`${this.endpoint}/_calls`, { method: "POST", headers: { authorization } });
+    return (await answer.json()) as ProviderCall[];
   }
 
   /** The documents of AWS managed policies, keyed by ARN. */

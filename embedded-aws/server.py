@@ -22,6 +22,7 @@ from pathlib import Path
 from typing import Any
 
 import boto3
+import calls
 import lifecycle_manager
 from namespaces import socket_in
 from repairs import repair
@@ -85,7 +86,8 @@ def requests_take_turns(
     # Read the body first, so that a slow client does not block the others.
     environ["wsgi.input"] = io.BytesIO(get_input_stream(environ).read())
     with turn:
-        response = answer_once(functools.partial(answer, self), environ)
+        calls.record(environ)
+        response = calls.take(environ) if environ["PATH_INFO"] == calls.PATH else answer_once(functools.partial(answer, self), environ)
     return response(environ, start_response)
 
 

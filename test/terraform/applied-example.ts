@@ -42,6 +42,8 @@ export class AppliedExample {
       mkdirSync(existing);
       copyFileSync(before, join(existing, "main.tf"));
       await new Terraform(existing, aws).apply();
+      // These calls are not the example's.
+      await aws.takeCalls();
     }
     const synthesize = props.hasProvider6 === true ? withProvider6 : withProvider5;
     const terraform = await synthesize(name, withSystemsManager(aws, folder), folder);

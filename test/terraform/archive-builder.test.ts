@@ -3,6 +3,7 @@ import { gunzipSync } from "zlib";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { TerraformOutput, TerraformStack, TerraformVariable } from "cdktf";
 import { ArchiveBuilder, ArchiveBuilderProps, MachineImage } from "../../lib";
+import { deniedCalls } from "../iam/deploy-policy";
 import { BuildInstance, Builds } from "../support/builds";
 import { newStack } from "../support/cluster";
 import { describeWithAws } from "../support/embedded-aws";
@@ -114,5 +115,9 @@ describeWithAws("an archive builder", (aws) => {
     await builds.terraform.run("destroy", "-auto-approve");
     expect(await builds.runningBuild()).toBe("");
     expect(builds.cli(["s3", "ls"])).toBe("");
+  });
+
+  test("has made only calls that the manual's policy allows", async () => {
+    expect(await deniedCalls(aws())).toEqual([]);
   });
 });

@@ -17,6 +17,7 @@ import {
   NodeGroup,
   ZooKeeperEnsemble,
 } from "../../lib";
+import { deniedCalls } from "../iam/deploy-policy";
 import { installAwsCli } from "../support/aws-cli";
 import { newStack } from "../support/cluster";
 import { callEc2, describeWithAws } from "../support/embedded-aws";
@@ -227,5 +228,9 @@ describeWithAws("a closed spot pool", (aws) => {
     const changes = await fixed.changes();
     expect(changes.filter(({ address }) => address.startsWith("aws_instance.Workers"))).toHaveLength(2);
     expect(JSON.stringify(changes)).toContain("/etc/mesos-agent/attributes/zone");
+  });
+
+  test("has made only calls that the manual's policy allows", async () => {
+    expect(await deniedCalls(aws())).toEqual([]);
   });
 });

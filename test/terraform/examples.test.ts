@@ -1,6 +1,7 @@
 import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
+import { deniedCalls } from "../iam/deploy-policy";
 import { ACCEPTED_IN_PLANS, ACCEPTED_WILDCARDS } from "../outside/accepted-findings";
 import { describeWithAws, putParameter } from "../support/embedded-aws";
 import { unexpected } from "../support/outside/accepted";
@@ -199,6 +200,15 @@ describeWithAws("the example", (aws) => {
     const computed = /^aws_nat_gateway\.\S+: update regional_nat_gateway_address, secondary_allocation_ids$/;
     expect(await terraform.plannedChanges()).toEqual(Array(3).fill(expect.stringMatching(computed)));
   });
+
+  test.each(PROPS.map(({ name }) => name).filter((name) => name !== "book-cluster-b"))(
+    "%s has made only calls that the manual's policy allows",
+    async (name) => {
+      // This example looks up a KMS key with a data source of its own.
+      const own = name === "company" ? ["kms:DescribeKey", "kms:ListAliases"] : [];
+      expect(await deniedCalls((await example(name)).aws)).toEqual(own.map((action) => expect.stringContaining(action)));
+    },
+  );
 
   // Its steps need machines that run, which an AWS on this machine does not have: it is not applied.
   test("applications plans a deployment step and a cleanup resource for each application and job", async () => {

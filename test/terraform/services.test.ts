@@ -10,6 +10,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { SynthesizedMachine } from "../../lib/testing";
+import { deniedCalls } from "../iam/deploy-policy";
 import { newNetwork, newStack } from "../support/cluster";
 import { describeWithAws } from "../support/embedded-aws";
 import { AppliedResource } from "../support/plan/plan";
@@ -104,5 +105,9 @@ describeWithAws("an applied stack with metrics and Traefik", (aws) => {
     expect([...answers.matchAll(/^address=\/marathon\/(.+)$/gm)].map(([, address]) => address).sort()).toEqual(
       addresses("plain"),
     );
+  });
+
+  test("has made only calls that the manual's policy allows", async () => {
+    expect(await deniedCalls(aws())).toEqual([]);
   });
 });
