@@ -59,7 +59,10 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
   ])(
     "synthesizes the app of docs/getting-started.md with Node.js %s and %s",
     async (version, cli) => {
-      const guide = readFileSync(join(ROOT, "docs/getting-started.md"), "utf8");
+      // The second page installs the predecessor of cdktn.
+      const guide = ["docs/getting-started.md", "docs/upgrading.md"]
+        .map((page) => readFileSync(join(ROOT, page), "utf8"))
+        .join("");
       const found = (pattern: RegExp) => pattern.exec(guide)?.[1] ?? `no match for ${pattern}`;
       const cwd = join(folder, cli);
       // The folder for cdktf is that of the tests above, so that npm unpacks the AWS provider once less.
@@ -92,8 +95,8 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
       writeFileSync(join(cwd, "main.ts"), main);
       const { stderr } = await shell(`${/npm install .*/.exec(guide)?.[0]} && npx jest --ci=false`);
       expect(stderr).toContain("1 snapshot written");
-      writeFileSync(join(cwd, "main.ts"), main.replace("mem:2048", "mem:1024"));
-      await expect(shell("npx jest --ci")).rejects.toThrow(/\n *- .*mem:2048.*\n *\+ .*mem:1024/);
+      writeFileSync(join(cwd, "main.ts"), main.replace("mem:1024", "mem:1536"));
+      await expect(shell("npx jest --ci")).rejects.toThrow(/\n *- .*mem:1024.*\n *\+ .*mem:1536/);
       writeFileSync(join(cwd, "main.ts"), main.replace('"Masters", {', '"Masters", { colour: "red",'));
       await expect(shell("npx jest --ci")).rejects.toThrow("the property colour does not exist");
     },

@@ -19,12 +19,13 @@ test.each(snippets().map((snippet) => [snippet.name, snippet] as const))(
   },
 );
 
-test("getting started shows the cluster that the demo deploys", () => {
+test("getting started builds on the cluster that the demo deploys", () => {
   const example = readFileSync(join(ROOT, "examples/small-cluster/stack.ts"), "utf8");
   const [, body] = /super\(scope, id\);\n([^]*?)\n {2}\}/.exec(example) ?? [];
-  const statements = body.replace(/^ *\/\/.*\n/gm, "").replace(/\bthis\b/g, "stack");
+  const statements = body.replace(/^ *(\/\/|new AwsProvider).*\n/gm, "").replace(/\bthis\b/g, "stack");
   const [{ code }] = snippets().filter(({ name }) => name.startsWith("docs/getting-started.md"));
-  expect(code).toContain(statements.replace(/^ {4}/gm, "").replace('"small"', '"my-cluster"'));
+  // Marathon takes a part of the tasks' memory.
+  expect(code).toContain(statements.replace(/^ {4}/gm, "").replace('"small"', '"my-cluster"').replace("mem:2048", "mem:1024"));
 });
 
 test("the architecture describes every folder of the library", () => {
