@@ -70,3 +70,44 @@ describe("limits", () => {
     expect(GUIDES.filter((guide) => /\bcommit `?[0-9a-f]{7}/i.test(read(guide)))).toEqual([]);
   });
 });
+
+describe("the README", () => {
+  test.each(["voters", "closed cluster"])("defines the term %s", (term) => {
+    expect(read("README.md")).toContain(`**${term}**: `);
+  });
+
+  test.each([
+    ["reading an application's logs", "docs/shipping.md#read-the-logs"],
+    ["rolling back", "docs/shipping.md#roll-back"],
+    ["detecting a manual change", "docs/drift.md"],
+    ["adopting a cluster", "docs/existing-hosts.md"],
+    ["the cost of a stack", "docs/testing.md#estimate-the-cost"],
+    ["trying a change without AWS", "docs/testing.md#plan-and-apply-without-aws"],
+    ["the limits of the tests", TESTED],
+  ])("links to the page about %s, and the manual to its section", (_, target) => {
+    expect(filesLinkedBy("README.md")).toContain(target.split("#")[0]);
+    expect(targetsOf(INDEX)).toContain(target);
+  });
+});
+
+describe("wording", () => {
+  /** Each match in the files, with its file. Line breaks count as spaces. */
+  const found = (pattern: RegExp, files: readonly string[]) =>
+    files.flatMap((file) => [...read(file).replace(/\s+/g, " ").matchAll(pattern)].map(([text]) => `${file}: ${text}`));
+
+  test("guides, messages, and help name the command cdktn, and only the README says that cdktf deploy works too", () => {
+    const files = [...new Set([...PAGES, ...["lib", "programs", "examples", "scripts"].flatMap(filesIn)])];
+    const commands = /\b(npx cdktf\b|cdktf (deploy|destroy|diff|plan|apply|synth|output|watch|init|get)\b)/g;
+    expect(found(commands, files)).toEqual(["README.md: cdktf deploy"]);
+  });
+
+  test("only one guide says what was never tried", () => {
+    const notes =
+      /\b(untested|(never|not)( yet)?( been)? (tested|tried|measured)(?! package)|never (ran|been run)|has (never|not) run (in|on|with|against))\b/gi;
+    expect([...new Set(found(notes, GUIDES).map((note) => note.split(":")[0]))]).toEqual([TESTED]);
+  });
+
+  test("a cluster that is not closed is called open", () => {
+    expect(found(/\b(default|unclosed|insecure) cluster\b|cluster that is not closed/gi, GUIDES)).toEqual([]);
+  });
+});
