@@ -120,7 +120,7 @@ export class FrameworkDeployment {
     });
     // The masters warn about their own packages.
     if (props.nativeJavaLibrary !== undefined) {
-      warnAboutDiscontinuedRepository(scope, props.nativeJavaLibrary);
+      warnAboutDiscontinuedRepository(scope, props.nativeJavaLibrary, this.nodes.operatingSystem);
     }
     return installed;
   }

@@ -1,18 +1,21 @@
 import { program, pythonProgram } from "../core/program";
 import { dataVolumeUnit, mountCommand, volumeDevice } from "../machine/data-volume";
-import { isYamlSafe, shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/formats";
 import { allPackages, keyDownloads, machineFiles, namesOf, sysctlCommands } from "../machine/machine-contents";
-import { MachineFile } from "../machine/machine-fragment";
 import { MachineConfig } from "../machine/merge";
 import { mirroredPackages } from "../machine/mirrored-packages";
 import { exportProxy } from "../machine/outbound";
-import { centosRepositories, KeyDownload, usesApt } from "../machine/repository-files";
+import { centosRepositories, usesApt } from "../machine/repository-files";
 import { UNITS } from "../machine/restart-triggers";
 import { S3_COPY } from "../machine/s3-downloads";
 import { SECRETS_FILE, SECRETS_SCRIPT } from "../machine/secret-files";
 import { inlineFiles, runObject, StoredFiles } from "../machine/stored-files";
+import { adoptionFunctions, adoptionLibrary, withAdoptionSteps } from "./adoption";
+import { heredoc, keyCommands, putFile } from "./commands";
 import { downloadCommands, downloadFunctions, downloadLine } from "./downloads";
 import { healthChecks, healthProgram } from "./health";
+
+export { heredoc, putFile };
 
 const SHELL_FUNCTIONS = program(
   "update/begin.sh",
@@ -48,7 +51,8 @@ export function updateLibrary(): string {
  * the cluster has a quorum without the service, and afterwards until the service is healthy.
  */
 export function renderScript(machine: MachineConfig, stored?: StoredFiles): string {
-  const pins = keyDownloads(machine).some(({ pin }) => pin !== undefined) ? [PINNED_KEYS] : [];
+  const { repositories } = machine.adoption ?? machine;
+  const pins = keyDownloads({ ...machine, repositories }).some(({ pin }) => pin !== undefined) ? [PINNED_KEYS] : [];
   return [
     variables(machine),
     updateLibrary(),
@@ -56,6 +60,7 @@ export function renderScript(machine: MachineConfig, stored?: StoredFiles): stri
     ...pins,
     ...(mirroredPackages(machine).length === 0 ? [] : [MIRRORED_PACKAGES]),
     ...downloadFunctions(machine.downloads),
+    ...adoptionFunctions(machine),
     declarations(machine, stored),
     work(machine),
   ].join("\n");
@@ -80,6 +85,7 @@ export function commonParts(machine: MachineConfig): string[] {
     PINNED_KEYS,
     healthProgram(),
     ...downloadFunctions(machine.downloads),
+    ...(machine.adoption === undefined ? [] : [adoptionLibrary()]),
   ];
   const files = machineFiles(machine).flatMap(({ content }) => (content.length < LONG_FILE ? [] : content));
   return [...programs, ...files].map((text) => text.trimEnd());
@@ -147,7 +153,7 @@ function declarations(machine: MachineConfig, stored?: StoredFiles): string {
     fallbackVersion,
   ]);
   return [
-    "first_boot\nbegin\n",
+    `first_boot\n${machine.adoption === undefined ? "begin" : "begin_on_adopted_host"}\n`,
     'step="reading the configuration"\n',
     machine.operatingSystem._hasUpstart ? UPSTART : "",
     ...exportProxy(machine.outbound).map((line) => `${line}\n`),
@@ -193,29 +199,6 @@ function stageStoredFiles(stored: StoredFiles): string[] {
   return ['step="downloading the stored files"', ...runObject(stored, `"$PYTHON" "$NEW/root${S3_COPY}"`, '"$NEW/stored"')];
 }
 
-/** The commands that stage a file. */
-export function putFile({ path, content, mode = "0644", encoding, encoded, owner }: MachineFile): string {
-  const ownedBy = owner === undefined ? "" : `owned_by ${owner} ${shellQuote(path)}\n`;
-  const put = (command: string, text: string) => heredoc(`${command} ${mode} ${shellQuote(path)}`, text) + ownedBy;
-  if (encoded !== undefined) {
-    return put("put_base64", encoded);
-  }
-  if (encoding === "b64" || !isYamlSafe(content)) {
-    return put("put_base64", encoding === "b64" ? content : Buffer.from(content).toString("base64"));
-  }
-  return put(content === "" || content.endsWith("\n") ? "put" : "put_end", content);
-}
-
-/** Passes text to a command unchanged. */
-export function heredoc(command: string, text: string): string {
-  const lines = new Set(text.split("\n"));
-  let end = "END";
-  for (let count = 2; lines.has(end); count++) {
-    end = `END_${count}`;
-  }
-  return `${command} <<'${end}'\n${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${end}\n`;
-}
-
 /** The steps, in the order of cloud-init: each needs the previous ones. */
 function work(machine: MachineConfig): string {
   const started = startedServices(machine);
@@ -230,7 +213,7 @@ function work(machine: MachineConfig): string {
     ...(hasSecrets ? ["compare_secrets"] : []),
     "find_affected",
   ];
-  return [
+  const steps = [
     "skip_setup_if_running",
     ...growVolumes(machine),
     ...comparing,
@@ -276,7 +259,8 @@ function work(machine: MachineConfig): string {
     "restart_systems_manager",
     "finish",
     "",
-  ].join("\n");
+  ];
+  return (machine.adoption === undefined ? steps : withAdoptionSteps(steps)).join("\n");
 }
 
 function growVolumes({ volumes, health }: MachineConfig): string[] {
@@ -297,12 +281,4 @@ function startedServices({ services }: MachineConfig): string[] {
 export function inRestartOrder(services: readonly string[]): string[] {
   const rank = (name: string) => (FIRST.includes(name) ? FIRST.indexOf(name) : FIRST.length);
   return [...services].sort((a, b) => rank(a) - rank(b) || (a < b ? -1 : 1));
-}
-
-function keyCommands({ path, url, command, dearmor, pin }: KeyDownload): string[] {
-  if (pin?.by === "gpg") {
-    return [`pinned_key ${pin.fingerprints} ${pin.format} ${path} ${command}`];
-  }
-  const download = `signing_key ${path} ${shellQuote(url)} ${dearmor ? "gpg --dearmor" : "cat"}`;
-  return pin === undefined ? [download] : [download, `pinned_source ${pin.list} ${pin.fingerprints}`];
 }

@@ -103,6 +103,7 @@ export function rolloutTriggers(machine: MachineConfig): Record<string, string> 
     ...allPackages(machine).map(({ name, version }) => [`package ${name}`, version ?? ANY_VERSION]),
     ...keyDownloads(machine).map(({ path, url, pin }) => [`key ${path}`, pin === undefined ? url : `${url} ${pin.fingerprints}`]),
     ...machine.downloads.map((download) => [`download ${download.path}`, downloadTrigger(download)]),
+    ...(machine.adoption?.archives ?? []).map(({ path, directory }) => [`installed ${path}`, directory]),
     ...machine.users.map(({ name, home }) => [`user ${name}`, home]),
     ...machine.directories.map(({ path, mode, owner, purge }) => [
       `directory ${path}`,

@@ -1,6 +1,7 @@
 import { ConfigurationError } from "../core/errors";
 import { MAX_PORT } from "../core/ports";
 import { Size } from "../core/size";
+import type { Adoption } from "./adoption";
 import { checkArchiveFormats } from "./archive-formats";
 import { isFromDcos } from "./dcos-packages";
 import { isYamlSafe } from "./formats";
@@ -55,6 +56,8 @@ export interface MachineConfig extends Pick<Declared, SharedNoun | "unwantedPack
   readonly restartTriggers: readonly RestartTriggers[];
   /** The proxy and the additional authorities, if the machine has any. */
   readonly outbound?: OutboundSettings;
+  /** Set for a host that somebody has set up by hand. */
+  readonly adoption?: Adoption;
 }
 
 /**

@@ -224,6 +224,11 @@ export class OperatingSystem {
      * @internal
      */
     public readonly _mirror?: string,
+    /**
+     * Whether somebody has set up the machines by hand. They can have any vendor's packages, and changed units.
+     * @internal
+     */
+    public readonly _isAdopted = false,
   ) {
     this.name = _facts.name;
     this.version = _facts.version;
@@ -236,6 +241,14 @@ export class OperatingSystem {
   /** @internal */
   public get _hasUpstart(): boolean {
     return this._facts.systemdVersion === 0;
+  }
+
+  /**
+   * The same system on adopted hosts.
+   * @internal
+   */
+  public _asAdopted(): OperatingSystem {
+    return new OperatingSystem(this._facts, this._mirror, true);
   }
 
   /** Distribution and version, such as `Ubuntu 24.04`. */

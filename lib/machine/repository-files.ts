@@ -36,9 +36,9 @@ export function renderRepository(repository: Repository, os: OperatingSystem): R
 
 function aptRepository({ name, uri, suite, components, key }: AptRepository, os: OperatingSystem): RenderedRepository {
   // apt 1.0 lacks signed-by, and trusts each key for all repositories.
-  const isGlobal = os === OperatingSystem.UBUNTU_14_04;
+  const isGlobal = os.codename === "trusty";
   // apt 1.2 reads only binary keys. Later versions also read armored text, and select keys of a file by fingerprint.
-  const binary = isGlobal || os === OperatingSystem.UBUNTU_16_04;
+  const binary = isGlobal || os.codename === "xenial";
   const path = `/etc/apt/${isGlobal ? "trusted.gpg.d" : "keyrings"}/${name}.${binary ? "gpg" : "asc"}`;
   const fingerprints = key.kind === "url" ? key.fingerprints?.join(",") : undefined;
   const signers = binary || fingerprints === undefined ? path : `${path},${fingerprints}`;

@@ -5,6 +5,7 @@ import { MachineConfig } from "./merge";
 import { pythonFile } from "./python-file";
 import { escapeReferences } from "./reference-escapes";
 import { sandbox } from "./sandbox";
+import { SecretReference } from "./secret";
 import { requiresDropIn } from "./setup-unit";
 
 export const SECRETS_UNIT = "secrets.service";
@@ -32,10 +33,12 @@ export function renderSecrets({ operatingSystem, secretFiles, volumes }: Machine
   const disks = volumes.filter(({ mountPoint }) => secretFiles.some(({ path }) => path.startsWith(`${mountPoint}/`)));
   const mounts = disks.map(dataVolumeUnit);
   const services = [...new Set(secretFiles.flatMap(({ before }) => before))].sort();
+  // A different script would restart the services of deployed machines.
+  const readsFiles = secretsIn(secretFiles).some(({ kind }) => kind === "file");
   return {
     files: [
       { path: SECRETS_FILE, mode: "0600", content: description(secretFiles) },
-      pythonFile(operatingSystem, SECRETS_SCRIPT, "installed.write_secrets"),
+      pythonFile(operatingSystem, SECRETS_SCRIPT, readsFiles ? "installed.write_host_secrets" : "installed.write_secrets"),
     ],
     units: [
       {
@@ -60,6 +63,14 @@ export function renderSecrets({ operatingSystem, secretFiles, volumes }: Machine
   };
 }
 
+/** The secrets that these files contain. */
+export function secretsIn(files: readonly SecretFile[]): SecretReference[] {
+  return files
+    .flatMap(({ content }) => content)
+    .flatMap((part) => (typeof part !== "string" && "base64" in part ? part.base64 : [part]))
+    .flatMap((part) => (typeof part === "string" ? [] : part.secret));
+}
+
 /** The script's input: JSON with one file on each line. */
 function description(files: readonly SecretFile[]): string {
   const lines = files.map(({ path, mode, owner, content }) => asciiJson({ path, mode, owner, content: content.map(piece) }));
@@ -80,6 +91,10 @@ function piece(part: string | SecretText | Base64Text): ContentPart {
   switch (part.secret.kind) {
     case "plainText":
       return { text: part.secret.text, ...escape };
+    case "file": {
+      const { path, pattern } = part.secret;
+      return { secret: `file://${path}`, ...(pattern === undefined ? {} : { pattern }), ...escape };
+    }
     case "parameter":
       return { secret: part.secret.name, ...escape };
     case "secretsManager": {

@@ -11,6 +11,7 @@ export type SecretRecipe =
 export type SecretReference =
   | { readonly kind: "parameter"; readonly name: string; readonly kmsKeyArn?: string; readonly recipe?: SecretRecipe }
   | { readonly kind: "secretsManager"; readonly secretArn: string; readonly jsonField?: string; readonly kmsKeyArn?: string }
+  | { readonly kind: "file"; readonly path: string; readonly pattern?: string }
   | { readonly kind: "plainText"; readonly text: string };
 
 /** Options of a parameter. */
@@ -32,6 +33,17 @@ export interface SecretsManagerSecretProps extends SecretParameterProps {
    * @default - the complete text of the secret
    */
   readonly jsonField?: string;
+}
+
+/** Options of a secret in a file. */
+export interface SecretFileProps {
+  /**
+   * A regular expression of Python with one group, such as `^PASSWORD=(.*)`. The secret is that group in the first match. `^` and `$` match at
+   * each line.
+   *
+   * @default - the complete file. If it is one line of text, without its line break
+   */
+  readonly pattern?: string;
 }
 
 /**
@@ -102,6 +114,37 @@ export class Secret {
   }
 
   /**
+   * A file that is already on every machine that needs the secret. It works on existing hosts, and in AWS with your own `image`. For `secretEnv`,
+   * the framework's machines need the file.
+   *
+   * If the library has replaced or deleted the file on an adopted host, the machine reads the copy below /var/lib/mesos-constructs/adopted.
+   *
+   * @param path absolute path, outside of /home, /root, and temporary directories
+   * @param props the part of the file to use
+   */
+  public static fromFile(path: string, props: SecretFileProps = {}): Secret {
+    const { pattern } = props;
+    if (!FILE_PATH.test(path) || HIDDEN_BY_SANDBOX.test(path)) {
+      throw new ConfigurationError("Secret", {
+        what: "path must be a literal absolute path outside of /home, /root, /tmp, and /var/tmp, which services cannot see",
+        got: path,
+        fix: "use a path such as /etc/secrets/marathon",
+      });
+    }
+    if (
+      pattern !== undefined &&
+      (isUnresolved(pattern) || pattern.replace(/\\.|\[(\\.|[^\]])*\]/g, "").match(/\((?!\?)/g)?.length !== 1)
+    ) {
+      throw new ConfigurationError("Secret", {
+        what: "pattern must be a literal regular expression with one group",
+        got: pattern,
+        fix: "put the secret in parentheses, as in ^PASSWORD=(.*), and write other groups as (?:...)",
+      });
+    }
+    return new Secret({ kind: "file", path, ...(pattern === undefined ? {} : { pattern }) });
+  }
+
+  /**
    * The secret itself, for tests only. Everybody who can read the user data, the plan, or the state can read the secret.
    *
    * @param text the secret, at least one character, without Terraform references
@@ -131,6 +174,8 @@ export class Secret {
   ) {}
 }
 
+const FILE_PATH = /^(\/(?!\.\.?(\/|$))[\w.@+=:,-]+)+$/;
+export const HIDDEN_BY_SANDBOX = /^\/(home|root|tmp|var\/tmp|run\/user)(\/|$)/;
 const MAX_PARAMETER_NAME_LENGTH = 1011;
 const PARAMETER_NAME = /^([\w.-]+|(\/[\w.-]+){1,15})$/;
 /** Only secrets that a service of AWS manages have a `!`, such as `rds!db-...`. */

@@ -47,7 +47,7 @@ export function marathonApi(
   };
   service.nodes._machines.services.push({
     kind: "marathon",
-    masters: service.masters._nodes?.node.path,
+    masters: service.masters._nodes?._machines.manifestPath,
     service: serviceName,
     client,
     version,

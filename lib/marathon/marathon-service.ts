@@ -220,7 +220,7 @@ export class MarathonService extends Construct implements IMarathonService {
     if (deployment.needsReadyStep) {
       void this.ready;
     }
-    warnAboutDiscontinuedRepository(this, packages);
+    warnAboutDiscontinuedRepository(this, packages, this.nodes.operatingSystem);
     checkLater(this, () => ({ warnings: secrets.isUsed ? secretsInLog(model) : [] }));
     if (props.sentry !== undefined) {
       warn(

@@ -30,7 +30,7 @@ export function metronomeApi(
   };
   service.nodes._machines.services.push({
     kind: "metronome",
-    masters: service.masters._nodes?.node.path,
+    masters: service.masters._nodes?._machines.manifestPath,
     service: serviceName,
     client,
     version,

@@ -15,7 +15,7 @@ import { KeyAndCertificate } from "../frameworks/framework-props";
 import { checkZkPath } from "../mesos/checks";
 import { ZkConnection } from "../mesos/security/zk-authentication";
 import { DCOS_INSTALLER } from "../packages/dcos-installer";
-import { checkDownload, CheckedDownload } from "../packages/software";
+import { checkArchive, CheckedDownload } from "../packages/software";
 import { checkValue, checkVersion, ValueType } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { MetronomeLogback, MetronomeLogLevel, MetronomeServiceProps, MetronomeStatsd } from "./metronome-props";
@@ -83,7 +83,7 @@ export function resolveMetronome(
   return {
     ...framework,
     version,
-    archive: archive && checkDownload(path, "the archive of Metronome", archive),
+    archive: archive && checkArchive(path, "the archive of Metronome", archive),
     directory: `/opt/mesosphere/${framework.serviceName}`,
     masters: cluster.masters,
     zkPath,

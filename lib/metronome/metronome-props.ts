@@ -14,8 +14,12 @@ export interface MetronomeArchive {
   /** URL of the archive (`.tgz` or `.zip`). It must contain one top-level directory with `bin`, `conf`, and `lib`. */
   readonly url: string;
 
-  /** SHA-256 checksum of the archive, as printed by `sha256sum`. On a mismatch, the boot or update stops before it starts any service. */
-  readonly sha256: string;
+  /**
+   * SHA-256 checksum of the archive, as printed by `sha256sum`. On a mismatch, the boot or update stops before it starts any service.
+   *
+   * @default - required, unless `url` names a directory on adopted hosts that already has the software, such as `file:///opt/software`
+   */
+  readonly sha256?: string;
 }
 
 /** A StatsD server that Metronome 0.6.21 and later send metrics to over UDP. All versions also serve metrics at /v1/metrics. */

@@ -1,7 +1,10 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
+import { checkingScript, ExpectedDefinition } from "../in-place-update/adoption";
+import { asAdopted } from "../machine/adoption";
 import { volumesAsDirectories } from "../machine/data-volume";
+import { rolloutTriggers } from "../machine/machine-contents";
 import { OutboundSettings } from "../machine/outbound";
 import { placeholder } from "../machine/placeholders";
 import { usesApt } from "../machine/repository-files";
@@ -10,7 +13,9 @@ import { NetworkContext } from "../network/network-context";
 import { registerUnique, registerHostname } from "../network/unique-names";
 import { MachineAccess } from "../remote/machine-access";
 import { RemoteTarget } from "../remote/management-host";
+import { RemoteScript } from "../remote/remote-script";
 import { RemoteStep } from "../remote/remote-step";
+import { changeDigest } from "../terraform/change-digest";
 import type { ExistingHost, ExistingHostsProps } from "./existing-hosts";
 import { IP_LENGTH, MachineBuilder } from "./machine-builder";
 import { Machine } from "./machine-set";
@@ -22,7 +27,8 @@ type HostProps = ExistingHostsProps & { readonly access: MachineAccess; readonly
 
 /**
  * One existing machine. A first step does the work of cloud-init: it sets up the machine and starts its services. It does not wait for other
- * machines, because the first voter would wait forever. Rolling updates apply later changes.
+ * machines, because the first voter would wait forever. Rolling updates apply later changes. On an adopted host, the first step only
+ * checks that the rolling update is safe.
  */
 export class ExistingHostMachine extends Construct implements Machine {
   /** Connection data for steps on the machine. */
@@ -35,12 +41,15 @@ export class ExistingHostMachine extends Construct implements Machine {
 
   public readonly records = [];
 
-  private readonly fqdn: string;
+  public readonly fqdn: string;
 
-  public constructor(scope: Construct, { hostname, address }: ExistingHost, network: NetworkContext, props: HostProps) {
+  public readonly definitions: Array<() => ExpectedDefinition> = [];
+
+  public constructor(scope: Construct, { hostname, address, fqdn }: ExistingHost, network: NetworkContext, props: HostProps) {
     super(scope, hostname);
     const { path } = this.node;
     const { operatingSystem, memory, access, outbound } = props;
+    const isAdopted = props.adopted === true;
     registerHostname(this, network, hostname);
     // Different bastions can lead to different machines with the same address.
     const holder = registerUnique(this, "existing host", access._ssh?.bastion?.host ?? "", address);
@@ -51,14 +60,17 @@ export class ExistingHostMachine extends Construct implements Machine {
         fix: "use one ExistingHosts for all components of a machine, or correct the address",
       });
     }
-    this.fqdn = `${hostname}.${network.domainName}`;
+    this.fqdn = fqdn ?? `${hostname}.${network.domainName}`;
     this.builder = new MachineBuilder({
       path,
       operatingSystem,
       machine: { hostname, fqdn: this.fqdn, privateIp: placeholder("private_ip") },
       memory,
       outbound,
-      transform: operatingSystem._hasUpstart ? (sum) => withUpstartJobs(volumesAsDirectories(sum)) : volumesAsDirectories,
+      transform: (sum) => {
+        const machine = volumesAsDirectories(isAdopted ? asAdopted(sum) : sum);
+        return operatingSystem._hasUpstart ? withUpstartJobs(machine) : machine;
+      },
     });
     this.builder.setPlaceholder("private_ip", { reference: address, longest: IP_LENGTH });
     this.builder.addRole({
@@ -70,8 +82,12 @@ export class ExistingHostMachine extends Construct implements Machine {
     this.resource = new RemoteStep(this, "setup", {
       access,
       target: this.target,
-      run: () => this.builder.firstScript,
-      triggers: () => this.identity,
+      run: () => (isAdopted ? this.check : this.builder.firstScript),
+      // A check that has passed says nothing about a different configuration.
+      triggers: () => ({
+        ...this.identity,
+        ...(isAdopted && { checked: changeDigest(JSON.stringify(rolloutTriggers(this.builder.config))) }),
+      }),
     }).resource;
   }
 
@@ -97,6 +113,17 @@ export class ExistingHostMachine extends Construct implements Machine {
       });
     }
     return [];
+  }
+
+  private get check(): RemoteScript {
+    const { script } = this.builder;
+    return {
+      ...script,
+      text: checkingScript(
+        script.text,
+        this.definitions.map((each) => each()),
+      ),
+    };
   }
 
   private get identity(): Record<string, string> {

@@ -12,10 +12,13 @@ import { DOMAIN_NAME } from "../network/names";
 import { MachineAccess } from "../remote/machine-access";
 import { warnAboutUnknownHostKeys } from "../remote/unknown-host-keys";
 import { checkUnique, checkValue } from "../settings/check-value";
+import { literal, text } from "../settings/value-types";
+import { afterAllChecks } from "./adoption";
 import { CommonMachineOptions, DefaultSetting } from "./defaults/default-options";
 import { withDefaults } from "./defaults/machine-defaults";
 import { insideNetwork, outboundSettings } from "./defaults/outbound-settings";
 import { ExistingHostMachine } from "./existing-host-machine";
+import { selectHosts } from "./host-selection";
 import { MachineSet } from "./machine-set";
 import { INamedNodes } from "./nodes";
 import { BATCH_SIZE, Rollout } from "./updates/rollout";
@@ -35,6 +38,14 @@ export interface ExistingHost {
 
   /** IPv4 address of the machine. Its services listen on this address, and Terraform connects to it. */
   readonly address: string;
+
+  /**
+   * The name by which the cluster knows the machine: a lowercase DNS name, a short name, or its address. Daemons announce it, and other machines
+   * connect to it. If it changes, an agent gets a new ID.
+   *
+   * @default - `hostname` with `domainName`
+   */
+  readonly fqdn?: string;
 }
 
 /** Properties of existing machines. */
@@ -79,6 +90,17 @@ export interface ExistingHostsProps extends CommonMachineOptions {
    * @default 1
    */
   readonly batchSize?: number;
+
+  /**
+   * Whether the machines run a cluster that somebody has set up without this library. Keep it set after the first apply.
+   *
+   * The first apply checks all adopted hosts of the stack, and changes none if the update could lose data, IDs, or tasks. Then one rolling update
+   * replaces the configuration, and installs nothing. Copies of changed and deleted files stay below /var/lib/mesos-constructs/adopted.
+   * Applications, jobs, quotas, and weights stay in the cluster when they leave the stack. `mesos-constructs adopt --preview` shows the changes.
+   *
+   * @default false
+   */
+  readonly adopted?: boolean;
 }
 
 const KNOWN: Readonly<Record<keyof ExistingHostsProps, true>> = {
@@ -89,6 +111,7 @@ const KNOWN: Readonly<Record<keyof ExistingHostsProps, true>> = {
   architecture: true,
   memory: true,
   batchSize: true,
+  adopted: true,
   proxy: true,
   caCertificates: true,
   ignoreDefaults: true,
@@ -103,7 +126,7 @@ const KNOWN: Readonly<Record<keyof ExistingHostsProps, true>> = {
  *
  * - Data is stored in directories on the machines' own disks.
  * - You manage the firewalls. Every synthesis lists the connections that they must allow.
- * - Machines fetch secrets with the role of an EC2 instance. Other machines can only use `Secret.unsafePlainText()`.
+ * - Secrets in AWS need the role of an EC2 instance. Other machines use `Secret.fromFile()`.
  * - If you remove machines or components from the stack, their services keep running.
  * @example
  * new ExistingHosts(stack, "Hosts", {
@@ -130,7 +153,8 @@ export class ExistingHosts extends Construct implements INamedNodes {
       throw unresolvedValue(this.node.path, "architecture");
     }
     check(this.node.path, props);
-    const { operatingSystem, domainName, hosts, batchSize = 1 } = props;
+    const { domainName, hosts, batchSize = 1, adopted = false } = props;
+    const operatingSystem = adopted ? props.operatingSystem._asAdopted() : props.operatingSystem;
     // The default image is irrelevant, so it must not restrict the operating system.
     const options = withDefaults(this, { ...props, ignoreDefaults: [...(props.ignoreDefaults ?? []), DefaultSetting.IMAGE] });
     const access = sshAccess(this.node.path, options.access);
@@ -147,18 +171,21 @@ export class ExistingHosts extends Construct implements INamedNodes {
       );
     }
     const outbound = insideNetwork(outboundSettings(this.node.path, options), networkContext);
-    const machines = hosts.map((host) => new ExistingHostMachine(this, host, networkContext, { ...props, access, outbound }));
+    const machines = hosts.map(
+      (host) => new ExistingHostMachine(this, host, networkContext, { ...props, operatingSystem, access, outbound }),
+    );
     const setups = machines.map(({ resource }) => resource);
+    const ready = adopted ? [afterAllChecks(this, setups)] : setups;
     const rollout = new Rollout(access);
     for (let first = 0; first < hosts.length; first += batchSize) {
-      rollout.addBatch(machines.slice(first, first + batchSize).map((host) => host.update(rollout, setups)));
+      rollout.addBatch(machines.slice(first, first + batchSize).map((host) => host.update(rollout, ready)));
     }
     this._machines = new MachineSet(this, {
       kind: "hosts",
       machines,
       networkContext,
       architecture: props.architecture === HostArchitecture.ARM64 ? "arm64" : "amd64",
-      fqdns: () => this.fqdns,
+      fqdns: () => machines.map(({ fqdn }) => fqdn),
       privateIps: this.addresses,
       targets: machines.map(({ target }) => target),
       rollout,
@@ -167,9 +194,20 @@ export class ExistingHosts extends Construct implements INamedNodes {
   }
 
   public get fqdns(): string[] {
-    return this.hostnames.map((hostname) => `${hostname}.${this._machines.networkContext.domainName}`);
+    return [...(this._machines.fqdns ?? [])];
+  }
+
+  /**
+   * Some of these machines, for a component that does not run on all of them. All machines still share one rolling update.
+   *
+   * @param hostnames their host names
+   */
+  public select(hostnames: string[]): INamedNodes {
+    return selectHosts(this, hostnames);
   }
 }
+
+const FQDN = literal(text(/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/, "a lowercase host name or an IPv4 address", "mesos-1.example.com"));
 
 function check(path: string, { domainName, hosts, batchSize, ...others }: ExistingHostsProps): void {
   const unknown = Object.entries(others).filter(([name, value]) => !(name in KNOWN) && value !== undefined);
@@ -185,6 +223,12 @@ function check(path: string, { domainName, hosts, batchSize, ...others }: Existi
   checkHostNames(path, "hosts", hostnames);
   addresses.forEach((address) => checkAddress(path, address));
   checkUnique(path, "address", addresses);
+  hosts.forEach(({ fqdn }) => checkValue(path, { fqdn }, FQDN));
+  checkUnique(
+    path,
+    "fqdn",
+    hosts.map(({ hostname, fqdn = `${hostname}.${domainName}` }) => fqdn),
+  );
   checkValue(path, { batchSize }, BATCH_SIZE);
 }
 
@@ -201,15 +245,15 @@ function sshAccess(path: string, access: MachineAccess | undefined): MachineAcce
   return access;
 }
 
-function checkAddress(path: string, text: string): void {
-  if (isUnresolved(text)) {
+function checkAddress(path: string, given: string): void {
+  if (isUnresolved(given)) {
     return;
   }
-  const address = parseAddress(path, "address", text);
+  const address = parseAddress(path, "address", given);
   if (address.isLoopback() || address.isMulticast() || address.isUnspecified()) {
     throw new ConfigurationError(path, {
       what: "address must be reachable from other machines",
-      got: text,
+      got: given,
       fix: "use the address of the host's interface in the cluster network",
     });
   }

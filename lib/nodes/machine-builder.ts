@@ -1,5 +1,6 @@
 import { Size } from "../core/size";
 import { commonParts, initialSetupScript, renderScript } from "../in-place-update/render-script";
+import { checkNothingInstalled } from "../machine/adoption";
 import { rolloutTriggers } from "../machine/machine-contents";
 import { MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { MachineConfig, mergeRoles } from "../machine/merge";
@@ -8,6 +9,7 @@ import { OutboundSettings, withOutbound } from "../machine/outbound";
 import { MachineFacts } from "../machine/placeholders";
 import { s3Downloads, withS3Downloads } from "../machine/s3-downloads";
 import { SecretReference } from "../machine/secret";
+import { secretsIn } from "../machine/secret-files";
 import { StoredFiles } from "../machine/stored-files";
 import { RemoteScript } from "../remote/remote-script";
 import { PlaceholderValues, renderTemplate } from "../terraform/template";
@@ -128,10 +130,7 @@ export class MachineBuilder {
 
   /** Secrets that the machine fetches when it boots. */
   public get secrets(): SecretReference[] {
-    const pieces = this.sum.secretFiles.flatMap(({ content }) => content);
-    return pieces
-      .flatMap((piece) => (typeof piece !== "string" && "base64" in piece ? piece.base64 : [piece]))
-      .flatMap((piece) => (typeof piece === "string" ? [] : piece.secret));
+    return secretsIn(this.sum.secretFiles);
   }
 
   /** URLs of the objects that the roles download from S3. */
@@ -175,7 +174,9 @@ export class MachineBuilder {
       hasIamRole,
       this.stored !== undefined,
     );
-    return adapt(withOutbound(merged, this.props.outbound, machine));
+    const config = adapt(withOutbound(merged, this.props.outbound, machine));
+    checkNothingInstalled(config);
+    return config;
   }
 }
 

@@ -3,6 +3,7 @@ import { Route53Record } from "../core/aws";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
 import { warn } from "../core/warnings";
+import { ExpectedDefinition } from "../in-place-update/adoption";
 import { MachineFile, MachineRole } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
 import { SecretReference } from "../machine/secret";
@@ -56,6 +57,8 @@ export interface Machine {
   readonly resource: TerraformResource;
   /** Its A and PTR records, unless the user manages them. */
   readonly records: readonly Route53Record[];
+  /** The definitions that the check of an adopted host compares. Called during synthesis. */
+  readonly definitions?: Array<() => ExpectedDefinition>;
   /** Creates data volumes. Returns the resources that the first boot waits for. */
   addVolumes(volumes: readonly VolumeRequest[]): TerraformResource[];
 }
@@ -78,6 +81,8 @@ export interface MachineSetProps extends Pick<NodesManifest, "kind" | "pool"> {
   readonly lastStep?: TerraformResource;
   /** Number of machines that a rolling update restarts together. @default 1 */
   readonly batchSize?: number;
+  /** The set that has these machines and others, and describes them all to commands. */
+  readonly whole?: MachineSet;
 }
 
 const HOSTS_NEED = "the hosts must be EC2 instances with a role that allows";
@@ -104,6 +109,11 @@ export class MachineSet {
   /** Components add what the commands `status` and `replace` must know about them. */
   public readonly services: ServiceManifest[] = [];
 
+  /** Construct path of the manifest that describes the machines. */
+  public readonly manifestPath: string;
+
+  private readonly parts: MachineSet[] = [];
+
   private lock?: Lock;
 
   private anyTarget?: RemoteTarget;
@@ -122,6 +132,10 @@ export class MachineSet {
     this.aws = props.aws;
     this.rollout = props.rollout;
     this.scaling = scaling;
+    this.manifestPath = props.whole?.manifestPath ?? nodes.node.path;
+    if (props.whole !== undefined) {
+      return;
+    }
     checkStackOf(nodes);
     this.startAfter(this.records);
     // Certificates alone can exceed the user data.
@@ -137,10 +151,41 @@ export class MachineSet {
         software: this.software,
         secrets: this.builders.flatMap(({ secrets }) => secrets),
         volumes: this.aws?.volumes.manifest,
-        operations: operationsManifest(nodes, props, this.services, this.lastSteps),
+        operations: operationsManifest(
+          nodes,
+          props,
+          [...this.services, ...this.parts.flatMap((part) => part.ownServices)],
+          this.lastSteps,
+        ),
       }),
     );
     this.useMirror(lockOf(nodes));
+  }
+
+  /** The machines at these positions. They stay in the rolling update of this set. */
+  public part(nodes: Construct, indexes: readonly number[]): MachineSet {
+    this.checkBatchSize("select()", "a batch would mix machines with different components");
+    const pick = <Item>(items: readonly Item[]) => indexes.map((index) => items[index]);
+    const part = new MachineSet(nodes, {
+      ...this.props,
+      machines: pick(this.props.machines),
+      fqdns: () => pick(this.fqdns ?? []),
+      privateIps: pick(this.privateIps),
+      targets: pick(this.targets),
+      whole: this,
+    });
+    this.parts.push(part);
+    return part;
+  }
+
+  private get ownServices(): ServiceManifest[] {
+    const hostnames = this.builders.map(({ original }) => original.hostname);
+    return this.services.map((service) => ({ ...service, hostnames }));
+  }
+
+  /** Lets the check before an adoption compare a definition with the running one. */
+  public expectDefinition(definition: () => ExpectedDefinition): void {
+    this.props.machines[0].definitions?.push(definition);
   }
 
   /** One for each named machine, or one for a whole pool. */
@@ -253,6 +298,7 @@ export class MachineSet {
     this.rollout?.order(
       [...servers, hooks.at?._machines].flatMap((other) => other?.rollout ?? []),
       hooks,
+      this.props.whole && this.targets,
     );
   }
 
@@ -265,6 +311,7 @@ export class MachineSet {
 
   /** Lets steps on the machines read secrets, without a change of the machines. Returns the resources that the steps must wait for. */
   public grantSecrets(secrets: readonly SecretReference[]): TerraformResource[] {
+    this.checkSecretFiles(secrets);
     if (this.aws === undefined) {
       reportPermissions(this.nodes, HOSTS_NEED, neededPermissions(secrets));
     }
@@ -287,6 +334,7 @@ export class MachineSet {
   /** Lets the machines read their secrets and downloads, and grants further permissions. Lists what the user must grant to existing hosts. */
   private allow(permissions: readonly Permission[]): void {
     const secrets = this.builders.flatMap((builder) => builder.secrets);
+    this.checkSecretFiles(secrets);
     if (this.aws === undefined) {
       const needed = [...neededPermissions(secrets), ...permissions.map(permissionText)];
       reportPermissions(this.nodes, HOSTS_NEED, needed);
@@ -296,6 +344,17 @@ export class MachineSet {
       const mirrored = this.lock !== undefined && requirementsOf(this.software).length > 0 ? [`${this.lock.location}/*`] : [];
       this.aws.instanceProfile.allowObjects("s3:GetObject", [...this.s3Urls, ...this.aws.storedUrls, ...mirrored]);
       this.aws.instanceProfile.addPermissions(permissions);
+    }
+  }
+
+  private checkSecretFiles(secrets: readonly SecretReference[]): void {
+    const file = secrets.find((secret) => secret.kind === "file");
+    if (file !== undefined && this.aws !== undefined && this.aws.spec.options.image === undefined) {
+      throw new ConfigurationError(this.nodes.node.path, {
+        what: "Secret.fromFile() needs existing hosts or your own `image`, because new machines lack the file",
+        got: file.path,
+        fix: "use Secret.fromParameter(), or set `image` to one that has the file",
+      });
     }
   }
 
@@ -312,13 +371,13 @@ export class MachineSet {
     }
   }
 
-  private checkBatchSize(component: string): void {
+  private checkBatchSize(component: string, reason = "larger batches could lose the quorum or the leader"): void {
     const { kind, batchSize = 1 } = this.props;
     if (batchSize === 1) {
       return;
     }
     const details = (verb: string, fix: string): ErrorDetails => ({
-      what: `batchSize ${verb} be 1 for ${component}, because larger batches could lose the quorum or the leader`,
+      what: `batchSize ${verb} be 1 for ${component}, because ${reason}`,
       got: batchSize,
       fix,
     });

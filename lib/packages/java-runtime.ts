@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../core/errors";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
-import { checkDownload, CheckedDownload, distributionPackages, Software, unpackedArchive } from "./software";
+import { checkArchive, CheckedDownload, distributionPackages, Software, unpackedArchive } from "./software";
 
 /** An archive of a JDK or JRE. */
 export interface JavaArchiveProps {
@@ -16,8 +16,10 @@ export interface JavaArchiveProps {
 
   /**
    * SHA-256 checksum of the archive, as printed by `sha256sum`. On a mismatch, the boot or update stops before it starts any service.
+   *
+   * @default - required, unless `url` names a directory on adopted hosts that already has the software, such as `file:///opt/software`
    */
-  readonly sha256: string;
+  readonly sha256?: string;
 }
 
 /** Java on a machine. */
@@ -46,7 +48,7 @@ export class JavaRuntime {
    * include it.
    */
   public static archive(props: JavaArchiveProps): JavaRuntime {
-    return new JavaRuntime(props.version, checkDownload("JavaRuntime", "the archive of Java", props));
+    return new JavaRuntime(props.version, checkArchive("JavaRuntime", "the archive of Java", props));
   }
 
   private constructor(

@@ -5,7 +5,7 @@ import { OperatingSystem } from "../machine/operating-system";
 import { DCOS_INSTALLER, DcosInstaller } from "./dcos-installer";
 import { mesosphere } from "./mesos-packages";
 import { PackageRepository } from "./package-repository";
-import { checkDownload, CheckedDownload, checkPackagesExist, Software, unpackedArchive } from "./software";
+import { checkArchive, CheckedDownload, checkPackagesExist, Software, unpackedArchive } from "./software";
 
 /** Options of Mesosphere's package of Marathon. */
 export interface MesosphereMarathonPackagesProps {
@@ -33,8 +33,10 @@ export interface MarathonArchiveProps {
 
   /**
    * SHA-256 checksum of the archive, as printed by `sha256sum`. On a mismatch, the boot or update stops before it starts any service.
+   *
+   * @default - required, unless `url` names a directory on adopted hosts that already has the software, such as `file:///opt/software`
    */
-  readonly sha256: string;
+  readonly sha256?: string;
 }
 
 /** Marathon on a machine. */
@@ -71,7 +73,7 @@ export class MarathonPackages {
    * An archive, for every operating system. Systems newer than Ubuntu 18.04 and CentOS 7 have no packages of Marathon.
    */
   public static archive(props: MarathonArchiveProps): MarathonPackages {
-    return new MarathonPackages(props.version, checkDownload("MarathonPackages", "the archive of Marathon", props));
+    return new MarathonPackages(props.version, checkArchive("MarathonPackages", "the archive of Marathon", props));
   }
 
   /**
@@ -122,7 +124,7 @@ export class MarathonPackages {
       return { ...software, program, directory };
     }
     checkPackagesExist(path, "MarathonPackages.mesosphere()", os, {
-      on: ({ mesosVendor }) => mesosVendor === "mesosphere",
+      on: ({ mesosVendor }) => os._isAdopted || mesosVendor === "mesosphere",
       instead: "MarathonPackages.archive()",
     });
     const version = `${this.packageVersion}${this.packageVersion.includes("-") ? "" : "-"}*`;

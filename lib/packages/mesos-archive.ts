@@ -1,11 +1,12 @@
 import { ConfigurationError } from "../core/errors";
 import { program } from "../core/program";
+import { isInstalled } from "../machine/adoption";
 import { GENERATED } from "../machine/formats";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
-import { checkDownload, CheckedDownload, distributionPackages, Software } from "./software";
+import { checkArchive, CheckedDownload, distributionPackages, Software } from "./software";
 
 /** Your own build of Mesos, and the options that it was built with. */
 export interface MesosArchiveProps {
@@ -20,8 +21,10 @@ export interface MesosArchiveProps {
 
   /**
    * SHA-256 checksum of the archive, as printed by `sha256sum`. On a mismatch, the boot or update stops before it starts any service.
+   *
+   * @default - required, unless `url` names a directory on adopted hosts that already has the software, such as `file:///opt/software`
    */
-  readonly sha256: string;
+  readonly sha256?: string;
 
   /**
    * The build's `--prefix`: /usr/local, or a directory below /usr/local, /opt, or /srv. Machines unpack the archive there.
@@ -147,7 +150,7 @@ export function resolveMesosArchive(props: MesosArchiveProps): MesosArchive {
   checkValue(path, { prefix }, PREFIX);
   checkValue(path, { runtimePackages }, PACKAGE);
   const options = BUILD_OPTIONS.filter(({ property }) => props[property] === true);
-  return { version, download: checkDownload(path, "the archive of Mesos", props), prefix, options, runtimePackages };
+  return { version, download: checkArchive(path, "the archive of Mesos", props), prefix, options, runtimePackages };
 }
 
 const CHECK = "/usr/local/sbin/check-mesos-archive";
@@ -170,8 +173,10 @@ export function installMesosArchive(
   const check = [CHECK, '"$1"', prefix, version, ...options.map(({ property, symbol }) => `${property}=${symbol}`)].join(" ");
   return {
     ...distributionPackages(
-      ...standardLibraries(os),
-      ...options.flatMap((option) => option[os.packageFormat] ?? []),
+      // A build that already runs has its libraries.
+      ...(isInstalled(download)
+        ? []
+        : [...standardLibraries(os), ...options.flatMap((option) => option[os.packageFormat] ?? [])]),
       ...runtimePackages,
     ),
     downloads: [{ ...download, path: prefix, kind: "archive", check }],
@@ -189,5 +194,5 @@ function standardLibraries(os: OperatingSystem): string[] {
     return ["subversion-libs"];
   }
   // Mesos' manual links to the NSS variant of libcurl, which Ubuntu 24.04 dropped.
-  return ["libsvn1", ...(os === OperatingSystem.UBUNTU_24_04 ? [] : ["libcurl3-nss"])];
+  return ["libsvn1", ...(os.codename === "noble" ? [] : ["libcurl3-nss"])];
 }

@@ -165,7 +165,7 @@ export class MesosPackages {
     }
     const { name, repository } = VENDOR_PACKAGES[this._distribution];
     checkPackagesExist(path, `MesosPackages.${this._distribution}()`, os, {
-      on: ({ mesosVendor }) => mesosVendor === this._distribution,
+      on: ({ mesosVendor }) => os._isAdopted || mesosVendor === this._distribution,
       instead: `MesosPackages.${os._facts.mesosVendor}()`,
     });
     const version = `${this.version}${this.version.includes("-") ? "" : "-"}*`;

@@ -120,8 +120,13 @@ function fileName(place: string): string {
 }
 
 /** Warns if packages come from a repository that is offline. */
-export function warnAboutDiscontinuedRepository(scope: Construct, packages: { readonly _isDiscontinued: boolean }): void {
-  if (packages._isDiscontinued) {
+export function warnAboutDiscontinuedRepository(
+  scope: Construct,
+  packages: { readonly _isDiscontinued: boolean },
+  os?: OperatingSystem,
+): void {
+  // Adopted hosts already have their packages.
+  if (packages._isDiscontinued && os?._isAdopted !== true) {
     warn(
       scope,
       "discontinued-repository",

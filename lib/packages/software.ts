@@ -1,10 +1,12 @@
 import { ConfigurationError } from "../core/errors";
+import { isInstalled } from "../machine/adoption";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { isInS3 } from "../machine/s3-downloads";
+import { HIDDEN_BY_SANDBOX } from "../machine/secret";
 import { isUnresolved } from "../machine/unresolved";
 import { checkValue } from "../settings/check-value";
-import { HTTP_URL, SHA256, text } from "../settings/value-types";
+import { HTTP_URL, literal, SHA256, text } from "../settings/value-types";
 
 /** What brings a program to a machine: packages with their repositories, or an archive. */
 export type Software = Required<Pick<MachineFragment, "repositories" | "packages" | "downloads">>;
@@ -61,6 +63,27 @@ export function checkDownload(path: string, what: string, { url = "", sha256 = "
   checkDownloadUrl(path, `the URL of ${what}`, url);
   checkValue(path, { [`the SHA-256 of ${what}`]: sha256 }, SHA256);
   return { url, sha256: isUnresolved(sha256) ? sha256 : sha256.toLowerCase() };
+}
+
+const DIRECTORY_URL = literal(
+  text(/^file:\/\/(\/\w[\w.+-]*)+$/, "a file URL with the absolute path of a directory", "file:///opt/marathon"),
+);
+
+/** Like `checkDownload()`. Also accepts a directory of adopted hosts that already has the archive's content. */
+export function checkArchive(path: string, what: string, archive: Partial<CheckedDownload>): CheckedDownload {
+  const { url = "", sha256 } = archive;
+  if (!isInstalled({ url })) {
+    return checkDownload(path, what, archive);
+  }
+  checkValue(path, { [`the URL of ${what}`]: url }, DIRECTORY_URL);
+  if (sha256 !== undefined || HIDDEN_BY_SANDBOX.test(new URL(url).pathname)) {
+    throw new ConfigurationError(path, {
+      what: `a directory for ${what} has no sha256, and must be outside of /home, /root, and /tmp, which services cannot see`,
+      got: url,
+      fix: "remove sha256, and keep the software in a directory below /opt",
+    });
+  }
+  return { url, sha256: "" };
 }
 
 /** Checks the URL of a download. */

@@ -100,7 +100,7 @@ function checkVersion(version: string): void {
 
 function vendor(os: OperatingSystem, version: string | undefined): PackageRepository {
   if (os.packageFormat === PackageFormat.APT) {
-    const telegraf = os === OperatingSystem.UBUNTU_16_04 ? VENDORS.telegrafWithoutSubkeys : VENDORS.telegraf;
+    const telegraf = os.codename === "xenial" ? VENDORS.telegrafWithoutSubkeys : VENDORS.telegraf;
     return PackageRepository._vendorApt(telegraf, "/debian", { suite: "stable" });
   }
   const isOld = version !== undefined && lt(version, "1.37.1");

@@ -1,11 +1,12 @@
 import gte from "semver/functions/gte";
 import { ConfigurationError } from "../core/errors";
+import { ANY_JAVA } from "../machine/adoption";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { mesosphere } from "./mesos-packages";
 import { PackageRepository } from "./package-repository";
-import { checkDownload, checkPackagesExist, distributionPackages, Software } from "./software";
+import { checkArchive, checkPackagesExist, distributionPackages, Software } from "./software";
 
 /** Options of Mesosphere's ZooKeeper package. */
 export interface MesosphereZooKeeperPackagesProps {
@@ -27,8 +28,10 @@ export interface ZooKeeperArchiveProps {
 
   /**
    * SHA-256 checksum of the tarball, as printed by `sha256sum`. On a mismatch, the boot or update stops before it starts any service.
+   *
+   * @default - required, unless `url` names a directory on adopted hosts that already has the software, such as `file:///opt/software`
    */
-  readonly sha256: string;
+  readonly sha256?: string;
 }
 
 /** The ZooKeeper server on a machine. */
@@ -44,8 +47,6 @@ export interface InstalledZooKeeper extends Software {
 }
 
 export const CONFIGURATION_DIRECTORY = "/etc/zookeeper/conf";
-
-const JAVA = { apt: "default-jre-headless", yum: "java-1.8.0-openjdk-headless" };
 
 const VERSION = literal(text(/^3\.([4-9]|[1-9]\d)\.(0|[1-9]\d*)$/, "a version of ZooKeeper since 3.4.0", "3.9.5"));
 
@@ -73,7 +74,7 @@ export class ZooKeeperPackages {
   public static archive(props: ZooKeeperArchiveProps): ZooKeeperPackages {
     const { version } = props;
     checkValue("ZooKeeperPackages", { version }, VERSION);
-    return new ZooKeeperPackages({ version, ...checkDownload("ZooKeeperPackages", "the archive of ZooKeeper", props) });
+    return new ZooKeeperPackages({ version, ...checkArchive("ZooKeeperPackages", "the archive of ZooKeeper", props) });
   }
 
   /**
@@ -85,7 +86,7 @@ export class ZooKeeperPackages {
   }
 
   private constructor(
-    private readonly source: PackageFormat | ZooKeeperArchiveProps,
+    private readonly source: PackageFormat | Required<ZooKeeperArchiveProps>,
     private readonly repository?: PackageRepository,
   ) {}
 
@@ -111,7 +112,7 @@ export class ZooKeeperPackages {
       const server = (this.repository ?? mesosphere(os))._installOn(path, os, [{ name: "mesosphere-zookeeper" }]);
       return {
         ...server,
-        packages: [{ name: JAVA.yum }, ...server.packages],
+        packages: [{ name: ANY_JAVA.yum }, ...server.packages],
         version,
         unwantedPackages: [],
         classPath: [CONFIGURATION_DIRECTORY, "/opt/mesosphere/zookeeper/*", "/opt/mesosphere/zookeeper/lib/*"],
@@ -120,7 +121,7 @@ export class ZooKeeperPackages {
     // zookeeper.jar names its own libraries, but no logging backend. Before 3.5, it does not name the logging API either.
     const jars = ["zookeeper", "slf4j-api", "slf4j-log4j12", "log4j-1.2"].map((jar) => `/usr/share/java/${jar}.jar`);
     return {
-      ...distributionPackages(JAVA.apt, "liblog4j1.2-java", "libslf4j-java", "libzookeeper-java"),
+      ...distributionPackages(ANY_JAVA.apt, "liblog4j1.2-java", "libslf4j-java", "libzookeeper-java"),
       version,
       unwantedPackages: ["zookeeper", "zookeeperd"],
       classPath: [CONFIGURATION_DIRECTORY, ...jars],
@@ -128,7 +129,11 @@ export class ZooKeeperPackages {
   }
 }
 
-function installArchive(path: string, os: OperatingSystem, { version, ...download }: ZooKeeperArchiveProps): InstalledZooKeeper {
+function installArchive(
+  path: string,
+  os: OperatingSystem,
+  { version, ...download }: Required<ZooKeeperArchiveProps>,
+): InstalledZooKeeper {
   if (gte(version, "3.5.0") && os._facts.javaVersions.every((java) => java < 8)) {
     throw new ConfigurationError(path, {
       what: `the version of ZooKeeperPackages.archive() must be before 3.5 on ${os.toString()}, which has no Java 8`,
@@ -140,7 +145,7 @@ function installArchive(path: string, os: OperatingSystem, { version, ...downloa
   const jar = `${gte(version, "3.5.5") ? "lib/" : ""}zookeeper-${version}.jar`;
   const check = `[ -f "$1/${jar}" ] || { echo "${jar} is missing; set url to the binary release of ZooKeeper ${version}"; exit 1; }`;
   return {
-    ...distributionPackages(JAVA[os.packageFormat]),
+    ...distributionPackages(ANY_JAVA[os.packageFormat]),
     downloads: [{ ...download, path: home, kind: "archive", check }],
     version,
     unwantedPackages: ["zookeeper", "zookeeperd"],

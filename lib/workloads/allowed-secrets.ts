@@ -76,7 +76,7 @@ export function locationOf(secret: SecretReference): string {
 
 /** Whether `allowedSecrets` cover a secret and its key. Returns `undefined` if that depends on values that are known only after apply. */
 export function isAllowed(allowed: readonly SecretReference[], secret: SecretReference): boolean | undefined {
-  if (secret.kind === "plainText") {
+  if (secret.kind === "plainText" || secret.kind === "file") {
     return true;
   }
   const [location, key] = [locationOf(secret), secret.kmsKeyArn];

@@ -193,6 +193,8 @@ function referenceTo({ _reference: secret }: Secret): JsonObject {
       return { fromParameter: secret.name };
     case "secretsManager":
       return omitUndefined({ fromSecretsManager: secret.secretArn, jsonField: secret.jsonField });
+    case "file":
+      return omitUndefined({ fromFile: secret.path, pattern: secret.pattern });
     case "plainText":
       return { unsafePlainText: secret.text };
   }

@@ -3,6 +3,7 @@ import { Lazy, propertyAccess, ref, TerraformLocal, TerraformStack, Token } from
 import { isUnresolved } from "../machine/unresolved";
 import { IMesosMasters } from "../mesos/cluster";
 import { behindBarrier } from "../mesos/operator-api/cluster-barrier";
+import { MachineSet } from "../nodes/machine-set";
 import { awsCredentials } from "../remote/aws-credentials";
 import { MachineAccess } from "../remote/machine-access";
 import { ManagementHost } from "../remote/management-host";
@@ -23,6 +24,8 @@ export interface DeploymentMachine {
   readonly networkInterfaceIds?: readonly string[];
   /** Whether the service runs outside this app. No stack then waits for it. */
   readonly isImported?: boolean;
+  /** The service's machines, if they are adopted hosts. */
+  readonly adopted?: MachineSet;
 }
 
 /** What the deployments of one stack share. */

@@ -51,9 +51,11 @@ interface ImportAttributes {
 }
 
 /** The machines of a framework, or `undefined` without `access` to them. */
-export function deploymentMachine({ _machines: { managementHost: host, aws } }: INodes): DeploymentMachine | undefined {
+export function deploymentMachine({ _machines, operatingSystem }: INodes): DeploymentMachine | undefined {
+  const { managementHost: host, aws } = _machines;
+  const adopted = operatingSystem._isAdopted ? _machines : undefined;
   const networkInterfaceIds = aws?.machines.map(({ networkInterface }) => networkInterface.id);
-  return host && { host, networkInterfaceId: networkInterfaceIds?.[0], networkInterfaceIds };
+  return host && { host, networkInterfaceId: networkInterfaceIds?.[0], networkInterfaceIds, adopted };
 }
 
 /**

@@ -90,7 +90,8 @@ export function frameworkApi(
       { id, noun, values, input, seconds, dependencies, after, options, removal, program = programs.deploy },
     ) {
       const { path } = scope.node;
-      const { dependsOn = [], removalPolicy = RemovalPolicy.DESTROY } = options;
+      const { dependsOn = [], removalPolicy = machine.adopted === undefined ? RemovalPolicy.DESTROY : RemovalPolicy.RETAIN } =
+        options;
       checkOptions(path, dependsOn, removalPolicy);
       const key = `${noun} ${id}`;
       if (owners.has(key) && !isUnresolved(key)) {
@@ -100,6 +101,7 @@ export function frameworkApi(
         });
       }
       owners.set(key, path);
+      machine.adopted?.expectDefinition(() => ({ client, input: input() }));
       const { host, cleanup } = stacks.of(scope);
       const { step } = new ClusterSetting(scope, constructId, {
         host,

@@ -6,6 +6,7 @@ import { Secret } from "../machine/secret";
 import { Json, JsonObject } from "./definition-catalogue";
 import { FrameworkApi } from "./framework-api";
 import { FrameworkSecrets } from "./framework-secrets";
+import { keepsValues } from "./kept-values";
 
 /** The secrets of a deployment. */
 export interface DeployedSecrets {
@@ -13,16 +14,22 @@ export interface DeployedSecrets {
   readonly secrets: readonly Secret[];
   /** Entry point of the deploy program that inserts secrets. */
   readonly program: string;
+  /** Entry point of the one that also reads files, and keeps running values. */
+  readonly hostProgram: string;
 }
 
 /** Returns the function that deploys a definition with these secrets. A definition without secrets gets the ordinary step. */
-export function deployWithSecrets(api: FrameworkApi, { service, secrets, program }: DeployedSecrets): FrameworkApi["deploy"] {
-  if (secrets.length === 0) {
-    return api.deploy;
-  }
+export function deployWithSecrets(
+  api: FrameworkApi,
+  { service, secrets, program, hostProgram }: DeployedSecrets,
+): FrameworkApi["deploy"] {
   return (scope, id, deployment) => {
+    const needsHost = keepsValues(deployment.values) || secrets.some(({ _reference }) => _reference.kind === "file");
+    if (secrets.length === 0) {
+      return api.deploy(scope, id, needsHost ? { ...deployment, program: hostProgram } : deployment);
+    }
     const values = { ...deployment.values, secretEnv: rotationOf(scope).getStringAttribute("id") };
-    const deployed = api.deploy(scope, id, { ...deployment, values, program });
+    const deployed = api.deploy(scope, id, { ...deployment, values, program: needsHost ? hostProgram : program });
     const references = secrets.map(({ _reference }) => _reference);
     FrameworkSecrets.of(service).add(scope, deployed.step, references);
     return deployed;

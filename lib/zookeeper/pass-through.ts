@@ -39,11 +39,17 @@ export interface ZooKeeperPassThrough {
   readonly process: ProcessSettings;
 }
 
-export function resolvePassThrough(path: string, props: ZooKeeperEnsembleProps): ZooKeeperPassThrough {
+/** @param isAdopted whether the members can already have a separate directory for their transaction log */
+export function resolvePassThrough(path: string, props: ZooKeeperEnsembleProps, isAdopted = false): ZooKeeperPassThrough {
+  const reserved = RESERVED.map(
+    (fix): Reserved =>
+      (key) =>
+        isAdopted && key === "dataLogDir" ? undefined : fix(key),
+  );
   const javaOpts = checkJavaOpts(path, props.javaOpts ?? []);
   keysOf(javaOpts).forEach((key) => checkNotReserved(path, "javaOpts", key, RESERVED));
   return {
-    extraConfig: passThrough(path, { extraConfig: props.extraConfig }, { name: KEY, reserved: RESERVED }),
+    extraConfig: passThrough(path, { extraConfig: props.extraConfig }, { name: KEY, reserved }),
     javaOpts,
     process: resolveProcess(path, props, [JAVA_VARIABLES]),
   };

@@ -298,7 +298,7 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     });
     const names = voters.map(({ hostname }) => hostname);
     warnAboutFewVoters(this, "ZooKeeper member", { nodes, voters: names, quorum: quorumOf(voters.length) });
-    warnAboutDiscontinuedRepository(this, packages);
+    warnAboutDiscontinuedRepository(this, packages, nodes.operatingSystem);
   }
 
   /** @internal */

@@ -3,6 +3,7 @@ import { ConfigurationError } from "../core/errors";
 import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
 import { Warning } from "../core/warning-ids";
+import { OperatingSystem } from "../machine/operating-system";
 import { InstalledZooKeeper } from "../packages/zookeeper-packages";
 import { toBaseUnit } from "../settings/amounts";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";
@@ -71,7 +72,11 @@ const MAX_INT = 2 ** 31 - 1;
 
 export function resolveZooKeeper(
   path: string,
-  { hostnames, fqdns }: { readonly hostnames: readonly string[]; readonly fqdns: readonly string[] },
+  {
+    hostnames,
+    fqdns,
+    operatingSystem,
+  }: { readonly hostnames: readonly string[]; readonly fqdns: readonly string[]; readonly operatingSystem?: OperatingSystem },
   installed: InstalledZooKeeper,
   props: ZooKeeperEnsembleProps,
 ): ZooKeeperModel {
@@ -100,7 +105,7 @@ export function resolveZooKeeper(
   checkValue(path, { dataDir }, DATA_DIR);
   const allowsAll = fourLetterWordWhitelist.includes("*");
   return {
-    ...resolvePassThrough(path, props),
+    ...resolvePassThrough(path, props, operatingSystem?._isAdopted),
     dataDir,
     members,
     voters,

@@ -23,7 +23,7 @@ export class ClusterMachine {
   }
 
   public get fqdn(): string {
-    return `${this.hostname}.${this.nodes.domainName}`;
+    return this.manifest.fqdn ?? `${this.hostname}.${this.nodes.domainName}`;
   }
 
   /** Whether an apply has created it. It can still lack an instance. */

@@ -1,4 +1,4 @@
-import type { FrameworkManifest } from "../../nodes/updates/operations-manifest";
+import type { FrameworkManifest, ServiceManifest } from "../../nodes/updates/operations-manifest";
 import { Cluster, Nodes } from "./cluster";
 import { ClusterMachine } from "./cluster-machine";
 
@@ -6,7 +6,16 @@ import { ClusterMachine } from "./cluster-machine";
 export type Framework = FrameworkManifest & { readonly nodes: Nodes };
 
 export function frameworksOf({ nodes: all }: Cluster): Framework[] {
-  return all.flatMap((nodes) => nodes.services.flatMap((service) => ("client" in service ? { ...service, nodes } : [])));
+  return all.flatMap((nodes) =>
+    nodes.services.flatMap((service) => ("client" in service ? { ...service, nodes: nodesWith(service, nodes) } : [])),
+  );
+}
+
+/** The nodes with only the machines that run a service. */
+export function nodesWith({ hostnames }: ServiceManifest, nodes: Nodes): Nodes {
+  return hostnames === undefined
+    ? nodes
+    : { ...nodes, machines: nodes.machines.filter(({ hostname }) => hostnames.includes(hostname)) };
 }
 
 /** The client of a program on one of the framework's machines. An instance on a machine that is down would use up its time. */

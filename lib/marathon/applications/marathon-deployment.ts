@@ -61,7 +61,7 @@ export interface MarathonDeploymentOptions {
   /**
    * What happens when the construct leaves its stack. To move it to a different stack without a restart, deploy it with `RETAIN` first.
    *
-   * @default RemovalPolicy.DESTROY
+   * @default - RemovalPolicy.DESTROY, or RETAIN if Marathon runs on adopted hosts
    */
   readonly removalPolicy?: RemovalPolicy;
 }
@@ -132,7 +132,12 @@ export function deploy(
     checkWorkload(scope, api, workload);
     checkLater(scope, addToRouting(api, { workload, definition: part }, kind === "pods"));
   }
-  const secrets = { service: marathon, secrets: parts.flatMap((part) => part.secrets), program: "api.deploy_with_secrets" };
+  const secrets = {
+    service: marathon,
+    secrets: parts.flatMap((part) => part.secrets),
+    program: "api.deploy_with_secrets",
+    hostProgram: "api.deploy_with_host_secrets",
+  };
   return deployWithSecrets(api, secrets)(scope, "Deployment", {
     id,
     noun: NOUNS[kind],

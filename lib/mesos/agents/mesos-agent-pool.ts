@@ -200,7 +200,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
       new MachineContent(this, "MountDisks", { nodes: this.nodes, before: [this], volumes });
     }
     [...model.warnings, ...(inherited?.warnings ?? [])].forEach(({ id, text }) => warn(this, id, text));
-    warnAboutDiscontinuedRepository(this, model.packages);
+    warnAboutDiscontinuedRepository(this, model.packages, this.nodes.operatingSystem);
     checkLater(this, () => ({
       errors: roleErrors(model.roles, masters._security),
       warnings: [uncomparedTypesWarning(props.capacity)],

@@ -10,10 +10,13 @@ const START_PROGRAM = program("installed/start-mesos.sh");
 /** Tasks must survive a restart of their agent, which manages their cgroups itself. */
 const AGENT = { KillMode: "process", Delegate: true };
 
-/** Mesos with the unit and the start script of one daemon. Packages contain both, and archives contain neither. */
+/**
+ * Mesos with the unit and the start script of one daemon. Packages contain both, and archives contain neither.
+ * On adopted hosts, somebody can have edited those of the packages.
+ */
 export function daemonSoftware(path: string, os: OperatingSystem, packages: MesosPackages, service: string): MachineFragment {
   const mesos = mesosPackage(path, os, packages);
-  if (packages._archive === undefined) {
+  if (packages._archive === undefined && !os._isAdopted) {
     return mesos;
   }
   const isAgent = service === packages.agentServiceName;

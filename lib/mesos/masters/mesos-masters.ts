@@ -190,7 +190,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this._settings =
       host &&
       new SettingsCleanup(this, "settings", behindBarrier(this, sticky(host), this), () => ({
-        program: pythonProgram("api.remove_setting"),
+        program: pythonProgram(nodes.operatingSystem._isAdopted ? "api.remove_adopted_setting" : "api.remove_setting"),
       }));
     if (security.closed !== undefined) {
       closeMasters(this, nodes, security.closed);
@@ -198,7 +198,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     warnAboutFewVoters(this, "Mesos master", this);
     this.commands = addOutput(this, this);
     model.features.flatMap(({ warnings = [] }) => warnings).forEach(({ id, text }) => warn(this, id, text));
-    warnAboutDiscontinuedRepository(this, model.packages);
+    warnAboutDiscontinuedRepository(this, model.packages, nodes.operatingSystem);
   }
 
   /** @internal */

@@ -38,7 +38,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
   const { path } = scope.node;
   const grace = graceSeconds(path, maxGracePeriod);
   const drains = supportsDrains({ masters, model });
-  nodes._machines.services.push({ kind: "agents", masters: masters._nodes?.node.path, grace, drains });
+  nodes._machines.services.push({ kind: "agents", masters: masters._nodes?._machines.manifestPath, grace, drains });
   // The machines of an Auto Scaling group end their tasks themselves.
   if (nodes._machines.scaling !== undefined) {
     return {};

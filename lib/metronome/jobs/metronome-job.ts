@@ -85,7 +85,7 @@ export interface MetronomeDeploymentOptions {
   /**
    * What happens when the construct leaves its stack. To move it to a different stack without a restart, deploy it with `RETAIN` first.
    *
-   * @default RemovalPolicy.DESTROY
+   * @default - RemovalPolicy.DESTROY, or RETAIN if Metronome runs on adopted hosts
    */
   readonly removalPolicy?: RemovalPolicy;
 }
@@ -194,7 +194,12 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const { run, ...fields } = definition;
     const shown = { ...fields, ...(run as object), ...(schedule === undefined ? {} : { schedule }) };
     warnWithoutSecretStore(this, metronome, `the job ${jobId}`, run as JsonObject);
-    const secrets = { service: metronome, secrets: Object.values(props.secretEnv ?? {}), program: "api.job_with_secrets" };
+    const secrets = {
+      service: metronome,
+      secrets: Object.values(props.secretEnv ?? {}),
+      program: "api.job_with_secrets",
+      hostProgram: "api.job_with_host_secrets",
+    };
     const ofStack = JobDependencies.of(this, api.identity);
     const { step, hasCycle } = deployWithSecrets(api, secrets)(this, "Job", {
       id: jobId,

@@ -180,7 +180,7 @@ export class InstanceProfile {
    * @param secrets all secrets on the machines
    */
   public allowSecrets(secrets: readonly SecretReference[]): void {
-    const fetched = secrets.filter(({ kind }) => kind !== "plainText");
+    const fetched = secrets.filter(({ kind }) => kind !== "plainText" && kind !== "file");
     if (this.managedRole === undefined) {
       this.report(neededPermissions(fetched));
     } else {

@@ -124,6 +124,7 @@ export function neededPermissions(secrets: readonly SecretReference[]): string[]
 
 function accessTo(secret: SecretReference, parameterPrefix: string): SecretAccess[] {
   switch (secret.kind) {
+    case "file":
     case "plainText":
       return [];
     case "parameter":

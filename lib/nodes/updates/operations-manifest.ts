@@ -57,6 +57,10 @@ export interface AccessManifest {
 export interface MachineManifest {
   /** `<hostname>` in a pool. */
   readonly hostname: string;
+  /** The name of an existing host in the cluster, unless it is `hostname` with the domain. */
+  readonly fqdn?: string;
+  /** Whether the step that sets up this existing host is the check before its adoption. */
+  readonly isAdopted?: boolean;
   /** Address of an existing host. */
   readonly address?: string;
   readonly networkInterface?: string;
@@ -68,7 +72,10 @@ export interface MachineManifest {
 }
 
 /** A service that commands need more of than its health check. */
-export type ServiceManifest = AgentsManifest | FrameworkManifest | TraefikManifest;
+export type ServiceManifest = (AgentsManifest | FrameworkManifest | TraefikManifest) & {
+  /** Its machines, if it does not run on all. */
+  readonly hostnames?: readonly string[];
+};
 
 export type FrameworkManifest = MarathonManifest | MetronomeManifest;
 
@@ -143,7 +150,9 @@ export function operationsManifest(
       // The state has the key of an alias.
       kms_key_id: kmsKey?.includes(":key/") === true ? kmsKey : undefined,
     },
-    machines: machines.map((machine, index) => asTemplates(machineManifest(machine, privateIps[index]))),
+    machines: machines.map((machine, index) =>
+      asTemplates(machineManifest(machine, privateIps[index], networkContext.domainName)),
+    ),
   };
 }
 
@@ -156,10 +165,11 @@ function accessManifest(nodes: Construct, access: MachineAccess, instance: Terra
   return { ssh: options, healthSeconds };
 }
 
-function machineManifest({ builder, resource }: Machine, address: string): MachineManifest {
-  const { hostname, health: checks } = builder.original;
+function machineManifest({ builder, resource }: Machine, address: string, domainName: string): MachineManifest {
+  const { hostname, fqdn, adoption, health: checks } = builder.original;
   if (!(resource instanceof Instance)) {
-    return { hostname, address, volumes: [], steps: [], checks };
+    const ownName = resource.terraformResourceType === "null_resource" && fqdn !== `${hostname}.${domainName}`;
+    return { hostname, ...(ownName && { fqdn }), ...(adoption && { isAdopted: true }), address, volumes: [], steps: [], checks };
   }
   const scope = resource.node.scope as IConstruct;
   const { children } = scope.node;

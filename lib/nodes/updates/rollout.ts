@@ -148,15 +148,17 @@ export class Rollout {
   /**
    * Orders the updates of a component after those of the components that it connects to, and adds its hooks. If components share machines, this
    * could result in a cycle. The order that was set first then stays.
+   *
+   * @param only the machines of the component, if it does not run on all
    */
-  public order(servers: readonly Rollout[], hooks: RolloutHooks): void {
+  public order(servers: readonly Rollout[], hooks: RolloutHooks, only?: readonly RemoteTarget[]): void {
     for (const rollout of servers) {
       if (!rollout.isAfter(this)) {
         this.others.add(rollout);
       }
     }
     this.waitFor(this.settledBefore);
-    this.addHooks(hooks);
+    this.addHooks(hooks, only && new Set(only.map(({ hostname }) => hostname)));
   }
 
   /** Starts the first batch only after these resources. */
@@ -172,13 +174,16 @@ export class Rollout {
     return this === rollout || [...this.others].some((other) => other.isAfter(rollout));
   }
 
-  private addHooks({ before, after, impact, drains = false }: RolloutHooks): void {
-    this.impacts.push(...(impact === undefined ? [] : [impact]));
+  private addHooks({ before, after, impact, drains = false }: RolloutHooks, only?: ReadonlySet<string | undefined>): void {
+    this.impacts.push((machines) => (only?.has(machines) === false ? {} : (impact?.(machines) ?? {})));
     this.drains ||= drains;
     this.hasHooks ||= before !== undefined || after !== undefined;
     this.batches.forEach((update, index) => {
       const { steps, fqdns, zones, needs } = update;
       const [scope] = steps;
+      if (only?.has(update.machines[0].target.hostname) === false) {
+        return;
+      }
       if (before !== undefined) {
         const dependsOn = [...needs, ...this.settledBefore, ...(this.batches[index - 1]?.ends ?? [])];
         const hook = before({ scope, fqdns, zones, dependsOn });

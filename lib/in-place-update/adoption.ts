@@ -1,0 +1,110 @@
+import { program, pythonProgram } from "../core/program";
+import { asciiJson, shellQuote } from "../machine/formats";
+import { Repository } from "../machine/machine-fragment";
+import { MachineConfig } from "../machine/merge";
+import { hasTerraformReference } from "../machine/placeholders";
+import { renderRepository } from "../machine/repository-files";
+import { heredoc, keyCommands, putFile } from "./commands";
+
+/** An application, a group, a pod, or a job, with the input of the step that deploys it. */
+export interface ExpectedDefinition {
+  readonly client: object;
+  readonly input: { readonly comparison?: unknown };
+}
+
+/** The functions that the scripts of all adopted hosts use. */
+export function adoptionLibrary(): string {
+  const inspection = heredoc('"$PYTHON" - "$NEW" "$1"', pythonProgram("takeover.inspection"));
+  return `${program("takeover/takeover.sh", "takeover/software.sh")}\ninspect_host() {\n${inspection}}\n`;
+}
+
+/** The functions of an adopted host, and those that describe what only such a host has. */
+export function adoptionFunctions(machine: MachineConfig): string[] {
+  const { adoption, directories, health, operatingSystem } = machine;
+  if (adoption === undefined) {
+    return [];
+  }
+  const { archives, java, repositories } = adoption;
+  const ifNeeded = (repository: Repository, commands: string) =>
+    `if needs_repository ${sourceFileOf(repository, machine)} ${packagesIn(repository).map(shellQuote).join(" ")}; then\n${commands}fi\n`;
+  const rendered = repositories.map((repository) => ({ repository, ...renderRepository(repository, operatingSystem) }));
+  const staging = rendered.map(({ repository, files, download }) =>
+    ifNeeded(
+      repository,
+      files.map(putFile).join("") + (download === undefined ? "" : `echo ${download.path} >> "$NEW/places"\n`),
+    ),
+  );
+  const keys = rendered.flatMap(({ repository, download }) =>
+    download === undefined ? [] : ifNeeded(repository, `${keyCommands(download).join("\n")}\n`),
+  );
+  const description = [
+    heredoc('cat > "$NEW/adoption.json"', asciiJson({ directories, archives })),
+    heredoc('cat > "$NEW/archives"', archives.map(({ path, directory }) => `${path} ${directory}\n`).join("")),
+    java === undefined ? "" : `[ -x /usr/bin/java ] || echo '${java} * 0' >> "$NEW/packages"\n`,
+    ...staging,
+  ];
+  return [
+    adoptionLibrary(),
+    `DAEMONS=${shellQuote(health.map(({ service }) => service).join(" "))}`,
+    `describe_adoption() {\n${description.join("")}}\n`,
+    `fetch_signing_keys() {\n${keys.join("") || ":\n"}}\n`,
+  ];
+}
+
+function sourceFileOf(repository: Repository, { operatingSystem }: MachineConfig): string {
+  return renderRepository(repository, operatingSystem).files.at(-1)?.path ?? "";
+}
+
+/** Patterns of yum can include a version. */
+function packagesIn(repository: Repository): readonly string[] {
+  return repository.kind === "apt"
+    ? (repository.packages ?? [])
+    : repository.includepkgs.map((each) => each.replace(/-[\d[].*/, ""));
+}
+
+/** Adds the work of an adopted host to the steps of an update. */
+export function withAdoptionSteps(steps: readonly string[]): string[] {
+  const firstComparison = steps.indexOf("find_affected");
+  const changed: Readonly<Record<string, readonly string[]>> = {
+    skip_setup_if_running: ["describe_adoption", "compare_archives"],
+    // A diff of a file that somebody else wrote could show a password.
+    show_differences: ["show_changes"],
+    update_outbound: ["keep_originals", "take_over", "update_outbound"],
+    remove_obsolete_repositories: ["remove_obsolete_repositories", "fetch_signing_keys"],
+    // If new packages rename the agent's service, the old one runs until they are installed.
+    stop_obsolete_services: [],
+    install_packages: ["install_on_adopted_host", "stop_obsolete_services"],
+    "systemctl daemon-reload": ["systemctl daemon-reload", "enable_new_units"],
+    remove_obsolete_downloads: ["remove_obsolete_downloads", "link_archives"],
+    finish: ["finish_on_adopted_host"],
+  };
+  return steps.flatMap((step, index) => {
+    if (step.includes("CentOS-Base.repo")) {
+      return `! grep -q '^package ' "$CHANGED" || ${step}`;
+    }
+    return index === firstComparison ? [step, "check_adoption"] : (changed[step] ?? step);
+  });
+}
+
+/**
+ * Changes the script of an adopted host so that it only checks whether the first update is safe.
+ *
+ * @param definitions what the host's frameworks must already run. The check skips those with values that only an apply knows
+ */
+export function checkingScript(script: string, definitions: readonly ExpectedDefinition[]): string {
+  // Most definitions are compared by the same long rules.
+  const rules = new Map<string, number>();
+  const indexOf = (text: string) => rules.get(text) ?? rules.set(text, rules.size).size - 1;
+  const listed = definitions
+    .map(({ client, input }) =>
+      asciiJson({ ...client, ...input, addresses: undefined, comparison: indexOf(asciiJson(input.comparison)) }),
+    )
+    .filter((text) => !hasTerraformReference(text));
+  const json = `{"rules":[${[...rules.keys()].join(",")}],"definitions":[${listed.join(",")}]}`;
+  return `: "\${CHECK:=check}"\nexpected_definitions() {\n${heredoc("cat", json)}}\n${script}`;
+}
+
+/** Changes a `checkingScript()` so that it prints its findings as JSON, and succeeds. */
+export function previewScript(script: string): string {
+  return `CHECK=preview\n${script}`;
+}

@@ -1,0 +1,35 @@
+import { isYamlSafe, shellQuote } from "../machine/formats";
+import { MachineFile } from "../machine/machine-fragment";
+import { KeyDownload } from "../machine/repository-files";
+
+/** The commands that stage a file. */
+export function putFile({ path, content, mode = "0644", encoding, encoded, owner }: MachineFile): string {
+  const ownedBy = owner === undefined ? "" : `owned_by ${owner} ${shellQuote(path)}\n`;
+  const put = (command: string, text: string) => heredoc(`${command} ${mode} ${shellQuote(path)}`, text) + ownedBy;
+  if (encoded !== undefined) {
+    return put("put_base64", encoded);
+  }
+  if (encoding === "b64" || !isYamlSafe(content)) {
+    return put("put_base64", encoding === "b64" ? content : Buffer.from(content).toString("base64"));
+  }
+  return put(content === "" || content.endsWith("\n") ? "put" : "put_end", content);
+}
+
+/** Passes text to a command unchanged. */
+export function heredoc(command: string, text: string): string {
+  const lines = new Set(text.split("\n"));
+  let end = "END";
+  for (let count = 2; lines.has(end); count++) {
+    end = `END_${count}`;
+  }
+  return `${command} <<'${end}'\n${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${end}\n`;
+}
+
+/** The commands that download a signing key. */
+export function keyCommands({ path, url, command, dearmor, pin }: KeyDownload): string[] {
+  if (pin?.by === "gpg") {
+    return [`pinned_key ${pin.fingerprints} ${pin.format} ${path} ${command}`];
+  }
+  const download = `signing_key ${path} ${shellQuote(url)} ${dearmor ? "gpg --dearmor" : "cat"}`;
+  return pin === undefined ? [download] : [download, `pinned_source ${pin.list} ${pin.fingerprints}`];
+}

@@ -1,0 +1,14 @@
+"""Deploys an application, a group, or a pod with secrets in files, or with values that it keeps."""
+
+from programs.api.deployment import deploy
+from programs.api.host_secrets import step_with_host_secrets
+from programs.api.step import read_input
+
+
+def main():
+    # type: () -> None
+    deploy(step_with_host_secrets(read_input()))
+
+
+if __name__ == "__main__":
+    main()

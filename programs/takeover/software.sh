@@ -1,0 +1,42 @@
+# The software of an adopted host. Its vendors' repositories can be gone, so the host gets one only when it needs a package from there.
+
+# needs_repository FILE PACKAGE...: whether an update has written the repository's file, or must install one of its packages
+needs_repository() (
+  ! grep -qxF -e "$1" "$STATE/files" || exit 0
+  shift
+  while read -r name version _ fallback; do
+    case " $* " in *" $name "*) is_wanted "$name" "$version" "$fallback" || exit 0 ;; esac
+  done < "$NEW/packages"
+  exit 1
+)
+
+# Each input line has the path at which services use an archive, and the directory that somebody has unpacked it to.
+compare_archives() {
+  step="comparing the installed archives"
+  while read -r path directory; do
+    [ -n "$PHASE" ] || [ -d "$directory" ] || fail "$directory does not exist, and nothing was changed; unpack the software there, or correct its url"
+    [ "$(readlink -f "$path")" != "$(readlink -f "$directory")" ] || continue
+    [ -n "$PHASE" ] || [ -L "$path" ] || [ ! -e "$path" ] || fail "$path must become a link to $directory, and nothing was changed; move it away"
+    mark_changed "download $path"
+  done < "$NEW/archives"
+}
+
+link_archives() {
+  step="linking the installed archives"
+  while read -r path directory; do
+    [ "$(readlink -f "$path")" = "$(readlink -f "$directory")" ] || ln -sfT "$directory" "$path"
+    # A later download replaces these files, because a class path can include all jars of a directory.
+    [ "$path" = /usr/local ] || (cd "$path" && find . -maxdepth 2 -name '*.jar') > "$(contents_of "$path")"
+  done < "$NEW/archives"
+}
+
+install_on_adopted_host() {
+  if is_changed "package aventer-mesos" && [ -n "$(installed mesos)" ] && ! grep -q '^mesos ' "$NEW/packages"; then
+    # Both packages have the same files, so one transaction swaps them. apt would also remove what depends on the old one, unless it is named.
+    # shellcheck disable=SC2046,SC2317
+    update_and_install() {
+      recover_dpkg && apt_get update && apt_get install $(changed_packages) mesos- $(grep -o '^marathon ' "$NEW/packages")
+    }
+  fi
+  install_packages
+}

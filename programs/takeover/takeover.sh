@@ -1,0 +1,142 @@
+# The steps that an update adds on an adopted host. Requires the functions of an update script, and these:
+#
+# - CHECK: `check` or `preview` to change nothing, with the function expected_definitions
+# - DAEMONS: the services with a health check
+# - inspect_host MODE: runs inspection.py
+#
+# PHASE is `untouched` before the first change, `resumed` after an interruption, and empty once an update has finished or if the host is new.
+
+ORIGINALS=/var/lib/mesos-constructs/adopted
+
+begin_on_adopted_host() {
+  : "${CHECK:=}"
+  # Debian links ZooKeeper's directory, and find follows a link only with a slash.
+  EXCLUSIVE=$(for directory in $EXCLUSIVE; do echo "$directory/"; done)
+  PHASE=untouched
+  [ ! -e "$STATE/adopting" ] || PHASE=resumed
+  [ ! -e "$STATE/health.json" ] && [ ! -e "$STATE/new-host" ] || PHASE=
+  if [ -z "$CHECK" ]; then
+    begin
+    return
+  fi
+  [ "$PHASE" = untouched ] || skip_check "the library already manages it"
+  STATE=$(mktemp -d)
+  NEW=$STATE/new
+  begin
+  trap 'rm -rf "$STATE"' EXIT
+}
+
+skip_check() {
+  if [ "$CHECK" = preview ]; then echo "{\"skipped\":\"$1\"}"; else echo "mesos-constructs: $HOST: nothing to check, because $1"; fi
+  exit 0
+}
+
+# Whether the host has none of the cluster's services, and none of their files.
+is_new_host() {
+  for service in $DAEMONS $MASKED; do
+    ! systemctl --quiet is-active "$service.service" || return 1
+  done
+  [ ! -s "$NEW/left" ] || return 1
+  while read -r path; do
+    [ ! -e "$path" ] || return 1
+  done < "$NEW/paths"
+}
+
+# Lists the files that would override the library's units, or keep systemd from masking one. Other drop-ins stay, such as those with limits.
+find_overrides() {
+  for service in $DAEMONS; do
+    grep -lsE '^ *(Exec[A-Za-z]*|Environment(File)?|User|Group|Type|KillMode|KillSignal|PIDFile|WorkingDirectory) *=' \
+      "/etc/systemd/system/$service.service.d/"*.conf || true
+  done
+  for service in $MASKED; do
+    [ ! -e "/etc/systemd/system/$service.service" ] || is_masked "$service" || echo "/etc/systemd/system/$service.service"
+  done
+}
+
+check_adoption() {
+  : > "$NEW/overrides"
+  [ -n "$PHASE" ] || return 0
+  step="checking whether the host can be adopted"
+  if [ "$PHASE" = untouched ] && is_new_host; then
+    [ -z "$CHECK" ] || skip_check "it is a new host, which the apply sets up"
+    : > "$STATE/new-host"
+    PHASE=
+    return 0
+  fi
+  [ -x "$PYTHON" ] || fail "cannot be adopted without $PYTHON; install it, and apply again"
+  find_overrides | grep -vxF -f "$NEW/paths" > "$NEW/overrides" || true
+  echo "$HOST" > "$NEW/host"
+  echo "$MASKED" > "$NEW/masked"
+  cp "$NEW/health.json" "$NEW/final-health.json"
+  grep '^package ' "$CHANGED" | while read -r _ name; do echo "$name $(installed "$name")"; done > "$NEW/other-packages"
+  [ -z "$CHECK" ] || expected_definitions > "$NEW/definitions.json"
+  inspect_host "${CHECK:-$PHASE}"
+  [ -z "$CHECK" ] || exit 0
+}
+
+show_changes() {
+  if [ -n "$PHASE" ]; then cat "$NEW/plan"; else show_differences; fi
+}
+
+# Copies each file that the update changes or deletes, unless the library wrote it. A resumed update keeps the first copy.
+keep_originals() {
+  step="keeping copies of the files in $ORIGINALS"
+  sed -n 's|^\(secret \)\{0,1\}/|/|p' "$CHANGED" | cat - "$NEW/overrides" | grep -vxF -f "$STATE/files" > "$NEW/originals" || true
+  while read -r path; do
+    { [ -f "$path" ] || [ -L "$path" ]; } && [ ! -e "$ORIGINALS$path" ] || continue
+    install -d -m 0700 "$ORIGINALS"
+    mkdir -p "$(dirname "$ORIGINALS$path")"
+    if [ -f "$path" ]; then cp -pL "$path" "$NEW/original"; else cp -a "$path" "$NEW/original"; fi
+    mv -fT "$NEW/original" "$ORIGINALS$path"
+  done < "$NEW/originals"
+  # The originals must survive a power failure that the new files survive.
+  [ -z "$PHASE" ] || sync
+}
+
+take_over() {
+  [ -n "$PHASE" ] || return 0
+  : > "$STATE/adopting"
+  [ ! -s "$NEW/zookeeper-data" ] || take_over_zookeeper
+  step="removing the old settings"
+  # This comes before the new files, because a directory such as `resources` can become a file, and the reverse.
+  cat "$NEW/left" "$NEW/overrides" | while read -r path; do rm -f "$path"; done
+  for directory in $EXCLUSIVE; do
+    [ ! -d "$directory" ] || find "$directory" -mindepth 1 -type d -empty -delete
+  done
+  [ ! -f /etc/mesos-slave/attributes ] || rm /etc/mesos-slave/attributes
+  [ ! -f /etc/mesos-agent/attributes ] || rm /etc/mesos-agent/attributes
+}
+
+# Only its old unit knows how to stop the server, and it must not write as its old user once the data has a new owner.
+# Each line of zookeeper-data is a directory.
+take_over_zookeeper() {
+  [ -e "$STATE/restart/zookeeper" ] || return 0
+  check_can_restart zookeeper
+  step="stopping zookeeper"
+  log "stopping zookeeper"
+  systemctl --job-mode=ignore-dependencies stop zookeeper.service
+  step="giving ZooKeeper's data to the user zookeeper"
+  while read -r directory; do
+    [ -d "$directory" ] || continue
+    chown zookeeper:zookeeper "$directory/"
+    # Debian links myid to the configuration. The new unit writes a copy.
+    [ ! -L "$directory/myid" ] || { cp "$directory/myid" "$NEW/myid" && mv -fT "$NEW/myid" "$directory/myid"; }
+    find "$directory/" -mindepth 1 -maxdepth 1 \( -name version-2 -o -name myid -o -name 'zookeeper*.log*' \) -exec chown -RH zookeeper:zookeeper {} +
+  done < "$NEW/zookeeper-data"
+}
+
+# Old versions of systemd do not replace the links to a package's unit.
+enable_new_units() {
+  [ -n "$PHASE" ] && [ -d /run/systemd/system ] || return 0
+  for service in $DAEMONS; do
+    [ ! -f "/etc/systemd/system/$service.service" ] || find /etc/systemd/system/*.wants -name "$service.service" -type l \
+      -exec ln -sfT "/etc/systemd/system/$service.service" {} \;
+  done
+}
+
+finish_on_adopted_host() {
+  [ -z "$PHASE" ] || cp "$NEW/final-health.json" "$NEW/health.json"
+  finish
+  rm -f "$STATE/adopting" "$STATE/new-host"
+  [ -z "$PHASE" ] || log "adopted; the original files are in $ORIGINALS"
+}
