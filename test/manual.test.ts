@@ -90,6 +90,13 @@ describe("the README", () => {
   });
 });
 
+test("getting started gives its machines access, and reads the log of the application that it deploys", () => {
+  const guide = read("docs/getting-started.md");
+  const [, id] = /new MarathonApplication\(.*id: "([^"]+)"/.exec(guide) ?? [];
+  expect(guide).toMatch(/^new MachineDefaults\(.*access: /m);
+  expect(guide).toContain(`mesos-constructs logs ${id} `);
+});
+
 describe("wording", () => {
   /** Each match in the files, with its file. Line breaks count as spaces. */
   const found = (pattern: RegExp, files: readonly string[]) =>
