@@ -24,6 +24,7 @@ from typing import Any
 import boto3
 import calls
 import lifecycle_manager
+import xmltodict
 from namespaces import socket_in
 from repairs import repair
 
@@ -54,6 +55,7 @@ from moto.moto_server.werkzeug_app import (
 from moto.route53 import models as route53_models
 from moto.route53.responses import Route53
 from moto.route53resolver.responses import Route53ResolverResponse
+from moto.s3.responses import S3Response
 from werkzeug.serving import make_server
 from werkzeug.wrappers import Response
 from werkzeug.wsgi import get_input_stream
@@ -264,6 +266,17 @@ def requests_count_as_tls(decide: Callable[..., PermissionResult], self: IAMPoli
     if self._statement.get("Condition") == {"Bool": {"aws:SecureTransport": "false"}}:
         return PermissionResult.NEUTRAL
     return decide(self, *args, **kwargs)
+
+
+@repair(S3Response, "_bucket_response_put")
+def bucket_keeps_its_first_tags(put: Callable[..., Any], self: S3Response, request: Any, name: str, query: dict[str, Any]) -> Any:
+    """moto ignores the tags in the create request, which provider 6 sends."""
+    answer = put(self, request, name, query)
+    if not query and self.body:
+        configuration = xmltodict.parse(self.body, force_list=["Tag"])["CreateBucketConfiguration"] or {}
+        tags = (configuration.get("Tags") or {}).get("Tag", [])
+        self.backend.put_bucket_tagging(name, {tag["Key"]: tag["Value"] or "" for tag in tags})
+    return answer
 
 
 @repair(EC2Backend, "attach_volume")

@@ -1,3 +1,5 @@
+import { get } from "http";
+import { text } from "stream/consumers";
 import { EmbeddedAws } from "../../embedded-aws/embedded-aws";
 import { describeWithAws } from "../support/embedded-aws";
 
@@ -14,11 +16,11 @@ async function ec2(
     headers: { authorization, ...headers },
     body: new URLSearchParams({ Action: action, Version: "2016-11-15", ...parameters }),
   });
-  const text = await answer.text();
+  const body = await answer.text();
   if (!answer.ok) {
-    throw new Error(`${action}: ${answer.status} ${text.slice(0, 300)}`);
+    throw new Error(`${action}: ${answer.status} ${body.slice(0, 300)}`);
   }
-  return text;
+  return body;
 }
 
 const first = (tag: string, xml: string) => new RegExp(`<${tag}>(.*?)</${tag}>`).exec(xml)?.[1] ?? "";
@@ -43,6 +45,20 @@ describeWithAws("requests", (aws) => {
     const answer = await create("first");
     expect(await create("first")).toBe(answer);
     expect(await create("second")).not.toBe(answer);
+  });
+
+  test("find the tags of a new bucket at the account's host name, if the emulator is the proxy", async () => {
+    const authorization = `AWS4-HMAC-SHA256 Credential=${aws().accessKeyId}/20200101/eu-west-1/s3/aws4_request`;
+    const headers = { authorization, "x-amz-account-id": "123456789012" };
+    const settings =
+      "<LocationConstraint>eu-west-1</LocationConstraint><Tags><Tag><Key>team</Key><Value>shop</Value></Tag></Tags>";
+    const body = `<CreateBucketConfiguration>${settings}</CreateBucketConfiguration>`;
+    expect((await fetch(`${aws().endpoint}/tagged`, { method: "PUT", headers, body })).status).toBe(200);
+    const path = `${aws().endpoint.replace("//", "//123456789012.")}/v20180820/tags/${encodeURIComponent("arn:aws:s3:::tagged")}`;
+    const tags = await new Promise<string>((resolve) =>
+      get(aws().endpoint, { path, headers }, (answer) => resolve(text(answer))),
+    );
+    expect([first("Key", tags), first("Value", tags)]).toEqual(["team", "shop"]);
   });
 
   test("reach the account of their access key only", async () => {

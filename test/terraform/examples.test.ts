@@ -30,7 +30,7 @@ const PROPS: readonly ExampleProps[] = [
   { name: "company", hasProvider6: true, before: join(__dirname, "company-before.tf") },
   {
     name: "platform",
-    // Provider 6 reads the tags of a bucket from a host name that begins with the account, which the emulator does not have.
+    // Provider 6 reads the tags of a bucket from a host name that begins with the account. Only the demo makes the emulator its proxy.
     prepare: async (aws) => {
       for (const name of SECRETS) {
         await putParameter(aws, name, `${MARK} ${name}`);
