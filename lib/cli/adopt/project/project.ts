@@ -1,0 +1,123 @@
+import { Danger } from "../dangers/danger";
+import { report, REPORT, summary } from "../report";
+import { MarathonState, MetronomeState, Survey } from "../survey";
+import { Attempt, partsOf } from "./code/code";
+import { slug } from "./code/names";
+import { Program } from "./code/program";
+import { Notes } from "./notes";
+import { LibraryPackage, scaffold } from "./scaffold";
+import { addAgents } from "./services/agents";
+import { addFramework, Cluster, FrameworkKind } from "./services/frameworks";
+import { Hosts } from "./services/hosts";
+import { MARATHON } from "./services/marathon";
+import { addMasters } from "./services/masters";
+import { METRONOME } from "./services/metronome";
+import { addRoles } from "./services/roles";
+import { Draft, Instance, instancesOf } from "./services/settings";
+import { versionOf } from "./services/software";
+import { Ensembles } from "./services/zookeeper";
+import { groupsOf } from "./text";
+import { fit } from "./trial/fit";
+import { Trial } from "./trial/script";
+import { Service, Workloads } from "./workloads/workloads";
+
+export interface Project {
+  /** Text by relative path. */
+  readonly files: Readonly<Record<string, string>>;
+  /** Lines for the terminal. */
+  readonly summary: string;
+  /** False if the report has something to do before the first apply. */
+  readonly isSafe: boolean;
+}
+
+export interface ProjectTools {
+  readonly library: LibraryPackage;
+  /** Lets an action try code that reads these files. */
+  withTrial(files: ReadonlyMap<string, string>, action: (trial: Trial) => Promise<void>): Promise<void>;
+}
+
+const GUARD = [
+  `// Stops every plan. Delete it when you have done everything under "Do this first" in ${REPORT}.`,
+  'new TerraformVariable(stack, "ready_to_adopt", {',
+  '  type: "bool",',
+  "  default: false,",
+  `  validation: [{ condition: "\${var.ready_to_adopt}", errorMessage: "The first apply is not safe yet. See ${REPORT}." }],`,
+  "});",
+];
+
+/** Returns the files of a project that manages the surveyed cluster. */
+export async function projectFiles(survey: Survey, dangers: readonly Danger[], tools: ProjectTools): Promise<Project> {
+  const draft = { survey, program: new Program(), notes: new Notes() };
+  const { program, notes } = draft;
+  const stackName = describeCluster(draft);
+  await tools.withTrial(program.files, (trial) => fit(program, trial));
+  noteRefusals(draft);
+  const isSafe = notes.of("first").length === 0;
+  const findings = { survey, dangers, notes, statements: program.active };
+  const files = {
+    ...scaffold(stackName, tools.library),
+    "main.ts": program.mainText(stackName, isSafe ? [] : GUARD),
+    "hosts.ts": program.hostsText,
+    [REPORT]: report(findings),
+    ...Object.fromEntries(program.files),
+  };
+  return { files, summary: summary(findings), isSafe };
+}
+
+/** Returns the name of the stack. */
+function describeCluster(draft: Draft): string {
+  const { survey } = draft;
+  const hosts = new Hosts(draft);
+  const ensembles = new Ensembles(draft, hosts);
+  const masters = addMasters(draft, hosts, ensembles);
+  const cluster = { draft, hosts, ensembles, masters };
+  const workloads = new Workloads(draft);
+  const [marathons, metronomes] = [addServices(cluster, MARATHON), addServices(cluster, METRONOME)];
+  addAgents(draft, hosts, masters);
+  ensembles.noteUnused();
+  addRoles(draft, masters);
+  survey.marathons.forEach((state) => workloads.addMarathon(marathons(state), state));
+  survey.metronomes.forEach((state) => workloads.addMetronome(metronomes(state), state));
+  return slug(masters.settings.daemon.settings.cluster?.value ?? "") || "mesos";
+}
+
+/** Adds one service for each name of a framework. Returns a function that finds the service of some definitions. */
+function addServices(cluster: Cluster, kind: FrameworkKind): (state: MarathonState | MetronomeState) => Service {
+  const { survey } = cluster.draft;
+  const nameOf = ({ daemon }: Instance) => daemon.settings[kind.names.frameworkName]?.value ?? kind.title.toLowerCase();
+  const groups = groupsOf(instancesOf(survey, kind.title === "Marathon" ? "marathon" : "metronome"), nameOf);
+  const services = groups.map((group) => ({ group, name: addFramework(cluster, kind, group), version: versionOf(group[0]) }));
+  return ({ machines, frameworkId }) => {
+    const registered = survey.mesos?.frameworks.find(({ id }) => id === frameworkId)?.name;
+    const there = services.filter(({ group }) => group.some(({ machine }) => machines.includes(machine.address)));
+    // A guess between two services on one machine could deploy the definitions to the wrong one.
+    const service = there.length === 1 ? there[0] : there.find(({ group }) => nameOf(group[0]) === registered);
+    return service ?? { version: there[0]?.version ?? "0.0.0" };
+  };
+}
+
+/** Errors about settings that had no effect in the running cluster either. */
+const HAS_NO_EFFECT =
+  /has no effect|denies nothing|^acls\.\w+ (requires|was removed in) Mesos|requires .* in flags\.(isolation|containerizers)|^libprocess\.\w+ requires libprocess\.sslEnabled/;
+
+function noteRefusals({ program, notes }: Draft): void {
+  for (const { part, subject, value, refusal } of program.statements) {
+    if (refusal !== undefined) {
+      const isService = part === "hosts" || part === "services";
+      const text = refusal.startsWith("it needs")
+        ? `The project omits it, because ${refusal}.`
+        : `The library refuses it: ${refusal}.`;
+      notes.add(isService ? "first" : "leftOut", subject, `${text} Its code in main.ts is a comment.`);
+      continue;
+    }
+    for (const { code } of partsOf(value)) {
+      if (code instanceof Attempt && code.refusal !== undefined) {
+        const isUnsafe = code.isVital && !HAS_NO_EFFECT.test(code.refusal);
+        const text = `The project omits ${code.running}, which the library refuses: ${code.refusal}.`;
+        const fix =
+          "Running without it can lose data, tasks, or protection. Correct it on the machines and adopt again, or set it in main.ts.";
+        notes.add(isUnsafe ? "first" : "change", subject, isUnsafe ? `${text} ${fix}` : text);
+      }
+    }
+  }
+}

@@ -1,0 +1,51 @@
+import { Attempt, Properties, unlessEmpty } from "../code/code";
+import { whyNotLiteral } from "../text";
+import { Settings } from "./settings";
+import { size } from "./values";
+
+const MIB = 2 ** 20;
+
+/** Options of start scripts, which the library's units replace: logging, the process ID, and what happens without memory. */
+const OF_START_SCRIPT =
+  /^-(D(zookeeper\.(log\.|root\.logger)|log4j\.configuration|logback\.configurationFile|logger\.file|pidfile\.path|user\.dir|java\.library\.path|java\.util\.logging\.)|XX:(OnOutOfMemoryError|\+ExitOnOutOfMemoryError))/;
+
+/** Options that the library's units have too. */
+const SAME = ["-Dscala.concurrent.context.minThreads=5", "-Dscala.concurrent.context.maxThreads=64"];
+
+/** Returns `heapSize` and `javaOpts`. */
+export function javaProperties(settings: Settings, options = settings.daemon.javaOptions ?? []): Properties {
+  const heaps = options.flatMap((option) => {
+    const [, amount, unit] = /^-(?:Xmx|XX:MaxHeapSize=)(\d+)([kmgt]?)$/i.exec(option) ?? [];
+    return amount === undefined ? [] : Number(amount) * 1024 ** " kmgt".indexOf(unit.toLowerCase() || " ");
+  });
+  const memory = Math.min(...settings.instances.map(({ machine }) => machine.system.memoryMiB));
+  // Without a limit, Java takes up to a quarter of the memory. The library's default could be too small for the data.
+  const heap = heaps.at(-1) ?? Math.ceil(memory / 4 / 128) * 128 * MIB;
+  if (heaps.length === 0) {
+    settings.note(
+      "change",
+      `Java chose the size of the heap. The project has a quarter of the memory, ${heap / MIB} MiB, like Java's limit.`,
+    );
+  }
+  const replaced = options.filter((option) => OF_START_SCRIPT.test(option));
+  if (replaced.length > 0) {
+    settings.note("change", `The library's service sets up logging and the process itself, without ${replaced.join(" ")}.`);
+  }
+  const others = options.filter(
+    (option) => !/^-(Xm[sx]|XX:(Max|Initial)HeapSize=)/.test(option) && ![...replaced, ...SAME].includes(option),
+  );
+  const javaOpts = others.flatMap((option) => {
+    const reason = whyNotLiteral(option);
+    if (reason !== undefined) {
+      settings.note(
+        "first",
+        `The project omits the Java option ${option}, which ${reason}. Move it into a file, or remove it, and adopt again.`,
+      );
+    }
+    return reason === undefined ? new Attempt(option, `the Java option ${option}`, /auth|ssl|acl|secur/i.test(option)) : [];
+  });
+  return {
+    heapSize: heap === 512 * MIB ? undefined : new Attempt(size(heap), `a heap of ${Math.round(heap / MIB)} MiB`, false),
+    javaOpts: unlessEmpty(javaOpts),
+  };
+}

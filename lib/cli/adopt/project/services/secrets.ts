@@ -1,0 +1,60 @@
+import { posix } from "node:path";
+import { hasSecret, NamedFile, Setting } from "../../survey";
+import { Attempt, call, Code } from "../code/code";
+import { Settings } from "./settings";
+
+/** Returns text as a part of a pattern for Python. */
+function escaped(text: string): string {
+  return text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&");
+}
+
+/** Returns a `Secret` that reads the password in a setting from the file that sets it. Reports a password that no file has. */
+export function secretIn(settings: Settings, name: string, { value, file, variable, valueFile }: Setting): Code {
+  const path = valueFile ?? file;
+  if (path === undefined) {
+    settings.note(
+      "first",
+      `No known file has the password in ${name}, so the project omits it. Set it in the service's files, and adopt again.`,
+    );
+    return undefined;
+  }
+  const [before, after = ""] = value.split(/\(secret \d+\)/);
+  const isWholeFile = valueFile !== undefined || (variable === undefined && posix.basename(path) === name);
+  if (isWholeFile && before === "" && after === "") {
+    return call("Secret.fromFile", path);
+  }
+  const start = isWholeFile ? "^" : variable === undefined ? `^[^#\\n]*--${name}[= ]+["']?` : `^[^#\\n]*${variable}=["']?`;
+  const end =
+    after !== "" ? `(.*)${escaped(after[0])}` : isWholeFile ? "(.*)" : variable === undefined ? `([^\\s"']+)` : `(.*?)["']?$`;
+  return call("Secret.fromFile", path, { pattern: `${start}${escaped(before)}${end}` });
+}
+
+/** Returns the `Secret` of one principal in a file of Mesos credentials. */
+export function secretOfPrincipal({ path, credentials }: NamedFile, principal: string): Code {
+  const pattern =
+    credentials?.format === "text"
+      ? `^${escaped(principal)}\\s+(\\S+)`
+      : String.raw`\{(?=[^{}]*"principal"\s*:\s*"${escaped(principal)}")[^{}]*"secret"\s*:\s*"([^"]*)"`;
+  return call("Secret.fromFile", path, { pattern });
+}
+
+/** A `zk://` URL. */
+export interface ZkUrl {
+  readonly servers: readonly string[];
+  readonly path: string;
+  readonly username?: string;
+}
+
+export function parseZkUrl(text = ""): ZkUrl | undefined {
+  const [, username, servers, path] = /^zk:\/\/(?:([^:/@]*):.*@)?([^/@]+)(\/.*)$/.exec(text.trim()) ?? [];
+  return servers === undefined || hasSecret(`${servers}${path}`)
+    ? undefined
+    : { servers: servers.split(","), path: path.replace(/(?<=.)\/$/, ""), username };
+}
+
+/** Returns `zkAuthentication` for the login in a `zk://` URL. */
+export function zkAuthentication(settings: Settings, name: string, setting: Setting | undefined): Code {
+  const username = parseZkUrl(setting?.value)?.username;
+  const password = setting && username !== undefined ? secretIn(settings, name, setting) : undefined;
+  return password && new Attempt({ username, password }, `the login ${username} in ${name}`, true);
+}

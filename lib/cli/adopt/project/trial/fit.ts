@@ -1,0 +1,124 @@
+import { Attempt, partsOf } from "../code/code";
+import { Program, Statement } from "../code/program";
+import { Trial, trialScript } from "./script";
+
+interface Refusal {
+  readonly statement?: Statement;
+  readonly message: string;
+}
+
+type Run = (statements: readonly Statement[]) => Promise<Refusal[]>;
+
+/**
+ * Omits what the library refuses, until the program synthesizes. The library is the only judge, so no copy of its rules can become outdated.
+ * Afterwards, each omitted setting and statement has its `refusal`.
+ */
+export async function fit(program: Program, trial: Trial): Promise<void> {
+  // Rendering takes most of the time, and finds few errors. So the search first does without it.
+  for (const renders of [false, true]) {
+    if ((await runner(program, trial, true)(program.active)).length === 0) {
+      return;
+    }
+    await omitRefused(program, runner(program, trial, renders));
+  }
+}
+
+function runner(program: Program, trial: Trial, renders: boolean): Run {
+  return async (statements) =>
+    (await trial(trialScript(program, statements, renders))).map(({ message, index, id }) => {
+      // An error during the rendering names its construct only in the message.
+      const construct = id ?? /\[trial\/([^/\]]+)/.exec(message)?.[1];
+      const statement = index === undefined ? statements.find((each) => construct && each.id === construct) : statements[index];
+      return { statement, message: message.replace(/^\[[^\]]*\] /, "").replaceAll("trial/", "") };
+    });
+}
+
+async function omitRefused(program: Program, run: Run): Promise<void> {
+  const services = () => program.active.filter(({ part }) => part !== "workloads" && part !== "roles");
+  for (let refusals = await run(services()); refusals.length > 0; refusals = await run(services())) {
+    // Of several errors of one construct, the first correction can fix all.
+    const firsts = refusals.filter(
+      ({ statement }, index) => refusals.findIndex((each) => each.statement === statement) === index,
+    );
+    for (const refusal of firsts) {
+      await correct(program, run, services(), refusal);
+    }
+  }
+  if (program.active.length === services().length) {
+    return;
+  }
+  for (let refusals = await run(program.active); refusals.length > 0; refusals = await run(program.active)) {
+    const [kept, own] = [services(), refusals.filter(({ statement }) => statement && !services().includes(statement))];
+    const causes = own.length > 0 ? own : [await firstFailing(run, kept, program.active.slice(kept.length), refusals[0])];
+    causes.forEach(
+      ({ statement, message }) => statement && statement.refusal === undefined && program.refuse(statement, message),
+    );
+  }
+}
+
+/** Omits the setting that causes an error, or else the whole statement. */
+async function correct(program: Program, run: Run, all: readonly Statement[], refusal: Refusal): Promise<void> {
+  const { message } = refusal;
+  const fails = (refusals: readonly Refusal[]) =>
+    refusals.some((each) => each.message === message && each.statement === refusal.statement);
+  // Most errors do not depend on the other constructs, and a small stack is faster.
+  const few = program.withNeeded(refusal.statement === undefined ? all : [refusal.statement]);
+  const statements = fails(await run(few)) ? few : all;
+  if (few.some((each) => each.refusal !== undefined) || (statements === all && !fails(await run(all)))) {
+    return;
+  }
+  const candidates = statements
+    .flatMap((statement) => partsOf(statement.value).map((part) => ({ ...part, isOwn: statement === refusal.statement })))
+    .flatMap(({ code, place, isOwn }) =>
+      code instanceof Attempt && code.refusal === undefined ? { code, place, isOwn, at: mention(message, place, code) } : [],
+    )
+    .filter(({ at, isOwn }) => isOwn || at < UNMENTIONED || statements === all)
+    .sort((a, b) => a.at - b.at || Number(b.isOwn) - Number(a.isOwn) || b.place.length - a.place.length);
+  let needed: Attempt | undefined;
+  for (const { code, place, at } of candidates) {
+    if (needed !== undefined && at === UNMENTIONED) {
+      break;
+    }
+    code.refusal = message;
+    const remaining = await run(statements);
+    if (!fails(remaining)) {
+      // A different setting can require this one. Then try the other suspects first.
+      if (remaining.every((each) => mention(each.message, place, code) === UNMENTIONED)) {
+        return;
+      }
+      needed ??= code;
+    }
+    code.refusal = undefined;
+  }
+  if (needed !== undefined) {
+    needed.refusal = message;
+  } else {
+    const { statement } = refusal.statement === undefined ? await firstFailing(run, [], all, refusal) : refusal;
+    program.refuse(statement as Statement, message);
+  }
+}
+
+const UNMENTIONED = Number.MAX_SAFE_INTEGER;
+
+/** The position at which an error first names a setting or quotes its value. */
+function mention(message: string, place: string, { value }: Attempt): number {
+  const names = [place, place.slice(place.indexOf(".") + 1), ...(typeof value === "string" ? [JSON.stringify(value)] : [])];
+  const positions = names.map((name) => message.search(new RegExp(`(?<!\\w)${name.replace(/\W/g, "\\$&")}(?!\\w)`)));
+  return Math.min(UNMENTIONED, ...positions.filter((position) => position >= 0));
+}
+
+/** For an error that names no statement: finds the first one with which the program fails. */
+async function firstFailing(
+  run: Run,
+  working: readonly Statement[],
+  suspects: readonly Statement[],
+  { message }: Refusal,
+): Promise<Refusal> {
+  let [good, bad] = [0, suspects.length];
+  while (bad - good > 1) {
+    const middle = Math.floor((good + bad) / 2);
+    const fails = (await run([...working, ...suspects.slice(0, middle)])).length > 0;
+    [good, bad] = fails ? [good, middle] : [middle, bad];
+  }
+  return { statement: suspects[good], message };
+}

@@ -1,0 +1,162 @@
+import { Danger } from "./dangers/danger";
+import { Statement } from "./project/code/program";
+import { NoteKind, Notes, someOf } from "./project/notes";
+import { Note, Survey } from "./survey";
+
+export const REPORT = "REPORT.md";
+
+export interface Findings {
+  readonly survey: Survey;
+  readonly dangers: readonly Danger[];
+  readonly notes: Notes;
+  /** What the project manages. */
+  readonly statements: readonly Statement[];
+}
+
+const SEVERITIES = ["high", "medium", "low"];
+
+const NEXT_STEPS = `\`\`\`sh
+npm install
+npm test                                          # checks the types, and saves a snapshot of all machines
+npx cdktn synth
+npx --no-install mesos-constructs adopt --preview # shows each file that would change, and changes nothing
+npx cdktn deploy                                  # one rolling update
+\`\`\`
+
+You need Node.js 22.19 and Terraform 1.7, or later versions. Commit this folder, with the \`.tgz\` file of the library. Keep the Terraform state that the
+first apply creates.`;
+
+/** The Markdown file that tells an operator what the project does, and what it does not. */
+export function report({ survey, dangers, notes, statements }: Findings): string {
+  const notesOf = (kind: NoteKind) => notes.of(kind).map(({ subjects, text }) => item(subjects.join(", "), text));
+  const sorted = [...dangers].sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
+  const ofSurvey = ({ machine, text }: Note) => item(machine ?? "the cluster", `${text}.`);
+  const sections: ReadonlyArray<readonly [title: string, introduction: string, items: readonly string[]]> = [
+    [
+      "Do this first",
+      "**The first apply is not safe yet.** The variable `ready_to_adopt` in `main.ts` stops every plan. Delete it when you have dealt with each item.",
+      notesOf("first"),
+    ],
+    ["Next steps", NEXT_STEPS, [""]],
+    [
+      "Dangers",
+      "The cluster has these risks today. They stay after the first apply, unless the next section lists a correction.",
+      sorted.map(({ severity, title, machines, why, fix }) => {
+        const where = machines.length === 0 ? "" : ` On ${machines.join(", ")}.`;
+        return `- **${capitalized(severity)}:** ${markdown(`${title}${where} ${why} ${fix}`)}`;
+      }),
+    ],
+    [
+      "What the first apply changes",
+      "It restarts each daemon once, with the library's files. Each machine gets its name and address as flags, and a limit of at least 16,384 open files. All other settings stay, except these:",
+      notesOf("change"),
+    ],
+    [
+      "Values that stay in the cluster",
+      "These values look like passwords, or cannot be text in a stack. The files have a marker instead, and each deployment keeps the running value.",
+      notes.of("kept").flatMap(({ subjects, text }) => subjects.map((file) => `- ${markdown(`${file}: ${text}`)}`)),
+    ],
+    ["Left out", "The stack does not manage these parts of the cluster.", notesOf("leftOut")],
+    [
+      "Not read",
+      "The project lacks what the command could not read. Fix the causes, and adopt again.",
+      [
+        ...survey.unreachable.map(({ host, expected, reason, fix }) =>
+          item(`${host} (${expected.join(", ")})`, `${reason}; ${fix}.`),
+        ),
+        ...survey.gaps.map(ofSurvey),
+      ],
+    ],
+    [
+      "Not understood",
+      "The project has nothing for these findings. Check whether the cluster needs them.",
+      survey.notUnderstood.map(ofSurvey),
+    ],
+  ];
+  const machines = survey.machines.map(({ hostname, address, system, daemons }) => {
+    const running = daemons.map(({ kind, version }) => `${kind} ${version ?? ""}`.trim()).join(", ");
+    return `| ${[hostname, address, `${system.id} ${system.version}`, running].map((cell) => markdown(cell.replaceAll("`", "'"))).join(" | ")} |`;
+  });
+  return `${[
+    "# Adoption report",
+    `\`mesos-constructs adopt\` has read the cluster, and changed nothing. The project has ${contents(statements)}.`,
+    ...sections.flatMap(([title, introduction, items]) =>
+      items.length === 0 ? [] : [`## ${title}`, introduction, items.join("\n")],
+    ),
+    "## Machines",
+    ["| machine | address | system | daemons |", "| --- | --- | --- | --- |", ...machines].join("\n"),
+  ]
+    .filter((paragraph) => paragraph !== "")
+    .join("\n\n")}\n`;
+}
+
+/** A few lines for the terminal. */
+export function summary({ survey, dangers, notes, statements }: Findings): string {
+  const count = (kind: NoteKind) => notes.of(kind).reduce((sum, { subjects }) => sum + subjects.length, 0);
+  const high = dangers.filter(({ severity }) => severity === "high");
+  const counts = [
+    counted(dangers.length, "danger"),
+    `${counted(notes.of("change").length, "change")} of the first apply`,
+    `${counted(count("leftOut"), "part")} left out`,
+    `${survey.unreachable.length + survey.gaps.length} not read`,
+    `${survey.notUnderstood.length} not understood`,
+  ];
+  const first = [...new Set(notes.of("first").flatMap(({ subjects }) => subjects))];
+  return [
+    `The project has ${contents(statements)}.`,
+    ...high.map(({ title }) => `Danger: ${oneLine(title)}`),
+    `${REPORT} has the next steps, and lists ${counts.join(", ")}.`,
+    ...(first.length === 0
+      ? []
+      : [`The first apply is not safe yet for ${oneLine(someOf(first))}. See "Do this first" in ${REPORT}.`]),
+  ].join("\n");
+}
+
+function contents(statements: readonly Statement[]): string {
+  const nouns = {
+    ZooKeeperEnsemble: "ZooKeeper ensemble",
+    MesosMasters: "group of masters",
+    MesosAgentPool: "agent pool",
+    MarathonService: "Marathon",
+    MetronomeService: "Metronome",
+    MesosQuota: "quota",
+    MesosRoleWeight: "weight",
+    "MarathonApplication.fromFile": "application",
+    "MarathonGroup.fromFile": "group",
+    "MarathonPod.fromFile": "pod",
+    "MetronomeJob.fromFile": "job",
+  };
+  const callees = statements.map(({ value }) => value.callee.replace("new ", ""));
+  const parts = Object.entries(nouns).flatMap(([callee, noun]) => {
+    const count = callees.filter((each) => each === callee).length;
+    return count === 0 ? [] : callee === "MesosMasters" ? "the masters" : counted(count, noun);
+  });
+  return new Intl.ListFormat("en").format(parts) || "no services";
+}
+
+function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
+}
+
+function capitalized(text: string): string {
+  return text.replace(/^./, (letter) => letter.toUpperCase());
+}
+
+function item(subject: string, text: string): string {
+  return `- **${markdown(subject.replace(/^the /, "The ").replaceAll("`", "'"))}:** ${markdown(text)}`;
+}
+
+/** Shows control characters and invisible ones as escapes, so that they cannot start a line or control a terminal. */
+function oneLine(text: string): string {
+  return text
+    .replace(/\s*\n\s*/g, " ")
+    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+}
+
+/** Makes text inert, except for spans of code. */
+function markdown(text: string): string {
+  return oneLine(text)
+    .split(/((?<!`)`[^`]+`(?!`))/)
+    .map((part, index) => (index % 2 === 1 ? part : part.replace(/[\\`*[\]<&|~$]|(?<![^\W_])_|_(?![^\W_])/g, "\\$&")))
+    .join("");
+}

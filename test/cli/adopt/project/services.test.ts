@@ -1,0 +1,203 @@
+import { Daemon, NamedFile, Setting } from "../../../../lib/cli/adopt/survey";
+import { filesIn, generated, projectOf } from "./generated";
+import { agent, machine, marathon, master, metronome, SERVERS, settingsOf, survey, zooKeeper } from "./surveys";
+
+const inFile = (value: string, file: string, variable?: string): Setting => ({ value, source: "argument", file, variable });
+
+describe("a usual cluster", () => {
+  const acls = {
+    register_frameworks: [
+      { principals: { values: ["marathon"] }, roles: { values: ["services"] } },
+      { principals: { type: "NONE" }, roles: { type: "ANY" } },
+    ],
+  };
+  const cluster = survey({
+    master: master({
+      cluster: "Production 1",
+      acls: JSON.stringify(acls),
+      logging_level: "WARNING",
+      registry_store_timeout: "20secs",
+    }),
+    agents: [
+      agent({ containerizers: "docker,mesos", executor_registration_timeout: "300secs" }),
+      agent({ containerizers: "docker,mesos", executor_registration_timeout: "300secs" }),
+      agent({ attributes: "disk:ssd", resources: "ports:[80-80,31000-32000]", isolation: "cgroups/cpu,cgroups/mem" }),
+    ],
+    mesos: {
+      weights: { services: 2.5 },
+      quotas: [{ role: "services", guarantees: { cpus: 2, mem: 2048 }, limits: { cpus: 4 } }],
+    },
+  });
+
+  test("becomes the code that a person would write", async () => {
+    const { main, files, isSafe } = await generated(cluster);
+    expect(`${main}\n${files["hosts.ts"]}`).toMatchSnapshot();
+    expect(isSafe).toBe(true);
+  });
+
+  test("keeps the daemons' own defaults where the library has different ones", async () => {
+    const project = await generated(cluster);
+    expect(filesIn(project, "agent-1", "/etc/mesos-slave")).toMatchObject({
+      isolation: "posix/cpu,posix/mem",
+      cgroups_enable_cfs: "false",
+      http_command_executor: "false",
+    });
+    expect(filesIn(project, "master-1", "/etc/zookeeper/conf")["zoo.cfg"]).toContain("autopurge.purgeInterval=0\n");
+    expect(JSON.parse(filesIn(project, "master-1", "/etc/mesos-master").acls)).toEqual(acls);
+  });
+});
+
+describe("machines", () => {
+  test("services on some machines of others share their hosts", async () => {
+    const cluster = survey({ frameworks: [marathon({}, { user: "marathon" }), agent({ work_dir: "/var/lib/agent" })] });
+    const { main, cluster: synthesized, isSafe } = await generated(cluster);
+    expect(main.match(/nodes: masterNodes\.select\(\["master-1"\]\)/g)).toHaveLength(2);
+    expect(main).toContain('mesosUser: "marathon"');
+    expect(synthesized.machine("master-1").services).toMatchObject({ marathon: "started", "mesos-slave": "started" });
+    expect(synthesized.machine("master-2").services.marathon).toBeUndefined();
+    expect(isSafe).toBe(true);
+  });
+
+  test("agents keep the names that they are registered with", async () => {
+    const cluster = survey({ agents: [agent({ hostname: "10.0.0.21" }), agent({ hostname: "short" })] });
+    const project = await generated(cluster);
+    expect(["agent-1", "agent-2"].map((name) => filesIn(project, name, "/etc/mesos-slave").hostname)).toEqual([
+      "10.0.0.21",
+      "short",
+    ]);
+    expect(project.main.match(/new MesosAgentPool/g)).toHaveLength(1);
+  });
+
+  test("agents on an unsupported system stay out, and the report says so", async () => {
+    const [cluster, usual] = [survey(), machine("odd", 40, [agent()])];
+    const odd = { ...usual, system: { ...usual.system, id: "gentoo", version: "2" } };
+    const project = await generated({ ...cluster, machines: [...cluster.machines, odd] });
+    expect(project.section("Left out")).toMatch(/agent on odd.*does not support gentoo 2/);
+    expect(project.files["hosts.ts"]).not.toContain("odd");
+  });
+
+  test("unpacked software stays where it is", async () => {
+    const source = { package: undefined, version: "1.9.0" };
+    const { main, section } = await generated(
+      survey({
+        zooKeeper: (id) =>
+          zooKeeper(id, { dataLogDir: "/srv/log" }, { package: undefined, installation: "/opt/zk/zookeeper-3.4.8.jar" }),
+        master: master({}, { ...source, executable: "/usr/local/sbin/mesos-master" }),
+        agents: [agent({}, { ...source, executable: "/usr/local/sbin/mesos-agent" })],
+        frameworks: [metronome({}, { executable: "/opt/jdk1.8.0_202/bin/java" })],
+      }),
+    );
+    expect(main.match(/file:[^"]*/g)).toEqual([
+      "file:///opt/zk",
+      "file:///usr/local",
+      "file:///opt/jdk1.8.0_202",
+      "file:///opt/metronome",
+    ]);
+    expect(main).toContain('dataLogDir: "/srv/log"');
+    expect(section("Do this first")).toBe("");
+  });
+
+  test("masters without ZooKeeper are an error", async () => {
+    await expect(projectOf(survey({ master: master({ zk: undefined }) }))).rejects.toThrow("the masters run without ZooKeeper");
+  });
+});
+
+describe("settings that the library refuses", () => {
+  test("the first apply corrects a low quorum, and omits settings without an effect", async () => {
+    const acls = { run_tasks: [{ principals: { values: ["a"] }, users: { type: "ANY" } }], register_framework: [] };
+    const project = await generated(
+      survey({
+        master: master({
+          quorum: "1",
+          acls: JSON.stringify(acls),
+          authenticate_frameworks: "true",
+          credentials: "/etc/mesos/credentials",
+        }),
+        agents: [agent({ enforce_container_disk_quota: "true", gc_delay: "2days" })],
+      }),
+    );
+    const changes = project.section("What the first apply changes");
+    [
+      "quorum is corrected from 1 to 2",
+      "run_tasks in acls",
+      "register_framework of acls",
+      "enforce_container_disk_quota=true",
+      "adds authenticate_http_frameworks",
+    ].forEach((text) => expect(changes).toContain(text));
+    expect(filesIn(project, "master-1", "/etc/mesos-master")).toMatchObject({ quorum: "2", authenticate_frameworks: "true" });
+    expect(filesIn(project, "agent-1", "/etc/mesos-slave").gc_delay).toBe("2days");
+    expect(project.isSafe).toBe(true);
+  });
+
+  const unreachable = [{ host: "10.0.0.14", expected: ["master" as const], reason: "timeout", fix: "start it" }];
+  const differing = (myid: number) => zooKeeper(myid, myid === 3 ? { dataDir: "/data" } : {});
+
+  test.each([
+    ["a work directory", survey({ agents: [agent({ work_dir: "/var" })] }), "omits work_dir=/var, which the library refuses"],
+    ["a high quorum", survey({ master: master({ quorum: "3" }) }), "The quorum is 3"],
+    ["a missing master", { ...survey(), unreachable }, "lacks the masters on 10.0.0.14"],
+    ["members that differ", survey({ zooKeeper: differing }), "dataDir is /data on master-3"],
+    ["a missing member", survey({ zooKeeper: (id) => zooKeeper(id, { "server.4": "10.0.0.14:2888:3888" }) }), "only imports it"],
+    [
+      "a whole service",
+      survey({ frameworks: [metronome({}, { installation: "/home/me/metronome" })] }),
+      "Metronome:** The library refuses it",
+    ],
+  ])("%s stops every plan of a project that still synthesizes", async (_, cluster, text) => {
+    const project = await generated(cluster);
+    expect(project.section("Do this first")).toContain(text);
+    expect(project.isSafe).toBe(false);
+    expect(project.stack.toTerraform().variable.ready_to_adopt).toMatchObject({
+      default: false,
+      validation: [{ condition: "${var.ready_to_adopt}", error_message: expect.stringContaining("REPORT.md") }],
+    });
+  });
+});
+
+describe("passwords", () => {
+  const credentials: NamedFile = {
+    path: "/etc/mesos/credentials",
+    namedBy: "credentials",
+    type: "file",
+    isSecret: true,
+    credentials: {
+      format: "list",
+      entries: ["marathon", "ops.team"].map((principal, index) => ({ principal, secret: `(secret ${index})` })),
+    },
+  };
+  const url = inFile(`zk://mesos:(secret 3)@${SERVERS}/mesos`, "/etc/mesos/zk");
+  const framework: Daemon = marathon(
+    {
+      master: url,
+      http_credentials: inFile("admin:(secret 4)", "/etc/default/marathon", "MARATHON_HTTP_CREDENTIALS"),
+      mesos_authentication: "true",
+      mesos_authentication_principal: "marathon",
+      mesos_authentication_secret_file: "/etc/marathon/secret",
+    },
+    { environment: settingsOf({ API_TOKEN: "(secret 5)" }) },
+  );
+  const flags = { zk: url, credentials: credentials.path, authenticate_http_readwrite: "true" };
+  const cluster = survey({
+    master: master(flags, { files: [credentials] }),
+    agents: [agent({ master: url })],
+    frameworks: [framework],
+  });
+
+  test("are read from the files of the machines", async () => {
+    const { main, section } = await generated(cluster);
+    const secrets = [...main.matchAll(/Secret\.fromFile\(("[^"]*"), \{\s+pattern:\s+(".*"|'.*'),?\s+\}/g)];
+    const files: Record<string, string> = {
+      "/etc/mesos/zk": `zk://mesos:p@ss@${SERVERS}/mesos\n`,
+      "/etc/mesos/credentials":
+        '{"credentials": [{"principal": "marathon", "secret": "no"}, {"secret": "yes", "principal": "ops.team"}]}',
+      "/etc/default/marathon": '# MARATHON_HTTP_CREDENTIALS="admin:old"\nexport MARATHON_HTTP_CREDENTIALS="admin:new one"\nA=1\n',
+    };
+    const found = secrets.map(
+      ([, path, pattern]) => new RegExp(new Function(`return ${pattern}`)(), "m").exec(files[JSON.parse(path)])?.[1],
+    );
+    expect(found).toEqual(["p@ss", "yes", "new one"]);
+    expect(main).toContain('authentication: { principal: "marathon", secret: Secret.fromFile("/etc/marathon/secret") }');
+    expect(main).not.toMatch(/\(secret \d/);
+    expect(section("Do this first")).toMatch(/^Do this first\n\n.*\n\n- .*omits API_TOKEN, which contains a password.*\n\n$/);
+  });
+});
