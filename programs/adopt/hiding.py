@@ -86,7 +86,7 @@ class Hider(object):
         # A plain word, such as "marathon", also occurs where it is no password.
         if len(password) >= 8 and not re.match(r"[a-z_/-]+\Z|\d+\Z", password):
             self.seen.add(password)
-        return "(secret %s)" % hmac.new(self.key.encode("ascii"), password.encode("utf-8"), hashlib.sha256).hexdigest()[:24]
+        return "(secret %s)" % hmac.new(self.key.encode("ascii"), json.dumps(password).encode("ascii"), hashlib.sha256).hexdigest()[:24]
 
     def named(self, name, value):
         # type: (str, str) -> str

@@ -70,11 +70,7 @@ class LocalApi(object):
                 break
         name = call or path
         if response.status in (401, 403):
-            tried = (
-                "refuses the %d logins on this machine" % len(self.logins)
-                if self.logins
-                else "needs a login, and this machine has none"
-            )
+            tried = "refuses the logins on this machine" if self.logins else "needs a login, and this machine has none"
             raise Unreadable("%s %s (status %d)" % (name, tried, response.status), response.status)
         if response.status != 200:
             raise Unreadable("%s answers with status %d" % (name, response.status), response.status)

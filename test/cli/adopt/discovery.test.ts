@@ -1,0 +1,100 @@
+import { surveyOf } from "../../../lib/cli/adopt/reading/assemble";
+import { NotRead } from "../../../lib/cli/adopt/reading/connection";
+import { discover } from "../../../lib/cli/adopt/reading/discovery";
+import { DaemonReport, Peer, Visit } from "../../../lib/cli/adopt/reading/machine-report";
+import { missingParts, summaryOf } from "../../../lib/cli/adopt/reading/summary";
+import { DaemonKind } from "../../../lib/cli/adopt/survey";
+import { madeUpDaemon, madeUpMachine } from "../../support/adopt/made-up-survey";
+
+const peer = (kind: DaemonKind, number: number): Peer => ({ kind, name: `node-${number}`, address: `10.0.0.${number}` });
+
+function daemon(kind: DaemonKind, peers: readonly Peer[], more: Partial<DaemonReport> = {}): DaemonReport {
+  return { ...madeUpDaemon(kind, {}), configuredSettings: {}, configuredEnvironment: {}, isStartKnown: true, peers, ...more };
+}
+
+function leaderOf(numbers: readonly number[]): Partial<DaemonReport> {
+  const agent = { port: 5051, isActive: true, resources: {}, attributes: {}, reservations: [] };
+  const agents = numbers.map((number) => ({ ...agent, id: `S${number}`, hostname: `node-${number}`, address: `10.0.0.${number}` }));
+  return { mesos: { agents, frameworks: [], weights: {}, quotas: [], maintenanceWindows: [] } };
+}
+
+function visitOf(number: number, daemons: readonly DaemonReport[]): Visit {
+  const { ssh, ...machine } = madeUpMachine(number, []);
+  const addresses = ["172.17.0.1", ...machine.addresses];
+  const resolves = { "zk.example": ["10.0.0.1", "10.0.0.2"], localhost: ["127.0.0.1"] };
+  return { ssh, report: { ...machine, addresses, resolves, daemons, hostKeys: [], gaps: [], notes: [] } };
+}
+
+const AGENTS = Array.from({ length: 100 }, (_, index) => 100 + index);
+const ZOOKEEPER: Peer[] = [{ kind: "zookeeper", name: "zk.example" }, { kind: "zookeeper", name: "localhost" }];
+const MASTERS = [peer("master", 1), peer("master", 2)];
+
+/** Two masters, Marathon on a machine of its own, and the agents. */
+function cluster(): Map<number, Visit> {
+  const daemons: Array<[number, DaemonReport[]]> = [
+    [1, [daemon("zookeeper", ZOOKEEPER), daemon("master", MASTERS)]],
+    [2, [daemon("zookeeper", ZOOKEEPER), daemon("master", [...MASTERS, peer("marathon", 3), { ...peer("marathon", 100), mayBeTask: true }], leaderOf(AGENTS))]],
+    [3, [daemon("marathon", MASTERS, { marathon: { info: {}, applications: [{ id: "/a" }], pods: [], groups: [], deploying: [] } })]],
+    ...AGENTS.map((number): [number, DaemonReport[]] => [number, [daemon("agent", ZOOKEEPER)]]),
+  ];
+  return new Map(daemons.map(([number, each]) => [number, visitOf(number, each)]));
+}
+
+async function read(first: string, machines = cluster(), refuse = (_host: string): NotRead | undefined => undefined) {
+  const hosts: string[] = [];
+  let [open, mostOpen] = [0, 0];
+  const visitor = async (host: string) => {
+    hosts.push(host);
+    mostOpen = Math.max(mostOpen, ++open);
+    await new Promise(setImmediate);
+    open--;
+    const [refusal, visit] = [refuse(host), machines.get(Number(/\d+$/.exec(host)?.[0]))];
+    if (refusal !== undefined || visit === undefined) {
+      throw refusal ?? new NotRead(host.startsWith("node") ? "Could not resolve it" : "it is off", "start it", true);
+    }
+    return visit;
+  };
+  const survey = surveyOf(await discover(first, visitor, () => undefined));
+  return { survey, hosts, mostOpen };
+}
+
+test("finds the whole cluster from an agent, with one connection for each machine, and many at once", async () => {
+  const { survey, hosts, mostOpen } = await read("10.0.0.150");
+  expect(summaryOf(survey)).toBe("Read 103 machines: 2 ZooKeeper members, 2 masters, 100 agents, 1 Marathon instance, 1 application.");
+  expect(survey.machines.slice(0, 5).map(({ address }) => address)).toEqual([150, 1, 2, 3, 100].map((number) => `10.0.0.${number}`));
+  expect([hosts.length, mostOpen, missingParts(survey)]).toEqual([103, 32, []]);
+});
+
+test("switches to names if only these have known host keys", async () => {
+  const refuse = (host: string) => (/^10\.0\.0\.(?!1$)/.test(host) ? new NotRead("unknown key", "add it", true) : undefined);
+  const { survey, hosts } = await read("10.0.0.1", cluster(), refuse);
+  expect([survey.machines.length, hosts.length]).toEqual([103, 104]);
+});
+
+test("names every machine that it cannot reach, and every daemon that does not run", async () => {
+  const machines = cluster().set(107, visitOf(107, []));
+  AGENTS.slice(0, 7).forEach((number) => machines.delete(number));
+  const { survey } = await read("node-1", machines);
+  expect(survey.unreachable[0]).toEqual({ host: "node-100 (10.0.0.100)", expected: ["agent", "marathon"], reason: "it is off", fix: "start it" });
+  expect(missingParts(survey)).toEqual([
+    `  ${AGENTS.slice(0, 7).map((number) => `node-${number} (10.0.0.${number})`).join(", ")}: not reached: it is off; start it`,
+    expect.stringContaining("node-107: the cluster expects an agent here, but none runs"),
+  ]);
+});
+
+test("does not avoid a changed host key by using a different name", async () => {
+  const { survey, hosts } = await read("10.0.0.1", cluster(), (host) => (host === "10.0.0.3" ? new NotRead("changed key", "") : undefined));
+  expect(survey.unreachable).toMatchObject([{ reason: "changed key" }]);
+  expect(hosts).not.toContain("node-3");
+});
+
+test("does not take a machine that only has the same name", async () => {
+  const machines = cluster().set(3, visitOf(77, []));
+  const { survey } = await read("node-1", machines, (host) => (host === "10.0.0.3" ? new NotRead("it is off", "", true) : undefined));
+  expect(survey.unreachable).toMatchObject([{ reason: "node-3 is a machine without the address 10.0.0.3" }]);
+});
+
+test("says that the agents are unknown without a leader", async () => {
+  const machines = cluster().set(2, visitOf(2, [daemon("zookeeper", []), daemon("master", [])]));
+  expect(missingParts((await read("node-1", machines)).survey)).toEqual([expect.stringContaining("cluster: no leading master answered")]);
+});

@@ -1,0 +1,107 @@
+import { mkdirSync, symlinkSync, writeFileSync } from "fs";
+import { basename, dirname, join, relative } from "path";
+import { flagTables, MachineReport, parseMachineReport } from "../../../lib/cli/adopt/reading/machine-report";
+import { attempt } from "../../../lib/cli/run";
+import { pythonProgram } from "../../../lib/core/program";
+import { ASCII_LOCALE, pythonPath } from "../pythons";
+
+export interface MadeUpProcess {
+  readonly words: readonly string[];
+  readonly environment?: Readonly<Record<string, string>>;
+  readonly unit?: string;
+  readonly parent?: number;
+}
+
+/** The files of a machine with systemd, including its `/proc`. Its daemons started after all files were written. */
+export class MadeUpMachine {
+  private processes = 0;
+  private readonly sockets: string[] = [];
+
+  public constructor(
+    public readonly root: string,
+    address: string,
+  ) {
+    this.write({
+      "/etc/os-release": 'ID=ubuntu\nVERSION_ID="16.04"\n',
+      "/etc/passwd": "root:x:0:0::/root:/bin/sh\n",
+      "/etc/ssh/ssh_host_ed25519_key.pub": `ssh-ed25519 AAAA${basename(root)} root@machine\n`,
+      "/proc/sys/kernel/hostname": `${basename(root)}\n`,
+      "/proc/meminfo": "MemTotal: 4194304 kB\n",
+      "/proc/cpuinfo": "processor\t: 0\nprocessor\t: 1\n",
+      "/proc/stat": `btime ${Math.floor(Date.now() / 1000) + 3600}\n`,
+      "/proc/net/fib_trie": ["127.0.0.1", address].map((each) => `  |-- ${each}\n     /32 host LOCAL\n`).join(""),
+      "/run/systemd/system/.keep": "",
+    });
+  }
+
+  public write(files: Readonly<Record<string, string>>, mode = 0o644): this {
+    for (const [path, text] of Object.entries(files)) {
+      mkdirSync(dirname(join(this.root, path)), { recursive: true });
+      writeFileSync(join(this.root, path), text, { mode });
+    }
+    return this;
+  }
+
+  public link(path: string, target: string): this {
+    mkdirSync(dirname(join(this.root, path)), { recursive: true });
+    symlinkSync(relative(dirname(path), target), join(this.root, path));
+    return this;
+  }
+
+  /** Adds an enabled unit. */
+  public unit(name: string, service: string): this {
+    const path = `/lib/systemd/system/${name}.service`;
+    return this.write({ [path]: `[Service]\n${service}\n` }).link(
+      `/etc/systemd/system/multi-user.target.wants/${name}.service`,
+      path,
+    );
+  }
+
+  /** Processes get the IDs 1, 2, and so on. */
+  public run({ words, environment = {}, unit = "ssh", parent = 0 }: MadeUpProcess): this {
+    const folder = `/proc/${++this.processes}`;
+    const terminated = (items: readonly string[]) => items.map((item) => `${item}\0`).join("");
+    return this.write({
+      [`${folder}/cmdline`]: terminated(words),
+      [`${folder}/comm`]: `${basename(words[0]).slice(0, 15)}\n`,
+      [`${folder}/environ`]: terminated(Object.entries({ PATH: "/bin", ...environment }).map((pair) => pair.join("="))),
+      [`${folder}/status`]: `PPid:\t${parent}\nUid:\t0\t0\t0\t0\n`,
+      [`${folder}/stat`]: `${this.processes} (a b) S${" 0".repeat(18)} 100 0\n`,
+      [`${folder}/cgroup`]: `2:cpu:/\n1:name=systemd:/system.slice/${unit}.service\n`,
+      [`${folder}/limits`]: "Max open files            8192                 8192                 files\n",
+    });
+  }
+
+  /** The program connects only to ports that are listed here, on 127.0.0.1. */
+  public listen(port: number): this {
+    this.sockets.push(`   0: 00000000:${port.toString(16).toUpperCase().padStart(4, "0")} 00000000:0000 0A 0\n`);
+    return this.write({ "/proc/net/tcp": this.sockets.join("") });
+  }
+}
+
+/** Evaluates an expression among the definitions of the program, with the JSON `given`. Returns the lines of the result. */
+export async function evaluateInProgram(python: string, expression: string, given: unknown): Promise<string[]> {
+  const script = `__name__ = "test"
+${pythonProgram("adopt.machine")}
+class MadeUpHost(Host):
+    def resolve(self, name):
+        return [name + ".example.internal", "10.0.0.1"] if self.root.endswith("/" + name) else []
+    def query(self, *words):
+        return self.text("/answers/" + words[1])
+given = json.loads(sys.stdin.readline())
+print("\\n".join(${expression}))
+`;
+  const start = "import json, sys; exec(json.loads(sys.stdin.readline()))";
+  const input = `${JSON.stringify(script)}\n${JSON.stringify(given)}\n`;
+  const { status, stdout, stderr } = await attempt(pythonPath(python), () => ["-B", "-c", start], { input, env: ASCII_LOCALE });
+  expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
+  return stdout.toString().trimEnd().split("\n");
+}
+
+/** Runs the program of `adopt` on each machine, in one process. */
+export async function reportsOf(python: string, machines: readonly MadeUpMachine[]): Promise<MachineReport[]> {
+  const given = { roots: machines.map(({ root }) => root), request: { key: "key", isFirst: true, flags: flagTables() } };
+  const expression =
+    '"machine-report " + json.dumps(read_machine(MadeUpHost(root), given["request"])) for root in given["roots"]';
+  return (await evaluateInProgram(python, expression, given)).flatMap((line) => parseMachineReport(line) ?? []);
+}

@@ -1,0 +1,26 @@
+import { Daemon, DaemonKind, Survey, SurveyedMachine } from "../../../lib/cli/adopt/survey";
+
+export function madeUpDaemon(kind: DaemonKind, settings: Readonly<Record<string, string>>, more: Partial<Daemon> = {}): Daemon {
+  const text = "ExecStart=/bin/start\nRestart=always\nKillMode=process\n";
+  return {
+    ...{ kind, version: "1.11.0", executable: "/bin/start", user: "root" },
+    unit: { name: kind, isEnabled: true, files: [{ path: "/unit", text }] },
+    settings: Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, { value, source: "environment" }])),
+    ...{ environment: {}, files: [], disagreements: [], ignored: [] },
+    ...more,
+  };
+}
+
+/** The machine `node-N` with the address 10.0.0.N. */
+export function madeUpMachine(number: number, daemons: readonly Daemon[]): SurveyedMachine {
+  const [hostname, address] = [`node-${number}`, `10.0.0.${number}`];
+  return {
+    ...{ hostname, fqdn: hostname, address, addresses: [address], resolves: {}, packages: [], daemons, idleUnits: [] },
+    ssh: { user: "root", host: address, port: 22, hostKeys: [] },
+    system: { id: "ubuntu", version: "22.04", architecture: "x86_64", init: "systemd", cgroupVersion: 2, memoryMiB: 4096, cpus: 2 },
+  };
+}
+
+export function madeUpSurvey(machines: readonly SurveyedMachine[], more: Partial<Survey> = {}): Survey {
+  return { machines, unreachable: [], marathons: [], metronomes: [], gaps: [], notUnderstood: [], ...more };
+}
