@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 import { Command } from "commander";
+import { adoptCommand } from "./commands/adopt";
 import { checkCommand } from "./commands/check";
 import { costCommand } from "./commands/cost";
 import { createSecretsCommand } from "./commands/create-secrets";
@@ -31,6 +32,7 @@ const program = new Command("mesos-constructs")
   .showHelpAfterError();
 
 for (const command of [
+  adoptCommand,
   checkCommand,
   costCommand,
   mirrorCommand,

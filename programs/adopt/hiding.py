@@ -86,7 +86,8 @@ class Hider(object):
         # A plain word, such as "marathon", also occurs where it is no password.
         if len(password) >= 8 and not re.match(r"[a-z_/-]+\Z|\d+\Z", password):
             self.seen.add(password)
-        return "(secret %s)" % hmac.new(self.key.encode("ascii"), json.dumps(password).encode("ascii"), hashlib.sha256).hexdigest()[:24]
+        digest = hmac.new(self.key.encode("ascii"), json.dumps(password).encode("ascii"), hashlib.sha256)
+        return "(secret %s)" % digest.hexdigest()[:24]
 
     def named(self, name, value):
         # type: (str, str) -> str

@@ -13,7 +13,9 @@ function changes(before: unknown, after: unknown, path: string): string[] {
   if (typeof before !== "object" || before === null) {
     return before === after ? [] : [path];
   }
-  return Object.entries(before).flatMap(([key, item]) => changes(item, (after as Record<string, unknown>)[key], `${path}.${key}`));
+  return Object.entries(before).flatMap(([key, item]) =>
+    changes(item, (after as Record<string, unknown>)[key], `${path}.${key}`),
+  );
 }
 
 test("adopt hides only the passwords of public definitions", async () => {

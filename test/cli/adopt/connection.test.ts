@@ -40,7 +40,14 @@ beforeAll(() => {
   writeFileSync(join(folder, "known"), `[gate.example.com]:2200 ${JUMP_KEY}\n`);
   const settings = [
     ...["Host gate", "HostName gate.example.com", "Port 2200", "User guest", `UserKnownHostsFile ${folder}/known`],
-    ...["Host inner", "HostName 10.0.0.1", "Port 2222", "ProxyJump gate", "IdentityFile ~/keys/first", "IdentityFile ~/keys/second"],
+    ...[
+      "Host inner",
+      "HostName 10.0.0.1",
+      "Port 2222",
+      "ProxyJump gate",
+      "IdentityFile ~/keys/first",
+      "IdentityFile ~/keys/second",
+    ],
   ];
   writeFileSync(config, settings.join("\n"));
   env.PATH = `${folder}:${path}`;
@@ -48,7 +55,8 @@ beforeAll(() => {
 afterAll(() => (env.PATH = path));
 
 const connections = (options: ConnectionOptions = {}) => new Connections({ user: "admin", sshConfig: config, ...options });
-const visit = (host: string, through = connections()) => through.visit(host, { key: "the-key", isFirst: true, flags: flagTables() });
+const visit = (host: string, through = connections()) =>
+  through.visit(host, { key: "the-key", isFirst: true, flags: flagTables() });
 const lastArguments = () => readFileSync(log, "utf8").trimEnd().split("\n");
 
 test("records how it has logged in, without the aliases of the configuration", async () => {

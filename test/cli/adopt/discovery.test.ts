@@ -14,7 +14,12 @@ function daemon(kind: DaemonKind, peers: readonly Peer[], more: Partial<DaemonRe
 
 function leaderOf(numbers: readonly number[]): Partial<DaemonReport> {
   const agent = { port: 5051, isActive: true, resources: {}, attributes: {}, reservations: [] };
-  const agents = numbers.map((number) => ({ ...agent, id: `S${number}`, hostname: `node-${number}`, address: `10.0.0.${number}` }));
+  const agents = numbers.map((number) => ({
+    ...agent,
+    id: `S${number}`,
+    hostname: `node-${number}`,
+    address: `10.0.0.${number}`,
+  }));
   return { mesos: { agents, frameworks: [], weights: {}, quotas: [], maintenanceWindows: [] } };
 }
 
@@ -26,21 +31,37 @@ function visitOf(number: number, daemons: readonly DaemonReport[]): Visit {
 }
 
 const AGENTS = Array.from({ length: 100 }, (_, index) => 100 + index);
-const ZOOKEEPER: Peer[] = [{ kind: "zookeeper", name: "zk.example" }, { kind: "zookeeper", name: "localhost" }];
+const ZOOKEEPER: Peer[] = [
+  { kind: "zookeeper", name: "zk.example" },
+  { kind: "zookeeper", name: "localhost" },
+];
 const MASTERS = [peer("master", 1), peer("master", 2)];
 
 /** Two masters, Marathon on a machine of its own, and the agents. */
 function cluster(): Map<number, Visit> {
   const daemons: Array<[number, DaemonReport[]]> = [
     [1, [daemon("zookeeper", ZOOKEEPER), daemon("master", MASTERS)]],
-    [2, [daemon("zookeeper", ZOOKEEPER), daemon("master", [...MASTERS, peer("marathon", 3), { ...peer("marathon", 100), mayBeTask: true }], leaderOf(AGENTS))]],
-    [3, [daemon("marathon", MASTERS, { marathon: { info: {}, applications: [{ id: "/a" }], pods: [], groups: [], deploying: [] } })]],
+    [
+      2,
+      [
+        daemon("zookeeper", ZOOKEEPER),
+        daemon("master", [...MASTERS, peer("marathon", 3), { ...peer("marathon", 100), mayBeTask: true }], leaderOf(AGENTS)),
+      ],
+    ],
+    [
+      3,
+      [
+        daemon("marathon", MASTERS, {
+          marathon: { info: {}, applications: [{ id: "/a" }], pods: [], groups: [], deploying: [] },
+        }),
+      ],
+    ],
     ...AGENTS.map((number): [number, DaemonReport[]] => [number, [daemon("agent", ZOOKEEPER)]]),
   ];
   return new Map(daemons.map(([number, each]) => [number, visitOf(number, each)]));
 }
 
-async function read(first: string, machines = cluster(), refuse = (_host: string): NotRead | undefined => undefined) {
+async function read(first: string, machines = cluster(), refuse?: (host: string) => NotRead | undefined) {
   const hosts: string[] = [];
   let [open, mostOpen] = [0, 0];
   const visitor = async (host: string) => {
@@ -48,7 +69,7 @@ async function read(first: string, machines = cluster(), refuse = (_host: string
     mostOpen = Math.max(mostOpen, ++open);
     await new Promise(setImmediate);
     open--;
-    const [refusal, visit] = [refuse(host), machines.get(Number(/\d+$/.exec(host)?.[0]))];
+    const [refusal, visit] = [refuse?.(host), machines.get(Number(/\d+$/.exec(host)?.[0]))];
     if (refusal !== undefined || visit === undefined) {
       throw refusal ?? new NotRead(host.startsWith("node") ? "Could not resolve it" : "it is off", "start it", true);
     }
@@ -60,8 +81,12 @@ async function read(first: string, machines = cluster(), refuse = (_host: string
 
 test("finds the whole cluster from an agent, with one connection for each machine, and many at once", async () => {
   const { survey, hosts, mostOpen } = await read("10.0.0.150");
-  expect(summaryOf(survey)).toBe("Read 103 machines: 2 ZooKeeper members, 2 masters, 100 agents, 1 Marathon instance, 1 application.");
-  expect(survey.machines.slice(0, 5).map(({ address }) => address)).toEqual([150, 1, 2, 3, 100].map((number) => `10.0.0.${number}`));
+  expect(summaryOf(survey)).toBe(
+    "Read 103 machines: 2 ZooKeeper members, 2 masters, 100 agents, 1 Marathon instance, 1 application.",
+  );
+  expect(survey.machines.slice(0, 5).map(({ address }) => address)).toEqual(
+    [150, 1, 2, 3, 100].map((number) => `10.0.0.${number}`),
+  );
   expect([hosts.length, mostOpen, missingParts(survey)]).toEqual([103, 32, []]);
 });
 
@@ -75,26 +100,39 @@ test("names every machine that it cannot reach, and every daemon that does not r
   const machines = cluster().set(107, visitOf(107, []));
   AGENTS.slice(0, 7).forEach((number) => machines.delete(number));
   const { survey } = await read("node-1", machines);
-  expect(survey.unreachable[0]).toEqual({ host: "node-100 (10.0.0.100)", expected: ["agent", "marathon"], reason: "it is off", fix: "start it" });
+  expect(survey.unreachable[0]).toEqual({
+    host: "node-100 (10.0.0.100)",
+    expected: ["agent", "marathon"],
+    reason: "it is off",
+    fix: "start it",
+  });
   expect(missingParts(survey)).toEqual([
-    `  ${AGENTS.slice(0, 7).map((number) => `node-${number} (10.0.0.${number})`).join(", ")}: not reached: it is off; start it`,
+    `  ${AGENTS.slice(0, 7)
+      .map((number) => `node-${number} (10.0.0.${number})`)
+      .join(", ")}: not reached: it is off; start it`,
     expect.stringContaining("node-107: the cluster expects an agent here, but none runs"),
   ]);
 });
 
 test("does not avoid a changed host key by using a different name", async () => {
-  const { survey, hosts } = await read("10.0.0.1", cluster(), (host) => (host === "10.0.0.3" ? new NotRead("changed key", "") : undefined));
+  const { survey, hosts } = await read("10.0.0.1", cluster(), (host) =>
+    host === "10.0.0.3" ? new NotRead("changed key", "") : undefined,
+  );
   expect(survey.unreachable).toMatchObject([{ reason: "changed key" }]);
   expect(hosts).not.toContain("node-3");
 });
 
 test("does not take a machine that only has the same name", async () => {
   const machines = cluster().set(3, visitOf(77, []));
-  const { survey } = await read("node-1", machines, (host) => (host === "10.0.0.3" ? new NotRead("it is off", "", true) : undefined));
+  const { survey } = await read("node-1", machines, (host) =>
+    host === "10.0.0.3" ? new NotRead("it is off", "", true) : undefined,
+  );
   expect(survey.unreachable).toMatchObject([{ reason: "node-3 is a machine without the address 10.0.0.3" }]);
 });
 
 test("says that the agents are unknown without a leader", async () => {
   const machines = cluster().set(2, visitOf(2, [daemon("zookeeper", []), daemon("master", [])]));
-  expect(missingParts((await read("node-1", machines)).survey)).toEqual([expect.stringContaining("cluster: no leading master answered")]);
+  expect(missingParts((await read("node-1", machines)).survey)).toEqual([
+    expect.stringContaining("cluster: no leading master answered"),
+  ]);
 });

@@ -17,7 +17,15 @@ export function madeUpMachine(number: number, daemons: readonly Daemon[]): Surve
   return {
     ...{ hostname, fqdn: hostname, address, addresses: [address], resolves: {}, packages: [], daemons, idleUnits: [] },
     ssh: { user: "root", host: address, port: 22, hostKeys: [] },
-    system: { id: "ubuntu", version: "22.04", architecture: "x86_64", init: "systemd", cgroupVersion: 2, memoryMiB: 4096, cpus: 2 },
+    system: {
+      id: "ubuntu",
+      version: "22.04",
+      architecture: "x86_64",
+      init: "systemd",
+      cgroupVersion: 2,
+      memoryMiB: 4096,
+      cpus: 2,
+    },
   };
 }
 
