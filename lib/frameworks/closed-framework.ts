@@ -56,7 +56,7 @@ export function closedFramework(
     tls: closed.apiCertificate(frameworkName, nodes._machines.networkContext.domainName),
     authority: closed.authority,
     taskUser: closed.taskUser,
-    sharesMachines: nodes === masters._nodes || nodes === masters.zooKeeper._nodes,
+    sharesMachines: [masters, masters.zooKeeper].some(({ _nodes }) => _nodes?._machines.whole === nodes._machines.whole),
     password,
   };
 }

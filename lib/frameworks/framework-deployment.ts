@@ -79,7 +79,11 @@ export class FrameworkDeployment {
       zooKeepers: [masters.zooKeeper, this.zooKeeper],
       libprocessPort: model.libprocessPort,
     });
-    if (masters._security.closed?.isEnforced === true && nodes === masters._nodes && nodes._machines.access !== undefined) {
+    if (
+      masters._security.closed?.isEnforced === true &&
+      nodes._machines.whole === masters._nodes?._machines.whole &&
+      nodes._machines.access !== undefined
+    ) {
       this.registration = registrationOf(role, model.authentication);
     }
     registerZkPath(scope, this.zooKeeper, model.zkUrl, model.zkPath);

@@ -40,7 +40,7 @@ export interface ExistingHost {
   readonly address: string;
 
   /**
-   * The name by which the cluster knows the machine: a lowercase DNS name, a short name, or its address. Daemons announce it, and other machines
+   * The name by which the cluster knows the machine: a DNS name, a short name, or its address. Daemons announce it, and other machines
    * connect to it. If it changes, an agent gets a new ID.
    *
    * @default - `hostname` with `domainName`
@@ -207,7 +207,7 @@ export class ExistingHosts extends Construct implements INamedNodes {
   }
 }
 
-const FQDN = literal(text(/^[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/, "a lowercase host name or an IPv4 address", "mesos-1.example.com"));
+const FQDN = literal(text(/^\w([\w.-]*\w)?$/, "a host name or an IPv4 address", "mesos-1.example.com"));
 
 function check(path: string, { domainName, hosts, batchSize, ...others }: ExistingHostsProps): void {
   const unknown = Object.entries(others).filter(([name, value]) => !(name in KNOWN) && value !== undefined);

@@ -178,6 +178,11 @@ export class MachineSet {
     return part;
   }
 
+  /** This set, or the one that it is a part of. */
+  public get whole(): MachineSet {
+    return this.props.whole ?? this;
+  }
+
   private get ownServices(): ServiceManifest[] {
     const hostnames = this.builders.map(({ original }) => original.hostname);
     return this.services.map((service) => ({ ...service, hostnames }));
@@ -311,7 +316,7 @@ export class MachineSet {
 
   /** Lets steps on the machines read secrets, without a change of the machines. Returns the resources that the steps must wait for. */
   public grantSecrets(secrets: readonly SecretReference[]): TerraformResource[] {
-    this.checkSecretFiles(secrets);
+    this.aws?.checkSecretFiles(secrets);
     if (this.aws === undefined) {
       reportPermissions(this.nodes, HOSTS_NEED, neededPermissions(secrets));
     }
@@ -334,7 +339,7 @@ export class MachineSet {
   /** Lets the machines read their secrets and downloads, and grants further permissions. Lists what the user must grant to existing hosts. */
   private allow(permissions: readonly Permission[]): void {
     const secrets = this.builders.flatMap((builder) => builder.secrets);
-    this.checkSecretFiles(secrets);
+    this.aws?.checkSecretFiles(secrets);
     if (this.aws === undefined) {
       const needed = [...neededPermissions(secrets), ...permissions.map(permissionText)];
       reportPermissions(this.nodes, HOSTS_NEED, needed);
@@ -344,17 +349,6 @@ export class MachineSet {
       const mirrored = this.lock !== undefined && requirementsOf(this.software).length > 0 ? [`${this.lock.location}/*`] : [];
       this.aws.instanceProfile.allowObjects("s3:GetObject", [...this.s3Urls, ...this.aws.storedUrls, ...mirrored]);
       this.aws.instanceProfile.addPermissions(permissions);
-    }
-  }
-
-  private checkSecretFiles(secrets: readonly SecretReference[]): void {
-    const file = secrets.find((secret) => secret.kind === "file");
-    if (file !== undefined && this.aws !== undefined && this.aws.spec.options.image === undefined) {
-      throw new ConfigurationError(this.nodes.node.path, {
-        what: "Secret.fromFile() needs existing hosts or your own `image`, because new machines lack the file",
-        got: file.path,
-        fix: "use Secret.fromParameter(), or set `image` to one that has the file",
-      });
     }
   }
 

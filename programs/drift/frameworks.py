@@ -3,7 +3,8 @@
 import json
 
 from programs.api.comparison import redact
-from programs.api.secret_env import SecretStep, is_text
+from programs.api.host_secrets import HostSecretStep
+from programs.api.secret_env import is_text
 from programs.drift.comparing import NotCompared, without_prefix
 from programs.drift.redaction import known_words, redacted, with_known_words
 
@@ -14,7 +15,7 @@ if MYPY:
     from programs.api.aliases import Hide, Json  # noqa: F401
 
 
-class DefinitionStep(SecretStep):
+class DefinitionStep(HostSecretStep):
     """A secret that cannot be read affects only its definition."""
 
     def fail(self, text):
@@ -43,6 +44,7 @@ def changes_of(step, config, field, rules, current, compare):
     with_texts(redact([config[field], config.get("schedule"), rules]), deployed.append)
     known = known_words(" ".join(deployed))
     step.insert_secrets(config[field])
+    config[field] = step.keep_values(config[field], current)
     step.mask.learn(current)
 
     def hide(text):

@@ -43,7 +43,6 @@ RECOVERY_FLAGS = {
     "docker_socket": "/var/run/docker.sock",
     "recover": "reconnect",
     "reconfiguration_policy": "equal",
-    "jwt_secret_key": "none",
 }
 
 
@@ -115,8 +114,8 @@ def master_refusals(staged, process, check):
     refusals = list(master.common_refusals()) + list(zk_url_refusals(master.values("zk")[0], master.zk_url))
     if int(master.running.get("quorum", "1")) > check["quorum"]:
         refusals.append(
-            "its quorum is %s, so the stack's %d masters would lose it in a restart; add the missing masters, or lower it to %d first"
-            % (master.running["quorum"], len(check["members"]), check["quorum"])
+            "its quorum is %s, which the stack's masters would lose in a restart; add the missing masters, or lower it to %d first"
+            % (master.running["quorum"], check["quorum"])
         )
     if len(set(master.values("registry", "replicated_log"))) > 1:
         refusals.append("its registry would change; keep it for the first apply")
@@ -191,6 +190,9 @@ def agent_refusals(staged, process, check):
             refusals.append(
                 "%s would change from %s to %s, which can end its tasks; use the running value" % (name, before, after)
             )
+    key = agent.running.get("jwt_secret_key")
+    if key is not None and key != agent.wanted.get("jwt_secret_key"):
+        refusals.append("it would reject the tokens of running executors; set flags.jwtSecretKey to %s" % key)
     fragile = fragile_frameworks(state, work_dir)
     if fragile:
         refusals.append(

@@ -174,6 +174,15 @@ function sourcesOf(stack: Stack): Source[] {
     .map((each, index) => ({ ...each, stack, manifest: manifests[index] }));
 }
 
+/** The adopted hosts of a stack, even before its first apply. It does not read the state. */
+export async function adoptedHostsOf(stack: Stack, deployed: DeployedStack): Promise<ClusterMachine[]> {
+  const hosts: ClusterMachine[] = [];
+  for (const source of sourcesOf(stack).filter(({ operations }) => operations.machines[0].isAdopted === true)) {
+    hosts.push(...((await nodesOf(source, deployed, true, () => true)) as Nodes).machines);
+  }
+  return hosts;
+}
+
 function related(all: readonly Source[], chosen: ReadonlySet<string>): Source[] {
   const links = ({ manifest: { path, operations } }: Source) => [
     path,
@@ -187,6 +196,7 @@ async function nodesOf(
   { manifest, local, operations }: Source,
   stack: DeployedStack,
   isChosen: boolean,
+  counts = (machine: ClusterMachine) => machine.isDeployed,
 ): Promise<Nodes | ScalingPool> {
   const { path, kind, pool, scaling, resources, backup, restorable } = manifest;
   const expression = `local.${local}.mesosConstructsNodes.operations`;
@@ -216,6 +226,6 @@ async function nodesOf(
           { length: pool.size },
           (_, index) => new ClusterMachine(nodes, poolHostname(pool.prefix, index + 1), described[0], resources[0]),
         );
-  machines.push(...all.filter(({ isDeployed }) => isDeployed));
+  machines.push(...all.filter(counts));
   return nodes;
 }

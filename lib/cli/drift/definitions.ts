@@ -6,6 +6,7 @@ import { CATALOGUE as JOB_CATALOGUE, jobComparison } from "../../metronome/jobs/
 import type { FrameworkManifest, MarathonManifest } from "../../nodes/updates/operations-manifest";
 import type { Json, JsonObject } from "../../workloads/definition-catalogue";
 import { comparingAllFields } from "../../workloads/file-properties";
+import { keepsValues } from "../../workloads/kept-values";
 import { Subject } from "./findings";
 
 /** The `values` of a `ClusterSetting`, as the triggers of its step have them. */
@@ -78,7 +79,7 @@ export function marathonDefinitions(
   { kind, id = "", force = false, seconds }: Removal,
   values: Values,
 ): Definition[] {
-  const program = "secretEnv" in values ? "api.deploy_with_secrets" : "api.deploy";
+  const program = "secretEnv" in values || keepsValues(values) ? "api.deploy_with_host_secrets" : "api.deploy";
   const autoscaled: string[] = JSON.parse(values["autoscaled instances"] ?? "[]");
   const definitionOf = (noun: string, definition: JsonObject, parts: readonly JsonObject[]): Definition => ({
     kind: noun,
@@ -131,7 +132,7 @@ export function jobDefinition(rules: Record<string, JsonObject>, { id = "", seco
   return {
     kind: "job",
     name: id,
-    program: "secretEnv" in values ? "api.job_with_secrets" : "api.job",
+    program: "secretEnv" in values || keepsValues(values) ? "api.job_with_host_secrets" : "api.job",
     dependencies: ((fields.dependencies ?? []) as JsonObject[]).map((each) => String(each.id)),
     input: {
       id,

@@ -74,7 +74,9 @@ export function deployedSettings(
   chosen: readonly string[],
 ): DeployedSettings {
   const ofMasters = cluster.nodes.flatMap((nodes) =>
-    nodes.machines[0].checks.flatMap(({ kind, service }) => (kind === "mesos-master" ? { nodes, name: service } : [])),
+    nodes.machines.some(({ checks }) => checks.some(({ kind }) => kind === "mesos-master"))
+      ? { nodes, name: "mesos-master" }
+      : [],
   );
   const ofFrameworks = frameworksOf(cluster).map((framework) => ({ nodes: framework.nodes, name: framework.service, framework }));
   const services = [...ofMasters, ...ofFrameworks].map((service): Service => ({ ...service, definitions: [], unfinished: [] }));

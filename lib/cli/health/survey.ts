@@ -49,8 +49,11 @@ export function agentsOf({ services }: Nodes): AgentsManifest | undefined {
 }
 
 /** Whether the machines have a quorum or a leader. */
-export function areServers({ machines: [first], services }: Nodes): boolean {
-  return first.checks.some(({ kind }) => kind in QUORUM_NAMES) || services.some(({ kind }) => kind === "marathon");
+export function areServers({ machines, services }: Nodes): boolean {
+  return (
+    machines.some(({ checks }) => checks.some(({ kind }) => kind in QUORUM_NAMES)) ||
+    services.some(({ kind }) => kind === "marathon")
+  );
 }
 
 /** Whether a survey connects to each of the machines. It learns of agents from the masters. */
@@ -187,6 +190,10 @@ export class Survey {
   /** Undefined if it has no agent, or if the masters do not answer. */
   public agentState(machine: ClusterMachine): AgentState | "not registered" | undefined {
     const { report } = this.mastersOf(machine.nodes) ?? {};
+    // Only some of the existing hosts can have agents.
+    if (machine.nodes.kind === "hosts" && !machine.checks.some(({ kind }) => kind === "mesos-agent")) {
+      return undefined;
+    }
     return report && (report.agents.get(machine.fqdn) ?? "not registered");
   }
 
@@ -225,35 +232,41 @@ export class Survey {
   }
 
   private quorumsOf(nodes: Nodes): Quorum[] {
-    return nodes.machines[0].checks.flatMap((check) => {
-      if (check.kind !== "zookeeper" && check.kind !== "mesos-master") {
-        return [];
-      }
-      const { service } = check;
-      const views = nodes.machines.map(
-        (machine) => this.reportOf(machine)?.services.find(({ name }) => name === service)?.members ?? {},
-      );
-      // A machine that commands cannot reach can still vote, so the other members' view counts too.
-      const stateOf = (machine: ClusterMachine) =>
-        this.isOff(machine)
-          ? "down"
-          : MEMBER_STATES.find((state) => views.some((view) => (view[machine.fqdn] ?? view[machine.address]) === state));
-      const members = new Map(nodes.machines.map((machine) => [machine, stateOf(machine)]));
-      const withState = (...states: MemberState[]) =>
-        nodes.machines.filter((machine) => states.some((state) => state === members.get(machine)));
-      const [leader] = withState("leader");
-      const deployed = nodes.machines
-        .flatMap((machine) => this.reportOf(machine)?.checks ?? [])
-        .flatMap((each) => (each.kind === check.kind ? each.quorum : []));
-      return {
-        name: QUORUM_NAMES[check.kind],
-        service,
-        nodes,
-        needed: deployed.length > 0 ? Math.max(...deployed) : check.quorum,
-        members,
-        voting: withState("leader", "follower"),
-        leader,
-      };
-    });
+    const checks = new Map(
+      [...nodes.machines].reverse().flatMap((machine) => machine.checks.map((check) => [check.service, check] as const)),
+    );
+    return [...checks.values()]
+      .sort((a, b) => (a.service < b.service ? -1 : 1))
+      .flatMap((check) => {
+        if (check.kind !== "zookeeper" && check.kind !== "mesos-master") {
+          return [];
+        }
+        const { service } = check;
+        const machines = nodes.machines.filter((machine) => machine.checks.some((each) => each.service === service));
+        const views = machines.map(
+          (machine) => this.reportOf(machine)?.services.find(({ name }) => name === service)?.members ?? {},
+        );
+        // A machine that commands cannot reach can still vote, so the other members' view counts too.
+        const stateOf = (machine: ClusterMachine) =>
+          this.isOff(machine)
+            ? "down"
+            : MEMBER_STATES.find((state) => views.some((view) => (view[machine.fqdn] ?? view[machine.address]) === state));
+        const members = new Map(machines.map((machine) => [machine, stateOf(machine)]));
+        const withState = (...states: MemberState[]) =>
+          machines.filter((machine) => states.some((state) => state === members.get(machine)));
+        const [leader] = withState("leader");
+        const deployed = machines
+          .flatMap((machine) => this.reportOf(machine)?.checks ?? [])
+          .flatMap((each) => (each.kind === check.kind ? each.quorum : []));
+        return {
+          name: QUORUM_NAMES[check.kind],
+          service,
+          nodes,
+          needed: deployed.length > 0 ? Math.max(...deployed) : check.quorum,
+          members,
+          voting: withState("leader", "follower"),
+          leader,
+        };
+      });
   }
 }

@@ -15,8 +15,8 @@ export interface Agent {
 /** The flags and the description of the option with which the commands for applications choose a cluster. */
 export const STACK_OPTION = ["--stack <name>", "a stack with machines of the cluster, if the app has several clusters"] as const;
 
-function masterCheck({ machines: [first] }: Nodes): MesosMasterHealth | undefined {
-  return first.checks.find((check): check is MesosMasterHealth => check.kind === "mesos-master");
+function masterCheck({ machines }: Pick<Nodes, "machines">): MesosMasterHealth | undefined {
+  return machines.flatMap(({ checks }) => checks).find((check): check is MesosMasterHealth => check.kind === "mesos-master");
 }
 
 /** The only item. Staging and production can have the same applications, so a command never guesses. */
@@ -51,7 +51,13 @@ export class Mesos {
     const client = { tls, login: file === undefined ? undefined : { file } };
     this.scheme = url.replace(/:.*/, "");
     const endpoints = names.map((name) => `${this.scheme}://${name}:${url.replace(/.*:/, "")}`);
-    this.masters = new Service("Mesos", relays, nodes.machines, endpoints, client);
+    this.masters = new Service(
+      "Mesos",
+      relays,
+      nodes.machines.filter((machine) => masterCheck({ machines: [machine] })),
+      endpoints,
+      client,
+    );
     this.agentClient = { tls, login: client.login && { ...client.login, field: "agents" } };
   }
 

@@ -85,18 +85,19 @@ export function keepApartFromAgents(scope: Construct, nodes: INodes, closed: Clo
 }
 
 /** The first agents and the first service that use an IAM role, for each app. */
-const users = new WeakMap<IConstruct, Map<INodes | string, { agents?: string; services?: string }>>();
+const users = new WeakMap<IConstruct, Map<INodes["_machines"] | string, { agents?: string; services?: string }>>();
 
 function claimRole({ node }: Construct, nodes: INodes, kind: "agents" | "services"): void {
   const roles = users.get(node.root) ?? new Map();
   users.set(node.root, roles);
-  for (const role of [nodes, nodes._machines.aws?.spec.options.instanceProfileName ?? nodes]) {
+  const machines = nodes._machines.whole;
+  for (const role of [machines, nodes._machines.aws?.spec.options.instanceProfileName ?? machines]) {
     const { agents, services } = roles.set(role, { [kind]: node.path, ...roles.get(role) }).get(role);
     if (agents !== undefined && services !== undefined) {
       const reason = `or ${agents} could read the secrets of ${services}`;
       throw new ConfigurationError(
         node.path,
-        role === nodes
+        role === machines
           ? {
               what: `a closed cluster requires dedicated machines for agents, ${reason} through the machines' role`,
               got: nodes.node.path,

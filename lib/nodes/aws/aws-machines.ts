@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { ConfigurationError } from "../../core/errors";
 import { checkTags } from "../../core/tags";
 import { TerraformResource } from "../../core/terraform";
 import { MachineFile } from "../../machine/machine-fragment";
@@ -107,6 +108,17 @@ export class AwsMachines {
   /** Patterns of the objects that the machines must be able to read. */
   public get storedUrls(): string[] {
     return this.overflow.readableUrls;
+  }
+
+  public checkSecretFiles(secrets: readonly SecretReference[]): void {
+    const file = secrets.find((secret) => secret.kind === "file");
+    if (file !== undefined && this.spec.options.image === undefined) {
+      throw new ConfigurationError(this.nodes.node.path, {
+        what: "Secret.fromFile() needs existing hosts or your own `image`, because new machines lack the file",
+        got: file.path,
+        fix: "use Secret.fromParameter(), or set `image` to one that has the file",
+      });
+    }
   }
 
   /** Lets the machines read only these secrets, and lists the generated ones for `create-secrets`. */

@@ -1,0 +1,153 @@
+import { MesosPackages } from "../../lib";
+import { HostPreview, previewText } from "../../lib/cli/adopt/preview/preview-text";
+import { previewScript } from "../../lib/in-place-update/adoption";
+import { adoptingStack, Differences, HandBuiltHost, PASSWORD, scriptsOf, WEB } from "../support/adoption/hand-built";
+import { describeUnless } from "../support/describe-unless";
+import { missingForSandbox } from "../support/sandbox";
+import { exists, text } from "../support/sandbox/changed";
+import { inFolder, missingTools } from "../support/tools";
+
+const ORIGINALS = "/var/lib/mesos-constructs/adopted";
+
+describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply on an adopted host", () => {
+  let check: string;
+  let update: string;
+  beforeAll(async () => ({ check, update } = await scriptsOf()));
+
+  const onHost = (action: (host: HandBuiltHost) => void) => inFolder((folder) => action(new HandBuiltHost(`${folder}/host`)));
+  const preview = (host: HandBuiltHost, differences?: Differences): HostPreview => {
+    const run = host.applyBesideDaemons(previewScript(check), differences);
+    expect(run).toMatchObject({ status: 0, stderr: "" });
+    expect(run.stdout).not.toContain(PASSWORD);
+    return { hostname: "host-1", ...JSON.parse(run.stdout) };
+  };
+  const withoutProc = (state: string[]) => state.filter((line) => !line.startsWith("/proc"));
+
+  test("the preview changes nothing, and lists exactly the files that the update keeps copies of", () =>
+    onHost((host) => {
+      const before = host.state;
+      const found = preview(host);
+      expect(found.refusals).toEqual([]);
+      expect(withoutProc(host.state)).toEqual(before);
+      expect(exists(host, "/var/lib/mesos-constructs")).toBe(false);
+      expect(previewText([found, { ...found, hostname: "host-2" }])).toMatch(
+        /^host-1, host-2\n[^]* change +\/etc\/default\/marathon +adds JAVA_HOME, .*; drops MARATHON_HTTP_CREDENTIALS\n/,
+      );
+
+      const run = host.applyBesideDaemons(update);
+      expect(run).toMatchObject({ status: 0, stderr: "" });
+      expect(run.stdout).not.toContain(PASSWORD);
+      const copies = host.files.paths.filter(
+        (path) => path.startsWith(ORIGINALS) && host.files.entry(path)?.content !== undefined,
+      );
+      const listed = found.actions?.filter(([verb, path]) => ["change", "delete"].includes(verb) && !path.endsWith("/"));
+      expect(copies.map((path) => path.slice(ORIGINALS.length)).sort()).toEqual(listed?.map(([, path]) => path).sort());
+      expect(text(host, `${ORIGINALS}/etc/default/marathon`)).toContain(PASSWORD);
+
+      const log = host.takeLog();
+      expect(log.filter((line) => /^(apt-get|curl|apt-helper)/.test(line))).toEqual([]);
+      expect(log.filter((line) => /^(restart|stop zookeeper)/.test(line))).toEqual([
+        "stop zookeeper.service",
+        ...["zookeeper", "mesos-master", "mesos-slave", "marathon"].map((name) => `restart ${name}.service`),
+      ]);
+      expect(exists(host, "/etc/apt/sources.list.d")).toBe(false);
+      expect(text(host, "/etc/systemd/system/mesos-slave.service")).toContain("KillMode=process");
+      expect(["reset", "limits"].map((name) => exists(host, `/etc/systemd/system/mesos-slave.service.d/${name}.conf`))).toEqual([
+        false,
+        true,
+      ]);
+      expect(["resources", "attributes/disk"].map((name) => text(host, `/etc/mesos-slave/${name}`))).toEqual([
+        expect.stringContaining("cpus"),
+        "ssd\n",
+      ]);
+      expect(host.run("stat", "-c", "%U %F", "/var/lib/zookeeper/version-2/log.1", "/var/lib/zookeeper/myid").stdout).toBe(
+        "zookeeper regular file\n".repeat(2),
+      );
+      expect(host.files.entry("/opt/marathon")?.target).toBe("/opt/marathon-1.8.222");
+      expect(text(host, "/var/lib/mesos-constructs/health.json")).toContain("mntr");
+
+      expect(host.run("/usr/local/sbin/write-secrets", "/etc/mesos-constructs/secrets.json").status).toBe(0);
+      expect(text(host, "/etc/marathon/secrets")).toContain(`"admin:${PASSWORD}"`);
+      expect(host.apply(update).stdout).toBe("mesos-constructs: host-1: nothing to change\n");
+      expect(host.apply(check)).toMatchObject({ status: 0, stdout: expect.stringContaining("already manages") });
+    }));
+
+  test("finds everything that would lose data, IDs, or tasks", () =>
+    onHost((host) => {
+      host.write("/fake/packages/mesos", "1.9.0-2.0.1\n");
+      host.write(
+        "/etc/zookeeper/conf_example/zoo.cfg",
+        "dataDir=/var/lib/zookeeper\ndataLogDir=/srv/log\nserver.1=a:1:2\nserver.2=b:1:2\n",
+      );
+      const { refusals } = preview(host, {
+        args: {
+          "mesos-master": [
+            "--quorum=2",
+            "--work_dir=/srv/master",
+            `--zk=zk://me:${PASSWORD}@localhost:2181/other`,
+            "--authenticate",
+          ],
+          "mesos-slave": ["--attributes=disk:hdd", "--containerizers=docker,mesos"],
+          marathon: ["--mesos_role", "services", "--http_credentials", "admin:other"],
+        },
+        answers: {
+          "/state": { hostname: "host-1", frameworks: [{ id: "1", name: "spark", checkpoint: false, executors: [{}] }] },
+        },
+      });
+      expect(refusals).toEqual(
+        [
+          "the package mesos is 1.9.0-2.0.1",
+          "marathon: mesos_role would change from services",
+          "marathon: the login of its API would change",
+          "mesos-master: work_dir would change from /srv/master",
+          "mesos-master: authenticate_frameworks would be turned off",
+          "mesos-master: its znode would change from /other to /mesos",
+          "mesos-master: its login to ZooKeeper would change",
+          "mesos-master: its quorum is 2",
+          "set `fqdn` of the host to host-1",
+          "mesos-slave: it would get a new ID (attribute disk: hdd -> ssd)",
+          "mesos-slave: containerizers would change from docker,mesos to mesos",
+          "mesos-slave: a restart would end the tasks of spark",
+          "zookeeper: dataLogDir would change from /srv/log",
+          "zookeeper: its members would change from the IDs 1, 2 to 1",
+        ].map((part) => expect.stringContaining(part)),
+      );
+    }));
+
+  test("the check fails for a changed application, and the update checks its host again", () =>
+    onHost((host) => {
+      const before = host.state;
+      const changed = host.applyBesideDaemons(check, {
+        answers: { "/v2/apps/web": { app: { ...WEB, cmd: `serve ${PASSWORD}` } } },
+      });
+      expect(changed).toMatchObject({
+        status: 1,
+        stderr: expect.stringMatching(/\/web would be deployed again.*\(\/web\.cmd\)/),
+      });
+      const moved = host.applyBesideDaemons(update, { args: { "mesos-slave": ["--port=5052"] } });
+      expect(moved).toMatchObject({ status: 1, stderr: expect.stringContaining("port 5052 -> 5051") });
+      expect(withoutProc(host.state)).toEqual(before);
+    }));
+
+  test("resumes after an interruption, and later swaps the packages before it stops the old agent", async () => {
+    const upgrade = (await scriptsOf(adoptingStack(MesosPackages.clusterd()))).update;
+    onHost((host) => {
+      expect(host.applyBesideDaemons(update.replace(/^restart zookeeper/m, "false")).status).toBe(1);
+      expect(host.apply(update)).toMatchObject({ status: 0, stderr: "" });
+      expect(text(host, `${ORIGINALS}/etc/mesos/zk`)).toBe("zk://localhost:2181/mesos\n");
+      host.takeLog();
+      expect(host.apply(upgrade)).toMatchObject({ status: 0, stderr: "" });
+      expect(
+        host
+          .takeLog()
+          .filter((line) => /install .*mesos|(restart|disable) mesos-(agent|slave)/.test(line))
+          .slice(0, 3),
+      ).toEqual(["apt-get install aventer-mesos=1.11.0-0.9.0*", "apt-get install mesos-", "disable mesos-slave.service"]);
+      expect(host.state).toContain("active mesos-agent.service");
+      expect(host.apply(upgrade).stdout).toContain("nothing to change");
+      expect(
+        host.files.paths.filter((path) => /^\/etc\/apt\/(keyrings|sources.list.d)\/.*(\.list|\.asc)$/.test(path)),
+      ).toHaveLength(2);
+    });
+  });
+});
