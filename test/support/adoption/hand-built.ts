@@ -101,7 +101,7 @@ const ARGUMENTS = {
   marathon: ["--zk", `${ZK}/marathon`, "--http_credentials", `admin:${PASSWORD}`],
 };
 
-export const WEB = { id: "/web", cmd: "serve", env: { DB_PASSWORD: PASSWORD } };
+export const WEB = { id: "/web", cmd: "serve", env: { DB_PASSWORD: PASSWORD }, portDefinitions: [{ port: 10000, name: "default", protocol: "tcp" }] };
 
 const ANSWERS = {
   login: Buffer.from(`admin:${PASSWORD}`).toString("base64"),
