@@ -26,7 +26,7 @@ PURPOSES = [
     (r".*(limit-logs|log-limit)", "limits the size of Mesos' logs"),
     (r"/etc/apt/preferences", "keeps the versions of the packages"),
     (r"/etc/systemd/system/[^/]*\.d/", "a setting of the service"),
-    (r"/etc/(systemd/system|init)/", "the library starts the service with its own unit"),
+    (r"/usr/local/lib/systemd/system/|/etc/init/", "the library starts the service with its own unit"),
     (r"/usr/local/", "a program of the library"),
     (r"/etc/mesos/zk$", "lists ZooKeeper's members as the stack names them"),
     (r".*/(log4j\.properties|logback\.xml)$", "the library sets up the log"),
@@ -67,7 +67,8 @@ def reason_to_change(staged, path):
 def reason_to_delete(staged, path):
     # type: (Staged, str) -> str
     if path in staged.lines("overrides"):
-        return "it would override the library's unit" if ".service.d/" in path else "the stack does not run this service here"
+        is_masked = os.path.basename(path)[: -len(".service")] in " ".join(staged.lines("masked")).split()
+        return "the stack does not run this service here" if is_masked else "it would override the library's unit"
     if re.match(FLAG_FILE + "resources/", path):
         return "one file `resources` replaces this directory"
     return (

@@ -33,6 +33,7 @@ OLD_NAMES = {
     "authenticate_http": "authenticate_http_readwrite",
     "executor_secret_key": "jwt_secret_key",
 }
+OLD_ISOLATORS = {"process": ["posix/cpu", "posix/mem"], "cgroups": ["cgroups/cpu", "cgroups/mem"], "posix/disk": ["disk/du"]}
 # With different values, an agent cannot recover its containers. These are Mesos' defaults.
 RECOVERY_FLAGS = {
     "containerizers": "mesos",
@@ -149,7 +150,11 @@ def agent_state(staged, agent, check):
 def fragile_frameworks(state, work_dir):
     # type: (Dict[str, Any], str) -> List[str]
     """The frameworks whose tasks end with the agent. ACLs can hide some in the state, but not their executors' variables."""
-    found = {each["id"]: each["name"] for each in state.get("frameworks", []) if each.get("executors") and not each["checkpoint"]}
+    found = {
+        each["id"]: each["name"]
+        for each in state.get("frameworks", [])
+        if each.get("executors") and each.get("checkpoint") is False
+    }
     for variables in (process.environment for process in all_processes()):
         if variables.get("MESOS_CHECKPOINT") == "0" and variables.get("MESOS_DIRECTORY", "").startswith(work_dir + "/"):
             found.setdefault(variables.get("MESOS_FRAMEWORK_ID"), variables.get("MESOS_FRAMEWORK_ID"))
@@ -162,6 +167,13 @@ def has_resized_disk(state, registration, work_dir):
     is_detected = any(key[0] == "disk" and amount[0] == "detected" for key, amount in registration["resources"].items())
     size, offered = file_system_megabytes(work_dir), state.get("resources", {}).get("disk")
     return is_detected and offered is not None and abs(offered - (size - 5120 if size >= 10240 else size // 2)) > 1
+
+
+def keeps_containers(before, after):
+    # type: (str, str) -> bool
+    """Compares two lists. The POSIX isolators only measure, so an agent can gain them."""
+    old, new = ({name for word in each.split(",") for name in OLD_ISOLATORS.get(word, [word])} for each in (before, after))
+    return old <= new <= old | set(OLD_ISOLATORS["process"])
 
 
 def agent_refusals(staged, process, check):
@@ -186,7 +198,7 @@ def agent_refusals(staged, process, check):
         refusals.append("it would get a new ID, because its file system has changed its size; restart it with a new ID first")
     for name, default in sorted(RECOVERY_FLAGS.items()):
         before, after = agent.running.get(name, default), agent.wanted.get(name, default)
-        if set(before.split(",")) != set(after.split(",")):
+        if not keeps_containers(before, after):
             refusals.append(
                 "%s would change from %s to %s, which can end its tasks; use the running value" % (name, before, after)
             )

@@ -48,8 +48,9 @@ find_overrides() {
     grep -lsE '^ *(Exec[A-Za-z]*|Environment(File)?|User|Group|Type|KillMode|KillSignal|PIDFile|WorkingDirectory) *=' \
       "/etc/systemd/system/$service.service.d/"*.conf || true
   done
-  for service in $MASKED; do
-    [ ! -e "/etc/systemd/system/$service.service" ] || is_masked "$service" || echo "/etc/systemd/system/$service.service"
+  for service in $DAEMONS $MASKED; do
+    # Masks are links to a device.
+    [ ! -f "/etc/systemd/system/$service.service" ] || echo "/etc/systemd/system/$service.service"
   done
 }
 
@@ -127,10 +128,10 @@ take_over_zookeeper() {
 
 # Old versions of systemd do not replace the links to a package's unit.
 enable_new_units() {
-  [ -n "$PHASE" ] && [ -d /run/systemd/system ] || return 0
+  [ -n "$PHASE" ] && [ -d /etc/systemd/system ] || return 0
   for service in $DAEMONS; do
-    [ ! -f "/etc/systemd/system/$service.service" ] || find /etc/systemd/system/*.wants -name "$service.service" -type l \
-      -exec ln -sfT "/etc/systemd/system/$service.service" {} \;
+    unit=/usr/local/lib/systemd/system/$service.service
+    [ ! -f "$unit" ] || find /etc/systemd/system -path "*.wants/$service.service" -type l -exec ln -sfT "$unit" {} \;
   done
 }
 

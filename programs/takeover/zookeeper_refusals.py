@@ -72,7 +72,7 @@ def software_refusals(staged, process):
     # type: (Staged, Process) -> Iterator[str]
     given = re.search(r"\0-(?:cp|classpath)\0([^\0]*)", "\0".join(process.arguments))
     old = server_jars(given.group(1) if given else process.environment.get("CLASSPATH", ""))
-    unit = staged.text("/etc/systemd/system/zookeeper.service") or ""
+    unit = staged.text("/usr/local/lib/systemd/system/zookeeper.service") or ""
     class_path = "".join(re.findall(r" -cp (\S+)", unit))
     for archive in staged.document("adoption.json")["archives"]:
         class_path = class_path.replace(archive["path"] + "/", archive["directory"] + "/")

@@ -51,7 +51,8 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
         ...["zookeeper", "mesos-master", "mesos-slave", "marathon"].map((name) => `restart ${name}.service`),
       ]);
       expect(exists(host, "/etc/apt/sources.list.d")).toBe(false);
-      expect(text(host, "/etc/systemd/system/mesos-slave.service")).toContain("KillMode=process");
+      expect(text(host, "/local/lib/systemd/system/mesos-slave.service")).toContain("KillMode=process");
+      expect(exists(host, "/etc/systemd/system/mesos-slave.service")).toBe(false);
       expect(["reset", "limits"].map((name) => exists(host, `/etc/systemd/system/mesos-slave.service.d/${name}.conf`))).toEqual([
         false,
         true,

@@ -33,12 +33,19 @@ function cluster(stack = emptyStack(), name = "production") {
   const hosts = [{ hostname: "agent", address: "10.10.0.4", fqdn: "Agent_4" }];
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, extraConfig: { dataLogDir: "/var/log/zookeeper" } });
   const packages = MesosPackages.mesosphere({ version: "1.9.0" });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, cluster: name });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    packages,
+    cluster: name,
+    flags: { authenticateFrameworks: true, credentials: "/etc/mesos/credentials" },
+  });
   new MesosAgentPool(stack, "Agents", { masters, nodes: newHosts(stack, [], { ...adopted, hosts }, "Workers") });
   new MesosAgentPool(stack, "Small", { masters, nodes: nodes.select(["host-3"]), workDir: "/var/lib/agent" });
   const marathon = new MarathonService(stack, "Marathon", {
     masters,
     nodes: nodes.select(["host-2"]),
+    authentication: { principal: "marathon", secret: Secret.fromFile("/etc/marathon/secret") },
     packages: MarathonPackages.mesosphere({ version: "1.7.189" }),
   });
   new MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "serve" });
@@ -87,7 +94,11 @@ describe("adopted hosts", () => {
     const started = (service: string) =>
       [1, 2, 3].filter((n) => all[`Servers/host-${n}/rollout`].triggers[`service ${service}`] === "started");
     expect([started("marathon"), started("mesos-slave")]).toEqual([[2], [3]]);
-    expect(Object.keys(all).filter((path) => path.endsWith("/drain")).sort()).toEqual(["Servers/host-3/rollout/drain", "Workers/agent/rollout/drain"]);
+    expect(
+      Object.keys(all)
+        .filter((path) => path.endsWith("/drain"))
+        .sort(),
+    ).toEqual(["Servers/host-3/rollout/drain", "Workers/agent/rollout/drain"]);
     const [servers, workers, ...others] = manifestsOf(synthesized(stack));
     expect(others).toEqual([]);
     expect(servers.operations.services).toMatchObject([
@@ -98,14 +109,20 @@ describe("adopted hosts", () => {
   });
 
   test.each(PYTHONS)("a destroy keeps applications and weights, with %s", async (python) => {
-    const cleanups = Synthesized.of(stack).resources("terraform_data") as unknown as Record<string, { for_each: Record<string, string> }>;
+    const cleanups = Synthesized.of(stack).resources("terraform_data") as unknown as Record<
+      string,
+      { for_each: Record<string, string> }
+    >;
     const { "application /web": web, "application /new": added } = cleanups["Marathon/Told/Resource"].for_each;
     expect([web, added].map((input) => JSON.parse(input).retain)).toEqual([true, undefined]);
     const settings = cleanups["Masters/settings/Resource"];
     expect(JSON.stringify(settings)).toContain("because the cluster is adopted");
     const [input] = Object.values(settings.for_each);
-    const script = `/usr/bin/python3 /dev/fd/3 3<<'PROGRAM' <<'INPUT'\n${pythonProgram("api.remove_adopted_setting")}\nPROGRAM\n${input}\nINPUT\n`;
-    expect(await runScript(script, python, {})).toMatchObject({ status: 0, stdout: expect.stringContaining("keeping the weight") });
+    const script = `\nexec /usr/bin/python3 /dev/fd/3 3<<'PROGRAM' <<'INPUT'\n${pythonProgram("api.remove_adopted_setting")}\nPROGRAM\n${input}\nINPUT\n`;
+    expect(await runScript(script, python, {})).toMatchObject({
+      status: 0,
+      stdout: expect.stringContaining("keeping the weight"),
+    });
   });
 });
 
@@ -122,7 +139,8 @@ test("the preview lets Terraform evaluate the references in a check", async () =
 });
 
 describe("rejects", () => {
-  const directory = (url = "file:///opt/zookeeper", sha256?: string) => ZooKeeperPackages.archive({ version: "3.4.8", url, sha256 });
+  const directory = (url = "file:///opt/zookeeper", sha256?: string) =>
+    ZooKeeperPackages.archive({ version: "3.4.8", url, sha256 });
   const ensemble = (props: object, hosts = {}) => {
     const stack = emptyStack();
     return new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes: newHosts(stack, [1], hosts), ...props });

@@ -27,10 +27,14 @@ describe.each(PYTHONS)("a machine with %s", (python) => {
   async function written(...secrets: Secret[]) {
     const content = secrets.flatMap(({ _reference: secret }) => [{ secret, escape: "json" as const }, "|"]);
     const file = { path: join(folder, "out"), mode: "0600", owner: userInfo().username, content, before: [] };
-    const [description, program] = renderSecrets({ operatingSystem: OperatingSystem.DEBIAN_12, secretFiles: [file], volumes: [] }).files;
+    const [description, program] = renderSecrets({
+      operatingSystem: OperatingSystem.DEBIAN_12,
+      secretFiles: [file],
+      volumes: [],
+    }).files;
     rmSync(file.path, { force: true });
     write("description", description.content.replaceAll("/etc/host/", PLACES["/etc/host/"]));
-    const script = `/usr/bin/python3 - ${folder}/description <<'PROGRAM'\n${program.content}\nPROGRAM\n`;
+    const script = `\nexec /usr/bin/python3 - ${folder}/description <<'PROGRAM'\n${program.content}\nPROGRAM\n`;
     const { status, stderr } = await runScript(script, python, { "/var/lib/mesos-constructs/adopted": `${folder}/adopted` });
     return status === 0 ? readFileSync(file.path, "utf8") : stderr;
   }
@@ -52,19 +56,24 @@ describe.each(PYTHONS)("a deployment with %s", (python) => {
   function marathonOnHost() {
     const stack = emptyStack();
     const nodes = newHosts(stack, [1]);
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+    });
     return { stack, marathon: new MarathonService(stack, "Marathon", { masters, nodes }) };
   }
 
   test("reads files, and keeps running values", async () => {
     const stub = new StubMarathon("1.11.24");
     const texts = { ...PLACES, "http://host-1.example.internal:8080": `http://127.0.0.1:${await stub.listen()}` };
-    const deploy = async (...apps: Array<{ id: string; cmd: string; env?: Record<string, string>; secretEnv?: Record<string, Secret> }>) => {
+    const deploy = async (
+      ...apps: Array<{ id: string; cmd: string; env?: Record<string, string>; secretEnv?: Record<string, Secret> }>
+    ) => {
       const { stack, marathon } = marathonOnHost();
       if (apps.length === 1) {
         new MarathonApplication(stack, "App", { marathon, ...apps[0] });
       } else {
-        new MarathonGroup(stack, "App", { marathon, id: "/shop", apps });
+        new MarathonGroup(stack, "App", { marathon, id: "/shop", applications: apps });
       }
       expect(infos(stack).join("\n")).not.toContain("EC2");
       const { stdout, stderr } = await runScript(scriptOf(stack, "App/Deployment/values/Resource"), python, texts);
@@ -78,7 +87,7 @@ describe.each(PYTHONS)("a deployment with %s", (python) => {
       expect(await deploy(kept)).toContain("has no running value to keep");
       await deploy({ id: kept.id, cmd: "serve", secretEnv: { PASSWORD: Secret.fromFile("/etc/host/password") } });
       expect(await deploy(kept)).toContain("is up to date");
-      await deploy(other, { ...kept, cmd: "serve faster" });
+      expect(await deploy(other, { ...kept, cmd: "serve faster" })).toContain("/shop is deployed");
       expect(stub.apps.get(kept.id)?.definition).toMatchObject({ cmd: "serve faster", env: { PASSWORD: "hunter-2" } });
     } finally {
       await stub.close();
@@ -87,7 +96,7 @@ describe.each(PYTHONS)("a deployment with %s", (python) => {
 
   test("keeps the running values of a job", async () => {
     const stub = new StubMetronome("0.6.70");
-    const texts = { [METRONOME]: `http://127.0.0.1:${await stub.listen()}` };
+    const texts = { [METRONOME]: await stub.listen() };
     const deploy = (cmd: string, PASSWORD: string) =>
       runScript(scriptOf(job({ id: "report", cmd, env: { PASSWORD } }).stack, "Job/Job/values/Resource"), python, texts);
     try {

@@ -1,6 +1,7 @@
 import { buildUserData, resolveBuild } from "../../lib/archive-builder/build";
 import { BUILD_STEPS } from "../../lib/archive-builder/build-steps";
 import { pythonProgram } from "../../lib/core/program";
+import { checkingScript } from "../../lib/in-place-update/adoption";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { MIRRORED_PACKAGES } from "../../lib/machine/mirrored-packages";
 import { DRAIN_REMOVED } from "../../lib/mesos/operator-api/pool-size";
@@ -8,6 +9,7 @@ import { REPLACE_MACHINES } from "../../lib/nodes/auto-scaling/replacement-step"
 import { RUN_OVER_SSH } from "../../lib/remote/local-call";
 import { asRoot } from "../../lib/remote/remote-script";
 import { RUN_COMMAND } from "../../lib/remote/systems-manager-command";
+import { adoptingStack } from "../support/adoption/hand-built";
 import { describeUnless } from "../support/describe-unless";
 import { ENTRY_POINTS } from "../support/entry-points";
 import { addFabricatedMirror } from "../support/fabricated-mirror";
@@ -51,6 +53,10 @@ describeUnless(missingShellcheck, "shellcheck", () => {
     );
     const all = [
       ...running,
+      ...[...machineConfigs(adoptingStack())].map(([path, machine]) => ({
+        place: `${path}: adoption`,
+        text: asRoot({ text: checkingScript(renderScript(machine), []) }).text,
+      })),
       { place: "Systems Manager", text: `#!/bin/sh\n${RUN_COMMAND}` },
       { place: "SSH", text: `#!/bin/sh\n${RUN_OVER_SSH}` },
     ];

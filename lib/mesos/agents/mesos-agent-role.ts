@@ -18,7 +18,7 @@ import { taskOutputLimit } from "./task-output-limit";
 /** The contents of a machine with an agent. */
 export function mesosAgentRole(name: string, os: OperatingSystem, model: MesosAgentModel): MachineRole {
   const { _archive, _build } = model.packages;
-  if (_archive !== undefined && model.cgroupsV2 !== undefined && !isAtLeast(_build, "1.12.0")) {
+  if (_archive !== undefined && model.cgroupsV2 !== undefined && !isAtLeast(_build, "1.12.0") && !os._isAdopted) {
     throw new ConfigurationError(name, {
       what: `packages must support cgroup version 2 for agents on ${os.toString()}`,
       got: `Apache Mesos ${_archive.version}`,

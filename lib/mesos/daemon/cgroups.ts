@@ -37,6 +37,10 @@ export const USEFUL_CONTROLLERS = CONTROLLERS["cgroups/all"];
 
 /** Rejects flags that the cgroup version of an operating system does not support. Mesos would exit or ignore them. */
 export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgentFlags, build: MesosBuild): void {
+  // Their owners can have chosen the other version.
+  if (os._isAdopted) {
+    return;
+  }
   const { cgroupVersion } = os;
   const system = `${os.toString()}, which has cgroup version ${cgroupVersion}`;
   const known = SUBSYSTEMS[cgroupVersion];

@@ -28,7 +28,12 @@ export function checkMasterFlags(given: FlagSet): void {
     });
   }
   // Otherwise, frameworks can use the HTTP API without credentials, as any principal.
-  if (flags.authenticateFrameworks === true && flags.authenticateHttpFrameworks !== true && isAtLeast(build, "1.0.0")) {
+  if (
+    flags.authenticateFrameworks === true &&
+    flags.authenticateHttpFrameworks !== true &&
+    isAtLeast(build, "1.0.0") &&
+    build.isAdopted !== true
+  ) {
     throw requires(path, "flags.authenticateFrameworks", "flags.authenticateHttpFrameworks");
   }
   checkRoles(path, flags, mesosVersion(build));

@@ -12,6 +12,8 @@ export interface MesosBuild {
   readonly distribution: "mesosphere" | "clusterd";
   /** Options of an archive's build, such as `USE_SSL_SOCKET`. Packages have TLS and no other option. */
   readonly options?: readonly string[];
+  /** Whether it runs on adopted hosts, whose clients can depend on risky flags. */
+  readonly isAdopted?: boolean;
 }
 
 /** Apache's unreleased next version. clusterd's 1.11.0 contains it. */

@@ -94,7 +94,7 @@ export function resolveMasters(
   const webui: MesosMasterFlags =
     packages._distribution === "clusterd" ? { webuiDir: `${packages._prefix}/share/mesos/webui` } : {};
   const flags = mergeFeatureFlags(path, "flags", { ...webui, ...props.flags }, features);
-  const daemon = resolveDaemon(path, "master", { ...props, flags }, features, packages._build);
+  const daemon = resolveDaemon(path, "master", { ...props, flags }, features, { ...packages._build, isAdopted: os._isAdopted });
   return {
     packages,
     hostnames,

@@ -83,6 +83,7 @@ const FILES = {
   "/etc/default/marathon": `MARATHON_HTTP_CREDENTIALS=admin:${PASSWORD}\n`,
   "/etc/systemd/system/mesos-slave.service.d/reset.conf": "[Service]\nExecStartPre=/bin/rm /var/lib/agent/meta/slaves/latest\n",
   "/etc/systemd/system/mesos-slave.service.d/limits.conf": "[Service]\nTasksMax=infinity\n",
+  "/etc/systemd/system/mesos-slave.service": "[Service]\nExecStart=/usr/sbin/mesos-slave\n",
   "/etc/hosts": "127.0.0.1 localhost\n",
   "/opt/marathon-1.8.222/lib/marathon.jar": "",
   "/opt/jdk/bin/java": "",
@@ -95,13 +96,18 @@ const ARGUMENTS = {
   zookeeper: ["/etc/zookeeper/conf/zoo.cfg"],
   "mesos-master": [`--zk=${ZK}/mesos`, "--quorum=1", "--work_dir=/var/lib/master"],
   "mesos-slave": [
-    ...[`--master=${ZK}/mesos`, "--work_dir=/var/lib/agent", "--launcher=posix"],
+    ...[`--master=${ZK}/mesos`, "--work_dir=/var/lib/agent", "--launcher=posix", "--isolation=process"],
     ...["--resources=mem:512;cpus(*):2;disk:100", "--attributes=disk:ssd"],
   ],
   marathon: ["--zk", `${ZK}/marathon`, "--http_credentials", `admin:${PASSWORD}`],
 };
 
-export const WEB = { id: "/web", cmd: "serve", env: { DB_PASSWORD: PASSWORD }, portDefinitions: [{ port: 10000, name: "default", protocol: "tcp" }] };
+export const WEB = {
+  id: "/web",
+  cmd: "serve",
+  env: { DB_PASSWORD: PASSWORD },
+  portDefinitions: [{ port: 10000, name: "default", protocol: "tcp" }],
+};
 
 const ANSWERS = {
   login: Buffer.from(`admin:${PASSWORD}`).toString("base64"),
