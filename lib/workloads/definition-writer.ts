@@ -6,6 +6,7 @@ import { Secret } from "../machine/secret";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { DefinitionCatalogue, JsonObject, valueTypeOf } from "./definition-catalogue";
+import { KEEP_VALUE } from "./kept-values";
 
 /** The framework that reads a definition. */
 export interface DefinitionReader {
@@ -73,7 +74,7 @@ export class DefinitionWriter {
       throw this.error(label, "must not be empty", "add an item, or remove it");
     }
     const valueType = valueTypeOf(row);
-    const json = valueType === undefined ? value : this.value(label, value, valueType);
+    const json = valueType === undefined || value === KEEP_VALUE ? value : this.value(label, value, valueType);
     if (typeof json === "number" && json > MAX_NUMBER && this.reader.name === "Marathon") {
       throw this.error(label, `must be at most ${MAX_NUMBER} in the JSON`, "use a smaller value", json);
     }

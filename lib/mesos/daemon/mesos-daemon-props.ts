@@ -24,7 +24,8 @@ export interface MesosDaemonProps extends DaemonProcessProps {
 
   /**
    * Flags that `flags` lacks, by their names in Mesos, such as `{ new_flag: "true" }`. The library does not check their values, and Mesos
-   * exits if it does not know a flag. A flag that has a typed property, or that the library sets, is an error.
+   * exits if it does not know a flag. A flag that has a typed property, or that the library sets, is an error. The exception is a
+   * `docker_config` of agents that names a file on the machines, as in `file:///etc/docker/logins.json`.
    *
    * @default - none
    */

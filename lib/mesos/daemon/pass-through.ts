@@ -25,11 +25,18 @@ const START_SCRIPT = reserve([/^(USER|LC_ALL)$/, "leave it out: the start script
 export function resolvePassThrough(
   path: string,
   scope: "master" | "agent",
-  props: Pick<MesosDaemonProps, "extraFlags" | "environment" | "limits">,
+  props: Pick<MesosDaemonProps, "extraFlags" | "environment" | "limits"> & {
+    readonly flags?: { readonly dockerConfig?: unknown };
+  },
   features: ReadonlyArray<DaemonFeature<unknown>>,
 ): { readonly extraFlags: readonly ResolvedFlag[]; readonly process: ProcessSettings } {
   const flags = reserveCatalogue("flags", namesIn(path, scope));
-  const extraFlags = passThrough(path, { extraFlags: props.extraFlags }, { name: FLAG, reserved: [flags] });
+  // flags.dockerConfig takes only the content, which has passwords.
+  const namesFile = scope === "agent" && /^file:\/\/\//.test(props.extraFlags?.docker_config ?? "");
+  const isFree = namesFile && !features.some(({ ownFlags = [] }) => ownFlags.some(({ name }) => name === "docker_config"));
+  const taken: Reserved = (name) =>
+    name === "docker_config" && isFree && props.flags?.dockerConfig === undefined ? undefined : flags(name);
+  const extraFlags = passThrough(path, { extraFlags: props.extraFlags }, { name: FLAG, reserved: [taken] });
   const reserved: Reserved[] = [
     (name) => (/^MESOS_/i.test(name) ? flags(name) : undefined),
     reserveCatalogue("libprocess", namesIn(path, "libprocess")),

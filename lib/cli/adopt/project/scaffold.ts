@@ -36,7 +36,8 @@ terraform.*.tfstate*
 
 /** The files that every project has. The tools have the versions that the library is tested with. */
 export function scaffold(stackName: string, library: LibraryPackage): Record<string, string> {
-  const json = (value: object) => `${JSON.stringify(value, undefined, 2).replace(/\[\s+("[^"]*")\s+\]/g, "[$1]")}\n`;
+  const json = (value: object) =>
+    `${JSON.stringify(value, undefined, 2).replace(/\[[^\]]*\]/g, (list) => list.replace(/\s+/g, "").replaceAll(",", ", "))}\n`;
   const tools = ["@swc/core", "@swc/jest", "@types/jest", "@types/node", "cdktn-cli", "jest", "tsx", "typescript"] as const;
   return {
     "package.json": json({
@@ -48,7 +49,14 @@ export function scaffold(stackName: string, library: LibraryPackage): Record<str
       prettier: { printWidth: WIDTH },
     }),
     "tsconfig.json": json({
-      compilerOptions: { target: "es2022", module: "node16", strict: true, noEmit: true, skipLibCheck: true },
+      compilerOptions: {
+        target: "es2022",
+        module: "node16",
+        strict: true,
+        noEmit: true,
+        skipLibCheck: true,
+        types: ["jest", "node"],
+      },
       include: ["*.ts"],
     }),
     "cdktf.json": json({

@@ -43,7 +43,7 @@ describe("a usual cluster", () => {
       http_command_executor: "false",
     });
     expect(filesIn(project, "master-1", "/etc/zookeeper/conf")["zoo.cfg"]).toContain("autopurge.purgeInterval=0\n");
-    expect(JSON.parse(filesIn(project, "master-1", "/etc/mesos-master").acls)).toEqual(acls);
+    expect(JSON.parse(filesIn(project, "master-1", "/etc/mesos-master").acls)).toEqual({ permissive: true, ...acls });
   });
 });
 
@@ -59,11 +59,11 @@ describe("machines", () => {
   });
 
   test("agents keep the names that they are registered with", async () => {
-    const cluster = survey({ agents: [agent({ hostname: "10.0.0.21" }), agent({ hostname: "short" })] });
+    const cluster = survey({ agents: [agent({ hostname: "10.0.0.21" }), agent({ hostname: "Short_1" })] });
     const project = await generated(cluster);
     expect(["agent-1", "agent-2"].map((name) => filesIn(project, name, "/etc/mesos-slave").hostname)).toEqual([
       "10.0.0.21",
-      "short",
+      "Short_1",
     ]);
     expect(project.main.match(/new MesosAgentPool/g)).toHaveLength(1);
   });
@@ -113,7 +113,7 @@ describe("settings that the library refuses", () => {
           authenticate_frameworks: "true",
           credentials: "/etc/mesos/credentials",
         }),
-        agents: [agent({ enforce_container_disk_quota: "true", gc_delay: "2days" })],
+        agents: [agent({ enforce_container_disk_quota: "true", gc_delay: "2days", isolation: "filesystem/linux" })],
       }),
     );
     const changes = project.section("What the first apply changes");
@@ -122,9 +122,9 @@ describe("settings that the library refuses", () => {
       "run_tasks in acls",
       "register_framework of acls",
       "enforce_container_disk_quota=true",
-      "adds authenticate_http_frameworks",
+      "adds posix/cpu and posix/mem",
     ].forEach((text) => expect(changes).toContain(text));
-    expect(filesIn(project, "master-1", "/etc/mesos-master")).toMatchObject({ quorum: "2", authenticate_frameworks: "true" });
+    expect(filesIn(project, "master-1", "/etc/mesos-master")).toMatchObject({ quorum: "2", acls: '{\n  "permissive": true\n}' });
     expect(filesIn(project, "agent-1", "/etc/mesos-slave").gc_delay).toBe("2days");
     expect(project.isSafe).toBe(true);
   });
@@ -179,7 +179,12 @@ describe("passwords", () => {
   const flags = { zk: url, credentials: credentials.path, authenticate_http_readwrite: "true" };
   const cluster = survey({
     master: master(flags, { files: [credentials] }),
-    agents: [agent({ master: url })],
+    agents: [
+      agent({
+        master: url,
+        docker_config: { value: '{"auths": "(secret 6)"}', source: "argument", valueFile: "/etc/logins.json" },
+      }),
+    ],
     frameworks: [framework],
   });
 
@@ -197,6 +202,7 @@ describe("passwords", () => {
     );
     expect(found).toEqual(["p@ss", "yes", "new one"]);
     expect(main).toContain('authentication: { principal: "marathon", secret: Secret.fromFile("/etc/marathon/secret") }');
+    expect(main).toContain('extraFlags: { docker_config: "file:///etc/logins.json" }');
     expect(main).not.toMatch(/\(secret \d/);
     expect(section("Do this first")).toMatch(/^Do this first\n\n.*\n\n- .*omits API_TOKEN, which contains a password.*\n\n$/);
   });

@@ -13,7 +13,14 @@ export function settingsOf(values: Values): Record<string, Setting> {
 
 function daemon(kind: DaemonKind, values: Values, others: Partial<Daemon>): Daemon {
   const empty = { environment: {}, files: [], disagreements: [], ignored: [] };
-  return { kind, executable: "", user: "root", settings: settingsOf(values), ...empty, ...others };
+  return {
+    kind,
+    executable: "",
+    user: kind === "master" || kind === "agent" ? "root" : kind,
+    settings: settingsOf(values),
+    ...empty,
+    ...others,
+  };
 }
 
 const JAVA = { executable: "/usr/lib/jvm/java-8-openjdk-amd64/jre/bin/java", javaOptions: ["-Xmx512m"] };

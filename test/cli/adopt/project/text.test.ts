@@ -117,7 +117,7 @@ test("the project type-checks, and has the format of Prettier", () =>
       ...compilerOptions,
       paths,
       typeRoots: [join(ROOT, "node_modules/@types")],
-      types: ["jest"],
+
       noUnusedLocals: true,
     };
     const { options } = ts.convertCompilerOptionsFromJson(given, process.cwd());

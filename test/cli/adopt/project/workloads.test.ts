@@ -1,6 +1,9 @@
+import { JsonObject } from "../../../../lib/cli/adopt/survey";
 import { KEEP_VALUE } from "../../../../lib/workloads/kept-values";
+import { normalized } from "../../../support/marathon/normalized-app";
+import { firstDeployment } from "./first-deployment";
 import { generated } from "./generated";
-import { application, marathon, metronome, survey } from "./surveys";
+import { agent, application, marathon, metronome, survey } from "./surveys";
 
 const frameworks = [marathon(), metronome()];
 
@@ -67,11 +70,37 @@ test("definitions become files without defaults, status, and passwords", async (
     schedules: [{ ...JOB.schedules[0], nextRunAt: undefined }],
   });
   expect(Object.keys(json("pods/cache.json"))).toEqual(["id", "containers", "networks", "scaling"]);
-  expect(Object.keys(project.cluster.settings)).toHaveLength(3);
+  expect(firstDeployment(project, [...applications, POD, JOB]).sort()).toEqual(["/cache", "/shop/web", "db.backup"]);
   expect(project.section("Values that stay in the cluster")).toContain(
     "applications/shop/web.json: env.DB_PASSWORD, fetch\\[0\\].uri",
   );
   expect(project.section("Left out")).toBe("");
+});
+
+test.each(["1.4.13", "1.11.24"])("the first apply changes no application of Marathon %s", async (version) => {
+  const ports = [{ containerPort: 80, hostPort: 0 }];
+  const bridged =
+    version === "1.4.13"
+      ? { container: { type: "DOCKER", docker: { image: "nginx", network: "BRIDGE", portMappings: ports } } }
+      : {
+          container: { type: "DOCKER", docker: { image: "nginx" }, portMappings: ports },
+          networks: [{ mode: "container/bridge" }],
+        };
+  const applications = [
+    { id: "/bridged", ...bridged, healthChecks: [{ protocol: "HTTP", path: "/", portIndex: 0 }] },
+    { id: "/no-ports", cmd: "true", portDefinitions: [], fetch: [{ uri: "https://example.com/a.tgz", extract: true }] },
+    {
+      id: "/slow",
+      cmd: "true",
+      maxLaunchDelaySeconds: 3600,
+      upgradeStrategy: { minimumHealthCapacity: 0, maximumOverCapacity: 1 },
+    },
+  ].map((each) => normalized(each, version) as JsonObject);
+  const running = marathon({}, { version, package: undefined, installation: "/opt/marathon/lib" });
+  const project = await generated(
+    survey({ frameworks: [running], agents: [agent({ containerizers: "docker,mesos" })], applications }),
+  );
+  expect(firstDeployment(project, applications)).toEqual(["/bridged", "/no-ports", "/slow"]);
 });
 
 test("a default of other applications stays in one with a persistent volume", async () => {

@@ -88,6 +88,18 @@ const OLD_ISOLATORS = new Map([
   ["posix/disk", ["disk/du"]],
 ]);
 
+/** The library requires an isolator for CPU and one for memory. Those of POSIX limit nothing. */
+function withMeasuring(settings: Settings, isolators: readonly string[]): string[] {
+  const missing = ["cpu", "mem"].filter(
+    (kind) => ![`posix/${kind}`, `cgroups/${kind}`, "cgroups/all"].some((name) => isolators.includes(name)),
+  );
+  const added = isolators.every((name) => name.includes("/")) ? missing.map((kind) => `posix/${kind}`) : [];
+  if (added.length > 0) {
+    settings.note("change", `The project adds ${added.join(" and ")} to isolation, which only measure what tasks use.`);
+  }
+  return [...isolators, ...added];
+}
+
 /** The flags whose default in the library differs from Mesos' own. */
 function ownDefaults(settings: Settings): Properties {
   const flag = (name: string, ofMesos: string, ofLibrary: string, normalize: (text: string) => string = String) => {
@@ -98,18 +110,16 @@ function ownDefaults(settings: Settings): Properties {
   const isPosix = settings.daemon.settings.launcher?.value === "posix";
   const hasCgroupsV2 = systemOf(settings.machine.system)?.os.cgroupVersion === 2;
   const canDrain = gte(versionOf(settings), "1.9.0");
-  const currentNames = (text: string) =>
-    text
-      .split(",")
-      .flatMap((name) => OLD_ISOLATORS.get(name) ?? name)
-      .join();
+  const isolators = (text: string) =>
+    withMeasuring(
+      settings,
+      text.split(",").flatMap((name) => OLD_ISOLATORS.get(name) ?? name),
+    ).join();
+  if (canDrain && settings.daemon.settings.http_command_executor?.value === "true" && !settings.daemon.settings.jwt_secret_key) {
+    settings.note("change", "The library adds jwt_secret_key, so that tasks survive if you turn on authentication later.");
+  }
   return {
-    isolation: flag(
-      "isolation",
-      "posix/cpu,posix/mem",
-      isPosix ? "posix/cpu,posix/mem" : "cgroups/cpu,cgroups/mem",
-      currentNames,
-    ),
+    isolation: flag("isolation", "posix/cpu,posix/mem", isPosix ? "posix/cpu,posix/mem" : "cgroups/cpu,cgroups/mem", isolators),
     cgroupsEnableCfs: flag("cgroups_enable_cfs", "false", String(!isPosix)),
     systemdEnableSupport: flag("systemd_enable_support", "true", String(!hasCgroupsV2)),
     // The library's default depends on the masters and on TLS.

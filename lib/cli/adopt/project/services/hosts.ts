@@ -92,7 +92,7 @@ export class Hosts {
   public checkIdentity(subject: string, { machine, daemon }: Instance, hostnameSetting: string): void {
     const hostname =
       (daemon.kind === "agent" ? this.registeredName(machine) : undefined) ?? daemon.settings[hostnameSetting]?.value;
-    const [name, ip] = [this.clusterName(machine), daemon.settings.ip?.value];
+    const [name, ip] = [this.clusterName(machine), (daemon.settings.ip ?? daemon.environment.LIBPROCESS_IP)?.value];
     if (hostname !== undefined && hostname !== name) {
       const text = `${hostnameSetting} on ${machine.hostname} changes from ${hostname} to ${name}, because each host needs one valid name of its own.`;
       const loss = " The agent would lose its ID and its tasks. Drain it, change its name, and adopt again.";
@@ -144,9 +144,8 @@ export class Hosts {
       const named = ["agent", "master", "marathon"].map((kind) => daemons.find((each) => each.kind === kind));
       const running = named.flatMap((daemon) => daemon?.settings.hostname?.value ?? daemon?.reportedFlags?.hostname ?? []);
       // Without the flag, Mesos looks its name up. For other machines, the address works without DNS.
-      const wanted = (this.registeredName(machine) ?? running[0] ?? (named[0] === undefined ? address : fqdn)).toLowerCase();
-      const isUsable =
-        /^(?!localhost\b)[a-z0-9]([a-z0-9.-]*[a-z0-9])?$/.test(wanted) && ![...this.clusterNames.values()].includes(wanted);
+      const wanted = this.registeredName(machine) ?? running[0] ?? (named[0] === undefined ? address : fqdn);
+      const isUsable = /^(?!localhost\b)\w([\w.-]*\w)?$/.test(wanted) && ![...this.clusterNames.values()].includes(wanted);
       name = isUsable ? wanted : address;
       this.clusterNames.set(machine, name);
     }

@@ -1,13 +1,9 @@
 import { Attempt, Properties, unlessEmpty } from "../code/code";
 import { whyNotLiteral } from "../text";
-import { Settings } from "./settings";
+import { OF_START_SCRIPT, Settings } from "./settings";
 import { size } from "./values";
 
 const MIB = 2 ** 20;
-
-/** Options of start scripts, which the library's units replace: logging, the process ID, and what happens without memory. */
-const OF_START_SCRIPT =
-  /^-(D(zookeeper\.(log\.|root\.logger)|log4j\.configuration|logback\.configurationFile|logger\.file|pidfile\.path|user\.dir|java\.library\.path|java\.util\.logging\.)|XX:(OnOutOfMemoryError|\+ExitOnOutOfMemoryError))/;
 
 /** Options that the library's units have too. */
 const SAME = ["-Dscala.concurrent.context.minThreads=5", "-Dscala.concurrent.context.maxThreads=64"];
@@ -24,12 +20,13 @@ export function javaProperties(settings: Settings, options = settings.daemon.jav
   if (heaps.length === 0) {
     settings.note(
       "change",
-      `Java chose the size of the heap. The project has a quarter of the memory, ${heap / MIB} MiB, like Java's limit.`,
+      `Java chose the size of the heap. The project has a quarter of the memory, ${heap / MIB} MiB, as its limit and as its initial size. Lower heapSize if that is more than it needs.`,
     );
   }
   const replaced = options.filter((option) => OF_START_SCRIPT.test(option));
   if (replaced.length > 0) {
-    settings.note("change", `The library's service sets up logging and the process itself, without ${replaced.join(" ")}.`);
+    const names = replaced.map((option) => option.split("=")[0]).join(", ");
+    settings.note("change", `The library's service has its own settings for logs and the process, instead of ${names}.`);
   }
   const others = options.filter(
     (option) => !/^-(Xm[sx]|XX:(Max|Initial)HeapSize=)/.test(option) && ![...replaced, ...SAME].includes(option),

@@ -1,12 +1,11 @@
-import gte from "semver/functions/gte";
 import { Failure } from "../../../failure";
-import { Attempt, Code, Name, Properties, unlessEmpty } from "../code/code";
+import { Attempt, Code, Name, unlessEmpty } from "../code/code";
 import { Hosts, whyNotHosts } from "./hosts";
 import { daemonProperties } from "./mesos-flags";
 import { modules } from "./mesos-json";
 import { parseZkUrl, secretOfPrincipal, zkAuthentication, ZkUrl } from "./secrets";
 import { attempt, Draft, instancesOf, Settings } from "./settings";
-import { mesosPackages, versionOf } from "./software";
+import { mesosPackages } from "./software";
 import { Ensembles } from "./zookeeper";
 
 /** What agents and frameworks need to know about the masters. */
@@ -56,7 +55,7 @@ export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Ma
     authentication: operator(draft, settings),
     modules: unlessEmpty([...modules(settings).values()]),
   };
-  const shared = daemonProperties(settings, "master", "/var/lib/mesos", httpFrameworks(draft, settings));
+  const shared = daemonProperties(settings, "master", "/var/lib/mesos");
   const name = program.construct("services", settings.subject, "new MesosMasters", "Masters", { ...own, ...shared });
   return { name, zooKeeper, url, packages, settings };
 }
@@ -83,30 +82,6 @@ function quorum({ survey }: Draft, settings: Settings): Code {
 
 function isOn({ daemon }: Settings, flag: string): boolean {
   return /^(true|1)$/.test(daemon.settings[flag]?.value ?? "");
-}
-
-/** The library requires that frameworks authenticate on both of their APIs, or on none. */
-function httpFrameworks({ survey }: Draft, settings: Settings): Properties {
-  if (
-    !isOn(settings, "authenticate_frameworks") ||
-    isOn(settings, "authenticate_http_frameworks") ||
-    !gte(versionOf(settings), "1.0.0")
-  ) {
-    return {};
-  }
-  settings.take("authenticate_http_frameworks");
-  const text = "The project adds authenticate_http_frameworks. Without it, any client can register as a framework over HTTP.";
-  const others = (survey.mesos?.frameworks ?? []).filter(({ kind }) => kind === undefined).map(({ name }) => name);
-  if (others.length > 0) {
-    settings.note(
-      "first",
-      `${text} Check that these frameworks send credentials if they use the HTTP API: ${others.join(", ")}.`,
-    );
-  } else {
-    settings.note("change", text);
-  }
-  const authenticators = settings.text("http_framework_authenticators") ?? "basic";
-  return { authenticateHttpFrameworks: true, httpFrameworkAuthenticators: authenticators };
 }
 
 /** Health checks, quotas, and weights need a login if the HTTP endpoints require one. */

@@ -1,5 +1,5 @@
 import { flagNamed, FlagScope, flagsOf, MesosFlag } from "../../../../mesos/flags/flag-catalogue";
-import { Code, Properties, unlessEmpty } from "../code/code";
+import { Attempt, Code, Properties, unlessEmpty } from "../code/code";
 import { acls } from "./mesos-json";
 import { attempt, directoryOf, limitsOf, numberOf, Settings } from "./settings";
 import { isDefault, typedValue } from "./values";
@@ -17,7 +17,7 @@ const OWNED = /^\/etc\/(mesos-master|mesos-slave|mesos-agent|zookeeper\/conf|mar
  *
  * @param own flags whose running value the caller has decided
  */
-export function daemonProperties(settings: Settings, daemon: Daemon, defaultWorkDir: string, own: Properties): Properties {
+export function daemonProperties(settings: Settings, daemon: Daemon, defaultWorkDir: string, own: Properties = {}): Properties {
   // Agents before Mesos 1.0 had a default.
   const workDir = directoryOf(settings.text("work_dir") ?? settings.daemon.reportedFlags?.work_dir ?? defaultWorkDir);
   if (settings.daemon.settings.log_dir === undefined) {
@@ -26,6 +26,7 @@ export function daemonProperties(settings: Settings, daemon: Daemon, defaultWork
   // The flag replaces this variable.
   settings.take("LIBPROCESS_PORT");
   noteOwnedFiles(settings);
+  const docker = dockerConfigFile(settings);
   const logDir = settings.property("log_dir", "/var/log/mesos", directoryOf);
   return {
     port: settings.property("port", daemon === "master" ? "5050" : "5051", numberOf),
@@ -34,10 +35,20 @@ export function daemonProperties(settings: Settings, daemon: Daemon, defaultWork
     acls: acls(settings),
     flags: unlessEmpty(sorted({ ...typedFlags(settings, daemon), ...own })),
     libprocess: unlessEmpty(typedFlags(settings, "libprocess")),
-    extraFlags: unlessEmpty(settings.rest("settings")),
+    extraFlags: unlessEmpty({ ...docker, ...settings.rest("settings") }),
     environment: unlessEmpty(settings.rest("environment")),
     limits: limitsOf(settings),
   };
+}
+
+/** The file has passwords, so the flag keeps naming it. */
+function dockerConfigFile(settings: Settings): Properties {
+  const path = settings.daemon.settings.docker_config?.valueFile;
+  if (path === undefined || OWNED.test(path)) {
+    return {};
+  }
+  settings.take("docker_config");
+  return { docker_config: new Attempt(`file://${path}`, `docker_config=file://${path}`, true) };
 }
 
 function sorted(properties: Properties): Properties {

@@ -37,13 +37,16 @@ export function acls(settings: Settings): Code {
       return [name, undefined];
     }
     const list = listOf(entries).map((entry) => {
+      for (const field of Object.keys(entry).filter((each) => each !== "principals" && each !== object)) {
+        settings.note("change", `The project omits the field ${field} of ${name} in acls, which Mesos ignores.`);
+      }
       const value = { principals: entity(entry.principals), [propertyOf(object)]: entity(entry[object]) };
       return new Attempt(value, `the entry ${JSON.stringify(entry)} of ${name} in acls`, true);
     });
     return [propertyOf(name), list.length === 0 ? undefined : new Attempt(list, `${name} in acls`, true)];
   });
-  const all = { permissive: String(permissive) === "false" ? false : undefined, ...Object.fromEntries(properties) };
-  return unlessEmpty(all) && new Attempt(all, "acls", true);
+  const all = { permissive: String(permissive) !== "false", ...Object.fromEntries(properties) };
+  return new Attempt(all, "acls", true);
 }
 
 function entity(json: Message | undefined): Code {

@@ -25,7 +25,7 @@ export function instancesOf({ machines }: Survey, kind: DaemonKind): Instance[] 
 
 /** Without these settings, a cluster can lose data, tasks, or protection. */
 const VITAL =
-  /dir|port|address|_ip6?$|^zk|auth|credential|secret|passw|acl|ssl|secure|jaas|sasl|keystore|firewall|whitelist|modules|hooks|plugin|role|user|registry$|resources|attributes|domain|isolation|containerizers|launcher|cgroups_(root|hier)|checkpoint|failover|^ha$|features/i;
+  /dir|(?<!sup|re)port|address|_ip6?$|^zk|auth|credential|secret|passw|acl|ssl|secure|jaas|sasl|keystore|firewall|whitelist|modules|hooks|plugin|role|user|registry$|^resources|attributes|domain|isolation|containerizers|launcher|cgroups_(root|hier)|checkpoint|failover|^ha$|features/i;
 
 /** Settings that differ between equal daemons. The library derives them from the machine. */
 const OF_MACHINE = /^(ip|hostname|hostname_lookup|ip_discovery_command|LIBPROCESS_IP|METRONOME_LEADER_ELECTION_HOSTNAME)$/;
@@ -35,6 +35,10 @@ const OWN_ADDRESS = /^(advertise_ip|LIBPROCESS_ADVERTISE_IP)$/;
 
 /** Settings with a list of servers, whose order and spelling do not matter. */
 const SERVERS = /^(zk|master|METRONOME_ZK_URL|METRONOME_MESOS_MASTER_URL)$/;
+
+/** Options of start scripts, which the library's units replace: logging, the process ID, and what happens without memory. */
+export const OF_START_SCRIPT =
+  /^-(D(zookeeper\.(log\.|root\.logger)|log4j\.configuration|logback\.configurationFile|logger\.file|pidfile\.path|user\.dir|java\.library\.path|java\.util\.logging\.)|XX:(OnOutOfMemoryError|\+ExitOnOutOfMemoryError))/;
 
 /** The settings and variables of a daemon that equal daemons share. */
 function sharedSettings({ machine, daemon }: Instance): Array<[string, Setting]> {
@@ -51,7 +55,7 @@ export function fingerprint(instance: Instance): Record<string, string> {
   return {
     ...Object.fromEntries(sharedSettings(instance).map(([key, { value }]) => [key, valueOf(key, value)])),
     version: instance.machine.packages.find((each) => each.name === name)?.version ?? version,
-    "Java options": javaOptions.join(" "),
+    "Java options": javaOptions.filter((option) => !OF_START_SCRIPT.test(option)).join(" "),
   };
 }
 
@@ -70,6 +74,10 @@ export class Settings {
     const [[usual], ...others] = largestFirst(groupsOf(instances, fingerprint));
     ({ daemon: this.daemon, machine: this.machine } = usual);
     this.remaining = new Map(sharedSettings(usual));
+    const user = ["master", "agent"].includes(this.daemon.kind) ? "root" : this.daemon.kind;
+    if (this.daemon.user !== user) {
+      this.note("change", `It runs as ${user} instead of ${this.daemon.user}.`);
+    }
     for (const group of others) {
       const [wanted, own] = [usual, group[0]].map((each) => new Map(Object.entries(fingerprint(each))));
       const where = someOf(group.map(({ machine }) => machine.hostname));
