@@ -39,6 +39,8 @@ def read_marathon(daemon):
         daemon.running[variable[9:].lower()] = {"value": daemon.environment.pop(variable) or "true", "source": "environment"}
     for name, value in marathon_arguments(daemon.process.arguments):
         daemon.running[name] = {"value": value, "source": "argument"}
+    # An application can contain Marathon's own passwords.
+    daemon.hidden_settings(daemon.running)
     try:
         read_marathon_api(daemon)
     except Unreadable as error:

@@ -47,12 +47,14 @@ NAME_IN_TEXT = re.compile(
     r"""(?<![\w.-])(?:(--?[A-Za-z][\w.-]*)[ \t]+(?![-=])|([\w.-]+)(?:[ \t]*=[ \t]*|\\?["']\s*:\s*(?=\\?["'])|:[ \t]+))"""
 )
 QUOTED_VALUE = re.compile(r"""\\"((?:(?!\\").)*)|"((?:\\.|[^"\\])*)|'([^']*)""")
+# Encoded data can look like a long name.
+MAX_NAME = 100
 OPTION = re.compile(r"--?[\w.-]+\Z")
 
 
 def names_password(name):
     # type: (str) -> bool
-    words = re.sub(r"[\W_]+", "_", re.sub(r"([a-z])([A-Z])", r"\1_\2", re.sub("^-D", "", name))).strip("_").lower()
+    words = re.sub(r"[\W_]+", "_", re.sub(r"([a-z])([A-Z])", r"\1_\2", re.sub("^-D", "", name[-MAX_NAME:]))).strip("_").lower()
     is_option = words in ("requirepass", "masterauth")
     return is_option or (SECRET_WORD.search(words) is not None and DESCRIBING_WORD.search(words) is None)
 

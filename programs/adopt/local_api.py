@@ -79,12 +79,12 @@ class LocalApi(object):
         except ValueError:
             raise Unreadable("%s answers without JSON" % name)
 
-    def read_if_present(self, path, default):
-        # type: (str, Any) -> Any
-        """For an endpoint that old versions lack."""
+    def read_if_present(self, path, default, absent=(404,)):
+        # type: (str, Any, Tuple[int, ...]) -> Any
+        """For an endpoint that old versions lack, or that Mesos' firewall can close."""
         try:
             return self.read(path)
         except Unreadable as error:
-            if error.status != 404:
+            if error.status not in absent:
                 raise
             return default

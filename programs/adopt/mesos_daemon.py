@@ -21,7 +21,7 @@ WRAPPER_FLAGS = {
 WRAPPER_VARIABLES = set(WRAPPER_FLAGS["master"]) | set(WRAPPER_FLAGS["agent"]) | set(["ULIMIT"])
 # Mesos takes `file://` in these flags for the path itself, and not for the file's content.
 PATH_FLAGS = ("credentials", "credential", "http_credentials", "whitelist", "jwt_secret_key")
-# These are in capitals, but are no flags.
+# These have the prefix of flags, but libraries read them.
 OTHER_VARIABLES = ("MESOS_NATIVE_JAVA_LIBRARY", "MESOS_NATIVE_LIBRARY", "MESOS_LOG_AUTO_COMPACT_DISABLED")
 
 
@@ -154,7 +154,8 @@ def read_wrapper(daemon, flags, wrapper, word):
         elif name != "?no-logger":
             name, entry = flags.parse(name[1:] if name.startswith("?") else name + "=" + host.text(path))
             # A stray file can be a bare password.
-            daemon.configure(name, dict(entry if name in flags.types else {"value": ""}, file=path))
+            is_flag = name in flags.types or any(word.partition("=")[0] == "--" + name for word in daemon.process.arguments)
+            daemon.configure(name, dict(entry if is_flag else {"value": ""}, file=path))
             daemon.config_files.append(path)
     for name in ("attributes", "resources") if daemon.kind == "agent" else ():
         paths = [path for path in host.files(folder + "/" + name) if is_read(path) and host.text(path)]
@@ -179,7 +180,7 @@ def read_api(daemon, flags):
             context = local_tls(*[host.path(daemon.process.absolute(tls_variable(name))) for name in ("CERT_FILE", "KEY_FILE")])
         api = LocalApi(host, daemon.number("port", 5050 if is_master else 5051), logins, context)
         daemon.results["listensOn"] = api.address
-        daemon.version = api.read("/version").get("version")
+        daemon.version = api.read_if_present("/version", {}, (403, 404)).get("version", daemon.version)
         read_reported_flags(daemon, flags, api)
         if is_master:
             read_leader(daemon, api)

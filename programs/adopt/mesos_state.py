@@ -42,7 +42,7 @@ def read_leader(daemon, api):
         except Unreadable as error:
             daemon.host.gaps.append("cannot read the %s: %s" % (subject, error))
             return default
-        if action and not sees_everything(acls, action, api.principal):
+        if not sees_everything(acls, action, api.principal):
             daemon.host.gaps.append(
                 "the ACLs can hide some %s from every login on this machine; allow %s for one principal of the masters' credentials"
                 % (subject, action)
@@ -67,7 +67,7 @@ def read_leader(daemon, api):
     frameworks = read("frameworks", "view_frameworks", {}, "/frameworks").get("frameworks", [])
     weights = read("weights and reservations", "view_roles", [], "/weights")
     quotas = read("quotas", "get_quotas", {}, "/api/v1", "GET_QUOTA").get("get_quota", {}).get("status", {})
-    schedule = read("maintenance windows", "get_maintenance_schedules", {}, "/maintenance/schedule")
+    schedule = api.read_if_present("/maintenance/schedule", {}, (401, 403, 404))
     state = {
         "agents": [agent_summary(agent) for agent in agents.get("slaves", []) + agents.get("recovered_slaves", [])],
         "frameworks": [framework_summary(framework) for framework in frameworks],

@@ -78,7 +78,8 @@ def describe_file(host, hider, name, path, started):
     is_public = PUBLIC_FILE.search(name or "") is not None
     # Comments in a configuration file often show an example of a password.
     content = text if is_public else re.sub(r"(?m)^\s*#.*", "", text)
-    own_name = "" if name else path.rpartition("/")[2]
+    is_path = host.is_file(re.sub("^file://", "", content.strip())[:255]) and "/" in content
+    own_name = "" if name or is_path else path.rpartition("/")[2]
     if PRIVATE_FILE.search(name or "") or (is_text and has_marker(hider.named(own_name, content.strip()))):
         return dict(result, isSecret=True)
     return dict(result, text=text) if is_text and is_public else result

@@ -76,7 +76,8 @@ class Process(object):
             return "zookeeper"
         if "metronome" in main or (main.startswith("play.") and "metronome" in ":".join(self.class_path)):
             return "metronome"
-        return "marathon" if re.match(r"(mesosphere\.)?marathon", main) else None
+        pattern = r"(mesosphere\.marathon\.)?(marathon(-assembly|-runnable)?(-\d.*)?(\.jar)?|(?<=\.)Main)\Z"
+        return "marathon" if re.match(pattern, main) else None
 
     def environment(self):
         # type: () -> Dict[str, str]

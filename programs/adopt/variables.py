@@ -11,8 +11,10 @@ if MYPY:
 # Stands for a part of a value that only a running shell would know.
 COMPUTED = "\0"
 
-EXPANSION = r"`[^`]*`|\$\((?:[^()]|\([^()]*\))*\)|\$\{[^}]*\}|\$\w+"
-SHELL_PART = re.compile(r"""(?s)'[^']*'|"(?:\\.|%s|[^"\\])*"|\\.|%s|[^\s;]""" % (EXPANSION, EXPANSION))
+SUBSTITUTION = r"`[^`]*`|\$\((?:[^()]|\([^()]*\))*\)"
+EXPANSION = SUBSTITUTION + r"|\$\{[^}]*\}|\$\w+"
+# The choices within double quotes exclude each other, or an unclosed quote would take exponential time.
+SHELL_PART = re.compile(r"""(?s)'[^']*'|"(?:\\.|%s|\$(?!\()|[^"\\`$])*"|\\.|%s|[^\s;]""" % (SUBSTITUTION, EXPANSION))
 SHELL_TOKEN = re.compile(r"(?s)#[^\n]*|[\n;]|(?:%s)+" % SHELL_PART.pattern[4:])
 ASSIGNMENT = re.compile(r"(?s)([A-Za-z_]\w*)=(.*)\Z")
 UNIT_WORD = re.compile(r"""(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|\S)+""")

@@ -1,6 +1,7 @@
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { Command } from "commander";
+import { Command, Option } from "commander";
 import { dangersOf } from "../adopt/dangers";
+import { previewAdoption } from "../adopt/preview/preview";
 import { writeProject } from "../adopt/project";
 import { readCluster } from "../adopt/reading";
 import { HOST_NAME } from "../adopt/reading/connection";
@@ -8,10 +9,12 @@ import { missingParts, summaryOf } from "../adopt/reading/summary";
 import { Failure } from "../failure";
 import { print } from "../output";
 import { withReminders } from "../progress";
+import { StackOptions } from "../stacks";
 
 const NEEDS_ATTENTION = 2;
 
-interface AdoptOptions {
+interface AdoptOptions extends StackOptions {
+  readonly preview?: boolean;
   readonly out?: string;
   readonly sshConfig?: string;
   readonly acceptNewHostKeys?: boolean;
@@ -26,19 +29,28 @@ export function adoptCommand(): Command {
         "and Python on each machine. Exits with 0 if the project is ready, with 2 if something could not be read or must be done before " +
         "the first apply, and with 1 if no project was written.",
     )
-    .usage("[user@]host --out <folder> [options]")
-    .argument("<host>", "a machine of the cluster, as [user@]host; the user applies to all machines")
+    .usage("[user@]host --out <folder> [options]\n       mesos-constructs adopt --preview [stacks...]")
+    .argument("[names...]", "a machine of the cluster, as [user@]host; with --preview, names of stacks (default: all)")
     .option("--out <folder>", "the folder of the new project, which must be empty or not exist")
     .option("--ssh-config <file>", "the configuration of ssh, for users, keys, ports, and jump hosts (default: ~/.ssh/config)")
     .option("--accept-new-host-keys", "add unknown host keys to known_hosts without a check; changed keys are still refused")
-    .action((login: string, options: AdoptOptions) => adopt(login, options));
+    .addOption(
+      new Option(
+        "--preview",
+        "in the project, after cdktn synth: show what the first apply would change; exits with 1 if it would refuse",
+      ).conflicts(["out", "sshConfig", "acceptNewHostKeys"]),
+    )
+    .action((names: string[], _, command: Command) => {
+      const options = command.optsWithGlobals<AdoptOptions>();
+      return options.preview ? previewAdoption(options, names) : adopt(names.join(" "), options);
+    });
 }
 
 async function adopt(login: string, { out, sshConfig, acceptNewHostKeys }: AdoptOptions): Promise<void> {
   const [, user, host = ""] = /^(?:(\w[\w.@-]*)@)?([^@]*)$/.exec(login) ?? [];
   if (!HOST_NAME.test(host)) {
     throw new Failure(
-      `the machine must be [user@]host with a name or an IPv4 address, got ${JSON.stringify(login)}`,
+      `adopt needs one machine as [user@]host, with a host name or an IPv4 address, got ${JSON.stringify(login)}`,
       "write it like operator@10.0.0.11, and set a port in your SSH configuration",
     );
   }

@@ -97,5 +97,5 @@ test("starts any Python as root", async () => {
   const command = lastArguments().at(-1) ?? "";
   const started = (commands: Record<string, string>) => runWithFakes(command, { commands, real: ["sh"] }).calls.at(-1);
   expect(started({ id: "echo 0", python3: "", "python2.7": "" })).toMatch(/^python3 -B -E -c import json/);
-  expect(started({ id: "echo 1000", sudo: "", "python2.7": "" })).toMatch(/^sudo -n python2.7 -B -E -c import json/);
+  expect(started({ id: "echo 1000", sudo: "", "python2.7": "" })).toMatch(/^sudo -n \/\S+\/python2.7 -B -E -c import json/);
 });

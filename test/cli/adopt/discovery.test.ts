@@ -25,7 +25,7 @@ function leaderOf(numbers: readonly number[]): Partial<DaemonReport> {
 
 function visitOf(number: number, daemons: readonly DaemonReport[]): Visit {
   const { ssh, ...machine } = madeUpMachine(number, []);
-  const addresses = ["172.17.0.1", ...machine.addresses];
+  const addresses = [...machine.addresses, "172.17.0.1"];
   const resolves = { "zk.example": ["10.0.0.1", "10.0.0.2"], localhost: ["127.0.0.1"] };
   return { ssh, report: { ...machine, addresses, resolves, daemons, hostKeys: [], gaps: [], notes: [] } };
 }
@@ -135,4 +135,30 @@ test("says that the agents are unknown without a leader", async () => {
   expect(missingParts((await read("node-1", machines)).survey)).toEqual([
     expect.stringContaining("cluster: no leading master answered"),
   ]);
+});
+
+test("notices a stopped master by the quorum", async () => {
+  const { settings } = madeUpDaemon("master", { zk: "zk://zk.example/mesos", quorum: "2" });
+  const machines = cluster().set(
+    1,
+    visitOf(1, [daemon("zookeeper", []), daemon("master", MASTERS, { settings, isStartKnown: false })]),
+  );
+  expect(missingParts((await read("node-1", machines)).survey)).toEqual([
+    expect.stringContaining("a quorum of 2 is for 3 masters, but the cluster shows 2"),
+  ]);
+});
+
+test("joins the instances of one Marathon, even if one does not answer, and keeps a second Marathon apart", () => {
+  const marathon = (frameworkId: string) => ({
+    marathon: { frameworkId, info: {}, applications: [], pods: [], groups: [], deploying: [] },
+  });
+  const visits = [marathon("A"), { apiFailure: "no answer" }, marathon("A"), marathon("B")].map((more, index) =>
+    visitOf(index + 1, [daemon("marathon", [], more)]),
+  );
+  const { marathons, gaps } = surveyOf({ visits, leads: [], unreachable: [] });
+  expect(marathons.map(({ frameworkId, machines }) => [frameworkId, machines.length])).toEqual([
+    ["A", 3],
+    ["B", 1],
+  ]);
+  expect(gaps).not.toContainEqual(expect.objectContaining({ text: "no answer" }));
 });

@@ -1,4 +1,4 @@
-import { readdirSync, statSync } from "fs";
+import { readdirSync, rmSync, statSync } from "fs";
 import { join } from "path";
 import { surveyOf } from "../../../lib/cli/adopt/reading/assemble";
 import { MachineReport } from "../../../lib/cli/adopt/reading/machine-report";
@@ -218,4 +218,36 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
       ]),
     );
   });
+});
+
+test("a machine with upstart and only ZooKeeper leads to the masters, unless it serves several clusters", async () => {
+  const info = '{"hostname": "master", "pid": "master@10.0.0.1:5050"}';
+  const member = async (name: string, znodes: Record<string, string>) => {
+    const port = await servers.zookeeper({}, znodes);
+    const machine = new MadeUpMachine(join(folder, name), "10.0.0.5")
+      .write({
+        "/sbin/initctl": "",
+        "/etc/init/zookeeper.conf": "respawn\nscript\n  exec java\nend script\n",
+        "/etc/init/mesos-master.conf": "exec /usr/bin/mesos-init-wrapper master\n",
+        "/etc/init/mesos-master.override": "manual\n",
+        "/zoo.cfg": "dataDir=/data\ndynamicConfigFile=/data/dynamic\n",
+        "/data/dynamic": `server.7=10.0.0.5:2888:3888:participant;0.0.0.0:${port}\n`,
+        "/data/myid": "7",
+      })
+      .run({ words: ["java", "org.apache.zookeeper.server.quorum.QuorumPeerMain", "zoo.cfg"] })
+      .listen(port);
+    rmSync(join(machine.root, "/run/systemd"), { recursive: true });
+    return machine;
+  };
+  const [own, shared] = await reportsOf("python3", [
+    await member("own", { "/a/json.info_1": info, "/kafka/brokers": "" }),
+    await member("shared", { "/a/json.info_1": info, "/b/json.info_1": info }),
+  ]);
+  expect(own).toMatchObject({
+    daemons: [
+      { unit: { name: "zookeeper", isEnabled: true }, peers: [{ name: "10.0.0.5" }, { kind: "master", address: "10.0.0.1" }] },
+    ],
+    idleUnits: [{ name: "mesos-master", isEnabled: false }],
+  });
+  expect(shared.gaps).toContain("ZooKeeper serves several clusters, at /a, /b; name a master of one of them");
 });

@@ -46,6 +46,7 @@ export function surveyOf({ visits, leads, unreachable }: Discovery): Survey {
           : `${names.join(" and ")} each lead a cluster, and only the state of the first was kept; stop the masters that do not belong to yours`,
     });
   }
+  gaps.push(...missingMasters(running, unreachable));
   const registered = leaders[0]?.state.frameworks ?? [];
   const marathons = frameworkStates(running, "marathon", gaps).map(({ machines, state }) => ({ ...state, machines }));
   const metronomes = frameworkStates(running, "metronome", gaps).map(({ machines, daemon, state }) => {
@@ -74,6 +75,15 @@ const NAMES: Readonly<Record<DaemonKind, string>> = {
   metronome: "an instance of Metronome",
 };
 
+/** A stopped master is not in ZooKeeper, so only the quorum shows that it is missing. */
+function missingMasters(running: readonly Running[], unreachable: Discovery["unreachable"]): Note[] {
+  const masters = running.filter(({ daemon }) => daemon.kind === "master");
+  const count = masters.length + unreachable.filter(({ expected }) => expected.includes("master")).length;
+  const quorum = Math.max(0, ...masters.map(({ daemon: { settings } }) => (settings.zk && Number(settings.quorum?.value)) || 0));
+  const text = `a quorum of ${quorum} is for ${2 * quorum - 1} masters, but the cluster shows ${count}; start the others, or correct the quorum`;
+  return count < 2 * quorum - 1 ? [{ text }] : [];
+}
+
 /** @param knownAs the addresses by which other machines refer to it */
 function machineOf({ report, ssh }: Visit, knownAs: ReadonlyArray<string | undefined>): SurveyedMachine {
   const { hostname, fqdn, addresses, resolves, system, packages, daemons, idleUnits } = report;
@@ -90,13 +100,18 @@ function machineOf({ report, ssh }: Visit, knownAs: ReadonlyArray<string | undef
   return { hostname, fqdn, address, addresses, resolves, ssh, system, packages, daemons: daemons.map(daemonOf), idleUnits };
 }
 
-/** Instances with the same znode are one cluster, and one answer is enough for it. */
+/** Instances with the same framework ID, or else the same znode, are one cluster, and one answer is enough for it. */
 function frameworkStates<Kind extends "marathon" | "metronome">(running: readonly Running[], kind: Kind, gaps: Note[]) {
+  const all = running.filter(({ daemon }) => daemon.kind === kind);
+  const placeOf = ({ daemon: { settings } }: Running) => {
+    const { zk, METRONOME_ZK_URL: url = zk, METRONOME_FRAMEWORK_NAME: name } = settings;
+    return `${/^zk:\/\/(?:.*@)?[^/]*(\/.*)/.exec(url?.value ?? "")?.[1] ?? `/${kind}`} ${name?.value ?? kind}`;
+  };
   const clusters = new Map<string, Running[]>();
-  for (const each of running.filter(({ daemon }) => daemon.kind === kind)) {
-    const { zk, METRONOME_ZK_URL: url = zk } = each.daemon.settings;
-    const znode = /^zk:\/\/(?:.*@)?[^/]*(\/.*)/.exec(url?.value ?? "")?.[1] ?? `/${kind}`;
-    clusters.set(znode, [...(clusters.get(znode) ?? []), each]);
+  for (const each of all) {
+    const answering = [each, ...all].find((other) => placeOf(other) === placeOf(each) && other.daemon.marathon !== undefined);
+    const key = answering?.daemon.marathon?.frameworkId ?? placeOf(each);
+    clusters.set(key, [...(clusters.get(key) ?? []), each]);
   }
   return [...clusters.values()].flatMap((instances) => {
     const answered = instances.find(({ daemon }) => daemon[kind] !== undefined);

@@ -31,8 +31,8 @@ const NO_PYTHON = 97;
 const REMOTE_COMMAND = `sh -c '${[
   "cd /",
   "for python in python3 python2.7 /usr/libexec/platform-python",
-  "do command -v $python >/dev/null || continue",
-  'set -- $python -B -E -c "import json, sys; exec(json.loads(sys.stdin.readline()))"',
+  "do found=$(command -v $python) || continue",
+  'set -- "$found" -B -E -c "import json, sys; exec(json.loads(sys.stdin.readline()))"',
   '[ "$(id -u)" -eq 0 ] || set -- sudo -n "$@"',
   'exec "$@"',
   "done",
