@@ -13,6 +13,8 @@ if MYPY:
     from typing import Any, Dict, List, Tuple  # noqa: F401
 
 MARATHON_FOLDER = "/etc/marathon/conf"
+# The start script before version 1.5 keeps these for itself.
+SCRIPT_OPTIONS = ("no-logger", "no_logger")
 STATUS_FIELD = re.compile(r"tasks.*|deployments|lastTaskFailure|taskStats|readinessCheckResults|activeRuns|history(Summary)?")
 
 
@@ -25,7 +27,7 @@ def marathon_arguments(words):
             options.append((name, [value] if separator else []))
         elif options and not word.startswith(("-D", "-J")):
             options[-1][1].append(word)
-    return [(name, " ".join(values) or "true") for name, values in options if name != "no-logger"]
+    return [(name, " ".join(values) or "true") for name, values in options]
 
 
 def is_marathon_variable(name):
@@ -46,6 +48,9 @@ def read_marathon(daemon):
     except Unreadable as error:
         daemon.results["apiFailure"] = "cannot read Marathon's applications: %s" % error
     read_marathon_start(daemon)
+    for name in SCRIPT_OPTIONS:
+        daemon.running.pop(name, None)
+        daemon.configured.pop(name, None)
     follow_framework(daemon, daemon.value("zk"), daemon.value("master"))
 
 
@@ -66,7 +71,7 @@ def read_marathon_start(daemon):
         name = os.path.basename(path)
         value = "true" if name.startswith("?") else host.text(path).rstrip("\n")
         # An argument of the unit replaces the file.
-        if name.lstrip("?") not in list(daemon.configured) + ["no-logger"]:
+        if name.lstrip("?") not in daemon.configured:
             daemon.configure(name.lstrip("?"), {"value": value, "file": path})
             daemon.config_files.append(path)
     for variable in sorted(filter(is_marathon_variable, variables.entries)):

@@ -220,6 +220,7 @@ async function addStandby(machine: MadeUpMachine, servers: MadeUpServers): Promi
       "/etc/roles": "a",
       "/etc/marathon/conf/http_port": `${marathonPort}\n`,
       "/etc/marathon/conf/?disable_ha": "",
+      "/etc/marathon/conf/?no_logger": "",
       "/etc/marathon/conf/http_credentials": `admin:${SECRET}\n`,
       "/proc/3/root/etc/hostname": "container",
     })
