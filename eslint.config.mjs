@@ -73,7 +73,7 @@ const layers = Object.entries(MAY_IMPORT).map(([layer, allowed]) => ({
 }));
 
 /** Each of these folders in lib/cli belongs to one command. Only its own files and its file in commands/ import it. */
-const COMMANDS = ["cost", "drift", "logs", "replace", "restore", "rotate", "run-task", "shell", "status", "ui"];
+const COMMANDS = ["adopt", "cost", "drift", "logs", "replace", "restore", "rotate", "run-task", "shell", "status", "ui"];
 
 const commands = COMMANDS.map((command) => ({
   target: [`./lib/cli/!(${command}|commands)/**/*`, "./lib/cli/*.ts", `./lib/cli/commands/!(${command}).ts`],

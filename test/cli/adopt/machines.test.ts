@@ -140,7 +140,10 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
         docker_config: { valueFile: "/etc/docker.json" },
       },
       disagreements: [{ setting: "gc_delay", running: "1days", configured: "2days", file: "/etc/delay" }],
-      ignored: [{ name: "/etc/mesos-slave/isolation", value: "cgroups/cpu" }],
+      ignored: [
+        { name: "/etc/mesos-slave/isolation", value: "cgroups/cpu" },
+        { name: "MESOS_CHECKPOINT", reason: "Mesos 1.9.0 has no such flag" },
+      ],
     });
   });
 

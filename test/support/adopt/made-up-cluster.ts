@@ -167,7 +167,11 @@ async function addAgent(machine: MadeUpMachine, servers: MadeUpServers, zk: stri
     "--gc_delay=file:///etc/delay",
     "--docker_config=/etc/docker.json",
   ];
-  const environment = { MESOS_WORK_DIR: "/work", MESOS_EXECUTOR_ENVIRONMENT_VARIABLES: `{"API_TOKEN": "${SECRET}"}` };
+  const environment = {
+    MESOS_WORK_DIR: "/work",
+    MESOS_CHECKPOINT: "true",
+    MESOS_EXECUTOR_ENVIRONMENT_VARIABLES: `{"API_TOKEN": "${SECRET}"}`,
+  };
   const { root } = machine
     .write({
       "/answers/-qa": "mesos 1.9.0-2.0.1.el7\nbash 4-1\n",

@@ -10,10 +10,18 @@ const OWN_VARIABLE = /^(LIBPROCESS|SSL|GLOG|MESOSPHERE)_/;
 
 /** A daemon with the file of each setting, and with what its next start would change. */
 export function daemonOf(report: DaemonReport): Daemon {
-  const { kind, version, executable, installation, user, unit, reportedFlags, javaOptions, openFiles, files, ignored } = report;
+  const { kind, version, executable, installation, user, unit, reportedFlags, javaOptions, openFiles, files } = report;
+  const foreign = foreignVariables(report);
   const unknown = unknownFlags(report);
-  const configured = Object.entries(report.configuredSettings).filter(([name]) => !unknown.includes(name));
-  const settings = compared(loadedSettings(report), new Map(configured), report.isStartKnown);
+  const counts = ([name]: [string, unknown]) => !unknown.includes(name) && !foreign.includes(name);
+  const running = Object.fromEntries(Object.entries(loadedSettings(report)).filter(counts));
+  const settings = compared(running, new Map(Object.entries(report.configuredSettings).filter(counts)), report.isStartKnown);
+  const ignored = foreign.map((name) => ({
+    name: `MESOS_${name.toUpperCase()}`,
+    value: report.settings[name].value,
+    file: report.configuredSettings[name]?.file,
+    reason: `Mesos ${version} has no such flag`,
+  }));
   const environment = compared(report.environment, new Map(Object.entries(report.configuredEnvironment)), report.isStartKnown);
   const failures = unknown.map((name) => `${report.configuredSettings[name].file} sets the unknown flag ${name}`);
   return {
@@ -26,7 +34,8 @@ export function daemonOf(report: DaemonReport): Daemon {
       ...environment.disagreements.filter(({ setting, file }) => file !== undefined || OWN_VARIABLE.test(setting)),
     ],
     startFailures: [...(report.startFailures ?? []), ...failures],
-    ...{ ignored, zookeeper: report.zookeeper, agentId: report.agentId },
+    ignored: [...report.ignored, ...ignored],
+    ...{ zookeeper: report.zookeeper, agentId: report.agentId },
   };
 }
 
@@ -44,6 +53,17 @@ function unknownFlags({ kind, configuredSettings, settings, reportedFlags }: Dae
   }
   const known = new Set([...flagsOf(kind).map(({ name }) => name), ...Object.keys({ ...settings, ...reportedFlags })]);
   return Object.keys(configuredSettings).filter((name) => !known.has(name));
+}
+
+/** Mesos silently ignores a variable for a flag of a different version. `/flags` shows every flag that has a value. */
+function foreignVariables({ kind, settings, reportedFlags }: DaemonReport): string[] {
+  if ((kind !== "master" && kind !== "agent") || reportedFlags === undefined) {
+    return [];
+  }
+  return flagsOf(kind)
+    .filter(({ since = "0", removed }) => removed !== undefined || !since.startsWith("0"))
+    .map(({ name }) => name)
+    .filter((name) => settings[name]?.source === "environment" && !(name in reportedFlags));
 }
 
 /** Mesos reads `file://` once. If the file has changed since, only `/flags` has the value. It prints JSON in a different format. */
