@@ -46,7 +46,7 @@ describe("adopting a cluster with public files", () => {
         containerizers: "docker,mesos",
         image_providers: "docker",
         isolation,
-        resources: "ports:[1-1000,8000-8000,31000-32000]",
+        resources: "ports:[1-5000,8000-9000,31000-32000]",
         attributes: "rack:rack-2",
         network_cni_config_dir: "/etc/cni",
         network_cni_plugins_dir: "/opt/cni",

@@ -175,3 +175,13 @@ test("accepts references as values, and names a map that is one reference", () =
     "environment must be a map with literal keys",
   );
 });
+
+test("docker_config in extraFlags can only name a file, and only if no property sets the flag", () => {
+  const extraFlags = { docker_config: "file:///etc/logins.json" };
+  const agents = (settings: object) => () => cluster({ "mesos-agent": settings });
+  expect(machineWith({ "mesos-agent": { extraFlags } }).file("/etc/mesos-agent/docker_config").content).toBe(
+    "file:///etc/logins.json\n",
+  );
+  expect(agents({ extraFlags: { docker_config: "{}" } })).toThrow("use flags.dockerConfig");
+  expect(agents({ extraFlags, flags: { dockerConfig: { auths: {} } } })).toThrow("use flags.dockerConfig");
+});

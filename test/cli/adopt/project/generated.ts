@@ -26,9 +26,17 @@ export async function amongFiles<Result>(
   }
 }
 
+/** Rendering takes most of the time, and the tests that need it do it afterwards. */
+class TerraformStack extends cdktf.TerraformStack {
+  public override toTerraform(): object {
+    return {};
+  }
+}
+
 /** Generates a project, and tries it in this process. */
 export function projectOf(survey: Survey, dangers: readonly Danger[] = []): Promise<Project> {
-  const trial = (script: string) => Promise.resolve(new Function("cdktf", "library", script)(cdktf, library));
+  const trial = (script: string) =>
+    Promise.resolve(new Function("cdktf", "library", script)({ ...cdktf, TerraformStack }, library));
   return projectFiles(survey, dangers, {
     library: libraryPackage,
     withTrial: (files, action) => amongFiles(files, () => action(trial)),

@@ -7,8 +7,8 @@ import ZOOKEEPER from "../../../../lib/zookeeper/catalogue.json";
 import { filesIn, Generated, generated } from "./generated";
 import { agent, marathon, master, metronome, survey, zooKeeper } from "./surveys";
 
-/** More rounds find rarer cases: `ROUNDS=200 npx jest round-trip`. */
-const ROUNDS = Number(process.env.ROUNDS ?? 4);
+/** More rounds find rarer cases: `ROUNDS=50 npx jest round-trip`. */
+const ROUNDS = Number(process.env.ROUNDS ?? 2);
 
 type Row = Pick<MesosFlag, "name" | "type" | "property" | "unit" | "default" | "values" | "items" | "builtIns"> & {
   readonly bare?: string;

@@ -76,6 +76,16 @@ describe("machines", () => {
     expect(project.files["hosts.ts"]).not.toContain("odd");
   });
 
+  test("masters share the jump host that some of them need", async () => {
+    const cluster = survey();
+    const jump = { proxyJump: "me@10.0.0.11:22", proxyHostKeys: ["ssh-ed25519 AAAA"] };
+    const machines = cluster.machines.map((each, index) => (index === 2 ? { ...each, ssh: { ...each.ssh, ...jump } } : each));
+    const { main, section, isSafe } = await generated({ ...cluster, machines });
+    expect(main).toContain('bastion: { host: "10.0.0.11", user: "me", hostKey: "ssh-ed25519 AAAA" }');
+    expect(section("What the first apply changes")).toContain("a different one for master-1, master-2");
+    expect(isSafe).toBe(true);
+  });
+
   test("unpacked software stays where it is", async () => {
     const source = { package: undefined, version: "1.9.0" };
     const { main, section } = await generated(

@@ -29,7 +29,7 @@ export class Program {
   public readonly files = new Map<string, string>();
 
   /** Long lists, which `hosts.ts` exports. */
-  public readonly lists = new Map<string, Code>();
+  public readonly lists = new Map<string, { readonly value: Code; readonly isAlike: boolean }>();
 
   private readonly added: Statement[] = [];
   private readonly ids = new UniqueNames("");
@@ -57,9 +57,10 @@ export class Program {
     return new Name(variable);
   }
 
-  public list(wanted: string, value: readonly Code[] | Properties): Name {
+  /** @param isAlike whether any item can stand for all in a quick trial */
+  public list(wanted: string, value: readonly Code[] | Properties, isAlike = false): Name {
     const variable = this.variables.take(wanted);
-    this.lists.set(variable, value);
+    this.lists.set(variable, { value, isAlike });
     return new Name(variable);
   }
 
@@ -110,7 +111,7 @@ export class Program {
   }
 
   public get hostsText(): string {
-    return [...this.lists].map(([name, value]) => `${printStatement(`export const ${name} = `, value)}\n`).join("\n");
+    return [...this.lists].map(([name, { value }]) => `${printStatement(`export const ${name} = `, value)}\n`).join("\n");
   }
 
   /** Sorts identifiers by the module that exports them. */

@@ -12,6 +12,7 @@ import { attributes, modules, resources } from "./mesos-json";
 import { parseZkUrl } from "./secrets";
 import { attempt, Draft, fingerprint, Instance, instancesOf, Settings } from "./settings";
 import { mesosPackages, versionOf } from "./software";
+import { loginOf } from "./ssh";
 import { isDefault, typedValue } from "./values";
 
 /** Adds one pool for each set of equal agents. */
@@ -25,7 +26,11 @@ export function addAgents(draft: Draft, hosts: Hosts, masters: Masters): void {
     return reason === undefined;
   });
   const pools = largestFirst(
-    groupsOf(agents, (each) => [fingerprint(each), hostKind(each.machine), hosts.groupOf(each.machine)]),
+    groupsOf(agents, (each) => [
+      fingerprint(each),
+      hostKind(each.machine),
+      hosts.groupOf(each.machine) ?? loginOf(each.machine.ssh),
+    ]),
   );
   for (const pool of pools) {
     const machines = pool.map(({ machine }) => machine);
@@ -107,7 +112,10 @@ function ownDefaults(settings: Settings): Properties {
     const text = normalize(settings.text(name) ?? ofMesos);
     return isDefault({ ...row, default: ofLibrary }, text) ? undefined : attempt(name, text, typedValue(row, text));
   };
-  const isPosix = settings.daemon.settings.launcher?.value === "posix";
+  const { launcher, isolation } = settings.daemon.settings;
+  const isPosix = launcher?.value === "posix";
+  // If the library refuses the launcher together with these isolators, its defaults are those of the other launcher.
+  const byLauncher = (ofPosix: string, ofLinux: string) => (!isPosix ? ofLinux : isolation === undefined ? ofPosix : "depends");
   const hasCgroupsV2 = systemOf(settings.machine.system)?.os.cgroupVersion === 2;
   const canDrain = gte(versionOf(settings), "1.9.0");
   const isolators = (text: string) =>
@@ -119,8 +127,8 @@ function ownDefaults(settings: Settings): Properties {
     settings.note("change", "The library adds jwt_secret_key, so that tasks survive if you turn on authentication later.");
   }
   return {
-    isolation: flag("isolation", "posix/cpu,posix/mem", isPosix ? "posix/cpu,posix/mem" : "cgroups/cpu,cgroups/mem", isolators),
-    cgroupsEnableCfs: flag("cgroups_enable_cfs", "false", String(!isPosix)),
+    isolation: flag("isolation", "posix/cpu,posix/mem", byLauncher("posix/cpu,posix/mem", "cgroups/cpu,cgroups/mem"), isolators),
+    cgroupsEnableCfs: flag("cgroups_enable_cfs", "false", byLauncher("false", "true")),
     systemdEnableSupport: flag("systemd_enable_support", "true", String(!hasCgroupsV2)),
     // The library's default depends on the masters and on TLS.
     httpCommandExecutor: flag("http_command_executor", "false", canDrain ? "depends" : "false"),

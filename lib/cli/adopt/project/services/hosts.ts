@@ -1,11 +1,12 @@
 import { OperatingSystem } from "../../../../machine/operating-system";
 import { DOMAIN_NAME } from "../../../../network/names";
-import { MachineSystem, SshLogin, SurveyedMachine } from "../../survey";
-import { Attempt, call, Code, Name, Properties, unlessEmpty } from "../code/code";
+import { MachineSystem, SurveyedMachine } from "../../survey";
+import { Attempt, call, Code, Name } from "../code/code";
 import { slug, UniqueNames } from "../code/names";
 import { someOf } from "../notes";
 import { groupsOf, largestFirst } from "../text";
 import { Draft, Instance } from "./settings";
+import { bastionOf, loginOf, sharedLogin } from "./ssh";
 
 /** The library's name of a machine's system, and its facts, if the library supports it. */
 export function systemOf({ id, version }: MachineSystem): { readonly name: string; readonly os: OperatingSystem } | undefined {
@@ -17,8 +18,8 @@ export function systemOf({ id, version }: MachineSystem): { readonly name: strin
 const ARCHITECTURES = ["x86_64", "aarch64"];
 
 /** Machines in one `ExistingHosts` have this in common. */
-export function hostKind({ system, ssh }: SurveyedMachine): unknown {
-  return [systemOf(system)?.name, system.architecture, ssh.user, ssh.port, ssh.privateKeyPath, ssh.proxyJump];
+export function hostKind({ system }: SurveyedMachine): unknown {
+  return [systemOf(system)?.name, system.architecture];
 }
 
 /** Why the library cannot manage these machines together, if it cannot. */
@@ -28,7 +29,7 @@ export function whyNotHosts(machines: readonly SurveyedMachine[]): string | unde
     const { id, version, architecture } = other.system;
     return `the library does not support ${id} ${version} on ${architecture}`;
   }
-  return groupsOf(machines, hostKind).length > 1 ? "its machines differ in their system, architecture, or SSH login" : undefined;
+  return groupsOf(machines, hostKind).length > 1 ? "its machines differ in their system or architecture" : undefined;
 }
 
 interface Group {
@@ -41,7 +42,7 @@ export class Hosts {
   private readonly hostnames = new Map<SurveyedMachine, string>();
   private readonly groups: Group[] = [];
   private readonly clusterNames = new Map<SurveyedMachine, string>();
-  private readonly logins = new Map<string, Name>();
+  private readonly logins = new Map<string, { readonly access: Name; readonly hostKeys: Record<string, string> }>();
 
   public constructor(private readonly draft: Draft) {
     const names = new UniqueNames("-");
@@ -165,71 +166,40 @@ export class Hosts {
       return { hostname, address: machine.address, fqdn: name === `${hostname}.${domainName}` ? undefined : name };
     });
     const [{ system }] = machines;
+    const areAgents = machines.every(({ daemons }) => daemons.every(({ kind }) => kind === "agent"));
     const subject = `the hosts ${someOf(machines.map(({ hostname }) => hostname))}`;
     const nodes = program.construct("hosts", subject, "new ExistingHosts", `${role}Nodes`, {
       adopted: true,
       operatingSystem: new Name(`OperatingSystem.${systemOf(system)?.name}`),
       architecture: system.architecture === "aarch64" ? new Name("HostArchitecture.ARM64") : undefined,
       domainName,
-      hosts: program.list(`${role.replace(/^./, (letter) => letter.toLowerCase())}Hosts`, hosts),
-      access: this.access(machines[0]),
+      hosts: program.list(`${role.replace(/^./, (letter) => letter.toLowerCase())}Hosts`, hosts, areAgents),
+      access: this.access(subject, machines),
     });
-    for (const { hostname, address } of machines.filter(({ ssh, addresses, ...each }) =>
-      isElsewhere(ssh, [...addresses, each.address]),
-    )) {
-      const text = `Terraform connects to ${address}, but SSH reached ${hostname} at a different address. Deploy from a computer that reaches the first one, or set \`bastion\`.`;
-      this.draft.notes.add("change", subject, text);
-    }
     this.groups.push({ machines, nodes });
     return { machines, nodes };
   }
 
-  private access({ ssh }: SurveyedMachine): Name {
-    const { program, survey } = this.draft;
-    const loginOf = ({ user, port, privateKeyPath, proxyJump }: SshLogin) =>
-      JSON.stringify([user, port, privateKeyPath, proxyJump]);
-    let access = this.logins.get(loginOf(ssh));
-    if (access === undefined) {
-      const keys = survey.machines
-        .filter((machine) => loginOf(machine.ssh) === loginOf(ssh) && whyNotHosts([machine]) === undefined)
-        .sort((a, b) => this.compare(a, b))
-        .flatMap((machine) =>
-          machine.ssh.hostKeys.length === 0 ? [] : [[this.hostname(machine), machine.ssh.hostKeys.join("\n")]],
-        );
-      const hostKeys = unlessEmpty(Object.fromEntries(keys) as Properties);
+  /** Hosts with the same login share one constant, and one list of keys. */
+  private access(subject: string, machines: readonly SurveyedMachine[]): Name {
+    const { program, notes } = this.draft;
+    const ssh = sharedLogin(notes, subject, machines);
+    let login = this.logins.get(loginOf(ssh));
+    if (login === undefined) {
+      const hostKeys = {};
       const options = {
         user: ssh.user,
         port: ssh.port === 22 ? undefined : ssh.port,
         privateKeyPath: ssh.privateKeyPath,
-        hostKeys: hostKeys && new Attempt(program.list("hostKeys", hostKeys), "the host keys", true),
-        bastion: this.bastion(ssh),
+        hostKeys: new Attempt(program.list("hostKeys", hostKeys), "the host keys", true),
+        bastion: bastionOf(notes, ssh),
       };
-      access = program.constant("hosts", "the SSH login", "access", call("MachineAccess.ssh", options));
-      this.logins.set(loginOf(ssh), access);
+      login = { hostKeys, access: program.constant("hosts", "the SSH login", "access", call("MachineAccess.ssh", options)) };
+      this.logins.set(loginOf(ssh), login);
     }
-    return access;
+    for (const machine of machines.filter((each) => each.ssh.hostKeys.length > 0)) {
+      login.hostKeys[this.hostname(machine)] = machine.ssh.hostKeys.join("\n");
+    }
+    return login.access;
   }
-
-  private bastion({ proxyJump, proxyHostKeys = [] }: SshLogin): Code {
-    if (proxyJump === undefined) {
-      return undefined;
-    }
-    const [, user, host, port] = /^(?:([^@,]+)@)?([^:,]+)(?::(\d+))?$/.exec(proxyJump) ?? [];
-    if (host === undefined) {
-      const text = `Terraform supports one jump host, and SSH used ${proxyJump}. Set \`bastion\` in main.ts, or deploy from inside the network.`;
-      this.draft.notes.add("first", "the SSH login", text);
-      return undefined;
-    }
-    return {
-      host,
-      user,
-      port: Number(port ?? 22) === 22 ? undefined : Number(port),
-      hostKey: proxyHostKeys.join("\n") || undefined,
-    };
-  }
-}
-
-/** Whether SSH used an address that the machine does not have, such as a public one. */
-function isElsewhere({ host }: SshLogin, addresses: readonly string[]): boolean {
-  return /^[\d.]+$/.test(host) && !addresses.includes(host);
 }

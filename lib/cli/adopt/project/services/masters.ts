@@ -35,10 +35,7 @@ export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Ma
   }
   const reason = whyNotHosts(machines);
   if (reason !== undefined) {
-    throw new Failure(
-      `cannot adopt the masters, because ${reason}`,
-      "move them to one of the systems in `OperatingSystem` first",
-    );
+    throw new Failure(`cannot adopt the masters, because ${reason}`, "give them all the same system of `OperatingSystem` first");
   }
   const nodes = hosts.nodes("Master", machines);
   const zooKeeper = ensembles.of(settings, url);

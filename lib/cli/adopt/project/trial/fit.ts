@@ -1,5 +1,6 @@
 import { Attempt, partsOf } from "../code/code";
 import { Program, Statement } from "../code/program";
+import { groupsOf } from "../text";
 import { Trial, trialScript } from "./script";
 
 interface Refusal {
@@ -14,18 +15,27 @@ type Run = (statements: readonly Statement[]) => Promise<Refusal[]>;
  * Afterwards, each omitted setting and statement has its `refusal`.
  */
 export async function fit(program: Program, trial: Trial): Promise<void> {
-  // Rendering takes most of the time, and finds few errors. So the search first does without it.
-  for (const renders of [false, true]) {
-    if ((await runner(program, trial, true)(program.active)).length === 0) {
-      return;
+  const [quickly, fully] = [runner(program, trial, true), runner(program, trial, false)];
+  await correctServices(program, quickly);
+  for (let refusals = await fully(program.active); refusals.length > 0; refusals = await fully(program.active)) {
+    const causes = refusals.filter(({ statement }) => statement !== undefined && !isService(statement));
+    if (causes.length === 0 && !(await correctServices(program, fully))) {
+      const [services, others] = [program.active.filter(isService), program.active.filter((each) => !isService(each))];
+      causes.push(await firstFailing(fully, services, others, refusals[0]));
     }
-    await omitRefused(program, runner(program, trial, renders));
+    causes.forEach(
+      ({ statement, message }) => statement && statement.refusal === undefined && program.refuse(statement, message),
+    );
   }
 }
 
-function runner(program: Program, trial: Trial, renders: boolean): Run {
+function isService({ part }: Statement): boolean {
+  return part === "hosts" || part === "services";
+}
+
+function runner(program: Program, trial: Trial, isQuick: boolean): Run {
   return async (statements) =>
-    (await trial(trialScript(program, statements, renders))).map(({ message, index, id }) => {
+    (await trial(trialScript(program, statements, isQuick))).map(({ message, index, id }) => {
       // An error during the rendering names its construct only in the message.
       const construct = id ?? /\[trial\/([^/\]]+)/.exec(message)?.[1];
       const statement = index === undefined ? statements.find((each) => construct && each.id === construct) : statements[index];
@@ -33,27 +43,18 @@ function runner(program: Program, trial: Trial, renders: boolean): Run {
     });
 }
 
-async function omitRefused(program: Program, run: Run): Promise<void> {
-  const services = () => program.active.filter(({ part }) => part !== "workloads" && part !== "roles");
-  for (let refusals = await run(services()); refusals.length > 0; refusals = await run(services())) {
-    // Of several errors of one construct, the first correction can fix all.
-    const firsts = refusals.filter(
-      ({ statement }, index) => refusals.findIndex((each) => each.statement === statement) === index,
-    );
-    for (const refusal of firsts) {
-      await correct(program, run, services(), refusal);
-    }
+/** Returns whether there was an error. */
+async function correctServices(program: Program, run: Run): Promise<boolean> {
+  const services = () => program.active.filter(isService);
+  const refusals = await run(services());
+  // Of several errors of one construct, the first correction can fix all.
+  for (const [refusal] of groupsOf(refusals, ({ statement }) => statement?.variable ?? "")) {
+    await correct(program, run, services(), refusal);
   }
-  if (program.active.length === services().length) {
-    return;
+  if (refusals.length > 0) {
+    await correctServices(program, run);
   }
-  for (let refusals = await run(program.active); refusals.length > 0; refusals = await run(program.active)) {
-    const [kept, own] = [services(), refusals.filter(({ statement }) => statement && !services().includes(statement))];
-    const causes = own.length > 0 ? own : [await firstFailing(run, kept, program.active.slice(kept.length), refusals[0])];
-    causes.forEach(
-      ({ statement, message }) => statement && statement.refusal === undefined && program.refuse(statement, message),
-    );
-  }
+  return refusals.length > 0;
 }
 
 /** Omits the setting that causes an error, or else the whole statement. */
@@ -62,7 +63,7 @@ async function correct(program: Program, run: Run, all: readonly Statement[], re
   const fails = (refusals: readonly Refusal[]) =>
     refusals.some((each) => each.message === message && each.statement === refusal.statement);
   // Most errors do not depend on the other constructs, and a small stack is faster.
-  const few = program.withNeeded(refusal.statement === undefined ? all : [refusal.statement]);
+  const few = refusal.statement === undefined ? all : program.withNeeded([refusal.statement]);
   const statements = fails(await run(few)) ? few : all;
   if (few.some((each) => each.refusal !== undefined) || (statements === all && !fails(await run(all)))) {
     return;

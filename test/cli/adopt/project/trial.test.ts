@@ -1,0 +1,73 @@
+import { execFileSync } from "node:child_process";
+import { join } from "node:path";
+import { writeFiles } from "../../../../lib/cli/adopt/project";
+import { Attempt } from "../../../../lib/cli/adopt/project/code/code";
+import { Program } from "../../../../lib/cli/adopt/project/code/program";
+import { libraryArchive } from "../../../../lib/cli/adopt/project/library-archive";
+import { fit } from "../../../../lib/cli/adopt/project/trial/fit";
+import { withTrial } from "../../../../lib/cli/adopt/project/trial/process";
+import { temporaryFolder } from "../../../support/tools";
+
+const folder = temporaryFolder();
+
+const LIBRARY = {
+  name: "library",
+  version: "1.0.0",
+  main: "build/index.js",
+  files: ["build/index.js", "build/**/*.d.ts", "programs", "LICENSE"],
+  devDependencies: {},
+};
+
+beforeAll(() =>
+  writeFiles(
+    folder,
+    Object.entries({
+      "package.json": JSON.stringify(LIBRARY),
+      "build/index.js": "exports.name = 'the library';",
+      "build/core/size.js": "",
+      "build/core/size.d.ts": "",
+      "programs/api/deploy.py": "",
+      "programs/api/__pycache__/deploy.pyc": "",
+      "node_modules/cdktf/index.js": "exports.name = 'its cdktf';",
+      "alone/package.json": "{}",
+    }),
+  ),
+);
+
+test("a separate process tries code with the library and its cdktf", async () => {
+  const script = "return [{ message: `${library.name}, ${cdktf.name}`, index: process.pid }];";
+  const [first, second] = await withTrial(join(folder, "package.json"), folder, async (trial) => [
+    await trial(script),
+    await trial(script),
+  ]);
+  expect(first).toEqual([{ message: "the library, its cdktf", index: second[0].index }]);
+  expect(first[0].index).not.toBe(process.pid);
+});
+
+test("a library that does not load is an error with a fix", async () => {
+  await expect(withTrial(join(folder, "alone/package.json"), folder, (trial) => trial("return [];"))).rejects.toThrow(
+    /^cannot try the project with the library \(Error: Cannot find module .*\); install mesos-constructs with npm/,
+  );
+});
+
+test("the library's archive has the files of its package", async () => {
+  const names = execFileSync("tar", ["tz"], { input: await libraryArchive(folder, LIBRARY), encoding: "utf8" });
+  expect(names.trim().split("\n")).toEqual(
+    ["package.json", "build/index.js", "build/core/size.d.ts", "programs/api/deploy.py"].map((name) => `package/${name}`),
+  );
+});
+
+test("errors that name no construct and no setting are traced to their cause", async () => {
+  const program = new Program();
+  const [good, bad] = ["fine", "broken-setting"].map((text) => new Attempt(text, text, false));
+  const masters = program.construct("services", "the masters", "new MesosMasters", "Masters", { good, bad });
+  ["one", "broken-file", "three", "four"].forEach((file) =>
+    program.construct("workloads", file, "new Application", "App", { masters, file }),
+  );
+  // Like an error of the rendering, which a quick trial skips.
+  await fit(program, (script) =>
+    Promise.resolve(script.includes("broken") && script.includes("if (true &&") ? [{ message: "no" }] : []),
+  );
+  expect([good.refusal, bad.refusal]).toEqual([undefined, "no"]);
+  expect(program.active.map(({ subject }) => subject)).toEqual(["the masters", "one", "three", "four"]);
+});
