@@ -174,8 +174,11 @@ class Daemon(object):
     def report(self):
         # type: () -> Dict[str, Any]
         process = self.process
-        variables = dict(item for item in self.variables.entries.items() if not AMBIENT_VARIABLE.match(item[0]))
-        environment = dict((name, {"value": value, "source": "environment"}) for name, value in self.environment.items())
+        variables = self.variables.entries
+        # A variable such as PATH counts if a file sets it.
+        assigned = [item for item in process.environment().items() if item[0] in variables]
+        values = dict(assigned + list(self.environment.items()))
+        environment = dict((name, {"value": value, "source": "environment"}) for name, value in values.items())
         names = [(name, entry.get("valueFile", entry["value"])) for name, entry in self.running.items()]
         names += list(self.environment.items())
         names += [(option[2:].partition("=")[0], option.partition("=")[2]) for option in process.java_options or []]

@@ -16,13 +16,13 @@ TEXT_TYPES = (str, type(b"".decode("ascii")))
 MARKER = re.compile(r"(\(secret [0-9a-f]{24}\))")
 
 SECRET_WORD = re.compile(
-    r"(?:^|_)(?:\w*passw(?:or)?ds?|passphrase|(?:store|key|db)?pass|pwd?|\w*secrets?|\w*token|credentials?|creds|authorization)\d*(?:_|$)"
-    r"|(?:^|_)(?:auth|salt|dsn|super_digest|(?:api|access|private|license)_?key(?:_\w+)?)$|_key$"
+    r"(?:^|_)(?:\w*passw(?:or)?ds?|passphrase|\w*(?<!by)pass|\w*pwd?|\w*secret\w*|\w*token|credentials?|creds|authorization)\d*(?:_|$)"
+    r"|(?:^|_)(?:auth|masterauth|salt|dsn|sig|signature|super_digest|(?:api|access|private|license)_?key(?:_\w+)?)$|_key$"
 )
 # These names describe a password, or say where it is.
 DESCRIBING_WORD = re.compile(
-    r"_(?:file|path|dir|url|uri|endpoint|host|port|id|name|user|username|type|enabled|required|ttl|timeout|interval|length|resolver)$"
-    r"|(?:public|routing|partition|sort|primary|cache)_key$|^(?:old)?pwd$"
+    r"_(?:file|path|dir|url|uri|endpoint|host|port|name|user|username|type|enabled|required|ttl|timeout|interval|length|resolver)$"
+    r"|(?<!secret)_id$|(?:public|routing|partition|sort|primary|cache)_key$|^(?:proxy_pass|oldpwd)$"
 )
 NO_PASSWORD = re.compile(r"(?:|true|false|(?:file://)?(?:/[a-z0-9_.-]+){2,}|\$[A-Z_][A-Z0-9_]*|\$\{\w+\}|\$\(cat [^()]*\))\Z")
 
@@ -35,8 +35,17 @@ PASSWORD_FORMS = [
         r"://[^\s/:@]*:(?!\d+[/?,])((?:(?!://)\S)+)@",
         r"://([^\s/:@]{16,})@",
         r"\b(?:Bearer|Basic) ((?=[a-z]*[A-Z0-9])[\w.~+/=-]{12,})",
-        r"\bcurl\b[^|;&\n]*?\s(?:-u|--user)[ =]?[\"']?[^\s:]+:([^\s\"']+)",
-        r"\b(?:mysql\w*|sshpass|docker login)\b[^|;&\n]*?\s-p ?(\"[^\"]*\"|'[^']*'|[^\s-]\S*)",
+        r"\bcurl\b(?:\\\n|[^|;&\n]){0,500}?\s(?:-u|--user)[ =]?[\"']?[^\s:]+:([^\s\"']+)",
+        r"\b(?:mysql\w*|mongo\w*|sshpass|docker login)\b(?:\\\n|[^|;&\n]){0,500}?\s-p ?(\"[^\"]*\"|'[^']*'|[^\s-]\S*)",
+        r"(?:\bredis-cli\b[^|;&\n]{0,500}?\s-a|\brequirepass|\bmasterauth) +(\"[^\"]*\"|'[^']*'|\S+)",
+        r"\bstats auth [^\s:]+:(\S+)",
+        r"[?&]key=([^\s&\"']+)",
+        r"\b\w+:(\S{1,200})@(?:tcp|unix)\(",
+        r"jdbc:oracle:\w+:\w+/(\S+)@",
+        r"\buser_\w+ ?= ?\"([^\"]*)\"",
+        r"(?i)<[\w.-]*(?:password|secret|token)>([^<]+)</",
+        r"(?i)(?<![/\w.-])[\w.-]{0,50}(?:passw(?:or)?d|api-?key):([^\s\"']+)",
+        r"(\{S?SHA\d*\}[\w+/=]+)",
         r"hooks\.slack\.com/services/([\w/]+)",
         r"(\$(?:apr1|2[aby]|[156])\$[\w./$]{20,})",
         r"\b(eyJ[\w-]{8,}\.[\w-]{8,}\.[\w-]+|(?:gh[pousr]_|glpat-|xox[abprs]-|[sr]k_live_|AIza)[\w-]{16,})",
@@ -55,8 +64,8 @@ OPTION = re.compile(r"--?[\w.-]+\Z")
 def names_password(name):
     # type: (str) -> bool
     words = re.sub(r"[\W_]+", "_", re.sub(r"([a-z])([A-Z])", r"\1_\2", re.sub("^-D", "", name[-MAX_NAME:]))).strip("_").lower()
-    is_option = words in ("requirepass", "masterauth")
-    return is_option or (SECRET_WORD.search(words) is not None and DESCRIBING_WORD.search(words) is None)
+    # In lower case, "key" names a parameter. The shell's own PWD has a path.
+    return name == "KEY" or (SECRET_WORD.search(words) is not None and DESCRIBING_WORD.search(words) is None)
 
 
 def has_marker(text):
@@ -146,6 +155,10 @@ class Hider(object):
             name = pair_name if isinstance(pair_name, TEXT_TYPES) else key if is_free or has_names else None
             if name is not None and isinstance(item, TEXT_TYPES):
                 result[key] = self.named(name, item)
+            elif name is not None and isinstance(item, list) and names_password(name):
+                result[key] = [
+                    self.named(name, each) if isinstance(each, TEXT_TYPES) else self.document(each, True) for each in item
+                ]
             else:
                 result[key] = self.document(item, is_free, key in ("env", "environment", "labels", "options"))
         return result

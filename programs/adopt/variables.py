@@ -16,6 +16,7 @@ EXPANSION = SUBSTITUTION + r"|\$\{[^}]*\}|\$\w+"
 # The choices within double quotes exclude each other, or an unclosed quote would take exponential time.
 SHELL_PART = re.compile(r"""(?s)'[^']*'|"(?:\\.|%s|\$(?!\()|[^"\\`$])*"|\\.|%s|[^\s;]""" % (SUBSTITUTION, EXPANSION))
 SHELL_TOKEN = re.compile(r"(?s)#[^\n]*|[\n;]|(?:%s)+" % SHELL_PART.pattern[4:])
+FILE_CONTENT = r"(?:`|\$\()\s*(?:cat\s+|<\s*)(/[\w./-]+)\s*[`)]"
 ASSIGNMENT = re.compile(r"(?s)([A-Za-z_]\w*)=(.*)\Z")
 UNIT_WORD = re.compile(r"""(?:"(?:\\.|[^"\\])*"|'[^']*'|\\.|\S)+""")
 
@@ -88,6 +89,10 @@ class Variables(object):
         for match in matches:
             if match:
                 self.assign(match.group(1), self.expanded(match.group(2)) if is_plain else COMPUTED, path)
+                # The value, and a password in it, are then in the other file.
+                content = re.match('"?%s"?\\Z' % FILE_CONTENT, match.group(2))
+                if is_plain and content and content.group(1) in self.files:
+                    self.entries[match.group(1)] = {"value": self.value(match.group(1)), "file": content.group(1)}
         return is_plain
 
     def expanded(self, word):
@@ -104,7 +109,7 @@ class Variables(object):
             return re.sub(r'\\[$`"\\\n]|' + EXPANSION, lambda match: self.expanded_part(match.group()), part[1:-1])
         if part[0] == "\\":
             return part[1:].strip("\n")
-        file_read = re.match(r"(?:`|\$\()\s*(?:cat\s+|<\s*)(/[\w./-]+)\s*[`)]\Z", part)
+        file_read = re.match(FILE_CONTENT + r"\Z", part)
         if file_read and self.host.is_file(file_read.group(1)):
             self.files.append(file_read.group(1))
             return self.host.text(file_read.group(1)).rstrip("\n")

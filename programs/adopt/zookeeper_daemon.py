@@ -36,7 +36,9 @@ def read_zookeeper(daemon, is_alone):
     daemon.running = dict((name, {"value": entry["value"], "source": "file"}) for name, entry in daemon.configured.items())
     daemon.environment = dict(item for item in daemon.environment.items() if not SCRIPT_VARIABLE.match(item[0]))
     # Only zoo.cfg is compared, because the start scripts differ between packages.
-    daemon.variables.entries = dict((name, {"value": value}) for name, value in daemon.environment.items())
+    assigned = [name for name in daemon.variables.entries if not SCRIPT_VARIABLE.match(name)]
+    kept = [item for item in process.environment().items() if item[0] in assigned or item[0] in daemon.environment]
+    daemon.variables.entries = dict((name, {"value": value}) for name, value in kept)
     daemon.variables.is_complete = True
 
     myid_file = process.absolute(daemon.value("dataDir") + "/myid")

@@ -144,9 +144,9 @@ export interface Setting {
   readonly value: string;
   /** How it reached the process. Only ZooKeeper reads a `file` itself. */
   readonly source: "argument" | "environment" | "file";
-  /** The file that sets it to this value. Missing if no known file does. */
+  /** The file that has this value, such as `/etc/mesos/zk` for ZK=$(cat /etc/mesos/zk). Missing if no known file does. */
   readonly file?: string;
-  /** The variable in `file`, if that is a file of variables, such as `ZK` or `MARATHON_HTTP_CREDENTIALS`. */
+  /** The variable in `file`, if that is a file of variables, such as `LOGS` or `MARATHON_HTTP_CREDENTIALS`. */
   readonly variable?: string;
   /** For a Mesos flag that was given as `file://PATH`, or JSON given as a path: that path. `value` is then the file's content. */
   readonly valueFile?: string;

@@ -15,12 +15,13 @@ const path = env.PATH;
 /** The real ssh evaluates the configuration. The fake stands in for connections, and answers with the messages of OpenSSH. */
 const SSH = `#!/bin/sh
 case " $* " in *" -G "*) exec ${pathOf("ssh")} "$@" ;; esac
-printf '%s\\n' "$@" > ${log}
+{ cat "$2"; printf '%s\\n' "$@"; } > ${log}
 while [ "$1" != -- ]; do shift; done
 fail() { printf 'debug1: Connecting\\r\\n%s\\r\\n' "$2" >&2; exit "$1"; }
 case $2 in
   unknown) fail 255 "Host key verification failed." ;;
   changed) fail 255 "@ WARNING: REMOTE HOST IDENTIFICATION HAS CHANGED! @ Host key verification failed." ;;
+  behind) fail 255 "Host key verification failed. kex_exchange_identification: Connection closed by remote host" ;;
   denied) fail 255 "admin@denied: Permission denied (publickey)." ;;
   off) fail 255 "ssh: connect to host off port 22: Connection timed out" ;;
   password) fail 1 "sudo: a password is required" ;;
@@ -64,14 +65,14 @@ test("records how it has logged in, without the aliases of the configuration", a
     ...{ user: "admin", host: "10.0.0.1", port: 2222, hostKeys: ["ssh-ed25519 AAAA"], privateKeyPath: "~/keys/second" },
     ...{ proxyJump: "guest@gate.example.com:2200", proxyHostKeys: [JUMP_KEY] },
   });
-  expect(lastArguments()).toEqual(expect.arrayContaining(["StrictHostKeyChecking=yes", "ControlPath=none", "ForwardAgent=no"]));
+  expect(lastArguments()).toEqual(expect.arrayContaining(["StrictHostKeyChecking yes", "ControlPath=none", "ForwardAgent=no"]));
   expect(lastArguments().join()).not.toContain("the-key");
 });
 
 test("trusts a new host key only on request, and remembers the host", async () => {
   const trusting = connections({ acceptNewHostKeys: true });
   await visit("new", trusting);
-  expect(lastArguments()).toContain("StrictHostKeyChecking=accept-new");
+  expect(lastArguments()).toContain("StrictHostKeyChecking accept-new");
   expect(trusting.newlyTrusted).toEqual(["new"]);
 });
 
@@ -82,6 +83,7 @@ test("connects again if a jump host drops the connection", async () => {
 test.each([
   ["unknown", "its host key is not in known_hosts", true],
   ["changed", "ssh-keygen -R changed", false],
+  ["behind", "the key of its jump host", false],
   ["denied", "Permission denied (publickey); add your key", true],
   ["off", "Connection timed out; start the machine", true],
   ["password", "sudo: a password is required; log in as root", false],

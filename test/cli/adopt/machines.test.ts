@@ -99,7 +99,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
   test("takes the flags from the process, and names their files", () => {
     const { settings, environment, files, reportedFlags } = daemon("master", "master");
     expect(settings).toMatchObject({
-      zk: { value: expect.stringMatching(/^zk:\/\/mesos:\(secret \d+\)@127/), file: "/etc/default/mesos-master", variable: "ZK" },
+      zk: { value: expect.stringMatching(/^zk:\/\/mesos:\(secret \d+\)@127/), file: "/etc/mesos/zk" },
       authenticate_agents: { value: "true", file: "/etc/mesos-master/authenticate_slaves" },
       quiet: { value: "false", file: "/etc/mesos-master/?no-quiet" },
       acls: { value: ACLS, valueFile: "/etc/mesos/acls" },
@@ -134,6 +134,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
   test("follows a unit's own command, and trusts /flags over a file that has changed", () => {
     expect(daemon("agent", "agent")).toMatchObject({
       agentId: "S1",
+      environment: { PATH: { value: "/bin", variable: "PATH" } },
       settings: {
         resources: { value: "cpus:1;mem:2", file: "/etc/systemd/system/worker.service.d/a.conf" },
         work_dir: { source: "environment", variable: "MESOS_WORK_DIR" },

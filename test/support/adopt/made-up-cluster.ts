@@ -182,7 +182,7 @@ async function addAgent(machine: MadeUpMachine, servers: MadeUpServers, zk: stri
       "/etc/delay": "2days",
       "/etc/docker.json": `{"auths": {"quay.io": {"auth": "${SECRET}"}}}`,
       "/etc/mesos-slave/isolation": "cgroups/cpu\n",
-      "/etc/systemd/system/worker.service.d/a.conf": `[Service]\nEnvironment='MESOS_EXECUTOR_ENVIRONMENT_VARIABLES={"API_TOKEN": "${SECRET}"}' MESOS_WORK_DIR=/work\nExecStart=\nExecStart=/opt/sbin/mesos-agent $FLAGS \\\n ${flags.slice(2).join(" ")}\n`,
+      "/etc/systemd/system/worker.service.d/a.conf": `[Service]\nEnvironment='MESOS_EXECUTOR_ENVIRONMENT_VARIABLES={"API_TOKEN": "${SECRET}"}' MESOS_WORK_DIR=/work PATH=/bin\nExecStart=\nExecStart=/opt/sbin/mesos-agent $FLAGS \\\n ${flags.slice(2).join(" ")}\n`,
     })
     .link("/work/meta/slaves/latest", "/work/meta/slaves/S1")
     .unit("worker", `Environment="FLAGS=${flags.slice(0, 2).join(" ")}"\nExecStart=/bin/false`)

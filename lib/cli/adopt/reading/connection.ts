@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pythonProgram } from "../../../core/program";
@@ -20,7 +21,8 @@ export class NotRead extends Failure {
     fix: string,
     public readonly canUseOtherName = false,
   ) {
-    super(what, fix);
+    // Text from a machine must not control the terminal.
+    super(what.replace(/\p{Cc}/gu, "?"), fix);
   }
 }
 
@@ -41,7 +43,6 @@ const REMOTE_COMMAND = `sh -c '${[
 
 /** These override the user's configuration. A shared connection would skip the check of the host key. */
 const SETTINGS = [
-  "BatchMode=yes",
   "ConnectTimeout=10",
   "ServerAliveInterval=10",
   "ControlPath=none",
@@ -78,9 +79,7 @@ export class Connections {
     const { user } = this.options;
     const destination = [...(user === undefined ? [] : ["-l", user]), "--", host];
     const outcome = await this.connect(destination, request);
-    if (/Permanently added/.test(outcome.stderr)) {
-      this.newlyTrusted.push(host);
-    }
+    this.newlyTrusted.push(...[...outcome.stderr.matchAll(/Permanently added '([\w.,:[\]-]+)'/g)].map(([, name]) => name));
     const report = outcome.status === 0 ? parseMachineReport(outcome.stdout.toString()) : undefined;
     if (report === undefined) {
       throw explained(host, outcome);
@@ -108,11 +107,20 @@ export class Connections {
   }
 
   private async connect(destination: readonly string[], request: MachineRequest): Promise<Outcome> {
-    const settings = [...SETTINGS, `StrictHostKeyChecking=${this.options.acceptNewHostKeys ? "accept-new" : "yes"}`];
-    const args = [...this.configuration, "-T", ...settings.flatMap((setting) => ["-o", setting]), ...destination, REMOTE_COMMAND];
+    const { sshConfig, acceptNewHostKeys } = this.options;
+    // A jump host gets the file, but no options. The first value of a setting counts.
+    const configuration = [
+      "BatchMode yes",
+      `StrictHostKeyChecking ${acceptNewHostKeys ? "accept-new" : "yes"}`,
+      sshConfig === undefined ? "Include ~/.ssh/config\nInclude /etc/ssh/ssh_config" : readFileSync(sshConfig, "utf8"),
+    ].join("\n");
+    const args = ["-T", ...SETTINGS.flatMap((setting) => ["-o", setting]), ...destination, REMOTE_COMMAND];
     const input = `${JSON.stringify(pythonProgram("adopt.machine"))}\n${JSON.stringify(request)}\n`;
     for (let count = 1; ; count++) {
-      const outcome = await attempt("ssh", () => args, { input, seconds: SECONDS_FOR_MACHINE }).catch((error) => {
+      const outcome = await attempt("ssh", (file) => ["-F", file(`${configuration}\n`), ...args], {
+        input,
+        seconds: SECONDS_FOR_MACHINE,
+      }).catch((error) => {
         throw error instanceof TimedOut
           ? new NotRead(`it did not finish within ${SECONDS_FOR_MACHINE} seconds`, "check its load, its DNS, and its mounts")
           : error;
@@ -168,6 +176,9 @@ function errorLines({ stderr }: Outcome): string[] {
 function explained(host: string, outcome: Outcome): NotRead {
   const lines = errorLines(outcome);
   const find = (pattern: RegExp) => lines.find((line) => pattern.test(line))?.replace(/\.$/, "");
+  if (find(/Host key verification failed/) && find(DROPPED)) {
+    return new NotRead("the key of its jump host is not in known_hosts, or has changed", "log in there once, and check the key");
+  }
   if (find(/IDENTIFICATION HAS CHANGED|REVOKED HOST KEY/)) {
     return new NotRead(
       "its host key differs from the one in known_hosts, or was revoked",

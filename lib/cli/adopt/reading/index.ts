@@ -33,7 +33,7 @@ export async function readCluster(host: string, options: ConnectionOptions): Pro
     throw error instanceof NotRead ? new Failure(`cannot read ${host}: ${error.what}`, error.fix) : error;
   } finally {
     if (connections.newlyTrusted.length > 0) {
-      printError(`added host keys to known_hosts without a check: ${shortList(connections.newlyTrusted)}`);
+      printError(`added host keys to known_hosts without a check: ${shortList([...new Set(connections.newlyTrusted)])}`);
     }
   }
 }
