@@ -60,10 +60,7 @@ class Software(object):
         packages = []
         for name, version in sorted(self.versions.items()):
             source = origins.get(name, vendor if VENDOR_PACKAGE.search(name) else None)
-            repository = source and dict((key, value) for key, value in source.items() if key != "id")
-            key = self.host.text(re.sub("^file://", "", source["key"])) if source and source["key"] else ""
-            if repository and key.startswith("-----BEGIN PGP PUBLIC KEY BLOCK-----"):
-                repository["keyText"] = key
+            repository = source and dict((key, source[key]) for key in ("file", "url", "isSigned"))
             packages.append({"name": name, "version": version, "repository": repository})
         return packages
 
@@ -72,21 +69,20 @@ def apt_sources(host):
     # type: (Host) -> List[Dict[str, Any]]
     sources = []
 
-    def add(path, url, suite, components, key, trusted):
-        # type: (str, str, str, str, Optional[str], Optional[str]) -> None
-        source = {"file": path, "url": url, "suite": suite, "components": components.split()}
-        sources.append(dict(source, key=key or None, isSigned=trusted != "yes"))
+    def add(path, url, suite, components, trusted):
+        # type: (str, str, str, str, Optional[str]) -> None
+        sources.append({"file": path, "url": url, "suite": suite, "components": components.split(), "isSigned": trusted != "yes"})
 
     for path in ["/etc/apt/sources.list"] + host.files("/etc/apt/sources.list.d", ".list"):
         for options, url, suite, rest in re.findall(r"(?m)^\s*deb\s+(?:\[(.*?)\]\s*)?(\S+)[ \t]+(\S+)([^#\n]*)", host.text(path)):
             named = dict(re.findall(r"(\S+?)=(\S+)", options))
-            add(path, url, suite, rest, named.get("signed-by"), named.get("trusted"))
+            add(path, url, suite, rest, named.get("trusted"))
     for path in host.files("/etc/apt/sources.list.d", ".sources"):
         for entry in paragraphs(host.text(path)):
             if "deb" in entry.get("Types", "").split() and entry.get("Enabled") != "no":
                 for url in entry.get("URIs", "").split():
                     for suite in entry.get("Suites", "").split():
-                        add(path, url, suite, entry.get("Components", ""), entry.get("Signed-By"), entry.get("Trusted"))
+                        add(path, url, suite, entry.get("Components", ""), entry.get("Trusted"))
     return sources
 
 
@@ -123,7 +119,7 @@ def yum_sources(host):
             url = entry.get("baseurl") or entry.get("mirrorlist") or entry.get("metalink")
             if url and entry.get("enabled") != "0":
                 is_signed = entry.get("gpgcheck") != "0"
-                sources.append({"id": name, "file": path, "url": url, "key": entry.get("gpgkey"), "isSigned": is_signed})
+                sources.append({"id": name, "file": path, "url": url, "isSigned": is_signed})
     return sources
 
 

@@ -110,13 +110,6 @@ export interface PackageSource {
   readonly file: string;
   /** apt's URI, or yum's `baseurl` or `mirrorlist` with its variables. */
   readonly url: string;
-  /** For apt. */
-  readonly suite?: string;
-  readonly components?: readonly string[];
-  /** apt's `signed-by`, or yum's `gpgkey`. */
-  readonly key?: string;
-  /** The content of `key`, if that is an armored key on the machine. */
-  readonly keyText?: string;
   /** False with apt's `trusted=yes`, or yum's `gpgcheck=0`. */
   readonly isSigned: boolean;
 }

@@ -72,12 +72,14 @@ async function adopt(login: string, { out, sshConfig, acceptNewHostKeys }: Adopt
   }
   // The reading can have taken minutes.
   checkEmpty(out);
-  const { summary, isSafe } = await withReminders("writing the project", () => writeProject(out, survey, dangersOf(survey)));
+  const dangers = dangersOf(survey);
+  const blocking = dangers.filter(({ blocksApply }) => blocksApply);
+  const { summary, isSafe } = await withReminders("writing the project", () => writeProject(out, survey, dangers));
   print(summary);
   if (missing.length > 0) {
     print("The project is incomplete. Fix the problems above, and run the command again with an empty folder.");
   }
-  process.exitCode = isSafe && missing.length === 0 ? 0 : NEEDS_ATTENTION;
+  process.exitCode = isSafe && missing.length + blocking.length === 0 ? 0 : NEEDS_ATTENTION;
 }
 
 function checkEmpty(folder: string): void {

@@ -216,3 +216,17 @@ test("names frameworks that a rolling update would harm", () => {
     "medium These frameworks are disconnected: spark (F).",
   ]);
 });
+
+test("names repositories that are offline or unsigned", () => {
+  const repository = { file: "/list", url: "http://repos.mesosphere.io/ubuntu", isSigned: false };
+  const machine = { ...madeUpMachine(9, []), packages: [{ name: "mesos", version: "1", repository }] };
+  expect(titlesOf(madeUpSurvey([machine]))).toEqual([
+    "medium /list names Mesosphere's repository.",
+    "low /list accepts unsigned packages from http://repos.mesosphere.io/ubuntu.",
+  ]);
+});
+
+test("a daemon that the first apply cannot restart blocks it, and a risk that it corrects does not", () => {
+  expect(dangersOf(cluster({ kind: "master", unit: undefined }))[0].blocksApply).toBe(true);
+  expect(dangersOf(cluster(masters({ quorum: "1" })))[0].blocksApply).toBeUndefined();
+});

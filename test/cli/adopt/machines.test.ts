@@ -85,7 +85,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
 
   test("finds the repositories of apt and yum", () => {
     expect(survey.machines[0].packages).toMatchObject([
-      { name: "mesos", repository: { file: "/etc/apt/sources.list.d/own.list", suite: "xenial", isSigned: false } },
+      { name: "mesos", repository: { file: "/etc/apt/sources.list.d/own.list", isSigned: false } },
     ]);
     expect(survey.machines[1].packages).toEqual([
       {

@@ -8,4 +8,6 @@ export interface Danger {
   readonly machines: readonly string[];
   readonly why: string;
   readonly fix: string;
+  /** Whether the user must fix it before the first apply. */
+  readonly blocksApply?: boolean;
 }

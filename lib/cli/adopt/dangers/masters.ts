@@ -1,6 +1,7 @@
 import { Survey } from "../survey";
+import { parseZkUrl } from "../zk-url";
 import { Danger } from "./danger";
-import { daemonsOf, dangerOn, differences, flagOf, Running, valueOf, zooKeeperUrl } from "./running";
+import { daemonsOf, dangerOn, differences, flagOf, Running, valueOf } from "./running";
 
 /** These name the machine itself, or have dangers of their own. */
 const OWN_FLAGS = ["ip", "hostname", "advertise_ip", "advertise_port", "ip_discovery_command", "quorum", "zk"];
@@ -10,7 +11,7 @@ export function masterDangers(survey: Survey): Danger[] {
   const masters = daemonsOf(survey, "master");
   const count = masters.length + survey.unreachable.filter(({ expected }) => expected.includes("master")).length;
   const names = [...new Set(masters.flatMap(({ daemon }) => Object.keys(daemon.settings)))].sort();
-  const znodes = differences(masters, (master) => zooKeeperUrl(valueOf(master, "zk"))?.path);
+  const znodes = differences(masters, (master) => parseZkUrl(valueOf(master, "zk"))?.path);
   const logins = differences(masters, ({ daemon }) => {
     const entries = daemon.files.find(({ namedBy }) => namedBy === "credentials")?.credentials?.entries;
     return entries

@@ -32,7 +32,30 @@ export function operationDangers(survey: Survey): Danger[] {
         }),
       ),
   );
-  return [...versions, ...daemonsOf(survey).flatMap(unitDangers), ...strays, ...clusterDangers(survey)];
+  return [
+    ...versions,
+    ...daemonsOf(survey).flatMap(unitDangers),
+    ...strays,
+    ...repositoryDangers(survey),
+    ...clusterDangers(survey),
+  ];
+}
+
+function repositoryDangers({ machines }: Survey): Danger[] {
+  return machines.flatMap((machine) =>
+    machine.packages.flatMap(({ repository }) => [
+      ...dangerOn(/\/\/repos\.mesosphere\.(io|com)\b/.test(repository?.url ?? "") ? [{ machine }] : [], "medium", {
+        title: `${repository?.file} names Mesosphere's repository.`,
+        why: "It has been offline since 2023, so you cannot install its packages on a new or repaired machine.",
+        fix: "Keep copies of the packages in a mirror, or upgrade to clusterd after the first apply.",
+      }),
+      ...dangerOn(repository?.isSigned === false ? [{ machine }] : [], "low", {
+        title: `${repository?.file} accepts unsigned packages from ${repository?.url}.`,
+        why: "Anybody who controls that server or the network can install software as root.",
+        fix: "Sign the repository, and turn the check on.",
+      }),
+    ]),
+  );
 }
 
 function unitDangers(running: Running): Danger[] {
@@ -50,6 +73,7 @@ function unitDangers(running: Running): Danger[] {
       title: `${name} was started by hand, and not by a service.`,
       why: "Nothing starts it again after a crash or a reboot, and the first apply cannot restart it.",
       fix: "Run it as a service, one machine at a time, and run adopt again.",
+      blocksApply: true,
     }),
     ...dangerOn(unit?.isEnabled === false ? [running] : [], "medium", {
       title: `The service ${unit?.name} does not start at boot.`,
@@ -65,11 +89,13 @@ function unitDangers(running: Running): Danger[] {
       title: `The service ${unit?.name} lacks KillMode=process.`,
       why: "When the agent restarts, systemd can end its executors and their tasks.",
       fix: "Add the line in a drop-in, and run systemctl daemon-reload, before the first apply.",
+      blocksApply: true,
     }),
     ...dangerOn(isOutdated ? [running] : [], "high", {
       title: `${name} runs version ${version}, but the package ${packageName} has version ${installed}.`,
       why: "The next restart changes the version, and so would the first apply.",
       fix: "Finish that upgrade, or install the running version again. Then run adopt again.",
+      blocksApply: true,
     }),
   ];
 }

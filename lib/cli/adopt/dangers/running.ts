@@ -43,7 +43,7 @@ export function isOn(running: Running, flag: string): boolean {
 export function dangerOn(
   affected: ReadonlyArray<Pick<Running, "machine">>,
   severity: Danger["severity"],
-  texts: Pick<Danger, "title" | "why" | "fix">,
+  texts: Pick<Danger, "title" | "why" | "fix" | "blocksApply">,
 ): Danger[] {
   const title = texts.title.replace(/^the /, "The ");
   return affected.length === 0 ? [] : [{ severity, ...texts, title, machines: affected.map(({ machine }) => machine.hostname) }];
@@ -72,12 +72,6 @@ export function shortened(value: string): string {
 /** The system empties these folders, at a boot or by age. */
 export function isTemporary(path: string): boolean {
   return /^\/(tmp|var\/tmp|run|var\/run|dev\/shm)(\/|$)/.test(path);
-}
-
-/** The parts of `zk://login@host:port,host:port/path`. */
-export function zooKeeperUrl(url = ""): { login?: string; hosts: string[]; path: string } | undefined {
-  const [, login, hosts, path] = /^zk:\/\/(?:(.*)@)?([^/]*)(.*)$/.exec(url.trim()) ?? [];
-  return hosts === undefined ? undefined : { login, hosts: hosts.split(",").map((host) => host.split(":")[0]), path };
 }
 
 /** The addresses that a name stands for on a machine. */

@@ -1,6 +1,7 @@
 import { hasSecret, Survey } from "../survey";
+import { parseZkUrl } from "../zk-url";
 import { Danger } from "./danger";
-import { DAEMON_NAMES, daemonsOf, dangerOn, isOn, Running, valueOf, zooKeeperUrl } from "./running";
+import { DAEMON_NAMES, daemonsOf, dangerOn, isOn, Running, valueOf } from "./running";
 
 function hasTls({ daemon: { environment } }: Running): boolean {
   return ["1", "true"].includes((environment.LIBPROCESS_SSL_ENABLED ?? environment.SSL_ENABLED)?.value);
@@ -13,8 +14,8 @@ export function securityDangers(survey: Survey): Danger[] {
     !["http_credentials", "plugin_conf"].some((name) => valueOf(marathon, name)) &&
     marathon.daemon.environment.MESOSPHERE_HTTP_CREDENTIALS === undefined;
   const hasOpenZnode = (running: Running) => {
-    const url = zooKeeperUrl(valueOf(running, "zk") ?? valueOf(running, "METRONOME_ZK_URL"));
-    return url !== undefined && url.login === undefined;
+    const url = parseZkUrl(valueOf(running, "zk") ?? valueOf(running, "METRONOME_ZK_URL"));
+    return url !== undefined && url.username === undefined;
   };
   return [
     ...dangerOn(without(masters, "authenticate_frameworks"), "high", {

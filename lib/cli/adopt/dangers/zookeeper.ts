@@ -1,6 +1,7 @@
 import { Survey } from "../survey";
+import { parseZkUrl } from "../zk-url";
 import { Danger } from "./danger";
-import { addressesOf, daemonsOf, dangerOn, differences, isTemporary, Running, valueOf, zooKeeperUrl } from "./running";
+import { addressesOf, daemonsOf, dangerOn, differences, isTemporary, Running, valueOf } from "./running";
 
 interface Server {
   readonly id: number;
@@ -19,7 +20,7 @@ function serversOf({ machine, daemon }: Running): Server[] {
 }
 
 const urlsOf = ({ daemon: { settings } }: Running) =>
-  ["zk", "master", "METRONOME_ZK_URL", "METRONOME_MESOS_MASTER_URL"].flatMap((name) => zooKeeperUrl(settings[name]?.value) ?? []);
+  ["zk", "master", "METRONOME_ZK_URL", "METRONOME_MESOS_MASTER_URL"].flatMap((name) => parseZkUrl(settings[name]?.value) ?? []);
 
 /** The members that a client connects to. */
 function membersBehind(client: Running, hosts: readonly string[], members: readonly Running[]): Running[] {
@@ -42,7 +43,9 @@ export function zooKeeperDangers(survey: Survey): Danger[] {
   const members = daemonsOf(survey, "zookeeper");
   const clients = daemonsOf(survey, "master", "agent", "marathon", "metronome");
   const links = clients.flatMap((client) =>
-    urlsOf(client).map(({ hosts }) => ({ client, hosts, reached: membersBehind(client, hosts, members) })),
+    urlsOf(client)
+      .map(({ servers }) => servers.map((server) => server.split(":")[0]))
+      .map((hosts) => ({ client, hosts, reached: membersBehind(client, hosts, members) })),
   );
   const ensembles = ensemblesOf(members);
   const isUsed = (ensemble: Running[]) => links.some(({ reached }) => reached.some((member) => ensemble.includes(member)));
@@ -110,6 +113,7 @@ function ensembleDangers(ensemble: readonly Running[]): Danger[] {
       title: `ZooKeeper's members disagree on the ensemble: ${lists}.`,
       why: "With different lists, two majorities can form, and acknowledged writes can be lost.",
       fix: "Give all members the same server.N lines, and restart them one at a time, before the first apply.",
+      blocksApply: true,
     }),
     ...timing,
   ];

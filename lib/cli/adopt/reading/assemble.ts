@@ -1,5 +1,6 @@
 import { isIPv4 } from "node:net";
 import { DaemonKind, MesosState, Note, Survey, SurveyedMachine } from "../survey";
+import { parseZkUrl } from "../zk-url";
 import { computedSettings, daemonOf } from "./daemons";
 import { Discovery, expectedKinds, isLoopback } from "./discovery";
 import { DaemonReport, Visit } from "./machine-report";
@@ -105,7 +106,7 @@ function frameworkStates<Kind extends "marathon" | "metronome">(running: readonl
   const all = running.filter(({ daemon }) => daemon.kind === kind);
   const placeOf = ({ daemon: { settings } }: Running) => {
     const { zk, METRONOME_ZK_URL: url = zk, METRONOME_FRAMEWORK_NAME: name } = settings;
-    return `${/^zk:\/\/(?:.*@)?[^/]*(\/.*)/.exec(url?.value ?? "")?.[1] ?? `/${kind}`} ${name?.value ?? kind}`;
+    return `${parseZkUrl(url?.value)?.path ?? `/${kind}`} ${name?.value ?? kind}`;
   };
   const clusters = new Map<string, Running[]>();
   for (const each of all) {

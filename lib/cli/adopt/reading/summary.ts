@@ -1,7 +1,7 @@
 import { DaemonKind, Survey } from "../survey";
 
-function counted(count: number, one: string, many = `${one}s`): string[] {
-  return count === 0 ? [] : [`${count} ${count === 1 ? one : many}`];
+export function counted(count: number, noun: string): string {
+  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** One line that says what was read. */
@@ -9,15 +9,15 @@ export function summaryOf({ machines, marathons, metronomes }: Survey): string {
   const daemons = (kind: DaemonKind) =>
     machines.flatMap((machine) => machine.daemons.filter((daemon) => daemon.kind === kind)).length;
   const parts = [
-    ...counted(daemons("zookeeper"), "ZooKeeper member"),
-    ...counted(daemons("master"), "master"),
-    ...counted(daemons("agent"), "agent"),
-    ...counted(daemons("marathon"), "Marathon instance"),
-    ...counted(daemons("metronome"), "Metronome instance"),
-    ...counted(marathons.flatMap(({ applications }) => applications).length, "application"),
-    ...counted(marathons.flatMap(({ pods }) => pods).length, "pod"),
-    ...counted(metronomes.flatMap(({ jobs }) => jobs).length, "job"),
-  ];
+    counted(daemons("zookeeper"), "ZooKeeper member"),
+    counted(daemons("master"), "master"),
+    counted(daemons("agent"), "agent"),
+    counted(daemons("marathon"), "Marathon instance"),
+    counted(daemons("metronome"), "Metronome instance"),
+    counted(marathons.flatMap(({ applications }) => applications).length, "application"),
+    counted(marathons.flatMap(({ pods }) => pods).length, "pod"),
+    counted(metronomes.flatMap(({ jobs }) => jobs).length, "job"),
+  ].filter((part) => !part.startsWith("0 "));
   return `Read ${counted(machines.length, "machine")}: ${parts.join(", ") || "no daemon of a cluster"}.`;
 }
 
