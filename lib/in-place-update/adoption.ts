@@ -82,7 +82,7 @@ export function withAdoptionSteps(steps: readonly string[]): string[] {
     if (step.includes("CentOS-Base.repo")) {
       return `! grep -q '^package ' "$CHANGED" || ${step}`;
     }
-    return index === firstComparison ? [step, "check_adoption"] : (changed[step] ?? step);
+    return index === firstComparison ? [step, "check_adoption", "check_package_swap"] : (changed[step] ?? step);
   });
 }
 

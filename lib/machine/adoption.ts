@@ -40,6 +40,8 @@ export function asAdopted(machine: MachineConfig): MachineConfig {
   return {
     ...machine,
     repositories: [],
+    // ZooKeeper reads only the files that it knows, and the packages' tools need the others.
+    directories: machine.directories.map((each) => (each.path.startsWith("/etc/zookeeper/") ? { ...each, purge: false } : each)),
     packages: packages.filter((each) => each !== java),
     downloads: downloads.filter(({ path }) => !archives.some((archive) => archive.path === path)),
     adoption: { repositories, java: java?.name, archives },

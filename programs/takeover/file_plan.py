@@ -71,11 +71,7 @@ def reason_to_delete(staged, path):
         return "the stack does not run this service here" if is_masked else "it would override the library's unit"
     if re.match(FLAG_FILE + "resources/", path):
         return "one file `resources` replaces this directory"
-    return (
-        "the stack does not set it, and the daemon reads every file here"
-        if re.match(FLAG_FILE, path)
-        else "the library's unit does not use it"
-    )
+    return "the stack does not set it, and the daemon reads every file here"
 
 
 def directory_actions(staged):

@@ -1,5 +1,6 @@
 """Why a master or an agent cannot restart with the stack's flags."""
 
+import glob
 import json
 import os
 
@@ -76,6 +77,9 @@ class Daemon(object):
         old, new = self.process.resolve(self.running.get("work_dir", "/tmp/mesos")), os.path.realpath(self.wanted["work_dir"])
         if old != new:
             yield "work_dir would change from %s to %s, without the data; set workDir" % (old, new)
+        logs = assignments_in(self.staged.text("/etc/default/mesos"))["LOGS"]
+        for folder in sorted(glob.glob(logs + "/*/"))[:1]:
+            yield "the host would delete old files in %s as Mesos' logs; set logDir to a directory of its own" % folder
         for name in SWITCHES:
             before, after = (flags.get(name, "false") in ("", "true", "1") for flags in (self.running, self.wanted))
             if before != after:

@@ -30,8 +30,24 @@ link_archives() {
   done < "$NEW/archives"
 }
 
+# Whether clusterd's package replaces Mesosphere's.
+swaps_packages() {
+  is_changed "package aventer-mesos" && [ -n "$(installed mesos)" ] && ! grep -q '^mesos ' "$NEW/packages"
+}
+
+# clusterd's library has the same path, but no Java bindings.
+check_package_swap() {
+  swaps_packages || return 0
+  step="checking whether clusterd can replace the package mesos"
+  # shellcheck disable=SC2013 # the paths contain no spaces
+  for library in $(cat "$NEW"/root/etc/default/* | sed -n 's/^MESOS_NATIVE_JAVA_LIBRARY="\{0,1\}\([^"]*\).*/\1/p'); do
+    ! dpkg-query -L mesos | grep -qxF -e "$library" -e "$(readlink -f "$library")" ||
+      fail "a framework needs $library of the package mesos, which clusterd replaces; set nativeJavaLibrary to a copy, or to a different library"
+  done
+}
+
 install_on_adopted_host() {
-  if is_changed "package aventer-mesos" && [ -n "$(installed mesos)" ] && ! grep -q '^mesos ' "$NEW/packages"; then
+  if swaps_packages; then
     # Both packages have the same files, so one transaction swaps them. apt would also remove what depends on the old one, unless it is named.
     # shellcheck disable=SC2046,SC2317
     update_and_install() {

@@ -10,7 +10,7 @@ ORIGINALS=/var/lib/mesos-constructs/adopted
 
 begin_on_adopted_host() {
   : "${CHECK:=}"
-  # Debian links ZooKeeper's directory, and find follows a link only with a slash.
+  # A directory can be a link, which find follows only with a slash.
   EXCLUSIVE=$(for directory in $EXCLUSIVE; do echo "$directory/"; done)
   PHASE=untouched
   [ ! -e "$STATE/adopting" ] || PHASE=resumed
@@ -84,7 +84,8 @@ keep_originals() {
   step="keeping copies of the files in $ORIGINALS"
   sed -n 's|^\(secret \)\{0,1\}/|/|p' "$CHANGED" | cat - "$NEW/overrides" | grep -vxF -f "$STATE/files" > "$NEW/originals" || true
   while read -r path; do
-    { [ -f "$path" ] || [ -L "$path" ]; } && [ ! -e "$ORIGINALS$path" ] || continue
+    [ -f "$path" ] || [ -L "$path" ] || continue
+    [ ! -e "$ORIGINALS$path" ] || continue
     install -d -m 0700 "$ORIGINALS"
     mkdir -p "$(dirname "$ORIGINALS$path")"
     if [ -f "$path" ]; then cp -pL "$path" "$NEW/original"; else cp -a "$path" "$NEW/original"; fi

@@ -50,6 +50,7 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
         "stop zookeeper.service",
         ...["zookeeper", "mesos-master", "mesos-slave", "marathon"].map((name) => `restart ${name}.service`),
       ]);
+      expect(exists(host, "/etc/zookeeper/conf_example/environment")).toBe(true);
       expect(exists(host, "/etc/apt/sources.list.d")).toBe(false);
       expect(text(host, "/local/lib/systemd/system/mesos-slave.service")).toContain("KillMode=process");
       expect(exists(host, "/etc/systemd/system/mesos-slave.service")).toBe(false);
@@ -136,6 +137,9 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
       expect(host.applyBesideDaemons(update.replace(/^restart zookeeper/m, "false")).status).toBe(1);
       expect(host.apply(update)).toMatchObject({ status: 0, stderr: "" });
       expect(text(host, `${ORIGINALS}/etc/mesos/zk`)).toBe("zk://localhost:2181/mesos\n");
+      host.write("/fake/contents-of-mesos", "/opt/jdk/libmesos.so\n");
+      expect(host.apply(upgrade)).toMatchObject({ status: 1, stderr: expect.stringContaining("set nativeJavaLibrary") });
+      host.write("/fake/contents-of-mesos", "/usr/lib/libmesos.so\n");
       host.takeLog();
       expect(host.apply(upgrade)).toMatchObject({ status: 0, stderr: "" });
       expect(

@@ -1,3 +1,4 @@
+import { writeFileSync } from "fs";
 import { TerraformVariable, Testing } from "cdktf";
 import {
   MarathonApplication,
@@ -22,8 +23,9 @@ import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster"
 import { cycleIn, dependenciesOf } from "../support/cycles";
 import { emptyStack, newHosts } from "../support/hosts";
 import { PYTHONS } from "../support/pythons";
-import { runScript } from "../support/run-step";
+import { runScript, scriptOf } from "../support/run-step";
 import { steps } from "../support/steps";
+import { temporaryFolder } from "../support/tools";
 
 const adopted = { adopted: true, operatingSystem: OperatingSystem.UBUNTU_16_04 };
 
@@ -64,6 +66,7 @@ const synthesized = (stack: ReturnType<typeof cluster>) => ({
 describe("adopted hosts", () => {
   const stack = cluster();
   const all = steps(stack);
+  const folder = temporaryFolder();
 
   test("no step changes anything before all hosts have passed their checks", () => {
     const addresses = Object.keys(Synthesized.of(stack).json.resource.null_resource).map((name) => `null_resource.${name}`);
@@ -108,6 +111,25 @@ describe("adopted hosts", () => {
     expect(workers.operations.machines[0].fqdn).toBe("Agent_4");
   });
 
+  test("only the first update skips the drain", async () => {
+    const script = scriptOf(stack, "Workers/agent/rollout/drain/Resource");
+    const [, agent] = /"agent":"(\w+)"/.exec(script) ?? [];
+    const drains = async (first: string, record: object) => {
+      writeFileSync(`${folder}/record`, JSON.stringify(record));
+      const { stdout } = await runScript(script.replace(/"firstRestart":".*?\}"/, `"firstRestart":"${first}"`), "python3", {
+        "/var/lib/mesos-constructs/updated-agents.json": `${folder}/record`,
+        "/run/mesos-constructs-recovery.lock": `${folder}/lock`,
+        "        drain_batch(params)": '        print("drains")',
+      });
+      return stdout === "drains\n";
+    };
+    expect([await drains(agent, {}), await drains("older", {}), await drains(agent, { Agent_4: { agent } })]).toEqual([
+      false,
+      true,
+      true,
+    ]);
+  });
+
   test.each(PYTHONS)("a destroy keeps applications and weights, with %s", async (python) => {
     const cleanups = Synthesized.of(stack).resources("terraform_data") as unknown as Record<
       string,
@@ -132,10 +154,20 @@ test("the preview lets Terraform evaluate the references in a check", async () =
   const deployed = new DeployedStack("/nonexistent", undefined);
   const evaluate = jest.spyOn(deployed.terraform, "evaluate").mockResolvedValue(["from-variable"]);
   const hosts = await adoptedHostsOf(json, deployed);
-  const scriptOf = await checkScripts(json, deployed, hosts);
+  const checkOf = await checkScripts(json, deployed, hosts);
   expect(evaluate.mock.calls).toEqual([["[var.name]"]]);
-  expect(scriptOf(hosts[0])).toMatch(/^: "\$\{CHECK:=check\}"\n[^]*\nfrom-variable\n/);
-  expect(hosts.map((host) => scriptOf(host).includes('"id":"/web"'))).toEqual([false, true, false, false]);
+  expect(checkOf(hosts[0])).toMatch(/^: "\$\{CHECK:=check\}"\n[^]*\nfrom-variable\n/);
+  expect(hosts.map((host) => checkOf(host).includes('"id":"/web"'))).toEqual([false, true, false, false]);
+});
+
+test("more agents can run in AWS", () => {
+  const stack = cluster(newStack());
+  const masters = stack.node.findChild("Masters") as MesosMasters;
+  new MesosAgentPool(stack, "Cloud", { masters, network: newNetwork(stack), size: 2, packages: MesosPackages.clusterd() });
+  const agent = SynthesizedCluster.fromStack(stack).machine("cloud-####");
+  expect(agent.file("/etc/mesos/zk").content).toContain("host-1.example.internal:2181");
+  expect(agent.packages.join()).toContain("aventer-mesos");
+  expect(cycleIn(stack)).toBeUndefined();
 });
 
 describe("rejects", () => {

@@ -87,6 +87,8 @@ describe.each(PYTHONS)("a deployment with %s", (python) => {
       expect(await deploy(kept)).toContain("has no running value to keep");
       await deploy({ id: kept.id, cmd: "serve", secretEnv: { PASSWORD: Secret.fromFile("/etc/host/password") } });
       expect(await deploy(kept)).toContain("is up to date");
+      // Marathon creates the groups around an application.
+      stub.groups.set("/shop", []);
       expect(await deploy(other, { ...kept, cmd: "serve faster" })).toContain("/shop is deployed");
       expect(stub.apps.get(kept.id)?.definition).toMatchObject({ cmd: "serve faster", env: { PASSWORD: "hunter-2" } });
     } finally {

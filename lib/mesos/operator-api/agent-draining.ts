@@ -13,7 +13,7 @@ import { MesosAgentModel } from "../agents/mesos-agent-model";
 import { IMesosMasters } from "../cluster";
 import { isAtLeast } from "../flags/mesos-build";
 import { agentImpact } from "./agent-impact";
-import { agentRestarts, firstDocker } from "./agent-restarts";
+import { agentRestarts, firstDocker, firstRestart } from "./agent-restarts";
 import { MasterApi } from "./master-api";
 import { SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } from "./programs";
 
@@ -77,7 +77,8 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
   const hasZones = JSON.stringify(identity).includes(ZONE_MARK);
   const healthSeconds = recoverySeconds(nodes);
   const first = model.containerizers.includes("docker") ? { firstDocker: firstDocker(scope, restarts) } : {};
-  const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts(), ...first });
+  const adoption = nodes.operatingSystem._isAdopted ? { firstRestart: firstRestart(scope, restarts) } : undefined;
+  const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts(), ...first, ...adoption });
   const needs = drains ? DRAIN_ACLS : [{ action: "get_maintenance_schedules" }, { action: "update_maintenance_schedules" }];
   const { port, attributes, resources, domain, default_role, additive } = identity;
   const settings = {
@@ -98,7 +99,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
     impact,
     before: (batch) =>
       api.runForAgents("drain", {
-        command: "drain",
+        command: adoption === undefined ? "drain" : "drain_adopted",
         batch,
         triggers: () => ({ ...triggers, ...restartTriggers() }),
         input: () => (hasZones ? { ...input(), zones: batch.zones } : input()),

@@ -2,8 +2,10 @@ import { Construct } from "constructs";
 import { TerraformResource } from "../../core/terraform";
 import { MachineConfig } from "../../machine/merge";
 import { serviceInputs } from "../../machine/service-inputs";
+import { afterAllChecks } from "../../nodes/adoption";
 import { INodes } from "../../nodes/nodes";
 import { changeDigest } from "../../terraform/change-digest";
+import { addDependency } from "../../terraform/dependencies";
 import { lazyValue } from "../../terraform/template";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 
@@ -34,13 +36,21 @@ export function agentRestarts(nodes: INodes, model: MesosAgentModel, identity: o
 
 /** Keeps the first digest of Docker in Terraform's state. While it is current, agents need no drain for Docker, even if the masters have no record. */
 export function firstDocker(scope: Construct, restarts: () => AgentRestarts): string {
-  const first = new TerraformResource(scope, "first-docker", {
+  return firstValue(scope, "first-docker", () => restarts().docker).getStringAttribute("output");
+}
+
+/** Keeps the digest of the agent with which adopted hosts have passed their checks. */
+export function firstRestart(scope: Construct, restarts: () => AgentRestarts): string {
+  const first = firstValue(scope, "first-restart", () => restarts().agent);
+  addDependency(first, [afterAllChecks(scope, [])]);
+  return first.getStringAttribute("output");
+}
+
+function firstValue(scope: Construct, id: string, value: () => string): TerraformResource {
+  const first = new TerraformResource(scope, id, {
     terraformResourceType: "terraform_data",
     lifecycle: { ignoreChanges: ["input"] },
   });
-  first.addOverride(
-    "input",
-    lazyValue(() => restarts().docker),
-  );
-  return first.getStringAttribute("output");
+  first.addOverride("input", lazyValue(value));
+  return first;
 }
