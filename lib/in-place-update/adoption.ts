@@ -1,15 +1,19 @@
 import { program, pythonProgram } from "../core/program";
 import { asciiJson, shellQuote } from "../machine/formats";
+import { HealthCheck } from "../machine/health-check";
 import { Repository } from "../machine/machine-fragment";
 import { MachineConfig } from "../machine/merge";
-import { hasTerraformReference } from "../machine/placeholders";
 import { renderRepository } from "../machine/repository-files";
+import { HIDDEN_BY_SANDBOX } from "../machine/sandbox";
 import { heredoc, keyCommands, putFile } from "./commands";
 
 /** An application, a group, a pod, or a job, with the input of the step that deploys it. */
 export interface ExpectedDefinition {
   readonly client: object;
+  /** Without references. */
   readonly input: { readonly comparison?: unknown };
+  /** Its name, if the check cannot compare all of it. */
+  readonly withReferences?: string;
 }
 
 /** The functions that the scripts of all adopted hosts use. */
@@ -38,7 +42,7 @@ export function adoptionFunctions(machine: MachineConfig): string[] {
     download === undefined ? [] : ifNeeded(repository, `${keyCommands(download).join("\n")}\n`),
   );
   const description = [
-    heredoc('cat > "$NEW/adoption.json"', asciiJson({ directories, archives })),
+    heredoc('cat > "$NEW/adoption.json"', asciiJson({ directories, archives, hidden: HIDDEN_BY_SANDBOX.source })),
     heredoc('cat > "$NEW/archives"', archives.map(({ path, directory }) => `${path} ${directory}\n`).join("")),
     java === undefined ? "" : `[ -x /usr/bin/java ] || echo '${java} * 0' >> "$NEW/packages"\n`,
     ...staging,
@@ -46,9 +50,16 @@ export function adoptionFunctions(machine: MachineConfig): string[] {
   return [
     adoptionLibrary(),
     `DAEMONS=${shellQuote(health.map(({ service }) => service).join(" "))}`,
+    `PORTS=${shellQuote(health.flatMap(portOf).join(" "))}`,
+    `DIRECTORIES=${shellQuote(directories.map(({ path }) => path).join(" "))}`,
     `describe_adoption() {\n${description.join("")}}\n`,
     `fetch_signing_keys() {\n${keys.join("") || ":\n"}}\n`,
   ];
+}
+
+function portOf(check: HealthCheck): string[] {
+  const port = "port" in check ? String(check.port) : "url" in check ? check.url.replace(/.*:/, "") : undefined;
+  return port === undefined ? [] : [port];
 }
 
 function sourceFileOf(repository: Repository, { operatingSystem }: MachineConfig): string {
@@ -67,7 +78,6 @@ export function withAdoptionSteps(steps: readonly string[]): string[] {
   const firstComparison = steps.indexOf("find_affected");
   const changed: Readonly<Record<string, readonly string[]>> = {
     skip_setup_if_running: ["describe_adoption", "compare_archives"],
-    // A diff of a file that somebody else wrote could show a password.
     show_differences: ["show_changes"],
     update_outbound: ["keep_originals", "take_over", "update_outbound"],
     remove_obsolete_repositories: ["remove_obsolete_repositories", "fetch_signing_keys"],
@@ -78,7 +88,15 @@ export function withAdoptionSteps(steps: readonly string[]): string[] {
     remove_obsolete_downloads: ["remove_obsolete_downloads", "link_archives"],
     finish: ["finish_on_adopted_host"],
   };
+  const unknown = [...Object.keys(changed), "find_affected"].find((step) => !steps.includes(step));
+  if (unknown !== undefined) {
+    throw new Error(`an update has no step ${unknown}, which an adoption depends on`);
+  }
   return steps.flatMap((step, index) => {
+    const [, restarted] = /^restart (\S+)/.exec(step) ?? [];
+    if (restarted !== undefined) {
+      return [`leave_old_settings ${restarted}`, step];
+    }
     if (step.includes("CentOS-Base.repo")) {
       return `! grep -q '^package ' "$CHANGED" || ${step}`;
     }
@@ -86,22 +104,22 @@ export function withAdoptionSteps(steps: readonly string[]): string[] {
   });
 }
 
-/**
- * Changes the script of an adopted host so that it only checks whether the first update is safe.
- *
- * @param definitions what the host's frameworks must already run. The check skips those with values that only an apply knows
- */
-export function checkingScript(script: string, definitions: readonly ExpectedDefinition[]): string {
+/** The shell function that lists what the frameworks of an adopted host must already run. */
+export function definitionsFunction(definitions: readonly ExpectedDefinition[]): string {
   // Most definitions are compared by the same long rules.
   const rules = new Map<string, number>();
   const indexOf = (text: string) => rules.get(text) ?? rules.set(text, rules.size).size - 1;
   const listed = definitions
-    .map(({ client, input }) =>
-      asciiJson({ ...client, ...input, addresses: undefined, comparison: indexOf(asciiJson(input.comparison)) }),
-    )
-    .filter((text) => !hasTerraformReference(text));
-  const json = `{"rules":[${[...rules.keys()].join(",")}],"definitions":[${listed.join(",")}]}`;
-  return `: "\${CHECK:=check}"\nexpected_definitions() {\n${heredoc("cat", json)}}\n${script}`;
+    .filter(({ input }) => input.comparison !== undefined)
+    .map(({ client, input }) => asciiJson({ ...client, ...input, comparison: indexOf(asciiJson(input.comparison)) }));
+  const partial = asciiJson(definitions.flatMap(({ withReferences }) => withReferences ?? []));
+  const json = `{"rules":[${[...rules.keys()].join(",")}],"definitions":[${listed.join(",")}],"withReferences":${partial}}`;
+  return `expected_definitions() {\n${heredoc("cat", json)}}\n`;
+}
+
+/** Changes the script of an adopted host so that it only checks whether the first update is safe. */
+export function checkingScript(script: string): string {
+  return `: "\${CHECK:=check}"\n${script}`;
 }
 
 /** Changes a `checkingScript()` so that it prints its findings as JSON, and succeeds. */

@@ -40,3 +40,6 @@ export function sandbox(
 export const DISK_SANDBOX: Record<string, UnitSetting> = {
   CapabilityBoundingSet: "CAP_CHOWN CAP_DAC_OVERRIDE CAP_FOWNER CAP_SYS_ADMIN CAP_SYS_RESOURCE",
 };
+
+/** Matches the paths that a service in the sandbox cannot see. */
+export const HIDDEN_BY_SANDBOX = /^\/(home|root|tmp|var\/tmp|run\/user)(\/|$)/;

@@ -1,4 +1,5 @@
 import { ConfigurationError } from "../core/errors";
+import { HIDDEN_BY_SANDBOX } from "./sandbox";
 import { isUnresolved } from "./unresolved";
 
 /** How `create-secrets` creates a parameter. It stores the key of an authority as `<name>-key`, and that of a certificate as `private-key` beside it. */
@@ -175,7 +176,6 @@ export class Secret {
 }
 
 const FILE_PATH = /^(\/(?!\.\.?(\/|$))[\w.@+=:,-]+)+$/;
-export const HIDDEN_BY_SANDBOX = /^\/(home|root|tmp|var\/tmp|run\/user)(\/|$)/;
 const MAX_PARAMETER_NAME_LENGTH = 1011;
 const PARAMETER_NAME = /^([\w.-]+|(\/[\w.-]+){1,15})$/;
 /** Only secrets that a service of AWS manages have a `!`, such as `rds!db-...`. */

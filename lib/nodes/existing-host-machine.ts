@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
-import { checkingScript, ExpectedDefinition } from "../in-place-update/adoption";
+import { checkingScript, definitionsFunction, ExpectedDefinition } from "../in-place-update/adoption";
 import { asAdopted } from "../machine/adoption";
 import { volumesAsDirectories } from "../machine/data-volume";
 import { rolloutTriggers } from "../machine/machine-contents";
@@ -98,7 +98,7 @@ export class ExistingHostMachine extends Construct implements Machine {
       id: "rollout",
       fqdns: this.fqdn,
       target: this.target,
-      script: () => this.builder.script,
+      script: () => (this.target.operatingSystem._isAdopted ? this.adoptingScript : this.builder.script),
       triggers: () => ({ ...this.identity, ...this.builder.triggers, ...rollout.impactOn(this.builder.config) }),
       dependsOn: setups,
     };
@@ -115,15 +115,16 @@ export class ExistingHostMachine extends Construct implements Machine {
     return [];
   }
 
-  private get check(): RemoteScript {
+  /** The update compares the definitions again, because it can run days after the check. */
+  private get adoptingScript(): RemoteScript {
     const { script } = this.builder;
-    return {
-      ...script,
-      text: checkingScript(
-        script.text,
-        this.definitions.map((each) => each()),
-      ),
-    };
+    const definitions = definitionsFunction(this.definitions.map((each) => each()));
+    return { ...script, text: `${definitions}${script.text}`, shared: [definitions, ...(script.shared ?? [])] };
+  }
+
+  private get check(): RemoteScript {
+    const script = this.adoptingScript;
+    return { ...script, text: checkingScript(script.text) };
   }
 
   private get identity(): Record<string, string> {

@@ -3,7 +3,7 @@ import { isInstalled } from "../machine/adoption";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { isInS3 } from "../machine/s3-downloads";
-import { HIDDEN_BY_SANDBOX } from "../machine/secret";
+import { HIDDEN_BY_SANDBOX } from "../machine/sandbox";
 import { isUnresolved } from "../machine/unresolved";
 import { checkValue } from "../settings/check-value";
 import { HTTP_URL, literal, SHA256, text } from "../settings/value-types";

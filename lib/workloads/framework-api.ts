@@ -11,6 +11,7 @@ import { INodes } from "../nodes/nodes";
 import { ClusterSetting, ClusterSettingProps } from "../remote/cluster-setting";
 import { createAfter } from "../terraform/stack-order";
 import { DeployingService, DeploymentMachine, DeploymentStacks } from "./deployment-stacks";
+import { withoutReferences } from "./kept-values";
 import { StepOrder } from "./step-order";
 
 /** How `programs/api/framework_client.py` connects to a framework. */
@@ -101,7 +102,7 @@ export function frameworkApi(
         });
       }
       owners.set(key, path);
-      machine.adopted?.expectDefinition(() => ({ client, input: input() }));
+      machine.adopted?.expectDefinition(() => ({ client, ...withoutReferences(key, input()) }));
       const { host, cleanup } = stacks.of(scope);
       const { step } = new ClusterSetting(scope, constructId, {
         host,

@@ -6,7 +6,7 @@ import { Secret } from "../machine/secret";
 import { Json, JsonObject } from "./definition-catalogue";
 import { FrameworkApi } from "./framework-api";
 import { FrameworkSecrets } from "./framework-secrets";
-import { keepsValues } from "./kept-values";
+import { checkKeptValues, keepsValues } from "./kept-values";
 
 /** The secrets of a deployment. */
 export interface DeployedSecrets {
@@ -24,6 +24,7 @@ export function deployWithSecrets(
   { service, secrets, program, hostProgram }: DeployedSecrets,
 ): FrameworkApi["deploy"] {
   return (scope, id, deployment) => {
+    checkKeptValues(scope.node.path, deployment.values);
     const needsHost = keepsValues(deployment.values) || secrets.some(({ _reference }) => _reference.kind === "file");
     if (secrets.length === 0) {
       return api.deploy(scope, id, needsHost ? { ...deployment, program: hostProgram } : deployment);

@@ -4,6 +4,7 @@ import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
 import { Warning } from "../core/warning-ids";
 import { OperatingSystem } from "../machine/operating-system";
+import { HIDDEN_BY_SANDBOX } from "../machine/sandbox";
 import { InstalledZooKeeper } from "../packages/zookeeper-packages";
 import { toBaseUnit } from "../settings/amounts";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";
@@ -31,7 +32,7 @@ const DATA_DIR: ValueType = {
   example: "/data/zookeeper",
   accepts: (value) =>
     MOUNT_POINT.accepts(value) &&
-    !/^\/(boot|home|root|tmp|var\/lib\/mesos-constructs|var\/log|var\/tmp)(\/|$)/.test(value as string),
+    ![HIDDEN_BY_SANDBOX, /^\/(boot|var\/lib\/mesos-constructs|var\/log)(\/|$)/].some((paths) => paths.test(value as string)),
 };
 
 export interface ZooKeeperMember {

@@ -1,5 +1,7 @@
 """Adds two sources to those of secret_env.py: files of this machine, and the values that the framework already has."""
 
+import json
+
 from programs.api.framework_client import FrameworkClient
 from programs.api.marathon_client import MarathonResource
 from programs.api.metronome_client import read_job
@@ -26,6 +28,21 @@ def counterpart(item, index, running):
     return items[index] if index < len(items) else None
 
 
+def is_in_place(wanted, running):
+    # type: (Any, Any) -> bool
+    """Whether everything around the kept values is as it runs. The framework can have added fields."""
+    if isinstance(wanted, dict):
+        return isinstance(running, dict) and all(is_in_place(item, running.get(key, item)) for key, item in wanted.items())
+    if isinstance(wanted, list):
+        return isinstance(running, list) and len(wanted) == len(running) and all(map(is_in_place, wanted, running))
+    return wanted in (KEEP_VALUE, running)
+
+
+def depends_on_position(item):
+    # type: (Any) -> bool
+    return KEEP_VALUE in json.dumps(item) and not (isinstance(item, dict) and ("id" in item or "name" in item))
+
+
 class HostSecretStep(SecretStep):
     def insert_secrets(self, definition):
         # type: (Json) -> None
@@ -43,6 +60,8 @@ class HostSecretStep(SecretStep):
             fields = running if isinstance(running, dict) else {}
             return {key: self.keep_values(item, fields.get(key), key) for key, item in wanted.items()}
         if isinstance(wanted, list):
+            if running and any(map(depends_on_position, wanted)) and not is_in_place(wanted, running):
+                self.fail("%s has changed, so %s in it could keep a wrong value; move the secret to env" % (name, KEEP_VALUE))
             return [self.keep_values(item, counterpart(item, index, running), name) for index, item in enumerate(wanted)]
         if wanted != KEEP_VALUE:
             return wanted

@@ -67,7 +67,7 @@ def reason_to_change(staged, path):
 def reason_to_delete(staged, path):
     # type: (Staged, str) -> str
     if path in staged.lines("overrides"):
-        is_masked = os.path.basename(path)[: -len(".service")] in " ".join(staged.lines("masked")).split()
+        is_masked = os.path.basename(path)[: -len(".service")] in staged.words("masked")
         return "the stack does not run this service here" if is_masked else "it would override the library's unit"
     if re.match(FLAG_FILE + "resources/", path):
         return "one file `resources` replaces this directory"
@@ -101,7 +101,9 @@ def planned_actions(staged):
         yield "delete", path, reason_to_delete(staged, path)
     for action in directory_actions(staged):
         yield action
-    for check in staged.document("health.json")["checks"]:
+    for name in staged.document("definitions.json")["withReferences"]:
+        yield "deploy", name, "only if its Terraform references differ from the running values, which the check cannot compare"
+    for check in [each for each in staged.document("health.json")["checks"] if each["service"] in staged.words("old")]:
         is_needed = check["kind"] in ("zookeeper", "mesos-master") and len(check["others"]) < check["quorum"]
         yield (
             "restart",

@@ -1,10 +1,13 @@
 """Why Marathon or Metronome cannot restart with the stack's options, and which definitions the apply would deploy again."""
 
+import re
+
 from programs.api.host_secrets import HostSecretStep, complete_definition
 from programs.api.job_comparison import job_requests
 from programs.api.marathon_comparison import definition_changes
 from programs.takeover.processes import options_in, zk_url_refusals
 from programs.takeover.staged import assignments_in, text_in
+from programs.update.probes import port_of
 
 MYPY = False
 if MYPY:
@@ -50,6 +53,14 @@ def framework_refusals(staged, process, check):
     defaults = {"zk": "zk://localhost:2181/" + name, "framework_name": name, "mesos_role": "*"}
     old, new = (dict(defaults, **options) for options in framework_options(staged, process, check["service"], name))
     refusals = list(zk_url_refusals(old["zk"], new["zk"]))
+    jars = [process.resolve(entry) for entry in process.class_path() if re.search(name + r"[^/]*\.jar$", entry)]
+    homes = [
+        staged.real_path(home).rstrip("/") for home in re.findall(r"(?m)^WorkingDirectory=(.*)", staged.unit(check["service"]))
+    ]
+    if jars and homes and not any(jar.startswith(homes[0] + "/") for jar in jars):
+        refusals.append(
+            "it runs %s, and the stack would start the one in %s; set its software to the running one" % (jars[0], homes[0])
+        )
     for key in REGISTRATION:
         if old.get(key) != new.get(key):
             refusals.append(
@@ -77,13 +88,13 @@ class InspectingStep(HostSecretStep):
         pass
 
 
-def definition_refusals(staged):
-    # type: (Staged) -> Iterator[str]
-    """Names only fields, because running values can contain passwords."""
+def definition_refusals(staged, ports):
+    # type: (Staged, List[int]) -> Iterator[str]
+    """Compares the definitions of the frameworks on these ports. Names only fields, because running values can contain passwords."""
     expected = staged.document("definitions.json")
-    for config in expected.get("definitions", []):
+    for config in [each for each in expected["definitions"] if port_of(each["endpoints"][0]) in ports]:
         files = staged.with_staged_files({key: config[key] for key in ("credentials", "certificate") if key in config})
-        step = InspectingStep(dict(config, seconds=20, comparison=expected["rules"][config["comparison"]], **files))
+        step = InspectingStep(dict(config, seconds=60, comparison=expected["rules"][config["comparison"]], **files))
         try:
             running = complete_definition(step)
         except NotDeployable as error:
@@ -93,6 +104,7 @@ def definition_refusals(staged):
                 return
             continue
         if running is None:
+            yield "%s does not exist, and the first apply deploys nothing; remove it from the stack until then" % config["id"]
             continue
         if "job" in config:
             lines = [line for request in job_requests(step.config, running, step.hide) for line in request[0]]

@@ -39,7 +39,7 @@ def is_unused_zookeeper():
     try:
         answer = exchange("127.0.0.1", 2181, b"srvr")
     except EnvironmentError:
-        return not listeners(2181)
+        return False
     return b"Mode: standalone" in answer and b"Zxid: 0x0\n" in answer
 
 
@@ -67,7 +67,7 @@ def host_refusals(staged):
             yield "the directory %s does not exist; correct the url of that software" % directory
         elif os.path.lexists(path) and os.path.realpath(path) != os.path.realpath(directory):
             yield "%s must become a link to %s; move it away, or correct the url of that software" % (path, directory)
-    for service in " ".join(staged.lines("masked")).split():
+    for service in staged.words("masked"):
         if is_running(service) and not (service == "zookeeper" and is_unused_zookeeper()):
             yield "%s runs here, and the stack would stop it; add it to the stack, or stop it first" % service
     if "docker" in staged.lines("affected") and is_running("docker"):
@@ -79,11 +79,14 @@ def host_refusals(staged):
                 yield "%s names %s, which would be deleted; declare it in MachineContent, with Secret.fromFile()" % (reader, path)
 
 
-def daemon_refusals(staged, check, checks_health):
-    # type: (Staged, Check, bool) -> List[str]
+def daemon_refusals(staged, check, mode):
+    # type: (Staged, Check, str) -> List[str]
     name, kind = check["service"], check["kind"]
     port = check.get("port") or ("url" in check and port_of(check["url"]))
     found = listeners(port) if port else []
+    # An interrupted update can have stopped it.
+    if mode == "resumed" and not found:
+        return []
     has_systemd = os.path.isdir("/run/systemd/system")
     if found and (not is_running(name) or (has_systemd and not found[0].belongs_to(name))):
         return ["port %d belongs to a process outside of %s.service; run it as that service first" % (port, name)]
@@ -96,8 +99,9 @@ def daemon_refusals(staged, check, checks_health):
         elif kind in ("mesos-master", "mesos-agent", "http"):
             find = {"mesos-master": master_refusals, "mesos-agent": agent_refusals, "http": framework_refusals}[kind]
             refusals = find(staged, found[0], check)
-        if checks_health and not refusals:
-            service_for(name, check).ready()
+        # Each host checks only its own member, so that a broken one does not block its own repair. The update waits for the others.
+        if mode in ("check", "preview") and not refusals:
+            service_for(name, check).healthy()
     except CheckError as error:
         refusals.append("it is not healthy, or not as the stack describes it: %s" % describe_error(error))
     return refusals
@@ -120,14 +124,10 @@ def find_refusals(staged, mode):
         staged.stage_secrets()
     except Exception as error:
         return ["a secret is not available: %s" % error]
-    checks = prepare_health_checks(staged)
-    if mode == "resumed":
-        return []
-    # During the rolling update, the script itself waits for the other members.
-    refusals = [
-        "%s: %s" % (check["service"], each) for check in checks for each in daemon_refusals(staged, check, mode != "untouched")
-    ]
-    return list(host_refusals(staged)) + (refusals or list(definition_refusals(staged)))
+    checks = [check for check in prepare_health_checks(staged) if check["service"] in staged.words("old")]
+    refusals = ["%s: %s" % (check["service"], each) for check in checks for each in daemon_refusals(staged, check, mode)]
+    running = [port_of(check["url"]) for check in checks if check["kind"] == "http" and is_running(check["service"])]
+    return list(host_refusals(staged)) + (refusals or list(definition_refusals(staged, running)))
 
 
 def inspect():
@@ -135,6 +135,7 @@ def inspect():
     staged, mode = Staged(sys.argv[1]), sys.argv[2]
     refusals = find_refusals(staged, mode)
     actions = list(planned_actions(staged))
+    actions += [("stop", name, "the stack does not run it here") for name in staged.words("masked") if is_running(name)]
     if mode == "preview":
         log(json.dumps({"actions": actions, "refusals": refusals}))
         return
@@ -142,7 +143,7 @@ def inspect():
     for refusal in refusals:
         log(prefix + refusal, sys.stderr)
     if refusals:
-        sys.exit(prefix + "cannot be adopted%s" % ("" if mode == "resumed" else ", and was not changed"))
+        sys.exit(prefix + "cannot be adopted, and this apply has not changed it")
     if mode == "check":
         log(prefix + "can be adopted")
     staged.write("plan", "".join("%s %s: %s\n" % action for action in actions))

@@ -3,13 +3,14 @@
 import glob
 import json
 import os
+import re
 
 from programs.shared.agent_info import first_conflict, registration_for
 from programs.shared.work_dir import file_system_megabytes
-from programs.takeover.processes import all_processes, options_in, zk_url_refusals
+from programs.takeover.processes import address_of, all_processes, options_in, zk_url_refusals
 from programs.takeover.staged import assignments_in, text_in
 from programs.update.check_errors import AccessDenied
-from programs.update.probes import get_json
+from programs.update.probes import get_json, host_of
 
 MYPY = False
 if MYPY:
@@ -55,6 +56,7 @@ class Daemon(object):
         # type: (Staged, Process, str) -> None
         self.staged = staged
         self.process = process
+        self.service = service
         self.running = {OLD_NAMES.get(name, name): value for name, value in process.options("MESOS_").items()}
         files = staged.flag_files("/etc/" + service)
         self.wanted = options_in(assignments_in(staged.text("/etc/default/" + service)), "MESOS_")
@@ -72,8 +74,15 @@ class Daemon(object):
 
     def common_refusals(self):
         # type: () -> Iterator[str]
-        if self.process.has_replaced_program():
+        program = self.process.mesos_program()
+        prefixes = [self.staged.real_path(prefix) for prefix in re.findall(r"start-mesos (\S+)", self.staged.unit(self.service))]
+        if program is not None and program.endswith(" (deleted)"):
             yield "its program was replaced after it started, so a restart would upgrade it; restart it first"
+        elif program is not None and prefixes and os.path.dirname(program) not in (prefixes[0] + "/bin", prefixes[0] + "/sbin"):
+            yield "it runs %s, and the stack would start the Mesos in %s; set packages to the running one" % (
+                program,
+                prefixes[0],
+            )
         old, new = self.process.resolve(self.running.get("work_dir", "/tmp/mesos")), os.path.realpath(self.wanted["work_dir"])
         if old != new:
             yield "work_dir would change from %s to %s, without the data; set workDir" % (old, new)
@@ -122,6 +131,8 @@ def master_refusals(staged, process, check):
             "its quorum is %s, which the stack's masters would lose in a restart; add the missing masters, or lower it to %d first"
             % (master.running["quorum"], check["quorum"])
         )
+    for name in [host_of(url) for url in check["others"] if address_of(host_of(url)) is None]:
+        refusals.append("this host cannot resolve the master %s; correct that, or set `fqdn` of its host" % name)
     if len(set(master.values("registry", "replicated_log"))) > 1:
         refusals.append("its registry would change; keep it for the first apply")
     return refusals
@@ -192,6 +203,21 @@ def agent_refusals(staged, process, check):
         refusals.append(
             "it would get a new ID, because its hostname would become %s; set `fqdn` of the host to %s"
             % (check["hostname"], hostname)
+        )
+    # Masters shut down an agent that returns from a different address.
+    address, wanted = (
+        state.get("pid", "").rpartition("@")[2].partition(":")[0],
+        agent.wanted.get("advertise_ip", agent.wanted["ip"]),
+    )
+    if address not in ("", wanted):
+        refusals.append(
+            "it would lose its tasks, because its address would change from %s to %s; correct `address` of the host"
+            % (address, wanted)
+        )
+    names = [item.partition(":")[0] for item in re.split(r"[;\n]", agent.values("attributes")[0]) if item]
+    for name in sorted({each for each in names if names.count(each) > 1}):
+        refusals.append(
+            "it has the attribute %s twice, which the stack cannot describe; restart it with a new ID and one value first" % name
         )
     old, new = registrations(agent)
     conflict = first_conflict(old, new, False)

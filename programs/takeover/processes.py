@@ -26,10 +26,16 @@ class Process(object):
         # type: (str) -> bool
         return re.search(r"(?m)/%s\.service(/|$)" % re.escape(service), text_in(self.folder + "/cgroup") or "") is not None
 
-    def has_replaced_program(self):
-        # type: () -> bool
-        """Whether an upgrade has replaced Mesos' program since the start."""
-        return re.search(r"/mesos-\w+ \(deleted\)$", link_target(self.folder + "/exe")) is not None
+    def mesos_program(self):
+        # type: () -> Optional[str]
+        """The path ends with ` (deleted)` if an upgrade has replaced the file. None if an interpreter runs the daemon."""
+        path = link_target(self.folder + "/exe")
+        return path if re.search(r"/(lt-)?mesos-[^/]*$", path) else None
+
+    def class_path(self):
+        # type: () -> List[str]
+        given = re.search(r"\0-(?:cp|classpath|jar)\0([^\0]*)", "\0".join(self.arguments))
+        return (given.group(1) if given else self.environment.get("CLASSPATH", "")).split(":")
 
     def resolve(self, path):
         # type: (str) -> str

@@ -46,6 +46,24 @@ class Staged(object):
         # type: (str) -> List[str]
         return (text_in(os.path.join(self.folder, name)) or "").splitlines()
 
+    def words(self, name):
+        # type: (str) -> List[str]
+        return " ".join(self.lines(name)).split()
+
+    def real_path(self, path):
+        # type: (str) -> str
+        """Also follows the links to installed archives that the update has yet to create."""
+        for archive in self.document("adoption.json")["archives"]:
+            if (path + "/").startswith(archive["path"] + "/"):
+                return os.path.realpath(archive["directory"] + path[len(archive["path"]) :])
+        return os.path.realpath(path)
+
+    def unit(self, service):
+        # type: (str) -> str
+        """Empty with upstart."""
+        path = "/usr/local/lib/systemd/system/%s.service" % service
+        return self.text(path) or "" if path in self.paths else ""
+
     def document(self, name):
         # type: (str) -> Any
         return json.loads(text_in(os.path.join(self.folder, name)) or "{}")

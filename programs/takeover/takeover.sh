@@ -1,27 +1,52 @@
 # The steps that an update adds on an adopted host. Requires the functions of an update script, and these:
 #
-# - CHECK: `check` or `preview` to change nothing, with the function expected_definitions
-# - DAEMONS: the services with a health check
+# - CHECK: `check` or `preview` to change nothing
+# - DAEMONS and PORTS: the services with a health check, and their ports
+# - DIRECTORIES: those of the configuration
+# - expected_definitions: prints what the frameworks must already run
 # - inspect_host MODE: runs inspection.py
 #
-# PHASE is `untouched` before the first change, `resumed` after an interruption, and empty once an update has finished or if the host is new.
+# PHASE is `untouched` before the first change, `resumed` after an interruption, and empty if there is nothing to take over. OLD has the
+# daemons that have yet to restart with the stack's settings. During an adoption, the file `adopting` has the others.
 
 ORIGINALS=/var/lib/mesos-constructs/adopted
+
+find_phase() {
+  PHASE=untouched
+  OLD=
+  if [ -e "$STATE/adopting" ]; then
+    PHASE=resumed
+    for service in $DAEMONS; do grep -qxF "$service" "$STATE/adopting" || OLD="$OLD $service"; done
+  elif [ -e "$STATE/health.json" ]; then
+    # The stack can take over a further daemon later.
+    for service in $DAEMONS; do
+      grep -qxF "$service" "$STATE/services" || ! systemctl --quiet is-active "$service.service" || OLD="$OLD $service"
+    done
+    [ -n "$OLD" ] || PHASE=
+  elif [ -e "$STATE/new-host" ]; then
+    PHASE=
+  else
+    OLD=$DAEMONS
+  fi
+}
 
 begin_on_adopted_host() {
   : "${CHECK:=}"
   # A directory can be a link, which find follows only with a slash.
   EXCLUSIVE=$(for directory in $EXCLUSIVE; do echo "$directory/"; done)
-  PHASE=untouched
-  [ ! -e "$STATE/adopting" ] || PHASE=resumed
-  [ ! -e "$STATE/health.json" ] && [ ! -e "$STATE/new-host" ] || PHASE=
+  find_phase
   if [ -z "$CHECK" ]; then
     begin
     return
   fi
-  [ "$PHASE" = untouched ] || skip_check "the library already manages it"
+  [ "$PHASE" != resumed ] || skip_check "its adoption has begun, and the next apply continues it"
+  [ -n "$PHASE" ] || skip_check "the library already manages it"
+  records=$STATE
   STATE=$(mktemp -d)
   NEW=$STATE/new
+  for record in files services places inputs downloads fallbacks; do
+    [ ! -e "$records/health.json" ] || [ ! -e "$records/$record" ] || cp -a "$records/$record" "$STATE/"
+  done
   begin
   trap 'rm -rf "$STATE"' EXIT
 }
@@ -31,10 +56,16 @@ skip_check() {
   exit 0
 }
 
-# Whether the host has none of the cluster's services, and none of their files.
+# Whether the host has none of the cluster's services, ports, data, and files. A daemon can run in a different unit, and with different files.
 is_new_host() {
   for service in $DAEMONS $MASKED; do
     ! systemctl --quiet is-active "$service.service" || return 1
+  done
+  for port in $PORTS; do
+    ! grep -qs ":$(printf %04X "$port") 0*:0000 0A " /proc/net/tcp /proc/net/tcp6 || return 1
+  done
+  for directory in $DIRECTORIES; do
+    for data in version-2 meta replicated_log; do [ ! -e "$directory/$data" ] || return 1; done
   done
   [ ! -s "$NEW/left" ] || return 1
   while read -r path; do
@@ -61,7 +92,7 @@ check_adoption() {
   if [ "$PHASE" = untouched ] && is_new_host; then
     [ -z "$CHECK" ] || skip_check "it is a new host, which the apply sets up"
     : > "$STATE/new-host"
-    PHASE=
+    PHASE='' OLD=''
     return 0
   fi
   [ -x "$PYTHON" ] || fail "cannot be adopted without $PYTHON; install it, and apply again"
@@ -70,14 +101,24 @@ check_adoption() {
   echo "$MASKED" > "$NEW/masked"
   cp "$NEW/health.json" "$NEW/final-health.json"
   grep '^package ' "$CHANGED" | while read -r _ name; do echo "$name $(installed "$name")"; done > "$NEW/other-packages"
-  [ -z "$CHECK" ] || expected_definitions > "$NEW/definitions.json"
+  echo "$OLD" > "$NEW/old"
+  expected_definitions > "$NEW/definitions.json"
   inspect_host "${CHECK:-$PHASE}"
   [ -z "$CHECK" ] || exit 0
 }
 
-show_changes() {
-  if [ -n "$PHASE" ]; then cat "$NEW/plan"; else show_differences; fi
-}
+# A file that somebody else wrote can contain passwords, so it gets no diff.
+show_changes() (
+  if [ -n "$PHASE" ]; then
+    cat "$NEW/plan"
+    exit
+  fi
+  : > "$NEW/shown"
+  while read -r name; do
+    if [ -e "$name" ] && ! grep -qxF -e "$name" "$STATE/files"; then echo "$name"; else echo "$name" >> "$NEW/shown"; fi
+  done < "$CHANGED"
+  CHANGED=$NEW/shown show_differences
+)
 
 # Copies each file that the update changes or deletes, unless the library wrote it. A resumed update keeps the first copy.
 keep_originals() {
@@ -97,22 +138,31 @@ keep_originals() {
 
 take_over() {
   [ -n "$PHASE" ] || return 0
-  : > "$STATE/adopting"
-  [ ! -s "$NEW/zookeeper-data" ] || take_over_zookeeper
+  for service in $DAEMONS; do is_old "$service" || echo "$service"; done > "$NEW/adopting"
+  mv "$NEW/adopting" "$STATE/adopting"
+  ! is_old zookeeper || take_over_zookeeper
   step="removing the old settings"
   # This comes before the new files, because a directory such as `resources` can become a file, and the reverse.
-  cat "$NEW/left" "$NEW/overrides" | while read -r path; do rm -f "$path"; done
+  cat "$NEW/left" "$NEW/overrides" | grep -vxF -f "$STATE/files" | while read -r path; do rm -f "$path"; done
   for directory in $EXCLUSIVE; do
     [ ! -d "$directory" ] || find "$directory" -mindepth 1 -type d -empty -delete
   done
-  [ ! -f /etc/mesos-slave/attributes ] || rm /etc/mesos-slave/attributes
-  [ ! -f /etc/mesos-agent/attributes ] || rm /etc/mesos-agent/attributes
+}
+
+is_old() {
+  case " $OLD " in *" $1 "*) ;; *) return 1 ;; esac
+}
+
+# leave_old_settings SERVICE: comes before its restart. A resumed update then no longer compares it with the stack.
+leave_old_settings() {
+  is_old "$1" || return 0
+  check_can_restart "$1"
+  echo "$1" >> "$STATE/adopting"
 }
 
 # Only its old unit knows how to stop the server, and it must not write as its old user once the data has a new owner.
 # Each line of zookeeper-data is a directory.
 take_over_zookeeper() {
-  [ -e "$STATE/restart/zookeeper" ] || return 0
   check_can_restart zookeeper
   step="stopping zookeeper"
   log "stopping zookeeper"

@@ -70,12 +70,10 @@ def server_jars(class_path):
 
 def software_refusals(staged, process):
     # type: (Staged, Process) -> Iterator[str]
-    given = re.search(r"\0-(?:cp|classpath)\0([^\0]*)", "\0".join(process.arguments))
-    old = server_jars(given.group(1) if given else process.environment.get("CLASSPATH", ""))
-    unit = staged.text("/usr/local/lib/systemd/system/zookeeper.service") or ""
-    class_path = "".join(re.findall(r" -cp (\S+)", unit))
-    for archive in staged.document("adoption.json")["archives"]:
-        class_path = class_path.replace(archive["path"] + "/", archive["directory"] + "/")
+    old = server_jars(":".join(process.class_path()))
+    class_path = ":".join(
+        staged.real_path(entry) for found in re.findall(r" -cp (\S+)", staged.unit("zookeeper")) for entry in found.split(":")
+    )
     if old and class_path and not old & server_jars(class_path):
         yield "it runs %s, which the stack does not use; set packages to that software" % min(old)
 
@@ -88,6 +86,8 @@ def access_refusals(staged):
         yield "the user zookeeper has no group of that name; create it"
     owners = [user.pw_uid for user in pwd.getpwall() if user.pw_name == "zookeeper"]
     for directory in zookeeper_directories(staged):
+        if re.match(staged.document("adoption.json")["hidden"], os.path.realpath(directory)):
+            yield "the library's unit cannot see %s; move it to a directory below /var/lib first" % os.path.realpath(directory)
         parent = os.path.dirname(os.path.realpath(directory))
         while parent != "/":
             if os.path.isdir(parent) and not os.stat(parent).st_mode & stat.S_IXOTH and os.stat(parent).st_uid not in owners:

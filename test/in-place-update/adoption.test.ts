@@ -72,11 +72,22 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
       expect(text(host, "/etc/marathon/secrets")).toContain(`"admin:${PASSWORD}"`);
       expect(host.apply(update).stdout).toBe("mesos-constructs: host-1: nothing to change\n");
       expect(host.apply(check)).toMatchObject({ status: 0, stdout: expect.stringContaining("already manages") });
+
+      // As if the stack had left Marathon out so far.
+      const forget = "sed -i /marathon/d /var/lib/mesos-constructs/files";
+      host.write("/etc/default/marathon", `MARATHON_HTTP_CREDENTIALS=admin:${PASSWORD}\n`);
+      host.run("sh", "-c", `${forget} /var/lib/mesos-constructs/services`);
+      expect(preview(host, { args: { marathon: ["--mesos_role", "services"] } }).refusals).toEqual([
+        expect.stringContaining("mesos_role"),
+      ]);
+      host.run("systemctl", "stop", "marathon");
+      expect(host.apply(update)).toMatchObject({ status: 0, stdout: expect.not.stringContaining(PASSWORD) });
     }));
 
   test("finds everything that would lose data, IDs, or tasks", () =>
     onHost((host) => {
       host.write("/fake/packages/mesos", "1.9.0-2.0.1\n");
+      host.run("ln", "-s", "/tmp/logs", "/var/log/zookeeper");
       host.write(
         "/etc/zookeeper/conf_example/zoo.cfg",
         "dataDir=/var/lib/zookeeper\ndataLogDir=/srv/log\nserver.1=a:1:2\nserver.2=b:1:2\n",
@@ -89,16 +100,21 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
             `--zk=zk://me:${PASSWORD}@localhost:2181/other`,
             "--authenticate",
           ],
-          "mesos-slave": ["--attributes=disk:hdd", "--containerizers=docker,mesos"],
-          marathon: ["--mesos_role", "services", "--http_credentials", "admin:other"],
+          "mesos-slave": ["--attributes=disk:ssd;disk:hdd", "--containerizers=docker,mesos"],
+          marathon: ["-cp", "/srv/marathon-1.4.jar", "--mesos_role", "services", "--http_credentials", "admin:other"],
         },
         answers: {
-          "/state": { hostname: "host-1", frameworks: [{ id: "1", name: "spark", checkpoint: false, executors: [{}] }] },
+          "/state": {
+            hostname: "host-1",
+            pid: "slave(1)@10.9.0.1:5051",
+            frameworks: [{ id: "1", name: "spark", checkpoint: false, executors: [{}] }],
+          },
         },
       });
       expect(refusals).toEqual(
         [
           "the package mesos is 1.9.0-2.0.1",
+          "marathon: it runs /srv/marathon-1.4.jar",
           "marathon: mesos_role would change from services",
           "marathon: the login of its API would change",
           "mesos-master: work_dir would change from /srv/master",
@@ -107,11 +123,14 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
           "mesos-master: its login to ZooKeeper would change",
           "mesos-master: its quorum is 2",
           "set `fqdn` of the host to host-1",
+          "its address would change from 10.9.0.1 to 10.10.0.1",
+          "it has the attribute disk twice",
           "mesos-slave: it would get a new ID (attribute disk: hdd -> ssd)",
           "mesos-slave: containerizers would change from docker,mesos to mesos",
           "mesos-slave: a restart would end the tasks of spark",
           "zookeeper: dataLogDir would change from /srv/log",
           "zookeeper: its members would change from the IDs 1, 2 to 1",
+          "zookeeper: the library's unit cannot see /tmp/logs",
         ].map((part) => expect.stringContaining(part)),
       );
     }));
@@ -126,16 +145,40 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
         status: 1,
         stderr: expect.stringMatching(/\/web would be deployed again.*\(\/web\.cmd\)/),
       });
-      const moved = host.applyBesideDaemons(update, { args: { "mesos-slave": ["--port=5052"] } });
-      expect(moved).toMatchObject({ status: 1, stderr: expect.stringContaining("port 5052 -> 5051") });
+      const deleted = host.applyBesideDaemons(update, { answers: { "/v2/apps/web": null } });
+      expect(deleted).toMatchObject({ status: 1, stderr: expect.stringMatching(/\/web: .* no running value/) });
       expect(withoutProc(host.state)).toEqual(before);
+    }));
+
+  test("a host with daemons in other units, or with their data, is not new", () =>
+    onHost((host) => {
+      host.run("sh", "-c", "rm -r /fake/active/* /etc/mesos* /etc/zookeeper /etc/default /etc/systemd /var/lib/zookeeper");
+      const withData = host.apply(previewScript(check));
+      expect(withData.stdout).toContain('"refusals"');
+      host.run("rm", "-r", "/var/lib/agent");
+      expect(host.apply(previewScript(check)).stdout).toContain("it is a new host");
+      expect(host.applyBesideDaemons(check).stderr).toContain("cannot be adopted");
+    }));
+
+  test("does not stop a ZooKeeper that may be in use, and checks only its own members", () =>
+    onHost((host) => {
+      const masking = check.replace(/^MASKED=.*/m, "MASKED=zookeeper");
+      expect(JSON.parse(host.apply(previewScript(masking)).stdout)).toMatchObject({
+        refusals: expect.arrayContaining([expect.stringContaining("zookeeper runs here")]),
+        actions: expect.arrayContaining([["stop", "zookeeper", expect.anything()]]),
+      });
+      const withDeadMaster = check.replace(/("kind":"mesos-master".*?"others":\[)/, '$1"http://10.10.0.1:5059"');
+      expect(withDeadMaster).not.toBe(check);
+      expect(host.applyBesideDaemons(withDeadMaster)).toMatchObject({ status: 0 });
     }));
 
   test("resumes after an interruption, and later swaps the packages before it stops the old agent", async () => {
     const upgrade = (await scriptsOf(adoptingStack(MesosPackages.clusterd()))).update;
     onHost((host) => {
       expect(host.applyBesideDaemons(update.replace(/^restart zookeeper/m, "false")).status).toBe(1);
-      expect(host.apply(update)).toMatchObject({ status: 0, stderr: "" });
+      const resumed = host.applyBesideDaemons(update, { args: { "mesos-slave": ["--port=5052"] } });
+      expect(resumed).toMatchObject({ status: 1, stderr: expect.stringContaining("port 5052 -> 5051") });
+      expect(host.applyBesideDaemons(update)).toMatchObject({ status: 0, stderr: "" });
       expect(text(host, `${ORIGINALS}/etc/mesos/zk`)).toBe("zk://localhost:2181/mesos\n");
       host.write("/fake/contents-of-mesos", "/opt/jdk/libmesos.so\n");
       expect(host.apply(upgrade)).toMatchObject({ status: 1, stderr: expect.stringContaining("set nativeJavaLibrary") });

@@ -19,6 +19,9 @@ import { checkScripts } from "../../lib/cli/adopt/preview/check-scripts";
 import { adoptedHostsOf, DeployedStack } from "../../lib/cli/cluster/cluster";
 import { manifestsOf } from "../../lib/cli/manifests";
 import { pythonProgram } from "../../lib/core/program";
+import { withAdoptionSteps } from "../../lib/in-place-update/adoption";
+import { KEEP_VALUE, withoutReferences } from "../../lib/workloads/kept-values";
+import { application } from "../marathon/applications/applications";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
 import { cycleIn, dependenciesOf } from "../support/cycles";
 import { emptyStack, newHosts } from "../support/hosts";
@@ -34,7 +37,7 @@ function cluster(stack = emptyStack(), name = "production") {
   const nodes = newHosts(stack, [1, 2, 3], adopted, "Servers");
   const hosts = [{ hostname: "agent", address: "10.10.0.4", fqdn: "Agent_4" }];
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, extraConfig: { dataLogDir: "/var/log/zookeeper" } });
-  const packages = MesosPackages.mesosphere({ version: "1.9.0" });
+  const packages = MesosPackages.mesosphere({ version: "1.11.0" });
   const masters = new MesosMasters(stack, "Masters", {
     nodes,
     zooKeeper,
@@ -112,14 +115,15 @@ describe("adopted hosts", () => {
   });
 
   test("only the first update skips the drain", async () => {
-    const script = scriptOf(stack, "Workers/agent/rollout/drain/Resource");
+    const parts = scriptOf(stack, "Workers/agent/rollout/drain/Resource").split(/(?<= )drain_batch\(params\)$/m);
+    expect(parts).toHaveLength(2);
+    const script = parts.join('print("drains")');
     const [, agent] = /"agent":"(\w+)"/.exec(script) ?? [];
     const drains = async (first: string, record: object) => {
       writeFileSync(`${folder}/record`, JSON.stringify(record));
       const { stdout } = await runScript(script.replace(/"firstRestart":".*?\}"/, `"firstRestart":"${first}"`), "python3", {
         "/var/lib/mesos-constructs/updated-agents.json": `${folder}/record`,
         "/run/mesos-constructs-recovery.lock": `${folder}/lock`,
-        "        drain_batch(params)": '        print("drains")',
       });
       return stdout === "drains\n";
     };
@@ -160,6 +164,14 @@ test("the preview lets Terraform evaluate the references in a check", async () =
   expect(hosts.map((host) => checkOf(host).includes('"id":"/web"'))).toEqual([false, true, false, false]);
 });
 
+test("the check accepts any running value in place of a reference, and says so", () => {
+  const cmd = new TerraformVariable(emptyStack(), "cmd", {}).stringValue;
+  expect(withoutReferences("application /web", { definition: { cmd, cpus: 1 } })).toEqual({
+    input: { definition: { cmd: KEEP_VALUE, cpus: 1 } },
+    withReferences: "application /web",
+  });
+});
+
 test("more agents can run in AWS", () => {
   const stack = cluster(newStack());
   const masters = stack.node.findChild("Masters") as MesosMasters;
@@ -193,6 +205,8 @@ describe("rejects", () => {
     ["Secret.fromFile() needs existing hosts or your own `image`", inAws],
     ["path must be a literal absolute path", () => Secret.fromFile("/etc/../root/secret")],
     ["path must be a literal absolute path", () => Secret.fromFile("/tmp/secret")],
+    ["must be a whole value", () => application({ id: "/web", cmd: `serve -p ${KEEP_VALUE}` })],
+    ["an update has no step", () => withAdoptionSteps(["finish"])],
     ["one group", () => Secret.fromFile("/etc/secret", { pattern: "\\([(]*(?:a)" })],
     ["fqdn", () => newHosts(emptyStack(), [], { hosts: twice })],
     ["only those of `hosts`", () => newHosts(emptyStack(), [1]).select(["host-2"])],

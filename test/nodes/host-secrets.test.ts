@@ -67,7 +67,13 @@ describe.each(PYTHONS)("a deployment with %s", (python) => {
     const stub = new StubMarathon("1.11.24");
     const texts = { ...PLACES, "http://host-1.example.internal:8080": `http://127.0.0.1:${await stub.listen()}` };
     const deploy = async (
-      ...apps: Array<{ id: string; cmd: string; env?: Record<string, string>; secretEnv?: Record<string, Secret> }>
+      ...apps: Array<{
+        id: string;
+        cmd?: string;
+        args?: string[];
+        env?: Record<string, string>;
+        secretEnv?: Record<string, Secret>;
+      }>
     ) => {
       const { stack, marathon } = marathonOnHost();
       if (apps.length === 1) {
@@ -91,6 +97,9 @@ describe.each(PYTHONS)("a deployment with %s", (python) => {
       stub.groups.set("/shop", []);
       expect(await deploy(other, { ...kept, cmd: "serve faster" })).toContain("/shop is deployed");
       expect(stub.apps.get(kept.id)?.definition).toMatchObject({ cmd: "serve faster", env: { PASSWORD: "hunter-2" } });
+      await deploy({ id: "/args", args: ["-p", "hunter-2", "-v"] });
+      expect(await deploy({ id: "/args", args: ["-p", KEEP_VALUE, "-v"] })).toContain("is up to date");
+      expect(await deploy({ id: "/args", args: ["-q", "-p", KEEP_VALUE] })).toContain("could keep a wrong value");
     } finally {
       await stub.close();
     }

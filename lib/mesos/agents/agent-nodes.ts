@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
+import { HIDDEN_BY_SANDBOX } from "../../machine/sandbox";
 import { hostnamePrefixOf } from "../../network/host-names";
 import { AutoScalingNodes } from "../../nodes/auto-scaling/auto-scaling-nodes";
 import { checkNoMachineOptions, checkNotScaling, machineOptions, OWN_NODES, requireNetwork } from "../../nodes/component-nodes";
@@ -58,7 +59,7 @@ function checkScaling(path: string, props: MesosAgentPoolProps): void {
       throw new ConfigurationError(path, { what: `${name} cannot be combined with scaling, because ${reason}`, fix });
     }
   }
-  if (/^\/(home|root|tmp|var\/tmp)\//.test(props.workDir ?? "")) {
+  if (HIDDEN_BY_SANDBOX.test(props.workDir ?? "")) {
     throw new ConfigurationError(path, {
       what: "workDir must not be in a home or a temporary directory with scaling, because the machine's lifecycle service cannot see these",
       got: props.workDir,

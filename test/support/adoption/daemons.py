@@ -19,6 +19,8 @@ def answer(request):
         answers = json.load(file)
     if path.startswith("/v2/apps") and "Basic " + answers["login"] not in request:
         return "HTTP/1.1 401 Unauthorized\r\nContent-Length: 0\r\n\r\n"
+    if answers.get(path, {}) is None:
+        return "HTTP/1.1 404 Not Found\r\nContent-Length: 2\r\n\r\n{}"
     body = json.dumps(answers.get(path, {}))
     return "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s" % (len(body), body)
 

@@ -11,7 +11,7 @@ export interface HostPreview {
   readonly skipped?: string;
 }
 
-const VERBS = ["change", "delete", "create", "restart"];
+const VERBS = ["change", "delete", "create", "stop", "restart", "deploy"];
 
 /** Lists hosts with the same changes together. The refusals come last, where the reader's eye is. */
 export function previewText(previews: readonly HostPreview[]): string {
