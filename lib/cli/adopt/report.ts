@@ -1,6 +1,7 @@
 import { Danger } from "./dangers/danger";
 import { Statement } from "./project/code/program";
 import { NoteKind, Notes, someOf } from "./project/notes";
+import { counted } from "./reading/summary";
 import { Note, Survey } from "./survey";
 
 export const REPORT = "REPORT.md";
@@ -23,7 +24,9 @@ npx --no-install mesos-constructs adopt --preview # shows each file that would c
 npx cdktn deploy                                  # one rolling update
 \`\`\`
 
-You need Node.js 22.19 and Terraform 1.7, or later versions. Commit this folder, with the \`.tgz\` file of the library. Keep the Terraform state that the
+You need Node.js 22.19 and Terraform 1.7, or later versions.
+
+**Read the definitions and \`main.ts\` before you commit them.** The command finds only the usual forms of passwords. Then commit this folder, with the \`.tgz\` file of the library. Keep the Terraform state that the
 first apply creates.`;
 
 /** The Markdown file that tells an operator what the project does, and what it does not. */
@@ -132,10 +135,6 @@ function contents(statements: readonly Statement[]): string {
     return count === 0 ? [] : callee === "MesosMasters" ? "the masters" : counted(count, noun);
   });
   return new Intl.ListFormat("en").format(parts) || "no services";
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 function capitalized(text: string): string {

@@ -1,4 +1,5 @@
 import { Danger } from "../dangers/danger";
+import { daemonsOf } from "../dangers/running";
 import { report, REPORT, summary } from "../report";
 import { MarathonState, MetronomeState, Survey } from "../survey";
 import { Attempt, partsOf } from "./code/code";
@@ -13,7 +14,7 @@ import { MARATHON } from "./services/marathon";
 import { addMasters } from "./services/masters";
 import { METRONOME } from "./services/metronome";
 import { addRoles } from "./services/roles";
-import { Draft, Instance, instancesOf } from "./services/settings";
+import { Draft, Instance } from "./services/settings";
 import { versionOf } from "./services/software";
 import { Ensembles } from "./services/zookeeper";
 import { groupsOf } from "./text";
@@ -52,6 +53,16 @@ export async function projectFiles(survey: Survey, dangers: readonly Danger[], t
   const stackName = describeCluster(draft);
   await tools.withTrial(program.files, (trial) => fit(program, trial));
   noteRefusals(draft);
+  for (const { title, machines, fix } of dangers.filter(({ blocksApply }) => blocksApply === true)) {
+    notes.add("first", machines.join(", ") || "the cluster", `${title} ${fix}`);
+  }
+  if (survey.unreachable.length + survey.gaps.length > 0) {
+    notes.add(
+      "first",
+      "the cluster",
+      'Some of it was not read. Fix the causes under "Not read" and adopt again, or accept that the project lacks those parts.',
+    );
+  }
   const isSafe = notes.of("first").length === 0;
   const findings = { survey, dangers, notes, statements: program.active };
   const files = {
@@ -85,7 +96,7 @@ function describeCluster(draft: Draft): string {
 function addServices(cluster: Cluster, kind: FrameworkKind): (state: MarathonState | MetronomeState) => Service {
   const { survey } = cluster.draft;
   const nameOf = ({ daemon }: Instance) => daemon.settings[kind.names.frameworkName]?.value ?? kind.title.toLowerCase();
-  const groups = groupsOf(instancesOf(survey, kind.title === "Marathon" ? "marathon" : "metronome"), nameOf);
+  const groups = groupsOf(daemonsOf(survey, kind.title === "Marathon" ? "marathon" : "metronome"), nameOf);
   const services = groups.map((group) => ({ group, name: addFramework(cluster, kind, group), version: versionOf(group[0]) }));
   return ({ machines, frameworkId }) => {
     const registered = survey.mesos?.frameworks.find(({ id }) => id === frameworkId)?.name;

@@ -164,6 +164,21 @@ describe("settings that the library refuses", () => {
   });
 });
 
+test("the report has what units, heaps, dangers, and gaps mean for the first apply", async () => {
+  const unit = {
+    name: "metronome",
+    isEnabled: true,
+    files: [{ path: "/etc/systemd/system/metronome.service", text: "User=a\nNice=5" }],
+  };
+  const login = { METRONOME_MESOS_AUTHENTICATION_PRINCIPAL: "jobs", METRONOME_MESOS_AUTHENTICATION_SECRET_FILE: "/etc/secret" };
+  const cluster = survey({ frameworks: [metronome(login, { unit, javaOptions: ["-Xms256m", "-Xmx1g"] })] });
+  const danger = { severity: "high", title: "By hand.", machines: [], why: "", fix: "Use a unit.", blocksApply: true } as const;
+  const { section } = await generated({ ...cluster, gaps: [{ text: "no answer" }] }, [danger]);
+  expect(section("Do this first")).toMatch(/By hand\. Use a unit\.\n.*was not read/);
+  expect(section("What the first apply changes")).toMatch(/yours: Nice=5\.[^]*turns authentication on[^]*instead of -Xms256m/);
+  expect(section("Next steps")).toContain("before you commit");
+});
+
 describe("passwords", () => {
   const credentials: NamedFile = {
     path: "/etc/mesos/credentials",
@@ -205,7 +220,8 @@ describe("passwords", () => {
       "/etc/mesos/zk": `zk://mesos:p@ss@${SERVERS}/mesos\n`,
       "/etc/mesos/credentials":
         '{"credentials": [{"principal": "marathon", "secret": "no"}, {"secret": "yes", "principal": "ops.team"}]}',
-      "/etc/default/marathon": '# MARATHON_HTTP_CREDENTIALS="admin:old"\nexport MARATHON_HTTP_CREDENTIALS="admin:new one"\nA=1\n',
+      "/etc/default/marathon":
+        '# MARATHON_HTTP_CREDENTIALS="admin:old"\nMARATHON_HTTP_CREDENTIALS=admin:first\nexport MARATHON_HTTP_CREDENTIALS="admin:new one" # ops\nA=1\n',
     };
     const found = secrets.map(
       ([, path, pattern]) => new RegExp(new Function(`return ${pattern}`)(), "m").exec(files[JSON.parse(path)])?.[1],

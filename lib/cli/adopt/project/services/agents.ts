@@ -1,5 +1,7 @@
 import gte from "semver/functions/gte";
 import { flagNamed, MesosFlag } from "../../../../mesos/flags/flag-catalogue";
+import { daemonsOf } from "../../dangers/running";
+import { parseZkUrl } from "../../zk-url";
 import { Attempt, call, Code, Properties, unlessEmpty } from "../code/code";
 import { pascalCase } from "../code/names";
 import { printLine } from "../code/print";
@@ -9,8 +11,7 @@ import { hostKind, Hosts, systemOf, whyNotHosts } from "./hosts";
 import { Masters } from "./masters";
 import { daemonProperties } from "./mesos-flags";
 import { attributes, modules, resources } from "./mesos-json";
-import { parseZkUrl } from "./secrets";
-import { attempt, Draft, fingerprint, Instance, instancesOf, Settings } from "./settings";
+import { attempt, Draft, fingerprint, Instance, Settings } from "./settings";
 import { mesosPackages, versionOf } from "./software";
 import { loginOf } from "./ssh";
 import { isDefault, typedValue } from "./values";
@@ -18,7 +19,7 @@ import { isDefault, typedValue } from "./values";
 /** Adds one pool for each set of equal agents. */
 export function addAgents(draft: Draft, hosts: Hosts, masters: Masters): void {
   const { program, notes, survey } = draft;
-  const agents = hosts.sorted(instancesOf(survey, "agent")).filter(({ machine }) => {
+  const agents = hosts.sorted(daemonsOf(survey, "agent")).filter(({ machine }) => {
     const reason = whyNotHosts([machine]);
     if (reason !== undefined) {
       notes.add("leftOut", `the agent on ${machine.hostname}`, `The project omits it, because ${reason}.`);

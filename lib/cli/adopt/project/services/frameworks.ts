@@ -1,5 +1,6 @@
 import { VersionedOption } from "../../../../settings/versioned-options";
 import { Setting } from "../../survey";
+import { parseZkUrl } from "../../zk-url";
 import { Attempt, call, Code, Name, Properties, unlessEmpty } from "../code/code";
 import { pascalCase } from "../code/names";
 import { someOf } from "../notes";
@@ -8,7 +9,7 @@ import { Hosts, whyNotHosts } from "./hosts";
 import { javaProperties } from "./java";
 import { Masters } from "./masters";
 import { noteOwnedFiles } from "./mesos-flags";
-import { parseZkUrl, secretIn, zkAuthentication } from "./secrets";
+import { secretIn, zkAuthentication } from "./secrets";
 import { attempt, Draft, Instance, limitsOf, numberOf, Settings } from "./settings";
 import { javaRuntime } from "./software";
 import { isDefault, typedValue } from "./values";
@@ -89,11 +90,12 @@ export function addFramework(
 }
 
 function nativeJavaLibrary(settings: Settings): Code {
-  ["JAVA_HOME", "JAVA_OPTS", "MESOS_NATIVE_LIBRARY"].forEach((name) => settings.take(name));
+  ["JAVA_HOME", "JAVA_OPTS"].forEach((name) => settings.take(name));
+  const former = settings.text("MESOS_NATIVE_LIBRARY");
   const isPackaged = settings.machine.packages.some(({ name }) => name.endsWith("mesos"));
   return call(
     "NativeJavaLibrary.file",
-    settings.text("MESOS_NATIVE_JAVA_LIBRARY") ?? `/usr${isPackaged ? "" : "/local"}/lib/libmesos.so`,
+    settings.text("MESOS_NATIVE_JAVA_LIBRARY") ?? former ?? `/usr${isPackaged ? "" : "/local"}/lib/libmesos.so`,
   );
 }
 

@@ -23,6 +23,10 @@ export function javaProperties(settings: Settings, options = settings.daemon.jav
       `Java chose the size of the heap. The project has a quarter of the memory, ${heap / MIB} MiB, as its limit and as its initial size. Lower heapSize if that is more than it needs.`,
     );
   }
+  const initial = options.find((option) => option.startsWith("-Xms"));
+  if (heaps.length > 0 && initial !== undefined && !options.includes(initial.replace("-Xms", "-Xmx"))) {
+    settings.note("change", `The heap starts at its limit of ${heap / MIB} MiB instead of ${initial}.`);
+  }
   const replaced = options.filter((option) => OF_START_SCRIPT.test(option));
   if (replaced.length > 0) {
     const names = replaced.map((option) => option.split("=")[0]).join(", ");

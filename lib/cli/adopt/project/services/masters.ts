@@ -1,10 +1,12 @@
 import { Failure } from "../../../failure";
+import { daemonsOf } from "../../dangers/running";
+import { parseZkUrl, ZkUrl } from "../../zk-url";
 import { Attempt, Code, Name, unlessEmpty } from "../code/code";
 import { Hosts, whyNotHosts } from "./hosts";
 import { daemonProperties } from "./mesos-flags";
 import { modules } from "./mesos-json";
-import { parseZkUrl, secretOfPrincipal, zkAuthentication, ZkUrl } from "./secrets";
-import { attempt, Draft, instancesOf, Settings } from "./settings";
+import { secretOfPrincipal, zkAuthentication } from "./secrets";
+import { attempt, Draft, Settings } from "./settings";
 import { mesosPackages } from "./software";
 import { Ensembles } from "./zookeeper";
 
@@ -19,7 +21,7 @@ export interface Masters {
 
 export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Masters {
   const { program, notes, survey } = draft;
-  const instances = hosts.sorted(instancesOf(survey, "master"));
+  const instances = hosts.sorted(daemonsOf(survey, "master"));
   if (instances.length === 0) {
     throw new Failure("no running master was found", "start the masters, or name a machine that has one");
   }
@@ -89,7 +91,7 @@ function operator({ survey }: Draft, settings: Settings): Code {
   const file = settings.daemon.files.find(({ credentials, namedBy }) => namedBy === "credentials" && credentials !== undefined);
   const ofOthers = [
     ...(survey.mesos?.frameworks ?? []).map(({ principal }) => principal),
-    ...instancesOf(survey, "agent").flatMap(
+    ...daemonsOf(survey, "agent").flatMap(
       ({ daemon }) => daemon.files.find(({ namedBy }) => namedBy === "credential")?.credentials?.entries[0]?.principal,
     ),
   ];

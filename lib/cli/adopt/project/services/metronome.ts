@@ -35,9 +35,12 @@ function httpPort(settings: Settings): Code {
 }
 
 function mesosLogin(settings: Settings): Code {
-  const [, principal, file] = ["ENABLED", "PRINCIPAL", "SECRET_FILE"].map((name) =>
+  const [enabled, principal, file] = ["ENABLED", "PRINCIPAL", "SECRET_FILE"].map((name) =>
     settings.text(`METRONOME_MESOS_AUTHENTICATION_${name}`),
   );
+  if (enabled !== "true" && principal !== undefined && file !== undefined) {
+    settings.note("change", "The project turns authentication on, because Metronome has a principal and a secret.");
+  }
   return authentication(settings, principal, file);
 }
 

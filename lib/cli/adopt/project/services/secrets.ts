@@ -1,5 +1,6 @@
 import { posix } from "node:path";
-import { hasSecret, NamedFile, Setting } from "../../survey";
+import { NamedFile, Setting } from "../../survey";
+import { parseZkUrl } from "../../zk-url";
 import { Attempt, call, Code } from "../code/code";
 import { Settings } from "./settings";
 
@@ -19,14 +20,16 @@ export function secretIn(settings: Settings, name: string, { value, file, variab
     return undefined;
   }
   const [before, after = ""] = value.split(/\(secret \d+\)/);
-  const isWholeFile = valueFile !== undefined || (variable === undefined && posix.basename(path) === name);
+  const isWholeFile = valueFile !== undefined || (variable === undefined && [name, "zk"].includes(posix.basename(path)));
   if (isWholeFile && before === "" && after === "") {
     return call("Secret.fromFile", path);
   }
   const start = isWholeFile ? "^" : variable === undefined ? `^[^#\\n]*--${name}[= ]+["']?` : `^[^#\\n]*${variable}=["']?`;
-  const end =
-    after !== "" ? `(.*)${escaped(after[0])}` : isWholeFile ? "(.*)" : variable === undefined ? `([^\\s"']+)` : `(.*?)["']?$`;
-  return call("Secret.fromFile", path, { pattern: `${start}${escaped(before)}${end}` });
+  const quoted = ['"', "'"].map((quote) => `(?<=${quote}${escaped(before)})[^${quote}\\n]*`).join("|");
+  const end = after !== "" ? `(\\S*)${escaped(after[0])}` : isWholeFile ? "(.*)" : `(${quoted}|[^\\s"']+)`;
+  // Of several assignments, the last one counts.
+  const isLast = variable === undefined || isWholeFile ? "" : `(?![\\s\\S]*\\n[^#\\n]*${variable}=)`;
+  return call("Secret.fromFile", path, { pattern: `${start}${escaped(before)}${end}${isLast}` });
 }
 
 /** Returns the `Secret` of one principal in a file of Mesos credentials. */
@@ -36,20 +39,6 @@ export function secretOfPrincipal({ path, credentials }: NamedFile, principal: s
       ? `^${escaped(principal)}\\s+(\\S+)`
       : String.raw`\{(?=[^{}]*"principal"\s*:\s*"${escaped(principal)}")[^{}]*"secret"\s*:\s*"([^"]*)"`;
   return call("Secret.fromFile", path, { pattern });
-}
-
-/** A `zk://` URL. */
-export interface ZkUrl {
-  readonly servers: readonly string[];
-  readonly path: string;
-  readonly username?: string;
-}
-
-export function parseZkUrl(text = ""): ZkUrl | undefined {
-  const [, username, servers, path] = /^zk:\/\/(?:([^:/@]*):.*@)?([^/@]+)(\/.*)$/.exec(text.trim()) ?? [];
-  return servers === undefined || hasSecret(`${servers}${path}`)
-    ? undefined
-    : { servers: servers.split(","), path: path.replace(/(?<=.)\/$/, ""), username };
 }
 
 /** Returns `zkAuthentication` for the login in a `zk://` URL. */

@@ -1,4 +1,4 @@
-import { Daemon, DaemonKind, Setting, Survey, SurveyedMachine } from "../../survey";
+import { Daemon, Setting, Survey, SurveyedMachine } from "../../survey";
 import { Attempt, Code } from "../code/code";
 import { Program } from "../code/program";
 import { NoteKind, Notes, someOf } from "../notes";
@@ -17,12 +17,6 @@ export interface Instance {
   readonly daemon: Daemon;
 }
 
-export function instancesOf({ machines }: Survey, kind: DaemonKind): Instance[] {
-  return machines.flatMap((machine) =>
-    machine.daemons.filter((each) => each.kind === kind).map((daemon) => ({ machine, daemon })),
-  );
-}
-
 /** Without these settings, a cluster can lose data, tasks, or protection. */
 const VITAL =
   /dir|(?<!sup|re)port|address|_ip6?$|^zk|auth|credential|secret|passw|acl|ssl|secure|jaas|sasl|keystore|firewall|whitelist|modules|hooks|plugin|role|user|registry$|^resources|attributes|domain|isolation|containerizers|launcher|cgroups_(root|hier)|checkpoint|failover|^ha$|features/i;
@@ -39,6 +33,10 @@ const SERVERS = /^(zk|master|METRONOME_ZK_URL|METRONOME_MESOS_MASTER_URL)$/;
 /** Options of start scripts, which the library's units replace: logging, the process ID, and what happens without memory. */
 export const OF_START_SCRIPT =
   /^-(D(zookeeper\.(log\.|root\.logger)|log4j\.configuration|logback\.configurationFile|logger\.file|pidfile\.path|user\.dir|java\.library\.path|java\.util\.logging\.)|XX:(OnOutOfMemoryError|\+ExitOnOutOfMemoryError))/;
+
+/** Lines of a unit that the library's units and the project's properties replace. */
+const USUAL_DIRECTIVE =
+  /^(Description|Documentation|WantedBy|Type|User|Group|ExecStart|Environment(File)?|Restart(Sec)?|KillMode|LimitNOFILE|SyslogIdentifier)=|^(After|Wants)=network[\w-]*\.target$/;
 
 /** The settings and variables of a daemon that equal daemons share. */
 function sharedSettings({ machine, daemon }: Instance): Array<[string, Setting]> {
@@ -77,6 +75,18 @@ export class Settings {
     const user = ["master", "agent"].includes(this.daemon.kind) ? "root" : this.daemon.kind;
     if (this.daemon.user !== user) {
       this.note("change", `It runs as ${user} instead of ${this.daemon.user}.`);
+    }
+    const directives = instances
+      .flatMap(({ daemon }) => daemon.unit?.files ?? [])
+      .filter((file) => file.package === undefined && !file.path.startsWith("/run/"))
+      .flatMap(({ text }) => text.match(/^[A-Z][A-Za-z]+=.*/gm) ?? [])
+      .filter((line) => !USUAL_DIRECTIVE.test(line));
+    if (directives.length > 0) {
+      const lines = [...new Set(directives)].join("; ");
+      this.note(
+        "change",
+        `The library's unit lacks these lines of yours: ${lines}. Use \`limits\` or \`MachineContent\` for those that you need.`,
+      );
     }
     for (const group of others) {
       const [wanted, own] = [usual, group[0]].map((each) => new Map(Object.entries(fingerprint(each))));

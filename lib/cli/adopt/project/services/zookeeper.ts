@@ -1,13 +1,14 @@
 import gte from "semver/functions/gte";
 import catalogue from "../../../../zookeeper/catalogue.json";
+import { daemonsOf } from "../../dangers/running";
 import { SurveyedMachine } from "../../survey";
+import { ZkUrl } from "../../zk-url";
 import { Attempt, call, Code, Name, Properties, unlessEmpty } from "../code/code";
 import { someOf } from "../notes";
 import { groupsOf, whyNotLiteral } from "../text";
 import { Hosts, whyNotHosts } from "./hosts";
 import { javaProperties } from "./java";
-import { ZkUrl } from "./secrets";
-import { attempt, directoryOf, Draft, Instance, instancesOf, limitsOf, numberOf, Settings } from "./settings";
+import { attempt, directoryOf, Draft, Instance, limitsOf, numberOf, Settings } from "./settings";
 import { packageVersion, unpacked, versionOf } from "./software";
 import { isDefault, Row, typedValue } from "./values";
 
@@ -56,7 +57,7 @@ export class Ensembles {
 
   /** Reports the servers that neither masters nor frameworks use. */
   public noteUnused(): void {
-    const unused = instancesOf(this.draft.survey, "zookeeper").filter(
+    const unused = daemonsOf(this.draft.survey, "zookeeper").filter(
       ({ machine }) => !this.known.some((each) => each.machines.includes(machine)),
     );
     if (unused.length > 0) {
@@ -72,7 +73,7 @@ export class Ensembles {
   private membersWith(listed: readonly SurveyedMachine[]): Instance[] {
     const idsOf = (instance: Instance) =>
       serversOf(instance).map(({ id, host }) => [id, this.hosts.find(host, instance.machine)?.address]);
-    const ensembles = groupsOf(instancesOf(this.draft.survey, "zookeeper"), (each) =>
+    const ensembles = groupsOf(daemonsOf(this.draft.survey, "zookeeper"), (each) =>
       serversOf(each).length === 0 ? each.machine.address : idsOf(each),
     );
     return this.hosts.sorted(ensembles.filter((members) => members.some(({ machine }) => listed.includes(machine))).flat());
