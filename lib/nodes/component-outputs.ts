@@ -98,7 +98,12 @@ class ComponentOutput extends TerraformOutput {
       ![ComponentOutput, StackOutput].some((kind) => other.constructor === kind) &&
       other.friendlyUniqueId === this.friendlyUniqueId;
     const isHidden = TerraformStack.of(this).node.findAll().some(isNamesake) || isDisabled(this);
-    return isHidden ? {} : (super.toTerraform() as Record<string, unknown>);
+    return isHidden ? this.omitted() : (super.toTerraform() as Record<string, unknown>);
+  }
+
+  /** cdktf lists each output construct for its CLI, which crashes after an apply if Terraform lacks one. An empty object removes the entry. */
+  protected omitted(): Record<string, unknown> {
+    return { "//": { outputs: this.node.path.split("/").reduceRight((inner, id) => ({ [id]: inner }), {}) } };
   }
 }
 
@@ -114,7 +119,7 @@ class StackOutput extends ComponentOutput {
     const texts = [...this.lists()].flat(2);
     // Terraform rejects an ordinary output with a sensitive value, and only Terraform knows whether a reference is one.
     this.sensitive = texts.some(isUnresolved) || undefined;
-    return texts.length > 0 ? super.toTerraform() : {};
+    return texts.length > 0 ? super.toTerraform() : this.omitted();
   }
 
   private lists(): Map<string, string[]> {

@@ -4,6 +4,8 @@ import {
   ComponentOutputs,
   ExistingHosts,
   MachineAccess,
+  MarathonApplication,
+  MarathonService,
   MesosMasters,
   NodeGroup,
   OperatingSystem,
@@ -13,14 +15,14 @@ import { EXAMPLES } from "../support/scenarios/examples";
 
 const outputsOf = (stack: TerraformStack) => JSON.parse(Testing.synth(stack)).output;
 
-function cluster() {
+function cluster(machines = {}) {
   const stack = new TerraformStack(Testing.app(), "Stack");
   const network = new ClusterNetwork(stack, "Network", {
     cidrBlock: "10.0.0.0/16",
     availabilityZones: ["eu-west-1a"],
     domainName: "example.internal",
   });
-  const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "mesos" });
+  const nodes = new NodeGroup(stack, "Nodes", { network, size: 1, hostnamePrefix: "mesos", ...machines });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   return { stack, nodes, zooKeeper };
 }
@@ -45,6 +47,24 @@ test("a stack can remove the outputs of its components, and keeps its own", () =
   new TerraformOutput(stack, "own", { value: "kept" });
   ComponentOutputs.disable(stack);
   expect(outputsOf(stack)).toEqual({ own: { value: "kept" } });
+});
+
+test.each([
+  ["no application has an address", () => {}],
+  ["they are disabled", (stack) => ComponentOutputs.disable(stack)],
+  [
+    "the user has one with the same name",
+    (stack) => new TerraformOutput(stack, "own", { value: "" }).overrideLogicalId("Masters"),
+  ],
+] as Array<[string, (stack: TerraformStack) => void]>)("the CLI's list has exactly Terraform's outputs if %s", (_, change) => {
+  const { stack, nodes, zooKeeper } = cluster({ access: MachineAccess.systemsManager() });
+  const marathon = new MarathonService(stack, "Marathon", { masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper }) });
+  new MarathonApplication(stack, "Hello", { marathon, id: "/hello", cmd: "sleep 60" });
+  change(stack);
+  stack.prepareStack();
+  const { "//": metadata, output = {} } = stack.toTerraform();
+  const names = (entry: string | object): string[] => (typeof entry === "string" ? [entry] : Object.values(entry).flatMap(names));
+  expect(names(metadata.outputs ?? {}).sort()).toEqual(Object.keys(output).sort());
 });
 
 test("existing hosts have no commands of Systems Manager", () => {
