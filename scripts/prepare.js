@@ -5,8 +5,8 @@ const { join } = require("node:path");
 
 process.chdir(join(__dirname, ".."));
 
-/** The compiler writes this file last. */
-const LAST_OUTPUT = "build/index.d.ts";
+/** The bundler writes this file last, so an interrupted build does not count as current. */
+const LAST_OUTPUT = "build/LICENSES";
 
 /** @type {() => boolean} */
 function isCurrent() {

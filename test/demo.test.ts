@@ -42,5 +42,9 @@ test.each<[string, object]>([
 });
 
 test("rejects a folder without an app", async () => {
-  expect(await demo(["examples"])).toEqual({ status: 2, output: "", errors: [expect.stringMatching(/^Usage: .*cdktf\.json/)] });
+  expect(await demo(["examples"])).toEqual({
+    status: 2,
+    output: "",
+    errors: [expect.stringMatching(/^Usage: .*cdktf\.json/), expect.stringContaining("--keep")],
+  });
 });

@@ -116,7 +116,7 @@ function advice({ spec, machines }: AwsMachines, local: string): string {
       : `${terraformAddress(resource)}["\${${first}}"]`;
   return (
     `With \`access\`, an apply updates running machines, and \`${command}\` replaces their instances. Without it, replace one instance at a ` +
-    `time, and wait until it has joined:\n\n  terraform apply -replace='${address}'`
+    `time, and wait until it has joined. Omit a path that cdktn adds in parentheses:\n\n  terraform apply -replace='${address}'`
   );
 }
 
