@@ -1,7 +1,7 @@
 import { execFile } from "child_process";
 import { promisify } from "util";
 import { eventually } from "../support/eventually";
-import { Operator, Run } from "./operator";
+import { withCommands } from "./commands";
 import { RunningCluster } from "./running-cluster";
 
 const PRINT_DIGEST = 'printf %s "$PASSWORD" | sha256sum | cut -c -64';
@@ -12,22 +12,7 @@ const PRINT_DIGEST = 'printf %s "$PASSWORD" | sha256sum | cut -c -64';
  * @param application runs `web-server.py`, with a variable `PASSWORD` that has this SHA-256 digest
  */
 export async function dailyWork(running: RunningCluster<never>, application: string, digest: string): Promise<void> {
-  const operator = new Operator(running);
-  const started: Array<{ kill(): unknown }> = [];
-  const work = async (run: Run) => {
-    const start = (...args: readonly string[]) => {
-      const ended = run(...args);
-      const child = operator.lastCommand;
-      started.push(child);
-      let output = "";
-      [child.stdout, child.stderr].forEach((stream) => stream?.on("data", (data) => (output += data)));
-      const prints = (pattern: RegExp) =>
-        eventually(180, async () => {
-          expect(output).toMatch(pattern);
-          return String(pattern.exec(output));
-        });
-      return { child, ended, prints };
-    };
+  await withCommands(running, async ({ operator, run, start }) => {
     const openUi = async (name: string) => {
       const address = await start("ui", name).prints(/http:\S+(?=\n)/);
       const cookie = `mesos-constructs=${address.replace(/.*\//, "")}`;
@@ -74,8 +59,5 @@ export async function dailyWork(running: RunningCluster<never>, application: str
       status: 0,
       stdout: expect.stringMatching(/^(\S+ \| .+\n){2}$/),
     });
-  };
-  await operator
-    .work((run) => work(run).finally(() => started.forEach((child) => child.kill())))
-    .finally(() => operator.remove());
+  });
 }

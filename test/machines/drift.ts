@@ -46,7 +46,7 @@ export async function driftAndRepair({ operator, node, password, application, jo
       {
         clean: false,
         differences: [
-          { kind: "file", name: flag.path, machine: flag.machine.hostname, changes: [`"edited" -> "${value}"`] },
+          { kind: "file", name: flag.path, machine: flag.machine.hostname, changes: [`"(hidden)" -> "${value}"`] },
           { kind: "quota", name: `of role ${QUOTA_ROLE}`, changes: [`limit cpus 9 -> ${QUOTA_CPUS}`] },
           { kind: "application", name: application, changes: ["instances: 2 -> 1"] },
           { kind: "job", name: job, changes: ["missing"] },

@@ -1,18 +1,24 @@
 import { readFileSync } from "fs";
 import { join } from "path";
+import { isDeepStrictEqual } from "util";
 import type { Status } from "../../lib/cli/status/status";
 import { describeWithTerraform } from "../support/embedded-aws";
 import { eventually } from "../support/eventually";
 import { describeMachines } from "../support/machine";
 import { temporaryFolder } from "../support/tools";
+import { dailyWork } from "./daily-work";
 import { driftAndRepair } from "./drift";
 import { Operator } from "./operator";
+import { logsOfCrash, runsOfJobs, sandboxInBrowser } from "./real-daily-work";
 import { AGENTS, RealPlatform } from "./real-platform";
 import { MARK, PASSWORD_DIGEST, Settings } from "./real-platform-stack";
 import { placesWithSecret } from "./secret-search";
 
 /** Succeeds only with the right password. */
 const REPORT = `printf %s "$PASSWORD" | sha256sum | grep ${PASSWORD_DIGEST}`;
+
+/** What most tests start with. */
+const USUAL = { shop: "second", rollback: false, jobs: { report: REPORT, failing: "exit 3" }, forDrift: true, withMistakes: false };
 
 /** Six JVMs start at once, and several tests wait for timeouts or for runs of jobs. */
 const TEST_TIMEOUT = 1_800_000;
@@ -28,12 +34,13 @@ const answerOf = (release: string) => `${release} ${PASSWORD_DIGEST} 200`;
 
 describeWithTerraform("with Terraform", () => describeMachines("a closed platform with real services", describePlatform));
 
-/** Each test continues with what the previous one has deployed. */
+/** A test that starts with `deployUsual()` does not depend on earlier tests. The others continue with what those have deployed. */
 function describePlatform(): void {
   const folder = temporaryFolder();
   let platform: RealPlatform;
   let operator: Operator;
   let settings: Settings = { rack: "a" };
+  let hasSucceeded = false;
   /** Everything that Terraform and the command have printed. */
   let printed = "";
 
@@ -52,10 +59,19 @@ function describePlatform(): void {
 
   async function apply(changes: Partial<Settings>, expected: "succeeds" | "fails" = "succeeds"): Promise<string> {
     settings = { ...settings, ...changes };
+    hasSucceeded = false;
     const { status, output } = await platform.running.apply(settings);
+    hasSucceeded = status === 0;
     printed += output;
     expect((status === 0) === (expected === "succeeds") ? "" : output.slice(-6000)).toBe("");
     return output;
+  }
+
+  async function deployUsual(): Promise<void> {
+    if (!hasSucceeded || !isDeepStrictEqual(settings, { ...settings, ...USUAL })) {
+      await apply(USUAL);
+    }
+    await eventually(60, async () => expect(await platform.request()).toBe(answerOf("second")));
   }
 
   async function status(...args: string[]): Promise<Status> {
@@ -92,7 +108,7 @@ function describePlatform(): void {
   });
 
   observe("runs an application and jobs, which have their secret", async () => {
-    await apply({ shop: "first", jobs: { report: REPORT, failing: "exit 3", overlapping: "sleep 100" } });
+    await apply({ ...USUAL, shop: "first" });
     await eventually(60, async () => expect(await platform.request()).toBe(answerOf("first")));
     await expectNextReport();
     await eventually(300, async () => expect((await job("failing")).historySummary.failureCount).toBeGreaterThan(0));
@@ -106,7 +122,46 @@ function describePlatform(): void {
     expect(answers).toEqual([answerOf("first"), answerOf("second")]);
   });
 
+  observe("has logs, web UIs, shells, and commands that run once", async () => {
+    await deployUsual();
+    await dailyWork(platform.running, "/shop", PASSWORD_DIGEST);
+  });
+
+  observe("shows the logs of a task that crashed, and follows its successor", async () => {
+    await deployUsual();
+    await logsOfCrash(platform.running, "/shop", AGENTS[0]);
+  });
+
+  observe("runs jobs on demand", async () => {
+    await deployUsual();
+    await runsOfJobs(platform.running, { id: "report", output: PASSWORD_DIGEST }, { id: "failing", status: 3 });
+  });
+
+  observe("opens a task's file in the UI of Mesos", async () => {
+    await deployUsual();
+    await sandboxInBrowser(platform.running, "/shop");
+  });
+
+  observe("finds and repairs what was changed by hand, and nothing else", async () => {
+    await deployUsual();
+    const node = platform.running.machine("node-1");
+    const password = platform.parameters["/c/frameworks/marathon/admin"];
+    const flag = { machine: node, path: "/etc/mesos-master/quorum", service: "mesos-master" };
+    printed += await driftAndRepair({ operator, node, password, application: "/idle", job: "report", flag });
+  });
+
+  observe("rolls back a release that never becomes healthy, and loses no request", async () => {
+    await deployUsual();
+    const answers = await platform.answersDuring("a broken release and its rollback", async () => {
+      expect(await apply({ shop: "broken", rollback: true }, "fails")).toMatch(/rolled back \/shop to its version \S+, which is healthy/);
+      expect(await platform.marathon("/v2/deployments")).toEqual([]);
+      expect(await status()).toMatchObject({ healthy: true });
+    });
+    expect(answers).toEqual([answerOf("second")]);
+  });
+
   observe("keeps serving through a release that never becomes healthy, and through its revert", async () => {
+    await deployUsual();
     const answers = await platform.answersDuring("a broken release and its revert", async () => {
       await apply({ shop: "broken" }, "fails");
       const { app } = await platform.marathon<{ app: { tasksRunning: number } }>("/v2/apps/shop");
@@ -121,7 +176,7 @@ function describePlatform(): void {
 
   observe("fails the apply for a crashing application and for refused definitions", async () => {
     await platform.marathon("/v2/apps", `--json '{"id": "/taken", "cmd": "true", "instances": 0}'`);
-    const output = await apply({ withMistakes: true }, "fails");
+    const output = await apply({ ...USUAL, withMistakes: true, jobs: { ...USUAL.jobs, overlapping: "sleep 100" } }, "fails");
     await platform.marathon("/v2/apps/taken", "-X DELETE");
     expect(output).toMatch(/\/crash.*status 3/);
     expect(output).toContain("Marathon rejected /taken/refused");
@@ -139,7 +194,7 @@ function describePlatform(): void {
   observe("removes an application that never became healthy, and a job whose runs overlap", async () => {
     await eventually(300, async () => expect((await job("overlapping")).activeRuns?.length).toBeGreaterThan(1));
     await apply({ withMistakes: false, jobs: { report: REPORT, "old-0": "true" } });
-    expect([await applications(), await jobs()]).toEqual([["/shop"], settings.jobs]);
+    expect([(await applications()).sort(), await jobs()]).toEqual([["/idle", "/shop"], settings.jobs]);
   });
 
   observe("creates, changes, and removes jobs with each Metronome as the leader", async () => {
@@ -159,19 +214,12 @@ function describePlatform(): void {
   });
 
   observe("loses no request during an update that drains all agents", async () => {
+    await deployUsual();
     const answers = await platform.answersDuring("an update of the agents", async () => {
       const output = await apply({ rack: "b" });
       expect(output.match(/(?<=mesos-constructs: draining )[\w-]+/g)).toEqual(AGENTS);
     });
     expect(answers).toEqual([answerOf("second")]);
-  });
-
-  observe("finds and repairs what was changed by hand, and nothing else", async () => {
-    await apply({ forDrift: true });
-    const node = platform.running.machine("node-1");
-    const password = platform.parameters["/c/frameworks/marathon/admin"];
-    const flag = { machine: node, path: "/etc/mesos-master/quorum", service: "mesos-master" };
-    printed += await driftAndRepair({ operator, node, password, application: "/idle", job: "report", flag });
   });
 
   observe("removes the application and the jobs", async () => {
