@@ -15,7 +15,8 @@ const READERS: Record<string, Reader> = {
 test.each(readdirSync(join(SAMPLES, "marathon")))("%s does not drift by itself", async (name) => {
   const { stack } = load(join(SAMPLES, "marathon", name), READERS[name.split("-")[0]], undefined, CAPABLE);
   const { compared, wrong } = await falseDrift(stack);
-  expect([compared > 0, wrong]).toEqual([true, []]);
+  // Marathon refuses its own example, whose health check has a timeout above its interval.
+  expect([compared > 0, wrong]).toEqual([name !== "pod-all-fields.json", []]);
 });
 
 test.each(readdirSync(join(SAMPLES, "metronome")))("%s does not drift by itself", async (name) => {

@@ -6,6 +6,8 @@ import { Definition } from "./normalized-app";
 const items = (value: unknown) => (value ?? []) as Definition[];
 const withDefaults = (value: unknown, defaults: object): Definition => ({ ...defaults, ...(value as object) });
 
+const HEALTH_TIMING = { gracePeriodSeconds: 300, intervalSeconds: 60, maxConsecutiveFailures: 3, timeoutSeconds: 20, delaySeconds: 15 };
+
 /** The fields of a pod and of its containers. Most values are unchecked. */
 export function podSchema(version: string): object {
   const since = (first: string, names: string) =>
@@ -33,7 +35,12 @@ export function podRules(pod: Definition): Rule[] {
   const repeats = (values: unknown[]) => new Set(values).size < values.length;
   const hostPorts = containers.flatMap(({ endpoints }) => items(endpoints).map(({ hostPort }) => hostPort));
   const mounts = containers.flatMap(({ volumeMounts }) => items(volumeMounts));
+  const checks = containers.flatMap(({ healthCheck }) => (healthCheck ? [withDefaults(healthCheck, HEALTH_TIMING)] : []));
   return [
+    [
+      "/containers/healthCheck/timeoutSeconds: expected less than intervalSeconds",
+      checks.some(({ timeoutSeconds, intervalSeconds }) => Number(timeoutSeconds) >= Number(intervalSeconds)),
+    ],
     ["/containers: container names must be unique", repeats(containers.map(({ name }) => name))],
     ["/: host ports must be unique across all containers", repeats(hostPorts.filter(Boolean))],
     [
@@ -81,13 +88,6 @@ export function normalizedPod(pod: Definition, version: string): Definition {
 
 function normalizedContainer(container: Definition, hasHostPorts: boolean): Definition {
   const health = container.healthCheck as Definition | undefined;
-  const timing = {
-    gracePeriodSeconds: 300,
-    intervalSeconds: 60,
-    maxConsecutiveFailures: 3,
-    timeoutSeconds: 20,
-    delaySeconds: 15,
-  };
   return {
     ...container,
     check: undefined,
@@ -95,7 +95,7 @@ function normalizedContainer(container: Definition, hasHostPorts: boolean): Defi
     endpoints: items(container.endpoints).map((endpoint) => withDefaults(endpoint, hasHostPorts ? { hostPort: 0 } : {})),
     volumeMounts: items(container.volumeMounts).map((mount) => withDefaults(mount, { readOnly: false })),
     artifacts: items(container.artifacts).map((file) => withDefaults(file, { extract: true, executable: false, cache: false })),
-    healthCheck: health && { ...timing, ...health, http: health.http && withDefaults(health.http, { scheme: "HTTP" }) },
+    healthCheck: health && { ...HEALTH_TIMING, ...health, http: health.http && withDefaults(health.http, { scheme: "HTTP" }) },
   };
 }
 
