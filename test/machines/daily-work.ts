@@ -55,9 +55,10 @@ export async function dailyWork(running: RunningCluster<never>, application: str
     );
     expect((await onAgents("cat /tmp/migrations 2> /dev/null || :")).trim()).toBe("ran");
 
+    // Two lines of each master.
     expect(await run("logs", "mesos-master", "--tail", "2")).toMatchObject({
       status: 0,
-      stdout: expect.stringMatching(/^(\S+ \| .+\n){2}$/),
+      stdout: expect.stringMatching(/^((\S+) \| .+\n\2 \| .+\n(?!\2 ))+$/),
     });
   });
 }

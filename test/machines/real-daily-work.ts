@@ -67,9 +67,9 @@ export function sandboxInBrowser(running: RunningCluster<never>, application: st
   });
 }
 
-/** Waits for the first link that matches, and clicks it. */
+/** Waits for the first visible link that matches, and clicks it. */
 function click(page: Tab, selector: string, text: string): Promise<void> {
-  const link = `[...document.querySelectorAll('${selector}')].find((link) => link.innerText.trim() === "${text}")`;
+  const link = `[...document.querySelectorAll('${selector}')].find((link) => link.checkVisibility() && link.innerText.trim() === "${text}")`;
   const script = `${link} === undefined ? document.body.innerText : (${link}.click(), "clicked")`;
   return eventually(180, async () => expect(await page(script)).toBe("clicked"));
 }

@@ -18,7 +18,13 @@ import { placesWithSecret } from "./secret-search";
 const REPORT = `printf %s "$PASSWORD" | sha256sum | grep ${PASSWORD_DIGEST}`;
 
 /** What most tests start with. */
-const USUAL = { shop: "second", rollback: false, jobs: { report: REPORT, failing: "exit 3" }, forDrift: true, withMistakes: false };
+const USUAL = {
+  shop: "second",
+  rollback: false,
+  jobs: { report: REPORT, failing: "exit 3" },
+  forDrift: true,
+  withMistakes: false,
+};
 
 /** Six JVMs start at once, and several tests wait for timeouts or for runs of jobs. */
 const TEST_TIMEOUT = 1_800_000;
@@ -153,7 +159,9 @@ function describePlatform(): void {
   observe("rolls back a release that never becomes healthy, and loses no request", async () => {
     await deployUsual();
     const answers = await platform.answersDuring("a broken release and its rollback", async () => {
-      expect(await apply({ shop: "broken", rollback: true }, "fails")).toMatch(/rolled back \/shop to its version \S+, which is healthy/);
+      expect(await apply({ shop: "broken", rollback: true }, "fails")).toMatch(
+        /rolled back \/shop to its version \S+, which is healthy/,
+      );
       expect(await platform.marathon("/v2/deployments")).toEqual([]);
       expect(await status()).toMatchObject({ healthy: true });
     });

@@ -32,7 +32,14 @@ export class Chromium {
 
   /** @param prefix a command that starts the browser, for example in a different network */
   public constructor(prefix: readonly string[] = []) {
-    const [program, ...args] = [...prefix, PROGRAM, ...OPTIONS, `--user-data-dir=${this.profile}`, "--remote-debugging-pipe", "about:blank"];
+    const [program, ...args] = [
+      ...prefix,
+      PROGRAM,
+      ...OPTIONS,
+      `--user-data-dir=${this.profile}`,
+      "--remote-debugging-pipe",
+      "about:blank",
+    ];
     this.child = spawn(program, args, { stdio: ["ignore", "ignore", "ignore", "pipe", "pipe"] });
     let rest = "";
     (this.child.stdio[4] as Readable).setEncoding("utf8").on("data", (data) => {
@@ -46,7 +53,8 @@ export class Chromium {
     const { targetId } = await this.call("Target.createTarget", { url });
     const { sessionId } = await this.call("Target.attachToTarget", { targetId, flatten: true });
     return async (expression) =>
-      (await this.call("Runtime.evaluate", { expression, awaitPromise: true, returnByValue: true, userGesture: true }, sessionId)).result?.value;
+      (await this.call("Runtime.evaluate", { expression, awaitPromise: true, returnByValue: true, userGesture: true }, sessionId))
+        .result?.value;
   }
 
   public async stop(): Promise<void> {

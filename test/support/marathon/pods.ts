@@ -6,7 +6,13 @@ import { Definition } from "./normalized-app";
 const items = (value: unknown) => (value ?? []) as Definition[];
 const withDefaults = (value: unknown, defaults: object): Definition => ({ ...defaults, ...(value as object) });
 
-const HEALTH_TIMING = { gracePeriodSeconds: 300, intervalSeconds: 60, maxConsecutiveFailures: 3, timeoutSeconds: 20, delaySeconds: 15 };
+const HEALTH_TIMING = {
+  gracePeriodSeconds: 300,
+  intervalSeconds: 60,
+  maxConsecutiveFailures: 3,
+  timeoutSeconds: 20,
+  delaySeconds: 15,
+};
 
 /** The fields of a pod and of its containers. Most values are unchecked. */
 export function podSchema(version: string): object {
