@@ -5,4 +5,11 @@
 script=$(cat)
 export -f inside first_process
 export name here
-exec timeout --kill-after=1 "$3" bash -c 'inside bash -c "$0"' "$script" < /dev/null
+if [ "${#script}" -lt 65536 ]; then
+  exec < /dev/null
+else
+  # An argument can have at most 128 KiB, and the script of an update can be longer.
+  exec <<< "$script"
+  script='eval "$(cat)"'
+fi
+exec timeout --kill-after=1 "$3" bash -c 'inside bash -c "$0"' "$script"
