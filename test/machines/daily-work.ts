@@ -30,7 +30,7 @@ export async function dailyWork(running: RunningCluster<never>, application: str
     const shell = start("shell", application);
     shell.child.stdin?.end(`id -un; ${PRINT_DIGEST}; curl -s -o /dev/null "http://127.0.0.1:$PORT0/from/$MESOS_TASK_ID"`);
     expect(await shell.ended).toMatchObject({ status: 0, stdout: `tasks\n${digest}\n` });
-    const id = await logs.prints(/(?<=^\w{8}\.1 \| .*GET \/from\/)\S+(?= HTTP)/m);
+    const id = await logs.prints(/(?<=^\w{8}\.\d+ \| .*GET \/from\/)\S+(?= HTTP)/m);
 
     const { slaves, frameworks } = await mesos("/master/state");
     const task = frameworks.flatMap(({ tasks }: { tasks: object[] }) => tasks).find((each: { id: string }) => each.id === id);
