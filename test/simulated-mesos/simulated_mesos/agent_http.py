@@ -113,6 +113,12 @@ class AgentRoutes(Routes):
             found.update({f"slave/{name}_used": used, f"slave/{name}_percent": used / total if total else 0})
         return found
 
+    def _framework(self, framework_id: str) -> dict:
+        tasks = [task for task in self._running() if task["framework"] == framework_id]
+        info = tasks[0]["framework_info"]
+        executors = [{"id": task["id"], "tasks": [{name: task[name] for name in ("id", "state", "name")}]} for task in tasks]
+        return {"id": framework_id, "name": info["name"], "checkpoint": info["checkpoint"], "executors": executors}
+
     def state(self):
         agent, info = self.agent, self.agent.info
         held = info["resources"]
@@ -120,8 +126,7 @@ class AgentRoutes(Routes):
                  "hostname": agent.name, "capabilities": info["capabilities"], "resources": resources.summary(held), "reserved_resources_full": resources.full(held), "reserved_resources": resources.by_role(held),
                  "unreserved_resources": resources.summary([i for i in held if i["role"] == "*"]),
                  "attributes": {k: resources.show(kind, v) for k, kind, v in info["attributes"]}, "flags": self.flags.shown,
-                 "frameworks": [{"id": f, "executors": [{"id": t["id"], "tasks": [{"id": t["id"], "state": t["state"], "name": t["name"]}]} for t in self._running() if t["framework"] == f]}
-                                for f in sorted({t["framework"] for t in self._running()})], "completed_frameworks": []}
+                 "frameworks": [self._framework(each) for each in sorted({task["framework"] for task in self._running()})], "completed_frameworks": []}
         if agent.leader and agent.masters:
             shown["master_hostname"] = agent.leader["hostname"]
         for name in ("log_dir", "external_log_file"):

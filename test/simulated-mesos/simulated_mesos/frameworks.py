@@ -28,7 +28,7 @@ def register(master, info, framework_id=None):
         raise FlagError("Framework has been removed")
     if framework["principal"] != principal:
         raise FlagError("the principal of a framework cannot change")
-    framework.update(name=info["name"], role=role, hostname=info.get("hostname", ""), active=True)
+    framework.update(name=info["name"], role=role, hostname=info.get("hostname", ""), webui_url=info.get("webui_url", ""), active=True)
     return framework
 
 

@@ -117,7 +117,8 @@ class MasterRoutes(Routes):
         tasks = [t for t in self.master.tasks.values() if t["framework"] == framework["id"]]
         return {"id": framework["id"], "name": framework["name"], "active": framework["active"], "connected": framework["active"], "user": framework["user"],
                 "role": framework["role"], "roles": [framework["role"]], "principal": framework["principal"], "registered_time": framework["registered"],
-                "checkpoint": framework["checkpoint"], "hostname": framework.get("hostname", ""), "tasks": [self.task(t) for t in tasks if self.master.holds(t)],
+                "checkpoint": framework["checkpoint"], "hostname": framework.get("hostname", ""), "webui_url": framework.get("webui_url", ""),
+                "tasks": [self.task(t) for t in tasks if self.master.holds(t)],
                 "slave_ids": sorted({t["agent"] for t in tasks if self.master.holds(t)}), "completed_tasks": [self.task(t) for t in tasks if not self.master.holds(t)]}
 
     def frameworks(self):

@@ -1,6 +1,5 @@
 """Applications, their tasks, and their deployments. Like Marathon, it replaces a task only after Mesos has reported its end."""
 import datetime
-import itertools
 import queue
 import threading
 import uuid
@@ -10,6 +9,9 @@ import logback
 DEFAULTS = {"cmd": None, "env": {}, "labels": {}, "instances": 1, "cpus": 1.0, "mem": 128.0, "constraints": [], "healthChecks": [],
             "portDefinitions": [{"port": 0}], "networks": [{"mode": "host"}]}
 CHECK_DEFAULTS = {"path": "/", "portIndex": 0, "gracePeriodSeconds": 300, "intervalSeconds": 60, "timeoutSeconds": 20, "delaySeconds": 15}
+# Fields that every answer has, and that accept only these values.
+FIXED = {"disk": 0, "gpus": 0, "executor": "", "backoffFactor": 1.15, "requirePorts": False, "killSelection": "YOUNGEST_FIRST",
+         "upgradeStrategy": {"minimumHealthCapacity": 1, "maximumOverCapacity": 1}}
 # Tasks restart without a delay, and never become unreachable.
 IGNORED = {"backoffSeconds", "maxLaunchDelaySeconds", "unreachableStrategy"}
 UNIQUE = ["hostname", "UNIQUE"]
@@ -33,14 +35,15 @@ class Applications:
         self.restarts = {}
         self.lock = threading.Lock()
         # No port is used twice, so that a stale route fails.
-        self.ports = itertools.count(31000)
+        self.next_port = 31000
 
     def put(self, definition: dict, force: bool) -> dict:
         """Every change restarts the application, with the default upgrade strategy: all new tasks start at once, and each replaces an old one."""
         version = _now()
-        app = {**DEFAULTS, **definition, "version": version, "versionInfo": {"lastConfigChangeAt": version, "lastScalingAt": version}}
+        app = {**DEFAULTS, **FIXED, **definition, "version": version, "versionInfo": {"lastConfigChangeAt": version, "lastScalingAt": version}}
         app["healthChecks"] = [{**CHECK_DEFAULTS, **check} for check in app["healthChecks"]]
-        unsupported = [*(definition.keys() - {"id", *DEFAULTS, *IGNORED}), *(each for each in app["constraints"] if each != UNIQUE),
+        unsupported = [*(definition.keys() - {"id", *DEFAULTS, *FIXED, *IGNORED}), *(name for name in FIXED if app[name] != FIXED[name]),
+                       *(each for each in app["constraints"] if each != UNIQUE),
                        *(check["protocol"] for check in app["healthChecks"] if check["protocol"] != "MESOS_HTTP")]
         if unsupported:
             raise Unsupported(unsupported)
@@ -73,8 +76,10 @@ class Applications:
     def add_task(self, app: dict, host: str, agent_id: str) -> dict:
         restarts = self.restarts.get((app["id"], app["version"]))
         task_id = restarts.pop() if restarts else f"{app['id'][1:].replace('/', '_')}.instance-{uuid.uuid1()}._app.1"
+        ports = [self.next_port + index for index in range(len(app["portDefinitions"]))]
+        self.next_port += len(ports)
         self.tasks[task_id] = {"id": task_id, "appId": app["id"], "host": host, "slaveId": agent_id, "state": "TASK_STAGING", "version": app["version"],
-                               "ports": [next(self.ports) for _ in app["portDefinitions"]], "stagedAt": _now(), "healthCheckResults": []}
+                               "ports": ports, "stagedAt": _now(), "healthCheckResults": []}
         logback.info("core.launchqueue.impl.TaskLauncherActor", f"Synced single {task_id} from InstanceTracker: {logback.definition_text(app)}")
         return self.tasks[task_id]
 

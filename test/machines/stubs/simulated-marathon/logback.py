@@ -6,7 +6,7 @@ import xml.etree.ElementTree as tree
 LEVELS = ["ALL", "TRACE", "DEBUG", "INFO", "WARN", "ERROR", "OFF"]
 DEFAULT = '<configuration><pattern>%message</pattern><root level="INFO" /></configuration>'
 
-files = re.findall(r"-Dlogback\.configurationFile=(\S+)", os.environ["JAVA_OPTS"])
+files = re.findall(r"-Dlogback\.configurationFile=(\S+)", os.environ.get("JAVA_OPTS", ""))
 configuration = tree.parse(files[-1]).getroot() if files else tree.fromstring(DEFAULT)
 levels = {each.get("name"): each.get("level") for each in configuration.iter("logger")}
 root_level = os.environ.get("MARATHON_LOGGING_LEVEL", configuration.find("root").get("level"))

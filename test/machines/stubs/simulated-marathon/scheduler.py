@@ -6,49 +6,75 @@ import os
 import pathlib
 import re
 import ssl
+import time
 
 import logback
 from applications import Applications
 from kazoo.client import KazooClient
+from kazoo.exceptions import KazooException
+from kazoo.handlers.threading import KazooTimeoutError
 
 PRINCIPAL = os.environ["MARATHON_MESOS_AUTHENTICATION_PRINCIPAL"]
 SECRET = pathlib.Path(os.environ["MARATHON_MESOS_AUTHENTICATION_SECRET_FILE"]).read_text()
-TLS = ssl.create_default_context(cafile=os.environ["LIBPROCESS_SSL_CA_FILE"])
+AUTHORITY = os.environ.get("LIBPROCESS_SSL_CA_FILE")
+TLS = AUTHORITY and ssl.create_default_context(cafile=AUTHORITY)
+WEEK = 604800
 
 
-def leading_master() -> tuple[str, int]:
-    url = os.environ["MARATHON_MASTER"]
+def zookeeper(variable: str) -> tuple[KazooClient, str]:
+    """A client that is not started yet, and the path of the URL in a variable."""
+    url = os.environ[variable]
     if url.startswith("file://"):
         url = pathlib.Path(url.removeprefix("file://")).read_text().strip()
     login, hosts, path = re.fullmatch(r"zk://(?:(.*)@)?([^/]+)(/.*)", url).groups()
-    client = KazooClient(hosts, auth_data=[("digest", login)] if login else None)
+    return KazooClient(hosts, auth_data=[("digest", login)] if login else None), path
+
+
+def leading_master() -> tuple[str, int]:
+    client, path = zookeeper("MARATHON_MASTER")
     client.start()
-    first = min(name for name in client.get_children(path) if name.startswith("json.info_"))
-    info = json.loads(client.get(f"{path}/{first}")[0])
-    client.stop()
+    try:
+        names = [name for name in client.get_children(path) if name.startswith("json.info_")]
+        if not names:
+            raise ConnectionError("no master leads")
+        info = json.loads(client.get(f"{path}/{min(names)}")[0])
+    finally:
+        client.stop()
+        client.close()
     return info["hostname"], info["port"]
 
 
 class Scheduler:
-    def __init__(self, applications: Applications) -> None:
-        self.applications, self.master, self.framework_id = applications, leading_master(), None
+    def __init__(self, applications: Applications, url: str) -> None:
+        self.applications, self.master, self.framework_id = applications, None, None
         self.headers = {"Content-Type": "application/json", "Accept": "application/json",
                         "Authorization": "Basic " + base64.b64encode(f"{PRINCIPAL}:{SECRET}".encode()).decode()}
+        self.info = {"name": os.environ.get("MARATHON_FRAMEWORK_NAME", "marathon"), "user": os.environ["MARATHON_MESOS_USER"], "principal": PRINCIPAL,
+                     "role": os.environ.get("MARATHON_MESOS_ROLE", "*"), "checkpoint": True, "failover_timeout": WEEK,
+                     "hostname": os.environ["MARATHON_HOSTNAME"], "webui_url": url}
 
     def call(self, kind: str, arguments: dict) -> http.client.HTTPResponse:
         body = {"type": kind.upper(), kind: arguments, **({"framework_id": self.framework_id} if self.framework_id else {})}
-        connection = http.client.HTTPSConnection(*self.master, context=TLS)
+        connection = http.client.HTTPSConnection(*self.master, context=TLS) if TLS else http.client.HTTPConnection(*self.master)
         connection.request("POST", "/api/v1/scheduler", json.dumps(body), self.headers)
         response = connection.getresponse()
         if response.status not in (200, 202):
-            raise SystemExit(f"{kind}: {response.status} {response.read()}")
+            raise ConnectionError(f"{kind}: {response.status} {response.read()}")
         return response
 
     def run(self) -> None:
-        """Ends with the subscription, as Marathon does when it loses the master."""
-        info = {"name": os.environ.get("MARATHON_FRAMEWORK_NAME", "marathon"), "user": os.environ["MARATHON_MESOS_USER"], "principal": PRINCIPAL,
-                "role": os.environ.get("MARATHON_MESOS_ROLE", "*"), "checkpoint": True}
-        events = self.call("subscribe", {"framework_info": info})
+        """Follows the leading master, as Marathon's driver does."""
+        while True:
+            try:
+                self.master = leading_master()
+                self.subscribe()
+            except (OSError, http.client.HTTPException, KazooException, KazooTimeoutError) as error:
+                print(f"no subscription: {error!r}", flush=True)
+            time.sleep(1)
+
+    def subscribe(self) -> None:
+        self.headers.pop("Mesos-Stream-Id", None)
+        events = self.call("subscribe", {"framework_info": {**self.info, **({"id": self.framework_id} if self.framework_id else {})}})
         self.headers["Mesos-Stream-Id"] = events.headers["Mesos-Stream-Id"]
         for size in iter(events.readline, b""):
             event = json.loads(events.read(int(size)))
@@ -60,7 +86,6 @@ class Scheduler:
                 raise SystemExit(event["error"]["message"])
             for offer in event.get("offers", {}).get("offers", []):
                 self.answer(offer)
-        raise SystemExit("the master ended the subscription")
 
     def update(self, status: dict) -> None:
         print(status["task_id"]["value"], status["state"], status.get("healthy", ""), status.get("message", ""), flush=True)
