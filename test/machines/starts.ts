@@ -3,7 +3,7 @@ import { Machine } from "../support/machine";
 /** systemd logs this message when it is asked to stop or restart a running unit, but not when a daemon exits by itself. */
 const STOPPING = "de5b426a63be47a7b6ac3eaac82e2f6f";
 
-const UNITS = ["zookeeper", "mesos-master", "mesos-agent"].map((name) => `UNIT=${name}.service`).join(" ");
+const UNITS = ["zookeeper", "mesos-master", "mesos-agent", "mesos-slave"].map((name) => `UNIT=${name}.service`).join(" ");
 
 /**
  * The daemons that were told to stop since a time, as machine and service, in their order. A master that loses its session on a busy computer
