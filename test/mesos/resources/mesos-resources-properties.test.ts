@@ -203,7 +203,8 @@ test("any text is an error that names the construct, or means to Mesos what it i
       const meant = attempt(() => asMesos(given));
       // Mesos itself takes fewer blanks and line breaks than we do.
       if (!(meant instanceof Error)) {
-        expect(means).toEqual(meant);
+        // JSON turns -0 into 0, which is the same amount.
+        expect(means).toEqual(JSON.parse(JSON.stringify(meant)));
         compared += 1;
       }
     }),
