@@ -7,6 +7,7 @@ import { newStack } from "../cluster";
 const access = () => mesos.MachineAccess.ssh();
 const secret = () => mesos.Secret.fromParameter("/mesos/secret");
 const download = { url: "https://files.example.com/archive.tar.gz", sha256: "ab".repeat(32) };
+const checksum = () => ({ sha256: download.sha256 });
 
 /** Valid text and numbers for required properties and parameters, by `Owner.name` or `name`. All others are `sample` or 1. */
 export const SAMPLES: Readonly<Record<string, string | number | undefined>> = {
@@ -72,6 +73,7 @@ export const SAMPLES: Readonly<Record<string, string | number | undefined>> = {
   "MesosPersistentVolume.containerPath": "data",
   "MesosResource.mountDisk.root": "/mnt/data",
   "MesosResource.pathDisk.root": "/mnt/data",
+  "Secret.fromFile.path": "/etc/secrets/sample",
   "MetronomeArchive.version": "0.6.33",
   "ZooKeeperArchiveProps.version": "3.9.2",
   "ZooKeeperEnsembleAttributes.hosts": "10.30.0.9:2181",
@@ -134,6 +136,11 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   "MarathonApplicationProps.container": () => ({ networks: [mesos.MarathonNetwork.container("sample")] }),
   "MarathonCheck.port": () => ({ tcp: true }),
   "MarathonCheck.portIndex": () => ({ tcp: true }),
+  JavaArchiveProps: checksum,
+  MarathonArchiveProps: checksum,
+  MesosArchiveProps: checksum,
+  MetronomeArchive: checksum,
+  ZooKeeperArchiveProps: checksum,
   MarathonContainer: () => ({ docker: { image: "debian:12" } }),
   "MarathonContainer.linuxInfo": () => ({ type: mesos.MarathonContainerType.MESOS }),
   MarathonGroupProps: () => ({ applications: [{ id: "/sample/app", ...command() }] }),
