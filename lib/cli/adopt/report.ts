@@ -24,7 +24,7 @@ npx --no-install mesos-constructs adopt --preview # shows each file that would c
 npx cdktn deploy                                  # one rolling update
 \`\`\`
 
-You need Node.js 22.19 and Terraform 1.7, or later versions.
+You need Node.js 22.19 and Terraform 1.7, or later versions. With Node.js 20, run \`npm install --save-dev cdktf-cli@0.21\`, and type \`cdktf\` in place of \`cdktn\`.
 
 **Read the definitions and \`main.ts\` before you commit them.** The command finds only the usual forms of passwords. Then commit this folder, with the \`.tgz\` file of the library. Keep the Terraform state that the
 first apply creates.`;
@@ -51,7 +51,7 @@ export function report({ survey, dangers, notes, statements }: Findings): string
     ],
     [
       "What the first apply changes",
-      "It restarts each daemon once, with the library's files. Each machine gets its name and address as flags, and a limit of at least 16,384 open files. All other settings stay, except these:",
+      "It restarts each daemon once, with the library's files. Daemons get their machine's name and address as flags, the names of ZooKeeper's members, the library's Java options, and a limit of at least 16,384 open files. The library also pins the packages' versions, and deletes old logs of Mesos. The preview lists each of these files. Of your other settings, these change:",
       notesOf("change"),
     ],
     [
