@@ -1,3 +1,4 @@
+import { readdirSync } from "node:fs";
 import eslint from "@eslint/js";
 import importX from "eslint-plugin-import-x";
 import globals from "globals";
@@ -72,13 +73,11 @@ const layers = Object.entries(MAY_IMPORT).map(([layer, allowed]) => ({
   message: `${layer}/ may import from ${["itself", ...allowed].join(", ")} only (see the layers in docs/development/architecture.md)`,
 }));
 
-/** Each of these folders in lib/cli belongs to one command. Only its own files and its file in commands/ import it. */
-const COMMANDS = ["adopt", "cost", "drift", "logs", "replace", "restore", "rotate", "run-task", "shell", "status", "ui"];
-
-const commands = COMMANDS.map((command) => ({
-  target: [`./lib/cli/!(${command}|commands)/**/*`, "./lib/cli/*.ts", `./lib/cli/commands/!(${command}).ts`],
-  from: `./lib/cli/${command}`,
-  message: `cli/${command}/ belongs to its command; move shared code into cli/cluster/, cli/health/, or cli/rolling/`,
+/** Each command has a private folder, which only main.ts imports. */
+const commands = readdirSync(new URL("lib/cli/commands", import.meta.url)).map((command) => ({
+  target: ["./lib/cli/!(commands)/**/*", `./lib/cli/commands/!(${command})/**/*`],
+  from: `./lib/cli/commands/${command}`,
+  message: `cli/commands/${command}/ belongs to its command; move shared code into a folder beside commands/`,
 }));
 
 const seams = {

@@ -11,7 +11,7 @@ const LARGE = [MACHINES, "test/terraform/", "test/outside/", "test/package.test.
 /** These files take more than about 10 CPU seconds each, mostly because they start Terraform, Python, or the command for every test. */
 const HEAVY = [
   "test/(demo|providers|readme|recipes|reference|tokens).test",
-  "test/cli/(create-secrets|drift|faults|logs|next-steps|quotas|replace|replace-progress|restore|rotate|run-task|sessions).test",
+  "test/cli/(create-secrets|drift|faults|logs|next-steps|quotas|replace|replace-progress|restore|rotate|run|sessions).test",
   "test/cli/(scaling-replace|scaling-rotate|scaling-status|status|status-causes).test",
   "test/cloud-init/runcmd.test",
   "test/core/error-output.test",

@@ -1,23 +1,23 @@
 #!/usr/bin/env node
 import { Command } from "commander";
-import { adoptCommand } from "./commands/adopt";
-import { checkCommand } from "./commands/check";
-import { costCommand } from "./commands/cost";
-import { createSecretsCommand } from "./commands/create-secrets";
-import { driftCommand } from "./commands/drift";
-import { listSecretsCommand } from "./commands/list-secrets";
-import { logsCommand } from "./commands/logs";
-import { mirrorCommand } from "./commands/mirror";
-import { replaceCommand } from "./commands/replace";
-import { restoreCommand } from "./commands/restore";
-import { rotateCommand } from "./commands/rotate";
-import { runCommand } from "./commands/run-task";
-import { shellCommand } from "./commands/shell";
-import { statusCommand } from "./commands/status";
-import { uiCommand } from "./commands/ui";
-import { printError } from "./output";
-import { cleanUpOnInterrupt } from "./run";
-import { DEFAULT_OUTPUT } from "./stacks";
+import { adoptCommand } from "./commands/adopt/command";
+import { checkCommand } from "./commands/check/command";
+import { costCommand } from "./commands/cost/command";
+import { createSecretsCommand } from "./commands/create-secrets/command";
+import { driftCommand } from "./commands/drift/command";
+import { listSecretsCommand } from "./commands/list-secrets/command";
+import { logsCommand } from "./commands/logs/command";
+import { mirrorCommand } from "./commands/mirror/command";
+import { replaceCommand } from "./commands/replace/command";
+import { restoreCommand } from "./commands/restore/command";
+import { rotateCommand } from "./commands/rotate/command";
+import { runCommand } from "./commands/run/command";
+import { shellCommand } from "./commands/shell/command";
+import { statusCommand } from "./commands/status/command";
+import { uiCommand } from "./commands/ui/command";
+import { DEFAULT_OUTPUT } from "./stacks/stacks";
+import { cleanUpOnInterrupt } from "./subprocess/subprocess";
+import { printError } from "./terminal/output";
 
 const program = new Command("mesos-constructs")
   .description(

@@ -18,8 +18,8 @@ export interface ExpectedDefinition {
 
 /** The functions that the scripts of all adopted hosts use. */
 export function adoptionLibrary(): string {
-  const inspection = heredoc('"$PYTHON" - "$NEW" "$1"', pythonProgram("takeover.inspection"));
-  return `${program("takeover/takeover.sh", "takeover/software.sh")}\ninspect_host() {\n${inspection}}\n`;
+  const inspection = heredoc('"$PYTHON" - "$NEW" "$1"', pythonProgram("update.adopted.inspection"));
+  return `${program("update/adopted/hooks.sh", "update/adopted/software.sh")}\ninspect_host() {\n${inspection}}\n`;
 }
 
 /** The functions of an adopted host, and those that describe what only such a host has. */

@@ -177,7 +177,7 @@ export function inputLines({ restartTriggers }: MachineConfig): string[] {
   return restartTriggers.flatMap(({ service, inputs }) => inputs.map((input) => `${service} ${input}`));
 }
 
-/** The lines that an update records on a machine, as far as `programs/commands/rotate.sh` reads them. */
+/** The lines that an update records on a machine, as far as `programs/cli/rotate/rotate.sh` reads them. */
 export interface UpdateRecords {
   readonly services: readonly string[];
   readonly inputs: readonly string[];

@@ -1,12 +1,12 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import { awsOf, checkedLocation } from "../../lib/cli/account";
-import { AwsCli, fixFor } from "../../lib/cli/aws-cli";
-import { callAws, Located } from "../../lib/cli/cluster/aws";
-import { withReminders } from "../../lib/cli/progress";
-import { run } from "../../lib/cli/run";
-import { Provider, Stack } from "../../lib/cli/stacks";
+import { awsOf, checkedLocation } from "../../lib/cli/aws/account";
+import { AwsCli, fixFor } from "../../lib/cli/aws/aws-cli";
+import { callAws, Located } from "../../lib/cli/aws/instances";
+import { Provider, Stack } from "../../lib/cli/stacks/stacks";
+import { run } from "../../lib/cli/subprocess/subprocess";
+import { withReminders } from "../../lib/cli/terminal/progress";
 import { libraryGlobals } from "./library-globals";
 
 const [OWN, TARGET] = ["111111111111", "222222222222"];

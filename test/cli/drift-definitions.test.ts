@@ -1,5 +1,5 @@
 import { MarathonApplication, MarathonGroup, MarathonPod, MetronomeJob } from "../../lib";
-import { mesosDefinition } from "../../lib/cli/drift/definitions";
+import { mesosDefinition } from "../../lib/cli/commands/drift/definitions";
 import { ConfigurationError } from "../../lib/core/errors";
 import { reached } from "../marathon/applications/applications";
 import { CAPABLE, Reader } from "../marathon/files/loading";

@@ -1,13 +1,13 @@
 import { Cluster, DeployedStack, Nodes } from "../../lib/cli/cluster/cluster";
 import { ClusterMachine } from "../../lib/cli/cluster/cluster-machine";
 import { Change } from "../../lib/cli/cluster/plan";
+import { replaceInstances } from "../../lib/cli/commands/replace/applying";
+import { Entry, Journal } from "../../lib/cli/commands/replace/journal";
+import { select } from "../../lib/cli/commands/replace/selection";
+import { replaceAuthority } from "../../lib/cli/commands/rotate/new-authority";
 import { MEMBER_STATES, MemberState } from "../../lib/cli/health/reports";
 import { Survey } from "../../lib/cli/health/survey";
-import { replaceInstances } from "../../lib/cli/replace/applying";
-import { Entry, Journal } from "../../lib/cli/replace/journal";
-import { select } from "../../lib/cli/replace/selection";
 import { batchesOf, checkStep } from "../../lib/cli/rolling/order";
-import { replaceAuthority } from "../../lib/cli/rotate/new-authority";
 import { change, tainted } from "../support/operations/fake-terraform";
 import { libraryGlobals } from "./library-globals";
 

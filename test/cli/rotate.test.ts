@@ -1,15 +1,15 @@
 import { createPrivateKey, X509Certificate } from "crypto";
+import { checkLocation } from "../../lib/cli/aws/location";
 import { ClusterMachine } from "../../lib/cli/cluster/cluster-machine";
-import { checkLocation } from "../../lib/cli/cluster/location";
-import { FileReport, Reports, SecretsReport } from "../../lib/cli/rotate/machine-secrets";
-import { Fleet, replaceAuthority } from "../../lib/cli/rotate/new-authority";
-import { changedPasswords, checkChanges } from "../../lib/cli/rotate/passwords";
-import { checkComplete } from "../../lib/cli/rotate/scope";
-import { Store, StoredCertificates } from "../../lib/cli/rotate/stored-certificates";
-import { run } from "../../lib/cli/run";
+import { createSecrets } from "../../lib/cli/commands/create-secrets/create-secrets";
+import { FileReport, Reports, SecretsReport } from "../../lib/cli/commands/rotate/machine-secrets";
+import { Fleet, replaceAuthority } from "../../lib/cli/commands/rotate/new-authority";
+import { changedPasswords, checkChanges } from "../../lib/cli/commands/rotate/passwords";
+import { checkComplete } from "../../lib/cli/commands/rotate/scope";
+import { Store, StoredCertificates } from "../../lib/cli/commands/rotate/stored-certificates";
 import { certificatesIn, isSignedBy, newAuthority, newKey } from "../../lib/cli/secrets/certificates";
-import { createSecrets } from "../../lib/cli/secrets/create-secrets";
 import { keyName, Secrets } from "../../lib/cli/secrets/generated";
+import { run } from "../../lib/cli/subprocess/subprocess";
 
 jest.setTimeout(300_000);
 beforeAll(() => jest.spyOn(process.stderr, "write").mockReturnValue(true));

@@ -1,8 +1,8 @@
 import { Readable } from "stream";
 import timers from "timers/promises";
 import { runInThisContext } from "vm";
-import { Run } from "../../lib/cli/run-task/run";
-import { complete } from "../../lib/cli/run-task/watch";
+import { Run } from "../../lib/cli/commands/run/run";
+import { complete } from "../../lib/cli/commands/run/watch";
 import { Mesos } from "../../lib/cli/tasks/mesos";
 import { Task } from "../../lib/cli/tasks/task";
 

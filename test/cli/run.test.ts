@@ -1,84 +1,154 @@
-import { spawnSync } from "child_process";
-import { setImmediate, setTimeout } from "timers/promises";
-import { withStateOnFailure } from "../../lib/cli/progress";
-import { attempt, mapConcurrently } from "../../lib/cli/run";
-import { libraryGlobals } from "./library-globals";
+import { readFileSync, rmSync } from "fs";
+import { join } from "path";
+import { eventually } from "../support/eventually";
+import { PYTHONS } from "../support/pythons";
+import { Started, TaskCluster } from "../support/tasks/task-cluster";
+import { closedPlatform } from "./task-stacks";
 
-test("mapConcurrently starts nothing after a failure, and waits for the running actions", async () => {
-  const finished: number[] = [];
-  const action = async (item: number) => {
-    if (item === 1) {
-      throw new Error("broken");
-    }
-    await setImmediate();
-    finished.push(item);
-  };
-  await expect(mapConcurrently([1, 2, 3, 4], action, 2)).rejects.toThrow("broken");
-  expect(finished).toEqual([2]);
+const WEB = {
+  id: "/shop/web",
+  args: ["serve"],
+  instances: 4,
+  mem: 512,
+  role: "marathon",
+  env: { PASSWORD: "hunter22" },
+  labels: { "traefik.enable": "true", "mesos-constructs.internetFacing": "true" },
+  healthChecks: [{ path: "/health" }],
+  networks: [{ mode: "container/bridge" }],
+  container: {
+    type: "DOCKER",
+    docker: { image: "shop:1", parameters: ["user", "publish", "name"].map((key) => ({ key, value: "1" })) },
+    portMappings: [{ containerPort: 80, labels: { VIP_0: "/web:80" } }],
+  },
+  tasksRunning: 4,
+  version: "2026-01-01T00:00:00.000Z",
+};
+
+const WAITS = "echo begun; exec sleep 600";
+
+let tasks: TaskCluster;
+
+function reset(python?: string): void {
+  tasks.reset(python);
+  tasks.services.applications.set(WEB.id, WEB);
+  tasks.services.jobs.set("db.nightly", WAITS);
+}
+
+beforeAll(async () => {
+  tasks = await TaskCluster.start(closedPlatform);
+});
+beforeEach(() => reset());
+afterAll(() => tasks.stop());
+
+const posted = () => tasks.services.received.filter(({ method, kind }) => method === "POST" && kind !== "master");
+
+function expectNothingLeft(): void {
+  expect([...tasks.services.applications.keys()]).toEqual([WEB.id]);
+  expect(tasks.services.tasks.filter(({ hasEnded }) => !hasEnded).map(({ id }) => id)).toEqual([]);
+}
+
+async function begun(...args: readonly string[]): Promise<Started> {
+  const started = tasks.start("run", ...args);
+  await started.prints("begun\n");
+  return started;
+}
+
+test("runs a command once although Marathon restarts it, with the secrets and without the traffic of its application", async () => {
+  const count = join(tasks.folder, "count");
+  const script = `echo ran >> ${count}; echo "$PASSWORD $1"; echo problem >&2; exit 7`;
+  const { status, stdout, stderr } = await tasks.run("run", WEB.id, "--", "sh", "-c", script, "-", "it's $HOME; --stack");
+  expect([status, stdout]).toEqual([7, "hunter22 it's $HOME; --stack\n"]);
+  expect(stderr).toMatch(
+    /^started \/run-web-\w{8}\nproblem\n\w{8}\.1 ended at \S+ with TASK_FAILED: Command exited with status 7\n$/,
+  );
+  expect([tasks.services.tasks.length, readFileSync(count, "utf8")]).toEqual([2, "ran\n"]);
+  expect(posted().map(({ body }) => JSON.parse(body))).toEqual([
+    {
+      id: expect.any(String),
+      cmd: expect.any(String),
+      instances: 1,
+      mem: 512,
+      role: "marathon",
+      env: WEB.env,
+      labels: { "traefik.enable": "false", "mesos-constructs.run": WEB.id },
+      networks: WEB.networks,
+      container: { type: "DOCKER", docker: { image: "shop:1", parameters: [{ key: "user", value: "1" }] }, portMappings: [] },
+      unreachableStrategy: "disabled",
+      backoffSeconds: 3600,
+      maxLaunchDelaySeconds: 3600,
+    },
+  ]);
+  expectNothingLeft();
+  rmSync(count);
 });
 
-describe("attempt", () => {
-  afterEach(() => jest.restoreAllMocks());
-
-  /** Returns a function that runs the library's timers, also those that they set. */
-  function holdTimers(): () => void {
-    const held: Array<() => void> = [];
-    jest.spyOn(libraryGlobals, "setTimeout").mockImplementation(((action: () => void) => void held.push(action)) as never);
-    return () => {
-      for (const action of held) {
-        action();
-      }
-    };
-  }
-
-  test("ends at its time limit, although the program ignores signals and its child keeps the pipes open", async () => {
-    const runTimers = holdTimers();
-    const started = new Promise((resolve) =>
-      jest.spyOn(libraryGlobals.process.stderr, "write").mockImplementation((data) => (resolve(data), true)),
-    );
-    // The child ends when it can no longer write.
-    const script = "trap '' TERM; (while echo running; do sleep 1; done) & wait";
-    const ended = attempt("sh", () => ["-c", script], { seconds: 60, showsProgress: true });
-    await started;
-    runTimers();
-    await expect(ended).rejects.toThrow("sh did not finish within 60 seconds");
+test("stays in the group of the application's role, and takes no port of the host", async () => {
+  tasks.services.applications.set(WEB.id, {
+    id: WEB.id,
+    role: "shop",
+    networks: [{ mode: "host" }],
+    portDefinitions: [{ port: 80 }],
   });
-
-  test.each([
-    ["obeys", ""],
-    ["ignores", "trap '' TERM;"],
-  ])("ends a grandchild that %s signals", async (_, trap) => {
-    const runTimers = holdTimers();
-    const started = new Promise<string>((resolve) =>
-      jest.spyOn(libraryGlobals.process.stderr, "write").mockImplementation((data) => (resolve(String(data).trim()), true)),
-    );
-    const script = `(sh -c "${trap}"' echo $$; exec sleep 600'; :); :`;
-    const ended = attempt("sh", () => ["-c", script], { showsProgress: true });
-    const id = await started;
-    runTimers();
-    await expect(ended).rejects.toThrow("did not finish");
-    const state = () => spawnSync("ps", ["-o", "stat=", "-p", id], { encoding: "utf8" }).stdout.trim();
-    for (let tries = 0; tries < 100 && /^[^Z]/.test(state()); tries++) {
-      await setTimeout(50);
-    }
-    expect(state()).toMatch(/^(Z|$)/);
-  });
-
-  test("has a time limit by default", async () => {
-    const runTimers = holdTimers();
-    const ended = attempt("sleep", () => ["30"]);
-    runTimers();
-    await expect(ended).rejects.toThrow("sleep did not finish within 1800 seconds");
-  });
+  expect((await tasks.run("run", WEB.id, "--", "true")).status).toBe(0);
+  expect(JSON.parse(posted()[0].body)).toMatchObject({ id: expect.stringMatching(/^\/shop\/run-web-/), portDefinitions: [] });
 });
 
-test("an interrupted action says what it has left, and a finished one does not", async () => {
-  const { process } = libraryGlobals;
-  const printed = jest.spyOn(process.stderr, "write").mockReturnValue(true);
-  const others = process.listeners("exit");
-  const interrupt = async () => process.listeners("exit").forEach((listener) => others.includes(listener) || listener(1));
-  await withStateOnFailure("half done", interrupt);
-  await interrupt();
-  expect(printed.mock.calls).toEqual([["half done\n"]]);
-  printed.mockRestore();
+test.each([[WEB.id, "--", "sh", "-c", WAITS], ["db.nightly"]])("has stopped %s when it exits after Ctrl-C", async (...args) => {
+  const started = await begun(...args);
+  const ended = started.signal();
+  // npx passes the signal on.
+  started.child.stderr.once("data", () => started.child.kill("SIGINT"));
+  const { status, stderr } = await ended;
+  expect([status, stderr]).toEqual([130, expect.stringContaining("TASK_KILLED")]);
+  expectNothingLeft();
+});
+
+test.each(PYTHONS)("leaves the clean-up to the machine if the command is killed (%s)", async (python) => {
+  reset(python);
+  const both = await Promise.all([begun(WEB.id, "--", "sh", "-c", WAITS), begun("db.nightly")]);
+  await Promise.all(both.map((started) => started.signal("SIGKILL")));
+  await eventually(30, async () => expectNothingLeft());
+});
+
+test("cleans up through a different machine after a lost connection", async () => {
+  const started = await begun(WEB.id, "--", "sh", "-c", WAITS);
+  process.kill(tasks.sessions[0].pid, "SIGKILL");
+  const { status, stderr } = await started.ended;
+  expect([status, stderr]).toEqual([1, expect.stringMatching(/lost the connection to node-1.*its result is unknown/)]);
+  expectNothingLeft();
+});
+
+test("does not repeat a request whose response is lost", async () => {
+  tasks.services.intercept = ({ method, kind }, usual) => (method === "POST" && kind === "marathon" ? usual() && [0] : usual());
+  expect((await tasks.run("run", WEB.id, "--", "sleep", "600")).status).toBe(1);
+  expect(posted()).toHaveLength(1);
+  expectNothingLeft();
+});
+
+test("shows why Marathon rejects a command, without its secrets", async () => {
+  const details = [{ path: "/env", errors: ["hunter22 is invalid", 'missing on object: {"env":"hunter2"}'] }];
+  tasks.services.intercept = ({ method, kind }, usual) =>
+    method === "POST" && kind === "marathon" ? [422, { message: "Object is not valid", details }] : usual();
+  const { status, stderr } = await tasks.run("run", WEB.id, "--", "true");
+  expect([status, stderr]).toEqual([
+    1,
+    expect.stringContaining(": Object is not valid; /env: (hidden) is invalid, missing; correct"),
+  ]);
+});
+
+test.each([0, 3])("prints the output of a job, and exits with its status %d", async (status) => {
+  tasks.services.jobs.set("db.nightly", `printf done; exit ${status}`);
+  tasks.services.addTask("/db/nightly/20250101000000other").write("a scheduled run\n");
+  expect(await tasks.run("run", "db.nightly")).toMatchObject({ status, stdout: "done\n" });
+});
+
+test.each([
+  [[WEB.id], "the application /shop/web needs a command"],
+  [["db.nightly", "--", "true"], "the job db.nightly has its own command"],
+  [["typo"], "Metronome has no job typo"],
+  [["/db", "--", "true"], "/db has a volume that only its own tasks can use"],
+])("refuses %j", async (args, message) => {
+  tasks.services.applications.set("/db", { id: "/db", container: { volumes: [{ persistent: { size: 1 } }] } });
+  expect(await tasks.run("run", ...args)).toEqual({ status: 1, stdout: "", stderr: expect.stringContaining(message) });
+  expect(posted()).toEqual([]);
 });

@@ -8,8 +8,8 @@ import {
   MesosMasters,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { run } from "../../lib/cli/run";
 import { certificatesIn, isSignedBy } from "../../lib/cli/secrets/certificates";
+import { run } from "../../lib/cli/subprocess/subprocess";
 import { newNetwork } from "../support/cluster";
 import { FakeCluster } from "../support/operations/fake-cluster";
 import { FakeMachine } from "../support/operations/fake-machine";

@@ -208,7 +208,7 @@ test.each(PYTHONS)(
 test("finds the frameworks that have tasks and no checkpoints", () => {
   const masters = { hosts: [`node-2.${DOMAIN}`], port: 5050, scheme: "http" };
   const input = JSON.stringify({ masters, checkpoints: true, inspect: false, new: "" });
-  const running = promisify(execFile)(pythonPath(PYTHONS[0]), ["-c", toServer() + pythonProgram("commands.mesos_status")]);
+  const running = promisify(execFile)(pythonPath(PYTHONS[0]), ["-c", toServer() + pythonProgram("cli.status.mesos")]);
   running.child.stdin?.end(input);
   return expect(running.then(({ stdout }) => parseReport(stdout))).resolves.toMatchObject({ withoutCheckpoints: ["batch"] });
 });

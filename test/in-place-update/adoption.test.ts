@@ -1,5 +1,5 @@
 import { MesosPackages } from "../../lib";
-import { HostPreview, previewText } from "../../lib/cli/adopt/preview/preview-text";
+import { HostPreview, previewText } from "../../lib/cli/commands/adopt/preview/preview-text";
 import { previewScript } from "../../lib/in-place-update/adoption";
 import { adoptingStack, Differences, HandBuiltHost, PASSWORD, scriptsOf, WEB } from "../support/adoption/hand-built";
 import { describeUnless } from "../support/describe-unless";

@@ -15,9 +15,9 @@ import {
   ZooKeeperEnsemble,
   ZooKeeperPackages,
 } from "../../lib";
-import { checkScripts } from "../../lib/cli/adopt/preview/check-scripts";
 import { adoptedHostsOf, DeployedStack } from "../../lib/cli/cluster/cluster";
-import { manifestsOf } from "../../lib/cli/manifests";
+import { checkScripts } from "../../lib/cli/commands/adopt/preview/check-scripts";
+import { manifestsOf } from "../../lib/cli/stacks/manifests";
 import { pythonProgram } from "../../lib/core/program";
 import { withAdoptionSteps } from "../../lib/in-place-update/adoption";
 import { KEEP_VALUE, withoutReferences } from "../../lib/workloads/kept-values";

@@ -16,7 +16,7 @@ import {
   OperatingSystem,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { createSecrets } from "../../lib/cli/secrets/create-secrets";
+import { createSecrets } from "../../lib/cli/commands/create-secrets/create-secrets";
 import { parameterNames, secretsOf } from "../../lib/cli/secrets/generated";
 import { newAuthority } from "../support/certificate";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { JsonObject } from "../../lib/cli/adopt/survey";
+import { JsonObject } from "../../lib/cli/commands/adopt/survey";
 import { firstDeployment } from "../cli/adopt/project/first-deployment";
 import { filesIn, generated } from "../cli/adopt/project/generated";
 import { agent, marathon, master, metronome, survey, zooKeeper } from "../cli/adopt/project/surveys";

@@ -1,5 +1,5 @@
+import { callAws, checkAccount } from "../aws/instances";
 import { Failure } from "../failure";
-import { callAws, checkAccount } from "./aws";
 import { isOutdatedInGroup, LaunchedInstance } from "./outdated";
 import { awsCommand } from "./remote";
 import { PoolMember, ScalingPool } from "./scaling-pool";

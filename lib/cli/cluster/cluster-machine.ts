@@ -1,7 +1,7 @@
 import type { HealthCheck } from "../../machine/health-check";
 import type { MachineManifest } from "../../nodes/updates/operations-manifest";
+import { Location, locationOf } from "../aws/location";
 import type { Nodes } from "./cluster";
-import { Location, locationOf } from "./location";
 import { Attributes, withKey } from "./state";
 
 /** One machine, as the current state of its stack describes it. */

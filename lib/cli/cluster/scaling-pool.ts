@@ -1,8 +1,8 @@
 import type { MesosAgentHealth } from "../../machine/health-check";
 import type { GroupManifest, MachineManifest } from "../../nodes/updates/operations-manifest";
+import { Location, locationOf } from "../aws/location";
 import type { Nodes } from "./cluster";
 import { ClusterMachine } from "./cluster-machine";
-import { Location, locationOf } from "./location";
 import { Attributes } from "./state";
 
 /** A pool with `scaling`. The state has its Auto Scaling group, and only AWS knows its machines. */

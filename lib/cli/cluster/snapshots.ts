@@ -1,5 +1,5 @@
 import { BACKUP_TAG } from "../../core/backup-tag";
-import { AwsCli } from "../aws-cli";
+import { AwsCli } from "../aws/aws-cli";
 
 /** A complete snapshot of a data volume. */
 export interface Snapshot {

@@ -2,9 +2,9 @@ import { homedir } from "node:os";
 import { resolve } from "node:path";
 import type { AccessManifest } from "../../nodes/updates/operations-manifest";
 import { publicKeys, SSH_PORT } from "../../remote/host-keys";
+import { callAws } from "../aws/instances";
 import { Failure } from "../failure";
-import { Arguments, attempt, Outcome, RunOptions } from "../run";
-import { callAws } from "./aws";
+import { Arguments, attempt, Outcome, RunOptions } from "../subprocess/subprocess";
 import { ClusterMachine } from "./cluster-machine";
 
 export type SshSettings = NonNullable<AccessManifest["ssh"]>;

@@ -4,10 +4,10 @@ import { closeSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { Failure } from "../failure";
-import { parseOutput } from "../json";
-import { printError } from "../output";
-import { namedIfSlow } from "../progress";
-import { attempt, startFailure, withFolder } from "../run";
+import { parseOutput } from "../subprocess/json-output";
+import { attempt, startFailure, withFolder } from "../subprocess/subprocess";
+import { printError } from "../terminal/output";
+import { namedIfSlow } from "../terminal/progress";
 import { Plan, PlanJson, planOf } from "./plan";
 import { State, StateJson, stateOf } from "./state";
 

@@ -1,4 +1,4 @@
-import { CHECK_CREDENTIALS } from "../aws-cli";
+import { CHECK_CREDENTIALS } from "../aws/aws-cli";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, rangesOf } from "../cluster/names";
 import { awsCommand, connectionTest, MachineBusy, NoCredentials } from "../cluster/remote";

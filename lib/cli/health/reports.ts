@@ -111,7 +111,7 @@ export async function askMesos(
   };
 }
 
-/** Reverses `address_distances()` in `programs/commands/mesos_status.py`. */
+/** Reverses `address_distances()` in `programs/cli/status/mesos.py`. */
 function ec2Names(distances: readonly number[], domain: string): string[] {
   let address = 0;
   return distances.map((distance) => {
@@ -149,13 +149,13 @@ function ownFirst(items: readonly string[], isOwn: (item: string) => boolean): s
 async function ask<Report>(machine: ClusterMachine, name: "machine" | "mesos" | "marathon", input: object): Promise<Report> {
   const output = await runProgram(
     machine,
-    { program: pythonProgram(`commands.${name}_status`), input: () => input },
+    { program: pythonProgram(`cli.status.${name}`), input: () => input },
     { seconds: name === "mesos" ? 120 : 60 },
   );
   return parseReport(output);
 }
 
-/** Reads the output of `programs/commands/report.py`. Callers add the machine and the next step to its error. */
+/** Reads the output of `programs/cli/report.py`. Callers add the machine and the next step to its error. */
 export function parseReport<Report>(output: string): Report {
   const [, encoded = ""] = /^report (\S+)\s*$/m.exec(output) ?? [];
   try {

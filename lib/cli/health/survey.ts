@@ -1,11 +1,11 @@
 import type { HealthCheck } from "../../machine/health-check";
 import type { AgentsManifest, MarathonManifest } from "../../nodes/updates/operations-manifest";
+import { describeInstances, Ec2Instance } from "../aws/instances";
 import { describeGroup, GroupState, membersIn, Phase } from "../cluster/auto-scaling";
-import { describeInstances, Ec2Instance } from "../cluster/aws";
 import { Cluster, Nodes } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { PoolMember, ScalingPool } from "../cluster/scaling-pool";
-import { mapConcurrently } from "../run";
+import { mapConcurrently } from "../subprocess/subprocess";
 import {
   AgentState,
   askMachine,

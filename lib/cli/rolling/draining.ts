@@ -6,7 +6,7 @@ import { runProgram } from "../cluster/remote";
 import { Failure } from "../failure";
 import { mastersInput } from "../health/reports";
 import { agentsOf, Survey } from "../health/survey";
-import { withReminders } from "../progress";
+import { withReminders } from "../terminal/progress";
 import { Ledger } from "./ledger";
 import { Batch, byNodes } from "./order";
 

@@ -1,6 +1,6 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
-import { printError } from "../output";
+import { printError } from "../terminal/output";
 
 /** What a run has done to the cluster so far. Commands note a change before they make it, because it can take effect although it fails. */
 export class Ledger {

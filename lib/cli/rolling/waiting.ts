@@ -3,7 +3,7 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { Failure } from "../failure";
 import { failed, healthProblems, listProblems, machineProblems, Problem } from "../health/problems";
 import { Survey } from "../health/survey";
-import { printError } from "../output";
+import { printError } from "../terminal/output";
 
 const PAUSE_MILLISECONDS = 5000;
 

@@ -1,6 +1,6 @@
 import { createPrivateKey, generateKeyPair, randomBytes, X509Certificate } from "node:crypto";
 import { promisify } from "node:util";
-import { run } from "../run";
+import { run } from "../subprocess/subprocess";
 
 /** A certificate and its private key, in PEM format. */
 export interface KeyPair {

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
 import type { GeneratedSecret, SecretList } from "../../nodes/aws/secret-list";
 import { Failure } from "../failure";
-import { Stack, StackJson } from "../stacks";
+import { Stack, StackJson } from "../stacks/stacks";
 
 /** Recipes by parameter name. */
 export type Secrets = ReadonlyMap<string, GeneratedSecret>;

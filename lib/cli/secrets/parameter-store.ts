@@ -1,5 +1,5 @@
-import { AwsCli } from "../aws-cli";
-import { mapConcurrently } from "../run";
+import { AwsCli } from "../aws/aws-cli";
+import { mapConcurrently } from "../subprocess/subprocess";
 
 /** The limit of `get-parameters`. */
 const NAMES_PER_REQUEST = 10;

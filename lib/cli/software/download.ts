@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { withoutLogin } from "../../mirror/software-list";
 import { Failure } from "../failure";
-import { Arguments, attempt, TimedOut, withFolder } from "../run";
+import { Arguments, attempt, TimedOut, withFolder } from "../subprocess/subprocess";
 
 /** A file on a server, and the checksum that it must have. */
 export interface RemoteFile {

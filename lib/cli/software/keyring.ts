@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { SigningKey } from "../../machine/machine-fragment";
 import { withoutLogin } from "../../mirror/software-list";
 import { Failure } from "../failure";
-import { Arguments, attempt, LOCAL_SECONDS, withFolder } from "../run";
+import { Arguments, attempt, LOCAL_SECONDS, withFolder } from "../subprocess/subprocess";
 import { fetchBytes } from "./download";
 
 /** A primary key or a subkey. */

@@ -3,7 +3,7 @@ import { gunzip } from "node:zlib";
 import { Package } from "../../machine/machine-fragment";
 import { withoutLogin } from "../../mirror/software-list";
 import { Failure } from "../failure";
-import { attempt, LOCAL_SECONDS } from "../run";
+import { attempt, LOCAL_SECONDS } from "../subprocess/subprocess";
 import { fetchBytes, RemoteFile } from "./download";
 import { Signature } from "./keyring";
 import { Comparison } from "./versions";

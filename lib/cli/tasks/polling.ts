@@ -1,5 +1,5 @@
 import { setTimeout } from "node:timers/promises";
-import { printError } from "../output";
+import { printError } from "../terminal/output";
 import { Mesos } from "./mesos";
 import { Task } from "./task";
 

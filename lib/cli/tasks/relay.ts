@@ -5,11 +5,11 @@ import { PassThrough, Readable } from "node:stream";
 import { pythonProgram } from "../../core/program";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { accessOf, reasonsIn, runProgram } from "../cluster/remote";
-import { signalAll } from "../processes";
-import { namedIfSlow } from "../progress";
+import { signalAll } from "../subprocess/process-tree";
+import { namedIfSlow } from "../terminal/progress";
 import { asRoot, managedSession, pythonWords, requireSessionPlugin, runSession, Session, sshSession } from "./session";
 
-const RELAY = "tasks.relay";
+const RELAY = "cli.relay.relay";
 const PING_SECONDS = 10;
 /** The number of unanswered pings after which the connection counts as lost. */
 const MAX_PINGS = 6;
@@ -56,7 +56,7 @@ interface Exchange {
 }
 
 /**
- * The connection to `programs/tasks/relay.py` on a machine. All requests share one SSH connection, or one session of Systems Manager. Neither opens
+ * The connection to `programs/cli/relay/relay.py` on a machine. All requests share one SSH connection, or one session of Systems Manager. Neither opens
  * a port on this computer, and the machine's logins stay on the machine.
  */
 export class Relay {

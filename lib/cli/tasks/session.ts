@@ -2,11 +2,11 @@ import { ChildProcess, spawn, SpawnOptions } from "node:child_process";
 import { once } from "node:events";
 import { deflateSync } from "node:zlib";
 import { pythonProgram } from "../../core/program";
-import { AwsCli } from "../aws-cli";
+import { AwsCli } from "../aws/aws-cli";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { accessOf, loginOf, systemOf } from "../cluster/remote";
 import { sshArguments, SshSettings } from "../cluster/ssh";
-import { Arguments, argumentsIn, run, RunOptions, startFailure, withFolder } from "../run";
+import { Arguments, argumentsIn, run, RunOptions, startFailure, withFolder } from "../subprocess/subprocess";
 
 /** A program that stays connected to a machine. Unlike Run Command, a session stores nothing by default, and has no limit of size. */
 export interface Session {

@@ -1,6 +1,6 @@
 import { existsSync, writeFileSync } from "fs";
 import { join } from "path";
-import { adoptCommand } from "../../../lib/cli/commands/adopt";
+import { adoptCommand } from "../../../lib/cli/commands/adopt/command";
 import { madeUpMachine } from "../../support/adopt/made-up-survey";
 import { temporaryFolder } from "../../support/tools";
 import { libraryGlobals } from "../library-globals";

@@ -1,5 +1,5 @@
-import { dangersOf } from "../../../lib/cli/adopt/dangers";
-import { Daemon, DaemonKind, NamedFile, Survey } from "../../../lib/cli/adopt/survey";
+import { dangersOf } from "../../../lib/cli/commands/adopt/dangers";
+import { Daemon, DaemonKind, NamedFile, Survey } from "../../../lib/cli/commands/adopt/survey";
 import { madeUpDaemon, madeUpMachine, madeUpSurvey } from "../../support/adopt/made-up-survey";
 
 const ZK = "zk://mesos:(secret 1)@10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181";

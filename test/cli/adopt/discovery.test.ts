@@ -1,9 +1,9 @@
-import { surveyOf } from "../../../lib/cli/adopt/reading/assemble";
-import { NotRead } from "../../../lib/cli/adopt/reading/connection";
-import { discover } from "../../../lib/cli/adopt/reading/discovery";
-import { DaemonReport, Peer, Visit } from "../../../lib/cli/adopt/reading/machine-report";
-import { missingParts, summaryOf } from "../../../lib/cli/adopt/reading/summary";
-import { DaemonKind } from "../../../lib/cli/adopt/survey";
+import { surveyOf } from "../../../lib/cli/commands/adopt/reading/assemble";
+import { NotRead } from "../../../lib/cli/commands/adopt/reading/connection";
+import { discover } from "../../../lib/cli/commands/adopt/reading/discovery";
+import { DaemonReport, Peer, Visit } from "../../../lib/cli/commands/adopt/reading/machine-report";
+import { missingParts, summaryOf } from "../../../lib/cli/commands/adopt/reading/summary";
+import { DaemonKind } from "../../../lib/cli/commands/adopt/survey";
 import { madeUpDaemon, madeUpMachine } from "../../support/adopt/made-up-survey";
 
 const peer = (kind: DaemonKind, number: number): Peer => ({ kind, name: `node-${number}`, address: `10.0.0.${number}` });

@@ -1,8 +1,8 @@
 import { readdirSync, rmSync, statSync } from "fs";
 import { join } from "path";
-import { surveyOf } from "../../../lib/cli/adopt/reading/assemble";
-import { MachineReport } from "../../../lib/cli/adopt/reading/machine-report";
-import { Daemon, DaemonKind, Survey } from "../../../lib/cli/adopt/survey";
+import { surveyOf } from "../../../lib/cli/commands/adopt/reading/assemble";
+import { MachineReport } from "../../../lib/cli/commands/adopt/reading/machine-report";
+import { Daemon, DaemonKind, Survey } from "../../../lib/cli/commands/adopt/survey";
 import { ACLS, madeUpCluster, SECRET, VOLUME } from "../../support/adopt/made-up-cluster";
 import { MadeUpMachine, reportsOf } from "../../support/adopt/made-up-machine";
 import { MadeUpServers } from "../../support/adopt/made-up-servers";

@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "fs";
 import { basename, dirname, join, relative } from "path";
-import { flagTables, MachineReport, parseMachineReport } from "../../../lib/cli/adopt/reading/machine-report";
-import { attempt } from "../../../lib/cli/run";
+import { flagTables, MachineReport, parseMachineReport } from "../../../lib/cli/commands/adopt/reading/machine-report";
+import { attempt } from "../../../lib/cli/subprocess/subprocess";
 import { pythonProgram } from "../../../lib/core/program";
 import { ASCII_LOCALE, pythonPath } from "../pythons";
 
@@ -82,7 +82,7 @@ export class MadeUpMachine {
 /** Evaluates an expression among the definitions of the program, with the JSON `given`. Returns the lines of the result. */
 export async function evaluateInProgram(python: string, expression: string, given: unknown): Promise<string[]> {
   const script = `__name__ = "test"
-${pythonProgram("adopt.machine")}
+${pythonProgram("cli.adopt.machine")}
 class MadeUpHost(Host):
     def resolve(self, name):
         return [name + ".example.internal", "10.0.0.1"] if self.root.endswith("/" + name) else []

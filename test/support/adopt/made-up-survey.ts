@@ -1,4 +1,4 @@
-import { Daemon, DaemonKind, Survey, SurveyedMachine } from "../../../lib/cli/adopt/survey";
+import { Daemon, DaemonKind, Survey, SurveyedMachine } from "../../../lib/cli/commands/adopt/survey";
 
 export function madeUpDaemon(kind: DaemonKind, settings: Readonly<Record<string, string>>, more: Partial<Daemon> = {}): Daemon {
   const text = "ExecStart=/bin/start\nRestart=always\nKillMode=process\n";

@@ -17,8 +17,8 @@ import {
   Secret,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { checkScripts } from "../../../lib/cli/adopt/preview/check-scripts";
 import { adoptedHostsOf, DeployedStack } from "../../../lib/cli/cluster/cluster";
+import { checkScripts } from "../../../lib/cli/commands/adopt/preview/check-scripts";
 import { shellQuote } from "../../../lib/machine/formats";
 import { KEEP_VALUE } from "../../../lib/workloads/kept-values";
 import { emptyStack, newHosts } from "../hosts";

@@ -13,7 +13,7 @@ import { HISTORY } from "./fake-terraform";
 
 type Block = Record<string, never> & { readonly "//": { readonly metadata: { readonly path: string } } };
 
-/** What `programs/drift/machine.py` reports. */
+/** What `programs/cli/drift/machine.py` reports. */
 export interface MachineDrift {
   differences?: Array<{ kind: string; name: string; changes: string[]; restarts: string[] }>;
   added?: string[];

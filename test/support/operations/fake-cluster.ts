@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs
 import { join } from "path";
 import { deflateSync, gunzipSync } from "zlib";
 import { TerraformStack } from "cdktf";
-import type { Status } from "../../../lib/cli/status/status";
+import type { Status } from "../../../lib/cli/commands/status/status";
 import { agentsProgram } from "../../../lib/mesos/operator-api/programs";
 import type { ManifestLocal, NodesManifest } from "../../../lib/nodes/manifest";
 import { FakeProgram, installFake, Invocation } from "../fake-programs";

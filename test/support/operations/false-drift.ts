@@ -1,9 +1,9 @@
 import { isDeepStrictEqual } from "util";
 import { TerraformStack } from "cdktf";
-import { jobDefinition, marathonDefinitions, rulesOf } from "../../../lib/cli/drift/definitions";
-import { comparisonInput } from "../../../lib/cli/drift/settings";
+import { jobDefinition, marathonDefinitions, rulesOf } from "../../../lib/cli/commands/drift/definitions";
+import { comparisonInput } from "../../../lib/cli/commands/drift/settings";
 import { parseReport } from "../../../lib/cli/health/reports";
-import { withoutEscapes } from "../../../lib/cli/manifests";
+import { withoutEscapes } from "../../../lib/cli/stacks/manifests";
 import { pythonProgram } from "../../../lib/core/program";
 import type { ManifestLocal } from "../../../lib/nodes/manifest";
 import type { FrameworkManifest } from "../../../lib/nodes/updates/operations-manifest";
@@ -52,7 +52,7 @@ export async function falseDrift(stack: TerraformStack): Promise<{ compared: num
   });
   const urls = { marathon: `http://127.0.0.1:${await marathon.listen()}`, metronome: await metronome.listen() };
   const input = JSON.stringify({ endpoints: [urls[framework.kind]], ...comparisonInput(rules, definitions, []) });
-  const [{ stdout, stderr }] = await runEach("python3", pythonProgram(`drift.${framework.kind}`), [{ input }]).finally(() =>
+  const [{ stdout, stderr }] = await runEach("python3", pythonProgram(`cli.drift.${framework.kind}`), [{ input }]).finally(() =>
     Promise.all([marathon.close(), metronome.close()]),
   );
   expect(stderr).toBe("");

@@ -8,12 +8,12 @@ import { text } from "stream/consumers";
 import timers from "timers/promises";
 import { runInThisContext } from "vm";
 import { Command } from "commander";
-import { createSecretsCommand } from "../../../lib/cli/commands/create-secrets";
-import { driftCommand } from "../../../lib/cli/commands/drift";
-import { replaceCommand } from "../../../lib/cli/commands/replace";
-import { restoreCommand } from "../../../lib/cli/commands/restore";
-import { rotateCommand } from "../../../lib/cli/commands/rotate";
-import { DEFAULT_OUTPUT } from "../../../lib/cli/stacks";
+import { createSecretsCommand } from "../../../lib/cli/commands/create-secrets/command";
+import { driftCommand } from "../../../lib/cli/commands/drift/command";
+import { replaceCommand } from "../../../lib/cli/commands/replace/command";
+import { restoreCommand } from "../../../lib/cli/commands/restore/command";
+import { rotateCommand } from "../../../lib/cli/commands/rotate/command";
+import { DEFAULT_OUTPUT } from "../../../lib/cli/stacks/stacks";
 import { FakeProgram } from "../fake-programs";
 import { Ended } from "../project";
 

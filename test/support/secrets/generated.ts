@@ -1,5 +1,5 @@
 import { TerraformStack } from "cdktf";
-import { createSecrets } from "../../../lib/cli/secrets/create-secrets";
+import { createSecrets } from "../../../lib/cli/commands/create-secrets/create-secrets";
 import { secretsOf } from "../../../lib/cli/secrets/generated";
 import { Synthesized } from "../cluster";
 

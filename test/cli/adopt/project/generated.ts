@@ -4,10 +4,10 @@ import { join } from "node:path";
 import * as cdktf from "cdktf";
 import { transformSync } from "esbuild";
 import * as library from "../../../../lib";
-import { Danger } from "../../../../lib/cli/adopt/dangers/danger";
-import { writeFiles } from "../../../../lib/cli/adopt/project";
-import { Project, projectFiles } from "../../../../lib/cli/adopt/project/project";
-import { Survey } from "../../../../lib/cli/adopt/survey";
+import { Danger } from "../../../../lib/cli/commands/adopt/dangers/danger";
+import { writeFiles } from "../../../../lib/cli/commands/adopt/project";
+import { Project, projectFiles } from "../../../../lib/cli/commands/adopt/project/project";
+import { Survey } from "../../../../lib/cli/commands/adopt/survey";
 import libraryPackage from "../../../../package.json";
 
 /** Runs an action in a folder with these files, because a project names its files by relative paths. */

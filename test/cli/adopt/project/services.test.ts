@@ -1,4 +1,4 @@
-import { Daemon, NamedFile, Setting } from "../../../../lib/cli/adopt/survey";
+import { Daemon, NamedFile, Setting } from "../../../../lib/cli/commands/adopt/survey";
 import { filesIn, generated, projectOf } from "./generated";
 import { agent, machine, marathon, master, metronome, SERVERS, settingsOf, survey, zooKeeper } from "./surveys";
 

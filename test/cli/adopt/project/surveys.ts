@@ -1,4 +1,4 @@
-import { Daemon, DaemonKind, JsonObject, Setting, Survey, SurveyedMachine } from "../../../../lib/cli/adopt/survey";
+import { Daemon, DaemonKind, JsonObject, Setting, Survey, SurveyedMachine } from "../../../../lib/cli/commands/adopt/survey";
 
 type Values = Readonly<Record<string, string | Setting | undefined>>;
 

@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { writeFiles } from "../../../../lib/cli/adopt/project";
-import { Attempt } from "../../../../lib/cli/adopt/project/code/code";
-import { Program } from "../../../../lib/cli/adopt/project/code/program";
-import { libraryArchive } from "../../../../lib/cli/adopt/project/library-archive";
-import { fit } from "../../../../lib/cli/adopt/project/trial/fit";
-import { withTrial } from "../../../../lib/cli/adopt/project/trial/process";
+import { writeFiles } from "../../../../lib/cli/commands/adopt/project";
+import { Attempt } from "../../../../lib/cli/commands/adopt/project/code/code";
+import { Program } from "../../../../lib/cli/commands/adopt/project/code/program";
+import { libraryArchive } from "../../../../lib/cli/commands/adopt/project/library-archive";
+import { fit } from "../../../../lib/cli/commands/adopt/project/trial/fit";
+import { withTrial } from "../../../../lib/cli/commands/adopt/project/trial/process";
 import { temporaryFolder } from "../../../support/tools";
 
 const folder = temporaryFolder();

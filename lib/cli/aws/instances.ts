@@ -1,0 +1,65 @@
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { AwsCli } from "./aws-cli";
+import { checkLocation, locationText } from "./location";
+
+/** A machine or a pool, with its region and the credentials of its provider. */
+export type Located = Pick<ClusterMachine, "location" | "nodes">;
+
+/** Runs the AWS CLI in the region of a machine, with the profile and the role of its provider. */
+export function callAws<Result>({ location, nodes }: Located, args: readonly string[]): Promise<Result> {
+  return new AwsCli(location?.region, nodes.credentials).json(args);
+}
+
+/** Groups instances by their region and credentials, so that one request covers each group. */
+export function byLocation(machines: readonly ClusterMachine[]): ClusterMachine[][] {
+  const groups = new Map<string, ClusterMachine[]>();
+  for (const machine of machines.filter(({ location }) => location !== undefined)) {
+    const key = JSON.stringify([machine.location, machine.nodes.credentials]);
+    groups
+      .set(key, groups.get(key) ?? [])
+      .get(key)
+      ?.push(machine);
+  }
+  return [...groups.values()];
+}
+
+/** The instance that has the network interface of a machine. */
+export interface Ec2Instance {
+  readonly id: string;
+  /** Such as `running` or `stopped`. */
+  readonly state: string;
+  readonly launched: string;
+}
+
+/** Asks EC2 for the instances of machines. A machine without an instance has no entry. */
+export async function describeInstances(machines: readonly ClusterMachine[]): Promise<Map<ClusterMachine, Ec2Instance>> {
+  const found = new Map<ClusterMachine, Ec2Instance>();
+  for (const group of byLocation(machines)) {
+    const subnets = new Set(group.map(({ networkInterface }) => networkInterface?.subnet_id));
+    const fields = "id: InstanceId, state: State.Name, launched: LaunchTime, interfaces: NetworkInterfaces[].NetworkInterfaceId";
+    const instances = await callAws<Array<Ec2Instance & { readonly interfaces: readonly string[] | null }>>(group[0], [
+      ...["ec2", "describe-instances", "--filters", `Name=subnet-id,Values=${[...subnets].join(",")}`],
+      ...["--query", `Reservations[].Instances[].{${fields}}`],
+    ]);
+    const living = instances.filter(({ state }) => state !== "terminated");
+    const byInterface = new Map(
+      living.flatMap(({ interfaces, ...instance }) => (interfaces ?? []).map((id) => [id, instance] as const)),
+    );
+    for (const machine of group) {
+      const instance = byInterface.get(String(machine.networkInterface?.id));
+      if (instance !== undefined) {
+        found.set(machine, instance);
+      }
+    }
+    if (!group.some((machine) => found.has(machine))) {
+      await checkAccount(group[0]);
+    }
+  }
+  return found;
+}
+
+/** Call it if AWS finds nothing. */
+export async function checkAccount(machine: Located): Promise<void> {
+  const { Account: account } = await callAws<{ Account: string }>(machine, ["sts", "get-caller-identity"]);
+  checkLocation([machine.location], locationText({ account, region: String(machine.location?.region) }));
+}

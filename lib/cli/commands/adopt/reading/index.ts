@@ -1,0 +1,39 @@
+import { randomBytes } from "node:crypto";
+import { shortList } from "../../../cluster/names";
+import { Failure } from "../../../failure";
+import { printError } from "../../../terminal/output";
+import { namedIfSlow } from "../../../terminal/progress";
+import { Survey } from "../survey";
+import { surveyOf } from "./assemble";
+import { ConnectionOptions, Connections, NotRead } from "./connection";
+import { discover } from "./discovery";
+import { flagTables } from "./machine-report";
+
+const MILLISECONDS_BETWEEN_LINES = 2000;
+
+/** Reads the cluster that a machine belongs to, and prints the progress. */
+export async function readCluster(host: string, options: ConnectionOptions): Promise<Survey> {
+  const connections = new Connections(options);
+  const [key, flags] = [randomBytes(32).toString("hex"), flagTables()];
+  let [printedAt, printedKnown] = [0, 0];
+  printError(`reading ${host}`);
+  try {
+    const discovery = await discover(
+      host,
+      (name, isFirst) => namedIfSlow(name, () => connections.visit(name, { key, flags, isFirst })),
+      (done, known) => {
+        if (known !== printedKnown || Date.now() - printedAt >= MILLISECONDS_BETWEEN_LINES) {
+          [printedAt, printedKnown] = [Date.now(), known];
+          printError(`read ${done} of the ${known} machines found so far`);
+        }
+      },
+    );
+    return surveyOf(discovery);
+  } catch (error) {
+    throw error instanceof NotRead ? new Failure(`cannot read ${host}: ${error.what}`, error.fix) : error;
+  } finally {
+    if (connections.newlyTrusted.length > 0) {
+      printError(`added host keys to known_hosts without a check: ${shortList([...new Set(connections.newlyTrusted)])}`);
+    }
+  }
+}

@@ -1,0 +1,27 @@
+import { Command } from "commander";
+import { awsOf, checkedLocation } from "../../aws/account";
+import { closedStacks, parameterNames } from "../../secrets/generated";
+import { ParameterStore } from "../../secrets/parameter-store";
+import { readStacks, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
+import { print } from "../../terminal/output";
+import { withStateOnFailure } from "../../terminal/progress";
+import { createSecrets } from "./create-secrets";
+
+export function createSecretsCommand(): Command {
+  return new Command("create-secrets")
+    .description("create the missing parameters of closed clusters; needs the AWS CLI and openssl")
+    .argument(...STACKS_ARGUMENT)
+    .action(async (names: string[], _, command: Command) => {
+      const stacks = closedStacks(readStacks(command.optsWithGlobals<StackOptions>(), names));
+      for (const stack of stacks) {
+        const { name, secrets, synthesized } = stack;
+        print(`${name}: checking ${parameterNames(secrets).length} parameters in ${await checkedLocation(stack)}`);
+        const missing = await withStateOnFailure(
+          `${name} can still lack parameters, so do not deploy it yet. The next run keeps those that exist, and creates the rest.`,
+          () => createSecrets(new ParameterStore(awsOf(stack)), secrets, (line) => print(`  ${line}`)),
+        );
+        const except = missing.length === 0 ? "" : `, except ${missing.join(" and ")}, which only new certificates need`;
+        print(`${name}: all generated parameters exist for the synthesis of ${synthesized.toLocaleString()}${except}`);
+      }
+    });
+}

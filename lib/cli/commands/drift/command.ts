@@ -1,0 +1,133 @@
+import { isDeepStrictEqual } from "node:util";
+import { Command } from "commander";
+import { Cluster, DeployedStack } from "../../cluster/cluster";
+import { Failure } from "../../failure";
+import { connectionFailure } from "../../health/problems";
+import { Survey } from "../../health/survey";
+import { Ledger } from "../../rolling/ledger";
+import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
+import { mapConcurrently } from "../../subprocess/subprocess";
+import { confirm, YES_OPTION } from "../../terminal/confirm";
+import { print, printError } from "../../terminal/output";
+import { deployedSettings, DeployedSettings, deployingStacks } from "./deployed-settings";
+import { Findings, findingsJson, findingsText, merged } from "./findings";
+import { compareMachines } from "./machines";
+import { machinePlan, repairMachines } from "./repair-machines";
+import { compareSettings, repairSettings, subjectText } from "./settings";
+
+const HAS_DRIFT = 2;
+
+interface DriftOptions extends StackOptions {
+  readonly json?: boolean;
+  readonly repair?: boolean;
+  readonly yes?: boolean;
+}
+
+export function driftCommand(): Command {
+  return new Command("drift")
+    .summary("show what has changed in a running cluster since its last deployment, and restore it")
+    .description(
+      "Compares a running cluster with Terraform's state: applications, groups, pods, jobs, quotas, weights, reservations, and the files, " +
+        "packages, and services of machines. Also lists what runs without being in a stack. Exits with 0 if nothing differs, with 2 if " +
+        "something does, and with 1 if the command cannot tell. Changes nothing without --repair. Needs Terraform, the AWS CLI, and the machines' access.",
+    )
+    .argument(...STACKS_ARGUMENT)
+    .option("--json", "print JSON instead of text; with --repair, of the cluster after the repair")
+    .option("--repair", "restore the deployed state like a rolling update; removes nothing that the library did not create")
+    .option(...YES_OPTION)
+    .action(async (names: string[], _, command: Command) => {
+      const { json = false, repair = false, yes = false, ...options } = command.optsWithGlobals<DriftOptions>();
+      if (yes && !repair) {
+        throw new Failure("--yes has no effect without --repair", "add --repair, or remove --yes");
+      }
+      const read = stackReader(options);
+      const cluster = await Cluster.find(options, names, read);
+      cluster.requireAccess();
+      const others = deployingStacks(cluster, read([], {}));
+      await mapConcurrently(others, (stack) => stack.readState());
+      const stacks = [...cluster.stacks, ...others];
+      const deployed = deployedSettings(cluster, stacks, names);
+      const first = await compare(cluster, deployed);
+      const canRepair = first.machines.repairs.length + first.settings.repairs.length > 0;
+      if (!repair || !canRepair) {
+        const words = ["drift --repair", ...names].join(" ");
+        report(first.findings, json, canRepair ? `To restore the deployed state, run ${cluster.command(words)}` : undefined);
+        return;
+      }
+      await confirm(planOf(first), yes, json ? printError : print);
+      await Ledger.keep((ledger) => restore(first, deployed, stacks, ledger));
+      const { findings } = await compare(cluster, deployed);
+      report(
+        findings,
+        json,
+        findings.differences.length + findings.unchecked.length === 0 ? "The cluster is as it was deployed." : undefined,
+      );
+    });
+}
+
+type Comparison = Awaited<ReturnType<typeof compare>>;
+
+async function compare(cluster: Cluster, deployed: DeployedSettings) {
+  const survey = await Survey.of(cluster, { checkpoints: true });
+  const unreached = connectionFailure(survey);
+  if (unreached !== undefined) {
+    throw unreached;
+  }
+  const [machines, settings] = await Promise.all([compareMachines(survey), compareSettings(survey, deployed)]);
+  return { survey, machines, settings, findings: merged([machines, settings]) };
+}
+
+function report(findings: Findings, json: boolean, last?: string): void {
+  const text = json
+    ? JSON.stringify(findingsJson(findings), undefined, 2)
+    : [findingsText(findings), last].filter(Boolean).join("\n\n");
+  if (text !== "") {
+    print(text);
+  }
+  process.exitCode = findings.differences.length > 0 ? HAS_DRIFT : findings.unchecked.length > 0 ? 1 : 0;
+}
+
+function planOf({ survey, machines, settings, findings }: Comparison): string {
+  const steps = [
+    ...machinePlan(survey, machines.repairs),
+    ...settings.repairs.map(({ definition }) => `restore the ${subjectText(definition)}`),
+  ];
+  return [findingsText(findings), "", "Steps:", ...steps.map((step, index) => `  ${index + 1}. ${step}`), ""].join("\n");
+}
+
+async function restore(
+  { survey, machines, settings }: Comparison,
+  deployed: DeployedSettings,
+  stacks: readonly DeployedStack[],
+  ledger: Ledger,
+): Promise<void> {
+  const { cluster } = survey;
+  await checkStates(stacks);
+  await repairMachines(cluster, machines.repairs, ledger);
+  if (settings.repairs.length > 0) {
+    // The question and the machines can have taken long. Somebody can have added to a group since.
+    const current = await Survey.of(cluster);
+    const steps = new Set(settings.repairs.map(({ definition }) => definition.step));
+    const { repairs } = await compareSettings(current, deployed);
+    if (machines.repairs.length > 0) {
+      await checkStates(stacks);
+    }
+    await repairSettings(
+      current,
+      repairs.filter(({ definition }) => steps.has(definition.step)),
+      ledger,
+    );
+  }
+}
+
+/** A repair from an old state would undo a deployment. */
+async function checkStates(stacks: readonly DeployedStack[]): Promise<void> {
+  await mapConcurrently(stacks, async ({ name, state, terraform }) => {
+    if (!isDeepStrictEqual(await terraform.state(), state)) {
+      throw new Failure(
+        `the state of ${name} has changed since the comparison`,
+        "wait for that deployment, and run the command again",
+      );
+    }
+  });
+}

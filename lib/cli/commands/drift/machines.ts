@@ -1,0 +1,137 @@
+import { describeGroup, membersIn } from "../../cluster/auto-scaling";
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { runScript } from "../../cluster/remote";
+import { PoolMember } from "../../cluster/scaling-pool";
+import { Failure } from "../../failure";
+import { parseReport } from "../../health/reports";
+import { Survey } from "../../health/survey";
+import { mapConcurrently } from "../../subprocess/subprocess";
+import { DeployedMachine, DeployedMachines } from "./deployed-machines";
+import { Difference, Findings, merged, notCompared } from "./findings";
+import { comparingScript, LEAVING } from "./machine-script";
+
+export const CONNECTIONS = 10;
+
+/** The output of `programs/cli/drift/machine.py`. */
+interface MachineComparison {
+  readonly differences: ReadonlyArray<Difference & { readonly restarts: readonly string[] }>;
+  /** Files that somebody has put where a daemon reads them. */
+  readonly added: readonly string[];
+  readonly isDrained: boolean;
+}
+
+/** What `--repair` does on a machine. */
+export interface MachineRepair {
+  readonly machine: ClusterMachine;
+  readonly deployed: DeployedMachine;
+  readonly differences: readonly Difference[];
+  readonly restarts: readonly string[];
+  readonly restartsAgent: boolean;
+  /** Why the restarts can end all tasks of its agent, if they can. */
+  readonly endsTasks?: string;
+  /** Whether an earlier run has drained its agent. */
+  readonly isDrained: boolean;
+}
+
+export type MachineFindings = Findings & { readonly repairs: readonly MachineRepair[] };
+
+type Compared = Partial<Findings> & { readonly repair?: MachineRepair };
+
+/** An agent that starts with different values of these flags gets a new ID, cannot recover its tasks, or rejects their executors. */
+const AGENT_IDENTITY = new RegExp(
+  `^/etc/mesos-(agent|slave)/(${[
+    "attributes/.*|resources|default_role|domain|hostname|ip|(advertise_)?port|reconfiguration_policy",
+    "work_dir|isolation|containerizers|authenticate_http_executors|jwt_secret_key",
+  ].join("|")})$`,
+);
+
+/** Compares every machine. Those that start or leave in an Auto Scaling group do not count. */
+export async function compareMachines(survey: Survey): Promise<MachineFindings> {
+  const { cluster } = survey;
+  const stacks = new Map(cluster.stacks.map((stack) => [stack, new DeployedMachines(stack)]));
+  const members = cluster.pools.flatMap((pool) => {
+    const group = survey.groupOf(pool);
+    return group === undefined ? [] : membersIn(group, "running", "standby");
+  });
+  const compare = async (machine: ClusterMachine) => {
+    checkComparable(survey, machine);
+    return compareMachine(survey, machine, (stacks.get(machine.nodes.stack) as DeployedMachines).of(machine));
+  };
+  const compared = await mapConcurrently(
+    [...cluster.machines, ...members],
+    (machine): Promise<Compared> =>
+      compare(machine).catch(async (error: Error) => ((await hasLeft(machine)) ? {} : notCompared(machine, error))),
+    CONNECTIONS,
+  );
+  const groups = [...survey.groups].flatMap(([pool, group]) => (group instanceof Error ? notCompared(pool.name, group) : []));
+  const removed = [...stacks]
+    .filter(([stack]) => cluster.allNodes.some((nodes) => nodes.stack === stack && nodes.isChosen))
+    .flatMap(([{ name }, deployed]) =>
+      deployed
+        .otherThan(cluster.machines)
+        .map((id) => notCompared(id, new Failure(`the synthesized stack ${name} lacks this machine`, "deploy the stack"))),
+    );
+  return { ...merged([...compared, ...groups, ...removed]), repairs: compared.flatMap(({ repair }) => repair ?? []) };
+}
+
+function checkComparable(survey: Survey, machine: ClusterMachine): void {
+  const { access, path, stack } = machine.nodes;
+  if (access === undefined) {
+    throw new Failure(`${path} has no \`access\``, "set it to MachineAccess.systemsManager() or MachineAccess.ssh()");
+  }
+  if (survey.isOff(machine) && survey.powerOf(machine) !== "standby") {
+    throw new Failure(`its instance is ${survey.powerOf(machine)}`, `run ${survey.cluster.command("status")}`);
+  }
+  if (machine instanceof PoolMember && survey.requireGroup(machine.pool).outdated.includes(machine)) {
+    throw new Failure("it has booted with an earlier configuration", `deploy the stack ${stack.name}`);
+  }
+}
+
+async function hasLeft(machine: ClusterMachine): Promise<boolean> {
+  const group = machine instanceof PoolMember ? await describeGroup(machine.pool).catch(() => undefined) : undefined;
+  return group !== undefined && (group.phases.get(machine as PoolMember) ?? "leaving") === "leaving";
+}
+
+async function ask(machine: ClusterMachine, deployed: DeployedMachine, shown: string[]): Promise<MachineComparison> {
+  const output = await runScript(machine, comparingScript(machine, deployed, shown), { seconds: 180, hasLongOutput: true });
+  return output.trim() === LEAVING ? { differences: [], added: [], isDrained: false } : parseReport(output);
+}
+
+async function compareMachine({ cluster }: Survey, machine: ClusterMachine, deployed: DeployedMachine): Promise<Compared> {
+  const first = await ask(machine, deployed, []);
+  const edited = first.differences.flatMap(({ name, changes }) => (changes.includes("the content differs") ? name : []));
+  const {
+    differences: found,
+    added,
+    isDrained,
+  } = edited.length === 0 || deployed.isSensitive ? first : await ask(machine, deployed, edited);
+  const replace = `run ${cluster.command(`replace ${machine.hostname}`, machine.nodes.stack)}`;
+  const renew = machine.nodes.kind === "hosts" ? "copy it from a different machine" : replace;
+  const lacksContent = ({ kind, name }: Difference) =>
+    kind === "download" || deployed.files.some(({ path, content }) => path === name && content === undefined);
+  const repairable = found.filter((each) => !lacksContent(each));
+  const restarts = [...new Set(repairable.flatMap((each) => each.restarts))];
+  // The agent can have started before somebody added a flag.
+  const restartsAgent = machine.checks.some(({ kind, service }) => kind === "mesos-agent" && restarts.includes(service));
+  const identity = [...repairable.map(({ name }) => name), ...(restartsAgent ? added : [])].find((name) =>
+    AGENT_IDENTITY.test(name),
+  );
+  const endsTasks = restarts.includes("docker")
+    ? "the repair restarts Docker"
+    : identity && `the agent restarts with a different ${identity}`;
+  // Masters never drain the machines of an Auto Scaling group.
+  const needsReplacement = machine instanceof PoolMember && endsTasks !== undefined;
+  const differences: Difference[] = [
+    ...found.map((each) => ({ ...each, manualFix: needsReplacement || lacksContent(each) ? renew : undefined })),
+    ...added.map((name) => ({ kind: "file", name, changes: ["added"], manualFix: "delete it, and restart its service" })),
+    ...(isDrained ? [{ kind: "agent", name: "of Mesos", changes: ["drained by an interrupted command -> active"] }] : []),
+  ].map((each) => ({ ...each, machine }));
+  const own = differences.filter(({ manualFix }) => manualFix === undefined);
+  return {
+    differences,
+    unchecked: deployed.files
+      .filter(({ sha256 }) => sha256 === undefined)
+      .map(({ path }) => ({ subject: machine, reason: `the state does not show the whole content of ${path}` })),
+    repair: own.length === 0 ? undefined : { machine, deployed, differences: own, restarts, restartsAgent, endsTasks, isDrained },
+  };
+}

@@ -1,0 +1,101 @@
+import type { MachineManifest } from "../../../nodes/updates/operations-manifest";
+import { Cluster } from "../../cluster/cluster";
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { namesOf } from "../../cluster/names";
+import { Failure } from "../../failure";
+import { findMachine, poolMembers } from "../../tasks/machines";
+import { pause, Troubles } from "../../tasks/polling";
+import { Relays } from "../../tasks/relays";
+import { shellWord } from "../../tasks/session";
+import { LineSplitter } from "../../tasks/text";
+import { print } from "../../terminal/output";
+
+/** Each machine needs its own connection. */
+const MAX_MACHINES = 10;
+
+/** These services send only a part of their log to the journal. */
+const LOG_FILES: Readonly<Record<string, readonly string[]>> = {
+  "mesos-master": ["/var/log/mesos/mesos-master.INFO"],
+  "mesos-agent": ["/var/log/mesos/mesos-agent.INFO", "/var/log/mesos/mesos-slave.INFO"],
+  zookeeper: ["/var/log/zookeeper/zookeeper.log"],
+};
+
+export interface ServiceLogOptions {
+  readonly tail: number;
+  readonly follow?: boolean;
+  readonly machine?: string;
+}
+
+type Checked = Pick<MachineManifest, "checks">;
+
+/** Packages have different names for the units of agents, so the kind of a check counts too. */
+function checkOf({ checks }: Checked, name: string): Checked["checks"][number] | undefined {
+  return checks.find(({ service, kind }) => service === name || (kind === name && name in LOG_FILES));
+}
+
+export function isService({ machines, pools }: Cluster, name: string): boolean {
+  return [...machines, ...pools.map(({ machine }) => machine)].some((machine) => checkOf(machine, name));
+}
+
+/** Prints the log of a service on all of its machines. */
+export async function printServiceLogs(
+  cluster: Cluster,
+  relays: Relays,
+  name: string,
+  options: ServiceLogOptions,
+): Promise<void> {
+  const machines = await machinesWith(cluster, name, options.machine);
+  const troubles = new Troubles();
+  const printFrom = async (machine: ClusterMachine) => {
+    let { tail } = options;
+    const copy = async () => {
+      const relay = await relays.on([machine]);
+      const { body } = await relay.send({ script: scriptFor(machine, name, { ...options, tail }) });
+      // After a lost connection, the same lines would appear again.
+      tail = 0;
+      const lines = new LineSplitter((line) => print(`${machine.hostname} | ${line}`));
+      for await (const data of body) {
+        lines.write(data);
+      }
+      lines.flush();
+      return true;
+    };
+    const attempt = () => troubles.tolerate(`the log on ${machine.hostname}`, copy);
+    const isRead = await attempt();
+    while (options.follow === true && tail === 0) {
+      await pause();
+      await attempt();
+    }
+    if (isRead === undefined) {
+      process.exitCode = 1;
+    }
+  };
+  await Promise.all(machines.map(printFrom));
+}
+
+async function machinesWith(cluster: Cluster, name: string, chosen?: string): Promise<ClusterMachine[]> {
+  const pools = cluster.pools.filter(({ machine }) => checkOf(machine, name));
+  const all =
+    chosen === undefined ? [...cluster.machines, ...(await poolMembers({ pools }))] : [await findMachine(cluster, chosen)];
+  const machines = all.filter((machine) => checkOf(machine, name));
+  if (machines.length === 0) {
+    throw new Failure(`${name} does not run on ${chosen ?? "any machine"}`, "run the command status to see where it runs");
+  }
+  if (machines.length > MAX_MACHINES) {
+    throw new Failure(`${name} runs on ${machines.length} machines`, `add --machine with one of ${namesOf(machines)}`);
+  }
+  return machines;
+}
+
+/** The reason why a service does not start is only in the journal. */
+function scriptFor(machine: ClusterMachine, name: string, { tail, follow }: ServiceLogOptions): string {
+  const { kind, service } = checkOf(machine, name) as Checked["checks"][number];
+  const unit = shellWord(service);
+  const last = `tail -n ${tail === Infinity ? "+1" : tail}${follow ? " -F" : ""}`;
+  return [
+    "command -v journalctl > /dev/null && active='systemctl -q is-active' || active=true",
+    ...(LOG_FILES[kind] ?? []).map((file) => `[ -s ${file} ] && $active ${unit} && exec ${last} ${file}`),
+    `command -v journalctl > /dev/null || exec ${last} /var/log/upstart/${unit}.log`,
+    `exec journalctl --no-pager -q -o short-iso -u ${unit} -n ${tail === Infinity ? "all" : tail}${follow ? " -f" : ""}`,
+  ].join("\n");
+}

@@ -1,0 +1,114 @@
+import { DeployedStack } from "../../cluster/cluster";
+import { namesOf, shortList } from "../../cluster/names";
+import { Change, describeChange } from "../../cluster/plan";
+import { newHostKeys, pinnedKeys } from "../../cluster/ssh";
+import { Failure } from "../../failure";
+import { machineProblems } from "../../health/problems";
+import { Survey } from "../../health/survey";
+import { Batch, quorumsOf } from "../../rolling/order";
+import { withReminders } from "../../terminal/progress";
+
+/**
+ * Replaces instances with a saved plan that changes nothing else. A volume must be in the same plan as its instance: Terraform never detaches
+ * it, and would try to delete it for a day.
+ *
+ * @param run gets the apply after the plan has passed its checks
+ */
+export async function replaceInstances(
+  survey: Survey,
+  batch: Batch,
+  volumeNames: readonly string[],
+  run: (apply: () => Promise<void>) => Promise<void>,
+): Promise<void> {
+  const [{ nodes }] = batch;
+  const volumes = batch.flatMap((machine) => machine.volumes);
+  const replaced = [
+    ...batch.map(({ resource }) => resource),
+    ...volumes.filter(({ name }) => volumeNames.includes(name)).map(({ volume }) => volume),
+  ];
+  const targets = [...replaced, ...volumes.map(({ attachment }) => attachment)];
+  // A refresh reads every machine of a pool. It is needed only if something can be missing.
+  const refresh = volumeNames.length > 0 || batch.some((machine) => survey.powerOf(machine) !== "running");
+  const flags = [
+    `-refresh=${refresh}`,
+    ...replaced.map((address) => `-replace=${address}`),
+    ...targets.map((address) => `-target=${address}`),
+  ];
+  await nodes.stack.terraform.withPlan(flags, async (plan, apply) => {
+    const expected = new Set(targets);
+    const others = survey.cluster
+      .pendingIn(plan, nodes.stack)
+      .filter((change) => !(expected.has(change.address) && creates(change)));
+    if (others.length > 0) {
+      throw new Failure(
+        `replacing ${namesOf(batch)} would also ${shortList(others.map(describeChange))}`,
+        `deploy ${nodes.stack.name} first, or undo these changes`,
+      );
+    }
+    checkEmptyVolumes(survey, batch, plan.changes);
+    await run(() => withReminders(`Terraform replaces ${namesOf(batch)}`, apply));
+  });
+  await nodes.stack.readState();
+}
+
+function creates({ change }: Change): boolean {
+  return change.actions.includes("create");
+}
+
+/** A voter with an old copy would vote at once, and could undo acknowledged writes. */
+function checkEmptyVolumes(survey: Survey, [machine]: Batch, changes: readonly Change[]): void {
+  for (const { service } of quorumsOf(survey, machine)) {
+    const { volume } = machine.volumes.find(({ name }) => name === service) ?? {};
+    const snapshot = changes.find(({ address }) => address === volume)?.change.after?.snapshot_id;
+    if (typeof snapshot === "string" && snapshot !== "") {
+      throw new Failure(
+        `the new volume ${service} of ${machine.hostname} must be empty, because a single member with old data can undo writes, got ${snapshot}`,
+        "remove the snapshot IDs from the stack, and synthesize it again",
+      );
+    }
+  }
+}
+
+/**
+ * Runs the rolling update on the new machines of a stack, so that the next plan is empty. It restarts nothing, because they booted with the
+ * current configuration. Returns the reason if the next deployment must do that.
+ *
+ * @param run gets the apply after the plan has passed its checks
+ */
+export async function finish(
+  survey: Survey,
+  stack: DeployedStack,
+  run: (apply: () => Promise<void>) => Promise<void>,
+): Promise<string | undefined> {
+  const machines = survey.cluster.machines.filter(({ nodes }) => nodes.stack === stack);
+  const fresh = machines.filter(({ isFresh }) => isFresh);
+  if (fresh.length === 0) {
+    return undefined;
+  }
+  const unknownKeys: string[] = [];
+  for (const machine of fresh.filter((each) => !survey.isOff(each))) {
+    const keys = await newHostKeys(machine);
+    if (keys.length > 0 && !keys.some((key) => pinnedKeys(machine).includes(key))) {
+      unknownKeys.push(`  "${machine.hostname}": ${JSON.stringify(keys.join("\n"))},`);
+    }
+  }
+  if (unknownKeys.length > 0) {
+    return [`Put the new host keys into \`hostKeys\`, and deploy ${stack.name}:`, ...unknownKeys].join("\n");
+  }
+  const broken = machines.filter((machine) => machineProblems(survey, machine).length > 0);
+  if (broken.length > 0) {
+    return `The next plan of ${stack.name} has steps for the new machines. Repair ${namesOf(broken)} before you deploy it.`;
+  }
+  return stack.terraform.withPlan(["-refresh=false"], async (plan, apply) => {
+    if (survey.cluster.pendingIn(plan, stack).length > 0) {
+      return `The next plan of ${stack.name} has steps for the new machines, beside your other changes.`;
+    }
+    await run(() => withReminders(`Terraform runs the update steps of ${namesOf(fresh)}`, apply)).catch((error) => {
+      // The next run could not tell this failed step from that of a deployment.
+      throw error instanceof Failure
+        ? new Failure(error.what, `correct this, and deploy ${stack.name} to finish the replacement`)
+        : error;
+    });
+    return undefined;
+  });
+}

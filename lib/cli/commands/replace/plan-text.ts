@@ -1,0 +1,47 @@
+import { namesOf, shortList } from "../../cluster/names";
+import { agentsOf } from "../../health/survey";
+import { Batch, batchesOf, leadersOn, quorumsOf } from "../../rolling/order";
+import { columns } from "../../terminal/output";
+import { Selection } from "./selection";
+
+/** What the user confirms. */
+export function planText(
+  { survey, reasons, resumed, abandoned, poolMachines, refilling, renewals, volumes, notes }: Selection,
+  batches: readonly Batch[],
+): string {
+  const fixed = batches.map((batch) => {
+    const led = leadersOn(survey, batch[0]);
+    const remarks = [
+      ...(agentsOf(batch[0].nodes) ? ["drained first"] : []),
+      ...(led.length > 0 ? [`hands over the lead of ${led.join(", ")} first`] : []),
+    ];
+    return [namesOf(batch), shortList([...new Set(batch.map((machine) => String(reasons.get(machine))))]), remarks.join("; ")];
+  });
+  const rows = [
+    ...fixed,
+    ...batchesOf(survey, poolMachines).map((batch) => [namesOf(batch), "named", "tasks end before the new machines start"]),
+    ...[...renewals].map(([{ name }, { reason }]) => [name, reason, "a tenth at a time, new machines first"]),
+  ].map((row, index) => [String(index + 1), ...row]);
+  const losses = batches.flat().flatMap((machine) =>
+    machine.volumes
+      .filter(({ name }) => volumes.includes(name))
+      .map(({ name, volume, id }) => {
+        const snapshot =
+          machine.nodes.stack.state.get(volume)?.final_snapshot === true ? "after a final snapshot" : "without a snapshot";
+        const isCopied = quorumsOf(survey, machine).some(({ service }) => service === name);
+        return `Terraform deletes the volume ${id ?? name} ${snapshot}. ${isCopied ? `${machine.hostname} copies its data from the other members.` : "The new volume is empty."}`;
+      }),
+  );
+  const led = new Set(batches.flat().flatMap((machine) => leadersOn(survey, machine)));
+  return [
+    ...(abandoned.length > 0
+      ? [`An earlier run did not replace ${namesOf(abandoned)}. This run starts their services, and reactivates their agents.`]
+      : []),
+    ...refilling.map(({ name }) => `Named machines have left ${name}. This run waits for their replacements.`),
+    ...(resumed.length > 0 ? [`An earlier run has replaced ${namesOf(resumed)}. This run checks and finishes that.`] : []),
+    ...(rows.length > 0 ? columns([["Step", "Machines", "Reason", ""], ...rows]) : []),
+    ...(led.size > 0 ? [`INTERRUPTION: ${[...led].join(", ")} will have no leader during an election. Tasks keep running.`] : []),
+    ...losses,
+    ...notes,
+  ].join("\n");
+}

@@ -1,0 +1,147 @@
+import { describeGroup, launchFailure, membersIn, resumeCommand, terminate } from "../../cluster/auto-scaling";
+import { Cluster } from "../../cluster/cluster";
+import { namesOf, shortList } from "../../cluster/names";
+import { describeChange } from "../../cluster/plan";
+import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
+import { Failure } from "../../failure";
+import { failed } from "../../health/problems";
+import { agentsOf, Survey } from "../../health/survey";
+import { Ledger } from "../../rolling/ledger";
+import { roll } from "../../rolling/loop";
+import { bootSeconds, waitFor } from "../../rolling/waiting";
+import { printError } from "../../terminal/output";
+import { withReminders } from "../../terminal/progress";
+import type { Selection } from "./selection";
+
+const REPLACING_PROCESSES = ["Launch", "Terminate", "InstanceRefresh"];
+
+/** Whether a name can only belong to a machine of an Auto Scaling group. */
+export function isPoolMachineName({ pools, machines }: Cluster, name: string): boolean {
+  const isFixed = machines.some(({ hostname, fqdn }) => name === hostname || name === fqdn);
+  return pools.length > 0 && !isFixed && /^(i-[\da-f]+|ip(-\d+){4}(\.[\w-]+)*)$/.test(name);
+}
+
+/** Throws an error if a name is that of a pool with `scaling`, as `status` shows it. */
+export async function rejectPoolNames(cluster: Cluster, names: readonly string[]): Promise<void> {
+  const isFixed = (name: string) => cluster.machines.some(({ hostname }) => hostname === name);
+  const pool = cluster.pools.find(({ name }) => names.includes(name) && !isFixed(name));
+  if (pool !== undefined) {
+    // The advice also helps without examples.
+    const running = await describeGroup(pool).then(
+      (group) => membersIn(group, "running"),
+      () => [],
+    );
+    throw new Failure(
+      `${pool.name} is a pool with \`scaling\`, not a machine`,
+      `run ${cluster.command("replace", pool.nodes.stack)} without names to replace all outdated machines, or pass the host names or ` +
+        `instance IDs of the pool's machines${running.length > 0 ? `: ${namesOf(running)}` : ""}`,
+    );
+  }
+}
+
+/** The machines with these host names or instance IDs. A group forgets its machines, so a missing name is misspelled or replaced already. */
+export function poolMachinesNamed(survey: Survey, names: readonly string[]): { poolMachines: PoolMember[]; missing: string[] } {
+  const pools = names.length === 0 ? [] : survey.cluster.pools.filter(({ nodes }) => nodes.isChosen);
+  const all = pools.flatMap((pool) => [...survey.requireGroup(pool).phases.keys()]);
+  const matches = names.map((name) => {
+    const found = all.filter(({ hostname, fqdn, instanceId }) => [hostname, fqdn, instanceId].includes(name));
+    if (found.length > 1) {
+      throw new Failure(`${name} can mean ${found.map(({ instanceId }) => instanceId).join(" or ")}`, "use the instance ID");
+    }
+    return found;
+  });
+  return { poolMachines: [...new Set(matches.flat())], missing: names.filter((_, index) => matches[index].length === 0) };
+}
+
+/** Throws an error if the group would replace no machine, or if new agents could not register. */
+export function checkCanReplace(survey: Survey, pool: ScalingPool): void {
+  const { name, nodes } = pool;
+  const suspended = survey.groupOf(pool)?.suspended.filter((process) => REPLACING_PROCESSES.includes(process)) ?? [];
+  if (suspended.length > 0) {
+    throw new Failure(
+      `the Auto Scaling group of ${name} cannot replace machines, because it has suspended ${suspended.join(", ")}`,
+      `run ${resumeCommand(pool, suspended)}`,
+    );
+  }
+  const masters = survey.mastersOf(nodes);
+  if (masters?.error !== undefined && masters.nodes.access !== undefined) {
+    throw new Failure(
+      `new machines of ${name} could not register, because the masters do not answer: ${masters.error}`,
+      `repair the masters first, with the help of ${survey.cluster.command("status")}`,
+    );
+  }
+}
+
+/** Terminates the named machines in batches, and waits until their groups have replaced them. */
+export async function replacePoolMachines(
+  first: Survey,
+  { poolMachines, refilling, journal }: Selection,
+  ledger: Ledger,
+): Promise<void> {
+  let survey = first;
+  for (const pool of refilling) {
+    survey = await waitForReplacements(survey, pool, []);
+  }
+  await roll(survey, poolMachines, async (before, machines, progress) => {
+    const batch = machines as readonly PoolMember[];
+    const [{ pool }] = batch;
+    checkCanReplace(before, pool);
+    printError(`terminating ${namesOf(batch)}`);
+    journal.begin(batch);
+    ledger.note(batch, "terminating, without a replacement in service yet");
+    for (const machine of batch.filter((each) => before.phaseOf(each) !== "leaving")) {
+      await terminate(machine);
+    }
+    await waitForReplacements(before, pool, batch);
+    ledger.note(batch, "replaced");
+    printError(`replaced ${namesOf(batch)} (${progress})`);
+  });
+}
+
+/** A machine is in service only after its agent has registered, so this needs no `access`. */
+function waitForReplacements(before: Survey, pool: ScalingPool, terminated: readonly PoolMember[]): Promise<Survey> {
+  const shortage = async (survey: Survey) => {
+    const { desired } = survey.requireGroup(pool);
+    const running = survey.runningIn(pool);
+    if (running.length >= desired && terminated.every((member) => survey.phaseOf(member) === "leaving")) {
+      return [];
+    }
+    const failure = await launchFailure(pool);
+    const count = running.filter((member) => !terminated.includes(member)).length;
+    const what = `${count} of ${desired} machines are in service${failure ? `, and the last launch failed: ${failure.reason}` : ""}`;
+    return [failed(pool.name, what, () => before.cluster.command("status"))];
+  };
+  return waitFor(before, [], shortage, () => bootSeconds(pool) + (agentsOf(pool.nodes)?.grace ?? 0));
+}
+
+/** Why all old machines of a pool are replaced. */
+export interface Renewal {
+  readonly reason: string;
+  readonly hasNewImage: boolean;
+}
+
+/** Lets the pool's step in Terraform replace its outdated machines, with a saved plan that changes nothing else. */
+export async function renewPool(cluster: Cluster, pool: ScalingPool, { hasNewImage }: Renewal, ledger: Ledger): Promise<void> {
+  const { name, addresses, manifest, nodes } = pool;
+  const replaced = hasNewImage ? [manifest.configuration] : manifest.steps;
+  const flags = [
+    "-refresh=false",
+    ...replaced.map((address) => `-replace=${address}`),
+    ...addresses.map((address) => `-target=${address}`),
+  ];
+  printError(`planning the replacement of ${name}`);
+  await nodes.stack.terraform.withPlan(flags, async (plan, apply) => {
+    const others = cluster.pendingIn(plan, nodes.stack).filter(({ address }) => !addresses.includes(address));
+    if (others.length > 0) {
+      throw new Failure(
+        `replacing ${name} would also ${shortList(others.map(describeChange))}`,
+        `deploy ${nodes.stack.name} first, or undo these changes`,
+      );
+    }
+    checkCanReplace(await Survey.of(cluster), pool);
+    ledger.note(name, "has old and new machines");
+    await withReminders(`Terraform replaces the machines of ${name}`, apply);
+  });
+  ledger.note(name, "replaced");
+  await nodes.stack.readState();
+}

@@ -1,0 +1,236 @@
+import { Cluster, DeployedStack } from "../../cluster/cluster";
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { machinesNamed, namesOf } from "../../cluster/names";
+import { outdatedImage, outdatedMachines } from "../../cluster/outdated";
+import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
+import { unfinishedRestores } from "../../cluster/unfinished-restores";
+import { Failure } from "../../failure";
+import { isStray, machineProblems } from "../../health/problems";
+import { Survey } from "../../health/survey";
+import { isUp } from "../../rolling/waiting";
+import { otherVersion } from "../../stacks/manifests";
+import { withReminders } from "../../terminal/progress";
+import { Journal } from "./journal";
+import { isPoolMachineName, poolMachinesNamed, rejectPoolNames, Renewal } from "./pools";
+
+/** The work of one run. It comes from the state, the journal, and the running cluster, so a run continues where the previous one stopped. */
+export interface Selection {
+  readonly survey: Survey;
+  readonly journal: Journal;
+  /** Names of the data volumes that are replaced too. */
+  readonly volumes: readonly string[];
+  readonly stacks: readonly DeployedStack[];
+  /** The machines to replace, with the reasons. */
+  readonly reasons: ReadonlyMap<ClusterMachine, string>;
+  /** Machines that an earlier run has replaced. They can still be booting, drained, or broken. */
+  readonly resumed: readonly ClusterMachine[];
+  /** Machines that keep their instance, although an earlier run has drained them or stopped their services. */
+  readonly abandoned: readonly ClusterMachine[];
+  /** The named machines of Auto Scaling groups. */
+  readonly poolMachines: readonly PoolMember[];
+  /** The pools with `scaling` that must get back to their size first, because named machines have left them. */
+  readonly refilling: readonly ScalingPool[];
+  /** The pools with `scaling` whose old machines are all replaced. */
+  readonly renewals: ReadonlyMap<ScalingPool, Renewal>;
+  /** What else the user should know before the confirmation. */
+  readonly notes: readonly string[];
+}
+
+/** @param names host names, ranges, or instance IDs, or none for all outdated machines */
+export async function select(cluster: Cluster, names: readonly string[], volumes: readonly string[]): Promise<Selection> {
+  checkRestores(cluster);
+  await rejectPoolNames(cluster, names);
+  const chosen = cluster.machines.filter(({ nodes }) => nodes.isChosen);
+  const chosenPools = cluster.pools.filter(({ nodes }) => nodes.isChosen);
+  const namesInPools = names.filter((name) => isPoolMachineName(cluster, name));
+  if (namesInPools.length > 0 && volumes.length > 0) {
+    throw new Failure(`${namesInPools[0]} has no data volumes, because its pool has \`scaling\``, "remove --volume");
+  }
+  const named = machinesNamed(
+    chosen,
+    names.filter((name) => !namesInPools.includes(name)),
+    chosenPools.map(({ name }) => name),
+  );
+  checkNamed(named, volumes);
+  const candidates = names.length > 0 ? named : chosen.filter(({ nodes }) => nodes.kind !== "hosts");
+  const pools = names.length > 0 ? [] : chosenPools;
+  const journal = new Journal();
+  const begun = chosen.filter((machine) => journal.entryOf(machine) !== undefined);
+  const stacks = [...new Set([...candidates, ...begun, ...pools].map(({ nodes }) => nodes.stack))];
+  const notUpdated = begun.filter((machine) => !isUpdated(machine));
+  const { outdated, images, pending } = await compare(cluster, stacks);
+  // If the update steps were complete before this command started, a name is a new request.
+  const hasWaited = notUpdated.some(isUpdated);
+  const isUnfinished = (machine: ClusterMachine) =>
+    machine.isFresh || (journal.entryOf(machine)?.stage === "updating" && (hasWaited || !named.includes(machine)));
+  const fresh = chosen.filter(({ nodes, isFresh }) => isFresh && stacks.includes(nodes.stack));
+  const survey = await Survey.of(cluster, { replaced: fresh });
+  const done = new Set(
+    begun.filter(isUnfinished).filter((machine) => wasReplaced(survey, machine, journal, named.includes(machine) ? volumes : [])),
+  );
+  const reasonOf = (machine: ClusterMachine) => {
+    if (volumes.length > 0 && !done.has(machine)) {
+      return `with the ${volumes.length > 1 ? "volumes" : "volume"} ${volumes.join(", ")}`;
+    }
+    const isNamed = names.length > 0 && !done.has(machine);
+    return survey.powerOf(machine) === "terminated"
+      ? "has no instance"
+      : (outdated.get(machine) ?? (isNamed ? "named" : undefined));
+  };
+  const wanted = candidates.filter(reasonOf);
+  const skipped = wanted.filter(({ nodes }) => nodes.access === undefined);
+  const machines = wanted.filter(({ nodes }) => nodes.access !== undefined);
+  const reasons = new Map(machines.map((machine) => [machine, String(reasonOf(machine))]));
+  const stray = machines.find((machine) => isStray(survey, machine));
+  if (stray !== undefined) {
+    const [{ what, next }] = machineProblems(survey, stray);
+    throw new Failure(
+      `${stray.hostname} ${what}, probably because Terraform was killed`,
+      `run ${next([stray])}, and then this command again`,
+    );
+  }
+  // A broken machine would make the deployment fail.
+  const changed = machines.filter(({ steps }) => steps.some((step) => pending.has(step)));
+  const healthy = changed.filter((machine) => isUp(survey, machine));
+  if (healthy.length > 0) {
+    throw new Failure(
+      `the stack has undeployed changes for ${namesOf(healthy)}, which new instances would boot with`,
+      `deploy ${healthy[0].nodes.stack.name} first, or undo these changes`,
+    );
+  }
+  const { poolMachines, missing } = poolMachinesNamed(survey, namesInPools);
+  const terminatedIn = (name: string) => chosenPools.filter((pool) => wasTerminated(pool, name, journal));
+  const unknown = missing.filter((name) => terminatedIn(name).length === 0);
+  if (unknown.length > 0 && unknown.length === names.length) {
+    throw new Failure(
+      `no pool with \`scaling\` has a machine ${unknown.join(" or ")}`,
+      `correct the name, or run ${cluster.command("status")} to see whether it was replaced already`,
+    );
+  }
+  const refilling = [
+    ...new Set([...missing.flatMap(terminatedIn), ...(unknown.length > 0 ? poolMachines.map(({ pool }) => pool) : [])]),
+  ];
+  const notes = [
+    ...(unknown.length > 0
+      ? [`Skipping ${unknown.join(", ")}: in no pool with \`scaling\`, so replaced already or misspelled.`]
+      : []),
+    ...(changed.length > 0 ? [`${namesOf(changed)} will boot with changes of the stack that were not deployed yet.`] : []),
+    ...(skipped.length > 0 ? [`Skipping ${namesOf(skipped)}: without \`access\`, this command cannot check new machines.`] : []),
+  ];
+  // A broken new machine must stop this run too, because the next batch would break in the same way. Names let the user repair it.
+  const resumed = chosen.filter(
+    (machine) => !reasons.has(machine) && (done.has(machine) || (names.length === 0 && fresh.includes(machine))),
+  );
+  const abandoned = begun.filter(
+    (machine) => !reasons.has(machine) && journal.entryOf(machine)?.instanceId === machine.instanceId && !survey.isOff(machine),
+  );
+  const renewals = new Map(pools.flatMap((pool) => renewalOf(survey, pool, images.get(pool), pending)));
+  return { survey, journal, volumes, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes };
+}
+
+/** Terraform removes a step from the state before it repeats the step. */
+function isUpdated({ step, isFresh }: ClusterMachine): boolean {
+  return step !== undefined && !isFresh;
+}
+
+/** Whether an unfinished run has given a machine a new instance and these new volumes. One that has failed counts only once it is healthy. */
+function wasReplaced(survey: Survey, machine: ClusterMachine, journal: Journal, volumes: readonly string[]): boolean {
+  const { instanceId, volumes: old = {}, stage } = journal.entryOf(machine) ?? {};
+  return (
+    machine.instanceId !== instanceId &&
+    machine.volumes.every(({ name, id }) => !volumes.includes(name) || id !== old[name]) &&
+    (isUp(survey, machine) || (stage === undefined && ["pending", "running", undefined].includes(survey.powerOf(machine))))
+  );
+}
+
+function wasTerminated({ nodes }: ScalingPool, name: string, journal: Journal): boolean {
+  return Object.entries(journal.entriesOf(nodes.stack)).some(
+    ([fqdn, entry]) => entry.nodes === nodes.path && [fqdn, fqdn.split(".")[0], entry.instanceId].includes(name),
+  );
+}
+
+/** @param image the difference in words, if there is a newer one */
+function renewalOf(
+  survey: Survey,
+  pool: ScalingPool,
+  image: string | undefined,
+  pending: ReadonlySet<string>,
+): Array<[ScalingPool, Renewal]> {
+  const { name, nodes } = pool;
+  const { length: count } = survey.requireGroup(pool).outdated;
+  if (image === undefined && count === 0) {
+    return [];
+  }
+  if (pool.isChangedBy(pending)) {
+    throw new Failure(
+      `the stack has undeployed changes for ${name}, which new instances would boot with`,
+      `deploy ${nodes.stack.name} first, or undo these changes`,
+    );
+  }
+  return [[pool, { reason: image ?? `${count} with an old configuration`, hasNewImage: image !== undefined }]];
+}
+
+/** A restore creates the volumes and machines of all members together. */
+function checkRestores(cluster: Cluster): void {
+  for (const nodes of cluster.nodes) {
+    const paths = unfinishedRestores(nodes);
+    if (paths.length > 0) {
+      throw new Failure(
+        `the restore of ${paths.join(" and ")} is not finished`,
+        `run cdktn deploy ${nodes.stack.name}, which creates the volumes from the snapshots, and the machines`,
+      );
+    }
+  }
+}
+
+function checkNamed(named: readonly ClusterMachine[], volumes: readonly string[]): void {
+  for (const { hostname, nodes } of named) {
+    if (nodes.kind === "hosts") {
+      throw new Failure(
+        `${hostname} is an existing host, which Terraform cannot replace`,
+        "reinstall it yourself, and deploy the stack",
+      );
+    }
+    if (nodes.access === undefined) {
+      throw new Failure(
+        `${nodes.path} has no \`access\`, so this command cannot check a new ${hostname}`,
+        "set it, and deploy the stack",
+      );
+    }
+  }
+  if (volumes.length > 0 && named.length !== 1) {
+    throw new Failure(`--volume needs exactly one machine, got ${named.length}`, "name the machine with the damaged volume");
+  }
+  const existing = named[0]?.volumes.map(({ name }) => name) ?? [];
+  const unknown = volumes.find((name) => !existing.includes(name));
+  if (unknown !== undefined) {
+    throw new Failure(
+      `${named[0].hostname} has no volume ${unknown}`,
+      existing.length > 0 ? `use ${existing.join(" or ")}` : "remove --volume",
+    );
+  }
+}
+
+/** Plans the stacks. This waits for the Terraform of an interrupted run, so the state is read again afterwards. */
+async function compare(cluster: Cluster, stacks: readonly DeployedStack[]) {
+  const outdated = new Map<ClusterMachine, string>();
+  const images = new Map<ScalingPool, string | undefined>();
+  const pending = new Set<string>();
+  for (const stack of stacks) {
+    if (stack.repeatedSteps === undefined) {
+      throw otherVersion(stack.name);
+    }
+    const plan = await withReminders(`comparing ${stack.name} with its state`, () =>
+      stack.terraform.withPlan(["-refresh=false"], async (saved) => saved),
+    );
+    await stack.readState();
+    cluster.pendingIn(plan, stack).forEach(({ address }) => pending.add(address));
+    for (const nodes of cluster.nodes.filter((each) => each.stack === stack)) {
+      (await outdatedMachines(nodes, plan)).forEach((reason, machine) => outdated.set(machine, reason));
+    }
+    for (const pool of cluster.pools.filter(({ nodes }) => nodes.stack === stack)) {
+      images.set(pool, await outdatedImage(pool, plan));
+    }
+  }
+  return { outdated, images, pending };
+}

@@ -1,0 +1,61 @@
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { Reports } from "./machine-secrets";
+import { StoredCertificates } from "./stored-certificates";
+
+const AGENT_CERTIFICATE = /^\/etc\/mesos\/tls\/mesos-(agent|slave)\/certificate\.pem$/;
+
+/** The running machines. */
+export interface Fleet {
+  inspect(): Promise<Reports>;
+  /** Brings the stored secrets to all machines. Changes nothing if they have them. */
+  update(): Promise<void>;
+}
+
+/**
+ * Replaces the authority, or continues to. Returns the executors that still need the old one, by agent.
+ *
+ * An executor keeps the authority and the certificate that it started with. It ends its tasks if it cannot verify its restarted agent, and
+ * the agent ends them if it cannot verify the executor.
+ */
+export async function replaceAuthority(
+  stored: StoredCertificates,
+  fleet: Fleet,
+  onStep: (step: string) => void,
+): Promise<Map<ClusterMachine, readonly string[]>> {
+  if (!stored.isChanging) {
+    onStep("step 1 of 3: storing the new authority");
+    await stored.begin();
+  }
+  if (stored.trustsBoth && stored.hasExpired) {
+    // No service can become healthy with an expired authority, and no executor can reconnect.
+    onStep("steps 1 and 2 of 3: installing the new authority and its certificates");
+    await stored.move(stored.old);
+    await fleet.update();
+  } else if (stored.trustsBoth) {
+    onStep("step 1 of 3: trusting both authorities");
+    await fleet.update();
+
+    onStep("step 2 of 3: installing the new certificates");
+    const held = [...(await fleet.inspect())].filter(([, { withOldAuthority }]) => withOldAuthority.length > 0);
+    // All machines of a pool with `scaling` share this certificate.
+    const files = held.flatMap(([, report]) => report.files.filter(({ path }) => AGENT_CERTIFICATE.test(path)));
+    const kept = new Set(files.flatMap(({ secrets }) => secrets.map(({ name }) => name)));
+    await stored.move(stored.old.filter((name) => !kept.has(name)));
+    await fleet.update();
+
+    const waiting = new Map(held.map(([machine, { withOldAuthority }]) => [machine, withOldAuthority]));
+    for (const [machine, { withOldCertificate }] of await fleet.inspect()) {
+      if (withOldCertificate.length > 0) {
+        waiting.set(machine, withOldCertificate);
+      }
+    }
+    if (waiting.size > 0) {
+      return waiting;
+    }
+  }
+  onStep("step 3 of 3: removing the old authority");
+  await stored.dropOld();
+  await fleet.update();
+  await stored.finish();
+  return new Map();
+}

@@ -1,0 +1,82 @@
+import { describeInstances } from "../../aws/instances";
+import { describeGroup, membersIn } from "../../cluster/auto-scaling";
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { namesOf } from "../../cluster/names";
+import { runScript } from "../../cluster/remote";
+import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
+import { failed } from "../../health/problems";
+import { Survey } from "../../health/survey";
+import { waitFor } from "../../rolling/waiting";
+import { mapConcurrently } from "../../subprocess/subprocess";
+import { withReminders } from "../../terminal/progress";
+import { CONNECTIONS, inspect, Reports } from "./machine-secrets";
+
+/** A launch that never completes its hook ends a little after the time for a boot. */
+const SECONDS_TO_ABANDON = 180;
+
+export function hasSecrets({ manifest }: ScalingPool): boolean {
+  return manifest.records !== undefined;
+}
+
+/**
+ * The machines that need the stored secrets. They come and go, so each round asks AWS for them again:
+ *
+ * - A leaving machine only ends its tasks, and needs no other machine for that.
+ * - A machine that boots after a change fetches the new values.
+ * - A machine that is starting can have fetched the old ones. It gets its turn last, because it can need the others' new values to start.
+ */
+export class RunningMachines {
+  private starting: readonly ClusterMachine[] = [];
+
+  public constructor(private readonly survey: Survey) {}
+
+  /** Compares the machines that run now. */
+  public async inspect(): Promise<Reports> {
+    const { machines, pools } = this.survey.cluster;
+    const fixed = machines.filter(({ nodes }) => nodes.access !== undefined);
+    const [instances, groups] = await Promise.all([
+      // Over SSH, the command works without AWS. It must then reach every machine.
+      describeInstances(fixed).catch(() => undefined),
+      Promise.all(pools.filter(hasSecrets).map(describeGroup)),
+    ]);
+    const powerOf = (machine: ClusterMachine) =>
+      instances === undefined || machine.nodes.kind === "hosts" ? "running" : instances.get(machine)?.state;
+    const fixedIn = (state: string) => fixed.filter((machine) => powerOf(machine) === state);
+    this.starting = [...fixedIn("pending"), ...groups.flatMap((group) => membersIn(group, "starting"))];
+    return compare([...fixedIn("running"), ...groups.flatMap((group) => membersIn(group, "running", "standby"))]);
+  }
+
+  /** Waits for the machines that were starting during the last `inspect()`, and compares them. */
+  public async inspectLate(): Promise<Reports> {
+    const { starting } = this;
+    if (starting.length === 0) {
+      return new Map();
+    }
+    const next = () => this.survey.cluster.command("status");
+    const stillStarting = async (survey: Survey) => {
+      const found = await mapConcurrently(starting, (machine) => isStarting(survey, machine), CONNECTIONS);
+      return starting.filter((_, index) => found[index]).map((machine) => failed(machine, "still starting", next));
+    };
+    const settled = await waitFor(this.survey, starting, stillStarting, (boot) => boot + SECONDS_TO_ABANDON);
+    const late = starting.filter((machine) => settled.powerOf(machine) === "standby" || !settled.isOff(machine));
+    return late.length === 0 ? new Map() : compare(late);
+  }
+}
+
+/** EC2 calls an instance running before it accepts connections. A group puts it into service only after its boot. */
+async function isStarting(survey: Survey, machine: ClusterMachine): Promise<boolean> {
+  if (machine instanceof PoolMember) {
+    return (survey.phaseOf(machine) ?? "starting") === "starting";
+  }
+  if (survey.isOff(machine)) {
+    return survey.powerOf(machine) === "pending";
+  }
+  return runScript(machine, "true", { seconds: 60 }).then(
+    () => false,
+    () => true,
+  );
+}
+
+function compare(machines: readonly ClusterMachine[]): Promise<Reports> {
+  return withReminders(`comparing the secrets of ${namesOf(machines)}`, () => inspect(machines));
+}

@@ -1,0 +1,130 @@
+import { basename } from "node:path";
+import { awsOf, checkedLocation } from "../../aws/account";
+import { checkLocation } from "../../aws/location";
+import { Cluster } from "../../cluster/cluster";
+import { namesOf, shortList } from "../../cluster/names";
+import { Failure } from "../../failure";
+import { Survey } from "../../health/survey";
+import { secretsOf } from "../../secrets/generated";
+import { ParameterStore } from "../../secrets/parameter-store";
+import { Stack, StackOptions, stackReader } from "../../stacks/stacks";
+import { withReminders } from "../../terminal/progress";
+import { hasSecrets } from "./running-machines";
+import { StoredCertificates } from "./stored-certificates";
+
+/** Finds the machines of stacks, and those of all other stacks that share a generated secret with them. */
+export async function findScope(
+  options: StackOptions,
+  names: readonly string[],
+): Promise<{ cluster: Cluster; stored?: StoredCertificates }> {
+  const read = stackReader(options);
+  const chosen = read(names);
+  const own = new Set(chosen.flatMap(({ json }) => [...secretsOf(json).keys()]));
+  if (own.size === 0) {
+    return { cluster: await Cluster.find(options, names, read) };
+  }
+  const sharing = read([]).filter(({ json }) => [...secretsOf(json).keys()].some((name) => own.has(name)));
+  const locations = new Map<Stack, string>();
+  for (const stack of sharing) {
+    locations.set(stack, await checkedLocation(stack));
+  }
+  const wanted = new Set(
+    sharing.filter(({ name }) => chosen.some((each) => each.name === name)).map((stack) => locations.get(stack)),
+  );
+  const stacks = sharing.filter((stack) => wanted.has(locations.get(stack)));
+  const secrets = new Map(stacks.flatMap(({ json }) => [...secretsOf(json)]));
+  const authorities = new Set(
+    [...secrets].flatMap(([name, recipe]) =>
+      recipe.kind === "certificate" ? recipe.authority : recipe.kind === "authority" ? name : [],
+    ),
+  );
+  if (wanted.size > 1 || authorities.size > 1) {
+    throw new Failure(
+      `rotate changes one closed cluster at a time, got ${shortList([...authorities])} in ${[...wanted].join(" and ")}`,
+      "name the stack of one cluster, or choose its provider with --provider",
+    );
+  }
+  const others =
+    names.length === 0 ? [] : stacks.flatMap(({ directory }) => (directory === undefined ? [] : basename(directory)));
+  const cluster = await Cluster.find(options, [...new Set([...names, ...others])], read);
+  const [authority] = authorities;
+  if (authority === undefined) {
+    return { cluster };
+  }
+  // Over SSH, the machines answer with any AWS credentials.
+  checkLocation(
+    [...cluster.machines, ...cluster.pools].map(({ location }) => location),
+    String([...wanted][0]),
+  );
+  secrets.set(authority, secrets.get(authority) ?? { kind: "authority" });
+  return { cluster, stored: await StoredCertificates.read(new ParameterStore(awsOf(stacks[0])), secrets, authority) };
+}
+
+/**
+ * Throws an error if changed secrets could not reach the machines of an Auto Scaling group. Unlike fixed ones, nobody can reboot them in turn.
+ * They have no records either, so the stack must describe them as they run.
+ */
+export async function checkPools(cluster: Cluster): Promise<void> {
+  const pools = cluster.pools.filter(hasSecrets);
+  const withoutAccess = pools.filter(({ nodes }) => nodes.access === undefined);
+  if (withoutAccess.length > 0) {
+    throw new Failure(
+      `the running machines of ${shortList(withoutAccess.map(({ nodes }) => nodes.path))} cannot get new secrets without \`access\``,
+      "set it to MachineAccess.systemsManager() or MachineAccess.ssh(), and deploy the stack",
+    );
+  }
+  for (const stack of new Set(pools.map(({ nodes }) => nodes.stack))) {
+    const { changes } = await withReminders(`comparing ${stack.name} with its state`, () => stack.terraform.preview());
+    const pending = new Set(changes.map(({ address }) => address));
+    const changed = pools.filter((pool) => pool.nodes.stack === stack && pool.isChangedBy(pending));
+    if (changed.length > 0) {
+      throw new Failure(
+        `the stack has undeployed changes for ${shortList(changed.map(({ name }) => name))}, so this command cannot check the running agents`,
+        `deploy ${stack.name} first, or undo these changes`,
+      );
+    }
+  }
+}
+
+/**
+ * Throws an error if a member of the cluster would not learn of a new authority.
+ *
+ * @param hasExpired whether the old authority has expired. No master can answer then, and other agents are locked out already
+ */
+export function checkComplete(survey: Survey, hasExpired: boolean): void {
+  const { cluster, masters } = survey;
+  const withoutAccess = cluster.machines.filter(({ nodes }) => nodes.access === undefined && nodes.certificates.length > 0);
+  if (withoutAccess.length > 0) {
+    throw new Failure(`${namesOf(withoutAccess)} cannot get a new authority without \`access\``, "set it, and deploy the stack");
+  }
+  if (masters.length === 0) {
+    throw new Failure("a new authority needs the masters, which this app does not deploy", "run the command in their app");
+  }
+  if (!hasExpired && masters.some(({ report }) => report === undefined)) {
+    throw new Failure("a new authority needs the list of agents, and no master answered", `run ${cluster.command("status")}`);
+  }
+  const poolMachines = cluster.pools.flatMap((pool) => [...survey.requireGroup(pool).phases.keys()]);
+  const known = new Set([...cluster.machines, ...poolMachines].map(({ fqdn }) => fqdn));
+  const couldHaveEnded = (name: string) => cluster.pools.some(({ domainName }) => name.endsWith(`.${domainName}`));
+  // The masters list the agent of a lost machine for a while.
+  const foreign = masters
+    .flatMap(({ report }) => [...(report?.agents ?? [])])
+    .flatMap(([name, state]) => (known.has(name) || (state === "inactive" && couldHaveEnded(name)) ? [] : name));
+  if (foreign.length > 0) {
+    throw new Failure(
+      `a new authority would lock out ${shortList(foreign)}, which this app does not deploy`,
+      `move these agents into this app, or remove them${foreign.every(couldHaveEnded) ? ". If their machines have just ended, wait two minutes" : ""}`,
+    );
+  }
+}
+
+/** Throws an error if a deployment has added fixed agents since this run read the state. They can have booted with the old authority. */
+export function checkNoNewAgents({ cluster, masters }: Survey): void {
+  const known = new Set(cluster.machines.map(({ fqdn }) => fqdn));
+  const added = masters
+    .flatMap(({ report }) => [...(report?.agents.keys() ?? [])])
+    .filter((name) => !known.has(name) && !cluster.pools.some(({ domainName }) => name.endsWith(`.${domainName}`)));
+  if (added.length > 0) {
+    throw new Failure(`${shortList(added)} joined the cluster during this run`, "run the command again to include them");
+  }
+}

@@ -1,0 +1,58 @@
+import { Command } from "commander";
+import { Cluster } from "../../cluster/cluster";
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { accessOf } from "../../cluster/remote";
+import { Failure } from "../../failure";
+import { StackOptions } from "../../stacks/stacks";
+import { handlingInterrupts } from "../../subprocess/subprocess";
+import { findMachine } from "../../tasks/machines";
+import { STACK_OPTION } from "../../tasks/mesos";
+import { asRoot, managedSession, requireSessionPlugin, runSession, Session, sshSession } from "../../tasks/session";
+import { isApplication } from "../../tasks/task";
+import { taskShell } from "./task-shell";
+
+interface ShellOptions extends StackOptions {
+  readonly stack?: string;
+  readonly task?: string;
+}
+
+export function shellCommand(): Command {
+  return new Command("shell")
+    .summary("open a shell on a machine, or in a task of an application")
+    .description(
+      "On a machine, the shell belongs to the login of its access. In a task, it has the task's container, user, and variables. " +
+        "With SSH, the command exits with the shell's status. " +
+        "Needs Terraform and the machines' access, and for Systems Manager the AWS CLI with its Session Manager plugin.",
+    )
+    .argument("<name>", "the host name or the instance ID of a machine, or an application or a pod such as /web")
+    .option("--task <name>", "the task, as logs names it (default: any running task)")
+    .option(...STACK_OPTION)
+    .action((name: string, _, command: Command) => shell(name, command.optsWithGlobals<ShellOptions>()));
+}
+
+async function shell(name: string, { stack, task, ...options }: ShellOptions): Promise<void> {
+  if (task !== undefined && !isApplication(name)) {
+    throw new Failure(`--task needs an application, got ${name}`, "start its ID with a slash");
+  }
+  const cluster = await Cluster.find(options, stack === undefined ? [] : [stack]);
+  const { machine, words } = isApplication(name)
+    ? await taskShell(cluster, name, task)
+    : { machine: await findMachine(cluster, name), words: undefined };
+  const session = await sessionFor(machine, words && asRoot(words));
+  process.exitCode = await handlingInterrupts(
+    // The plugin of Systems Manager passes Ctrl-C on to the shell.
+    (signal) => signal === "SIGINT",
+    () => runSession(session, { stdio: "inherit" }, (child) => process.once("exit", () => child.kill())),
+  );
+}
+
+async function sessionFor(machine: ClusterMachine, command?: string): Promise<Session> {
+  const { ssh } = accessOf(machine);
+  if (ssh !== undefined) {
+    return sshSession(machine, ssh, [process.stdin.isTTY ? "-t" : "-T", "machine", ...(command === undefined ? [] : [command])]);
+  }
+  await requireSessionPlugin();
+  const document =
+    command === undefined ? undefined : { name: "AWS-StartInteractiveCommand", parameters: { command: [command] } };
+  return managedSession(machine, document);
+}

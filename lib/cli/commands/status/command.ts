@@ -1,0 +1,105 @@
+import { setTimeout } from "node:timers/promises";
+import { Command, InvalidArgumentError } from "commander";
+import { Cluster } from "../../cluster/cluster";
+import { shortList } from "../../cluster/names";
+import { connectionFailure, healthProblems, listProblems, Problem } from "../../health/problems";
+import { disksOf } from "../../health/readings";
+import { Survey } from "../../health/survey";
+import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
+import { print, printError } from "../../terminal/output";
+import { capacityProblems, groupWarnings } from "./pool-problems";
+import { screen, screenWithoutMachines, uncheckedIn } from "./screen";
+import { statusOf } from "./status";
+import { lastBackup, pendingChanges, sampledRootDisks, upkeepProblems } from "./upkeep";
+
+const NOT_HEALTHY = 2;
+const PAUSE_MILLISECONDS = 5000;
+
+export function statusCommand(): Command {
+  return new Command("status")
+    .summary("show the health of a running cluster, and the next command for each problem")
+    .description(
+      "Shows the machines, quorums, agents, frameworks, and applications of a running cluster, with their addresses, and its disks, pending changes, backups, and " +
+        "certificates. Exits with 0 if it is healthy, even with warnings, with 2 if it is not, and with 1 if the command cannot tell. " +
+        "Changes nothing in the cluster or its state, but runs terraform init if a stack's folder needs it. Needs Terraform, the AWS CLI, and the machines' access.",
+    )
+    .argument(...STACKS_ARGUMENT)
+    .option("--json", "print JSON instead of text")
+    .option("--wait", "wait until the cluster is healthy")
+    .option(
+      "--timeout <minutes>",
+      "end --wait with the first check that finishes after this time; a check can take minutes if AWS does not answer",
+      minutes,
+      15,
+    )
+    .action(async (names: string[], _, command: Command) => {
+      const { json, wait, timeout, ...options } = command.optsWithGlobals<
+        StackOptions & { json?: boolean; wait?: boolean; timeout: number }
+      >();
+      const read = stackReader(options);
+      const cluster = await Cluster.find(options, names, read);
+      cluster.requireAccess();
+      const [{ survey, health }, pending, backup] = await Promise.all([
+        healthySurvey(cluster, wait === true ? timeout : 0),
+        pendingChanges(cluster),
+        lastBackup(cluster),
+      ]);
+      const unchecked = uncheckedIn(survey, backup.isUnknown === true);
+      const unreached = connectionFailure(survey);
+      if (unreached !== undefined) {
+        if (json !== true) {
+          const off = health.filter(({ subject }) => typeof subject !== "string" && survey.isOff(subject));
+          print(
+            screenWithoutMachines(statusOf(survey, [...off, ...backup.problems], [], { lastBackup: backup.time }), unchecked),
+          );
+        }
+        throw unreached;
+      }
+      const [ofGroups, sample] = await Promise.all([groupWarnings(survey), sampledRootDisks(survey)]);
+      const disks = [...disksOf(survey), ...sample.disks];
+      const problems = [
+        ...[...health, ...upkeepProblems(survey, disks), ...sample.problems, ...ofGroups],
+        ...[...pending.problems(survey), ...backup.problems],
+      ];
+      const status = statusOf(
+        survey,
+        problems,
+        disks,
+        { pendingChanges: pending.changes, lastBackup: backup.time },
+        read([], {}),
+      );
+      if (status.healthy) {
+        // Without a group's machines, nobody has checked their agents.
+        cluster.pools.forEach((pool) => survey.requireGroup(pool));
+      }
+      print(json === true ? JSON.stringify(status, undefined, 2) : screen(status, unchecked));
+      process.exitCode = status.healthy ? 0 : NOT_HEALTHY;
+    });
+}
+
+function minutes(text: string): number {
+  if (!/^\d+(\.\d+)?$/.test(text)) {
+    throw new InvalidArgumentError("Use a number, such as 30.");
+  }
+  return Number(text);
+}
+
+/** The first survey without failures, or the last one within the time. */
+async function healthySurvey(cluster: Cluster, timeout: number): Promise<{ survey: Survey; health: Problem[] }> {
+  const end = Date.now() + timeout * 60_000;
+  for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
+    const survey = await Survey.of(cluster, { inspect: true });
+    const health = [...healthProblems(survey), ...(await capacityProblems(survey))];
+    const failures = listProblems(health).filter(({ severity }) => severity === "failed");
+    if (failures.length === 0 || Date.now() >= end) {
+      return { survey, health };
+    }
+    const names = failures.flatMap(({ subject, machines }) => (machines.length > 0 ? machines : subject));
+    const text = `waiting for ${shortList([...new Set(names)])}`;
+    if (text !== printed) {
+      printError((printed = text));
+    }
+    // An apply can replace instances in the meantime.
+    await Promise.all(cluster.stacks.map((stack) => stack.readState()));
+  }
+}

@@ -1,0 +1,128 @@
+import { shortList } from "../../cluster/names";
+import { Survey } from "../../health/survey";
+import { columns } from "../../terminal/output";
+import { applicationTable } from "./applications";
+import { Status } from "./status";
+import { dateOf } from "./upkeep";
+
+const MAX_PROBLEMS = 8;
+
+/** The rows that could not be checked. `Status` does not tell them from those that have nothing to show. */
+interface Unchecked {
+  readonly backup: boolean;
+  /** The paths of the nodes whose instances AWS did not report. */
+  readonly instances: readonly string[];
+  readonly quorums: Survey["quorums"];
+}
+
+export function uncheckedIn(survey: Survey, backup: boolean): Unchecked {
+  const { nodes, pools } = survey.cluster;
+  return {
+    backup,
+    instances: [
+      ...nodes.filter(({ kind }) => kind !== "hosts" && survey.instances instanceof Error),
+      ...pools.filter((pool) => survey.groupOf(pool) === undefined).map((pool) => pool.nodes),
+    ].map(({ path }) => path),
+    quorums: survey.quorums.filter(
+      ({ members, needed }) =>
+        [...members.keys()].every((machine) => survey.reportOf(machine) === undefined) &&
+        [...members.values()].filter((state) => state === undefined).length >= needed,
+    ),
+  };
+}
+
+/** The status as text. Its length does not depend on the number of agents. */
+export function screen(status: Status, unchecked: Unchecked): string {
+  const verdict = status.healthy ? "The cluster is healthy." : "The cluster is not healthy.";
+  const applications = status.marathons.map(({ name, listed = [], applications: count = 0 }) =>
+    applicationTable(status.marathons.length > 1 ? `Application of ${name}` : "Application", listed, count),
+  );
+  return paragraphs(machineTable(status, unchecked), columns(summary(status, unchecked)), ...applications, problemLines(status), [
+    verdict,
+  ]);
+}
+
+/** The part of the status that comes from AWS. It is all that is known if no machine answers. */
+export function screenWithoutMachines(status: Status, unchecked: Unchecked): string {
+  return paragraphs(machineTable(status, unchecked), columns([backupRow(status, unchecked)]), problemLines(status));
+}
+
+function paragraphs(...all: ReadonlyArray<readonly string[]>): string {
+  return all
+    .filter((lines) => lines.length > 0)
+    .map((lines) => lines.join("\n"))
+    .join("\n\n");
+}
+
+function machineTable({ machines }: Status, unchecked: Unchecked): string[] {
+  const rows = machines.map(({ name, nodes, instances, size, fullestDiskPercent: percent, services }) => {
+    const states = Object.entries(instances);
+    const isSingle = size === undefined && states.length === 1 && states[0][1] === 1;
+    const limits = size === undefined ? "" : ` (desired ${size.desired}, min ${size.min}, max ${size.max})`;
+    return [
+      name,
+      states.map(([state, count]) => (isSingle ? state : `${count} ${state}`)).join(", ") + limits ||
+        (unchecked.instances.includes(nodes) ? "unknown" : "-"),
+      percent === undefined ? "-" : `${percent}%`,
+      Object.entries(services)
+        .map(([service, state]) => `${service} (${state})`)
+        .join(", "),
+    ];
+  });
+  return columns([["Machine", "Instance", "Disk", "Services"], ...rows]);
+}
+
+function problemLines({ problems }: Status): string[] {
+  const hidden = problems.length - MAX_PROBLEMS;
+  return [
+    ...problems
+      .slice(0, MAX_PROBLEMS)
+      .flatMap(({ severity, subject, what, next }) => [`${severity}: ${subject}: ${what}`, `  ${next}`]),
+    ...(hidden > 0 ? [`${hidden} more are in the output of --json`] : []),
+  ];
+}
+
+function backupRow({ lastBackup }: Pick<Status, "lastBackup">, { backup: isUnknown }: Unchecked): string[] {
+  return ["Last backup", isUnknown ? "unknown" : lastBackup === undefined ? "none" : ageOf(lastBackup)];
+}
+
+function summary(
+  { quorums, agents, frameworks, marathons, pendingChanges, lastBackup, firstCertificateExpiry: expiry }: Status,
+  unchecked: Unchecked,
+): string[][] {
+  const leading = (leader?: string) => (leader === undefined ? "no leader" : `leader ${leader}`);
+  const reserve = (mayFail: number, leader?: string) =>
+    mayFail < 0 ? ", no quorum" : leader === undefined ? "" : `, ${mayFail || "no"} more may fail`;
+  const names = frameworks?.map(({ name, connected }) => (connected ? name : `${name} (not connected)`));
+  return [
+    ...quorums.map(({ name, nodes, leader, members, voting, mayFail }) => [
+      quorums.filter((other) => other.name === name).length > 1 ? `${name} on ${nodes}` : name,
+      unchecked.quorums.some((each) => each.name === name && each.nodes.path === nodes)
+        ? "unknown"
+        : `${leading(leader)}, ${voting} of ${members} voting${reserve(mayFail, leader)}`,
+    ]),
+    [
+      "Agents",
+      agents.active === undefined ? `unknown, ${agents.expected} expected` : `${agents.active} of ${agents.expected} active`,
+    ],
+    ["Frameworks", names === undefined ? "unknown" : shortList(names) || "none"],
+    ...marathons.map(({ name, leader, applications = 0, unhealthyCount }) => [
+      marathons.length > 1 ? name : "Marathon",
+      unhealthyCount === undefined
+        ? "unknown"
+        : `${leading(leader)}, ${applications - unhealthyCount} of ${applications} applications healthy`,
+    ]),
+    ["Pending changes", String(pendingChanges?.length ?? "unknown").replace(/^0$/, "none")],
+    backupRow({ lastBackup }, unchecked),
+    ...(expiry === undefined ? [] : [["Certificates", `valid until ${dateOf(expiry)}`]]),
+  ];
+}
+
+function ageOf(time: Date): string {
+  const hours = Math.floor((Date.now() - Number(time)) / 3600_000);
+  return hours < 2
+    ? `${Math.max(Math.floor((Date.now() - Number(time)) / 60_000), 0)} minutes ago`
+    : hours < 48
+      ? `${hours} hours ago`
+      : `${Math.floor(hours / 24)} days ago`;
+}

@@ -1,0 +1,187 @@
+import { byLocation, callAws } from "../../aws/instances";
+import { Cluster } from "../../cluster/cluster";
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { shortList } from "../../cluster/names";
+import { outdatedImage, outdatedMachines } from "../../cluster/outdated";
+import { describeChange } from "../../cluster/plan";
+import { awsCommand } from "../../cluster/remote";
+import { SnapshotJson, tagsOf } from "../../cluster/snapshots";
+import { unfinishedRestores } from "../../cluster/unfinished-restores";
+import { DISK_PERCENT, forDisk, inShell } from "../../health/advice";
+import { failed, notChecked, Problem, replacing, warning } from "../../health/problems";
+import { certificatesOf, Disk, ofAgents } from "../../health/readings";
+import { askMachine } from "../../health/reports";
+import { areAsked, Survey } from "../../health/survey";
+import { mapConcurrently } from "../../subprocess/subprocess";
+
+const CERTIFICATE_DAYS = { warning: 30, failed: 7 };
+const SAMPLED_AGENTS = 3;
+const HOUR = 3600_000;
+
+/**
+ * The root disks of the agents with the fullest `workDir` in each group or pool. The masters cannot see these disks, and each agent costs a
+ * connection. With `scaling`, `workDir` is on the root disk.
+ */
+export async function sampledRootDisks(survey: Survey): Promise<{ disks: Disk[]; problems: Problem[] }> {
+  const percents = new Map(ofAgents(survey, "disks").map(({ machine, value }) => [machine, value]));
+  const sample = survey.cluster.nodes
+    .filter((nodes) => nodes.access !== undefined && !areAsked(nodes))
+    .flatMap(({ machines }) =>
+      machines
+        .filter((machine) => survey.agentState(machine) === "active" && !survey.isOff(machine))
+        .sort((a, b) => (percents.get(b) ?? 0) - (percents.get(a) ?? 0))
+        .slice(0, SAMPLED_AGENTS),
+    );
+  const problems: Problem[] = [];
+  const disks = await mapConcurrently(sample, (machine) =>
+    askMachine(machine).then(
+      (report) => report.disks.filter(({ path }) => path === "/").map((disk) => ({ machine, ...disk })),
+      ({ message }: Error) => {
+        problems.push(warning(machine, `the root disk was not checked: ${message}`, inShell("df -h")));
+        return [];
+      },
+    ),
+  );
+  return { disks: disks.flat(), problems };
+}
+
+export const dateOf = (time: Date) => time.toISOString().slice(0, 10);
+
+/** Full disks, and certificates that expire. */
+export function upkeepProblems(survey: Survey, disks: readonly Disk[]): Problem[] {
+  const full = disks.flatMap(({ machine, path, percent }): Problem | [] => {
+    const level = percent >= DISK_PERCENT.failed ? "failed" : "warning";
+    const what = `${path} is at least ${DISK_PERCENT[level]}% full`;
+    return percent < DISK_PERCENT.warning ? [] : { severity: level, subject: machine, what, next: forDisk(path), layer: "disk" };
+  });
+  const certificates = certificatesOf(survey).sort((a, b) => Number(a.expires) - Number(b.expires));
+  const earliest = certificates.filter(
+    ({ machine }, index) => certificates.findIndex((other) => other.machine === machine) === index,
+  );
+  const expiring = earliest.flatMap(({ machine, path, expires }) => {
+    const days = (Number(expires) - Date.now()) / (24 * HOUR);
+    const what = `the certificate of ${path} ${days < 0 ? "expired" : "expires"} on ${dateOf(expires)}`;
+    const next = () => survey.cluster.command(path.endsWith("/authority.pem") ? "rotate --authority" : "rotate");
+    if (days < CERTIFICATE_DAYS.failed) {
+      return failed(machine, what, next, days < 0 ? "certificate" : undefined);
+    }
+    return days < CERTIFICATE_DAYS.warning ? warning(machine, what, next) : [];
+  });
+  const silent = survey.masters.flatMap(({ report, from }) =>
+    report === undefined || report.silent === 0
+      ? []
+      : warning(
+          `${report.silent} of the agents`,
+          `no answer to ${from.hostname} about disks or certificates`,
+          () => "run the command again, and check acls.accessMesosLogs of the agents",
+        ),
+  );
+  const { instances } = survey;
+  return [...full, ...expiring, ...silent, ...(instances instanceof Error ? [notChecked("EC2", instances)] : [])];
+}
+
+/** What a stack's next plan has. It takes no lock, and reads no resources. */
+export async function pendingChanges(cluster: Cluster): Promise<{ changes?: string[]; problems: (survey: Survey) => Problem[] }> {
+  let changes: string[] | undefined = [];
+  const problems: Problem[] = [];
+  const outdated: Array<[ClusterMachine, string]> = [];
+  for (const stack of cluster.stacks) {
+    try {
+      const plan = await stack.terraform.preview();
+      const nodes = cluster.nodes.filter((each) => each.stack === stack);
+      for (const each of nodes) {
+        outdated.push(...(await outdatedMachines(each, plan)));
+      }
+      for (const pool of cluster.pools.filter((each) => each.nodes.stack === stack)) {
+        const image = await outdatedImage(pool, plan);
+        problems.push(
+          ...(image === undefined ? [] : [warning(pool.name, `outdated: ${image}`, () => cluster.command("replace", stack))]),
+        );
+      }
+      const pending = cluster.pendingIn(plan, stack).map(describeChange);
+      const fresh = nodes.flatMap(({ machines }) => machines.filter(({ isFresh }) => isFresh));
+      changes = changes?.concat(pending);
+      if (pending.length > 0) {
+        const what = `${pending.length} pending ${pending.length === 1 ? "change" : "changes"}: ${shortList(pending.slice(0, 2))}${pending.length > 2 ? ", ..." : ""}`;
+        problems.push(warning(`stack ${stack.name}`, what, () => `cdktn deploy ${stack.name}`));
+      } else {
+        problems.push(
+          ...fresh.map((machine) => warning(machine, "its replacement is not finished", () => cluster.command("replace", stack))),
+        );
+      }
+    } catch (error) {
+      changes = undefined;
+      problems.push(notChecked(`stack ${stack.name}`, error as Error));
+    }
+  }
+  const next = (survey: Survey) => (machines: readonly ClusterMachine[]) =>
+    machines[0].nodes.access === undefined ? replacing(survey, machines) : cluster.command("replace", machines[0].nodes.stack);
+  return {
+    changes,
+    problems: (survey) => [
+      ...problems,
+      ...outdated.map(([machine, reason]) => warning(machine, `outdated: ${reason}`, next(survey))),
+    ],
+  };
+}
+
+/** The time from which all volumes that `backup` covers have a snapshot that `restore` finds. */
+export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; isUnknown?: boolean; problems: Problem[] }> {
+  const volumesOf = (machine: ClusterMachine) =>
+    machine.volumes.filter(({ name }) => machine.nodes.restorable?.some((each) => each.name === name));
+  const machines = cluster.machines.filter(
+    (machine) => volumesOf(machine).length > 0 && unfinishedRestores(machine.nodes).length === 0,
+  );
+  const snapshots: SnapshotJson[] = [];
+  try {
+    for (const group of byLocation(machines)) {
+      const ids = group.flatMap(volumesOf).flatMap(({ id }) => id ?? []);
+      const filters = [`Name=volume-id,Values=${ids.join(",")}`, "Name=status,Values=completed"];
+      const answer = await callAws<{ Snapshots: SnapshotJson[] }>(group[0], [
+        "ec2",
+        "describe-snapshots",
+        "--filters",
+        ...filters,
+      ]);
+      snapshots.push(...answer.Snapshots);
+    }
+  } catch (error) {
+    return { isUnknown: true, problems: [notChecked("backup", error as Error)] };
+  }
+  const timeOf = (machine: ClusterMachine, { needsTags = true } = {}) => {
+    const times = volumesOf(machine).map(({ id, name }) =>
+      snapshots
+        .filter(({ VolumeId }) => VolumeId === id)
+        .filter((snapshot) => !needsTags || hasTags(snapshot, `${machine.fqdn} ${name}`, machine.nodes.backup?.tag))
+        .reduce((newest, { StartTime }) => Math.max(newest, Date.parse(StartTime)), 0),
+    );
+    return Math.min(...times);
+  };
+  const problems = machines.flatMap((machine) => {
+    const { backup } = machine.nodes;
+    if (backup === undefined) {
+      return warning(machine, "no scheduled backup", () => "set `backup` on the machines, and deploy the stack");
+    }
+    // AWS starts a snapshot within an hour of its time, and then needs time to complete it.
+    const hours = backup.intervalHours + 2;
+    const isLate = (time: number) => Date.now() - time > hours * HOUR;
+    if (!isLate(timeOf(machine))) {
+      return [];
+    }
+    return isLate(timeOf(machine, { needsTags: false }))
+      ? warning(machine, `no snapshot of the last ${hours} hours`, () => awsCommand(machine, "dlm get-lifecycle-policies"))
+      : warning(
+          machine,
+          `the snapshots of the last ${hours} hours lack the tags Name and ${backup.tag} of their volume, which \`restore\` needs`,
+          () => "allow ec2:CreateTags on snapshots in the backup's role and its permissions boundary",
+        );
+  });
+  const time = Math.min(...machines.map((machine) => timeOf(machine)));
+  return { time: time > 0 && Number.isFinite(time) ? new Date(time) : undefined, problems };
+}
+
+/** `restore` searches by `Name`, and tells clusters apart by the tag of their backup. */
+function hasTags(snapshot: SnapshotJson, name: string, backupTag: string | undefined): boolean {
+  const tags = tagsOf(snapshot);
+  return tags.Name === name && (backupTag === undefined || backupTag in tags);
+}

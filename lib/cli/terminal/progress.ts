@@ -1,0 +1,79 @@
+import { shortList } from "../cluster/names";
+import { printError } from "./output";
+
+const INTERVAL_MILLISECONDS = 5000;
+
+/** The number of running actions that print their own progress. */
+let reporting = 0;
+
+/** Prints the name of an action, and its size so far while it runs. Whole lines work in terminals and in logs. */
+export async function withProgress<Result>(
+  name: string,
+  bytes: () => number | undefined,
+  action: () => Promise<Result>,
+): Promise<Result> {
+  printError(name);
+  const timer = setInterval(() => printError(`${name}: ${Math.round((bytes() ?? 0) / 2 ** 20)} MiB`), INTERVAL_MILLISECONDS);
+  reporting++;
+  try {
+    return await action();
+  } finally {
+    reporting--;
+    clearInterval(timer);
+  }
+}
+
+const REMINDER_SECONDS = 30;
+
+/** Prints what a command does, and repeats it with the elapsed time until the action ends. */
+export async function withReminders<Result>(text: string, action: () => Promise<Result>): Promise<Result> {
+  printError(text);
+  let seconds = 0;
+  const timer = setInterval(() => printError(`${text} (${(seconds += REMINDER_SECONDS)} s)`), REMINDER_SECONDS * 1000);
+  reporting++;
+  try {
+    return await action();
+  } finally {
+    reporting--;
+    clearInterval(timer);
+  }
+}
+
+const QUIET_SECONDS = 10;
+
+const awaited: string[] = [];
+let waitTimer: NodeJS.Timeout | undefined;
+
+/** Names a call that is usually quick if it takes long, unless a different action prints its progress. Concurrent calls share one line. */
+export async function namedIfSlow<Result>(name: string, call: () => Promise<Result>): Promise<Result> {
+  if (awaited.push(name) === 1) {
+    let seconds = 0;
+    waitTimer = setInterval(() => {
+      seconds += QUIET_SECONDS;
+      if (seconds % REMINDER_SECONDS === QUIET_SECONDS && reporting === 0) {
+        printError(`still waiting for ${shortList([...new Set(awaited)])} (${seconds} s)`);
+      }
+    }, QUIET_SECONDS * 1000).unref();
+  }
+  try {
+    return await call();
+  } finally {
+    awaited.splice(awaited.indexOf(name), 1);
+    if (awaited.length === 0) {
+      clearInterval(waitTimer);
+    }
+  }
+}
+
+/** Tells the user what an action has left behind if it fails, or if the command is interrupted. */
+export async function withStateOnFailure<Result>(state: string, action: () => Promise<Result>): Promise<Result> {
+  const onInterrupt = () => printError(state);
+  process.on("exit", onInterrupt);
+  try {
+    return await action();
+  } catch (error) {
+    throw new Error(`${(error as Error).message}\n${state}`, { cause: error });
+  } finally {
+    process.off("exit", onInterrupt);
+  }
+}

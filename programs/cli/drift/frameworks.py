@@ -1,0 +1,61 @@
+"""Compares one definition of Marathon or Metronome as its deployment does."""
+
+import json
+
+from programs.api.comparison import redact
+from programs.api.host_secrets import HostSecretStep
+from programs.api.secret_env import is_text
+from programs.cli.drift.comparing import NotCompared, without_prefix
+from programs.cli.drift.redaction import known_words, redacted, with_known_words
+
+MYPY = False
+if MYPY:
+    from typing import Any, Callable, List, NoReturn  # noqa: F401
+
+    from programs.api.aliases import Hide, Json  # noqa: F401
+
+
+class DefinitionStep(HostSecretStep):
+    """A secret that cannot be read affects only its definition."""
+
+    def fail(self, text):
+        # type: (str) -> NoReturn
+        raise NotCompared(text.split("\n")[0])
+
+    def log_once(self, text):
+        # type: (str) -> None
+        pass
+
+
+def with_texts(value, change):
+    # type: (Any, Callable[[str], Any]) -> Any
+    """Changes each text in a document, but no name of a field."""
+    if isinstance(value, dict):
+        return {name: with_texts(item, change) for name, item in value.items()}
+    if isinstance(value, list):
+        return [with_texts(item, change) for item in value]
+    return change(value) if is_text(value) else value
+
+
+def changes_of(step, config, field, rules, current, compare):
+    # type: (DefinitionStep, Json, str, Json, Json, Callable[[Json, Hide], List[str]]) -> List[str]
+    """`compare` gets the input of a deployment, whose `field` has the definition."""
+    deployed = []  # type: List[str]
+    with_texts(redact([config[field], config.get("schedule"), rules]), deployed.append)
+    known = known_words(" ".join(deployed))
+    step.insert_secrets(config[field])
+    config[field] = step.keep_values(config[field], current)
+    step.mask.learn(current)
+
+    def hide(text):
+        # type: (str) -> str
+        if config.get("isSensitive"):
+            return "(secret)"
+        value = with_texts(json.loads(text), lambda each: with_known_words(each, known))
+        return redacted(step.hide(json.dumps(value, sort_keys=True)))
+
+    lines = compare(dict(config, comparison=rules), hide)
+    if "comparison" in config:
+        # A framework drops the fields of a file that it does not know, and no repair could add them.
+        lines += [line for line in compare(config, hide) if line not in lines and ": unset -> " not in line]
+    return [without_prefix(line, config["id"] + ".") for line in lines]

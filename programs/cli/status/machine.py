@@ -1,0 +1,136 @@
+"""Reports the services, disks, and certificates of this machine, and the other members of its quorums."""
+
+import json
+import os
+import ssl
+import subprocess
+import sys
+
+from programs.cli.pem import certificates_in
+from programs.cli.report import in_parallel, report
+from programs.update.check_errors import TIMEOUT_SECONDS, CheckError, describe_error
+from programs.update.mesos_health import AgentService, MasterService
+from programs.update.probes import host_of
+from programs.update.service_kinds import service_for
+from programs.update.zookeeper_health import ZooKeeperService
+
+MYPY = False
+if MYPY:
+    from typing import Any, Dict, List, Optional, Tuple  # noqa: F401
+
+    from programs.update.probes import Check  # noqa: F401
+    from programs.update.service import Service  # noqa: F401
+
+
+def members_of(service):
+    # type: (Service) -> List[str]
+    if isinstance(service, ZooKeeperService):
+        return [service.check["host"]] + service.others
+    if isinstance(service, MasterService):
+        return [service.check["url"]] + service.others
+    return []
+
+
+def member_state(service, member):
+    # type: (Any, str) -> str
+    """One of leader, follower, waiting (it runs, but does not vote), and down."""
+    if not service.runs(member):
+        return "down"
+    try:
+        if isinstance(service, ZooKeeperService):
+            return service.mode(member).replace("standalone", "leader")
+        service.recovered(member)
+        return "leader" if service.is_elected(member) else "follower"
+    except CheckError:
+        return "waiting"
+
+
+def problem_of(service):
+    # type: (Service) -> Optional[str]
+    try:
+        # The masters report agents.
+        if isinstance(service, AgentService):
+            service.active()
+        else:
+            service.healthy()
+    except Exception as error:
+        return describe_error(error)
+    return None
+
+
+def answer_to(question):
+    # type: (Tuple[Service, Optional[str]]) -> Optional[str]
+    service, member = question
+    return problem_of(service) if member is None else member_state(service, member)
+
+
+def service_states(checks):
+    # type: (List[Check]) -> List[Dict[str, Any]]
+    services = [service_for(check["service"], check) for check in checks]
+    questions = []  # type: List[Tuple[Service, Optional[str]]]
+    for service in services:
+        questions.append((service, None))
+        questions.extend((service, member) for member in members_of(service))
+    answers = in_parallel(answer_to, questions, TIMEOUT_SECONDS + 5)
+    return [
+        {
+            "name": service.name,
+            "problem": answers.get((service, None), "its health check did not finish"),
+            # A member that does not answer in time can still vote.
+            "members": {host_of(member): answers.get((service, member), "waiting") for member in members_of(service)},
+        }
+        for service in services
+    ]
+
+
+def disk_usage():
+    # type: () -> List[Dict[str, Any]]
+    with open("/proc/mounts") as file:
+        mounts = [line.split() for line in file]
+    paths = [path for _, path, kind, options, _, _ in mounts if kind in ("ext4", "xfs", "btrfs") and options.startswith("rw")]
+    by_device = {}  # type: Dict[int, Dict[str, Any]]
+    for path in filter(os.path.isdir, ["/"] + paths):
+        stat = os.statvfs(path)
+        used = stat.f_blocks - stat.f_bfree
+        blocks = float(used) / max(used + stat.f_bavail, 1)
+        inodes = 1 - float(stat.f_ffree) / stat.f_files if stat.f_files else 0
+        by_device.setdefault(os.stat(path).st_dev, {"path": path, "percent": int(100 * max(blocks, inodes))})
+    return list(by_device.values())
+
+
+def certificate_ends(paths):
+    # type: (List[str]) -> List[Dict[str, Any]]
+    found = []
+    for path in filter(os.path.isfile, sorted(set(paths))):
+        with open(path, "rb") as file:
+            blocks = certificates_in(file.read())
+        # A longer list is a collection of public authorities.
+        for block in blocks if len(blocks) < 10 else []:
+            openssl = subprocess.Popen(["openssl", "x509", "-noout", "-enddate"], stdin=subprocess.PIPE, stdout=subprocess.PIPE)
+            end = openssl.communicate(block + b"\n")[0].decode("ascii").strip().partition("=")[2]
+            if end:
+                found.append({"path": path, "expires": ssl.cert_time_to_seconds(end)})
+    return found
+
+
+def main():
+    # type: () -> None
+    params = json.load(sys.stdin)
+    checks = params["checks"]
+    # The stack can have changes that were not deployed yet.
+    if os.path.exists(params["record"]):
+        with open(params["record"]) as record:
+            checks = json.load(record)["checks"]
+    tls_files = [check["tls"][name] for check in checks for name in ("authority", "certificate") if name in check.get("tls", {})]
+    report(
+        {
+            "checks": checks,
+            "services": service_states(checks),
+            "disks": disk_usage(),
+            "certificates": certificate_ends(params["certificates"] + tls_files),
+        }
+    )
+
+
+if __name__ == "__main__":
+    main()

@@ -1,0 +1,160 @@
+"""Reports the agents and the frameworks of the leading master. Besides those of the client, the input has these fields:
+
+- `inspect`: whether to ask all agents for their disk and their certificate
+- `checkpoints`: whether to list the frameworks whose tasks end when their agent restarts
+- `new`: host names of new agents, separated by spaces. The master can take the old machine for connected, so the agents must
+  confirm it
+"""
+
+import json
+import re
+import socket
+import ssl
+
+from programs.api.agents import drain_state
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError, agent_address
+from programs.api.step import read_input
+from programs.cli.report import MAX_REPORTED, in_parallel, report
+
+MYPY = False
+if MYPY:
+    from typing import Any, Callable, Dict, List, Optional  # noqa: F401
+
+    from programs.api.aliases import Json  # noqa: F401
+
+EC2_NAME = r"ip-(\d+)-(\d+)-(\d+)-(\d+)\.(.+)"
+AGENT_STATES = ("active", "draining", "drained", "inactive")
+
+
+def next_number(match):
+    # type: (Any) -> str
+    return "%s%04d." % (match.group(1), int(match.group(2)) + 1)
+
+
+def name_ranges(names):
+    # type: (List[str]) -> List[List[Any]]
+    """Pairs of a host name, and the number of names in its pool that follow it without a gap. Skips EC2's names."""
+    found = []  # type: List[List[Any]]
+    expected = ""
+    for name in sorted(each for each in names if not re.match(EC2_NAME, each)):
+        if name == expected:
+            found[-1][1] += 1
+        else:
+            found.append([name, 0])
+        expected = re.sub(r"^([^.]*-)(\d{4})\.", next_number, name)
+    return found
+
+
+def address_distances(names):
+    # type: (List[str]) -> Dict[str, List[int]]
+    """For each domain of EC2's names, the differences between the sorted addresses.
+
+    The names of 10,000 agents would be too long.
+    """
+    by_domain = {}  # type: Dict[str, List[int]]
+    for name in names:
+        match = re.match(EC2_NAME, name)
+        if match:
+            address = sum(int(part) << 8 * (3 - index) for index, part in enumerate(match.groups()[:4]))
+            by_domain.setdefault(match.group(5), []).append(address)
+    ordered = {domain: sorted(addresses) for domain, addresses in by_domain.items()}
+    return {domain: [high - low for low, high in zip([0] + addresses, addresses)] for domain, addresses in ordered.items()}
+
+
+def ask_agent(mesos, agent, path):
+    # type: (MesosClient, Json, str) -> Json
+    return json.loads(mesos.send(agent["hostname"], agent_address(agent)[1], "GET", path, timeout=5, tls_error=RetryableError)[1])
+
+
+def is_registered(mesos, agent):
+    # type: (MesosClient, Json) -> bool
+    return bool(ask_agent(mesos, agent, "/metrics/snapshot")["slave/registered"])
+
+
+def disk_percent(mesos, agent):
+    # type: (MesosClient, Json) -> Optional[int]
+    """Agents have no metric for the file system of their work_dir, but log its usage every minute."""
+    path = "/files/read?path=/slave/log&offset=%d"
+    size = ask_agent(mesos, agent, path % -1)["offset"]
+    for start, length in [(size - 4096, 4096)] + [(size - 60000 * count, 60100) for count in range(1, 9)]:
+        text = ask_agent(mesos, agent, path % max(start, 0) + "&length=%d" % length)["data"]
+        found = re.findall(r"Current disk usage ([\d.]+)%", text)
+        if found:
+            return int(float(found[-1]))
+        if start <= 0:
+            break
+    return None
+
+
+def certificate_expiry(mesos, agent):
+    # type: (Any, Json) -> int
+    host = agent["hostname"]
+    connection = mesos.context.wrap_socket(socket.create_connection((host, agent_address(agent)[1]), 5), server_hostname=host)
+    try:
+        return ssl.cert_time_to_seconds(connection.getpeercert()["notAfter"])
+    finally:
+        connection.close()
+
+
+def without_checkpoints(mesos):
+    # type: (MesosClient) -> List[str]
+    """The names of such frameworks that use resources. /state-summary lacks this setting, and /frameworks has every task."""
+    frameworks = mesos.call_leader("POST", "/api/v1", {"type": "GET_FRAMEWORKS"})["get_frameworks"].get("frameworks", [])
+    busy = [each["framework_info"] for each in frameworks if each.get("allocated_resources")]
+    return sorted({info["name"] for info in busy if not info.get("checkpoint")})[:MAX_REPORTED]
+
+
+def agent_state(agent):
+    # type: (Json) -> str
+    if agent["active"]:
+        return "active"
+    return {"DRAINING": "draining", "DRAINED": "drained"}.get(drain_state(agent) or "", "inactive")
+
+
+def mesos_status(mesos):
+    # type: (MesosClient) -> Json
+    params = mesos.params
+    # The last entry of a host counts. It can have an old ID too.
+    listed = sorted(mesos.call_leader("GET", "/slaves")["slaves"], key=lambda agent: agent["active"])
+    agents = {agent["hostname"]: agent for agent in listed}
+    frameworks = mesos.call_leader("GET", "/state-summary").get("frameworks", [])[:MAX_REPORTED]
+
+    def from_agents(question, names):
+        # type: (Callable[[MesosClient, Json], Any], List[str]) -> Dict[str, Any]
+        return in_parallel(lambda name: question(mesos, agents[name]), [name for name in names if name in agents], 30)
+
+    new = params["new"].split()
+    registered = from_agents(is_registered, new)
+    for name in new:
+        if not registered.get(name):
+            agents.pop(name, None)
+    inspected = [name for name in agents if params["inspect"] and agent_state(agents[name]) != "inactive"]
+    disks = from_agents(disk_percent, inspected)
+    certificates = from_agents(certificate_expiry, inspected if mesos.context else [])
+    by_state = {state: [name for name in agents if agent_state(agents[name]) == state] for state in AGENT_STATES}
+    return {
+        "agents": {state: name_ranges(names) for state, names in by_state.items()},
+        "addresses": {state: address_distances(names) for state, names in by_state.items()},
+        "frameworks": [
+            {"name": each["name"], "id": each["id"], "connected": each.get("connected", each["active"])} for each in frameworks
+        ],
+        "withoutCheckpoints": without_checkpoints(mesos) if params["checkpoints"] else [],
+        "disks": sorted([pair for pair in disks.items() if pair[1] is not None], key=lambda pair: -pair[1])[:MAX_REPORTED],
+        "certificates": sorted(certificates.items(), key=lambda pair: pair[1])[:MAX_REPORTED],
+        "silent": len([name for name in inspected if name not in disks or (mesos.context and name not in certificates)]),
+    }
+
+
+def main():
+    # type: () -> None
+    mesos = MesosClient(read_input())
+    try:
+        report(mesos_status(mesos))
+    except RetryableError as error:
+        mesos.fail(str(error))
+    except ApiError as error:
+        mesos.fail(error.describe())
+
+
+if __name__ == "__main__":
+    main()
