@@ -29,7 +29,7 @@ const VOTERS = ["zookeeper", "mesos-master"];
 const circumstances = fc.record({
   leaders: fc.tuple(fc.nat(2), fc.nat(2), fc.nat(2)),
   /** Whether the next run is on a different computer. */
-  losesJournal: fc.boolean(),
+  losesResumeFile: fc.boolean(),
   /** Whether a failed apply has destroyed its instances, and a failed restart has left its daemon down. */
   destroys: fc.boolean(),
 });
@@ -131,7 +131,7 @@ async function play(
   const { length: count } = cluster.events;
   let last = first;
   // After its update steps have failed or finished, the command takes the same names as a new request, and says so.
-  const knows = first.status === 0 || !(world.losesJournal || first.stderr.includes("naming a machine replaces it again"));
+  const knows = first.status === 0 || !(world.losesResumeFile || first.stderr.includes("naming a machine replaces it again"));
   if (first.status !== 0) {
     const [, state = ""] = first.stderr.split("This run leaves the cluster in this state:");
     const affected = cluster.machines.filter(
@@ -139,8 +139,8 @@ async function play(
     );
     const isNamed = ({ hostname }: FakeMachine) => new RegExp(`${hostname}.*(drained|stopped|being replaced)`).test(state);
     violations.push(...namesOf(affected.filter((machine) => !isNamed(machine))).map((name) => `no word about ${name}`));
-    if (world.losesJournal) {
-      rmSync(cluster.journal, { force: true });
+    if (world.losesResumeFile) {
+      rmSync(cluster.resumeFile, { force: true });
     }
     last = await cluster.run(...args);
   }
@@ -150,7 +150,7 @@ async function play(
     expect(
       namesOf(running().filter(({ agent, stopped, broken }) => agent !== "active" || stopped.size + broken.size > 0)),
     ).toEqual([]);
-    expect([existsSync(cluster.journal), secrets.drained.size]).toEqual([false, 0]);
+    expect([existsSync(cluster.resumeFile), secrets.drained.size]).toEqual([false, 0]);
     expect(terraform.applied.filter((address) => address.includes("migrate"))).toEqual([]);
     checkEnd(knows);
   } catch (error) {

@@ -2,11 +2,11 @@ import { Cluster, DeployedStack, Nodes } from "../../lib/cli/cluster/cluster";
 import { ClusterMachine } from "../../lib/cli/cluster/cluster-machine";
 import { Change } from "../../lib/cli/cluster/plan";
 import { replaceInstances } from "../../lib/cli/commands/replace/applying";
-import { Entry, Journal } from "../../lib/cli/commands/replace/journal";
+import { Entry, ResumeFile } from "../../lib/cli/commands/replace/resume-file";
 import { select } from "../../lib/cli/commands/replace/selection";
 import { replaceAuthority } from "../../lib/cli/commands/rotate/new-authority";
 import { MEMBER_STATES, MemberState } from "../../lib/cli/health/reports";
-import { Survey } from "../../lib/cli/health/survey";
+import { ClusterHealth } from "../../lib/cli/health/cluster-health";
 import { batchesOf, checkStep } from "../../lib/cli/rolling/order";
 import { change, tainted } from "../support/operations/fake-terraform";
 import { libraryGlobals } from "./library-globals";
@@ -23,8 +23,8 @@ function newNodes(prefix: string, size: number, kind: string, fields = {}): Node
   return nodes as unknown as Nodes;
 }
 
-/** A survey in which the machines of the first nodes have these states in each quorum. */
-function surveyOf(all: readonly Nodes[], states: Record<string, readonly MemberState[]>, fields = {}): Survey {
+/** A reading in which the machines of the first nodes have these states in each quorum. */
+function healthOf(all: readonly Nodes[], states: Record<string, readonly MemberState[]>, fields = {}): ClusterHealth {
   const [nodes] = all;
   const quorums = Object.entries(states).map(([name, own]) => ({
     name,
@@ -35,7 +35,7 @@ function surveyOf(all: readonly Nodes[], states: Record<string, readonly MemberS
     voting: nodes.machines.filter((_, index) => votes(own[index])),
     leader: nodes.machines[own.indexOf("leader")],
   }));
-  return Object.assign(Object.create(Survey.prototype), {
+  return Object.assign(Object.create(ClusterHealth.prototype), {
     ...{ cluster: new Cluster(all, []), quorums, masters: [], marathons: [], reports: new Map(), instances: new Map() },
     powerOf: () => "running",
     ...fields,
@@ -61,7 +61,7 @@ describe("a step", () => {
     );
     for (const states of all) {
       const allows = (...volumes: string[]) =>
-        refusalOf(surveyOf([nodes], { ZooKeeper: states }), nodes.machines.slice(0, 1), volumes) === undefined;
+        refusalOf(healthOf([nodes], { ZooKeeper: states }), nodes.machines.slice(0, 1), volumes) === undefined;
       const othersSuffice = states.slice(1).filter(votes).length > size / 2;
       expect([states, allows(), allows("zookeeper")]).toEqual([states, othersSuffice || states[0] === "down", othersSuffice]);
     }
@@ -71,7 +71,7 @@ describe("a step", () => {
     const masters = newNodes("m", 1, "mesos-master", { path: "M" });
     const agents = newNodes("a", 1, "mesos-agent", { services: [{ kind: "agents", masters: "M" }] });
     const refusal = (fields: object, earlier: readonly ClusterMachine[] = []) =>
-      refusalOf(surveyOf([masters], {}, { masters: [{ nodes: masters, error: "x" }], ...fields }), agents.machines, [], earlier);
+      refusalOf(healthOf([masters], {}, { masters: [{ nodes: masters, error: "x" }], ...fields }), agents.machines, [], earlier);
     expect([refusal({}), refusal({}, agents.machines)]).toEqual(
       Array(2).fill(expect.stringMatching("^cannot drain a1, because the masters")),
     );
@@ -84,21 +84,21 @@ describe("a step", () => {
 });
 
 describe("the order", () => {
-  const order = (survey: Survey, machines: readonly ClusterMachine[]) =>
-    batchesOf(survey, machines).map((batch) => batch.map(({ hostname }) => hostname).join(" "));
+  const order = (health: ClusterHealth, machines: readonly ClusterMachine[]) =>
+    batchesOf(health, machines).map((batch) => batch.map(({ hostname }) => hostname).join(" "));
 
   test.each(["n3.a", "address of n3"])(
     "goes from broken members to the leading master, with Marathon's leader at %s",
     (leader) => {
       const [nodes, agents] = [newNodes("n", 8, "zookeeper"), newNodes("a", 3, "mesos-agent")];
       const [up, down] = ["follower", "down"] as const;
-      const survey = surveyOf(
+      const health = healthOf(
         [nodes, agents],
         { Masters: ["leader", up, up, up, up, "waiting", up, down], ZooKeeper: [up, "leader", up, up, up, up, down, down] },
         { marathons: [{}, { report: { leader } }], reports: new Map([[nodes.machines[4], new libraryGlobals.Error()]]) },
       );
       const servers = ["n8", "n7", "n6", "n5", "n4", "n3", "n2", "n1"];
-      expect(order(survey, [...agents.machines, ...nodes.machines])).toEqual([...servers, "a1 a2", "a3"]);
+      expect(order(health, [...agents.machines, ...nodes.machines])).toEqual([...servers, "a1 a2", "a3"]);
     },
   );
 
@@ -107,8 +107,8 @@ describe("the order", () => {
     [11, ["w1 w2", "w3"]],
   ])("takes a tenth of a pool with scaling that wants %d machines", (desired, batches) => {
     const [fixed, nodes] = [newNodes("a", 3, "mesos-agent", { batchSize: 3 }), newNodes("w", 3, "mesos-agent")];
-    const survey = surveyOf([fixed], {}, { cluster: new Cluster([fixed], [{ nodes } as never]), groupOf: () => ({ desired }) });
-    expect(order(survey, [...fixed.machines, ...nodes.machines])).toEqual(["a1 a2 a3", ...batches]);
+    const health = healthOf([fixed], {}, { cluster: new Cluster([fixed], [{ nodes } as never]), groupOf: () => ({ desired }) });
+    expect(order(health, [...fixed.machines, ...nodes.machines])).toEqual(["a1 a2 a3", ...batches]);
   });
 });
 
@@ -116,9 +116,9 @@ describe("a plan", () => {
   const [FRESH, OLD, ELSEWHERE] = ["fresh", "old", "elsewhere"].map((name) => `null_resource.${name}`);
   const stack = { repeatedSteps: [FRESH, OLD, ELSEWHERE] } as unknown as DeployedStack;
   const machines = [
-    { nodes: { stack }, isFresh: true, steps: [FRESH] },
-    { nodes: { stack }, isFresh: false, steps: [OLD] },
-    { nodes: { stack: {} }, isFresh: true, steps: [ELSEWHERE] },
+    { nodes: { stack }, awaitsUpdateStep: true, steps: [FRESH] },
+    { nodes: { stack }, awaitsUpdateStep: false, steps: [OLD] },
+    { nodes: { stack: {} }, awaitsUpdateStep: true, steps: [ELSEWHERE] },
   ];
   const cluster = new Cluster([{ machines } as never], []);
   const before = { triggers: { instance: "i-00000001", digest: "a" } };
@@ -153,7 +153,7 @@ describe("the selection", () => {
 
   interface Situation {
     readonly entry?: Partial<Entry>;
-    readonly isFresh?: boolean;
+    readonly awaitsUpdateStep?: boolean;
     readonly isBroken?: boolean;
     readonly power?: string;
     readonly isStray?: boolean;
@@ -162,22 +162,24 @@ describe("the selection", () => {
 
   /** What `replace` does with a machine that has the instance i-2. By default, an unfinished run has replaced i-1. */
   async function outcome(args: string, situation: Situation): Promise<string> {
-    const { entry, isFresh = true, isBroken, power = "running", isStray, hasAccess = true } = situation;
+    const { entry, awaitsUpdateStep = true, isBroken, power = "running", isStray, hasAccess = true } = situation;
     const terraform = { withPlan: async () => ({ changes: [], state: new Map() }) };
     const stack = { repeatedSteps: [], terraform, readState: async () => undefined };
     const fields = { stack, isChosen: true, access: hasAccess ? {} : undefined, newInstance: async () => ({}) };
     const nodes = newNodes("n", 1, "other", fields);
     const volumes = ["a", "b"].map((name) => ({ name, id: `vol-${name}` }));
-    const machine = Object.assign(nodes.machines[0], { instanceId: "i-2", isFresh, volumes, steps: [] });
+    const machine = Object.assign(nodes.machines[0], { instanceId: "i-2", awaitsUpdateStep, volumes, steps: [] });
     const reports = new Map(isBroken === true ? [[machine, new libraryGlobals.Error()]] : []);
     const instances = new Map(isStray === true ? [[machine, { id: "i-3", state: "running" }]] : []);
-    const survey = surveyOf([nodes], {}, { reports, instances, powerOf: () => power });
+    const health = healthOf([nodes], {}, { reports, instances, powerOf: () => power });
     const recorded = { nodes: "", instanceId: "i-1", volumes: { a: "vol-a", b: "vol-b" }, ...entry };
-    jest.spyOn(Journal.prototype, "entryOf").mockReturnValue("entry" in situation && entry === undefined ? undefined : recorded);
-    jest.spyOn(Survey, "of").mockResolvedValue(survey);
+    jest
+      .spyOn(ResumeFile.prototype, "entryOf")
+      .mockReturnValue("entry" in situation && entry === undefined ? undefined : recorded);
+    jest.spyOn(ClusterHealth, "of").mockResolvedValue(health);
     jest.spyOn(libraryGlobals.process.stderr, "write").mockReturnValue(true);
     const [name, ...named] = args.split(" ");
-    const { reasons, resumed, abandoned, notes } = await select(survey.cluster, name === "" ? [] : [name], named);
+    const { reasons, resumed, abandoned, notes } = await select(health.cluster, name === "" ? [] : [name], named);
     const found = { replaces: reasons.has(machine), resumes: resumed.length, repairs: abandoned.length, skips: notes.length };
     return (
       Object.entries(found)
@@ -190,22 +192,22 @@ describe("the selection", () => {
     ["resumes", "n1", {}],
     ["resumes", "n1", { isBroken: true }],
     ["resumes", "n1", { entry: { stage: "failed" } }],
-    ["resumes", "", { entry: { stage: "updating" }, isFresh: false }],
-    ["replaces", "n1", { entry: { stage: "updating" }, isFresh: false }],
-    ["replaces", "n1 a", { entry: { stage: "updating", volumes: { a: "vol-old" } }, isFresh: false }],
+    ["resumes", "", { entry: { stage: "updating" }, awaitsUpdateStep: false }],
+    ["replaces", "n1", { entry: { stage: "updating" }, awaitsUpdateStep: false }],
+    ["replaces", "n1 a", { entry: { stage: "updating", volumes: { a: "vol-old" } }, awaitsUpdateStep: false }],
     ["resumes", "n1 a", { entry: { volumes: { a: "vol-old", b: "vol-b" } } }],
     ["resumes", "", { entry: undefined }],
-    ["replaces", "n1", { isFresh: false }],
+    ["replaces", "n1", { awaitsUpdateStep: false }],
     ["replaces", "n1", { entry: undefined }],
     ["replaces", "n1", { entry: { instanceId: "i-2" } }],
     ["replaces", "n1", { entry: { stage: "failed" }, isBroken: true }],
     ["replaces", "n1", { power: "stopped" }],
     ["replaces", "n1 a", { entry: { volumes: { a: "vol-a", b: "vol-old" } } }],
     ["replaces", "", { entry: undefined, power: "terminated" }],
-    ["repairs", "", { entry: { instanceId: "i-2" }, isFresh: false }],
-    ["skips", "", { entry: undefined, isFresh: false, power: "terminated", hasAccess: false }],
-    ["leaves", "", { entry: { instanceId: "i-2" }, isFresh: false, power: "stopped" }],
-    ["leaves", "", { isFresh: false }],
+    ["repairs", "", { entry: { instanceId: "i-2" }, awaitsUpdateStep: false }],
+    ["skips", "", { entry: undefined, awaitsUpdateStep: false, power: "terminated", hasAccess: false }],
+    ["leaves", "", { entry: { instanceId: "i-2" }, awaitsUpdateStep: false, power: "stopped" }],
+    ["leaves", "", { awaitsUpdateStep: false }],
   ])("%s the machine for the name and volumes %j, with %j", async (expected, args, situation) => {
     expect(await outcome(args, situation)).toBe(expected);
   });
@@ -247,7 +249,7 @@ test.each([
   const terraform = { withPlan: (_: unknown, action: (saved: object) => unknown) => action(plan) };
   const nodes = newNodes("n", 1, "zookeeper", { stack: { terraform } });
   Object.assign(nodes.machines[0], { volumes: ["jenkins", "zookeeper"].map((each) => ({ name: each, volume: each })) });
-  const survey = surveyOf([nodes], { ZooKeeper: ["down"] });
+  const health = healthOf([nodes], { ZooKeeper: ["down"] });
   const apply = () => Promise.reject(new Error("applied"));
-  await expect(replaceInstances(survey, nodes.machines, [name], apply)).rejects.toThrow(result);
+  await expect(replaceInstances(health, nodes.machines, [name], apply)).rejects.toThrow(result);
 });

@@ -159,7 +159,7 @@ describe("with a deployed cluster", () => {
       await replace("node-2");
       machine.updatedId = machine.instanceId;
       await replace("node-2");
-      expect([replacements().length, existsSync(cluster.journal)]).toEqual([2, false]);
+      expect([replacements().length, existsSync(cluster.resumeFile)]).toEqual([2, false]);
     });
 
     test.each([
@@ -176,7 +176,7 @@ describe("with a deployed cluster", () => {
         cluster.terraform.before = ({ args }) => void (args[0] === "plan" && (machine.updatedId = machine.instanceId));
       }
       expect(await replace("node-2", "--volume", "zookeeper")).toContain(result);
-      expect([replacements().length, existsSync(cluster.journal)]).toEqual([stillRan ? 1 : 2, false]);
+      expect([replacements().length, existsSync(cluster.resumeFile)]).toEqual([stillRan ? 1 : 2, false]);
     });
 
     test.each([

@@ -192,6 +192,6 @@ test("refuses the credentials of a different account than the machines'", () => 
 });
 
 test("refuses a new authority if no master lists the agents", () => {
-  const survey = { cluster: { machines: [], command: String }, masters: [{}] };
-  expect(() => checkComplete(survey as never, false)).toThrow("no master answered");
+  const health = { cluster: { machines: [], command: String }, masters: [{}] };
+  expect(() => checkComplete(health as never, false)).toThrow("no master answered");
 });

@@ -75,7 +75,7 @@ export class ClusterMachine {
   }
 
   /** Whether its instance is newer than its last rolling update. `replace` runs these updates last. */
-  public get isFresh(): boolean {
+  public get awaitsUpdateStep(): boolean {
     const updated = (this.step?.triggers as Attributes | undefined)?.instance;
     return updated !== undefined && this.instanceId !== undefined && updated !== this.instanceId;
   }

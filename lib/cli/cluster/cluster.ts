@@ -131,7 +131,7 @@ export class Cluster {
   public pendingIn({ changes }: Plan, stack: DeployedStack): Change[] {
     const listed = new Set(stack.repeatedSteps);
     const ofFresh = new Set(
-      this.machines.flatMap((machine) => (machine.nodes.stack === stack && machine.isFresh ? machine.steps : [])),
+      this.machines.flatMap((machine) => (machine.nodes.stack === stack && machine.awaitsUpdateStep ? machine.steps : [])),
     );
     return changes.filter(
       (change) =>

@@ -90,7 +90,7 @@ export async function newHostKeys(machine: ClusterMachine): Promise<string[]> {
   const isUnlisted =
     nodes.kind === "scaling"
       ? nodes.access?.ssh?.hostKeys !== undefined && nodes.access.ssh.hostCertificateAuthority === undefined
-      : pinnedKeys(machine).length > 0 && machine.isFresh;
+      : pinnedKeys(machine).length > 0 && machine.awaitsUpdateStep;
   if (id === undefined || !isUnlisted) {
     return [];
   }

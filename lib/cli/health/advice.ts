@@ -1,7 +1,7 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { shellCommand } from "../cluster/remote";
-import { Survey } from "./survey";
+import { ClusterHealth } from "./cluster-health";
 
 /** The next command for machines of one group or pool that have the same problem. */
 export type Advice = (machines: readonly ClusterMachine[]) => string;
@@ -26,46 +26,46 @@ export function forDisk(path: string): Advice {
 }
 
 /** The mount point of a disk that is full enough to stop the machine's services. */
-export function fullDiskOf(survey: Survey, machine: ClusterMachine): string | undefined {
-  return survey.reportOf(machine)?.disks.find(({ path, percent }) => percent >= DISK_PERCENT.failed && !isBoot(path))?.path;
+export function fullDiskOf(health: ClusterHealth, machine: ClusterMachine): string | undefined {
+  return health.reportOf(machine)?.disks.find(({ path, percent }) => percent >= DISK_PERCENT.failed && !isBoot(path))?.path;
 }
 
 /** Whether a service is a member of a quorum, and does not run at all. */
-export function isDown({ quorums }: Survey, machine: ClusterMachine, service: string): boolean {
+export function isDown({ quorums }: ClusterHealth, machine: ClusterMachine, service: string): boolean {
   return quorums.some((quorum) => quorum.service === service && quorum.members.get(machine) === "down");
 }
 
 /** Whether a quorum would end without the machine's vote. */
-export function isNeeded({ quorums }: Survey, machine: ClusterMachine): boolean {
+export function isNeeded({ quorums }: ClusterHealth, machine: ClusterMachine): boolean {
   return quorums.some(({ voting, needed }) => voting.includes(machine) && voting.length <= needed);
 }
 
 /** Whether every quorum that commands can see has enough voters and a leader. Otherwise, services fail on sound machines too. */
-export function quorumsWork(survey: Survey): boolean {
-  return visibleQuorums(survey).every(({ voting, needed, leader }) => voting.length >= needed && leader !== undefined);
+export function quorumsWork(health: ClusterHealth): boolean {
+  return visibleQuorums(health).every(({ voting, needed, leader }) => voting.length >= needed && leader !== undefined);
 }
 
 /** The advice for a running service that may only suffer from an election, or from the loss of other machines. Undefined if there is neither. */
-export function forSurvivor(survey: Survey, machine: ClusterMachine): Advice | undefined {
-  const lost = visibleQuorums(survey).flatMap(({ members }) =>
+export function forSurvivor(health: ClusterHealth, machine: ClusterMachine): Advice | undefined {
+  const lost = visibleQuorums(health).flatMap(({ members }) =>
     [...members].flatMap(([member, state]) => (member !== machine && (state ?? "down") === "down" ? member : [])),
   );
-  const wait = survey.cluster.command("status --wait");
+  const wait = health.cluster.command("status --wait");
   if (lost.length > 0) {
     return () => `first repair ${namesOf([...new Set(lost)])}, and then run ${wait}`;
   }
-  return quorumsWork(survey) ? undefined : () => wait;
+  return quorumsWork(health) ? undefined : () => wait;
 }
 
 /** The masters cannot tell an operator's drain from that of an interrupted command. */
-export function forDrained({ cluster }: Survey, isDraining: boolean): Advice {
+export function forDrained({ cluster }: ClusterHealth, isDraining: boolean): Advice {
   const reactivate = `${isDraining ? "wait until its tasks have ended, and " : ""}send REACTIVATE_AGENT to /api/v1 of the leading master`;
   return (machines) =>
-    machines.some(({ isFresh }) => isFresh)
+    machines.some(({ awaitsUpdateStep }) => awaitsUpdateStep)
       ? cluster.command("replace", machines[0].nodes.stack)
       : `if replace, rotate, or a deployment was interrupted, run it again; otherwise, ${reactivate}`;
 }
 
-function visibleQuorums({ quorums }: Survey): Survey["quorums"] {
+function visibleQuorums({ quorums }: ClusterHealth): ClusterHealth["quorums"] {
   return quorums.filter(({ nodes }) => nodes.access !== undefined);
 }

@@ -17,7 +17,7 @@ import {
   isNeeded,
   quorumsWork,
 } from "./advice";
-import { Survey } from "./survey";
+import { ClusterHealth } from "./cluster-health";
 
 /** What can fail. Each can cause failures of the later ones. */
 const LAYERS = ["machine", "disk", "certificate", "ZooKeeper", "Masters", "service", "application"] as const;
@@ -71,7 +71,7 @@ export function notChecked(subject: Problem["subject"], error: Error): Problem {
  *
  * @param booting machines that need not answer yet
  */
-export function connectionFailure({ reports }: Survey, booting: readonly ClusterMachine[] = []): Failure | undefined {
+export function connectionFailure({ reports }: ClusterHealth, booting: readonly ClusterMachine[] = []): Failure | undefined {
   const first = [...reports].find(([machine]) => !booting.includes(machine));
   if (
     first === undefined ||
@@ -112,117 +112,117 @@ export function listProblems(problems: readonly Problem[]): ListedProblem[] {
 }
 
 /** Everything that keeps a cluster from being healthy. */
-export function healthProblems(survey: Survey): Problem[] {
+export function healthProblems(health: ClusterHealth): Problem[] {
   return [
-    ...survey.machines.flatMap((machine) => machineProblems(survey, machine)),
-    ...quorumProblems(survey),
-    ...serviceProblems(survey),
+    ...health.machines.flatMap((machine) => machineProblems(health, machine)),
+    ...quorumProblems(health),
+    ...serviceProblems(health),
   ];
 }
 
 /** The command that replaces machines. For fixed machines, it needs `access`. */
-export function replacing({ cluster }: Survey, machines: readonly ClusterMachine[]): string {
+export function replacing({ cluster }: ClusterHealth, machines: readonly ClusterMachine[]): string {
   const [{ nodes, resource }] = machines;
   return nodes.access === undefined && nodes.kind !== "scaling"
     ? `${nodes.stack.terraform.command} apply -replace='${resource}'`
     : cluster.command(["replace", ...rangesOf(machines).slice(0, MAX_ARGUMENTS)].join(" "), nodes.stack);
 }
 
-export function machineProblems(survey: Survey, machine: ClusterMachine, { allowsDrained = false } = {}): Problem[] {
-  if (machine instanceof PoolMember && survey.phaseOf(machine) !== "running") {
+export function machineProblems(health: ClusterHealth, machine: ClusterMachine, { allowsDrained = false } = {}): Problem[] {
+  if (machine instanceof PoolMember && health.phaseOf(machine) !== "running") {
     return [];
   }
-  const outage = outageOf(survey, machine);
+  const outage = outageOf(health, machine);
   if (outage !== undefined) {
     return [failed(machine, ...outage, "machine")];
   }
-  const { services = [] } = survey.reportOf(machine) ?? {};
+  const { services = [] } = health.reportOf(machine) ?? {};
   return [
-    ...services.flatMap(({ name, problem }) => (problem === null ? [] : unhealthyService(survey, machine, name, problem))),
-    ...agentProblems(survey, machine, allowsDrained),
+    ...services.flatMap(({ name, problem }) => (problem === null ? [] : unhealthyService(health, machine, name, problem))),
+    ...agentProblems(health, machine, allowsDrained),
   ];
 }
 
 /** Why a machine has no report. */
-function outageOf(survey: Survey, machine: ClusterMachine): [what: string, next: Advice] | undefined {
+function outageOf(health: ClusterHealth, machine: ClusterMachine): [what: string, next: Advice] | undefined {
   const ec2 = (action: string) => (machines: readonly ClusterMachine[]) => {
-    const ids = machines.slice(0, MAX_ARGUMENTS).map((each) => survey.instanceOf(each)?.id);
+    const ids = machines.slice(0, MAX_ARGUMENTS).map((each) => health.instanceOf(each)?.id);
     return awsCommand(machine, `ec2 ${action}-instances --instance-ids ${ids.join(" ")}`);
   };
-  const wait = () => survey.cluster.command("status --wait");
-  if (isStray(survey, machine)) {
+  const wait = () => health.cluster.command("status --wait");
+  if (isStray(health, machine)) {
     return ["has an instance that is not in Terraform's state", ec2("terminate")];
   }
-  if (survey.isOff(machine) && unfinishedRestores(machine.nodes).length > 0) {
+  if (health.isOff(machine) && unfinishedRestores(machine.nodes).length > 0) {
     return ["the restore is not finished", () => `cdktn deploy ${machine.nodes.stack.name}`];
   }
-  if (survey.isOff(machine)) {
-    const power = survey.powerOf(machine);
-    const replace: Advice = (machines) => replacing(survey, machines);
+  if (health.isOff(machine)) {
+    const power = health.powerOf(machine);
+    const replace: Advice = (machines) => replacing(health, machines);
     return [`the instance is ${power}`, { stopped: ec2("start"), terminated: replace }[String(power)] ?? wait];
   }
-  const report = survey.reports.get(machine);
+  const report = health.reports.get(machine);
   if (report instanceof MachineBusy) {
     return [`is busy: ${report.message}`, wait];
   }
-  return report instanceof Error ? [`cannot be reached: ${report.message}`, orReplace(survey, "systemctl --failed")] : undefined;
+  return report instanceof Error ? [`cannot be reached: ${report.message}`, orReplace(health, "systemctl --failed")] : undefined;
 }
 
 /** Runs a command on the first machine, or replaces those that their quorums can spare. */
-function orReplace(survey: Survey, command: string, volume?: string): Advice {
+function orReplace(health: ClusterHealth, command: string, volume?: string): Advice {
   return (machines) => {
-    const spare = machines.filter((machine) => machine.nodes.kind !== "hosts" && !isNeeded(survey, machine));
+    const spare = machines.filter((machine) => machine.nodes.kind !== "hosts" && !isNeeded(health, machine));
     return [
       inShell(command)(machines),
-      ...(spare.length === 0 ? [] : [`if the machine is broken: ${replacing(survey, spare)}`]),
+      ...(spare.length === 0 ? [] : [`if the machine is broken: ${replacing(health, spare)}`]),
       ...(spare.length === 1 && volume !== undefined ? [`if its data is damaged, add --volume ${volume}`] : []),
     ].join("; ");
   };
 }
 
-function unhealthyService(survey: Survey, machine: ClusterMachine, service: string, problem: string): Problem {
+function unhealthyService(health: ClusterHealth, machine: ClusterMachine, service: string, problem: string): Problem {
   const what = `${service} is not healthy: ${problem}`;
-  const disk = fullDiskOf(survey, machine);
+  const disk = fullDiskOf(health, machine);
   if (disk !== undefined) {
     // A new instance would get the same data volumes.
     return failed(machine, `${what}, and ${disk} is at least ${DISK_PERCENT.failed}% full`, forDisk(disk));
   }
   const log = `sudo journalctl -u ${service}`;
-  const quorum = survey.quorums.find((each) => each.service === service && each.members.has(machine));
+  const quorum = health.quorums.find((each) => each.service === service && each.members.has(machine));
   const volume = quorum && machine.volumes.find(({ name }) => name === service)?.name;
-  if (isDown(survey, machine, service)) {
-    return failed(machine, what, quorumsWork(survey) ? orReplace(survey, log, volume) : inShell(log), quorum?.name);
+  if (isDown(health, machine, service)) {
+    return failed(machine, what, quorumsWork(health) ? orReplace(health, log, volume) : inShell(log), quorum?.name);
   }
-  return failed(machine, what, forSurvivor(survey, machine) ?? orReplace(survey, log, volume));
+  return failed(machine, what, forSurvivor(health, machine) ?? orReplace(health, log, volume));
 }
 
-function agentProblems(survey: Survey, machine: ClusterMachine, allowsDrained: boolean): Problem[] {
-  const state = survey.agentState(machine) ?? "active";
+function agentProblems(health: ClusterHealth, machine: ClusterMachine, allowsDrained: boolean): Problem[] {
+  const state = health.agentState(machine) ?? "active";
   if (state === "active" || (state === "drained" && allowsDrained)) {
     return [];
   }
   if (state === "drained") {
-    const isDraining = survey.isDraining(machine);
-    return [failed(machine, `the agent is ${isDraining ? "draining" : state}`, forDrained(survey, isDraining))];
+    const isDraining = health.isDraining(machine);
+    return [failed(machine, `the agent is ${isDraining ? "draining" : state}`, forDrained(health, isDraining))];
   }
-  const disk = fullDiskOf(survey, machine);
+  const disk = fullDiskOf(health, machine);
   const log = `sudo journalctl -u ${machine.checks.find(({ kind }) => kind === "mesos-agent")?.service}`;
-  const repair: Advice = machine.nodes.access === undefined ? (machines) => replacing(survey, machines) : orReplace(survey, log);
+  const repair: Advice = machine.nodes.access === undefined ? (machines) => replacing(health, machines) : orReplace(health, log);
   // All agents register again after an election.
   return [
-    failed(machine, `the agent is ${state}`, disk === undefined ? (forSurvivor(survey, machine) ?? repair) : forDisk(disk)),
+    failed(machine, `the agent is ${state}`, disk === undefined ? (forSurvivor(health, machine) ?? repair) : forDisk(disk)),
   ];
 }
 
 /** Whether Terraform lost the instance that has the machine's interface, because it was killed. */
-export function isStray(survey: Survey, machine: ClusterMachine): boolean {
-  const instance = survey.instanceOf(machine);
+export function isStray(health: ClusterHealth, machine: ClusterMachine): boolean {
+  const instance = health.instanceOf(machine);
   return instance?.state === "running" && instance.id !== machine.instanceId;
 }
 
-function quorumProblems(survey: Survey): Problem[] {
-  const wait = () => `repair its members, and run ${survey.cluster.command("status --wait")}`;
-  return survey.quorums.flatMap(({ name, nodes, needed, voting, leader }) => {
+function quorumProblems(health: ClusterHealth): Problem[] {
+  const wait = () => `repair its members, and run ${health.cluster.command("status --wait")}`;
+  return health.quorums.flatMap(({ name, nodes, needed, voting, leader }) => {
     const problem =
       voting.length < needed
         ? `no quorum: ${voting.length} of the ${needed} needed members vote`
@@ -233,9 +233,9 @@ function quorumProblems(survey: Survey): Problem[] {
   });
 }
 
-function serviceProblems(survey: Survey): Problem[] {
+function serviceProblems(health: ClusterHealth): Problem[] {
   const log = (from: ClusterMachine, service: string) => () => inShell(`sudo journalctl -u ${service}`)([from]);
-  const unanswered = (name: string, service: string, { nodes, from, error }: Survey["masters" | "marathons"][number]) => {
+  const unanswered = (name: string, service: string, { nodes, from, error }: ClusterHealth["masters" | "marathons"][number]) => {
     if (nodes.access === undefined) {
       return [warning(`${name} on ${nodes.path}`, `not checked: ${error}`, () => "set `access`, and deploy the stack")];
     }
@@ -243,7 +243,7 @@ function serviceProblems(survey: Survey): Problem[] {
     return from === undefined ? [] : [failed(`${name} on ${nodes.path}`, `no answer: ${error}`, log(from, service))];
   };
   return [
-    ...survey.masters.flatMap((answer) =>
+    ...health.masters.flatMap((answer) =>
       answer.report === undefined
         ? unanswered("Masters", "mesos-master", answer)
         : answer.report.frameworks
@@ -256,7 +256,7 @@ function serviceProblems(survey: Survey): Problem[] {
               ),
             ),
     ),
-    ...survey.marathons.flatMap((answer) => {
+    ...health.marathons.flatMap((answer) => {
       const { service } = answer.marathon;
       if (answer.report === undefined) {
         return unanswered("Marathon", service, answer);
@@ -274,7 +274,7 @@ function serviceProblems(survey: Survey): Problem[] {
           const subject = `deployment of ${first}${count > 1 ? ` and ${count - 1} more` : ""}`;
           const goBack = () => `to go back, deploy the last good definition; for the cause, run ${inLog(first)()}`;
           return minutes < STUCK_MINUTES
-            ? warning(subject, "is running", () => survey.cluster.command("status --wait"))
+            ? warning(subject, "is running", () => health.cluster.command("status --wait"))
             : failed(subject, `has not finished after ${minutes} minutes`, goBack, "application");
         }),
       ];

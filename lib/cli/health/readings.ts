@@ -1,5 +1,5 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
-import { Survey } from "./survey";
+import { ClusterHealth } from "./cluster-health";
 
 export interface Disk {
   readonly machine: ClusterMachine;
@@ -13,30 +13,33 @@ export interface Certificate {
   readonly expires: Date;
 }
 
-/** What the masters report of agents that the survey did not ask. */
-export function ofAgents(survey: Survey, field: "disks" | "certificates"): Array<{ machine: ClusterMachine; value: number }> {
-  const values = new Map(survey.masters.map(({ nodes, report }) => [nodes, new Map(report?.[field])]));
-  return survey.machines.flatMap((machine) => {
-    const masters = survey.mastersOf(machine.nodes);
+/** What the masters report of agents that the reading did not ask. */
+export function ofAgents(
+  health: ClusterHealth,
+  field: "disks" | "certificates",
+): Array<{ machine: ClusterMachine; value: number }> {
+  const values = new Map(health.masters.map(({ nodes, report }) => [nodes, new Map(report?.[field])]));
+  return health.machines.flatMap((machine) => {
+    const masters = health.mastersOf(machine.nodes);
     const value = masters && values.get(masters.nodes)?.get(machine.fqdn);
-    return value === undefined || survey.reportOf(machine) !== undefined ? [] : { machine, value };
+    return value === undefined || health.reportOf(machine) !== undefined ? [] : { machine, value };
   });
 }
 
-export function disksOf(survey: Survey): Disk[] {
+export function disksOf(health: ClusterHealth): Disk[] {
   return [
-    ...[...survey.reports.keys()].flatMap(
-      (machine) => survey.reportOf(machine)?.disks.map((disk) => ({ machine, ...disk })) ?? [],
+    ...[...health.reports.keys()].flatMap(
+      (machine) => health.reportOf(machine)?.disks.map((disk) => ({ machine, ...disk })) ?? [],
     ),
-    ...ofAgents(survey, "disks").map(({ machine, value }) => ({ machine, path: "workDir", percent: value })),
+    ...ofAgents(health, "disks").map(({ machine, value }) => ({ machine, path: "workDir", percent: value })),
   ];
 }
 
-export function certificatesOf(survey: Survey): Certificate[] {
+export function certificatesOf(health: ClusterHealth): Certificate[] {
   return [
-    ...[...survey.reports.keys()].flatMap(
-      (machine) => survey.reportOf(machine)?.certificates.map((each) => ({ machine, ...each })) ?? [],
+    ...[...health.reports.keys()].flatMap(
+      (machine) => health.reportOf(machine)?.certificates.map((each) => ({ machine, ...each })) ?? [],
     ),
-    ...ofAgents(survey, "certificates").map(({ machine, value }) => ({ machine, path: "the agent", expires: value })),
+    ...ofAgents(health, "certificates").map(({ machine, value }) => ({ machine, path: "the agent", expires: value })),
   ].map((certificate) => ({ ...certificate, expires: new Date(certificate.expires * 1000) }));
 }

@@ -5,9 +5,9 @@ import { namesOf } from "../cluster/names";
 import { runProgram } from "../cluster/remote";
 import { Failure } from "../failure";
 import { mastersInput } from "../health/reports";
-import { agentsOf, Survey } from "../health/survey";
+import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { withReminders } from "../terminal/progress";
-import { Ledger } from "./ledger";
+import { FailureSummary } from "./failure-summary";
 import { Batch, byNodes } from "./order";
 
 /**
@@ -15,65 +15,75 @@ import { Batch, byNodes } from "./order";
  *
  * @param reason why all tasks end. Without it, only the agents restart, and only those with tasks without checkpoints are drained
  */
-export async function drain(survey: Survey, batch: Batch, ledger: Ledger, reason?: string): Promise<void> {
-  // An agent can register again after the survey. The drain looks for itself, and skips those that are still away.
+export async function drain(health: ClusterHealth, batch: Batch, summary: FailureSummary, reason?: string): Promise<void> {
+  // An agent can register again after the reading. The drain looks for itself, and skips those that are still away.
   const agents = batch.filter(
-    (machine) => isRegistered(survey, machine) || (survey.agentState(machine) !== undefined && !survey.isOff(machine)),
+    (machine) => isRegistered(health, machine) || (health.agentState(machine) !== undefined && !health.isOff(machine)),
   );
-  agents.forEach((agent) => ledger.drained.add(agent));
-  await changeAgents("drain", survey, agents, batch, reason);
+  agents.forEach((agent) => summary.drained.add(agent));
+  await changeAgents("drain", health, agents, batch, reason);
 }
 
-/** Reactivates the registered agents among machines, and waits for Marathon's applications. If no master answers, they stay in the ledger. */
-export async function reactivate(survey: Survey, machines: readonly ClusterMachine[], ledger: Ledger): Promise<void> {
-  noteDrained(survey, machines, ledger);
+/** Reactivates the registered agents among machines, and waits for Marathon's applications. If no master answers, they stay in the summary. */
+export async function reactivate(
+  health: ClusterHealth,
+  machines: readonly ClusterMachine[],
+  summary: FailureSummary,
+): Promise<void> {
+  noteDrained(health, machines, summary);
   for (const batch of byNodes(machines)) {
-    const agents = batch.filter((machine) => isRegistered(survey, machine));
-    await changeAgents("undrain", survey, agents, batch);
-    agents.forEach((agent) => ledger.drained.delete(agent));
+    const agents = batch.filter((machine) => isRegistered(health, machine));
+    await changeAgents("undrain", health, agents, batch);
+    agents.forEach((agent) => summary.drained.delete(agent));
   }
 }
 
 /** Takes over the agents that an earlier run can have drained. */
-export function noteDrained(survey: Survey, machines: readonly ClusterMachine[], ledger: Ledger): void {
-  for (const machine of machines.filter(({ nodes }) => survey.mastersOf(nodes)?.nodes.access !== undefined)) {
-    if (survey.agentState(machine)?.startsWith("drain") ?? true) {
-      ledger.drained.add(machine);
+export function noteDrained(health: ClusterHealth, machines: readonly ClusterMachine[], summary: FailureSummary): void {
+  for (const machine of machines.filter(({ nodes }) => health.mastersOf(nodes)?.nodes.access !== undefined)) {
+    if (health.agentState(machine)?.startsWith("drain") ?? true) {
+      summary.drained.add(machine);
     }
   }
 }
 
-/** Makes a last attempt for the agents in the ledger. Throws an error if one stays drained. */
-export async function reactivateRest(cluster: Cluster, ledger: Ledger): Promise<void> {
-  if (ledger.drained.size > 0) {
-    await reactivate(await Survey.of(cluster), [...ledger.drained], ledger);
+/** Makes a last attempt for the agents in the summary. Throws an error if one stays drained. */
+export async function reactivateRest(cluster: Cluster, summary: FailureSummary): Promise<void> {
+  if (summary.drained.size > 0) {
+    await reactivate(await ClusterHealth.of(cluster), [...summary.drained], summary);
   }
-  if (ledger.drained.size > 0) {
+  if (summary.drained.size > 0) {
     throw new Failure(
-      `cannot reactivate ${namesOf([...ledger.drained])}, because no master lists these agents`,
+      `cannot reactivate ${namesOf([...summary.drained])}, because no master lists these agents`,
       `repair the cluster with the help of ${cluster.command("status")}, and run this command again`,
     );
   }
 }
 
-function isRegistered(survey: Survey, machine: ClusterMachine): boolean {
-  return /^(active|drain)/.test(survey.agentState(machine) ?? "");
+function isRegistered(health: ClusterHealth, machine: ClusterMachine): boolean {
+  return /^(active|drain)/.test(health.agentState(machine) ?? "");
 }
 
 /** One master records the applications that lost tasks, so both commands use the first healthy master outside the batch. */
-async function changeAgents(command: DrainCommand, survey: Survey, agents: Batch, batch: Batch, reason?: string): Promise<void> {
+async function changeAgents(
+  command: DrainCommand,
+  health: ClusterHealth,
+  agents: Batch,
+  batch: Batch,
+  reason?: string,
+): Promise<void> {
   const [{ nodes }] = batch;
   const { grace = 0, drains } = agentsOf(nodes) ?? {};
-  const { from, nodes: masters } = survey.mastersOf(nodes) ?? {};
+  const { from, nodes: masters } = health.mastersOf(nodes) ?? {};
   if (agents.length === 0 || from === undefined) {
     return;
   }
-  const master = masters?.machines.find((machine) => !batch.includes(machine) && survey.runs(machine, "mesos-master")) ?? from;
+  const master = masters?.machines.find((machine) => !batch.includes(machine) && health.runs(machine, "mesos-master")) ?? from;
   const healthSeconds = nodes.access?.healthSeconds ?? SECONDS_TO_RECOVER;
   const seconds = grace + SECONDS_TO_REGISTER;
   const input = {
     ...{
-      masters: mastersInput(master, survey.checksOf(master)),
+      masters: mastersInput(master, health.checksOf(master)),
       agents: agents.map(({ fqdn }) => fqdn).join(" "),
       what: "agents",
       reason,

@@ -2,7 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { Failure } from "../failure";
 import { failed, healthProblems, listProblems, machineProblems, Problem } from "../health/problems";
-import { Survey } from "../health/survey";
+import { ClusterHealth } from "../health/cluster-health";
 import { printError } from "../terminal/output";
 
 const PAUSE_MILLISECONDS = 5000;
@@ -13,32 +13,32 @@ export function bootSeconds({ nodes }: Pick<ClusterMachine, "nodes">): number {
 }
 
 /** Whether a machine has no problem, except for a drained agent. */
-export function isUp(survey: Survey, machine: ClusterMachine): boolean {
-  return machineProblems(survey, machine, { allowsDrained: true }).length === 0;
+export function isUp(health: ClusterHealth, machine: ClusterMachine): boolean {
+  return machineProblems(health, machine, { allowsDrained: true }).length === 0;
 }
 
 /** Whether so many members are down that one new machine cannot become healthy. */
-export function lacksMembers({ quorums }: Survey): boolean {
+export function lacksMembers({ quorums }: ClusterHealth): boolean {
   return quorums.some(({ members, needed }) => [...members.values()].filter((state) => state !== "down").length < needed);
 }
 
 /** Waits until the services of new machines are healthy, and their agents have registered. */
-export function waitForMachines(before: Survey, batch: readonly ClusterMachine[]): Promise<Survey> {
+export function waitForMachines(before: ClusterHealth, batch: readonly ClusterMachine[]): Promise<ClusterHealth> {
   const status = () => before.cluster.command("status");
-  return waitFor(before, batch, (survey) =>
+  return waitFor(before, batch, (health) =>
     batch.flatMap((machine) => {
-      const own = survey.quorums.filter(({ members }) => members.has(machine));
+      const own = health.quorums.filter(({ members }) => members.has(machine));
       if (
-        lacksMembers(survey) &&
+        lacksMembers(health) &&
         own.length > 0 &&
         own.every(({ members }) => members.get(machine) !== "down") &&
-        survey.reportOf(machine)
+        health.reportOf(machine)
       ) {
         return [];
       }
-      const isHidden = before.agentState(machine) !== undefined && survey.agentState(machine) === undefined;
+      const isHidden = before.agentState(machine) !== undefined && health.agentState(machine) === undefined;
       return [
-        ...machineProblems(survey, machine, { allowsDrained: true }),
+        ...machineProblems(health, machine, { allowsDrained: true }),
         ...(isHidden ? [failed(machine, "the masters do not answer", status)] : []),
       ];
     }),
@@ -46,21 +46,21 @@ export function waitForMachines(before: Survey, batch: readonly ClusterMachine[]
 }
 
 /** Waits until everything that was healthy before a step is healthy again: other machines, agents, and applications. */
-export function waitForCluster(before: Survey, batch: readonly ClusterMachine[]): Promise<Survey> {
+export function waitForCluster(before: ClusterHealth, batch: readonly ClusterMachine[]): Promise<ClusterHealth> {
   const known = new Set(healthProblems(before).map(({ subject }) => subject));
   // Masters that answer again also report the agents that were drained all along.
-  const wasHidden = (survey: Survey, subject: Problem["subject"]) =>
-    typeof subject !== "string" && before.agentState(subject) === undefined && isUp(survey, subject);
-  return waitFor(before, batch, (survey) => [
-    ...healthProblems(survey).filter(
-      ({ severity, subject }) => severity === "failed" && !known.has(subject) && !wasHidden(survey, subject),
+  const wasHidden = (health: ClusterHealth, subject: Problem["subject"]) =>
+    typeof subject !== "string" && before.agentState(subject) === undefined && isUp(health, subject);
+  return waitFor(before, batch, (health) => [
+    ...healthProblems(health).filter(
+      ({ severity, subject }) => severity === "failed" && !known.has(subject) && !wasHidden(health, subject),
     ),
-    ...unlistedApplications(before, survey),
+    ...unlistedApplications(before, health),
   ]);
 }
 
 /** A report lists only the first unhealthy applications. Of the other ones, only the number can be compared. */
-function unlistedApplications(before: Survey, { cluster, marathons }: Survey): Problem[] {
+function unlistedApplications(before: ClusterHealth, { cluster, marathons }: ClusterHealth): Problem[] {
   return marathons.flatMap(({ marathon, report }, index) => {
     const added = (report?.unhealthyCount ?? 0) - (before.marathons[index].report?.unhealthyCount ?? Infinity);
     return added > 0
@@ -75,23 +75,23 @@ function unlistedApplications(before: Survey, { cluster, marathons }: Survey): P
 }
 
 /**
- * Surveys the cluster until it has none of some problems. Returns that survey.
+ * Reads the cluster's health until it has none of some problems. Returns that reading.
  *
  * @param limit gets the seconds for a boot of the batch, and returns the seconds to wait
  */
 export async function waitFor(
-  { cluster }: Survey,
+  { cluster }: ClusterHealth,
   batch: readonly ClusterMachine[],
-  problemsIn: (survey: Survey) => Problem[] | Promise<Problem[]>,
+  problemsIn: (health: ClusterHealth) => Problem[] | Promise<Problem[]>,
   limit = (boot: number) => boot,
-): Promise<Survey> {
+): Promise<ClusterHealth> {
   const seconds = limit(Math.max(0, ...batch.map(bootSeconds)));
   const end = Date.now() + seconds * 1000;
   for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
-    const survey = await Survey.of(cluster, { replaced: batch.filter(({ nodes }) => nodes.kind !== "scaling") });
-    const [first] = listProblems(await problemsIn(survey));
+    const health = await ClusterHealth.of(cluster, { replaced: batch.filter(({ nodes }) => nodes.kind !== "scaling") });
+    const [first] = listProblems(await problemsIn(health));
     if (first === undefined) {
-      return survey;
+      return health;
     }
     const text = `${first.subject}: ${first.what}`;
     if (Date.now() >= end) {

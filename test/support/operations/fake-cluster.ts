@@ -93,7 +93,7 @@ export class FakeCluster {
   public reset(): void {
     let number = 10;
     this.electing.clear();
-    rmSync(this.journal, { force: true });
+    rmSync(this.resumeFile, { force: true });
     this.terraform = this.newTerraform();
     this.machines = this.manifests.flatMap(([stack, manifests]) => {
       return manifests.flatMap((manifest) => {
@@ -136,14 +136,14 @@ export class FakeCluster {
 
   /** Interrupts the command of `run()`. */
   public interrupt(): void {
-    const { journal } = this;
-    const content = existsSync(journal) ? readFileSync(journal) : undefined;
-    this.afterRun = () => (content === undefined ? rmSync(journal, { force: true }) : writeFileSync(journal, content));
+    const { resumeFile } = this;
+    const content = existsSync(resumeFile) ? readFileSync(resumeFile) : undefined;
+    this.afterRun = () => (content === undefined ? rmSync(resumeFile, { force: true }) : writeFileSync(resumeFile, content));
     this.runner?.interrupt();
   }
 
   /** The file in which `replace` records its progress. */
-  public get journal(): string {
+  public get resumeFile(): string {
     return join(this.project.folder, "cdktf.out/stacks/mesos/unfinished-replacements.json");
   }
 

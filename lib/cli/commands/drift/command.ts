@@ -3,8 +3,8 @@ import { Command } from "commander";
 import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { Failure } from "../../failure";
 import { connectionFailure } from "../../health/problems";
-import { Survey } from "../../health/survey";
-import { Ledger } from "../../rolling/ledger";
+import { ClusterHealth } from "../../health/cluster-health";
+import { FailureSummary } from "../../rolling/failure-summary";
 import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
@@ -55,7 +55,7 @@ export function driftCommand(): Command {
         return;
       }
       await confirm(planOf(first), yes, json ? printError : print);
-      await Ledger.keep((ledger) => restore(first, deployed, stacks, ledger));
+      await FailureSummary.keep((summary) => restore(first, deployed, stacks, summary));
       const { findings } = await compare(cluster, deployed);
       report(
         findings,
@@ -68,13 +68,13 @@ export function driftCommand(): Command {
 type Comparison = Awaited<ReturnType<typeof compare>>;
 
 async function compare(cluster: Cluster, deployed: DeployedSettings) {
-  const survey = await Survey.of(cluster, { checkpoints: true });
-  const unreached = connectionFailure(survey);
+  const health = await ClusterHealth.of(cluster, { checkpoints: true });
+  const unreached = connectionFailure(health);
   if (unreached !== undefined) {
     throw unreached;
   }
-  const [machines, settings] = await Promise.all([compareMachines(survey), compareSettings(survey, deployed)]);
-  return { survey, machines, settings, findings: merged([machines, settings]) };
+  const [machines, settings] = await Promise.all([compareMachines(health), compareSettings(health, deployed)]);
+  return { health, machines, settings, findings: merged([machines, settings]) };
 }
 
 function report(findings: Findings, json: boolean, last?: string): void {
@@ -87,26 +87,26 @@ function report(findings: Findings, json: boolean, last?: string): void {
   process.exitCode = findings.differences.length > 0 ? HAS_DRIFT : findings.unchecked.length > 0 ? 1 : 0;
 }
 
-function planOf({ survey, machines, settings, findings }: Comparison): string {
+function planOf({ health, machines, settings, findings }: Comparison): string {
   const steps = [
-    ...machinePlan(survey, machines.repairs),
+    ...machinePlan(health, machines.repairs),
     ...settings.repairs.map(({ definition }) => `restore the ${subjectText(definition)}`),
   ];
   return [findingsText(findings), "", "Steps:", ...steps.map((step, index) => `  ${index + 1}. ${step}`), ""].join("\n");
 }
 
 async function restore(
-  { survey, machines, settings }: Comparison,
+  { health, machines, settings }: Comparison,
   deployed: DeployedSettings,
   stacks: readonly DeployedStack[],
-  ledger: Ledger,
+  summary: FailureSummary,
 ): Promise<void> {
-  const { cluster } = survey;
+  const { cluster } = health;
   await checkStates(stacks);
-  await repairMachines(cluster, machines.repairs, ledger);
+  await repairMachines(cluster, machines.repairs, summary);
   if (settings.repairs.length > 0) {
     // The question and the machines can have taken long. Somebody can have added to a group since.
-    const current = await Survey.of(cluster);
+    const current = await ClusterHealth.of(cluster);
     const steps = new Set(settings.repairs.map(({ definition }) => definition.step));
     const { repairs } = await compareSettings(current, deployed);
     if (machines.repairs.length > 0) {
@@ -115,7 +115,7 @@ async function restore(
     await repairSettings(
       current,
       repairs.filter(({ definition }) => steps.has(definition.step)),
-      ledger,
+      summary,
     );
   }
 }

@@ -4,7 +4,7 @@ import { runScript } from "../../cluster/remote";
 import { PoolMember } from "../../cluster/scaling-pool";
 import { Failure } from "../../failure";
 import { parseReport } from "../../health/reports";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { DeployedMachine, DeployedMachines } from "./deployed-machines";
 import { Difference, Findings, merged, notCompared } from "./findings";
@@ -46,16 +46,16 @@ const AGENT_IDENTITY = new RegExp(
 );
 
 /** Compares every machine. Those that start or leave in an Auto Scaling group do not count. */
-export async function compareMachines(survey: Survey): Promise<MachineFindings> {
-  const { cluster } = survey;
+export async function compareMachines(health: ClusterHealth): Promise<MachineFindings> {
+  const { cluster } = health;
   const stacks = new Map(cluster.stacks.map((stack) => [stack, new DeployedMachines(stack)]));
   const members = cluster.pools.flatMap((pool) => {
-    const group = survey.groupOf(pool);
+    const group = health.groupOf(pool);
     return group === undefined ? [] : membersIn(group, "running", "standby");
   });
   const compare = async (machine: ClusterMachine) => {
-    checkComparable(survey, machine);
-    return compareMachine(survey, machine, (stacks.get(machine.nodes.stack) as DeployedMachines).of(machine));
+    checkComparable(health, machine);
+    return compareMachine(health, machine, (stacks.get(machine.nodes.stack) as DeployedMachines).of(machine));
   };
   const compared = await mapConcurrently(
     [...cluster.machines, ...members],
@@ -63,7 +63,7 @@ export async function compareMachines(survey: Survey): Promise<MachineFindings> 
       compare(machine).catch(async (error: Error) => ((await hasLeft(machine)) ? {} : notCompared(machine, error))),
     CONNECTIONS,
   );
-  const groups = [...survey.groups].flatMap(([pool, group]) => (group instanceof Error ? notCompared(pool.name, group) : []));
+  const groups = [...health.groups].flatMap(([pool, group]) => (group instanceof Error ? notCompared(pool.name, group) : []));
   const removed = [...stacks]
     .filter(([stack]) => cluster.allNodes.some((nodes) => nodes.stack === stack && nodes.isChosen))
     .flatMap(([{ name }, deployed]) =>
@@ -74,15 +74,15 @@ export async function compareMachines(survey: Survey): Promise<MachineFindings> 
   return { ...merged([...compared, ...groups, ...removed]), repairs: compared.flatMap(({ repair }) => repair ?? []) };
 }
 
-function checkComparable(survey: Survey, machine: ClusterMachine): void {
+function checkComparable(health: ClusterHealth, machine: ClusterMachine): void {
   const { access, path, stack } = machine.nodes;
   if (access === undefined) {
     throw new Failure(`${path} has no \`access\``, "set it to MachineAccess.systemsManager() or MachineAccess.ssh()");
   }
-  if (survey.isOff(machine) && survey.powerOf(machine) !== "standby") {
-    throw new Failure(`its instance is ${survey.powerOf(machine)}`, `run ${survey.cluster.command("status")}`);
+  if (health.isOff(machine) && health.powerOf(machine) !== "standby") {
+    throw new Failure(`its instance is ${health.powerOf(machine)}`, `run ${health.cluster.command("status")}`);
   }
-  if (machine instanceof PoolMember && survey.requireGroup(machine.pool).outdated.includes(machine)) {
+  if (machine instanceof PoolMember && health.requireGroup(machine.pool).outdated.includes(machine)) {
     throw new Failure("it has booted with an earlier configuration", `deploy the stack ${stack.name}`);
   }
 }
@@ -97,7 +97,7 @@ async function ask(machine: ClusterMachine, deployed: DeployedMachine, shown: st
   return output.trim() === LEAVING ? { differences: [], added: [], isDrained: false } : parseReport(output);
 }
 
-async function compareMachine({ cluster }: Survey, machine: ClusterMachine, deployed: DeployedMachine): Promise<Compared> {
+async function compareMachine({ cluster }: ClusterHealth, machine: ClusterMachine, deployed: DeployedMachine): Promise<Compared> {
   const first = await ask(machine, deployed, []);
   const edited = first.differences.flatMap(({ name, changes }) => (changes.includes("the content differs") ? name : []));
   const {

@@ -4,9 +4,9 @@ import { namesOf } from "../../cluster/names";
 import { runScript } from "../../cluster/remote";
 import { PoolMember } from "../../cluster/scaling-pool";
 import { Failure } from "../../failure";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { drain, noteDrained, reactivate, reactivateRest } from "../../rolling/draining";
-import { Ledger } from "../../rolling/ledger";
+import { FailureSummary } from "../../rolling/failure-summary";
 import { roll } from "../../rolling/loop";
 import { batchesOf } from "../../rolling/order";
 import { mapConcurrently } from "../../subprocess/subprocess";
@@ -18,13 +18,13 @@ import { CONNECTIONS, MachineRepair } from "./machines";
 const SECONDS_TO_INSTALL = 1800;
 
 /** The steps of the repair in words. */
-export function machinePlan(survey: Survey, repairs: readonly MachineRepair[]): string[] {
+export function machinePlan(health: ClusterHealth, repairs: readonly MachineRepair[]): string[] {
   const byMachine = new Map(repairs.map((repair) => [repair.machine, repair]));
-  return batchesOf(survey, [...byMachine.keys()]).map((batch) => {
+  return batchesOf(health, [...byMachine.keys()]).map((batch) => {
     const own = batch.map((machine) => byMachine.get(machine) as MachineRepair);
-    const drained = own.filter((repair) => needsDrain(survey, repair)).map(({ machine }) => machine);
+    const drained = own.filter((repair) => needsDrain(health, repair)).map(({ machine }) => machine);
     const exposed = own
-      .filter((repair) => losesTasks(survey, repair) && !needsDrain(survey, repair) && canHaveTasks(survey, repair.machine))
+      .filter((repair) => losesTasks(health, repair) && !needsDrain(health, repair) && canHaveTasks(health, repair.machine))
       .map(({ machine }) => machine);
     const restarts = [...new Set(own.flatMap((repair) => repair.restarts))];
     return [
@@ -37,17 +37,21 @@ export function machinePlan(survey: Survey, repairs: readonly MachineRepair[]): 
 }
 
 /** Repairs machines in the order of a rolling update, and with its health checks. */
-export async function repairMachines(cluster: Cluster, repairs: readonly MachineRepair[], ledger: Ledger): Promise<void> {
+export async function repairMachines(
+  cluster: Cluster,
+  repairs: readonly MachineRepair[],
+  summary: FailureSummary,
+): Promise<void> {
   if (repairs.length === 0) {
     return;
   }
   const byMachine = new Map(repairs.map((repair) => [repair.machine, repair]));
-  const first = await Survey.of(cluster, { checkpoints: true });
+  const first = await ClusterHealth.of(cluster, { checkpoints: true });
   const withoutTasks = new Set(repairs.filter(({ isDrained }) => isDrained).map(({ machine }) => machine));
-  noteDrained(first, [...withoutTasks], ledger);
-  await roll(first, [...byMachine.keys()], async (survey, batch, progress) => {
+  noteDrained(first, [...withoutTasks], summary);
+  await roll(first, [...byMachine.keys()], async (health, batch, progress) => {
     const own = batch.map((machine) => byMachine.get(machine) as MachineRepair);
-    const toDrain = own.filter((repair) => needsDrain(survey, repair, first));
+    const toDrain = own.filter((repair) => needsDrain(health, repair, first));
     await mark(
       toDrain.map(({ machine }) => machine),
       "touch",
@@ -55,38 +59,38 @@ export async function repairMachines(cluster: Cluster, repairs: readonly Machine
     for (const reason of new Set(toDrain.map(({ endsTasks }) => endsTasks))) {
       const agents = toDrain.filter(({ endsTasks }) => endsTasks === reason).map(({ machine }) => machine);
       agents.forEach((agent) => withoutTasks.add(agent));
-      await drain(survey, agents, ledger, reason);
+      await drain(health, agents, summary, reason);
     }
-    ledger.note(batch, "partly repaired, and its services can be down");
+    summary.note(batch, "partly repaired, and its services can be down");
     await withReminders(`repairing ${namesOf(batch)} (${progress})`, () =>
       mapConcurrently(own, (repair) => repairMachine(repair, withoutTasks.has(repair.machine)), CONNECTIONS),
     );
-    ledger.note(batch, "repaired");
+    summary.note(batch, "repaired");
     await reactivate(
-      survey,
+      health,
       batch.filter((machine) => withoutTasks.has(machine)),
-      ledger,
+      summary,
     );
   });
-  await reactivateRest(cluster, ledger);
+  await reactivateRest(cluster, summary);
   await mark([...withoutTasks], "rm -f");
 }
 
-/** @param first the survey that knows the frameworks without checkpoints */
-function losesTasks(first: Survey, { machine, restartsAgent, endsTasks }: MachineRepair): boolean {
+/** @param first the reading that knows the frameworks without checkpoints */
+function losesTasks(first: ClusterHealth, { machine, restartsAgent, endsTasks }: MachineRepair): boolean {
   const hasFragileTasks = (first.mastersOf(machine.nodes)?.report?.withoutCheckpoints.length ?? 0) > 0;
   return endsTasks !== undefined || (restartsAgent && hasFragileTasks);
 }
 
-function canHaveTasks(survey: Survey, machine: ClusterMachine): boolean {
-  const isEmpty = survey.agentState(machine) === "drained" && !survey.isDraining(machine);
+function canHaveTasks(health: ClusterHealth, machine: ClusterMachine): boolean {
+  const isEmpty = health.agentState(machine) === "drained" && !health.isDraining(machine);
   return machine.checks.some(({ kind }) => kind === "mesos-agent") && !isEmpty;
 }
 
 /** An agent that an operator has drained stays as it is. */
-function needsDrain(survey: Survey, repair: MachineRepair, first = survey): boolean {
+function needsDrain(health: ClusterHealth, repair: MachineRepair, first = health): boolean {
   const { machine, isDrained } = repair;
-  return losesTasks(first, repair) && !(machine instanceof PoolMember) && (survey.agentState(machine) === "active" || isDrained);
+  return losesTasks(first, repair) && !(machine instanceof PoolMember) && (health.agentState(machine) === "active" || isDrained);
 }
 
 async function mark(machines: readonly ClusterMachine[], command: "touch" | "rm -f"): Promise<void> {

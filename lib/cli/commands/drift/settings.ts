@@ -6,8 +6,8 @@ import { clientOn, onAnyMachine } from "../../cluster/frameworks";
 import { runProgram, runScript, systemOf } from "../../cluster/remote";
 import { Failure } from "../../failure";
 import { mastersInput, parseReport } from "../../health/reports";
-import { Survey } from "../../health/survey";
-import { Ledger } from "../../rolling/ledger";
+import { ClusterHealth } from "../../health/cluster-health";
+import { FailureSummary } from "../../rolling/failure-summary";
 import { withReminders } from "../../terminal/progress";
 import { Definition, Removal, rulesOf } from "./definitions";
 import { DeployedDefinition, DeployedSettings, Service } from "./deployed-settings";
@@ -33,10 +33,13 @@ export type SettingFindings = Findings & { readonly repairs: readonly SettingRep
 const SECONDS_TO_COMPARE = 120;
 
 /** Compares each service with one program on one of its machines. */
-export async function compareSettings(survey: Survey, { services, unchecked }: DeployedSettings): Promise<SettingFindings> {
+export async function compareSettings(
+  health: ClusterHealth,
+  { services, unchecked }: DeployedSettings,
+): Promise<SettingFindings> {
   const compared = await Promise.all(
     services.map((service) =>
-      compareService(survey, service).catch((error: Error) => ({
+      compareService(health, service).catch((error: Error) => ({
         ...notCompared(`everything in ${service.name} of ${service.nodes.path}`, error),
         repairs: [],
       })),
@@ -45,18 +48,18 @@ export async function compareSettings(survey: Survey, { services, unchecked }: D
   return { ...merged([...compared, { unchecked }]), repairs: inOrder(compared.flatMap(({ repairs }) => repairs)) };
 }
 
-function machinesOf(survey: Survey, { nodes, name }: Service): ClusterMachine[] {
-  const machines = nodes.machines.filter((machine) => survey.runs(machine, name));
+function machinesOf(health: ClusterHealth, { nodes, name }: Service): ClusterMachine[] {
+  const machines = nodes.machines.filter((machine) => health.runs(machine, name));
   if (machines.length === 0) {
     throw nodes.access === undefined
       ? new Failure("its machines have no `access`", "set it to MachineAccess.systemsManager() or MachineAccess.ssh()")
-      : new Failure("it is healthy on no machine", `run ${survey.cluster.command("status")}`);
+      : new Failure("it is healthy on no machine", `run ${health.cluster.command("status")}`);
   }
   return machines;
 }
 
-function clientOf(survey: Survey, { framework, client = framework?.client }: Service, machine: ClusterMachine): object {
-  return client === undefined ? { masters: mastersInput(machine, survey.checksOf(machine)) } : clientOn(machine, client);
+function clientOf(health: ClusterHealth, { framework, client = framework?.client }: Service, machine: ClusterMachine): object {
+  return client === undefined ? { masters: mastersInput(machine, health.checksOf(machine)) } : clientOn(machine, client);
 }
 
 /** The input of the programs in `programs/cli/drift`, without the client. */
@@ -79,12 +82,12 @@ export function comparisonInput(
   };
 }
 
-async function compareService(survey: Survey, service: Service): Promise<SettingFindings> {
+async function compareService(health: ClusterHealth, service: Service): Promise<SettingFindings> {
   const { framework, definitions, unfinished } = service;
   const input = comparisonInput(framework === undefined ? {} : rulesOf(framework), definitions, unfinished);
   const program = pythonProgram(`cli.drift.${framework?.kind ?? "masters"}`);
-  const { changes, errors, unmanaged, unlisted } = await onAnyMachine(machinesOf(survey, service), async (machine) => {
-    const call = { program, input: () => ({ ...clientOf(survey, service, machine), ...input }) };
+  const { changes, errors, unmanaged, unlisted } = await onAnyMachine(machinesOf(health, service), async (machine) => {
+    const call = { program, input: () => ({ ...clientOf(health, service, machine), ...input }) };
     return parseReport<ServiceComparison>(
       await runProgram(machine, call, { seconds: 2 * SECONDS_TO_COMPARE, hasLongOutput: true }),
     );
@@ -155,14 +158,18 @@ function inOrder(repairs: readonly SettingRepair[]): SettingRepair[] {
 }
 
 /** Runs the programs of the deployment one at a time. Each waits until its application is healthy. */
-export async function repairSettings(survey: Survey, repairs: readonly SettingRepair[], ledger: Ledger): Promise<void> {
+export async function repairSettings(
+  health: ClusterHealth,
+  repairs: readonly SettingRepair[],
+  summary: FailureSummary,
+): Promise<void> {
   for (const [index, { service, definition }] of repairs.entries()) {
     const subject = subjectText(definition);
-    const [machine] = machinesOf(survey, service);
-    const input = () => ({ ...clientOf(survey, service, machine), ...definition.input });
+    const [machine] = machinesOf(health, service);
+    const input = () => ({ ...clientOf(health, service, machine), ...definition.input });
     // Its progress shows the values that it replaces, and Systems Manager would store them.
     const script = `exec > /dev/null\n${scriptFor({ program: pythonProgram(definition.program), input }, systemOf(machine))}`;
-    ledger.note(subject, "sent again, and possibly not healthy");
+    summary.note(subject, "sent again, and possibly not healthy");
     await withReminders(`restoring the ${subject} (${index + 1} of ${repairs.length})`, () =>
       runScript(machine, script, { seconds: Number(definition.input.seconds) + 120 }),
     ).catch(({ message }: Error) => {
@@ -171,6 +178,6 @@ export async function repairSettings(survey: Survey, repairs: readonly SettingRe
         "correct this, and run the command again to continue",
       );
     });
-    ledger.note(subject, "restored");
+    summary.note(subject, "restored");
   }
 }

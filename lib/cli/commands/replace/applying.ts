@@ -4,7 +4,7 @@ import { Change, describeChange } from "../../cluster/plan";
 import { newHostKeys, pinnedKeys } from "../../cluster/ssh";
 import { Failure } from "../../failure";
 import { machineProblems } from "../../health/problems";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { Batch, quorumsOf } from "../../rolling/order";
 import { withReminders } from "../../terminal/progress";
 
@@ -15,7 +15,7 @@ import { withReminders } from "../../terminal/progress";
  * @param run gets the apply after the plan has passed its checks
  */
 export async function replaceInstances(
-  survey: Survey,
+  health: ClusterHealth,
   batch: Batch,
   volumeNames: readonly string[],
   run: (apply: () => Promise<void>) => Promise<void>,
@@ -28,7 +28,7 @@ export async function replaceInstances(
   ];
   const targets = [...replaced, ...volumes.map(({ attachment }) => attachment)];
   // A refresh reads every machine of a pool. It is needed only if something can be missing.
-  const refresh = volumeNames.length > 0 || batch.some((machine) => survey.powerOf(machine) !== "running");
+  const refresh = volumeNames.length > 0 || batch.some((machine) => health.powerOf(machine) !== "running");
   const flags = [
     `-refresh=${refresh}`,
     ...replaced.map((address) => `-replace=${address}`),
@@ -36,7 +36,7 @@ export async function replaceInstances(
   ];
   await nodes.stack.terraform.withPlan(flags, async (plan, apply) => {
     const expected = new Set(targets);
-    const others = survey.cluster
+    const others = health.cluster
       .pendingIn(plan, nodes.stack)
       .filter((change) => !(expected.has(change.address) && creates(change)));
     if (others.length > 0) {
@@ -45,7 +45,7 @@ export async function replaceInstances(
         `deploy ${nodes.stack.name} first, or undo these changes`,
       );
     }
-    checkEmptyVolumes(survey, batch, plan.changes);
+    checkEmptyVolumes(health, batch, plan.changes);
     await run(() => withReminders(`Terraform replaces ${namesOf(batch)}`, apply));
   });
   await nodes.stack.readState();
@@ -56,8 +56,8 @@ function creates({ change }: Change): boolean {
 }
 
 /** A voter with an old copy would vote at once, and could undo acknowledged writes. */
-function checkEmptyVolumes(survey: Survey, [machine]: Batch, changes: readonly Change[]): void {
-  for (const { service } of quorumsOf(survey, machine)) {
+function checkEmptyVolumes(health: ClusterHealth, [machine]: Batch, changes: readonly Change[]): void {
+  for (const { service } of quorumsOf(health, machine)) {
     const { volume } = machine.volumes.find(({ name }) => name === service) ?? {};
     const snapshot = changes.find(({ address }) => address === volume)?.change.after?.snapshot_id;
     if (typeof snapshot === "string" && snapshot !== "") {
@@ -76,17 +76,17 @@ function checkEmptyVolumes(survey: Survey, [machine]: Batch, changes: readonly C
  * @param run gets the apply after the plan has passed its checks
  */
 export async function finish(
-  survey: Survey,
+  health: ClusterHealth,
   stack: DeployedStack,
   run: (apply: () => Promise<void>) => Promise<void>,
 ): Promise<string | undefined> {
-  const machines = survey.cluster.machines.filter(({ nodes }) => nodes.stack === stack);
-  const fresh = machines.filter(({ isFresh }) => isFresh);
+  const machines = health.cluster.machines.filter(({ nodes }) => nodes.stack === stack);
+  const fresh = machines.filter(({ awaitsUpdateStep }) => awaitsUpdateStep);
   if (fresh.length === 0) {
     return undefined;
   }
   const unknownKeys: string[] = [];
-  for (const machine of fresh.filter((each) => !survey.isOff(each))) {
+  for (const machine of fresh.filter((each) => !health.isOff(each))) {
     const keys = await newHostKeys(machine);
     if (keys.length > 0 && !keys.some((key) => pinnedKeys(machine).includes(key))) {
       unknownKeys.push(`  "${machine.hostname}": ${JSON.stringify(keys.join("\n"))},`);
@@ -95,12 +95,12 @@ export async function finish(
   if (unknownKeys.length > 0) {
     return [`Put the new host keys into \`hostKeys\`, and deploy ${stack.name}:`, ...unknownKeys].join("\n");
   }
-  const broken = machines.filter((machine) => machineProblems(survey, machine).length > 0);
+  const broken = machines.filter((machine) => machineProblems(health, machine).length > 0);
   if (broken.length > 0) {
     return `The next plan of ${stack.name} has steps for the new machines. Repair ${namesOf(broken)} before you deploy it.`;
   }
   return stack.terraform.withPlan(["-refresh=false"], async (plan, apply) => {
-    if (survey.cluster.pendingIn(plan, stack).length > 0) {
+    if (health.cluster.pendingIn(plan, stack).length > 0) {
       return `The next plan of ${stack.name} has steps for the new machines, beside your other changes.`;
     }
     await run(() => withReminders(`Terraform runs the update steps of ${namesOf(fresh)}`, apply)).catch((error) => {

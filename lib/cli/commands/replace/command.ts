@@ -4,7 +4,7 @@ import { namesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { connectionFailure } from "../../health/problems";
 import { reactivateRest } from "../../rolling/draining";
-import { Ledger } from "../../rolling/ledger";
+import { FailureSummary } from "../../rolling/failure-summary";
 import { batchesOf, checkStep } from "../../rolling/order";
 import { StackOptions } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
@@ -53,36 +53,36 @@ export function replaceCommand(): Command {
         cluster.requireAccess();
       }
       const selection = await select(cluster, names, volumes);
-      const { survey, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes } = selection;
+      const { health, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes } = selection;
       if ([...reasons, ...resumed, ...abandoned, ...poolMachines, ...refilling, ...renewals].length === 0) {
         print([...notes, `No ${notes.length > 0 ? "other " : ""}machine needs to be replaced.`].join("\n"));
         return;
       }
-      const unreached = connectionFailure(survey, resumed);
+      const unreached = connectionFailure(health, resumed);
       if (unreached !== undefined) {
         throw unreached;
       }
-      const batches = batchesOf(survey, [...reasons.keys()]);
+      const batches = batchesOf(health, [...reasons.keys()]);
       const first = [...abandoned, ...resumed];
       // Later steps are checked again in their turn.
-      batches.forEach((batch, index) => checkStep(survey, batch, volumes, [...first, ...batches.slice(0, index).flat()]));
+      batches.forEach((batch, index) => checkStep(health, batch, volumes, [...first, ...batches.slice(0, index).flat()]));
       if (batches.length + first.length === 0) {
-        [...poolMachines.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(survey, pool));
+        [...poolMachines.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(health, pool));
       }
       await confirm(planText(selection, batches), yes);
-      await Ledger.keep((ledger) => replaceAll(selection, ledger));
+      await FailureSummary.keep((summary) => replaceAll(selection, summary));
     });
 }
 
-async function replaceAll(selection: Selection, ledger: Ledger): Promise<void> {
-  const { journal, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals } = selection;
-  const { cluster } = selection.survey;
-  ledger.note(poolMachines, "not replaced");
-  renewals.forEach((_, { name }) => ledger.note(name, "not replaced"));
-  const survey = await new FixedMachines(selection, ledger).replace();
-  await reactivateRest(cluster, ledger);
-  journal.end(abandoned);
-  await replacePoolMachines(survey, selection, ledger);
+async function replaceAll(selection: Selection, summary: FailureSummary): Promise<void> {
+  const { resumeFile, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals } = selection;
+  const { cluster } = selection.health;
+  summary.note(poolMachines, "not replaced");
+  renewals.forEach((_, { name }) => summary.note(name, "not replaced"));
+  const health = await new FixedMachines(selection, summary).replace();
+  await reactivateRest(cluster, summary);
+  resumeFile.end(abandoned);
+  await replacePoolMachines(health, selection, summary);
 
   const count = reasons.size + poolMachines.length;
   [
@@ -96,12 +96,12 @@ async function replaceAll(selection: Selection, ledger: Ledger): Promise<void> {
   const waiting: string[] = [];
   for (const stack of stacks) {
     const own = replaced.filter(({ nodes }) => nodes.stack === stack);
-    const remainder = await finish(survey, stack, async (apply) => {
-      journal.amend(own, { stage: "updating" });
-      ledger.note(own, "replaced; after the update steps have finished, naming a machine replaces it again");
+    const remainder = await finish(health, stack, async (apply) => {
+      resumeFile.amend(own, { stage: "updating" });
+      summary.note(own, "replaced; after the update steps have finished, naming a machine replaces it again");
       await apply().catch((error) => {
         // Only a deployment repeats a failed step.
-        journal.end(own);
+        resumeFile.end(own);
         throw error;
       });
     });
@@ -111,7 +111,7 @@ async function replaceAll(selection: Selection, ledger: Ledger): Promise<void> {
     for (const [pool, renewal] of [...renewals].filter(([{ nodes }]) => nodes.stack === stack)) {
       // The group depends on the update steps of the masters.
       if (remainder === undefined) {
-        await renewPool(cluster, pool, renewal, ledger);
+        await renewPool(cluster, pool, renewal, summary);
         print(`Replaced the old machines of ${pool.name}.`);
       } else {
         waiting.push(pool.name);
@@ -120,10 +120,10 @@ async function replaceAll(selection: Selection, ledger: Ledger): Promise<void> {
   }
   // A deployment can have completed other runs.
   const completed = cluster.machines.filter(
-    (machine) => !machine.isFresh && journal.entryOf(machine)?.instanceId !== machine.instanceId,
+    (machine) => !machine.awaitsUpdateStep && resumeFile.entryOf(machine)?.instanceId !== machine.instanceId,
   );
-  journal.end([...replaced, ...completed]);
-  new Set([...poolMachines.map(({ pool }) => pool), ...refilling]).forEach(({ nodes }) => journal.endAll(nodes));
+  resumeFile.end([...replaced, ...completed]);
+  new Set([...poolMachines.map(({ pool }) => pool), ...refilling]).forEach(({ nodes }) => resumeFile.endAll(nodes));
   if (waiting.length > 0) {
     throw new Failure(
       `did not replace the machines of ${waiting.join(", ")}, because the update steps of other machines must run first`,

@@ -1,8 +1,8 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { drain, noteDrained, reactivate } from "../../rolling/draining";
-import { Ledger } from "../../rolling/ledger";
+import { FailureSummary } from "../../rolling/failure-summary";
 import { roll } from "../../rolling/loop";
 import { Batch, byNodes, checkStep, quorumsOf } from "../../rolling/order";
 import { isUp, lacksMembers, waitForCluster, waitForMachines } from "../../rolling/waiting";
@@ -15,44 +15,44 @@ import { Selection } from "./selection";
 export class FixedMachines {
   public constructor(
     private readonly selection: Selection,
-    private readonly ledger: Ledger,
+    private readonly summary: FailureSummary,
   ) {}
 
-  /** Completes or reverts the work of an earlier run, and then replaces the selected machines. Returns the last survey. */
-  public async replace(): Promise<Survey> {
-    const { survey: first, reasons, resumed, abandoned } = this.selection;
-    const { ledger } = this;
-    const begun = [...reasons.keys(), ...abandoned].filter((machine) => this.selection.journal.entryOf(machine) !== undefined);
-    ledger.note([...reasons.keys()], "not replaced");
+  /** Completes or reverts the work of an earlier run, and then replaces the selected machines. Returns the last reading. */
+  public async replace(): Promise<ClusterHealth> {
+    const { health: first, reasons, resumed, abandoned } = this.selection;
+    const { summary } = this;
+    const begun = [...reasons.keys(), ...abandoned].filter((machine) => this.selection.resumeFile.entryOf(machine) !== undefined);
+    summary.note([...reasons.keys()], "not replaced");
     begun.forEach((machine) => this.noteStopped(machine));
     noteDrained(
       first,
       [...resumed, ...begun].filter((machine) => !first.isOff(machine)),
-      ledger,
+      summary,
     );
     await this.putBack(first, abandoned);
     for (const batch of byNodes(resumed)) {
       await this.bringBack(first, batch);
       await waitForCluster(first, batch);
     }
-    return roll(await Survey.of(first.cluster), [...reasons.keys()], async (before, batch, progress) => {
+    return roll(await ClusterHealth.of(first.cluster), [...reasons.keys()], async (before, batch, progress) => {
       await this.replaceBatch(before, batch);
       await this.bringBack(before, batch);
       printError(`replaced ${namesOf(batch)} (${progress})`);
     });
   }
 
-  private async replaceBatch(before: Survey, batch: Batch): Promise<void> {
-    const { journal, volumes } = this.selection;
-    const { ledger } = this;
+  private async replaceBatch(before: ClusterHealth, batch: Batch): Promise<void> {
+    const { resumeFile, volumes } = this.selection;
+    const { summary } = this;
     checkStep(before, batch, volumes);
     printError(`planning the replacement of ${namesOf(batch)}`);
     await replaceInstances(before, batch, volumes, async (apply) => {
-      journal.begin(batch);
-      await drain(before, batch, ledger, "its instance is replaced");
+      resumeFile.begin(batch);
+      await drain(before, batch, summary, "its instance is replaced");
       try {
         await this.stopServices(before, batch);
-        ledger.note(batch, "being replaced by Terraform");
+        summary.note(batch, "being replaced by Terraform");
         await apply();
       } catch (error) {
         await this.recover(before, batch).catch(({ message }: Error) => printError(message));
@@ -61,66 +61,68 @@ export class FixedMachines {
     });
   }
 
-  private async stopServices(before: Survey, batch: Batch): Promise<void> {
-    const { journal, volumes } = this.selection;
+  private async stopServices(before: ClusterHealth, batch: Batch): Promise<void> {
+    const { resumeFile, volumes } = this.selection;
     // A member can have failed during the plan or the drain, and a leader can have changed.
-    const survey = quorumsOf(before, batch[0]).length > 0 ? await Survey.of(before.cluster) : before;
-    checkStep(survey, batch, volumes);
+    const health = quorumsOf(before, batch[0]).length > 0 ? await ClusterHealth.of(before.cluster) : before;
+    checkStep(health, batch, volumes);
     for (const machine of batch) {
-      await handOver(survey, machine, (stopped) => {
-        journal.amend([machine], { stopped, wasHealthy: isUp(survey, machine) });
+      await handOver(health, machine, (stopped) => {
+        resumeFile.amend([machine], { stopped, wasHealthy: isUp(health, machine) });
         this.noteStopped(machine);
       });
     }
   }
 
   /** After a failure, returns the instances that Terraform has left alone to the cluster. */
-  private async recover({ cluster }: Survey, batch: Batch): Promise<void> {
-    const { journal } = this.selection;
-    journal.amend(batch, { stage: "failed" });
+  private async recover({ cluster }: ClusterHealth, batch: Batch): Promise<void> {
+    const { resumeFile } = this.selection;
+    resumeFile.amend(batch, { stage: "failed" });
     batch.forEach((machine) => this.noteStopped(machine, "unless Terraform has ended the instance"));
     await batch[0].nodes.stack.readState();
-    const survey = await Survey.of(cluster);
-    const off = batch.filter((machine) => survey.isOff(machine));
-    const kept = batch.filter((machine) => !off.includes(machine) && journal.entryOf(machine)?.instanceId === machine.instanceId);
-    this.ledger.note(batch, "replaced, but not checked");
-    this.ledger.note(off, "not running");
+    const health = await ClusterHealth.of(cluster);
+    const off = batch.filter((machine) => health.isOff(machine));
+    const kept = batch.filter(
+      (machine) => !off.includes(machine) && resumeFile.entryOf(machine)?.instanceId === machine.instanceId,
+    );
+    this.summary.note(batch, "replaced, but not checked");
+    this.summary.note(off, "not running");
     kept.forEach((machine) => this.noteStopped(machine));
-    await this.putBack(survey, kept);
+    await this.putBack(health, kept);
   }
 
   /** Starts the services and reactivates the agents of machines that still have their old instance. */
-  private async putBack(survey: Survey, machines: readonly ClusterMachine[]): Promise<void> {
-    const { journal } = this.selection;
-    const stopped = machines.filter((machine) => journal.entryOf(machine)?.stopped !== undefined);
+  private async putBack(health: ClusterHealth, machines: readonly ClusterMachine[]): Promise<void> {
+    const { resumeFile } = this.selection;
+    const stopped = machines.filter((machine) => resumeFile.entryOf(machine)?.stopped !== undefined);
     for (const machine of stopped) {
-      await startServices(machine, journal.entryOf(machine)?.stopped ?? []);
+      await startServices(machine, resumeFile.entryOf(machine)?.stopped ?? []);
     }
-    this.ledger.note(machines, "not replaced");
-    const healthy = stopped.filter((machine) => journal.entryOf(machine)?.wasHealthy);
-    await reactivate(healthy.length > 0 ? await waitForMachines(survey, healthy) : survey, machines, this.ledger);
-    journal.end(machines.filter((machine) => !this.ledger.drained.has(machine)));
+    this.summary.note(machines, "not replaced");
+    const healthy = stopped.filter((machine) => resumeFile.entryOf(machine)?.wasHealthy);
+    await reactivate(healthy.length > 0 ? await waitForMachines(health, healthy) : health, machines, this.summary);
+    resumeFile.end(machines.filter((machine) => !this.summary.drained.has(machine)));
   }
 
   /** Waits for new machines, and reactivates their agents. */
-  private async bringBack(before: Survey, batch: Batch): Promise<void> {
-    this.ledger.note(batch, "replaced, but not healthy yet");
-    const survey = await waitForMachines(before, batch).catch((error) => {
-      this.selection.journal.amend(batch, { stage: "failed" });
+  private async bringBack(before: ClusterHealth, batch: Batch): Promise<void> {
+    this.summary.note(batch, "replaced, but not healthy yet");
+    const health = await waitForMachines(before, batch).catch((error) => {
+      this.selection.resumeFile.amend(batch, { stage: "failed" });
       throw error;
     });
-    if (lacksMembers(survey)) {
+    if (lacksMembers(health)) {
       printError(`${namesOf(batch)} runs, but too many other members are down for a quorum`);
     }
-    this.ledger.note(batch, "replaced");
-    await reactivate(survey, batch, this.ledger);
+    this.summary.note(batch, "replaced");
+    await reactivate(health, batch, this.summary);
   }
 
   private noteStopped(machine: ClusterMachine, condition?: string): void {
-    const { stopped, instanceId } = this.selection.journal.entryOf(machine) ?? {};
+    const { stopped, instanceId } = this.selection.resumeFile.entryOf(machine) ?? {};
     if (instanceId === machine.instanceId) {
       const state = stopped === undefined ? "not replaced" : `${stopped.join(", ")} stopped`;
-      this.ledger.note([machine], condition === undefined ? state : `${state}, ${condition}`);
+      this.summary.note([machine], condition === undefined ? state : `${state}, ${condition}`);
     }
   }
 }

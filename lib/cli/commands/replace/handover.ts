@@ -4,7 +4,7 @@ import { namesOf } from "../../cluster/names";
 import { runScript, systemOf } from "../../cluster/remote";
 import { Failure } from "../../failure";
 import { failed, Problem } from "../../health/problems";
-import { areAsked, Quorum, Survey } from "../../health/survey";
+import { areAsked, Quorum, ClusterHealth } from "../../health/cluster-health";
 import { leadersOn, quorumsOf } from "../../rolling/order";
 import { waitFor } from "../../rolling/waiting";
 import { printError } from "../../terminal/output";
@@ -22,7 +22,11 @@ const SECONDS_TO_ELECT = 180;
  *
  * @param onStop gets all stopped services before each further stop
  */
-export async function handOver(before: Survey, machine: ClusterMachine, onStop: (services: string[]) => void): Promise<void> {
+export async function handOver(
+  before: ClusterHealth,
+  machine: ClusterMachine,
+  onStop: (services: string[]) => void,
+): Promise<void> {
   const checks = areAsked(machine.nodes) && before.reportOf(machine) ? before.checksOf(machine) : [];
   const all = checks.filter(({ kind }) => kind !== "mesos-agent").map(({ service }) => service);
   const zooKeeper = checks.filter(({ kind }) => kind === "zookeeper").map(({ service }) => service);
@@ -41,9 +45,9 @@ export async function handOver(before: Survey, machine: ClusterMachine, onStop: 
       }
       printError(`${error.what}; continuing, because it leads nothing`);
     });
-    const problemsIn = (survey: Survey) => {
-      checkOtherMembers(before, survey, machine);
-      return missingLeaders(before, survey, machine, stopped);
+    const problemsIn = (health: ClusterHealth) => {
+      checkOtherMembers(before, health, machine);
+      return missingLeaders(before, health, machine, stopped);
     };
     await waitFor(before, [machine], problemsIn, () => SECONDS_TO_ELECT);
   }
@@ -59,7 +63,7 @@ function canSpare({ leader, voting, needed }: Quorum, machine: ClusterMachine): 
 }
 
 /** Throws an error if a quorum now needs the machine, so that the caller starts its services again at once. */
-function checkOtherMembers(before: Survey, { cluster, quorums }: Survey, machine: ClusterMachine): void {
+function checkOtherMembers(before: ClusterHealth, { cluster, quorums }: ClusterHealth, machine: ClusterMachine): void {
   quorums.forEach(({ name, members, needed }, index) => {
     const others = [...members.keys()].filter((member) => member !== machine);
     const down = others.filter((member) => members.get(member) === "down");
@@ -73,10 +77,15 @@ function checkOtherMembers(before: Survey, { cluster, quorums }: Survey, machine
 }
 
 /** The services that the other machines could lead before, and do not lead now. */
-function missingLeaders(before: Survey, survey: Survey, machine: ClusterMachine, stopped: readonly string[]): Problem[] {
-  const status = () => survey.cluster.command("status");
+function missingLeaders(
+  before: ClusterHealth,
+  health: ClusterHealth,
+  machine: ClusterMachine,
+  stopped: readonly string[],
+): Problem[] {
+  const status = () => health.cluster.command("status");
   const quorums = before.quorums.flatMap((old, index) => {
-    const { name, service, needed, voting, leader } = survey.quorums[index];
+    const { name, service, needed, voting, leader } = health.quorums[index];
     const isLeaving = (member?: ClusterMachine) => member === machine && stopped.includes(service);
     const leads = leader !== undefined && !isLeaving(leader) && voting.filter((member) => !isLeaving(member)).length >= needed;
     return canSpare(old, machine) && !leads ? name : [];
@@ -84,11 +93,11 @@ function missingLeaders(before: Survey, survey: Survey, machine: ClusterMachine,
   const marathons = before.marathons.flatMap(({ nodes, marathon, report }, index) => {
     const couldLead =
       report !== undefined && nodes.machines.some((other) => other !== machine && before.runs(other, marathon.service));
-    const leader = survey.marathons[index].report?.leader;
+    const leader = health.marathons[index].report?.leader;
     const isLeaving = [machine.fqdn, machine.address].includes(String(leader)) && stopped.includes(marathon.service);
     return couldLead && (leader === undefined || isLeaving) ? "Marathon" : [];
   });
-  // Other machines cannot disturb a leader.
+  // Only stopping a voter or Marathon causes an election.
   const matters = quorumsOf(before, machine).length > 0 || before.marathons.some(({ nodes }) => nodes === machine.nodes);
   return matters ? [...quorums, ...marathons].map((name) => failed(name, `no leader without ${machine.hostname}`, status)) : [];
 }

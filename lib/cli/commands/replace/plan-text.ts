@@ -1,16 +1,16 @@
 import { namesOf, shortList } from "../../cluster/names";
-import { agentsOf } from "../../health/survey";
+import { agentsOf } from "../../health/cluster-health";
 import { Batch, batchesOf, leadersOn, quorumsOf } from "../../rolling/order";
 import { columns } from "../../terminal/output";
 import { Selection } from "./selection";
 
 /** What the user confirms. */
 export function planText(
-  { survey, reasons, resumed, abandoned, poolMachines, refilling, renewals, volumes, notes }: Selection,
+  { health, reasons, resumed, abandoned, poolMachines, refilling, renewals, volumes, notes }: Selection,
   batches: readonly Batch[],
 ): string {
   const fixed = batches.map((batch) => {
-    const led = leadersOn(survey, batch[0]);
+    const led = leadersOn(health, batch[0]);
     const remarks = [
       ...(agentsOf(batch[0].nodes) ? ["drained first"] : []),
       ...(led.length > 0 ? [`hands over the lead of ${led.join(", ")} first`] : []),
@@ -19,7 +19,7 @@ export function planText(
   });
   const rows = [
     ...fixed,
-    ...batchesOf(survey, poolMachines).map((batch) => [namesOf(batch), "named", "tasks end before the new machines start"]),
+    ...batchesOf(health, poolMachines).map((batch) => [namesOf(batch), "named", "tasks end before the new machines start"]),
     ...[...renewals].map(([{ name }, { reason }]) => [name, reason, "a tenth at a time, new machines first"]),
   ].map((row, index) => [String(index + 1), ...row]);
   const losses = batches.flat().flatMap((machine) =>
@@ -28,11 +28,11 @@ export function planText(
       .map(({ name, volume, id }) => {
         const snapshot =
           machine.nodes.stack.state.get(volume)?.final_snapshot === true ? "after a final snapshot" : "without a snapshot";
-        const isCopied = quorumsOf(survey, machine).some(({ service }) => service === name);
+        const isCopied = quorumsOf(health, machine).some(({ service }) => service === name);
         return `Terraform deletes the volume ${id ?? name} ${snapshot}. ${isCopied ? `${machine.hostname} copies its data from the other members.` : "The new volume is empty."}`;
       }),
   );
-  const led = new Set(batches.flat().flatMap((machine) => leadersOn(survey, machine)));
+  const led = new Set(batches.flat().flatMap((machine) => leadersOn(health, machine)));
   return [
     ...(abandoned.length > 0
       ? [`An earlier run did not replace ${namesOf(abandoned)}. This run starts their services, and reactivates their agents.`]

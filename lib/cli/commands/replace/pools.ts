@@ -5,8 +5,8 @@ import { describeChange } from "../../cluster/plan";
 import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
 import { Failure } from "../../failure";
 import { failed } from "../../health/problems";
-import { agentsOf, Survey } from "../../health/survey";
-import { Ledger } from "../../rolling/ledger";
+import { agentsOf, ClusterHealth } from "../../health/cluster-health";
+import { FailureSummary } from "../../rolling/failure-summary";
 import { roll } from "../../rolling/loop";
 import { bootSeconds, waitFor } from "../../rolling/waiting";
 import { printError } from "../../terminal/output";
@@ -40,9 +40,12 @@ export async function rejectPoolNames(cluster: Cluster, names: readonly string[]
 }
 
 /** The machines with these host names or instance IDs. A group forgets its machines, so a missing name is misspelled or replaced already. */
-export function poolMachinesNamed(survey: Survey, names: readonly string[]): { poolMachines: PoolMember[]; missing: string[] } {
-  const pools = names.length === 0 ? [] : survey.cluster.pools.filter(({ nodes }) => nodes.isChosen);
-  const all = pools.flatMap((pool) => [...survey.requireGroup(pool).phases.keys()]);
+export function poolMachinesNamed(
+  health: ClusterHealth,
+  names: readonly string[],
+): { poolMachines: PoolMember[]; missing: string[] } {
+  const pools = names.length === 0 ? [] : health.cluster.pools.filter(({ nodes }) => nodes.isChosen);
+  const all = pools.flatMap((pool) => [...health.requireGroup(pool).phases.keys()]);
   const matches = names.map((name) => {
     const found = all.filter(({ hostname, fqdn, instanceId }) => [hostname, fqdn, instanceId].includes(name));
     if (found.length > 1) {
@@ -54,56 +57,60 @@ export function poolMachinesNamed(survey: Survey, names: readonly string[]): { p
 }
 
 /** Throws an error if the group would replace no machine, or if new agents could not register. */
-export function checkCanReplace(survey: Survey, pool: ScalingPool): void {
+export function checkCanReplace(health: ClusterHealth, pool: ScalingPool): void {
   const { name, nodes } = pool;
-  const suspended = survey.groupOf(pool)?.suspended.filter((process) => REPLACING_PROCESSES.includes(process)) ?? [];
+  const suspended = health.groupOf(pool)?.suspended.filter((process) => REPLACING_PROCESSES.includes(process)) ?? [];
   if (suspended.length > 0) {
     throw new Failure(
       `the Auto Scaling group of ${name} cannot replace machines, because it has suspended ${suspended.join(", ")}`,
       `run ${resumeCommand(pool, suspended)}`,
     );
   }
-  const masters = survey.mastersOf(nodes);
+  const masters = health.mastersOf(nodes);
   if (masters?.error !== undefined && masters.nodes.access !== undefined) {
     throw new Failure(
       `new machines of ${name} could not register, because the masters do not answer: ${masters.error}`,
-      `repair the masters first, with the help of ${survey.cluster.command("status")}`,
+      `repair the masters first, with the help of ${health.cluster.command("status")}`,
     );
   }
 }
 
 /** Terminates the named machines in batches, and waits until their groups have replaced them. */
 export async function replacePoolMachines(
-  first: Survey,
-  { poolMachines, refilling, journal }: Selection,
-  ledger: Ledger,
+  first: ClusterHealth,
+  { poolMachines, refilling, resumeFile }: Selection,
+  summary: FailureSummary,
 ): Promise<void> {
-  let survey = first;
+  let health = first;
   for (const pool of refilling) {
-    survey = await waitForReplacements(survey, pool, []);
+    health = await waitForReplacements(health, pool, []);
   }
-  await roll(survey, poolMachines, async (before, machines, progress) => {
+  await roll(health, poolMachines, async (before, machines, progress) => {
     const batch = machines as readonly PoolMember[];
     const [{ pool }] = batch;
     checkCanReplace(before, pool);
     printError(`terminating ${namesOf(batch)}`);
-    journal.begin(batch);
-    ledger.note(batch, "terminating, without a replacement in service yet");
+    resumeFile.begin(batch);
+    summary.note(batch, "terminating, without a replacement in service yet");
     for (const machine of batch.filter((each) => before.phaseOf(each) !== "leaving")) {
       await terminate(machine);
     }
     await waitForReplacements(before, pool, batch);
-    ledger.note(batch, "replaced");
+    summary.note(batch, "replaced");
     printError(`replaced ${namesOf(batch)} (${progress})`);
   });
 }
 
 /** A machine is in service only after its agent has registered, so this needs no `access`. */
-function waitForReplacements(before: Survey, pool: ScalingPool, terminated: readonly PoolMember[]): Promise<Survey> {
-  const shortage = async (survey: Survey) => {
-    const { desired } = survey.requireGroup(pool);
-    const running = survey.runningIn(pool);
-    if (running.length >= desired && terminated.every((member) => survey.phaseOf(member) === "leaving")) {
+function waitForReplacements(
+  before: ClusterHealth,
+  pool: ScalingPool,
+  terminated: readonly PoolMember[],
+): Promise<ClusterHealth> {
+  const shortage = async (health: ClusterHealth) => {
+    const { desired } = health.requireGroup(pool);
+    const running = health.runningIn(pool);
+    if (running.length >= desired && terminated.every((member) => health.phaseOf(member) === "leaving")) {
       return [];
     }
     const failure = await launchFailure(pool);
@@ -121,7 +128,12 @@ export interface Renewal {
 }
 
 /** Lets the pool's step in Terraform replace its outdated machines, with a saved plan that changes nothing else. */
-export async function renewPool(cluster: Cluster, pool: ScalingPool, { hasNewImage }: Renewal, ledger: Ledger): Promise<void> {
+export async function renewPool(
+  cluster: Cluster,
+  pool: ScalingPool,
+  { hasNewImage }: Renewal,
+  summary: FailureSummary,
+): Promise<void> {
   const { name, addresses, manifest, nodes } = pool;
   const replaced = hasNewImage ? [manifest.configuration] : manifest.steps;
   const flags = [
@@ -138,10 +150,10 @@ export async function renewPool(cluster: Cluster, pool: ScalingPool, { hasNewIma
         `deploy ${nodes.stack.name} first, or undo these changes`,
       );
     }
-    checkCanReplace(await Survey.of(cluster), pool);
-    ledger.note(name, "has old and new machines");
+    checkCanReplace(await ClusterHealth.of(cluster), pool);
+    summary.note(name, "has old and new machines");
     await withReminders(`Terraform replaces the machines of ${name}`, apply);
   });
-  ledger.note(name, "replaced");
+  summary.note(name, "replaced");
   await nodes.stack.readState();
 }

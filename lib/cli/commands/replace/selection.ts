@@ -6,17 +6,17 @@ import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { Failure } from "../../failure";
 import { isStray, machineProblems } from "../../health/problems";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { isUp } from "../../rolling/waiting";
 import { otherVersion } from "../../stacks/manifests";
 import { withReminders } from "../../terminal/progress";
-import { Journal } from "./journal";
+import { ResumeFile } from "./resume-file";
 import { isPoolMachineName, poolMachinesNamed, rejectPoolNames, Renewal } from "./pools";
 
-/** The work of one run. It comes from the state, the journal, and the running cluster, so a run continues where the previous one stopped. */
+/** The work of one run. It comes from the state, the resume file, and the running cluster, so a run continues where the previous one stopped. */
 export interface Selection {
-  readonly survey: Survey;
-  readonly journal: Journal;
+  readonly health: ClusterHealth;
+  readonly resumeFile: ResumeFile;
   /** Names of the data volumes that are replaced too. */
   readonly volumes: readonly string[];
   readonly stacks: readonly DeployedStack[];
@@ -54,26 +54,28 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   checkNamed(named, volumes);
   const candidates = names.length > 0 ? named : chosen.filter(({ nodes }) => nodes.kind !== "hosts");
   const pools = names.length > 0 ? [] : chosenPools;
-  const journal = new Journal();
-  const begun = chosen.filter((machine) => journal.entryOf(machine) !== undefined);
+  const resumeFile = new ResumeFile();
+  const begun = chosen.filter((machine) => resumeFile.entryOf(machine) !== undefined);
   const stacks = [...new Set([...candidates, ...begun, ...pools].map(({ nodes }) => nodes.stack))];
   const notUpdated = begun.filter((machine) => !isUpdated(machine));
   const { outdated, images, pending } = await compare(cluster, stacks);
   // If the update steps were complete before this command started, a name is a new request.
   const hasWaited = notUpdated.some(isUpdated);
   const isUnfinished = (machine: ClusterMachine) =>
-    machine.isFresh || (journal.entryOf(machine)?.stage === "updating" && (hasWaited || !named.includes(machine)));
-  const fresh = chosen.filter(({ nodes, isFresh }) => isFresh && stacks.includes(nodes.stack));
-  const survey = await Survey.of(cluster, { replaced: fresh });
+    machine.awaitsUpdateStep || (resumeFile.entryOf(machine)?.stage === "updating" && (hasWaited || !named.includes(machine)));
+  const fresh = chosen.filter(({ nodes, awaitsUpdateStep }) => awaitsUpdateStep && stacks.includes(nodes.stack));
+  const health = await ClusterHealth.of(cluster, { replaced: fresh });
   const done = new Set(
-    begun.filter(isUnfinished).filter((machine) => wasReplaced(survey, machine, journal, named.includes(machine) ? volumes : [])),
+    begun
+      .filter(isUnfinished)
+      .filter((machine) => wasReplaced(health, machine, resumeFile, named.includes(machine) ? volumes : [])),
   );
   const reasonOf = (machine: ClusterMachine) => {
     if (volumes.length > 0 && !done.has(machine)) {
       return `with the ${volumes.length > 1 ? "volumes" : "volume"} ${volumes.join(", ")}`;
     }
     const isNamed = names.length > 0 && !done.has(machine);
-    return survey.powerOf(machine) === "terminated"
+    return health.powerOf(machine) === "terminated"
       ? "has no instance"
       : (outdated.get(machine) ?? (isNamed ? "named" : undefined));
   };
@@ -81,9 +83,9 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   const skipped = wanted.filter(({ nodes }) => nodes.access === undefined);
   const machines = wanted.filter(({ nodes }) => nodes.access !== undefined);
   const reasons = new Map(machines.map((machine) => [machine, String(reasonOf(machine))]));
-  const stray = machines.find((machine) => isStray(survey, machine));
+  const stray = machines.find((machine) => isStray(health, machine));
   if (stray !== undefined) {
-    const [{ what, next }] = machineProblems(survey, stray);
+    const [{ what, next }] = machineProblems(health, stray);
     throw new Failure(
       `${stray.hostname} ${what}, probably because Terraform was killed`,
       `run ${next([stray])}, and then this command again`,
@@ -91,15 +93,15 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   }
   // A broken machine would make the deployment fail.
   const changed = machines.filter(({ steps }) => steps.some((step) => pending.has(step)));
-  const healthy = changed.filter((machine) => isUp(survey, machine));
+  const healthy = changed.filter((machine) => isUp(health, machine));
   if (healthy.length > 0) {
     throw new Failure(
       `the stack has undeployed changes for ${namesOf(healthy)}, which new instances would boot with`,
       `deploy ${healthy[0].nodes.stack.name} first, or undo these changes`,
     );
   }
-  const { poolMachines, missing } = poolMachinesNamed(survey, namesInPools);
-  const terminatedIn = (name: string) => chosenPools.filter((pool) => wasTerminated(pool, name, journal));
+  const { poolMachines, missing } = poolMachinesNamed(health, namesInPools);
+  const terminatedIn = (name: string) => chosenPools.filter((pool) => wasTerminated(pool, name, resumeFile));
   const unknown = missing.filter((name) => terminatedIn(name).length === 0);
   if (unknown.length > 0 && unknown.length === names.length) {
     throw new Failure(
@@ -117,47 +119,54 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
     ...(changed.length > 0 ? [`${namesOf(changed)} will boot with changes of the stack that were not deployed yet.`] : []),
     ...(skipped.length > 0 ? [`Skipping ${namesOf(skipped)}: without \`access\`, this command cannot check new machines.`] : []),
   ];
-  // A broken new machine must stop this run too, because the next batch would break in the same way. Names let the user repair it.
+  // A broken new machine must stop this run too, because the next batch would break in the same way.
+  // Skip this check for named machines, so that a broken one can be replaced.
   const resumed = chosen.filter(
     (machine) => !reasons.has(machine) && (done.has(machine) || (names.length === 0 && fresh.includes(machine))),
   );
   const abandoned = begun.filter(
-    (machine) => !reasons.has(machine) && journal.entryOf(machine)?.instanceId === machine.instanceId && !survey.isOff(machine),
+    (machine) =>
+      !reasons.has(machine) && resumeFile.entryOf(machine)?.instanceId === machine.instanceId && !health.isOff(machine),
   );
-  const renewals = new Map(pools.flatMap((pool) => renewalOf(survey, pool, images.get(pool), pending)));
-  return { survey, journal, volumes, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes };
+  const renewals = new Map(pools.flatMap((pool) => renewalOf(health, pool, images.get(pool), pending)));
+  return { health, resumeFile, volumes, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes };
 }
 
 /** Terraform removes a step from the state before it repeats the step. */
-function isUpdated({ step, isFresh }: ClusterMachine): boolean {
-  return step !== undefined && !isFresh;
+function isUpdated({ step, awaitsUpdateStep }: ClusterMachine): boolean {
+  return step !== undefined && !awaitsUpdateStep;
 }
 
 /** Whether an unfinished run has given a machine a new instance and these new volumes. One that has failed counts only once it is healthy. */
-function wasReplaced(survey: Survey, machine: ClusterMachine, journal: Journal, volumes: readonly string[]): boolean {
-  const { instanceId, volumes: old = {}, stage } = journal.entryOf(machine) ?? {};
+function wasReplaced(
+  health: ClusterHealth,
+  machine: ClusterMachine,
+  resumeFile: ResumeFile,
+  volumes: readonly string[],
+): boolean {
+  const { instanceId, volumes: old = {}, stage } = resumeFile.entryOf(machine) ?? {};
   return (
     machine.instanceId !== instanceId &&
     machine.volumes.every(({ name, id }) => !volumes.includes(name) || id !== old[name]) &&
-    (isUp(survey, machine) || (stage === undefined && ["pending", "running", undefined].includes(survey.powerOf(machine))))
+    (isUp(health, machine) || (stage === undefined && ["pending", "running", undefined].includes(health.powerOf(machine))))
   );
 }
 
-function wasTerminated({ nodes }: ScalingPool, name: string, journal: Journal): boolean {
-  return Object.entries(journal.entriesOf(nodes.stack)).some(
+function wasTerminated({ nodes }: ScalingPool, name: string, resumeFile: ResumeFile): boolean {
+  return Object.entries(resumeFile.entriesOf(nodes.stack)).some(
     ([fqdn, entry]) => entry.nodes === nodes.path && [fqdn, fqdn.split(".")[0], entry.instanceId].includes(name),
   );
 }
 
 /** @param image the difference in words, if there is a newer one */
 function renewalOf(
-  survey: Survey,
+  health: ClusterHealth,
   pool: ScalingPool,
   image: string | undefined,
   pending: ReadonlySet<string>,
 ): Array<[ScalingPool, Renewal]> {
   const { name, nodes } = pool;
-  const { length: count } = survey.requireGroup(pool).outdated;
+  const { length: count } = health.requireGroup(pool).outdated;
   if (image === undefined && count === 0) {
     return [];
   }

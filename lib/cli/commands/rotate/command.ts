@@ -3,8 +3,8 @@ import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf, shortList } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { connectionFailure } from "../../health/problems";
-import { Survey } from "../../health/survey";
-import { Ledger } from "../../rolling/ledger";
+import { ClusterHealth } from "../../health/cluster-health";
+import { FailureSummary } from "../../rolling/failure-summary";
 import { batchesOf, leadersOn } from "../../rolling/order";
 import { StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
@@ -59,17 +59,17 @@ async function rotate(
       "store your new certificates, and run the command without this option",
     );
   }
-  const survey = await Survey.of(cluster, { checkpoints: true });
+  const health = await ClusterHealth.of(cluster, { checkpoints: true });
   const changesAuthority = stored !== undefined && (authority || stored.isChanging);
   if (changesAuthority) {
     stored.checkNext();
-    checkComplete(survey, stored.hasExpired);
+    checkComplete(health, stored.hasExpired);
   }
   const renewed = (certificates && !changesAuthority ? stored?.all : stored?.due) ?? [];
   const changing = [...renewed, ...(changesAuthority ? [stored.authority] : [])];
-  const machines = new RunningMachines(survey);
+  const machines = new RunningMachines(health);
   const running = await machines.inspect().catch((error: Error) => {
-    const cause = connectionFailure(survey) ?? error;
+    const cause = connectionFailure(health) ?? error;
     throw cause instanceof Failure ? new Failure(`this run changed nothing: ${cause.what}`, cause.fix) : cause;
   });
   // After an interrupted run, a starting machine can be the last one with old values.
@@ -77,7 +77,7 @@ async function rotate(
   checkChanges(first, aclsChanged);
 
   const skipped = cluster.machines.filter(
-    (machine) => machine.nodes.access === undefined || (survey.isOff(machine) && survey.powerOf(machine) !== "pending"),
+    (machine) => machine.nodes.access === undefined || (health.isOff(machine) && health.powerOf(machine) !== "pending"),
   );
   const notes = [
     ...(skipped.length > 0 ? [`${namesOf(skipped)}: not running or without \`access\`. The next boot fetches the secrets.`] : []),
@@ -93,9 +93,9 @@ async function rotate(
     ...(renewed.length > 0 ? [`Renews ${renewed.length} of ${stored?.all.length} certificates.`] : []),
     ...(changesAuthority ? authorityPlan(stored) : []),
   ];
-  await confirm([...goals, ...restartPlan(survey, first, new Set(changing)), ...notes].join("\n"), yes);
+  await confirm([...goals, ...restartPlan(health, first, new Set(changing)), ...notes].join("\n"), yes);
 
-  await Ledger.keep(async (ledger) => {
+  await FailureSummary.keep(async (summary) => {
     const updated = new Set<ClusterMachine>();
     const install = async (reports: Reports) => {
       checkChanges(reports, aclsChanged);
@@ -104,7 +104,7 @@ async function rotate(
       if (unplanned.length > 0) {
         throw new Failure(`${shortList(unplanned)} changed since the plan`, "run the command again");
       }
-      (await rollOut(cluster, reports, ledger)).forEach((machine) => updated.add(machine));
+      (await rollOut(cluster, reports, summary)).forEach((machine) => updated.add(machine));
     };
     const fleet: Fleet = {
       inspect: () => machines.inspect(),
@@ -112,18 +112,18 @@ async function rotate(
         await install(await machines.inspect());
         await install(await machines.inspectLate());
         if (changesAuthority) {
-          checkNoNewAgents(await Survey.of(cluster));
+          checkNoNewAgents(await ClusterHealth.of(cluster));
         }
       },
     };
     if (renewed.length > 0) {
-      ledger.note("the stored certificates", "partly renewed; a machine that boots before the next run can get a wrong key");
+      summary.note("the stored certificates", "partly renewed; a machine that boots before the next run can get a wrong key");
       await withReminders("renewing the certificates", async () => stored?.renew(renewed, certificates));
-      ledger.note("the stored certificates", "renewed");
+      summary.note("the stored certificates", "renewed");
     }
     const onStep = (step: string) => {
       printError(step);
-      ledger.note("the new authority", `in ${step}`);
+      summary.note("the new authority", `in ${step}`);
     };
     const waiting = changesAuthority ? await replaceAuthority(stored, fleet, onStep) : await fleet.update();
     print(`Updated ${updated.size} ${updated.size === 1 ? "machine" : "machines"}.`);
@@ -155,7 +155,7 @@ function authorityPlan({ authority, isChanging, hasExpired }: StoredCertificates
 }
 
 /** @param changing parameters that the command is about to change */
-function restartPlan(survey: Survey, reports: Reports, changing: ReadonlySet<string>): string[] {
+function restartPlan(health: ClusterHealth, reports: Reports, changing: ReadonlySet<string>): string[] {
   const stale = new Set(staleMachines(reports));
   const filesOf = (machine: ClusterMachine) =>
     (reports.get(machine)?.files ?? []).filter(
@@ -168,22 +168,22 @@ function restartPlan(survey: Survey, reports: Reports, changing: ReadonlySet<str
       { ...report, services: [...report.services, ...filesOf(machine).flatMap(({ readers }) => readers)] },
     ]),
   );
-  const interruption = interruptionBy(survey, reports);
-  const rows = batchesOf(survey, machines).map((batch, index) => {
-    const led = leadersOn(survey, batch[0]);
+  const interruption = interruptionBy(health, reports);
+  const rows = batchesOf(health, machines).map((batch, index) => {
+    const led = leadersOn(health, batch[0]);
     const step = interruption === undefined ? index + 1 : 1;
     return [String(step), namesOf(batch), servicesOf(planned, batch), led.length > 0 ? `leader of ${led.join(", ")}` : ""];
   });
   const { all: passwords } = changedPasswords(reports);
   const drained = machines.filter((machine) => reports.get(machine)?.isDrained);
-  const fragile = survey.quorums.filter(
+  const fragile = health.quorums.filter(
     ({ nodes, members, needed, service }) =>
       members.size === needed && planned.get(nodes.machines[0])?.services.includes(service),
   );
   return [
     ...(rows.length > 0 ? columns([["Step", "Machines", "Restarts", ""], ...rows]) : []),
     ...(drained.length > 0 ? [`Reactivates ${namesOf(drained)}, which an earlier run has drained.`] : []),
-    ...taskLosses(survey, planned),
+    ...taskLosses(health, planned),
     ...(passwords.length > 0 ? [`Changed: ${passwords.join(", ")}. Clients outside these machines need the new values.`] : []),
     ...(interruption === undefined
       ? fragile.map(({ name }) => `INTERRUPTION: the quorum of ${name} needs every member, so each restart interrupts it.`)
@@ -192,9 +192,9 @@ function restartPlan(survey: Survey, reports: Reports, changing: ReadonlySet<str
 }
 
 /** Mesos ends the tasks of a framework without checkpoints when their agent restarts. */
-function taskLosses(survey: Survey, planned: Reports): string[] {
+function taskLosses(health: ClusterHealth, planned: Reports): string[] {
   const agents = [...planned].filter(([machine, { services }]) => restartsAgent(machine, services));
-  const reports = [...new Set(agents.map(([{ nodes }]) => survey.mastersOf(nodes)?.report))];
+  const reports = [...new Set(agents.map(([{ nodes }]) => health.mastersOf(nodes)?.report))];
   const names = reports.flatMap((report) => report?.withoutCheckpoints ?? []);
   return [
     ...(names.length > 0

@@ -2,9 +2,9 @@ import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { certificatesOf } from "../../health/readings";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { drain, noteDrained, reactivate, reactivateRest } from "../../rolling/draining";
-import { Ledger } from "../../rolling/ledger";
+import { FailureSummary } from "../../rolling/failure-summary";
 import { roll } from "../../rolling/loop";
 import { waitForCluster, waitForMachines } from "../../rolling/waiting";
 import { mapConcurrently } from "../../subprocess/subprocess";
@@ -24,19 +24,19 @@ export function servicesOf(reports: Reports, machines: readonly ClusterMachine[]
 }
 
 /** Why machines with old and new secrets cannot work together, if they cannot. */
-export function interruptionBy(survey: Survey, reports: Reports): string | undefined {
+export function interruptionBy(health: ClusterHealth, reports: Reports): string | undefined {
   const { shared } = changedPasswords(reports);
   if (shared.length > 0) {
     return `servers accept only one value of ${shared.join(", ")}`;
   }
-  if (certificatesOf(survey).some(({ path, expires }) => path.startsWith("/etc/mesos/tls/") && Number(expires) < Date.now())) {
+  if (certificatesOf(health).some(({ path, expires }) => path.startsWith("/etc/mesos/tls/") && Number(expires) < Date.now())) {
     return "certificates have expired";
   }
   return [...reports.values()].some(({ isInterrupted }) => isInterrupted) ? "an earlier run has begun such a restart" : undefined;
 }
 
 /** Brings the stored secrets to the machines. Returns those that it changed. */
-export async function rollOut(cluster: Cluster, reports: Reports, ledger: Ledger): Promise<ClusterMachine[]> {
+export async function rollOut(cluster: Cluster, reports: Reports, summary: FailureSummary): Promise<ClusterMachine[]> {
   const stale = staleMachines(reports);
   if (stale.length === 0) {
     return [];
@@ -44,14 +44,14 @@ export async function rollOut(cluster: Cluster, reports: Reports, ledger: Ledger
   const reportOf = (machine: ClusterMachine) => reports.get(machine) as SecretsReport;
   const onEach = <Result>(machines: readonly ClusterMachine[], action: (machine: ClusterMachine) => Promise<Result>) =>
     mapConcurrently(machines, action, CONNECTIONS);
-  const first = await Survey.of(cluster, { checkpoints: true });
+  const first = await ClusterHealth.of(cluster, { checkpoints: true });
   const drained = stale.filter((machine) => reportOf(machine).isDrained);
-  noteDrained(first, drained, ledger);
-  ledger.note(stale, "without the stored secrets");
-  const release = async (survey: Survey, agents: readonly ClusterMachine[]) => {
-    await reactivate(survey, agents, ledger);
+  noteDrained(first, drained, summary);
+  summary.note(stale, "without the stored secrets");
+  const release = async (health: ClusterHealth, agents: readonly ClusterMachine[]) => {
+    await reactivate(health, agents, summary);
     await onEach(
-      agents.filter((agent) => !ledger.drained.has(agent)),
+      agents.filter((agent) => !summary.drained.has(agent)),
       (agent) => markDrained(agent, false),
     );
   };
@@ -59,39 +59,39 @@ export async function rollOut(cluster: Cluster, reports: Reports, ledger: Ledger
   if (interruptionBy(first, reports) === undefined) {
     // Masters never drain the machines of an Auto Scaling group.
     const toDrain = new Set(cluster.machines.filter((machine) => losesTasks(first, machine, reports)));
-    await roll(first, stale, async (survey, batch, progress) => {
+    await roll(first, stale, async (health, batch, progress) => {
       // Systems Manager would try for minutes to reach a machine that has ended. One that boots again fetches the secrets itself.
-      const running = batch.filter((machine) => survey.powerOf(machine) === "standby" || !survey.isOff(machine));
+      const running = batch.filter((machine) => health.powerOf(machine) === "standby" || !health.isOff(machine));
       const agents = running.filter((machine) => toDrain.has(machine));
       if (agents.length > 0) {
         await onEach(agents, (agent) => markDrained(agent, true));
-        await drain(survey, agents, ledger);
+        await drain(health, agents, summary);
       }
       const services = servicesOf(reports, batch);
-      ledger.note(running, `restarting ${services}, which can be down`);
+      summary.note(running, `restarting ${services}, which can be down`);
       const changed = await withReminders(`restarting ${services} on ${namesOf(batch)} (${progress})`, () =>
         onEach(running, (machine) => update(machine, reportOf(machine))),
       );
       updated.push(...running.filter((_, index) => changed[index]));
-      ledger.note(running, "with the stored secrets");
+      summary.note(running, "with the stored secrets");
       await release(
-        survey,
+        health,
         running.filter((machine) => toDrain.has(machine) || drained.includes(machine)),
       );
     });
   } else {
-    ledger.note(stale, `restarting ${servicesOf(reports, stale)} together, which can be down until the next run`);
+    summary.note(stale, `restarting ${servicesOf(reports, stale)} together, which can be down until the next run`);
     await withReminders(`writing the secrets of ${namesOf(stale)}`, () =>
       onEach(stale, (machine) => writeFiles(machine, reportOf(machine))),
     );
     await withReminders(`restarting ${servicesOf(reports, stale)} together`, () => restartAll(stale));
     await waitForMachines(first, stale);
-    ledger.note(stale, "with the stored secrets");
+    summary.note(stale, "with the stored secrets");
     await release(await waitForCluster(first, stale), drained);
     updated.push(...stale);
   }
-  const rest = [...ledger.drained];
-  await reactivateRest(cluster, ledger);
+  const rest = [...summary.drained];
+  await reactivateRest(cluster, summary);
   await onEach(rest, (agent) => markDrained(agent, false));
   return updated;
 }
@@ -102,8 +102,8 @@ export function restartsAgent({ checks }: ClusterMachine, services: readonly str
 }
 
 /** Whether a restart of the machine's agent can end the tasks of a framework without checkpoints. */
-function losesTasks(survey: Survey, machine: ClusterMachine, reports: Reports): boolean {
-  const frameworks = survey.mastersOf(machine.nodes)?.report?.withoutCheckpoints ?? [];
+function losesTasks(health: ClusterHealth, machine: ClusterMachine, reports: Reports): boolean {
+  const frameworks = health.mastersOf(machine.nodes)?.report?.withoutCheckpoints ?? [];
   return frameworks.length > 0 && restartsAgent(machine, reports.get(machine)?.services);
 }
 

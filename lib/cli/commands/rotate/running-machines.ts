@@ -5,7 +5,7 @@ import { namesOf } from "../../cluster/names";
 import { runScript } from "../../cluster/remote";
 import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
 import { failed } from "../../health/problems";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { waitFor } from "../../rolling/waiting";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { withReminders } from "../../terminal/progress";
@@ -28,11 +28,11 @@ export function hasSecrets({ manifest }: ScalingPool): boolean {
 export class RunningMachines {
   private starting: readonly ClusterMachine[] = [];
 
-  public constructor(private readonly survey: Survey) {}
+  public constructor(private readonly health: ClusterHealth) {}
 
   /** Compares the machines that run now. */
   public async inspect(): Promise<Reports> {
-    const { machines, pools } = this.survey.cluster;
+    const { machines, pools } = this.health.cluster;
     const fixed = machines.filter(({ nodes }) => nodes.access !== undefined);
     const [instances, groups] = await Promise.all([
       // Over SSH, the command works without AWS. It must then reach every machine.
@@ -52,24 +52,24 @@ export class RunningMachines {
     if (starting.length === 0) {
       return new Map();
     }
-    const next = () => this.survey.cluster.command("status");
-    const stillStarting = async (survey: Survey) => {
-      const found = await mapConcurrently(starting, (machine) => isStarting(survey, machine), CONNECTIONS);
+    const next = () => this.health.cluster.command("status");
+    const stillStarting = async (health: ClusterHealth) => {
+      const found = await mapConcurrently(starting, (machine) => isStarting(health, machine), CONNECTIONS);
       return starting.filter((_, index) => found[index]).map((machine) => failed(machine, "still starting", next));
     };
-    const settled = await waitFor(this.survey, starting, stillStarting, (boot) => boot + SECONDS_TO_ABANDON);
+    const settled = await waitFor(this.health, starting, stillStarting, (boot) => boot + SECONDS_TO_ABANDON);
     const late = starting.filter((machine) => settled.powerOf(machine) === "standby" || !settled.isOff(machine));
     return late.length === 0 ? new Map() : compare(late);
   }
 }
 
 /** EC2 calls an instance running before it accepts connections. A group puts it into service only after its boot. */
-async function isStarting(survey: Survey, machine: ClusterMachine): Promise<boolean> {
+async function isStarting(health: ClusterHealth, machine: ClusterMachine): Promise<boolean> {
   if (machine instanceof PoolMember) {
-    return (survey.phaseOf(machine) ?? "starting") === "starting";
+    return (health.phaseOf(machine) ?? "starting") === "starting";
   }
-  if (survey.isOff(machine)) {
-    return survey.powerOf(machine) === "pending";
+  if (health.isOff(machine)) {
+    return health.powerOf(machine) === "pending";
   }
   return runScript(machine, "true", { seconds: 60 }).then(
     () => false,

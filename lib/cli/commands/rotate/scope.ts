@@ -4,7 +4,7 @@ import { checkLocation } from "../../aws/location";
 import { Cluster } from "../../cluster/cluster";
 import { namesOf, shortList } from "../../cluster/names";
 import { Failure } from "../../failure";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { secretsOf } from "../../secrets/generated";
 import { ParameterStore } from "../../secrets/parameter-store";
 import { Stack, StackOptions, stackReader } from "../../stacks/stacks";
@@ -91,8 +91,8 @@ export async function checkPools(cluster: Cluster): Promise<void> {
  *
  * @param hasExpired whether the old authority has expired. No master can answer then, and other agents are locked out already
  */
-export function checkComplete(survey: Survey, hasExpired: boolean): void {
-  const { cluster, masters } = survey;
+export function checkComplete(health: ClusterHealth, hasExpired: boolean): void {
+  const { cluster, masters } = health;
   const withoutAccess = cluster.machines.filter(({ nodes }) => nodes.access === undefined && nodes.certificates.length > 0);
   if (withoutAccess.length > 0) {
     throw new Failure(`${namesOf(withoutAccess)} cannot get a new authority without \`access\``, "set it, and deploy the stack");
@@ -103,7 +103,7 @@ export function checkComplete(survey: Survey, hasExpired: boolean): void {
   if (!hasExpired && masters.some(({ report }) => report === undefined)) {
     throw new Failure("a new authority needs the list of agents, and no master answered", `run ${cluster.command("status")}`);
   }
-  const poolMachines = cluster.pools.flatMap((pool) => [...survey.requireGroup(pool).phases.keys()]);
+  const poolMachines = cluster.pools.flatMap((pool) => [...health.requireGroup(pool).phases.keys()]);
   const known = new Set([...cluster.machines, ...poolMachines].map(({ fqdn }) => fqdn));
   const couldHaveEnded = (name: string) => cluster.pools.some(({ domainName }) => name.endsWith(`.${domainName}`));
   // The masters list the agent of a lost machine for a while.
@@ -119,7 +119,7 @@ export function checkComplete(survey: Survey, hasExpired: boolean): void {
 }
 
 /** Throws an error if a deployment has added fixed agents since this run read the state. They can have booted with the old authority. */
-export function checkNoNewAgents({ cluster, masters }: Survey): void {
+export function checkNoNewAgents({ cluster, masters }: ClusterHealth): void {
   const known = new Set(cluster.machines.map(({ fqdn }) => fqdn));
   const added = masters
     .flatMap(({ report }) => [...(report?.agents.keys() ?? [])])

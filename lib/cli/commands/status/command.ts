@@ -4,7 +4,7 @@ import { Cluster } from "../../cluster/cluster";
 import { shortList } from "../../cluster/names";
 import { connectionFailure, healthProblems, listProblems, Problem } from "../../health/problems";
 import { disksOf } from "../../health/readings";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { print, printError } from "../../terminal/output";
 import { capacityProblems, groupWarnings } from "./pool-problems";
@@ -39,30 +39,30 @@ export function statusCommand(): Command {
       const read = stackReader(options);
       const cluster = await Cluster.find(options, names, read);
       cluster.requireAccess();
-      const [{ survey, health }, pending, backup] = await Promise.all([
-        healthySurvey(cluster, wait === true ? timeout : 0),
+      const [{ health, healthIssues }, pending, backup] = await Promise.all([
+        waitUntilHealthy(cluster, wait === true ? timeout : 0),
         pendingChanges(cluster),
         lastBackup(cluster),
       ]);
-      const unchecked = uncheckedIn(survey, backup.isUnknown === true);
-      const unreached = connectionFailure(survey);
+      const unchecked = uncheckedIn(health, backup.isUnknown === true);
+      const unreached = connectionFailure(health);
       if (unreached !== undefined) {
         if (json !== true) {
-          const off = health.filter(({ subject }) => typeof subject !== "string" && survey.isOff(subject));
+          const off = healthIssues.filter(({ subject }) => typeof subject !== "string" && health.isOff(subject));
           print(
-            screenWithoutMachines(statusOf(survey, [...off, ...backup.problems], [], { lastBackup: backup.time }), unchecked),
+            screenWithoutMachines(statusOf(health, [...off, ...backup.problems], [], { lastBackup: backup.time }), unchecked),
           );
         }
         throw unreached;
       }
-      const [ofGroups, sample] = await Promise.all([groupWarnings(survey), sampledRootDisks(survey)]);
-      const disks = [...disksOf(survey), ...sample.disks];
+      const [ofGroups, sample] = await Promise.all([groupWarnings(health), sampledRootDisks(health)]);
+      const disks = [...disksOf(health), ...sample.disks];
       const problems = [
-        ...[...health, ...upkeepProblems(survey, disks), ...sample.problems, ...ofGroups],
-        ...[...pending.problems(survey), ...backup.problems],
+        ...[...healthIssues, ...upkeepProblems(health, disks), ...sample.problems, ...ofGroups],
+        ...[...pending.problems(health), ...backup.problems],
       ];
       const status = statusOf(
-        survey,
+        health,
         problems,
         disks,
         { pendingChanges: pending.changes, lastBackup: backup.time },
@@ -70,7 +70,7 @@ export function statusCommand(): Command {
       );
       if (status.healthy) {
         // Without a group's machines, nobody has checked their agents.
-        cluster.pools.forEach((pool) => survey.requireGroup(pool));
+        cluster.pools.forEach((pool) => health.requireGroup(pool));
       }
       print(json === true ? JSON.stringify(status, undefined, 2) : screen(status, unchecked));
       process.exitCode = status.healthy ? 0 : NOT_HEALTHY;
@@ -84,15 +84,15 @@ function minutes(text: string): number {
   return Number(text);
 }
 
-/** The first survey without failures, or the last one within the time. */
-async function healthySurvey(cluster: Cluster, timeout: number): Promise<{ survey: Survey; health: Problem[] }> {
+/** The first reading without failures, or the last one within the time. */
+async function waitUntilHealthy(cluster: Cluster, timeout: number): Promise<{ health: ClusterHealth; healthIssues: Problem[] }> {
   const end = Date.now() + timeout * 60_000;
   for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
-    const survey = await Survey.of(cluster, { inspect: true });
-    const health = [...healthProblems(survey), ...(await capacityProblems(survey))];
-    const failures = listProblems(health).filter(({ severity }) => severity === "failed");
+    const health = await ClusterHealth.of(cluster, { inspect: true });
+    const healthIssues = [...healthProblems(health), ...(await capacityProblems(health))];
+    const failures = listProblems(healthIssues).filter(({ severity }) => severity === "failed");
     if (failures.length === 0 || Date.now() >= end) {
-      return { survey, health };
+      return { health, healthIssues };
     }
     const names = failures.flatMap(({ subject, machines }) => (machines.length > 0 ? machines : subject));
     const text = `waiting for ${shortList([...new Set(names)])}`;

@@ -2,14 +2,14 @@ import { GroupState, lastRefresh, launchFailure, membersIn, MissingGroup, resume
 import { awsCommand } from "../../cluster/remote";
 import { ScalingPool } from "../../cluster/scaling-pool";
 import { failed, notChecked, Problem, warning } from "../../health/problems";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 
 const RUNNING_REFRESH = /^(Pending|InProgress|Baking|Cancelling|RollbackInProgress)$/;
 
 /** Groups that are missing or suspended, that lack machines because their launches fail, or that are below their minimum. */
-export function capacityProblems(survey: Survey): Promise<Problem[]> {
+export function capacityProblems(health: ClusterHealth): Promise<Problem[]> {
   return ofEachGroup(
-    survey,
+    health,
     async (pool, group) => {
       const { length: count } = membersIn(group, "running");
       const launches =
@@ -19,7 +19,7 @@ export function capacityProblems(survey: Survey): Promise<Problem[]> {
       const what = `${count} of at least ${group.min} machines are in service`;
       return count >= group.min || isExplained
         ? causes
-        : [failed(pool.name, what, () => survey.cluster.command("status --wait")), ...causes];
+        : [failed(pool.name, what, () => health.cluster.command("status --wait")), ...causes];
     },
     (pool, error) =>
       error instanceof MissingGroup ? failed(pool.name, error.what, () => error.fix) : notChecked(pool.name, error),
@@ -27,17 +27,17 @@ export function capacityProblems(survey: Survey): Promise<Problem[]> {
 }
 
 /** Groups at their maximum, their instance refreshes, and their outdated machines. */
-export function groupWarnings(survey: Survey): Promise<Problem[]> {
+export function groupWarnings(health: ClusterHealth): Promise<Problem[]> {
   return ofEachGroup(
-    survey,
-    async (pool, group) => [...sizeProblems(pool, group), ...(await refreshProblems(survey, pool, group))],
+    health,
+    async (pool, group) => [...sizeProblems(pool, group), ...(await refreshProblems(health, pool, group))],
     // `capacityProblems()` reports it.
     () => [],
   );
 }
 
 async function ofEachGroup(
-  { groups }: Survey,
+  { groups }: ClusterHealth,
   problemsOf: (pool: ScalingPool, group: GroupState) => Promise<Problem[]>,
   withoutState: (pool: ScalingPool, error: Error) => Problem | [],
 ): Promise<Problem[]> {
@@ -73,7 +73,7 @@ function sizeProblems({ name }: ScalingPool, { min, max, desired }: GroupState):
   return desired >= max && max > min ? [warning(name, `is at its maximum of ${max} machines`, next)] : [];
 }
 
-async function refreshProblems({ cluster }: Survey, pool: ScalingPool, group: GroupState): Promise<Problem[]> {
+async function refreshProblems({ cluster }: ClusterHealth, pool: ScalingPool, group: GroupState): Promise<Problem[]> {
   const { name, groupName, nodes } = pool;
   const refresh = await lastRefresh(pool);
   if (refresh !== undefined && RUNNING_REFRESH.test(refresh.status)) {

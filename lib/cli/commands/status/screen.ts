@@ -1,5 +1,5 @@
 import { shortList } from "../../cluster/names";
-import { Survey } from "../../health/survey";
+import { ClusterHealth } from "../../health/cluster-health";
 import { columns } from "../../terminal/output";
 import { applicationTable } from "./applications";
 import { Status } from "./status";
@@ -12,20 +12,20 @@ interface Unchecked {
   readonly backup: boolean;
   /** The paths of the nodes whose instances AWS did not report. */
   readonly instances: readonly string[];
-  readonly quorums: Survey["quorums"];
+  readonly quorums: ClusterHealth["quorums"];
 }
 
-export function uncheckedIn(survey: Survey, backup: boolean): Unchecked {
-  const { nodes, pools } = survey.cluster;
+export function uncheckedIn(health: ClusterHealth, backup: boolean): Unchecked {
+  const { nodes, pools } = health.cluster;
   return {
     backup,
     instances: [
-      ...nodes.filter(({ kind }) => kind !== "hosts" && survey.instances instanceof Error),
-      ...pools.filter((pool) => survey.groupOf(pool) === undefined).map((pool) => pool.nodes),
+      ...nodes.filter(({ kind }) => kind !== "hosts" && health.instances instanceof Error),
+      ...pools.filter((pool) => health.groupOf(pool) === undefined).map((pool) => pool.nodes),
     ].map(({ path }) => path),
-    quorums: survey.quorums.filter(
+    quorums: health.quorums.filter(
       ({ members, needed }) =>
-        [...members.keys()].every((machine) => survey.reportOf(machine) === undefined) &&
+        [...members.keys()].every((machine) => health.reportOf(machine) === undefined) &&
         [...members.values()].filter((state) => state === undefined).length >= needed,
     ),
   };

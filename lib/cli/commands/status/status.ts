@@ -3,7 +3,7 @@ import { rangesOf } from "../../cluster/names";
 import { ScalingPool } from "../../cluster/scaling-pool";
 import { ListedProblem, listProblems, Problem } from "../../health/problems";
 import { certificatesOf, Disk } from "../../health/readings";
-import { agentsOf, areAsked, Survey } from "../../health/survey";
+import { agentsOf, areAsked, ClusterHealth } from "../../health/cluster-health";
 import { Stack } from "../../stacks/stacks";
 import { applicationsOf, ListedApplication } from "./applications";
 
@@ -50,15 +50,15 @@ export interface Status {
 }
 
 export function statusOf(
-  survey: Survey,
+  health: ClusterHealth,
   problems: readonly Problem[],
   disks: readonly Disk[],
   others: Pick<Status, "pendingChanges" | "lastBackup">,
   stacks: readonly Stack[] = [],
 ): Status {
-  const { nodes, pools } = survey.cluster;
-  const reports = survey.masters.flatMap(({ report }) => report ?? []);
-  const [firstCertificateExpiry] = certificatesOf(survey)
+  const { nodes, pools } = health.cluster;
+  const reports = health.masters.flatMap(({ report }) => report ?? []);
+  const [firstCertificateExpiry] = certificatesOf(health)
     .map(({ expires }) => expires)
     .sort((a, b) => Number(a) - Number(b));
   return {
@@ -66,10 +66,10 @@ export function statusOf(
     machines: [
       ...nodes
         .flatMap((each) => (areAsked(each) ? each.machines.map((machine) => [machine]) : [each.machines]))
-        .map((machines) => rowOf(survey, machines, disks)),
-      ...pools.map((pool) => poolRow(survey, pool, disks)),
+        .map((machines) => rowOf(health, machines, disks)),
+      ...pools.map((pool) => poolRow(health, pool, disks)),
     ],
-    quorums: survey.quorums
+    quorums: health.quorums
       .filter((quorum) => quorum.nodes.access !== undefined)
       .map(({ name, nodes: { path }, leader, members, voting, needed }) => ({
         name,
@@ -79,12 +79,12 @@ export function statusOf(
         voting: voting.length,
         mayFail: voting.length - needed,
       })),
-    agents: agentCounts(survey),
+    agents: agentCounts(health),
     frameworks:
       reports.length === 0
         ? undefined
         : reports.flatMap(({ frameworks }) => frameworks.map(({ name, connected }) => ({ name, connected }))),
-    marathons: survey.marathons.map(({ marathon, nodes: own, report }) => ({
+    marathons: health.marathons.map(({ marathon, nodes: own, report }) => ({
       name: marathon.service,
       leader: report?.leader.replace(/^(?![\d.]+$)([^.]+).*/, "$1"),
       applications: report?.applications,
@@ -98,13 +98,13 @@ export function statusOf(
   };
 }
 
-function agentCounts(survey: Survey): Status["agents"] {
-  const { nodes, pools } = survey.cluster;
+function agentCounts(health: ClusterHealth): Status["agents"] {
+  const { nodes, pools } = health.cluster;
   const fixed = nodes.filter(agentsOf).flatMap(({ machines }) => machines);
-  const isKnown = pools.every((pool) => survey.groupOf(pool) !== undefined);
+  const isKnown = pools.every((pool) => health.groupOf(pool) !== undefined);
   return {
-    active: isKnown ? activeAgents(survey, [...fixed, ...pools.flatMap((pool) => survey.runningIn(pool))]) : undefined,
-    expected: pools.reduce((sum, pool) => sum + (survey.groupOf(pool)?.desired ?? pool.minimum), fixed.length),
+    active: isKnown ? activeAgents(health, [...fixed, ...pools.flatMap((pool) => health.runningIn(pool))]) : undefined,
+    expected: pools.reduce((sum, pool) => sum + (health.groupOf(pool)?.desired ?? pool.minimum), fixed.length),
   };
 }
 
@@ -120,9 +120,9 @@ function fullest(machines: readonly ClusterMachine[], disks: readonly Disk[]): n
   return percents.length === 0 ? undefined : Math.max(...percents);
 }
 
-function poolRow(survey: Survey, pool: ScalingPool, disks: readonly Disk[]): Status["machines"][number] {
-  const [group, running] = [survey.groupOf(pool), survey.runningIn(pool)];
-  const active = group && activeAgents(survey, running);
+function poolRow(health: ClusterHealth, pool: ScalingPool, disks: readonly Disk[]): Status["machines"][number] {
+  const [group, running] = [health.groupOf(pool), health.runningIn(pool)];
+  const active = group && activeAgents(health, running);
   const agents = pool.machine.checks.filter(({ kind }) => kind === "mesos-agent");
   return {
     name: pool.name,
@@ -137,28 +137,28 @@ function poolRow(survey: Survey, pool: ScalingPool, disks: readonly Disk[]): Sta
 }
 
 /** Undefined if the masters report none of them. */
-function activeAgents(survey: Survey, machines: readonly ClusterMachine[]): number | undefined {
-  const states = machines.map((machine) => survey.agentState(machine));
+function activeAgents(health: ClusterHealth, machines: readonly ClusterMachine[]): number | undefined {
+  const states = machines.map((machine) => health.agentState(machine));
   return states.length > 0 && !states.some(Boolean) ? undefined : states.filter((state) => state === "active").length;
 }
 
-function rowOf(survey: Survey, machines: readonly ClusterMachine[], disks: readonly Disk[]): Status["machines"][number] {
+function rowOf(health: ClusterHealth, machines: readonly ClusterMachine[], disks: readonly Disk[]): Status["machines"][number] {
   const [first] = machines;
-  const report = machines.length === 1 ? survey.reportOf(first) : undefined;
+  const report = machines.length === 1 ? health.reportOf(first) : undefined;
   const stateOf = (service: string) => {
     if (first.checks.some((check) => check.service === service && check.kind === "mesos-agent")) {
-      const active = activeAgents(survey, machines);
-      const own = survey.isDraining(first) ? "draining" : survey.agentState(first);
+      const active = activeAgents(health, machines);
+      const own = health.isDraining(first) ? "draining" : health.agentState(first);
       return machines.length === 1 ? own : active === undefined ? undefined : `${active} of ${machines.length} active`;
     }
-    const member = survey.quorums
+    const member = health.quorums
       .find((quorum) => quorum.nodes === first.nodes && quorum.service === service)
       ?.members.get(first);
     const found = report?.services.find(({ name }) => name === service);
     return (
       member ??
       (found && (found.problem === null ? "healthy" : "unhealthy")) ??
-      (machines.every((machine) => survey.isOff(machine)) ? "down" : undefined)
+      (machines.every((machine) => health.isOff(machine)) ? "down" : undefined)
     );
   };
   const services = report?.services.map(({ name }) => name) ?? first.checks.map(({ service }) => service);
@@ -166,7 +166,7 @@ function rowOf(survey: Survey, machines: readonly ClusterMachine[], disks: reado
   return {
     name: ranges.length > 2 ? `${first.hostname}..${machines.at(-1)?.hostname}` : ranges.join(", "),
     nodes: first.nodes.path,
-    instances: counts(machines.flatMap((machine) => survey.powerOf(machine) ?? [])),
+    instances: counts(machines.flatMap((machine) => health.powerOf(machine) ?? [])),
     fullestDiskPercent: fullest(machines, disks),
     services: Object.fromEntries(services.map((service) => [service, stateOf(service) ?? "unknown"])),
   };

@@ -11,7 +11,7 @@ import { DISK_PERCENT, forDisk, inShell } from "../../health/advice";
 import { failed, notChecked, Problem, replacing, warning } from "../../health/problems";
 import { certificatesOf, Disk, ofAgents } from "../../health/readings";
 import { askMachine } from "../../health/reports";
-import { areAsked, Survey } from "../../health/survey";
+import { areAsked, ClusterHealth } from "../../health/cluster-health";
 import { mapConcurrently } from "../../subprocess/subprocess";
 
 const CERTIFICATE_DAYS = { warning: 30, failed: 7 };
@@ -22,13 +22,13 @@ const HOUR = 3600_000;
  * The root disks of the agents with the fullest `workDir` in each group or pool. The masters cannot see these disks, and each agent costs a
  * connection. With `scaling`, `workDir` is on the root disk.
  */
-export async function sampledRootDisks(survey: Survey): Promise<{ disks: Disk[]; problems: Problem[] }> {
-  const percents = new Map(ofAgents(survey, "disks").map(({ machine, value }) => [machine, value]));
-  const sample = survey.cluster.nodes
+export async function sampledRootDisks(health: ClusterHealth): Promise<{ disks: Disk[]; problems: Problem[] }> {
+  const percents = new Map(ofAgents(health, "disks").map(({ machine, value }) => [machine, value]));
+  const sample = health.cluster.nodes
     .filter((nodes) => nodes.access !== undefined && !areAsked(nodes))
     .flatMap(({ machines }) =>
       machines
-        .filter((machine) => survey.agentState(machine) === "active" && !survey.isOff(machine))
+        .filter((machine) => health.agentState(machine) === "active" && !health.isOff(machine))
         .sort((a, b) => (percents.get(b) ?? 0) - (percents.get(a) ?? 0))
         .slice(0, SAMPLED_AGENTS),
     );
@@ -48,26 +48,26 @@ export async function sampledRootDisks(survey: Survey): Promise<{ disks: Disk[];
 export const dateOf = (time: Date) => time.toISOString().slice(0, 10);
 
 /** Full disks, and certificates that expire. */
-export function upkeepProblems(survey: Survey, disks: readonly Disk[]): Problem[] {
+export function upkeepProblems(health: ClusterHealth, disks: readonly Disk[]): Problem[] {
   const full = disks.flatMap(({ machine, path, percent }): Problem | [] => {
     const level = percent >= DISK_PERCENT.failed ? "failed" : "warning";
     const what = `${path} is at least ${DISK_PERCENT[level]}% full`;
     return percent < DISK_PERCENT.warning ? [] : { severity: level, subject: machine, what, next: forDisk(path), layer: "disk" };
   });
-  const certificates = certificatesOf(survey).sort((a, b) => Number(a.expires) - Number(b.expires));
+  const certificates = certificatesOf(health).sort((a, b) => Number(a.expires) - Number(b.expires));
   const earliest = certificates.filter(
     ({ machine }, index) => certificates.findIndex((other) => other.machine === machine) === index,
   );
   const expiring = earliest.flatMap(({ machine, path, expires }) => {
     const days = (Number(expires) - Date.now()) / (24 * HOUR);
     const what = `the certificate of ${path} ${days < 0 ? "expired" : "expires"} on ${dateOf(expires)}`;
-    const next = () => survey.cluster.command(path.endsWith("/authority.pem") ? "rotate --authority" : "rotate");
+    const next = () => health.cluster.command(path.endsWith("/authority.pem") ? "rotate --authority" : "rotate");
     if (days < CERTIFICATE_DAYS.failed) {
       return failed(machine, what, next, days < 0 ? "certificate" : undefined);
     }
     return days < CERTIFICATE_DAYS.warning ? warning(machine, what, next) : [];
   });
-  const silent = survey.masters.flatMap(({ report, from }) =>
+  const silent = health.masters.flatMap(({ report, from }) =>
     report === undefined || report.silent === 0
       ? []
       : warning(
@@ -76,12 +76,14 @@ export function upkeepProblems(survey: Survey, disks: readonly Disk[]): Problem[
           () => "run the command again, and check acls.accessMesosLogs of the agents",
         ),
   );
-  const { instances } = survey;
+  const { instances } = health;
   return [...full, ...expiring, ...silent, ...(instances instanceof Error ? [notChecked("EC2", instances)] : [])];
 }
 
 /** What a stack's next plan has. It takes no lock, and reads no resources. */
-export async function pendingChanges(cluster: Cluster): Promise<{ changes?: string[]; problems: (survey: Survey) => Problem[] }> {
+export async function pendingChanges(
+  cluster: Cluster,
+): Promise<{ changes?: string[]; problems: (health: ClusterHealth) => Problem[] }> {
   let changes: string[] | undefined = [];
   const problems: Problem[] = [];
   const outdated: Array<[ClusterMachine, string]> = [];
@@ -99,7 +101,7 @@ export async function pendingChanges(cluster: Cluster): Promise<{ changes?: stri
         );
       }
       const pending = cluster.pendingIn(plan, stack).map(describeChange);
-      const fresh = nodes.flatMap(({ machines }) => machines.filter(({ isFresh }) => isFresh));
+      const fresh = nodes.flatMap(({ machines }) => machines.filter(({ awaitsUpdateStep }) => awaitsUpdateStep));
       changes = changes?.concat(pending);
       if (pending.length > 0) {
         const what = `${pending.length} pending ${pending.length === 1 ? "change" : "changes"}: ${shortList(pending.slice(0, 2))}${pending.length > 2 ? ", ..." : ""}`;
@@ -114,13 +116,13 @@ export async function pendingChanges(cluster: Cluster): Promise<{ changes?: stri
       problems.push(notChecked(`stack ${stack.name}`, error as Error));
     }
   }
-  const next = (survey: Survey) => (machines: readonly ClusterMachine[]) =>
-    machines[0].nodes.access === undefined ? replacing(survey, machines) : cluster.command("replace", machines[0].nodes.stack);
+  const next = (health: ClusterHealth) => (machines: readonly ClusterMachine[]) =>
+    machines[0].nodes.access === undefined ? replacing(health, machines) : cluster.command("replace", machines[0].nodes.stack);
   return {
     changes,
-    problems: (survey) => [
+    problems: (health) => [
       ...problems,
-      ...outdated.map(([machine, reason]) => warning(machine, `outdated: ${reason}`, next(survey))),
+      ...outdated.map(([machine, reason]) => warning(machine, `outdated: ${reason}`, next(health))),
     ],
   };
 }

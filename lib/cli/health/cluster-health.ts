@@ -56,18 +56,18 @@ export function areServers({ machines, services }: Nodes): boolean {
   );
 }
 
-/** Whether a survey connects to each of the machines. It learns of agents from the masters. */
+/** Whether a reading connects to each of the machines. It learns of agents from the masters. */
 export function areAsked(nodes: Nodes): boolean {
   return areServers(nodes) || (agentsOf(nodes) === undefined && nodes.machines.length <= MAX_ASKED);
 }
 
 /** The state of a running cluster at one moment. The number of its requests does not depend on the number of agents. */
-export class Survey {
-  public static async of(cluster: Cluster, questions: MesosQuestions = {}): Promise<Survey> {
-    const survey = new Survey(cluster);
-    [survey.instances] = await Promise.all([
+export class ClusterHealth {
+  public static async of(cluster: Cluster, questions: MesosQuestions = {}): Promise<ClusterHealth> {
+    const health = new ClusterHealth(cluster);
+    [health.instances] = await Promise.all([
       describeInstances(cluster.machines).catch((error: Error) => error),
-      ...cluster.pools.map(async (pool) => survey.groups.set(pool, await describeGroup(pool).catch((error: Error) => error))),
+      ...cluster.pools.map(async (pool) => health.groups.set(pool, await describeGroup(pool).catch((error: Error) => error))),
     ]);
     const hasOtherServices = ({ checks }: ClusterMachine) => checks.some(({ kind }) => kind !== "mesos-agent");
     const asked = new Set([
@@ -75,31 +75,31 @@ export class Survey {
       ...(questions.replaced ?? []).filter(hasOtherServices),
     ]);
     const reports = await mapConcurrently(
-      [...asked].filter((machine) => machine.nodes.access !== undefined && !survey.isOff(machine)),
+      [...asked].filter((machine) => machine.nodes.access !== undefined && !health.isOff(machine)),
       async (machine) => [machine, await askMachine(machine).catch((error: Error) => error)] as const,
       10,
     );
-    reports.forEach(([machine, report]) => survey.reports.set(machine, report));
-    survey.quorums = cluster.nodes.flatMap((nodes) => survey.quorumsOf(nodes));
-    const masters = survey.quorums.filter(({ name }) => name === "Masters");
+    reports.forEach(([machine, report]) => health.reports.set(machine, report));
+    health.quorums = cluster.nodes.flatMap((nodes) => health.quorumsOf(nodes));
+    const masters = health.quorums.filter(({ name }) => name === "Masters");
     const marathons = cluster.nodes.flatMap((nodes) =>
       nodes.services.flatMap((marathon) => (marathon.kind === "marathon" ? { nodes, marathon } : [])),
     );
-    [survey.masters, survey.marathons] = await Promise.all([
+    [health.masters, health.marathons] = await Promise.all([
       Promise.all(
         masters.map(({ nodes, service }) =>
-          survey.ask(nodes, service, (machine) => askMesos(machine, survey.checksOf(machine), questions)),
+          health.ask(nodes, service, (machine) => askMesos(machine, health.checksOf(machine), questions)),
         ),
       ),
       Promise.all(
         marathons.map(async ({ nodes, marathon }) => ({
-          ...(await survey.ask(nodes, marathon.service, (machine) => askMarathon(machine, marathon))),
+          ...(await health.ask(nodes, marathon.service, (machine) => askMarathon(machine, marathon))),
           marathon,
         })),
       ),
     ]);
-    await Promise.all(cluster.pools.map((pool) => survey.noteDepartures(pool)));
-    return survey;
+    await Promise.all(cluster.pools.map((pool) => health.noteDepartures(pool)));
+    return health;
   }
 
   public instances: ReadonlyMap<ClusterMachine, Ec2Instance> | Error = new Map();

@@ -27,7 +27,7 @@ type Entries = Readonly<Record<string, Entry>>;
  *
  * Losing it is safe. The next run then replaces a named machine again, with all its checks.
  */
-export class Journal {
+export class ResumeFile {
   private readonly known = new Map<DeployedStack, Entries>();
 
   public entryOf({ nodes, fqdn }: ClusterMachine): Entry | undefined {

@@ -3,14 +3,14 @@ import { namesOf } from "../cluster/names";
 import { printError } from "../terminal/output";
 
 /** What a run has done to the cluster so far. Commands note a change before they make it, because it can take effect although it fails. */
-export class Ledger {
+export class FailureSummary {
   /** Runs an action that changes the cluster. If it fails or is interrupted, prints the state in which it leaves the cluster. */
-  public static async keep(action: (ledger: Ledger) => Promise<void>): Promise<void> {
-    const ledger = new Ledger();
-    const report = () => printError(ledger.text);
+  public static async keep(action: (summary: FailureSummary) => Promise<void>): Promise<void> {
+    const summary = new FailureSummary();
+    const report = () => printError(summary.text);
     process.on("exit", report);
     try {
-      await action(ledger);
+      await action(summary);
     } catch (error) {
       report();
       throw error;
