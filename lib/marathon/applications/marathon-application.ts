@@ -68,7 +68,7 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     id: string,
     attributes: MarathonApplicationAttributes,
   ): IMarathonApplication {
-    return new ImportedApplication(scope, id, attributes);
+    return Object.assign(new Construct(scope, id), { applicationId: attributes.applicationId });
   }
 
   /**
@@ -164,13 +164,4 @@ function fromJson(scope: Construct, id: string, name: string, json: unknown, opt
   const file = new DefinitionFile(`${scope.node.path}/${id}`, name);
   const properties = readApplication(file, json, requireApi(scope, options.marathon));
   return file.create(() => new MarathonApplication(scope, id, { ...properties, ...fileOptions(options) }));
-}
-
-class ImportedApplication extends Construct implements IMarathonApplication {
-  public readonly applicationId: string;
-
-  public constructor(scope: Construct, id: string, { applicationId }: MarathonApplicationAttributes) {
-    super(scope, id);
-    this.applicationId = applicationId;
-  }
 }

@@ -79,7 +79,7 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
    * @param attributes attributes of the group
    */
   public static fromMarathonGroupAttributes(scope: Construct, id: string, attributes: MarathonGroupAttributes): IMarathonGroup {
-    return new ImportedGroup(scope, id, attributes);
+    return Object.assign(new Construct(scope, id), { groupId: attributes.groupId });
   }
 
   /**
@@ -155,13 +155,4 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
 function withSecretEnv<Group extends MarathonInnerGroup>(group: Group, secretEnv: MarathonFileOptions["secretEnv"]): Group {
   const applications = group.applications?.map((application) => ({ ...application, secretEnv }));
   return { ...group, applications, groups: group.groups?.map((inner) => withSecretEnv(inner, secretEnv)) };
-}
-
-class ImportedGroup extends Construct implements IMarathonGroup {
-  public readonly groupId: string;
-
-  public constructor(scope: Construct, id: string, { groupId }: MarathonGroupAttributes) {
-    super(scope, id);
-    this.groupId = groupId;
-  }
 }

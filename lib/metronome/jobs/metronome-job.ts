@@ -118,7 +118,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
    * @param attributes attributes of the job
    */
   public static fromMetronomeJobAttributes(scope: Construct, id: string, attributes: MetronomeJobAttributes): IMetronomeJob {
-    return new ImportedJob(scope, id, attributes);
+    return Object.assign(new Construct(scope, id), { jobId: attributes.jobId });
   }
 
   /**
@@ -243,13 +243,4 @@ function fromJson(scope: Construct, id: string, name: string, json: unknown, opt
   return file.create(
     () => new MetronomeJob(scope, id, { ...job, metronome, stopCurrentJobRuns, timeout, dependsOn, removalPolicy, secretEnv }),
   );
-}
-
-class ImportedJob extends Construct implements IMetronomeJob {
-  public readonly jobId: string;
-
-  public constructor(scope: Construct, id: string, { jobId }: MetronomeJobAttributes) {
-    super(scope, id);
-    this.jobId = jobId;
-  }
 }
