@@ -5,13 +5,13 @@ import { Size } from "../core/size";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { closedFramework } from "../frameworks/closed-framework";
-import { libprocessTls, registerFramework, zkConnection } from "../frameworks/framework-connections";
+import { frameworkCluster, libprocessTls, registerFramework } from "../frameworks/framework-connections";
 import { frameworkNodes } from "../frameworks/framework-deployment";
+import { endpointsOf } from "../frameworks/framework-model";
 import { IMesosMasters } from "../mesos/cluster";
 import { registerZkPath } from "../mesos/cluster-checks";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, IConnectable } from "../network/connections";
-import { checkSameVpc } from "../network/network-context";
 import { Port } from "../network/port";
 import { registerUnique } from "../network/unique-names";
 import { componentConnections } from "../nodes/component-nodes";
@@ -64,15 +64,12 @@ export class MesosFramework extends Construct implements IConnectable {
     const { path } = this.node;
     const { masters, port, frameworkName = id.toLowerCase() } = props;
     const nodes = frameworkNodes(this, props);
-    checkSameVpc(path, "instances", nodes._machines.networkContext.network, "masters", masters.network);
     const closed = closedFramework(this, masters, nodes, frameworkName);
     const hasZnode = props.zkPath !== undefined || props.leaderElection === true;
     const { authentication = closed?.authentication, zkAuthentication = hasZnode ? closed?.zkAuthentication : undefined } = props;
     const cluster = {
-      connectString: masters.zooKeeper.connectString,
-      masters: zkConnection(masters),
+      ...frameworkCluster(masters),
       masterUrls: masters._nodes?.fqdns.map((fqdn) => `${masters._scheme}://${fqdn}:${masters.port}`),
-      mesosVersion: masters._packages?.mesosVersion,
       taskUser: closed?.taskUser ?? masters._security.taskUser,
       libprocessTls: libprocessTls(masters),
       fqdns: nodes.fqdns,
@@ -82,7 +79,7 @@ export class MesosFramework extends Construct implements IConnectable {
     const model = resolveScheduler(path, { ...props, frameworkName, authentication, zkAuthentication }, cluster);
     this.frameworkName = frameworkName;
     this.nodes = nodes;
-    this.endpoints = port === undefined ? [] : model.fqdns.map((fqdn) => `${model.scheme}://${fqdn}:${port}`);
+    this.endpoints = port === undefined ? [] : endpointsOf(model.fqdns, { scheme: model.scheme, port });
     this.connections = this.connect(masters, model);
     const role = schedulerRole(path, nodes.operatingSystem, model, startScript(model));
     nodes._machines.add({

@@ -1,12 +1,19 @@
 import { ConfigurationError } from "../core/errors";
-import { masterUrlFor, mesosSecretFile, secretVariablesFile } from "../frameworks/framework-role";
+import {
+  definedVariables,
+  libprocessVariables,
+  masterUrlFor,
+  mesosSecretFile,
+  secretFile,
+  secretVariable,
+  secretVariablesFile,
+} from "../frameworks/framework-role";
 import { environmentAssignments } from "../machine/formats";
-import { MachineFragment, SecretFile } from "../machine/machine-fragment";
+import { MachineFragment } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { Secret } from "../machine/secret";
 import { isUnresolved } from "../machine/unresolved";
 import { certificateFiles } from "../mesos/security/certificate-fragments";
-import { libprocessTlsVariables } from "../mesos/security/libprocess-tls";
 import { checkUnique } from "../settings/check-value";
 import { SchedulerModel } from "./scheduler-model";
 
@@ -21,18 +28,12 @@ export function schedulerEnvironment(
 ): { readonly environmentFiles: string[]; readonly fragment: MachineFragment } {
   const { service, cluster, authentication, zkAuthentication, libprocessPort } = model;
   const { environment = {}, secretEnvironment = {}, secretFiles = {} } = model;
-  const secretFile = (name: string, secret: Secret): SecretFile => ({
-    path: `/etc/${service}/${name}`,
-    mode: "0400",
-    owner: service,
-    content: [{ secret: secret._reference }],
-    before: [service],
-  });
+  const ownFile = (name: string, secret: Secret) => secretFile(service, service, `/etc/${service}/${name}`, secret);
   const mesosSecret = authentication && mesosSecretFile(service, service, authentication);
-  const zkPassword = zkAuthentication && secretFile("zk-password", zkAuthentication.password);
+  const zkPassword = zkAuthentication && ownFile("zk-password", zkAuthentication.password);
   const tls = cluster.libprocessTls && certificateFiles(service);
   const libmesos = libprocessPort === undefined ? undefined : masterUrlFor(service, service, cluster.masters);
-  const provided = Object.entries({
+  const provided = definedVariables({
     MESOS_MASTER_URLS: cluster.masterUrls?.join(","),
     MESOS_ZK_URL: cluster.masters.zkUrl,
     MESOS_FRAMEWORK_NAME: model.frameworkName,
@@ -49,27 +50,19 @@ export function schedulerEnvironment(
     STATE_ZK_URL: model.zkUrl,
     STATE_ZK_USERNAME: zkAuthentication?.username,
     STATE_ZK_PASSWORD_FILE: zkPassword?.path,
-    ...(libmesos && {
-      MESOS_MASTER: libmesos.url,
-      LIBPROCESS_IP: machine.privateIp,
-      LIBPROCESS_PORT: String(libprocessPort),
-      ...Object.fromEntries(libprocessTlsVariables(service, cluster.libprocessTls)),
-    }),
-  }).filter((entry): entry is [string, string] => entry[1] !== undefined);
+    MESOS_MASTER: libmesos?.url,
+  });
+  if (libprocessPort !== undefined) {
+    provided.push(...libprocessVariables(machine, service, libprocessPort, cluster));
+  }
   checkNames(path, [environment, secretEnvironment, secretFiles].flatMap(Object.keys), new Map(provided));
-  const userFiles = Object.entries(secretFiles).map(([name, secret]) => [name, secretFile(`secret-${name}`, secret)] as const);
+  const userFiles = Object.entries(secretFiles).map(([name, secret]) => [name, ownFile(`secret-${name}`, secret)] as const);
   // startScript() sets the variables with Terraform references.
   const literals = Object.entries(environment).filter(([, value]) => !isUnresolved(value));
   const variables = [...provided, ...literals, ...userFiles.map(([name, file]) => [name, file.path] as const)];
   const plain = { path: `/etc/default/${service}`, content: environmentAssignments(path, variables) };
-  const hidden = secretVariablesFile(
-    service,
-    Object.entries(secretEnvironment).flatMap(([name, secret]) => [
-      `${name}="`,
-      { secret: secret._reference, escape: "environment" },
-      '"\n',
-    ]),
-  );
+  const secretLines = Object.entries(secretEnvironment).flatMap(([name, secret]) => secretVariable(name, secret));
+  const hidden = secretVariablesFile(service, secretLines);
   const secrets = [mesosSecret, zkPassword, libmesos?.secretFiles, hidden, userFiles.map(([, file]) => file)];
   return {
     environmentFiles: [plain, ...hidden].map((file) => file.path),

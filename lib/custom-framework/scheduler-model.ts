@@ -1,9 +1,8 @@
 import { ConfigurationError } from "../core/errors";
 import { checkUnprivilegedPort } from "../core/ports";
-import { FrameworkCluster } from "../frameworks/framework-model";
+import { FrameworkCluster, resolveZooKeeper } from "../frameworks/framework-model";
 import { checkSecret } from "../machine/secret";
 import { isUnresolved } from "../machine/unresolved";
-import { checkZkPath } from "../mesos/checks";
 import { roleName } from "../mesos/role-name";
 import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { checkCredential } from "../mesos/security/mesos-credential";
@@ -87,7 +86,7 @@ export function resolveScheduler(path: string, props: Settings, cluster: Schedul
     exclusiveRole: resolveExclusiveRole(path, role, props),
     scheme: props.https === true ? "https" : "http",
     zkPath,
-    zkUrl: zkPath === undefined ? undefined : `zk://${cluster.connectString}${checkZkPath(path, zkPath)}`,
+    zkUrl: zkPath === undefined ? undefined : resolveZooKeeper(path, cluster, zkPath).zkUrl,
     zkAuthentication: checkZkAuthentication(path, props.zkAuthentication),
   };
 }

@@ -8,13 +8,13 @@ import { checkFrameworkRole, warnAboutOneSidedTls } from "../mesos/cluster-check
 import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { clientConnection } from "../mesos/security/security-model";
-import { ZkConnection } from "../mesos/security/zk-authentication";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections } from "../network/connections";
 import { Port } from "../network/port";
 import { registerUnique } from "../network/unique-names";
 import { INodes } from "../nodes/nodes";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
+import { FrameworkCluster } from "./framework-model";
 
 /** What a framework's cluster must know about it. */
 export interface FrameworkRegistration {
@@ -63,23 +63,17 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   if (acls !== undefined) {
     checkFrameworkRegistration(scope.node.path, acls, { principal, role });
   }
+  const allow = (from: Connections, to: Connections, port: number, description: string, ruleScope = scope) =>
+    ConnectionRule.between(ruleScope, { from, to, port: Port.tcp(port), description });
   for (const zooKeeper of new Set(zooKeepers)) {
-    const port = Port.tcp(zooKeeper.clientPort);
-    ConnectionRule.between(scope, { from: connections, to: zooKeeper.connections, port, description: `${what} to ZooKeeper` });
+    allow(connections, zooKeeper.connections, zooKeeper.clientPort, `${what} to ZooKeeper`);
   }
-  const masterPort = Port.tcp(masters.port);
-  ConnectionRule.between(scope, {
-    from: connections,
-    to: masters.connections,
-    port: masterPort,
-    description: `${what} to Mesos masters`,
-  });
+  allow(connections, masters.connections, masters.port, `${what} to Mesos masters`);
   if (libprocessPort === undefined) {
     return;
   }
   warnAboutOneSidedTls(scope, masters);
-  const port = Port.tcp(libprocessPort);
-  ConnectionRule.between(scope, { from: masters.connections, to: connections, port, description: `Mesos masters to ${what}` });
+  allow(masters.connections, connections, libprocessPort, `Mesos masters to ${what}`);
   // Tasks share their agent's security group, and the scheduler's driver aborts on an error message from any sender.
   const isClosed = masters._security.closed?.isEnforced === true;
   const { receivesMessagesOn: nodes } = framework;
@@ -87,7 +81,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
     return;
   }
   masters._pools.forEach(scope, (ruleScope, pool) => {
-    ConnectionRule.between(ruleScope, { from: pool.connections, to: connections, port, description: `Mesos agents to ${what}` });
+    allow(pool.connections, connections, libprocessPort, `Mesos agents to ${what}`, ruleScope);
     if (isClosed && nodes !== undefined) {
       guardFromTasks(scope, { masters, pool, nodes }, libprocessPort);
     }
@@ -114,9 +108,14 @@ function guardFromTasks(
   );
 }
 
-/** Returns the connection to ZooKeeper that leads to these masters. */
-export function zkConnection({ zkUrl, _security }: IMesosMasters): ZkConnection {
-  return clientConnection(zkUrl, _security);
+/** Returns what the model of a framework needs to know about its masters, and about the ensemble with its state. */
+export function frameworkCluster(masters: IMesosMasters, zooKeeper = masters.zooKeeper): FrameworkCluster {
+  return {
+    connectString: zooKeeper.connectString,
+    masters: clientConnection(masters.zkUrl, masters._security),
+    taskUser: masters._security.taskUser,
+    mesosVersion: masters._packages?.mesosVersion,
+  };
 }
 
 /** Returns the TLS settings of libprocess for frameworks of these masters. */

@@ -1,7 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { MachineRole } from "../machine/machine-fragment";
-import { IMesosMasters } from "../mesos/cluster";
 import { registerZkPath } from "../mesos/cluster-checks";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections } from "../network/connections";
@@ -9,76 +8,63 @@ import { checkSameVpc } from "../network/network-context";
 import { Port } from "../network/port";
 import { componentConnections, machineOptionsIn, resolveNodes } from "../nodes/component-nodes";
 import { INodes } from "../nodes/nodes";
+import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { DcosInstaller } from "../packages/dcos-installer";
 import { InstalledJava, JavaRuntime } from "../packages/java-runtime";
 import { hasJavaBindings, InstalledLibrary, NativeJavaLibrary } from "../packages/native-java-library";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
-import { libprocessTls, registerFramework, zkConnection } from "./framework-connections";
-import { FrameworkCluster, FrameworkModel } from "./framework-model";
-import { FrameworkProps } from "./framework-props";
-import { FrameworkSoftware } from "./framework-role";
+import { ClosedFramework, closedFramework } from "./closed-framework";
+import { frameworkCluster, libprocessTls, registerFramework } from "./framework-connections";
+import { endpointsOf, FrameworkCluster, StatefulModel } from "./framework-model";
+import { FrameworkProps, KeyAndCertificate } from "./framework-props";
 import { registrationOf, withRegistration } from "./registration";
+import { FrameworkSoftware } from "./stateful-role";
 
 /** A framework on the JVM that keeps its state in ZooKeeper. */
 export interface StatefulFrameworkProps extends FrameworkProps {
   readonly zooKeeper?: IZooKeeperEnsemble;
+  readonly tls?: KeyAndCertificate;
 }
 
-export interface FrameworkConnectionProps {
-  /** Name in descriptions, such as `Marathon`. */
-  readonly what: string;
-  readonly model: FrameworkModel & { readonly zkPath: string; readonly zkUrl: string };
-  /** Role that the framework registers with. The default `*` has all unreserved resources. */
-  readonly role?: string;
-  /** Ports of the API, for other instances and for operators. */
-  readonly ports: readonly number[];
-}
-
-/** The machines, the connections, and the cluster of a framework. */
+/** The machines, the connections, and the cluster of a Marathon or a Metronome. */
 export class FrameworkDeployment {
   public readonly nodes: INodes;
   public readonly cluster: FrameworkCluster;
   public readonly installer: DcosInstaller;
+  /** The defaults of the framework, if its cluster is closed. */
+  public readonly closed?: ClosedFramework;
 
-  private readonly masters: IMesosMasters;
   private readonly zooKeeper: IZooKeeperEnsemble;
+  /** Set if rolling updates skip the health check of a new credential. */
   private registration?: string;
 
   public constructor(
     private readonly scope: Construct,
     private readonly props: StatefulFrameworkProps,
+    frameworkName: string,
   ) {
     const { path } = scope.node;
-    const { masters } = props;
-    this.masters = masters;
-    this.zooKeeper = props.zooKeeper ?? masters.zooKeeper;
+    const { masters, zooKeeper = masters.zooKeeper } = props;
+    this.zooKeeper = zooKeeper;
     this.nodes = frameworkNodes(scope, props);
-    checkSameVpc(path, "instances", this.nodes._machines.networkContext.network, "masters", masters.network);
-    checkSameVpc(path, "instances", this.nodes._machines.networkContext.network, "ensemble", this.zooKeeper.network);
+    checkSameVpc(path, "instances", this.nodes._machines.networkContext.network, "ensemble", zooKeeper.network);
     this.installer = new DcosInstaller(path, props.dcosInstallerUrl);
-    this.cluster = {
-      connectString: this.zooKeeper.connectString,
-      masters: zkConnection(masters),
-      taskUser: masters._security.taskUser,
-      mesosVersion: masters._packages?.mesosVersion,
-    };
+    this.cluster = frameworkCluster(masters, zooKeeper);
+    this.closed = closedFramework(scope, masters, this.nodes, frameworkName);
   }
 
-  /** Creates the framework's security group, with rules for the cluster, its instances, and operators. */
-  public connect({ what, model, role = "*", ports }: FrameworkConnectionProps): Connections {
-    const { scope, props, masters, nodes } = this;
+  /**
+   * Creates the framework's security group, with rules for the cluster, its instances, and operators.
+   *
+   * @param role the role that the framework registers with. The default `*` has all unreserved resources
+   */
+  public connect(model: StatefulModel, role = "*"): Connections {
+    const { scope, props, nodes } = this;
+    const { masters } = props;
+    const what = model.product;
     const connections = componentConnections(scope, nodes, what, props.securityGroupId);
-    registerFramework(scope, {
-      what,
-      connections,
-      masters,
-      frameworkName: model.frameworkName,
-      role,
-      authentication: model.authentication,
-      zooKeepers: [masters.zooKeeper, this.zooKeeper],
-      libprocessPort: model.libprocessPort,
-    });
+    registerFramework(scope, { ...model, what, connections, masters, role, zooKeepers: [masters.zooKeeper, this.zooKeeper] });
     if (
       masters._security.closed?.isEnforced === true &&
       nodes._machines.whole === masters._nodes?._machines.whole &&
@@ -87,28 +73,29 @@ export class FrameworkDeployment {
       this.registration = registrationOf(role, model.authentication);
     }
     registerZkPath(scope, this.zooKeeper, model.zkUrl, model.zkPath);
-    for (const port of ports.map(Port.tcp)) {
+    for (const port of model.apiPorts.map((each) => Port.tcp(each.port))) {
       ConnectionRule.withinGroup(scope, connections, port, `${what} instances to their leader`);
       props.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, port, `operators to ${what}`));
     }
     return connections;
   }
 
-  /** Whether rolling updates skip the health check of a new credential, so that `ready` must always follow them. */
-  public get needsReadyStep(): boolean {
-    return this.registration !== undefined;
+  /** Returns how a collector on the same machine reaches the API. */
+  public metricsAccess({ serviceName, apiPorts }: StatefulModel, connections: Connections) {
+    const authority = this.props.tls === undefined ? this.closed?.authority : undefined;
+    return { serviceName, nodes: this.nodes, connections, ...apiPorts[0], authority };
   }
 
-  /** Installs the framework on the machines. Returns its role on a machine. */
-  public install(connections: Connections, role: (software: FrameworkSoftware) => MachineRole): MachineRole {
-    const { scope, props, masters, nodes } = this;
+  /** Installs the framework on the machines. Returns the step that waits for it. */
+  public install(
+    model: StatefulModel,
+    connections: Connections,
+    roleFor: (software: FrameworkSoftware) => MachineRole,
+  ): ReadinessProbe {
+    const { scope, props, nodes, registration } = this;
+    const { masters } = props;
     const { operatingSystem } = nodes;
-    const installed = role({
-      operatingSystem,
-      library: this.library(),
-      java: this.java(),
-      libprocessTls: libprocessTls(masters),
-    });
+    const role = roleFor({ operatingSystem, library: this.library(), java: this.java(), libprocessTls: libprocessTls(masters) });
     if (props.dcosInstallerUrl !== undefined && !this.installer.isUsed) {
       throw new ConfigurationError(scope.node.path, {
         what: "dcosInstallerUrl has no effect, because the program, libmesos, and Java all have other sources",
@@ -117,21 +104,27 @@ export class FrameworkDeployment {
       });
     }
     nodes._machines.add({
-      role: this.registration === undefined ? installed : withRegistration(installed, this.registration),
+      role: registration === undefined ? role : withRegistration(role, registration),
       serialUpdates: `instances of ${scope.node.id}`,
       connections,
       connectsTo: [masters, this.zooKeeper, masters.zooKeeper].map(({ _nodes }) => _nodes),
     });
     // The masters warn about their own packages.
     if (props.nativeJavaLibrary !== undefined) {
-      warnAboutDiscontinuedRepository(scope, props.nativeJavaLibrary, this.nodes.operatingSystem);
+      warnAboutDiscontinuedRepository(scope, props.nativeJavaLibrary, operatingSystem);
     }
-    return installed;
+    const others = endpointsOf(nodes.fqdns, model.apiPorts[0]).slice(1);
+    const readiness = new ReadinessProbe(scope, { nodes, role, service: model.serviceName, others });
+    if (registration !== undefined) {
+      // The rolling update can skip the health check, so this step must always follow it.
+      void readiness.dependable;
+    }
+    return readiness;
   }
 
   private library(): InstalledLibrary {
-    const { scope, props, masters, nodes } = this;
-    const { _packages: packages } = masters;
+    const { scope, props, nodes } = this;
+    const { _packages: packages } = props.masters;
     const library =
       props.nativeJavaLibrary ??
       (packages !== undefined && hasJavaBindings(packages) ? NativeJavaLibrary.packages(packages) : undefined);
@@ -151,7 +144,10 @@ export function frameworkNodes(scope: Construct, props: FrameworkProps): INodes 
   const { masters, nodes, size } = props;
   const mastersNodes = masters._nodes;
   if (nodes !== undefined || size !== undefined || mastersNodes === undefined) {
-    return resolveNodes(scope, nodes === undefined ? { ...props, size: size ?? 1 } : props, props.network ?? masters.network);
+    const options = nodes === undefined ? { ...props, size: size ?? 1 } : props;
+    const resolved = resolveNodes(scope, options, props.network ?? masters.network);
+    checkSameVpc(scope.node.path, "instances", resolved._machines.networkContext.network, "masters", masters.network);
+    return resolved;
   }
   const given = machineOptionsIn(props);
   if (given.length > 0) {

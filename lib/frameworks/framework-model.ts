@@ -1,6 +1,8 @@
+import { Duration } from "../core/duration";
 import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
 import { checkSecret } from "../machine/secret";
+import { checkZkPath } from "../mesos/checks";
 import { LIBPROCESS_TLS } from "../mesos/daemon/pass-through";
 import { checkCredential, MesosCredential } from "../mesos/security/mesos-credential";
 import { checkZkAuthentication, ZkAuthentication, ZkConnection } from "../mesos/security/zk-authentication";
@@ -23,6 +25,8 @@ export interface FrameworkSettings extends Pick<
 /** The part of the model that all frameworks have. */
 export interface FrameworkModel {
   readonly frameworkName: string;
+  /** `Marathon`, `Metronome`, or `Jenkins`. */
+  readonly product: string;
   /** Name in errors: `Marathon`, or `Marathon batch` for a `frameworkName` of `batch`. */
   readonly what: string;
   /** Name of the systemd unit and of the framework's files. */
@@ -34,6 +38,26 @@ export interface FrameworkModel {
   readonly authentication?: MesosCredential;
   /** Credentials for the framework's state in ZooKeeper. */
   readonly zkAuthentication?: ZkAuthentication;
+}
+
+export interface ApiPort {
+  readonly scheme: "http" | "https";
+  readonly port: number;
+}
+
+/** Returns the URL of the instance on each machine. */
+export function endpointsOf(fqdns: readonly string[], { scheme, port }: ApiPort): string[] {
+  return fqdns.map((fqdn) => `${scheme}://${fqdn}:${port}`);
+}
+
+/** The part of the model that Marathon and Metronome share. Both keep their state in ZooKeeper. */
+export interface StatefulModel extends FrameworkModel {
+  readonly masters: ZkConnection;
+  readonly zkPath: string;
+  readonly zkUrl: string;
+  /** The open ports of the API. Clients use the first. */
+  readonly apiPorts: readonly ApiPort[];
+  readonly tls?: KeyAndCertificate;
 }
 
 /** The cluster of a framework. */
@@ -48,12 +72,10 @@ export interface FrameworkCluster {
 /** Default port of StatsD. */
 export const STATSD_PORT = 8125;
 
-export interface FrameworkDefaults {
-  /** `marathon` or `metronome`. */
-  readonly name: string;
-  /** `Marathon` or `Metronome`. */
-  readonly what: string;
-  readonly libprocessPort: number;
+/** Default port of Graphite. */
+export const GRAPHITE_PORT = 2003;
+
+export interface FrameworkDefaults extends Pick<FrameworkModel, "frameworkName" | "product" | "libprocessPort"> {
   /** The framework's own variables. */
   readonly variables: readonly Reserved[];
 }
@@ -70,28 +92,33 @@ const VARIABLES: readonly Reserved[] = [
 ];
 
 export function resolveFramework(path: string, settings: FrameworkSettings, defaults: FrameworkDefaults): FrameworkModel {
-  const frameworkName = settings.frameworkName ?? defaults.name;
+  const { frameworkName: defaultName, product } = defaults;
+  const frameworkName = settings.frameworkName ?? defaultName;
   checkValue(path, { frameworkName }, FRAMEWORK_NAME);
   const heapSize = settings.heapSize ?? Size.mebibytes(512);
   checkValue(path, { heapSize }, HEAP_SIZE);
   const heap = heapSize.toJvm();
   return {
     frameworkName,
-    what: frameworkName === defaults.name ? defaults.what : `${defaults.what} ${frameworkName}`,
-    serviceName: frameworkName.startsWith(defaults.name) ? frameworkName : `${defaults.name}-${frameworkName}`,
-    libprocessPort: checkUnprivilegedPort(
-      path,
-      "libprocessPort",
-      settings.libprocessPort ?? defaults.libprocessPort,
-      defaults.what,
-    ),
+    product,
+    what: frameworkName === defaultName ? product : `${product} ${frameworkName}`,
+    serviceName: frameworkName.startsWith(defaultName) ? frameworkName : `${defaultName}-${frameworkName}`,
+    libprocessPort: checkUnprivilegedPort(path, "libprocessPort", settings.libprocessPort ?? defaults.libprocessPort, product),
     heapSize,
     javaOpts: [`-Xms${heap}`, `-Xmx${heap}`, ...checkJavaOpts(path, settings.javaOpts ?? [])],
     process: resolveProcess(path, settings, [...defaults.variables, ...VARIABLES]),
-    authentication:
-      settings.authentication === undefined ? undefined : checkCredential(path, "authentication", settings.authentication),
+    authentication: settings.authentication && checkCredential(path, "authentication", settings.authentication),
     zkAuthentication: checkZkAuthentication(path, settings.zkAuthentication),
   };
+}
+
+/** Returns where a framework finds the masters and its own state. */
+export function resolveZooKeeper(
+  path: string,
+  { masters, connectString }: FrameworkCluster,
+  zkPath: string,
+): Pick<StatefulModel, "masters" | "zkPath" | "zkUrl"> {
+  return { masters, zkPath: checkZkPath(path, zkPath), zkUrl: `zk://${connectString}${zkPath}` };
 }
 
 /** The name is part of the names of files and units, and of a file of shell variables. */
@@ -118,4 +145,9 @@ export function checkWhole(path: string, property: string, amount: number, unit:
   const type = { ...integer({ min: 1 }), description: `a whole number of ${unit}, at least 1` };
   checkValue(path, { [property]: amount }, literal(type));
   return amount;
+}
+
+/** Returns the time between two transmissions to StatsD, in milliseconds. */
+export function statsdInterval(path: string, interval?: Duration): string | undefined {
+  return interval && String(checkWhole(path, "statsd.transmissionInterval", interval.toMilliseconds(), "milliseconds"));
 }

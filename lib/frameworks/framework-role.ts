@@ -3,18 +3,20 @@ import { SecretFile } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/sandbox";
+import { Secret } from "../machine/secret";
 import { LibprocessTls, libprocessTlsVariables } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { masterUrlOrFile, splitAtPassword, ZkAuthentication, ZkConnection } from "../mesos/security/zk-authentication";
-import { InstalledJava } from "../packages/java-runtime";
 import { InstalledLibrary } from "../packages/native-java-library";
 
-/** Software that a framework needs on its machine. */
-export interface FrameworkSoftware {
-  readonly operatingSystem: OperatingSystem;
-  readonly java: InstalledJava;
-  readonly library: InstalledLibrary;
-  readonly libprocessTls?: LibprocessTls;
+type Content = SecretFile["content"];
+
+/** An environment variable: its name and its value. */
+export type Variable = readonly [string, string];
+
+/** Returns the variables that have a value. */
+export function definedVariables(variables: Readonly<Record<string, string | undefined>>): Variable[] {
+  return Object.entries(variables).filter((entry): entry is [string, string] => entry[1] !== undefined);
 }
 
 /** Returns the variables of libprocess. They set an address that masters and agents can reach, and a fixed port for the security groups. */
@@ -22,16 +24,22 @@ export function libprocessVariables(
   machine: MachineFacts,
   service: string,
   port: number,
-  { library, libprocessTls }: Pick<FrameworkSoftware, "library" | "libprocessTls">,
-): ReadonlyArray<readonly [string, string]> {
-  return [
-    ["LIBPROCESS_IP", machine.privateIp],
-    ["LIBPROCESS_PORT", String(port)],
-    ["MESOS_NATIVE_JAVA_LIBRARY", library.path],
-    ...(library.libraryPath === undefined ? [] : [["LD_LIBRARY_PATH", library.libraryPath] as const]),
-    ...(library.saslPath === undefined ? [] : [["SASL_PATH", library.saslPath] as const]),
-    ...libprocessTlsVariables(service, libprocessTls),
-  ];
+  { library, libprocessTls }: { readonly library?: InstalledLibrary; readonly libprocessTls?: LibprocessTls },
+): Variable[] {
+  const variables = definedVariables({
+    LIBPROCESS_IP: machine.privateIp,
+    LIBPROCESS_PORT: String(port),
+    MESOS_NATIVE_JAVA_LIBRARY: library?.path,
+    LD_LIBRARY_PATH: library?.libraryPath,
+    SASL_PATH: library?.saslPath,
+  });
+  return [...variables, ...libprocessTlsVariables(service, libprocessTls)];
+}
+
+/** Returns a file that only its owner can read, and that exists before a service starts. */
+export function secretFile(service: string, owner: string, path: string, content: Content | Secret): SecretFile {
+  const parts = "_reference" in content ? [{ secret: content._reference }] : content;
+  return { path, mode: "0400", owner, content: parts, before: [service] };
 }
 
 /** Returns the URL of the masters, or the file that holds it. */
@@ -45,14 +53,18 @@ export function secretsFile(service: string): string {
 }
 
 /** Returns that file for variables and their secrets, if there are any. */
-export function secretVariablesFile(service: string, content: SecretFile["content"]): SecretFile[] {
-  return content.length === 0 ? [] : [{ path: secretsFile(service), mode: "0400", owner: "root", content, before: [service] }];
+export function secretVariablesFile(service: string, content: Content): SecretFile[] {
+  return content.length === 0 ? [] : [secretFile(service, "root", secretsFile(service), content)];
+}
+
+/** Returns one line of that file. The value is `prefix`, followed by the secret. */
+export function secretVariable(name: string, secret: Secret, prefix = ""): Content {
+  return [`${name}="${prefix}`, { secret: secret._reference, escape: "environment" }, '"\n'];
 }
 
 /** Returns the file with the secret for the masters. It has no line break at its end, because frameworks read all bytes as the secret. */
 export function mesosSecretFile(service: string, user: string, { secret }: MesosCredential): SecretFile {
-  const content = [{ secret: secret._reference }];
-  return { path: `/etc/${service}/mesos-secret`, mode: "0400", owner: user, content, before: [service] };
+  return secretFile(service, user, `/etc/${service}/mesos-secret`, secret);
 }
 
 export interface FrameworkUnit {
@@ -93,8 +105,6 @@ export function frameworkUnit(os: OperatingSystem, unit: FrameworkUnit): string 
     Install: { WantedBy: "multi-user.target" },
   });
 }
-
-type Content = SecretFile["content"];
 
 /** Returns the content of a file with the URL of a framework's state, which includes the password. */
 export function stateUrl(zkUrl: string, { username, password }: ZkAuthentication): Content {

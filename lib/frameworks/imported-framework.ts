@@ -3,6 +3,7 @@ import { checkPort } from "../core/ports";
 import { IMesosMasters } from "../mesos/cluster";
 import { IClusterNetwork } from "../network/cluster-network";
 import { Connections } from "../network/connections";
+import { endpointsOf } from "./framework-model";
 import { FrameworkAttributes } from "./framework-props";
 
 /** An existing framework. */
@@ -18,7 +19,7 @@ export class ImportedFramework extends Construct {
     const { masters, hosts, https } = attributes;
     this.masters = masters;
     this.port = checkPort(this.node.path, "port", port);
-    this.endpoints = hosts.map((host) => `${https === true ? "https" : "http"}://${host}:${port}`);
+    this.endpoints = endpointsOf(hosts, { scheme: https === true ? "https" : "http", port });
     this.network = attributes.network ?? masters.network;
     this.connections = Connections._imported(this, id, attributes);
   }

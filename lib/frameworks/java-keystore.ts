@@ -2,6 +2,7 @@ import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { setupUnit } from "../machine/setup-unit";
 import { KeyAndCertificate } from "./framework-props";
+import { secretFile } from "./framework-role";
 
 export interface JavaKeystoreProps {
   readonly service: string;
@@ -14,7 +15,6 @@ export interface JavaKeystoreProps {
 }
 
 export interface JavaKeystore {
-  readonly path: string;
   /** File that sets this variable, for the unit of the service. */
   readonly environmentFile: string;
   readonly fragment: MachineFragment;
@@ -22,10 +22,13 @@ export interface JavaKeystore {
 
 /** Returns the path of the certificate, for clients on the machine of the service. */
 export function certificateFile(service: string): string {
-  return `${tlsDirectory(service)}/${CERTIFICATE}`;
+  return `${tlsDirectory(service)}/certificate.pem`;
 }
 
-const CERTIFICATE = "certificate.pem";
+/** Returns the path of the keystore. */
+export function keystoreFile(service: string): string {
+  return `${tlsDirectory(service)}/keystore.jks`;
+}
 
 function tlsDirectory(service: string): string {
   return `/etc/${service}/tls`;
@@ -38,25 +41,20 @@ export function javaKeystore(
 ): JavaKeystore {
   const directory = tlsDirectory(service);
   const unit = `${service}-keystore`;
-  const pem = (name: string, { _reference: secret }: KeyAndCertificate["privateKey"]) => ({
-    path: `${directory}/${name}`,
-    mode: "0400",
-    owner: "root",
-    content: [{ secret }],
-    before: [unit],
-  });
   const keytool = [
     `${javaHome}/bin/keytool -importkeystore -noprompt`,
     "-srckeystore keystore.p12 -srcstoretype PKCS12 -srcstorepass:file password",
     "-destkeystore keystore.jks -deststoretype JKS -deststorepass:file password",
   ].join(" ");
   return {
-    path: `${directory}/keystore.jks`,
     environmentFile: `${directory}/environment`,
     fragment: {
       packages: [{ name: "openssl" }],
       directories: [{ path: directory, mode: "0755", owner: "root" }],
-      secretFiles: [pem(CERTIFICATE, tls.certificate), pem("key.pem", tls.privateKey)],
+      secretFiles: [
+        secretFile(unit, "root", certificateFile(service), tls.certificate),
+        secretFile(unit, "root", `${directory}/key.pem`, tls.privateKey),
+      ],
       ...setupUnit(os, service, {
         unit,
         dropIn: "keystore",

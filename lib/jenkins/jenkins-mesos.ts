@@ -6,8 +6,9 @@ import { Size } from "../core/size";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { closedFramework } from "../frameworks/closed-framework";
-import { libprocessTls, registerFramework, zkConnection } from "../frameworks/framework-connections";
+import { libprocessTls, registerFramework } from "../frameworks/framework-connections";
 import { IMesosAgentPool } from "../mesos/cluster";
+import { clientConnection } from "../mesos/security/security-model";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
 import { checkSameVpc } from "../network/network-context";
@@ -105,7 +106,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     const model = resolveJenkins(path, props, {
       jenkinsVersion: packages.version,
       fqdn: fqdns[0],
-      masters: zkConnection(masters),
+      masters: clientConnection(masters.zkUrl, masters._security),
       requiresAuthentication: masters._security.authentication.frameworks || masters._security.hasFrameworkFlag,
       isClosed: masters._security.closed !== undefined,
       agentJavaVersion: (props.agentJava ?? java).version,

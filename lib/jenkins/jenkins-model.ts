@@ -60,7 +60,7 @@ export function resolveJenkins(
   const framework = resolveFramework(
     path,
     { ...props, heapSize },
-    { name: "jenkins", what: "Jenkins", libprocessPort: 9092, variables: [JENKINS_VARIABLES] },
+    { frameworkName: "jenkins", product: "Jenkins", libprocessPort: 9092, variables: [JENKINS_VARIABLES] },
   );
   const plugins = props.plugins ?? defaultPlugins(path, jenkinsVersion);
   const plugin = mesosPlugin(path, plugins, jenkinsVersion);

@@ -1,9 +1,9 @@
+import { masterUrlFor, secretFile } from "../frameworks/framework-role";
 import { httpHealthCheck } from "../machine/health-check";
 import { combineFragments, MachineFile, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { Secret } from "../machine/secret";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
-import { masterUrlOrFile } from "../mesos/security/zk-authentication";
 import { launchOptions } from "../packages/java-launch";
 import { InstalledLibrary } from "../packages/native-java-library";
 import { processFragment } from "../settings/pass-through";
@@ -36,11 +36,7 @@ function configure(installed: InstalledJenkins, model: JenkinsModel, machine: Ma
   const service = jenkinsService(installed, { ...model, javaOpts: [...launchOptions(java.version), ...model.javaOpts] }, machine);
   const repairs = repairScript(model);
   // Plugins that use Mesos' library read a URL with a password from a file.
-  const masters = masterUrlOrFile(model.cloud.masters, {
-    path: `${CONFIGURATION}/mesos-zk`,
-    owner: "jenkins",
-    before: ["jenkins"],
-  });
+  const masters = masterUrlFor("jenkins", "jenkins", model.cloud.masters);
   return combineFragments(library?.fragment ?? {}, certificate, processFragment("jenkins", model.process), {
     repositories: jenkins.repositories,
     // Jenkins draws charts, but headless Java packages have no fonts.
@@ -107,13 +103,7 @@ function jobFiles({ jobs }: JenkinsModel): MachineFile[] {
 }
 
 function secretFiles({ administrator, authentication }: JenkinsModel): SecretFile[] {
-  const file = (path: string, { _reference: secret }: Secret) => ({
-    path,
-    mode: "0400",
-    owner: "jenkins",
-    content: [{ secret }],
-    before: ["jenkins"],
-  });
+  const file = (path: string, secret: Secret) => secretFile("jenkins", "jenkins", path, secret);
   return [
     file(PASSWORD_FILE, administrator.password),
     ...(authentication === undefined ? [] : [file(MESOS_SECRET_FILE, authentication.secret)]),

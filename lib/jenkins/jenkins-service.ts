@@ -1,4 +1,4 @@
-import { libprocessVariables } from "../frameworks/framework-role";
+import { definedVariables, libprocessVariables, Variable } from "../frameworks/framework-role";
 import { GENERATED, shellQuote, shellVariables, systemdUnit } from "../machine/formats";
 import { DropIn, MachineFile, MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
@@ -31,22 +31,21 @@ export interface InstalledJenkins {
 
 /** Returns the settings that the package's start script or unit reads. */
 export function jenkinsService(
-  { operatingSystem, java: { javaHome }, library, libprocessTls }: InstalledJenkins,
+  installed: InstalledJenkins,
   model: JenkinsModel,
   machine: MachineFacts,
 ): Required<Pick<MachineFragment, "files" | "dropIns">> {
-  const libprocess =
-    library === undefined ? [] : libprocessVariables(machine, "jenkins", model.libprocessPort, { library, libprocessTls });
+  const { operatingSystem, java, library } = installed;
+  const libprocess = library === undefined ? [] : libprocessVariables(machine, "jenkins", model.libprocessPort, installed);
   if (isAtLeast(model.version, SYSTEMD_SINCE)) {
-    const variables: ReadonlyArray<readonly [string, string]> = [
-      ["JENKINS_PORT", String(model.httpPort)],
-      ["JENKINS_JAVA_CMD", `${javaHome}/bin/java`],
-      ["JAVA_OPTS", model.javaOpts.join(" ")],
-      ...(model.args.length === 0 ? [] : [["JENKINS_OPTS", model.args.join(" ")] as const]),
-      ...(model.cloud.plugin.isHttp ? [["CASC_JENKINS_CONFIG", `${CONFIGURATION}/jenkins.yaml`] as const] : []),
-      ...libprocess,
-    ];
-    return { files: [], dropIns: [dropIn(prepare(model, false), variables), ...workarounds(model)] };
+    const variables = definedVariables({
+      JENKINS_PORT: String(model.httpPort),
+      JENKINS_JAVA_CMD: `${java.javaHome}/bin/java`,
+      JAVA_OPTS: model.javaOpts.join(" "),
+      JENKINS_OPTS: model.args.length === 0 ? undefined : model.args.join(" "),
+      CASC_JENKINS_CONFIG: model.cloud.plugin.isHttp ? `${CONFIGURATION}/jenkins.yaml` : undefined,
+    });
+    return { files: [], dropIns: [dropIn(prepare(model, false), [...variables, ...libprocess]), ...workarounds(model)] };
   }
   // The init script starts Jenkins in a login shell, which does not inherit variables.
   const profile = libprocess.map(([name, value]) => `export ${name}=${shellQuote(value)}`);
@@ -58,7 +57,7 @@ export function jenkinsService(
     : [];
   return {
     files: [
-      initVariables(operatingSystem, model, javaHome),
+      initVariables(operatingSystem, model, java.javaHome),
       { path: `${CONFIGURATION}/profile`, content: [`# ${GENERATED}`, ...profile, ...casc, ""].join("\n") },
     ],
     dropIns: [dropIn(prepare(model, true), []), ...workarounds(model)],
@@ -102,7 +101,7 @@ function install(from: string, to: string): string {
   return `/usr/bin/install -o jenkins -g jenkins -m 0644 ${CONFIGURATION}/${from} ${to}`;
 }
 
-function dropIn(execStartPre: readonly string[], variables: ReadonlyArray<readonly [string, string]>): DropIn {
+function dropIn(execStartPre: readonly string[], variables: readonly Variable[]): DropIn {
   return {
     unit: "jenkins.service",
     name: "mesos-constructs.conf",

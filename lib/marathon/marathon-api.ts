@@ -36,13 +36,13 @@ export interface MarathonApi extends FrameworkApi, MarathonCapabilities {
 /** The API of a Marathon that this app defines, with the text that imports it. `undefined` without `access` to its machines. */
 export function marathonApi(
   service: MarathonService,
-  { http, serviceName, packages: { version } }: MarathonModel,
+  { apiPorts, serviceName, packages: { version } }: MarathonModel,
   { allowedSecrets, authentication, httpCredentials, options = {} }: MarathonServiceProps,
   isClosed: boolean,
 ): (MarathonApi & { readonly deploymentTarget: string }) | undefined {
   const client = {
     endpoints: service.endpoints,
-    ...(http ? {} : { certificate: certificateFile(serviceName) }),
+    ...(apiPorts[0].scheme === "http" ? {} : { certificate: certificateFile(serviceName) }),
     ...(httpCredentials === undefined ? {} : { credentials: { file: secretsFile(serviceName), variable: HTTP_CREDENTIALS } }),
   };
   service.nodes._machines.services.push({

@@ -67,11 +67,11 @@ export interface MarathonLog {
 
 /** @param hasSecrets whether applications have secrets */
 export function marathonLog(
-  { packages, serviceName, secretVariables, https, javaOpts, options }: MarathonModel,
+  { packages, serviceName, secretVariables, tls, javaOpts, options }: MarathonModel,
   hasSecrets = false,
 ): MarathonLog {
   // Up to this release, Marathon logs only its arguments, and checkKeepsSecret() keeps secrets out of them.
-  const logsPasswords = gt(packages.version, "1.9.109") && (secretVariables.length > 0 || https !== undefined);
+  const logsPasswords = gt(packages.version, "1.9.109") && (secretVariables.length > 0 || tls !== undefined);
   if (!logsPasswords && !hasSecrets) {
     return { files: [], javaOpts: [], options, warnings: [] };
   }

@@ -7,15 +7,15 @@ import {
   checkTls,
   checkWhole,
   FrameworkCluster,
-  FrameworkModel,
+  GRAPHITE_PORT,
   resolveFramework,
+  resolveZooKeeper,
+  StatefulModel,
   STATSD_PORT,
+  statsdInterval,
 } from "../frameworks/framework-model";
-import { KeyAndCertificate } from "../frameworks/framework-props";
 import { checkSecret, Secret } from "../machine/secret";
-import { checkZkPath } from "../mesos/checks";
 import { roleName } from "../mesos/role-name";
-import { ZkConnection } from "../mesos/security/zk-authentication";
 import { MarathonPackages } from "../packages/marathon-packages";
 import { checkValue, checkVersion } from "../settings/check-value";
 import { text } from "../settings/value-types";
@@ -26,39 +26,25 @@ import { checkKeepsSecret } from "./options/option-files";
 import { extraOptions, MARATHON_VARIABLES } from "./options/pass-through";
 import { MarathonOption, resolveMarathonOptions } from "./options/resolve-options";
 
-export const GRAPHITE_PORT = 2003;
-
 /** The variable that contains the user and the password of the API. */
 export const HTTP_CREDENTIALS = "MESOSPHERE_HTTP_CREDENTIALS";
 
 export interface SecretVariable {
   readonly name: string;
   /** Text before the secret. */
-  readonly before?: string;
+  readonly prefix?: string;
   readonly secret: Secret;
 }
 
 type MarathonSettings = Omit<MarathonServiceProps, "masters"> & { readonly packages: MarathonPackages };
 
 /** A Marathon with all defaults. */
-export interface MarathonModel extends FrameworkModel {
+export interface MarathonModel extends StatefulModel {
   readonly packages: MarathonPackages;
-  readonly masters: ZkConnection;
-  readonly zkPath: string;
-  readonly zkUrl: string;
-  readonly httpPort: number;
-  /** Whether the port without TLS is open. */
-  readonly http: boolean;
-  readonly https?: { readonly port: number; readonly tls: KeyAndCertificate };
   readonly secretVariables: readonly SecretVariable[];
   readonly plugins?: MarathonPluginFiles;
   /** Options that are the same on all machines. */
   readonly options: readonly MarathonOption[];
-}
-
-/** Returns the port for requests to the API: the one without TLS if it is open. */
-export function apiOf({ http, httpPort, https }: MarathonModel): { readonly scheme: "http" | "https"; readonly port: number } {
-  return http || https === undefined ? { scheme: "http", port: httpPort } : { scheme: "https", port: https.port };
 }
 
 /** The minimum version of Mesos for each version of Marathon. */
@@ -88,33 +74,32 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
   // Marathon starts with an invalid role, but Mesos refuses its registration.
   checkValue(path, { "options.mesosRole": options.mesosRole }, roleName(cluster.mesosVersion ?? "1.11.0"));
   const framework = resolveFramework(path, props, {
-    name: "marathon",
-    what: "Marathon",
+    frameworkName: "marathon",
+    product: "Marathon",
     libprocessPort: 9090,
     variables: MARATHON_VARIABLES,
   });
   if (framework.zkAuthentication !== undefined) {
     checkKeepsSecret(path, "zkAuthentication.password", packages, "1.3.0");
   }
-  const zkPath = checkZkPath(path, props.zkPath ?? `/${framework.serviceName}`);
-  const zkUrl = `zk://${cluster.connectString}${zkPath}`;
+  const zooKeeper = resolveZooKeeper(path, cluster, props.zkPath ?? `/${framework.serviceName}`);
   const httpPort = checkUnprivilegedPort(path, "httpPort", props.httpPort ?? 8080, "Marathon");
   const httpsPort = checkUnprivilegedPort(path, "httpsPort", props.httpsPort ?? 8443, "Marathon");
   const plugins = props.plugins && resolvePlugins(path, framework.serviceName, props.plugins);
   return {
     ...framework,
+    ...zooKeeper,
     packages,
-    masters: cluster.masters,
-    zkPath,
-    zkUrl,
-    httpPort,
-    http: options.disableHttp !== true,
-    https: tls && { port: httpsPort, tls: checkTls(path, tls) },
+    apiPorts: [
+      ...(options.disableHttp === true ? [] : [{ scheme: "http", port: httpPort } as const]),
+      ...(tls === undefined ? [] : [{ scheme: "https", port: httpsPort } as const]),
+    ],
+    tls: tls && checkTls(path, tls),
     secretVariables: secretVariables(path, props),
     plugins,
     options: [
       ...resolveMarathonOptions(path, { mesosUser: cluster.taskUser ?? "root", ...options }, version),
-      ...(framework.zkAuthentication === undefined ? [{ name: "zk", value: zkUrl }] : []),
+      ...(framework.zkAuthentication === undefined ? [{ name: "zk", value: zooKeeper.zkUrl }] : []),
       { name: "framework_name", value: framework.frameworkName },
       { name: "http_port", value: String(httpPort) },
       ...(tls === undefined ? [] : [{ name: "https_port", value: String(httpsPort) }]),
@@ -141,7 +126,7 @@ function secretVariables(path: string, props: MarathonSettings): SecretVariable[
         fix: "use a password without colons",
       });
     }
-    variables.push({ name: HTTP_CREDENTIALS, before: `${user}:`, secret });
+    variables.push({ name: HTTP_CREDENTIALS, prefix: `${user}:`, secret });
   }
   const optional = [
     { name: "MARATHON_METRICS_DATADOG_API_KEY", property: "metricsDatadogApiKey", since: "1.7.50", secret: metricsDatadogApiKey },
@@ -202,18 +187,11 @@ function statsdOptions(path: string, version: string, statsd: MarathonStatsd): M
     // These versions send to StatsD, but have only the option for Graphite.
     return [{ name: "reporter_graphite", value: `udp://${host}:${port}` }];
   }
-  const interval = transmissionInterval?.toMilliseconds();
-  return [
+  const options = [
     { name: "metrics_statsd" },
     { name: "metrics_statsd_host", value: host },
     { name: "metrics_statsd_port", value: String(port) },
-    ...(interval === undefined
-      ? []
-      : [
-          {
-            name: "metrics_statsd_transmission_interval_ms",
-            value: String(checkWhole(path, "statsd.transmissionInterval", interval, "milliseconds")),
-          },
-        ]),
   ];
+  const interval = statsdInterval(path, transmissionInterval);
+  return interval === undefined ? options : [...options, { name: "metrics_statsd_transmission_interval_ms", value: interval }];
 }

@@ -1,23 +1,21 @@
 import {
-  FrameworkSoftware,
-  frameworkUnit,
   libprocessVariables,
   masterUrlFor,
   mesosSecretFile,
-  secretVariablesFile,
+  secretFile,
+  secretVariable,
   stateUrl,
   stateUrlVariable,
+  Variable,
 } from "../frameworks/framework-role";
-import { javaKeystore } from "../frameworks/java-keystore";
+import { keystoreFile } from "../frameworks/java-keystore";
+import { FrameworkSoftware, statefulFragment } from "../frameworks/stateful-role";
 import { environmentAssignments } from "../machine/formats";
-import { httpHealthCheck } from "../machine/health-check";
 import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
-import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { InstalledMarathon } from "../packages/marathon-packages";
-import { processFragment } from "../settings/pass-through";
 import { marathonLog } from "./marathon-log";
-import { apiOf, HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
+import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
 import { confDirectory, confFile, environmentFile } from "./options/option-files";
 import { MarathonOption } from "./options/resolve-options";
 
@@ -36,7 +34,7 @@ const THREADS = ["-Dscala.concurrent.context.minThreads=5", "-Dscala.concurrent.
 export interface MarathonSoftware extends FrameworkSoftware {
   readonly marathon: InstalledMarathon;
   /** Whether applications have secrets. It can change until the synthesis. */
-  readonly secrets?: { readonly isUsed: boolean };
+  readonly secrets: { readonly isUsed: boolean };
 }
 
 /** Returns what an instance of Marathon adds to its machine. */
@@ -45,82 +43,52 @@ export function marathonRole(name: string, software: MarathonSoftware, model: Ma
 }
 
 function configure(name: string, software: MarathonSoftware, model: MarathonModel, machine: MachineFacts): MachineFragment {
-  const { serviceName, https, plugins, authentication } = model;
-  const { operatingSystem, java, library, marathon } = software;
-  const keystore =
-    https &&
-    javaKeystore(operatingSystem, {
-      service: serviceName,
-      user: USER,
-      tls: https.tls,
-      javaHome: java.javaHome,
-      passwordVariable: "MESOSPHERE_KEYSTORE_PASS",
-    });
-  const secret = authentication && mesosSecretFile(serviceName, USER, authentication);
-  const master = masterUrlFor(serviceName, USER, model.masters);
-  const log = marathonLog(model, software.secrets?.isUsed);
+  const { serviceName, tls, plugins, authentication } = model;
+  const { java, marathon } = software;
+  const log = marathonLog(model, software.secrets.isUsed);
   const options: MarathonOption[] = [
     ...log.options,
     { name: "hostname", value: machine.fqdn },
-    { name: "master", value: master.url },
+    { name: "master", value: masterUrlFor(serviceName, USER, model.masters).url },
     ...(authentication === undefined
       ? []
       : [
           { name: "mesos_authentication" },
           { name: "mesos_authentication_principal", value: authentication.principal },
-          { name: "mesos_authentication_secret_file", value: secret?.path },
+          { name: "mesos_authentication_secret_file", value: mesosSecretFile(serviceName, USER, authentication).path },
         ]),
-    ...(keystore === undefined ? [] : [{ name: "ssl_keystore_path", value: keystore.path }]),
+    ...(tls === undefined ? [] : [{ name: "ssl_keystore_path", value: keystoreFile(serviceName) }]),
   ].sort((a, b) => (a.name < b.name ? -1 : 1));
   const state = stateCredentials(model);
-  const variables = secretVariablesFile(serviceName, [...secretVariables(model), ...state.variables]);
   const written = optionFiles(name, model, options, [
     ...libprocessVariables(machine, serviceName, model.libprocessPort, software),
     ["JAVA_HOME", java.javaHome],
     // The last value of a property wins, so the user's options come last.
     ["JAVA_OPTS", [...THREADS, ...log.javaOpts, ...model.javaOpts].join(" ")],
   ]);
-  const certificate = libprocessCertificate(software, serviceName, USER, machine);
-  const process = processFragment(serviceName, model.process);
-  return combineFragments(library.fragment, keystore?.fragment ?? {}, certificate, pluginConfiguration(model), process, {
+  // Secrets are variables, because the list of processes shows options.
+  const secrets = model.secretVariables.flatMap((variable) => secretVariable(variable.name, variable.secret, variable.prefix));
+  const service = statefulFragment(software, model, machine, {
+    documentation: "https://mesosphere.github.io/marathon/",
+    user: USER,
+    environmentFiles: written.environmentFiles,
+    secretVariables: [...secrets, ...state.variables],
+    passwordVariable: "MESOSPHERE_KEYSTORE_PASS",
+    workingDirectory: marathon.directory,
+    execStartPre: model.secretVariables.some((variable) => variable.name === HTTP_CREDENTIALS) ? [CHECK_PASSWORD] : [],
+    execStart: marathon.program,
+    // Without a leader, Marathon returns 404 or another error.
+    healthPath: "/v2/leader",
+  });
+  return combineFragments(service, pluginConfiguration(model), {
     repositories: marathon.repositories,
-    packages: [...java.packages, ...marathon.packages],
-    users: [{ name: USER, home: "/nonexistent" }],
+    packages: marathon.packages,
     directories: written.directories,
     files: [...written.files, ...log.files],
-    secretFiles: [...master.secretFiles, ...state.secretFiles, ...(secret === undefined ? [] : [secret]), ...variables],
-    downloads: [...java.downloads, ...marathon.downloads, ...(plugins?.downloads ?? [])],
-    units: [
-      {
-        name: `${serviceName}.service`,
-        content: frameworkUnit(operatingSystem, {
-          description: "Marathon",
-          documentation: "https://mesosphere.github.io/marathon/",
-          user: USER,
-          environmentFiles: [
-            ...written.environmentFiles,
-            ...variables.map(({ path }) => path),
-            ...(keystore === undefined ? [] : [keystore.environmentFile]),
-          ],
-          workingDirectory: marathon.directory,
-          execStartPre: model.secretVariables.some((variable) => variable.name === HTTP_CREDENTIALS) ? [CHECK_PASSWORD] : [],
-          execStart: marathon.program,
-        }),
-      },
-    ],
-    services: [
-      // If this service has a different name, the package's service must not start.
-      ...(marathon.packages.length > 0 ? [{ name: "marathon", state: "masked" as const }] : []),
-      { name: serviceName, state: "started" },
-    ],
-    ports: [
-      ...(model.http ? [{ port: model.httpPort, what: `${model.what} HTTP` }] : []),
-      ...(https === undefined ? [] : [{ port: https.port, what: `${model.what} HTTPS` }]),
-      { port: model.libprocessPort, what: `${model.what} libprocess` },
-    ],
-    heaps: [{ what: model.what, size: model.heapSize }],
-    // Without a leader, Marathon returns 404 or another error.
-    health: [httpHealthCheck(serviceName, machine, { ...apiOf(model), path: "/v2/leader" })],
+    secretFiles: state.secretFiles,
+    downloads: [...marathon.downloads, ...(plugins?.downloads ?? [])],
+    // If this service has a different name, the package's service must not start.
+    services: marathon.packages.length > 0 ? [{ name: "marathon", state: "masked" }] : [],
   });
 }
 
@@ -137,7 +105,7 @@ function optionFiles(
   name: string,
   { packages, serviceName }: MarathonModel,
   options: readonly MarathonOption[],
-  variables: ReadonlyArray<readonly [string, string]>,
+  variables: readonly Variable[],
 ): OptionFiles {
   if (packages._optionForm === "confDirectory") {
     return {
@@ -166,17 +134,7 @@ function stateCredentials({ serviceName, packages, zkUrl, zkAuthentication }: Ma
   if (packages._optionForm !== "confDirectory") {
     return { variables: stateUrlVariable("MARATHON_ZK", zkUrl, zkAuthentication), secretFiles: [] };
   }
-  const content = stateUrl(zkUrl, zkAuthentication);
-  return { variables: [], secretFiles: [{ path: confFile("zk"), mode: "0400", owner: USER, content, before: [serviceName] }] };
-}
-
-/** Returns secrets as variables, because the list of processes shows options. */
-function secretVariables({ secretVariables }: MarathonModel): SecretFile["content"] {
-  return secretVariables.flatMap(({ name, before = "", secret }) => [
-    `${name}="${before}`,
-    { secret: secret._reference, escape: "environment" as const },
-    '"\n',
-  ]);
+  return { variables: [], secretFiles: [secretFile(serviceName, USER, confFile("zk"), stateUrl(zkUrl, zkAuthentication))] };
 }
 
 function pluginConfiguration({ serviceName, plugins }: MarathonModel): MachineFragment {
@@ -187,5 +145,5 @@ function pluginConfiguration({ serviceName, plugins }: MarathonModel): MachineFr
   const text = content.filter((piece): piece is string => typeof piece === "string");
   return text.length === content.length
     ? { files: [{ path, content: text.join("") }] }
-    : { secretFiles: [{ path, mode: "0400", owner: USER, content, before: [serviceName] }] };
+    : { secretFiles: [secretFile(serviceName, USER, path, content)] };
 }

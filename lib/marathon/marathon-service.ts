@@ -4,11 +4,10 @@ import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
-import { closedFramework } from "../frameworks/closed-framework";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
-import { STATSD_PORT } from "../frameworks/framework-model";
+import { ApiPort, endpointsOf, GRAPHITE_PORT, STATSD_PORT } from "../frameworks/framework-model";
 import { FrameworkAttributes } from "../frameworks/framework-props";
-import { allowEgressTo } from "../frameworks/outside-host";
+import { allowEgressTo, OutsideHost } from "../frameworks/outside-host";
 import { IMesosMasters } from "../mesos/cluster";
 import { warnAboutReplacements } from "../mesos/operator-api/leaving-agents";
 import { IClusterNetwork } from "../network/cluster-network";
@@ -27,8 +26,8 @@ import { warnAboutLaunchTimeout } from "../workloads/launch-timeout";
 import { closeMarathon } from "./closed-marathon";
 import { ImportedMarathon, marathonApi, MarathonApi } from "./marathon-api";
 import { marathonLog, secretsInLog } from "./marathon-log";
-import { apiOf, GRAPHITE_PORT, resolveMarathon } from "./marathon-model";
-import { LogstashProtocol, MarathonGraphite, MarathonServiceProps } from "./marathon-props";
+import { resolveMarathon } from "./marathon-model";
+import { LogstashProtocol, MarathonServiceProps } from "./marathon-props";
 import { marathonRole } from "./marathon-role";
 import { ReadOnlyApi, readOnlyApi } from "./read-only-api";
 
@@ -147,28 +146,24 @@ export class MarathonService extends Construct implements IMarathonService {
   /** @internal */
   public readonly _readOnlyApi: ReadOnlyApi;
 
-  private readonly scheme: string;
+  private readonly apiPort: ApiPort;
   private readonly readiness: ReadinessProbe;
 
   public constructor(scope: Construct, id: string, props: MarathonServiceProps) {
     super(scope, id);
     props = checkProperties(this, "MarathonServiceProps", props);
-    const deployment = new FrameworkDeployment(this, props);
+    const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "marathon");
     const { masters, packages = MarathonPackages._fromInstaller(deployment.installer) } = props;
     this.masters = masters;
     this.nodes = deployment.nodes;
     this.network = deployment.nodes._machines.networkContext.network;
     const { path } = this.node;
-    const closed = closedFramework(this, masters, this.nodes, props.frameworkName ?? "marathon");
+    const { closed } = deployment;
     props = closeMarathon(path, props, closed);
     const model = resolveMarathon(path, { ...props, packages }, deployment.cluster);
     const hasPlugin = Object.values(props.plugins?.plugins ?? {}).some(({ plugin }) => plugin.endsWith(".RunSpecTaskProcessor"));
-    const secrets = FrameworkSecrets.of(this).define({
-      nodes: this.nodes,
-      masters,
-      allowedSecrets: props.allowedSecrets,
-      hasPlugin,
-    });
+    const { allowedSecrets } = props;
+    const secrets = FrameworkSecrets.of(this).define({ nodes: this.nodes, masters, allowedSecrets, hasPlugin });
     this._readOnlyApi = readOnlyApi(path, { nodes: this.nodes, model, closed, secrets }, props);
     this.frameworkName = model.frameworkName;
     if (props.options?.ha === false && this.nodes.hostnames.length > 1) {
@@ -180,11 +175,9 @@ export class MarathonService extends Construct implements IMarathonService {
     }
     this._version = packages.version;
     this.zkUrl = model.zkUrl;
-    const ports = [...(model.http ? [model.httpPort] : []), ...(model.https === undefined ? [] : [model.https.port])];
-    const api = apiOf(model);
-    this.port = api.port;
-    this.scheme = api.scheme;
-    this.connections = deployment.connect({ what: "Marathon", model, role: props.options?.mesosRole, ports });
+    this.apiPort = model.apiPorts[0];
+    this.port = this.apiPort.port;
+    this.connections = deployment.connect(model, props.options?.mesosRole);
     masters._pools.forEach(this, (ruleScope, pool) =>
       pool.taskPorts.forEach((port) =>
         ConnectionRule.between(ruleScope, {
@@ -195,31 +188,13 @@ export class MarathonService extends Construct implements IMarathonService {
         }),
       ),
     );
-    this._metrics = {
-      serviceName: model.serviceName,
-      nodes: this.nodes,
-      connections: this.connections,
-      scheme: this.scheme,
-      port: this.port,
-      runs: "applications",
-      path: "/metrics",
-      credentials: props.httpCredentials,
-      authority: closed?.tls === props.tls ? closed?.authority : undefined,
-    };
+    const access = deployment.metricsAccess(model, this.connections);
+    this._metrics = { ...access, runs: "applications", path: "/metrics", credentials: props.httpCredentials };
     this.allowEgressToServers(props);
     const marathon = packages._installOn(path, this.nodes.operatingSystem, model.serviceName);
-    const role = deployment.install(this.connections, (software) =>
+    this.readiness = deployment.install(model, this.connections, (software) =>
       marathonRole(path, { ...software, marathon, secrets }, model),
     );
-    this.readiness = new ReadinessProbe(this, {
-      nodes: this.nodes,
-      role,
-      service: model.serviceName,
-      others: this.endpoints.slice(1),
-    });
-    if (deployment.needsReadyStep) {
-      void this.ready;
-    }
     warnAboutDiscontinuedRepository(this, packages, this.nodes.operatingSystem);
     checkLater(this, () => ({ warnings: secrets.isUsed ? secretsInLog(model) : [] }));
     if (props.sentry !== undefined) {
@@ -260,11 +235,11 @@ export class MarathonService extends Construct implements IMarathonService {
    * with `https://`.
    */
   public get endpoints(): string[] {
-    return this.nodes.fqdns.map((fqdn) => `${this.scheme}://${fqdn}:${this.port}`);
+    return endpointsOf(this.nodes.fqdns, this.apiPort);
   }
 
   private allowEgressToServers({ graphite, statsd, logstash }: MarathonServiceProps): void {
-    const allow = (to: MarathonGraphite, port: Port, what: string) =>
+    const allow = (to: OutsideHost, port: Port, what: string) =>
       allowEgressTo(this.nodes._machines.networkContext, this.connections, to, port, `Marathon to ${what}`);
     if (graphite !== undefined) {
       allow(graphite, Port.tcp(graphite.port ?? GRAPHITE_PORT), "Graphite");

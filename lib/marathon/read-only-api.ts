@@ -1,13 +1,14 @@
 import { checkUnprivilegedPort } from "../core/ports";
 import { pythonProgram } from "../core/program";
 import { ClosedFramework } from "../frameworks/closed-framework";
-import { frameworkUnit } from "../frameworks/framework-role";
+import { endpointsOf } from "../frameworks/framework-model";
+import { frameworkUnit, secretFile } from "../frameworks/framework-role";
 import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { jsonText } from "../machine/reference-escapes";
 import { Secret } from "../machine/secret";
 import { INodes } from "../nodes/nodes";
-import { apiOf, MarathonModel } from "./marathon-model";
+import { MarathonModel } from "./marathon-model";
 import { MarathonHttpCredentials, MarathonServiceProps } from "./marathon-props";
 
 /**
@@ -41,18 +42,12 @@ export function readOnlyApi(
   { httpCredentials, readOnlyPort = 8444 }: MarathonServiceProps,
 ): ReadOnlyApi {
   const port = checkUnprivilegedPort(path, "readOnlyPort", readOnlyPort, "Marathon");
-  const api = apiOf(model);
-  const tls = closed?.tls ?? (model.http ? undefined : model.https?.tls);
+  const [api] = model.apiPorts;
+  const tls = closed?.tls ?? (api.scheme === "http" ? undefined : model.tls);
   const access = closed && { login: { user: "reader", password: closed.password("reader") }, authority: closed.authority };
   const service = `${model.serviceName}-read-only`;
   const folder = `/etc/${service}`;
-  const file = (name: string, content: SecretFile["content"]): SecretFile => ({
-    path: `${folder}/${name}`,
-    mode: "0400",
-    owner: USER,
-    content,
-    before: [service],
-  });
+  const file = (name: string, content: SecretFile["content"] | Secret) => secretFile(service, USER, `${folder}/${name}`, content);
   const unit = (documentation: string, execStart: string) => ({
     name: `${service}.service`,
     content: frameworkUnit(nodes.operatingSystem, {
@@ -97,10 +92,7 @@ export function readOnlyApi(
         : nginx(machine, access.login, httpCredentials),
       {
         users: [{ name: USER, home: "/nonexistent" }],
-        secretFiles: tls && [
-          file("certificate.pem", [{ secret: tls.certificate._reference }]),
-          file("key.pem", [{ secret: tls.privateKey._reference }]),
-        ],
+        secretFiles: tls && [file("certificate.pem", tls.certificate), file("key.pem", tls.privateKey)],
         services: [
           // Machines that got secrets later still have the package.
           ...(closed === undefined ? [] : [{ name: "nginx", state: "masked" as const }]),
@@ -112,7 +104,7 @@ export function readOnlyApi(
     );
   return {
     get endpoints() {
-      return nodes.fqdns.map((fqdn) => `${api.scheme}://${fqdn}:${port}`);
+      return endpointsOf(nodes.fqdns, { ...api, port });
     },
     port,
     hasPassword: httpCredentials !== undefined,

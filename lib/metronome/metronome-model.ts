@@ -5,34 +5,28 @@ import { checkPort, checkUnprivilegedPort } from "../core/ports";
 import {
   checkHost,
   checkTls,
-  checkWhole,
   FrameworkCluster,
   FrameworkModel,
   resolveFramework,
+  resolveZooKeeper,
+  StatefulModel,
   STATSD_PORT,
+  statsdInterval,
 } from "../frameworks/framework-model";
-import { KeyAndCertificate } from "../frameworks/framework-props";
-import { checkZkPath } from "../mesos/checks";
-import { ZkConnection } from "../mesos/security/zk-authentication";
+import { definedVariables, Variable } from "../frameworks/framework-role";
 import { DCOS_INSTALLER } from "../packages/dcos-installer";
 import { checkArchive, CheckedDownload } from "../packages/software";
 import { checkValue, checkVersion, ValueType } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { MetronomeLogback, MetronomeLogLevel, MetronomeServiceProps, MetronomeStatsd } from "./metronome-props";
-import { METRONOME_VARIABLES, resolveMetronomeOptions, Variable } from "./options/resolve-options";
+import { METRONOME_VARIABLES, resolveMetronomeOptions } from "./options/resolve-options";
 
 /** A Metronome with all defaults. */
-export interface MetronomeModel extends FrameworkModel {
+export interface MetronomeModel extends StatefulModel {
   readonly version: string;
   /** Without it, Metronome comes from the DC/OS installer. */
   readonly archive?: CheckedDownload;
   readonly directory: string;
-  readonly masters: ZkConnection;
-  readonly zkPath: string;
-  readonly zkUrl: string;
-  /** The only port of the API. With `tls`, it accepts only HTTPS. */
-  readonly port: number;
-  readonly tls?: KeyAndCertificate;
   readonly logback: Required<MetronomeLogback>;
   /** Variables that are the same on all machines. */
   readonly variables: readonly Variable[];
@@ -69,33 +63,30 @@ export function resolveMetronome(
   const { version = "" } = archive ?? { version: DCOS_INSTALLER.metronomeVersion };
   checkValue(path, { "archive.version": version }, VERSION);
   const framework = resolveFramework(path, props, {
-    name: "metronome",
-    what: "Metronome",
+    frameworkName: "metronome",
+    product: "Metronome",
     libprocessPort: 9091,
     variables: METRONOME_VARIABLES,
   });
-  const zkPath = checkZkPath(path, props.zkPath ?? `/${framework.serviceName}`);
-  const zkUrl = `zk://${cluster.connectString}${zkPath}`;
+  const zooKeeper = resolveZooKeeper(path, cluster, props.zkPath ?? `/${framework.serviceName}`);
   const port = resolvePort(path, version, props);
   const { level = MetronomeLogLevel.INFO, pattern = "%level %logger{15} - %message%n%xException{20}" } = logback;
   checkValue(path, { "logback.level": level }, LEVEL);
   checkValue(path, { "logback.pattern": pattern }, PATTERN);
   return {
     ...framework,
+    ...zooKeeper,
     version,
     archive: archive && checkArchive(path, "the archive of Metronome", archive),
     directory: `/opt/mesosphere/${framework.serviceName}`,
-    masters: cluster.masters,
-    zkPath,
-    zkUrl,
-    port,
+    apiPorts: [{ scheme: tls === undefined ? "http" : "https", port }],
     tls: tls && checkTls(path, tls),
     logback: { level, pattern },
     variables: [
       ...resolveMetronomeOptions(path, { mesosUser: cluster.taskUser ?? "root", ...options }, version),
       ["METRONOME_FRAMEWORK_NAME", framework.frameworkName],
       ["METRONOME_PLAY_SERVER_HTTP_PORT", tls === undefined ? String(port) : "disabled"],
-      ...(framework.zkAuthentication === undefined ? [[ZK_URL, zkUrl] as const] : []),
+      ...(framework.zkAuthentication === undefined ? [[ZK_URL, zooKeeper.zkUrl] as const] : []),
       // Metronome always opens this port, by default 9942, and exits if it is `disabled`. With 0, it takes a free one, which serves nothing.
       ["METRONOME_PLAY_SERVER_HTTPS_PORT", String(tls === undefined ? 0 : port)],
       ...authenticationVariables(path, version, framework),
@@ -135,16 +126,11 @@ function statsdVariables(path: string, version: string, statsd: MetronomeStatsd)
   const { host, port = STATSD_PORT, prefix, transmissionInterval } = statsd;
   checkVersion(path, { statsd }, "Metronome", version, ">=0.6.21", "remove it, and read metrics at /v1/metrics");
   checkValue(path, { "statsd.prefix": prefix }, PREFIX);
-  const interval = transmissionInterval?.toMilliseconds();
-  const variables: ReadonlyArray<readonly [string, string | undefined]> = [
-    ["METRONOME_STATSD_ENABLED", "true"],
-    ["METRONOME_STATSD_HOST", checkHost(path, "statsd.host", host)],
-    ["METRONOME_STATSD_PORT", String(checkPort(path, "statsd.port", port))],
-    ["METRONOME_METRIC_PREFIX", prefix],
-    [
-      "METRONOME_STATSD_TRANSMISSION_INTERVAL_MS",
-      interval === undefined ? undefined : String(checkWhole(path, "statsd.transmissionInterval", interval, "milliseconds")),
-    ],
-  ];
-  return variables.filter((variable): variable is Variable => variable[1] !== undefined);
+  return definedVariables({
+    METRONOME_STATSD_ENABLED: "true",
+    METRONOME_STATSD_HOST: checkHost(path, "statsd.host", host),
+    METRONOME_STATSD_PORT: String(checkPort(path, "statsd.port", port)),
+    METRONOME_METRIC_PREFIX: prefix,
+    METRONOME_STATSD_TRANSMISSION_INTERVAL_MS: statsdInterval(path, transmissionInterval),
+  });
 }

@@ -2,9 +2,8 @@ import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
-import { closedFramework } from "../frameworks/closed-framework";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
-import { STATSD_PORT } from "../frameworks/framework-model";
+import { ApiPort, endpointsOf, STATSD_PORT } from "../frameworks/framework-model";
 import { FrameworkAttributes } from "../frameworks/framework-props";
 import { allowEgressTo } from "../frameworks/outside-host";
 import { IMesosMasters } from "../mesos/cluster";
@@ -119,35 +118,26 @@ export class MetronomeService extends Construct implements IMetronomeService {
    */
   public readonly _api?: MetronomeApi;
 
-  private readonly scheme: string;
+  private readonly apiPort: ApiPort;
   private readonly readiness: ReadinessProbe;
 
   public constructor(scope: Construct, id: string, props: MetronomeServiceProps) {
     super(scope, id);
     props = checkProperties(this, "MetronomeServiceProps", props);
-    const deployment = new FrameworkDeployment(this, props);
+    const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "metronome");
     this.masters = props.masters;
     this.nodes = deployment.nodes;
     this.network = deployment.nodes._machines.networkContext.network;
     const { path } = this.node;
-    const closed = closedFramework(this, props.masters, this.nodes, props.frameworkName ?? "metronome");
+    const { closed } = deployment;
     props = closed === undefined ? props : closeMetronome(this, this.nodes, props, closed);
     const model = resolveMetronome(path, props, deployment.cluster);
     this.frameworkName = model.frameworkName;
     this.zkUrl = model.zkUrl;
-    this.port = model.port;
-    this.scheme = model.tls === undefined ? "http" : "https";
-    this.connections = deployment.connect({ what: "Metronome", model, role: props.options?.mesosRole, ports: [model.port] });
-    this._metrics = {
-      serviceName: model.serviceName,
-      nodes: this.nodes,
-      connections: this.connections,
-      scheme: this.scheme,
-      port: this.port,
-      runs: "jobs",
-      path: "/v1/metrics",
-      authority: closed?.tls === props.tls ? closed?.authority : undefined,
-    };
+    this.apiPort = model.apiPorts[0];
+    this.port = this.apiPort.port;
+    this.connections = deployment.connect(model, props.options?.mesosRole);
+    this._metrics = { ...deployment.metricsAccess(model, this.connections), runs: "jobs", path: "/v1/metrics" };
     const { statsd } = props;
     if (statsd !== undefined) {
       const port = Port.udp(statsd.port ?? STATSD_PORT);
@@ -158,18 +148,9 @@ export class MetronomeService extends Construct implements IMetronomeService {
     const secrets = FrameworkSecrets.of(this).define({ nodes: this.nodes, masters, allowedSecrets, hasPlugin });
     const { archive, directory } = model;
     const metronome = archive === undefined ? deployment.installer.metronome(directory) : unpackedArchive(archive, directory);
-    const role = deployment.install(this.connections, (software) =>
+    this.readiness = deployment.install(model, this.connections, (software) =>
       metronomeRole(path, { ...software, metronome, secrets }, model),
     );
-    this.readiness = new ReadinessProbe(this, {
-      nodes: this.nodes,
-      role,
-      service: model.serviceName,
-      others: this.endpoints.slice(1),
-    });
-    if (deployment.needsReadyStep) {
-      void this.ready;
-    }
     warnAboutLaunchTimeout(this, "options.schedulerTaskLaunchTimeout", props.options?.schedulerTaskLaunchTimeout);
     const warning = patternWarning(model.logback.pattern);
     if (warning !== undefined) {
@@ -192,6 +173,6 @@ export class MetronomeService extends Construct implements IMetronomeService {
 
   /** API URL of each instance, in the order of the machines, such as `http://metronome-1.example.com:9000`. With TLS, it starts with `https://`. */
   public get endpoints(): string[] {
-    return this.nodes.fqdns.map((fqdn) => `${this.scheme}://${fqdn}:${this.port}`);
+    return endpointsOf(this.nodes.fqdns, this.apiPort);
   }
 }

@@ -1,4 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
+import { Variable } from "../../frameworks/framework-role";
 import { FlagNames } from "../../settings/find-flag";
 import { FlagOwner } from "../../settings/flag-entry";
 import { reserve, reserveCatalogue, Reserved } from "../../settings/pass-through";
@@ -8,9 +9,6 @@ import { MetronomeOptions } from "./metronome-options";
 
 /** All variables of Metronome and its start script since 0.1.9. Variables that users cannot set and the library does not derive have no effect. */
 export const CATALOGUE = entries as readonly VersionedOption[];
-
-/** An environment variable: its name and its value. */
-export type Variable = readonly [string, string];
 
 function metronomeNames(path: string): FlagNames<VersionedOption> {
   return {
