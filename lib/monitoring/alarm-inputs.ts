@@ -1,11 +1,11 @@
 import { pythonProgram } from "../core/program";
 import { MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
-import { escapeReferences } from "../machine/reference-escapes";
+import { jsonText } from "../machine/reference-escapes";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { frameworkAccess } from "./input-roles";
 import { healthMeasurement, MetricsModel } from "./mesos-metrics-model";
-import { DIRECTORY, tomlFile } from "./telegraf-role";
+import { DIRECTORY, inputFile } from "./telegraf-role";
 
 const PROGRAM = "/usr/local/sbin/mesos-workload-health";
 
@@ -13,9 +13,9 @@ const PROGRAM = "/usr/local/sbin/mesos-workload-health";
 const IGNORED_FILE_SYSTEMS = ["aufs", "devtmpfs", "efivarfs", "iso9660", "nsfs", "overlay", "squashfs", "tmpfs"];
 
 /** Collects how full the machine's disks are. */
-export function diskInputRole(name: string, { cluster }: MetricsModel): MachineRole {
-  const disk = [{ ignore_fs: IGNORED_FILE_SYSTEMS, fieldinclude: ["used_percent"], tags: { cluster } }];
-  return { name, configure: () => ({ files: [tomlFile(`${DIRECTORY}/disk.conf`, { inputs: { disk } })] }) };
+export function diskInputRole(name: string, model: MetricsModel): MachineRole {
+  const options = { ignore_fs: IGNORED_FILE_SYSTEMS, fieldinclude: ["used_percent"] };
+  return { name, configure: () => ({ files: [inputFile(model, "disk", "disk", options)] }) };
 }
 
 /** Counts the applications or jobs that fail, because the frameworks' own metrics do not. */
@@ -34,18 +34,14 @@ export function healthInputRole(
     timeout: "25s",
     data_format: "influx",
     name_override: healthMeasurement(serviceName),
-    tags: { cluster: model.cluster },
   };
   return {
     name,
     configure: ({ fqdn }) => ({
       files: [
         { path: PROGRAM, mode: "0755", content: `#!${os._facts.python}\n${pythonProgram("installed.workload_health")}` },
-        {
-          path: settings,
-          content: escapeReferences(`${JSON.stringify({ url: `${scheme}://${fqdn}:${port}`, ...common })}\n`, "json"),
-        },
-        tomlFile(`${DIRECTORY}/${serviceName}-health.conf`, { inputs: { exec: [exec] } }),
+        { path: settings, content: `${jsonText({ url: `${scheme}://${fqdn}:${port}`, ...common })}\n` },
+        inputFile(model, `${serviceName}-health`, "exec", exec),
       ],
       secretFiles,
     }),

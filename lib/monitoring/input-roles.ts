@@ -1,13 +1,13 @@
+import { secretFile } from "../frameworks/framework-role";
 import { combineFragments, MachineFile, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { Secret } from "../machine/secret";
 import { isUnresolved } from "../machine/unresolved";
 import { certificateFiles, serviceSubject } from "../mesos/security/certificate-fragments";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { MetricsModel } from "./mesos-metrics-model";
-import { CA_FILE, DIRECTORY, SECRETS, SERVICE, tomlFile, USER } from "./telegraf-role";
+import { CA_FILE, inputFile, SECRETS, SERVICE, USER } from "./telegraf-role";
 
 /** A master or an agent on the machine of the collector. */
 export interface MesosDaemon {
@@ -28,57 +28,40 @@ export function mesosInputRole(name: string, model: MetricsModel, daemon: MesosD
 }
 
 function mesosInput(model: MetricsModel, { kind, os, scheme, port }: MesosDaemon, machine: MachineFacts): MachineFragment {
-  const { cluster, agentLogin = model.credential } = model;
-  const credential = kind === "agent" ? agentLogin : model.credential;
+  const credential = kind === "agent" ? (model.agentLogin ?? model.credential) : model.credential;
   const user = credential === undefined ? "" : `${urlPart(credential.principal)}:${SECRET_MARK}@`;
   // Certificates contain host names. Without TLS, use the address to avoid DNS.
   const host = scheme === "https" ? machine.fqdn : machine.privateIp;
   const url = `${scheme}://${user}${host}:${port}`;
-  const { options, configure } = scheme === "http" ? NO_TLS : tlsOf(os, model);
-  const file = tomlFile(`${DIRECTORY}/mesos-${kind}.conf`, {
-    inputs: {
-      mesos: [
-        {
-          timeout: MESOS_TIMEOUT_MS,
-          ...(kind === "master" ? { masters: [url] } : { slaves: [url] }),
-          ...options,
-          tags: { cluster },
-        },
-      ],
-    },
-  });
+  const { options, fragment = {} } = scheme === "http" ? {} : tlsOf(os, model, machine);
+  const daemons = kind === "master" ? { masters: [url] } : { slaves: [url] };
+  const file = inputFile(model, `mesos-${kind}`, "mesos", { timeout: MESOS_TIMEOUT_MS, ...daemons, ...options });
   return combineFragments(
     credential === undefined ? { files: [file] } : { secretFiles: [withSecret(file, credential)] },
-    configure(machine),
+    fragment,
   );
 }
 
 /** TLS options for Telegraf's inputs, and the files that they need. */
 interface CollectorTls {
   readonly options: Readonly<Record<string, string>>;
-  readonly configure: (machine: MachineFacts) => MachineFragment;
+  readonly fragment?: MachineFragment;
 }
 
 const AUTHORITY = certificateFiles(SERVICE).authority;
 
-function authorityFile({ _reference: secret }: Secret): SecretFile {
-  return secretFile(AUTHORITY, [{ secret }]);
-}
-
-const NO_TLS: CollectorTls = { options: {}, configure: () => ({}) };
-
 /** With the masters' `tls`, the collector gets a client certificate, because daemons can require one. Those of a closed cluster do not. */
-function tlsOf(os: OperatingSystem, { ca, tls, authority: ofCluster }: MetricsModel): CollectorTls {
+function tlsOf(os: OperatingSystem, { ca, tls, authority: ofCluster }: MetricsModel, machine: MachineFacts): CollectorTls {
   if (ofCluster !== undefined) {
-    return { options: { tls_ca: AUTHORITY }, configure: () => ({ secretFiles: [authorityFile(ofCluster)] }) };
+    return { options: { tls_ca: AUTHORITY }, fragment: { secretFiles: [secretFile(SERVICE, USER, AUTHORITY, ofCluster)] } };
   }
   if (tls === undefined) {
-    return { ...NO_TLS, options: ca === undefined ? {} : { tls_ca: CA_FILE } };
+    return { options: ca === undefined ? {} : { tls_ca: CA_FILE } };
   }
   const { authority, certificate, key } = certificateFiles(SERVICE);
   return {
     options: { tls_ca: authority, tls_cert: certificate, tls_key: key },
-    configure: (machine) => tls._certificates._of(serviceSubject(os, SERVICE, USER), machine),
+    fragment: tls._certificates._of(serviceSubject(os, SERVICE, USER), machine),
   };
 }
 
@@ -88,28 +71,14 @@ function urlPart(text: string): string {
 
 function withSecret({ path, content }: MachineFile, { secret }: MesosCredential): SecretFile {
   const [before, after] = content.split(SECRET_MARK);
-  return secretFile(path, [before, { secret: secret._reference, escape: "url" }, after]);
-}
-
-function secretFile(path: string, content: SecretFile["content"]): SecretFile {
-  return { path, mode: "0400", owner: USER, content, before: [SERVICE] };
+  return secretFile(SERVICE, USER, path, [before, { secret: secret._reference, escape: "url" }, after]);
 }
 
 /** Collects metrics from the ZooKeeper member on the same machine. */
-export function zooKeeperInputRole(name: string, { cluster }: MetricsModel, clientPort: number): MachineRole {
-  return {
-    name,
-    configure: ({ privateIp }) => ({
-      files: [
-        tomlFile(`${DIRECTORY}/zookeeper.conf`, {
-          inputs: {
-            // ZooKeeper 3.6 and later returns averages with a fraction.
-            zookeeper: [{ servers: [`${privateIp}:${clientPort}`], parse_floats: "float", tags: { cluster } }],
-          },
-        }),
-      ],
-    }),
-  };
+export function zooKeeperInputRole(name: string, model: MetricsModel, clientPort: number): MachineRole {
+  // ZooKeeper 3.6 and later returns averages with a fraction.
+  const options = ({ privateIp }: MachineFacts) => ({ servers: [`${privateIp}:${clientPort}`], parse_floats: "float" });
+  return { name, configure: (machine) => ({ files: [inputFile(model, "zookeeper", "zookeeper", options(machine))] }) };
 }
 
 /** Collects metrics from the framework on the same machine. */
@@ -120,23 +89,17 @@ export function frameworkInputRole(name: string, model: MetricsModel, framework:
 function frameworkInput(model: MetricsModel, framework: FrameworkMetrics, { fqdn }: MachineFacts): MachineFragment {
   const { serviceName, scheme, port, path, credentials } = framework;
   const { store, caFile, secretFiles } = frameworkAccess(model, framework);
-  const file = tomlFile(`${DIRECTORY}/${serviceName}.conf`, {
-    ...(credentials === undefined ? {} : { secretstores: { docker: [{ id: store, path: SECRETS }] } }),
-    inputs: {
-      http: [
-        {
-          urls: [`${scheme}://${fqdn}:${port}${path}`],
-          ...(credentials === undefined ? {} : { username: credentials.user, password: `@{${store}:${store}_password}` }),
-          tls_ca: caFile,
-          data_format: "json",
-          name_override: serviceName,
-          tagexclude: ["url"],
-          tags: { cluster: model.cluster },
-        },
-      ],
-    },
-  });
-  return { files: [file], secretFiles };
+  const options = {
+    urls: [`${scheme}://${fqdn}:${port}${path}`],
+    username: credentials?.user,
+    password: credentials && `@{${store}:${store}_password}`,
+    tls_ca: caFile,
+    data_format: "json",
+    name_override: serviceName,
+    tagexclude: ["url"],
+  };
+  const secretstores = credentials && { docker: [{ id: store, path: SECRETS }] };
+  return { files: [inputFile(model, serviceName, "http", options, { secretstores })], secretFiles };
 }
 
 /** The files with which the collector verifies a framework, and logs in. */
@@ -148,8 +111,8 @@ export function frameworkAccess({ ca }: MetricsModel, { serviceName, scheme, cre
     caFile: authority !== undefined ? AUTHORITY : scheme === "https" && ca !== undefined ? CA_FILE : undefined,
     passwordFile: credentials && passwordFile,
     secretFiles: [
-      ...(authority === undefined ? [] : [authorityFile(authority)]),
-      ...(credentials === undefined ? [] : [secretFile(passwordFile, [{ secret: credentials.password._reference }])]),
+      ...(authority === undefined ? [] : [secretFile(SERVICE, USER, AUTHORITY, authority)]),
+      ...(credentials === undefined ? [] : [secretFile(SERVICE, USER, passwordFile, credentials.password)]),
     ],
   };
 }

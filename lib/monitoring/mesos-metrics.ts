@@ -76,17 +76,12 @@ export class MesosMetrics extends Construct {
     if (collectsAllMetrics(model) || alarms?.agentDisks === true) {
       masters._pools.forEach(this, (_, pool) => this.collectFrom("agent", pool));
     }
+    const noMachines = {
+      what: "this app defines no machine of the cluster, so there are no metrics",
+      fix: "create MesosMetrics in the app that defines the masters, the ensemble, or agent pools",
+    };
     // Agent pools can follow later.
-    checkLater(this, () => ({
-      errors: [
-        this.collectors.size > 0
-          ? undefined
-          : {
-              what: "this app defines no machine of the cluster, so there are no metrics",
-              fix: "create MesosMetrics in the app that defines the masters, the ensemble, or agent pools",
-            },
-      ],
-    }));
+    checkLater(this, () => ({ errors: this.collectors.size > 0 ? [] : [noMachines] }));
   }
 
   private checkEnsemble(zooKeeper: IZooKeeperEnsemble): IZooKeeperEnsemble {

@@ -1,5 +1,5 @@
 import { checkPort, checkUnprivilegedPort } from "../core/ports";
-import { checkHost } from "../frameworks/framework-model";
+import { checkHost, GRAPHITE_PORT } from "../frameworks/framework-model";
 import { OutsideHost } from "../frameworks/outside-host";
 import { IConnectable } from "../network/connections";
 import { checkValue } from "../settings/check-value";
@@ -96,7 +96,7 @@ export class MetricsDestination {
    * @param props address and prefix
    */
   public static graphite(props: GraphiteDestination): MetricsDestination {
-    const { host, cidrBlocks, port = 2003, prefix } = props;
+    const { host, cidrBlocks, port = GRAPHITE_PORT, prefix } = props;
     checkValue("MetricsDestination", { prefix }, PREFIX);
     return new MetricsDestination({
       kind: "graphite",

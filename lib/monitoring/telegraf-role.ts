@@ -69,7 +69,16 @@ function configure(os: OperatingSystem, collector: Collector, { hostname, shared
   };
 }
 
-export function tomlFile(path: string, document: object): MachineFile {
+/**
+ * Returns the file of one input. Its metrics get the tag `cluster`, and undefined options are omitted.
+ *
+ * @param tables further tables of the file
+ */
+export function inputFile({ cluster }: MetricsModel, name: string, plugin: string, options: object, tables = {}): MachineFile {
+  return tomlFile(`${DIRECTORY}/${name}.conf`, { ...tables, inputs: { [plugin]: [{ ...options, tags: { cluster } }] } });
+}
+
+function tomlFile(path: string, document: object): MachineFile {
   // The serializer rejects undefined values.
   const plain = JSON.parse(JSON.stringify(document)) as JsonMap;
   return { path, content: `# ${GENERATED}\n${escapeReferences(stringify(plain), "json")}` };
