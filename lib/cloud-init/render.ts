@@ -64,6 +64,11 @@ function bootCommands(machine: MachineConfig): ReadonlyArray<readonly string[]> 
   ];
 }
 
+/** The entries of `bootcmd` for snapshots, which show the states of services separately. */
+export function bootCommandLines(machine: MachineConfig): string[] {
+  return bootCommands({ ...machine, services: [] }).map((command) => command.map(shellQuote).join(" "));
+}
+
 function users(machine: MachineConfig) {
   return machine.users.map(({ name, home }) => ({
     name,

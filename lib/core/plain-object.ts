@@ -6,3 +6,8 @@ export function isPlainObject(value: unknown): value is Record<string, unknown> 
   const prototype: unknown = Object.getPrototypeOf(value);
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
+
+/** Converts each text in a JSON value. */
+export function mapTexts<Result = unknown>(value: unknown, convert: (text: string) => unknown): Result {
+  return JSON.parse(JSON.stringify(value), (_, each) => (typeof each === "string" ? convert(each) : each));
+}

@@ -33,3 +33,8 @@ export function keyCommands({ path, url, command, dearmor, pin }: KeyDownload): 
   const download = `signing_key ${path} ${shellQuote(url)} ${dearmor ? "gpg --dearmor" : "cat"}`;
   return pin === undefined ? [download] : [download, `pinned_source ${pin.list} ${pin.fingerprints}`];
 }
+
+/** The downloads of signing keys for snapshots, without quotes. */
+export function keyCommandLines(keys: readonly KeyDownload[]): string[] {
+  return keys.map((key) => keyCommands(key)[0].replace(shellQuote(key.url), () => key.url));
+}

@@ -18,8 +18,17 @@ export function allUnits(machine: MachineConfig, secrets = renderSecrets(machine
   return { units, dropIns };
 }
 
+/** Synthesis reads the files of a machine for its user data, its script, its triggers, and its description. */
+const filesByMachine = new WeakMap<MachineConfig, readonly MachineFile[]>();
+
 /** Every file of a machine, sorted by path: the files of the roles, and those for repositories, units, volumes, and secrets. */
-export function machineFiles(machine: MachineConfig): MachineFile[] {
+export function machineFiles(machine: MachineConfig): readonly MachineFile[] {
+  const files = filesByMachine.get(machine) ?? collectFiles(machine);
+  filesByMachine.set(machine, files);
+  return files;
+}
+
+function collectFiles(machine: MachineConfig): MachineFile[] {
   const { operatingSystem } = machine;
   const secrets = renderSecrets(machine);
   // withUpstartJobs() has added the units to the files.
@@ -91,8 +100,6 @@ export function keyDownloads({ repositories, operatingSystem }: MachineConfig): 
   return repositories.flatMap((repository) => renderRepository(repository, operatingSystem).download ?? []);
 }
 
-export const ANY_VERSION = "any version";
-
 /** Everything on a machine by name, as plans show it. A difference here is a difference on the machine. */
 export function rolloutTriggers(machine: MachineConfig): Record<string, string> {
   const files = machineFiles(machine);
@@ -100,7 +107,7 @@ export function rolloutTriggers(machine: MachineConfig): Record<string, string> 
   return Object.fromEntries([
     ...(mirror === undefined ? [] : [["mirror of CentOS", mirror]]),
     ...Object.entries(fileTriggers(files)),
-    ...allPackages(machine).map(({ name, version }) => [`package ${name}`, version ?? ANY_VERSION]),
+    ...allPackages(machine).map(({ name, version }) => [`package ${name}`, version ?? "any version"]),
     ...keyDownloads(machine).map(({ path, url, pin }) => [`key ${path}`, pin === undefined ? url : `${url} ${pin.fingerprints}`]),
     ...machine.downloads.map((download) => [`download ${download.path}`, downloadTrigger(download)]),
     ...(machine.adoption?.archives ?? []).map(({ path, directory }) => [`installed ${path}`, directory]),

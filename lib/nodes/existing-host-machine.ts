@@ -16,6 +16,7 @@ import { RemoteTarget } from "../remote/management-host";
 import { RemoteScript } from "../remote/remote-script";
 import { RemoteStep } from "../remote/remote-step";
 import { changeDigest } from "../terraform/change-digest";
+import { addDescription } from "./description-local";
 import type { ExistingHost, ExistingHostsProps } from "./existing-hosts";
 import { IP_LENGTH, MachineBuilder } from "./machine-builder";
 import { Machine } from "./machine-set";
@@ -44,6 +45,8 @@ export class ExistingHostMachine extends Construct implements Machine {
   public readonly fqdn: string;
 
   public readonly definitions: Array<() => ExpectedDefinition> = [];
+
+  private readonly descriptionTrigger: Record<string, string>;
 
   public constructor(scope: Construct, { hostname, address, fqdn }: ExistingHost, network: NetworkContext, props: HostProps) {
     super(scope, hostname);
@@ -89,6 +92,7 @@ export class ExistingHostMachine extends Construct implements Machine {
         ...(isAdopted && { checked: changeDigest(JSON.stringify(rolloutTriggers(this.builder.config))) }),
       }),
     }).resource;
+    this.descriptionTrigger = addDescription(this, this.builder, this.resource);
   }
 
   /** The machine's part of a rolling update, which starts after all machines of the group are set up. */
@@ -99,7 +103,12 @@ export class ExistingHostMachine extends Construct implements Machine {
       fqdns: this.fqdn,
       target: this.target,
       script: () => (this.target.operatingSystem._isAdopted ? this.adoptingScript : this.builder.script),
-      triggers: () => ({ ...this.identity, ...this.builder.triggers, ...rollout.impactOn(this.builder.config) }),
+      triggers: () => ({
+        ...this.identity,
+        ...this.builder.triggers,
+        ...this.descriptionTrigger,
+        ...rollout.impactOn(this.builder.config),
+      }),
       dependsOn: setups,
     };
   }

@@ -123,6 +123,11 @@ export class MachineBuilder {
     return this.placeholders.get(name)?.reference;
   }
 
+  /** All placeholders with their references. */
+  public get references(): Array<[name: string, reference: string]> {
+    return [...this.placeholders].map(([name, { reference }]) => [name, reference]);
+  }
+
   /** Maximum length of a placeholder's value. */
   public longest(name: string): number {
     return this.placeholders.get(name)?.longest ?? 0;

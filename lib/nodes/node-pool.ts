@@ -173,7 +173,7 @@ export class NodePool extends Construct implements INodes {
       instance: aws.targetFor(instance, instanceId),
     };
     const rollout = new Rollout(access);
-    const configuration = this.recordContents(() => ({
+    const configuration = this.recordContents(resources.descriptionTrigger, () => ({
       ...rollout.impactOn(builder.config, `${prefix}-*`),
       machine: { ...builder.triggersWith((name) => `<${name}>`), ...resources.sizeTriggers },
     }));
@@ -194,14 +194,18 @@ export class NodePool extends Construct implements INodes {
     return rollout;
   }
 
-  /** Shows the differences of the machines' contents in plans, and returns a reference to their digest. */
-  private recordContents(produce: () => { readonly machine: Record<string, string> }): string {
+  /** Shows the differences of the machines' contents in plans, records their description, and returns a reference to their digest. */
+  private recordContents(
+    descriptionTrigger: Record<string, string>,
+    produce: () => { readonly machine: Record<string, string> },
+  ): string {
     // cdktf's own class for terraform_data runs `terraform version` for each one, and does not synthesize without Terraform.
     const record = (id: string) => new TerraformResource(this, id, { terraformResourceType: "terraform_data" });
     const [contents, configuration] = [record("contents"), record("configuration")];
     // After any change of an `input`, a plan prints all of it as the old `output`.
     contents.addOverride("triggers_replace", Lazy.anyValue({ produce }));
     configuration.addOverride("input", `\${sha256(jsonencode(${contents.fqn}.triggers_replace.machine))}`);
+    configuration.addOverride("triggers_replace", descriptionTrigger);
     return configuration.getStringAttribute("input");
   }
 }

@@ -1,9 +1,11 @@
 import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
+import { DESCRIPTION_KEY } from "../core/description-key";
 import { ConfigurationError } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
+import { asciiJson } from "../machine/formats";
 import { jsonText } from "../machine/reference-escapes";
-import { renderTemplate } from "../terraform/template";
+import { referencesInJson, renderTemplate } from "../terraform/template";
 import { ManagementHost } from "./management-host";
 import { RemoteStep } from "./remote-step";
 import { CleanupEntry, SettingsCleanup } from "./settings-cleanup";
@@ -25,6 +27,17 @@ export interface ClusterSettingProps {
   readonly seconds: number;
   /** How to reset the setting when it is removed from the stack. */
   readonly removal?: CleanupProps;
+  /** The part of `input` that `drift` compares with the cluster. It needs `removal`. A change runs the step again, so it has no options such as timeouts. */
+  readonly described?: () => object;
+}
+
+/** What a step has deployed, as the state records it. Readers must accept every released version. */
+export interface SettingDescription {
+  /** Increases if a reader of the previous version would misread the description. */
+  readonly version: 1;
+  /** The setting's instance of a `SettingsCleanup`, whose input names the service and has the current options. */
+  readonly cleanup: { readonly resource: string; readonly key: string };
+  readonly input: object;
 }
 
 /** How to reset a setting. */
@@ -44,7 +57,7 @@ export class ClusterSetting extends Construct {
   public constructor(
     scope: Construct,
     id: string,
-    { host, values, program, input, common, seconds, removal }: ClusterSettingProps,
+    { host, values, program, input, common, seconds, removal, described }: ClusterSettingProps,
   ) {
     super(scope, id);
     const { path } = scope.node;
@@ -67,17 +80,25 @@ export class ClusterSetting extends Construct {
       access,
       target,
       seconds,
-      triggers: () =>
-        Object.fromEntries(
-          Object.entries(values).map(([name, value]) => [
-            renderTemplate(name),
-            renderTemplate(typeof value === "string" ? value : jsonText(value)),
-          ]),
-        ),
+      triggers: () => ({
+        ...valueTriggers(values),
+        ...(described && removal && descriptionTrigger(removal.settings.instanceOf({ key: removal.key, path }), described())),
+      }),
       run,
       dependsOn,
       deploysValues: true,
     }).resource;
     removal?.settings.recordBefore(this.step, { key: removal.key, path });
   }
+}
+
+function valueTriggers(values: ClusterSettingProps["values"]): Record<string, string> {
+  const textOf = (value: unknown) => (typeof value === "string" ? value : jsonText(value));
+  return Object.fromEntries(Object.entries(values).map(([name, value]) => [renderTemplate(name), renderTemplate(textOf(value))]));
+}
+
+function descriptionTrigger(cleanup: SettingDescription["cleanup"], input: object): Record<string, string> {
+  const description: SettingDescription = { version: 1, cleanup, input };
+  // One sensitive part hides a whole template, so the JSON needs no second layer of quotes.
+  return { [DESCRIPTION_KEY]: `\${sensitive("")}${renderTemplate(referencesInJson(asciiJson(description)))}` };
 }

@@ -106,6 +106,11 @@ export class SettingsCleanup extends Construct {
     addInstanceDependency(step, this.resource, instanceKey(setting));
   }
 
+  /** The Terraform address of the resource, and the key of a setting's instance. */
+  public instanceOf(setting: Pick<CleanupEntry, "key" | "path">): { readonly resource: string; readonly key: string } {
+    return { resource: terraformAddress(this.resource), key: instanceKey(setting) };
+  }
+
   /** The value of `for_each`. Terraform evaluates it again for every instance, which takes the least time for a local with a map. */
   private instances(): Record<string, unknown> {
     const hasMany = () => this.settings.size > MAX_INLINE;

@@ -1,3 +1,3 @@
-export { SynthesizedFile } from "./cloud-config";
+export { SynthesizedFile } from "./machine-contents";
 export * from "./synthesized-cluster";
 export { SynthesizedMachine } from "./synthesized-machine";

@@ -1,9 +1,9 @@
 import { createHash } from "crypto";
-import { MachineContents, SynthesizedFile } from "./cloud-config";
+import { MachineContents, SynthesizedFile } from "./machine-contents";
 import { Pool, spanOf } from "./names";
 
 /** The parts of a machine that its text shows. */
-export interface PrintedMachine extends Omit<MachineContents, "hostname" | "firstBoot"> {
+export interface PrintedMachine extends Omit<MachineContents, "hostname"> {
   readonly name: string;
   readonly privateIp?: string;
   readonly resources: readonly string[];

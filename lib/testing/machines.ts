@@ -1,19 +1,18 @@
-import { SHARED_TEXT } from "../core/template-text";
 import { argumentLines } from "./argument-lines";
-import { readMachineScript } from "./machine-script";
 import { naturalCompare, Pool, poolOf } from "./names";
 import { groupName } from "./network";
 import { scalingGroupIn } from "./scaling-groups";
 import { SynthesizedStacks, SynthesizedResource } from "./stacks";
 import { FoundMachine, SynthesizedMachine } from "./synthesized-machine";
-import { contentsOf } from "./user-data";
 
 /** Returns the machines that this library defines, sorted by name. */
 export function synthesizedMachines(stacks: SynthesizedStacks): SynthesizedMachine[] {
   const instances = stacks.ofType("aws_instance");
   const found = [
     ...instances.flatMap((instance) => instanceIn(stacks, instance) ?? []),
-    ...stacks.nodes.flatMap(({ kind, resources }) => (kind === "hosts" ? resources.map(existingHostIn) : [])),
+    ...stacks.nodes.flatMap(({ kind, resources }) =>
+      kind === "hosts" ? resources.flatMap((step) => existingHostIn(stacks, step) ?? []) : [],
+    ),
     ...stacks.nodes.flatMap((nodes) => scalingGroupIn(stacks, nodes) ?? []),
   ];
   const hosts = found.map(({ contents, pool, scaling }) => (pool ?? scaling)?.prefix ?? contents.hostname);
@@ -26,7 +25,7 @@ export function synthesizedMachines(stacks: SynthesizedStacks): SynthesizedMachi
 }
 
 function instanceIn(stacks: SynthesizedStacks, instance: SynthesizedResource): FoundMachine | undefined {
-  const contents = contentsOf(instance);
+  const contents = stacks.contentsOf(instance);
   if (contents === undefined) {
     return undefined;
   }
@@ -41,22 +40,14 @@ function instanceIn(stacks: SynthesizedStacks, instance: SynthesizedResource): F
   };
 }
 
-interface RemoteExec {
-  readonly "remote-exec": { readonly inline: readonly string[]; readonly connection: Record<string, unknown> };
-}
-
-/** Each existing host has a step with a script that sets it up. */
-function existingHostIn({ args, local }: SynthesizedResource): FoundMachine {
-  const { fqdn, address } = args.triggers as Record<"fqdn" | "address", string>;
-  const [{ "remote-exec": step }] = args.provisioner as readonly RemoteExec[];
-  return {
-    contents: readMachineScript(
-      step.inline[0].replace(SHARED_TEXT, (_, name: string) => local(name)),
-      fqdn,
-    ),
-    privateIp: address,
-    resources: argumentLines("connection", step.connection).sort(naturalCompare),
-  };
+/** Each existing host has a step that sets it up. */
+function existingHostIn(stacks: SynthesizedStacks, step: SynthesizedResource): FoundMachine | undefined {
+  const contents = stacks.contentsOf(step);
+  const [{ "remote-exec": ssh }] = step.args.provisioner as ReadonlyArray<Record<string, { readonly connection: object }>>;
+  const { address } = step.args.triggers as { readonly address: string };
+  return (
+    contents && { contents, privateIp: address, resources: argumentLines("connection", ssh.connection).sort(naturalCompare) }
+  );
 }
 
 /** Version 6.10 of the AWS provider deprecates the first argument and adds the second one. */

@@ -1,11 +1,10 @@
 import { posix } from "path";
-import { SHARED_TEXT } from "../core/template-text";
+import { mapTexts } from "../core/plain-object";
 import { withoutLibraryCode } from "./library-programs";
 import { naturalCompare } from "./names";
 import { SynthesizedResource, SynthesizedStacks } from "./stacks";
 import { isStep, stepOptions } from "./steps";
-import { contentsOf } from "./user-data";
-import { mapTexts, parsedJson, without, yamlText } from "./yaml-text";
+import { parsedJson, without, yamlText } from "./yaml-text";
 
 const RULE = [
   ...["security_group_id", "referenced_security_group_id", "cidr_ipv4", "cidr_ipv6", "prefix_list_id"],
@@ -32,7 +31,7 @@ export function resourcesIn(stacks: SynthesizedStacks): Record<string, string> {
     const { label, type } = resource;
     const [kind, values] = isStep(resource)
       ? ["step", stepOptions(resource)]
-      : [type, argumentsOf(resource, [...(IN_EDGES[type] ?? []), ...onMachines(resource, machines)])];
+      : [type, argumentsOf(resource, [...(IN_EDGES[type] ?? []), ...onMachines(stacks, resource, machines)])];
     const shown = { ...values, ...dependenciesOf(resource) };
     return Object.keys(shown).length === 0 && type in IN_EDGES
       ? []
@@ -42,9 +41,9 @@ export function resourcesIn(stacks: SynthesizedStacks): Record<string, string> {
   return Object.fromEntries([...entries.sort(([a], [b]) => naturalCompare(a, b)), ...blocks]);
 }
 
-function argumentsOf({ args, local }: SynthesizedResource, omitted: readonly string[]): object {
+function argumentsOf({ args, expand }: SynthesizedResource, omitted: readonly string[]): object {
   return mapTexts<object>(without(args, ["//", "depends_on", ...omitted]), (text) =>
-    parsedJson(withoutLibraryCode(text.replace(SHARED_TEXT, (_, name: string) => local(name)))),
+    parsedJson(withoutLibraryCode(expand(text))),
   );
 }
 
@@ -53,13 +52,13 @@ function argumentsOf({ args, local }: SynthesizedResource, omitted: readonly str
  *
  * @param machines paths of the constructs that contain the library's instances and groups
  */
-function onMachines(resource: SynthesizedResource, machines: ReadonlySet<string>): string[] {
+function onMachines(stacks: SynthesizedStacks, resource: SynthesizedResource, machines: ReadonlySet<string>): string[] {
   const { type, label } = resource;
   if (type === "terraform_data") {
     const record = machines.has(posix.dirname(label)) ? RECORDS[posix.basename(label)] : undefined;
     return record !== undefined ? [record] : /\/stored (files|boot)\//.test(label) ? ["triggers_replace"] : [];
   }
-  const isMachine = ["aws_instance", "aws_launch_template"].includes(type) && contentsOf(resource) !== undefined;
+  const isMachine = ["aws_instance", "aws_launch_template"].includes(type) && stacks.contentsOf(resource) !== undefined;
   return isMachine ? ["user_data", "user_data_base64"] : [];
 }
 

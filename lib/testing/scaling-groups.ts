@@ -3,7 +3,6 @@ import { naturalCompare } from "./names";
 import { groupName } from "./network";
 import { SynthesizedNodes, SynthesizedResource, SynthesizedStacks } from "./stacks";
 import { FoundMachine } from "./synthesized-machine";
-import { contentsOf } from "./user-data";
 
 interface MixedInstancesPolicy {
   readonly launch_template: {
@@ -45,7 +44,7 @@ export function scalingGroupIn(stacks: SynthesizedStacks, { scaling, resources }
   const { launch_template: launch, instances_distribution: distribution } = group.args
     .mixed_instances_policy as MixedInstancesPolicy;
   const template = stacks.referredTo(launch.launch_template_specification.launch_template_id);
-  const contents = template && contentsOf(template);
+  const contents = template && stacks.contentsOf(template);
   if (template === undefined || contents === undefined) {
     return undefined;
   }

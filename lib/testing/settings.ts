@@ -1,6 +1,8 @@
 import { stringify } from "yaml";
+import { DESCRIPTION_KEY } from "../core/description-key";
 import { SynthesizedResource, SynthesizedStacks } from "./stacks";
 import { joinParts, templateParts } from "./terraform-template";
+import { without } from "./yaml-text";
 
 /** The end of the label of a `ClusterSetting`'s step, as a construct path or a Terraform address. These IDs are in the state, and never change. */
 const STEP = /\/(setting|Deployment|Job)\/values\/Resource$|_(setting|Deployment|Job)_values_[0-9A-F]{8}$/;
@@ -15,8 +17,8 @@ export function settingsIn(stacks: SynthesizedStacks): Record<string, string> {
 function valuesOf({ raw, readable }: SynthesizedResource): string {
   const show = (template: string, escape = (reference: string) => reference) =>
     joinParts(templateParts(template), (expression) => escape(`\${${readable(expression)}}`));
-  // This trigger only lets users deploy changed secrets. Their names are in `env`.
-  const triggers = Object.entries<string>({ ...(raw.triggers as object) }).filter(([name]) => name !== "secretEnv");
+  // `secretEnv` only lets users deploy changed secrets. Their names are in `env`.
+  const triggers = Object.entries(without(raw.triggers ?? {}, ["secretEnv", DESCRIPTION_KEY]) as Record<string, string>);
   const values = triggers.map(([name, value]) => [
     show(name),
     parseCollection(show(value, (reference) => JSON.stringify(reference).slice(1, -1))) ?? show(value),

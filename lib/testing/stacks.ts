@@ -1,8 +1,14 @@
 import { ConfigurationError } from "../core/errors";
+import { mapTexts } from "../core/plain-object";
+import { SHARED_TEXT } from "../core/template-text";
+import { fillPlaceholders } from "../machine/placeholders";
+import type { DescribedMachine, DescriptionLocal } from "../nodes/description-local";
 import type { ManifestLocal, NodesManifest } from "../nodes/manifest";
+import { contentsInScript } from "./from-text/machine-script";
+import { contentsInUserData } from "./from-text/user-data";
+import { describedContents, MachineContents } from "./machine-contents";
 import { otherBlocksOf } from "./other-blocks";
 import { joinParts, templateParts } from "./terraform-template";
-import { mapTexts } from "./yaml-text";
 
 /** A Terraform resource in the JSON of a stack. */
 export interface SynthesizedResource {
@@ -18,6 +24,8 @@ export interface SynthesizedResource {
   readonly readable: (expression: string) => string;
   /** The text of a local value in the same stack, with labels in its references. */
   readonly local: (name: string) => string;
+  /** Replaces the references to shared texts in an argument with these texts. */
+  readonly expand: (argument: string) => string;
 }
 
 /** The manifest of some nodes, with its resources. */
@@ -50,7 +58,7 @@ export interface HostConnection {
 
 interface StackJson {
   readonly "//"?: { readonly "mesos-constructs"?: { readonly edgesOfHosts?: readonly HostConnection[] } };
-  readonly locals?: Readonly<Record<string, Partial<ManifestLocal> | null>>;
+  readonly locals?: Readonly<Record<string, Partial<ManifestLocal & DescriptionLocal> | null>>;
   readonly resource?: Blocks;
   readonly data?: Blocks;
   readonly output?: Record<string, { readonly value?: unknown }>;
@@ -75,7 +83,17 @@ export class SynthesizedStacks {
 
   private readonly byLabel: ReadonlyMap<string, SynthesizedResource>;
 
+  /** The contents of the machines that have a description, by the label of their resource. */
+  private readonly described: ReadonlyMap<string | undefined, MachineContents>;
+
   private constructor(private readonly stacks: readonly Stack[]) {
+    this.described = new Map(
+      stacks.flatMap((stack) =>
+        Object.values(stack.json.locals ?? {})
+          .flatMap((local) => local?.mesosConstructsMachine ?? [])
+          .map((machine) => [stack.labels.get(machine.resource ?? ""), describedContents(this.readableMachine(stack, machine))]),
+      ),
+    );
     this.byLabel = new Map(stacks.flatMap((stack) => this.resourcesOf(stack)).map((resource) => [resource.label, resource]));
   }
 
@@ -109,6 +127,16 @@ export class SynthesizedStacks {
     return label === undefined ? undefined : this.byLabel.get(label);
   }
 
+  /**
+   * The contents of the library's machine behind an instance, a launch template, or the step that sets up a host. Older stacks have no descriptions,
+   * and neither has user data that an escape hatch has replaced, so their text is parsed.
+   */
+  public contentsOf(resource: SynthesizedResource): MachineContents | undefined {
+    return (
+      this.described.get(resource.label) ?? (resource.type === "null_resource" ? contentsInScript : contentsInUserData)(resource)
+    );
+  }
+
   /** The groups, pools, and existing hosts that the stacks describe. */
   public get nodes(): SynthesizedNodes[] {
     return this.stacks.flatMap(({ json, labels }) =>
@@ -134,11 +162,29 @@ export class SynthesizedStacks {
 
   private resourcesOf(stack: Stack): SynthesizedResource[] {
     const readable = (expression: string) => this.readable(stack, expression);
+    const local = (name: string) => this.localText(stack, name);
+    const expand = (argument: string) => this.expand(stack, argument);
     return blocksOf(stack.json).map(([type, id, raw]) => {
       const label = stack.labels.get(`${type}.${id}`) as string;
       const args = mapTexts<Block>(raw, (text) => this.readableText(stack, text));
-      return { type, label, raw, readable, args, local: (name) => this.readableText(stack, String(stack.json.locals?.[name])) };
+      return { type, label, raw, readable, args, local, expand };
     });
+  }
+
+  private readableMachine(stack: Stack, machine: DescribedMachine): DescribedMachine {
+    const readable = (text: string) => this.readableText(stack, text);
+    // The first pass removes the escapes of a placeholder's template.
+    const valueOf = (name: string) =>
+      name in machine.placeholders ? readable(readable(machine.placeholders[name])) : `\${${name}}`;
+    return mapTexts(machine, (text) => fillPlaceholders(this.expand(stack, readable(text)), valueOf));
+  }
+
+  private expand(stack: Stack, text: string): string {
+    return text.replace(SHARED_TEXT, (_, name: string) => this.localText(stack, name));
+  }
+
+  private localText(stack: Stack, name: string): string {
+    return this.readableText(stack, String(stack.json.locals?.[name]));
   }
 
   private readableText(stack: Stack, text: string): string {

@@ -1,9 +1,8 @@
-import { isPlainObject } from "../core/plain-object";
-import { SHARED_TEXT } from "../core/template-text";
+import { isPlainObject, mapTexts } from "../core/plain-object";
 import { withoutLibraryCode } from "./library-programs";
 import { SynthesizedResource } from "./stacks";
 import { argumentParts, joinParts, templateParts } from "./terraform-template";
-import { mapTexts, parsedJson, without } from "./yaml-text";
+import { parsedJson, without } from "./yaml-text";
 
 interface Provisioner {
   readonly environment?: object | string;
@@ -20,7 +19,7 @@ export function isStep({ raw }: SynthesizedResource): boolean {
 }
 
 /** Where a step runs, with which credentials, and what its program gets. Its triggers repeat the machines or the settings. */
-export function stepOptions({ raw, readable, local }: SynthesizedResource): object {
+export function stepOptions({ raw, readable, expand }: SynthesizedResource): object {
   const provisioners = (raw.provisioner as ReadonlyArray<Record<string, Provisioner>>).flatMap(Object.values) as Provisioner[];
   const options = Object.assign(
     without(raw, ["//", "depends_on", "provisioner", "triggers", "triggers_replace"]),
@@ -33,7 +32,7 @@ export function stepOptions({ raw, readable, local }: SynthesizedResource): obje
   return mapTexts<object>(options, (template) => {
     const parts = argumentParts("base64gzip", template) ?? templateParts(template);
     const text = joinParts(parts, (expression) => `\${${readable(expression)}}`);
-    return optionsIn(text.replace(SHARED_TEXT, (_, name: string) => local(name)));
+    return optionsIn(expand(text));
   });
 }
 

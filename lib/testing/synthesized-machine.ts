@@ -1,10 +1,10 @@
 import { mkdirSync, writeFileSync } from "fs";
 import { dirname, join, posix } from "path";
 import { ConfigurationError } from "../core/errors";
-import { MachineContents, SynthesizedFile } from "./cloud-config";
+import { readUserData } from "./from-text/user-data";
+import { MachineContents, SynthesizedFile } from "./machine-contents";
 import { machineText } from "./machine-text";
 import { hostnamesOf, patternOf, Pool, Scaling } from "./names";
-import { readUserData } from "./user-data";
 
 /** Properties of a machine that come from its stack. */
 export interface MachineInStack {
@@ -24,7 +24,7 @@ export interface FoundMachine extends MachineInStack {
 /**
  * The contents of a machine: a member of a `NodeGroup`, any machine of a `NodePool` or of a pool with `scaling`, or one of `ExistingHosts`.
  *
- * They come from the user data or the script that Terraform would send, not from the constructs. Steps that all machines share, such as health
+ * They come from the synthesized stack, not from the constructs. Steps that all machines share, such as health
  * checks, are not included.
  *
  * Values that a machine with `scaling` learns at boot appear as `${hostname}`, `${private_ip}`, and `${zone}`. Other agents with `zoneAware` have
@@ -107,12 +107,6 @@ export class SynthesizedMachine {
    */
   public readonly resources: string[];
 
-  /**
-   * The script that completes the first boot, or that updates an existing host.
-   * @internal
-   */
-  public readonly _firstBoot: string;
-
   /** @internal */
   public readonly _pool?: Pool;
 
@@ -140,7 +134,6 @@ export class SynthesizedMachine {
     this.volumes = contents.volumes;
     this.downloads = contents.downloads;
     this.commands = contents.commands;
-    this._firstBoot = contents.firstBoot;
     this.resources = [...resources];
     this._pool = pool;
     this._scaling = scaling;

@@ -24,11 +24,6 @@ export function without(block: object, names: readonly string[]): Record<string,
   return Object.fromEntries(Object.entries(block).filter(([name]) => !names.includes(name)));
 }
 
-/** Converts each text in a JSON value. */
-export function mapTexts<Result = unknown>(value: unknown, convert: (text: string) => unknown): Result {
-  return JSON.parse(JSON.stringify(value), (_, each) => (typeof each === "string" ? convert(each) : each));
-}
-
 /** Texts by name, each below its name. */
 export function namedTexts(texts: Readonly<Record<string, string>>): string {
   return Object.entries(texts)

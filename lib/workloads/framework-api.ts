@@ -32,7 +32,7 @@ export interface FrameworkPrograms {
 }
 
 /** An application, a group, a pod, or a job. */
-export interface Deployment extends Pick<ClusterSettingProps, "values" | "input" | "seconds"> {
+export interface Deployment extends Pick<ClusterSettingProps, "values" | "input" | "described" | "seconds"> {
   /** Replaces the entry point of the framework's deploy program. */
   readonly program?: string;
   /** ID in the framework. */
@@ -88,7 +88,7 @@ export function frameworkApi(
     deploy(
       scope,
       constructId,
-      { id, noun, values, input, seconds, dependencies, after, options, removal, program = programs.deploy },
+      { id, noun, values, input, described, seconds, dependencies, after, options, removal, program = programs.deploy },
     ) {
       const { path } = scope.node;
       const { dependsOn = [], removalPolicy = machine.adopted === undefined ? RemovalPolicy.DESTROY : RemovalPolicy.RETAIN } =
@@ -110,6 +110,7 @@ export function frameworkApi(
         values,
         program: pythonProgram(program),
         input: () => ({ ...client, ...input() }),
+        described,
         seconds,
         removal: {
           settings: cleanup,

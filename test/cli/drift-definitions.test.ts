@@ -1,10 +1,24 @@
-import { MarathonApplication, MarathonGroup, MarathonPod, MetronomeJob } from "../../lib";
-import { mesosDefinition } from "../../lib/cli/commands/drift/definitions";
+import {
+  MarathonApplication,
+  MarathonGroup,
+  MarathonPod,
+  MetronomeJob,
+  MesosReservation,
+  MesosResources,
+  MesosVolumesOnRemoval,
+  Size,
+} from "../../lib";
+import { definitionsFor } from "../../lib/cli/commands/drift/definitions";
+import { DESCRIPTION_KEY } from "../../lib/core/description-key";
 import { ConfigurationError } from "../../lib/core/errors";
 import { reached } from "../marathon/applications/applications";
 import { CAPABLE, Reader } from "../marathon/files/loading";
+import { reachedMasters } from "../mesos/operator-api/reached-masters";
 import { reached as withJobs } from "../metronome/jobs/jobs";
+import { Synthesized } from "../support/cluster";
+import { unmarked } from "../support/descriptions";
 import { falseDrift } from "../support/operations/false-drift";
+import { Step } from "../support/steps";
 import { savedFile } from "../support/user-files";
 import { readVerdicts } from "../support/verdicts";
 
@@ -31,8 +45,7 @@ test("nothing that the real Marathon has accepted drifts by itself", async () =>
   const { stack, marathon } = reached(undefined, CAPABLE);
   loadAccepted("marathon-requests", (id, file, path) => READERS[path]?.(stack, id, file, { marathon }));
   const { compared, wrong } = await falseDrift(stack);
-  // The state lacks the fields of a group itself that the library does not know.
-  expect(wrong).toEqual(["/g12: definition", "/g16: definition"]);
+  expect(wrong).toEqual([]);
   expect(compared).toBeGreaterThan(100);
 });
 
@@ -45,17 +58,23 @@ test("nothing that the real Metronome has accepted drifts by itself", async () =
 });
 
 test("the repair of a reservation has its volumes in MiB, and never destroys one", () => {
-  const values = {
-    resources: "ports:[1-2]",
-    "volume a": "2GB at data",
-    "volume b": "512KB at x at y",
-    volumesOnRemoval: "destroy",
-  };
-  expect(mesosDefinition({ kind: "reservation", destroys: true }, values).input).toMatchObject({
+  const { stack, masters } = reachedMasters();
+  const volumes = [
+    { id: "a", containerPath: "data", size: Size.gibibytes(2) },
+    { id: "b", containerPath: "logs", size: Size.mebibytes(32) },
+  ];
+  const reserved = { resources: MesosResources.parse("ports:[1-2]"), volumes, volumesOnRemoval: MesosVolumesOnRemoval.DESTROY };
+  new MesosReservation(stack, "Reserved", { masters, agent: "agents-0001", role: "db", ...reserved });
+  const { triggers } = unmarked(
+    Synthesized.of(stack).resource("null_resource", "Reserved/setting/values/Resource") as unknown as Step,
+  );
+  const described = JSON.parse(triggers[DESCRIPTION_KEY]).input;
+  expect(described.destroys).toBe(true);
+  expect(definitionsFor()({ kind: "reservation", destroys: true }, described)[0].input).toMatchObject({
     resources: [{ name: "ports", type: "RANGES", ranges: { range: [{ begin: 1, end: 2 }] } }],
     volumes: [
       { id: "a", containerPath: "data", size: 2048 },
-      { id: "b", containerPath: "x at y", size: 0.5 },
+      { id: "b", containerPath: "logs", size: 32 },
     ],
     destroys: false,
   });

@@ -5,20 +5,20 @@ import { withLongOutput } from "../../lib/cli/cluster/long-output";
 import { DeployedMachine, DeployedMachines } from "../../lib/cli/commands/drift/deployed-machines";
 import { comparingScript, repairingScript } from "../../lib/cli/commands/drift/machine-script";
 import { parseReport } from "../../lib/cli/health/reports";
-import { fileForms, fileTriggers } from "../../lib/machine/file-triggers";
-import { machineFiles, rolloutTriggers } from "../../lib/machine/machine-contents";
+import { rolloutTriggers } from "../../lib/machine/machine-contents";
 import { MachineFile, MachineFragment } from "../../lib/machine/machine-fragment";
-import { fillPlaceholders, placeholder } from "../../lib/machine/placeholders";
+import { placeholder } from "../../lib/machine/placeholders";
 import { describeUnless } from "../support/describe-unless";
+import { describing } from "../support/descriptions";
 import { machineOf } from "../support/one-machine";
 import { MachineDrift } from "../support/operations/drifting";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
 import { file, MARATHON, MASTER, OS, scriptOf, text } from "../support/sandbox/changed";
 import { temporaryFolder } from "../support/tools";
 
-function machineWith(kind: string, files: readonly MachineFile[]): ClusterMachine {
-  const nodes = { kind, operatingSystem: String(OS), fileForms: fileForms(files) };
-  const volumes = [{ name: "data", id: "vol-1" }];
+function machineWith(kind: string): ClusterMachine {
+  const nodes = { kind, operatingSystem: String(OS) };
+  const volumes = [{ name: "mesos-agent", roleName: "mesos-slave", id: "vol-1" }];
   const names = { hostname: "a-0001", fqdn: "a-0001.example", address: "10.0.0.1" };
   return {
     nodes,
@@ -32,31 +32,53 @@ function machineWith(kind: string, files: readonly MachineFile[]): ClusterMachin
 const deployedOn = (machine: ClusterMachine, state: Record<string, object>) =>
   new DeployedMachines({ name: "mesos", state: new Map(Object.entries(state)) } as unknown as DeployedStack).of(machine);
 
+const withFiles = (...files: MachineFile[]) => describing(machineOf(OS, { files }));
+
 describe("the state", () => {
   const contentsOf = ({ files }: DeployedMachine) => files.map(({ content }) => content?.toString("latin1"));
+  const inStep = (triggers: object, kind = "group") =>
+    deployedOn(machineWith(kind), { step: { triggers: { instance: "i-1", ...triggers } } });
 
   test("gives back long and binary files, except for the content of large binary ones", () => {
     const long = Array.from({ length: 6000 }, (_, index) => `line ${index % 500}\n`).join("");
     const [small, large] = [randomBytes(30), randomBytes(30_000)];
     const binary = (path: string, bytes: Buffer) => ({ path, content: bytes.toString("base64"), encoding: "b64" as const });
-    const files = [file("/long", long), file("/word", "true"), binary("/small", small), binary("/large", large)];
-    const deployed = deployedOn(machineWith("group", files), { step: { triggers: { instance: "i-1", ...fileTriggers(files) } } });
-    expect(contentsOf(deployed)).toEqual([long, "true", small.toString("latin1"), undefined]);
+    const word = small.toString("base64");
+    const deployed = inStep(withFiles(file("/1", long), file("/2", word), binary("/3", small), binary("/4", large)));
+    expect(contentsOf(deployed)).toEqual([long, word, small.toString("latin1"), undefined]);
     expect(deployed.files[3].sha256).toBe(createHash("sha256").update(large).digest("hex"));
   });
 
+  test("gives each machine of a pool its own values, and keeps text that looks like a placeholder", () => {
+    const own = ["hostname", "private_ip", "zone", "volume:mesos-slave"].map(placeholder).join(" ");
+    const description = withFiles(file("/own", `<zone> ${own} <hostname>logs.example.com</hostname>`));
+    const deployed = deployedOn(machineWith("pool"), {
+      "terraform_data.pool": { input: { value: "digest" }, triggers_replace: { value: description } },
+      step: { triggers: { instance: "i-1", configuration: "digest" } },
+    });
+    expect(contentsOf(deployed)).toEqual(["<zone> a-0001 10.0.0.1 z vol1 <hostname>logs.example.com</hostname>"]);
+  });
+
+  test("gives an existing host its deployed address, whatever the code says", () => {
+    const triggers = { fqdn: "a-0001.example", address: "10.9.9.9", ...withFiles(file("/ip", placeholder("private_ip"))) };
+    expect(contentsOf(deployedOn(machineWith("hosts"), { step: { triggers } }))).toEqual(["10.9.9.9"]);
+  });
+
   test.each([
-    ["the current version", (machine: object) => ({ triggers_replace: { value: { machine } } })],
-    ["an older version", (value: object) => ({ input: { value } })],
-  ])("of %s gives each machine of a pool its own values", (_, resource) => {
-    const own = ["hostname", "private_ip", "zone", "volume:data"].map(placeholder).join(" ");
-    const files = [file("/own", `<zone> ${own} <hostname>`)];
-    const contents = { "/own": fillPlaceholders(files[0].content, (name) => `<${name}>`) };
-    // As Terraform's jsonencode() writes it.
-    const json = JSON.stringify(contents).replaceAll("<", "\\u003c").replaceAll(">", "\\u003e");
-    const triggers = { instance: "i-1", configuration: createHash("sha256").update(json).digest("hex") };
-    const deployed = deployedOn(machineWith("pool", files), { "terraform_data.pool": resource(contents), step: { triggers } });
-    expect(contentsOf(deployed)).toEqual(["<zone> a-0001 10.0.0.1 z vol1 <hostname>"]);
+    [
+      "an older version",
+      () => rolloutTriggers(machineOf(OS, MASTER)),
+      "used an older version of the library; deploy the stack mesos",
+    ],
+    [
+      "a newer version",
+      () => describing(machineOf(OS, MASTER), { version: 2 }),
+      "a newer version of the library has deployed it",
+    ],
+    ["a pool whose configuration has changed since", () => ({ configuration: "earlier" }), "its last update has not finished"],
+    ["a volume that the code has dropped", () => withFiles(file("/a", placeholder("volume:logs"))), "lacks its volume logs"],
+  ])("of %s is not guessed", (_, triggers, reason) => {
+    expect(() => inStep(triggers())).toThrow(reason);
   });
 });
 
@@ -65,8 +87,8 @@ describeUnless(missingForSandbox, "an existing host", () => {
     files: [{ ...file("/etc/private", "old\n"), mode: "0600" }, file("/etc/list", "a\n-Xmx2g b\nc\n")],
   };
   const config = machineOf(OS, MASTER, MARATHON, own);
-  const machine = machineWith("hosts", machineFiles(config));
-  const deployed = deployedOn(machine, { step: { triggers: { fqdn: machine.fqdn, ...rolloutTriggers(config) } } });
+  const machine = machineWith("hosts");
+  const deployed = deployedOn(machine, { step: { triggers: { fqdn: machine.fqdn, ...describing(config) } } });
   const folder = temporaryFolder();
   let host: Sandbox;
 
@@ -118,12 +140,17 @@ describeUnless(missingForSandbox, "an existing host", () => {
     expect(await compare()).toEqual(["/etc/mesos-master/theirs"]);
   });
 
-  test("has no drift in a binary file that the code has dropped since, and a repair keeps that file", async () => {
+  test("has no drift in a binary file that the code has dropped since, and a repair has its content", async () => {
     const content = randomBytes(30).toString("base64");
-    const withImage = deployedOn(machine, { step: { triggers: { fqdn: machine.fqdn, "/etc/image": content } } });
+    const withImage = deployedOn(machine, {
+      step: { triggers: { fqdn: machine.fqdn, ...withFiles({ path: "/etc/image", content, encoding: "b64" }) } },
+    });
     shell(`echo ${content} | base64 -d > /etc/image`);
     const { stdout } = host.apply(comparingScript(machine, withImage, []));
-    expect([parseReport<MachineDrift>(stdout).differences, withImage.files[0].content]).toEqual([[], undefined]);
+    expect([parseReport<MachineDrift>(stdout).differences, withImage.files[0].content?.toString("base64")]).toEqual([
+      [],
+      content,
+    ]);
   });
 
   test("is not compared while it has deferred an update", () => {

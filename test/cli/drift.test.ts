@@ -196,14 +196,14 @@ test("does not call clean what it could not check", async () => {
     1,
     [],
     "Not checked:",
-    "? agents-0001: its last update has not finished; deploy the stack mesos",
+    "? agents-0001: its last update has not finished, or used an older version of the library; deploy the stack mesos",
     "? agents-0002: Connection timed out",
     `? agents-0003: its instance is stopped; run ${COMMAND} status`,
     "? ip-10-0-1-1: it has booted with an earlier configuration; deploy the stack mesos",
     expect.stringMatching(/^\? reservation for role db .* denied access/),
     expect.stringMatching(/^\? what else is in mesos-master: .* denied access/),
     `? everything in metronome of mesos/Node: it is healthy on no machine; run ${COMMAND} status`,
-    "? application /web: its last deployment or removal has not finished; deploy the stack mesos",
+    "? application /web: its last deployment or removal has not finished, or used an older version of the library; deploy the stack mesos",
   ]);
 });
 

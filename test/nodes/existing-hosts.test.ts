@@ -6,6 +6,7 @@ import { placeholder } from "../../lib/machine/placeholders";
 import { NodeComponent } from "../../lib/nodes/machine-set";
 import { terraformAddress } from "../../lib/terraform/dependencies";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
+import { printed } from "../support/descriptions";
 import { emptyStack, infos, newHosts } from "../support/hosts";
 
 const MACHINES = [1, 2, 3];
@@ -78,7 +79,7 @@ describe("existing hosts", () => {
     const hosts = newHosts(stack, [1]);
     hosts._machines.add(component({ files: [{ path: "/etc/a", content: `${placeholder("private_ip")} \${x}\n` }] }));
     expect(triggers(stack, "Hosts/host-1", "setup")).toEqual({ fqdn: "host-1.example.internal", address: "10.10.0.1" });
-    expect(triggers(stack, "Hosts/host-1")).toEqual({
+    expect(printed(triggers(stack, "Hosts/host-1"))).toEqual({
       fqdn: "host-1.example.internal",
       address: "10.10.0.1",
       "/etc/a": "10.10.0.1 $${x}\n",
@@ -105,7 +106,7 @@ describe("existing hosts", () => {
     const volumes = [{ name: "data", mountPoint: "/var/lib/data", mode: "0750", owner: "daemon", before: "data" }];
     hosts._machines.add(component({ volumes }, { volumes: [{ name: "zookeeper", props: {}, defaultSize: Size.gibibytes(8) }] }));
     const parts = triggers(stack, "Hosts/host-1");
-    expect(Object.keys(parts)).toEqual(["fqdn", "address", "package python3", "directory /var/lib/data"]);
+    expect(Object.keys(printed(parts))).toEqual(["fqdn", "address", "package python3", "directory /var/lib/data"]);
     expect(parts["directory /var/lib/data"]).toBe("0750 daemon");
   });
 

@@ -17,14 +17,14 @@ import { machineConfigs } from "../support/machine-configs";
 import { unexpected } from "../support/outside/accepted";
 import { goldenMachines, once } from "../support/outside/machines";
 import { pyflakes } from "../support/outside/pyflakes";
-import { pythonScripts, shellScripts } from "../support/outside/scripts";
+import { pythonScripts, runcmdScripts, shellScripts } from "../support/outside/scripts";
 import { missingShellcheck, shellcheck } from "../support/outside/shellcheck";
 import { SCENARIOS } from "../support/scenarios";
 import { savedFile } from "../support/user-files";
 import { ACCEPTED_IN_SCRIPTS, ACCEPTED_IN_UPDATES } from "./accepted-findings";
 
 describeUnless(missingShellcheck, "shellcheck", () => {
-  const scripts = once(goldenMachines().flatMap(([name, machine]) => shellScripts(name, machine)));
+  const scripts = once([...goldenMachines().flatMap(([name, machine]) => shellScripts(name, machine)), ...runcmdScripts()]);
 
   test("checks every kind of script", () => {
     const places = scripts.map(({ place }) => place).join("\n");

@@ -23,6 +23,7 @@ import {
 import { SynthesizedCluster } from "../../lib/testing";
 import { BookClusterB as ReleasedClusterB } from "../released/examples/book-cluster-b/stack";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
+import { firstBootScripts } from "../support/first-boot";
 
 const FILE = { url: "https://files.example.com/build.tar.gz", sha256: "5a".repeat(32) };
 const XENIAL = { operatingSystem: OperatingSystem.UBUNTU_16_04, image: MachineImage.ami("ami-1") };
@@ -90,7 +91,7 @@ test.each<[string, Partial<MesosAgentPoolProps>]>([
   ["xfsDiskIsolator", { isolators: ["disk/xfs"] }],
 ])("%s allows its settings, and machines check it", (property, pool) => {
   expect(() => cluster(archive(), pool)).toThrow(new RegExp(`unlike this archive.* ${property}: true`));
-  expect(cluster(archive({ [property]: true }), pool).machine()._firstBoot).toContain(`/usr/local 1.11.0 ${property}=`);
+  expect(firstBootScripts(cluster(archive({ [property]: true }), pool).stack)).toContain(`/usr/local 1.11.0 ${property}=`);
 });
 
 test("port mapping separates the ephemeral ports of the machine and its containers", () => {

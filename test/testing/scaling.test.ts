@@ -45,7 +45,7 @@ test("shows a pool with scaling as one machine with placeholders", () => {
   expect(machine.file("/etc/mesos-agent/ip").content).toBe("${private_ip}\n");
   expect(machine.file("/etc/mesos-agent/attributes/zone").content).toBe("${zone}\n");
   expect(machine.resources).toContain("template.image_id: ${Workers/Nodes/image.id}");
-  expect(machine.text + machine._firstBoot).not.toMatch(/\{\{'|meta_data|[\uE000\uE001]/);
+  expect(machine.text).not.toMatch(/\{\{'|meta_data|[\uE000\uE001]/);
 });
 
 test.each<[string, Partial<MesosAgentPoolProps>]>([

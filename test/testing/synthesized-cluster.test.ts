@@ -3,12 +3,11 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { Instance } from "@cdktf/provider-aws/lib/instance";
 import { Annotations, App, Aspects, TerraformStack, Testing } from "cdktf";
-import { Duration, MesosAgentPool, MesosMasters, NodePool, Size, ZooKeeperEnsemble } from "../../lib";
+import { Duration, MesosMasters, NodePool, Size, ZooKeeperEnsemble } from "../../lib";
 import { ComponentSecurityGroup } from "../../lib/network/component-security-group";
 import { networkContextOf } from "../../lib/network/network-context";
 import { SynthesizedCluster } from "../../lib/testing";
-import { newNetwork, newStack, Synthesized } from "../support/cluster";
-import { newHosts } from "../support/hosts";
+import { newNetwork, newStack } from "../support/cluster";
 import { BookSettings, bookStack, flatNetwork } from "./book-stack";
 
 describe("the book's cluster", () => {
@@ -230,16 +229,6 @@ test("runs aspects and validations", () => {
   expect(() => SynthesizedCluster.fromStack(annotated)).toThrow("not like that");
   stack.node.addValidation({ validate: () => ["not like this"] });
   expect(() => SynthesizedCluster.fromStack(stack)).toThrow("not like this");
-});
-
-test("reads stacks from versions without a manifest", () => {
-  const stack = newStack();
-  const nodes = newHosts(stack, [1]);
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }) });
-  new MesosAgentPool(stack, "Agents", { masters, network: newNetwork(stack), size: 2 });
-  const older = SynthesizedCluster.fromJson(JSON.stringify({ ...Synthesized.of(stack).json, locals: undefined }));
-  expect(older.machines.map(({ hostnames }) => hostnames)).toEqual([["agents-0001", "agents-0002"], ["host-1"]]);
-  expect(older.table).toBe(SynthesizedCluster.fromStack(stack).table);
 });
 
 test("shows Terraform addresses for JSON without construct paths", () => {

@@ -56,8 +56,8 @@ export class ClusterMachine {
 
   /** Its data volumes, with their Terraform addresses. */
   public get volumes(): Array<MachineManifest["volumes"][number] & { readonly id?: string }> {
-    return this.manifest.volumes.map(({ name, volume, attachment }) => ({
-      name,
+    return this.manifest.volumes.map(({ volume, attachment, ...names }) => ({
+      ...names,
       volume: this.own(volume),
       attachment: this.own(attachment),
       id: this.nodes.stack.state.get(this.own(volume))?.id as string | undefined,

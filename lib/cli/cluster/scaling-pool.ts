@@ -3,7 +3,7 @@ import type { GroupManifest, MachineManifest } from "../../nodes/updates/operati
 import { Location, locationOf } from "../aws/location";
 import type { Nodes } from "./cluster";
 import { ClusterMachine } from "./cluster-machine";
-import { Attributes } from "./state";
+import { Attributes, valueOf } from "./state";
 
 /** A pool with `scaling`. The state has its Auto Scaling group, and only AWS knows its machines. */
 export class ScalingPool {
@@ -47,8 +47,7 @@ export class ScalingPool {
 
   /** The image that the launch template keeps. */
   public get image(): string | undefined {
-    const output = this.nodes.stack.state.get(this.manifest.configuration)?.output as { value?: Attributes } | undefined;
-    return output?.value?.image as string | undefined;
+    return valueOf<{ image: string }>(this.nodes.stack.state.get(this.manifest.configuration)?.output)?.image;
   }
 
   /** What the last deployment wanted the group to launch. After a failed replacement, the group itself has the previous values. */
@@ -78,7 +77,7 @@ export class ScalingPool {
   }
 
   private get stepInput(): Attributes | undefined {
-    return (this.nodes.stack.state.get(this.manifest.steps[0])?.triggers_replace as { value?: Attributes } | undefined)?.value;
+    return valueOf(this.nodes.stack.state.get(this.manifest.steps[0])?.triggers_replace);
   }
 
   private get attributes(): Attributes | undefined {

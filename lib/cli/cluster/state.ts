@@ -1,3 +1,5 @@
+import { DESCRIPTION_KEY } from "../../core/description-key";
+
 export type Attributes = Readonly<Record<string, unknown>>;
 
 /** The output of `terraform state pull`. */
@@ -34,7 +36,8 @@ export function stateOf({ resources = [] }: StateJson): State {
         instances
           .filter(({ deposed }) => deposed === undefined)
           .map(({ index_key: key, attributes = {}, status, dependencies = [], sensitive_attributes: sensitive = [] }) => {
-            histories.set(attributes, { isTainted: status === "tainted", isSensitive: sensitive.length > 0, dependencies });
+            const isSensitive = sensitive.some((path) => !JSON.stringify(path).includes(DESCRIPTION_KEY));
+            histories.set(attributes, { isTainted: status === "tainted", isSensitive, dependencies });
             return [withKey(`${mode === "data" ? "data." : ""}${type}.${name}`, key), attributes] as const;
           }),
       ),
@@ -45,7 +48,7 @@ export function stateOf({ resources = [] }: StateJson): State {
 export interface History {
   /** Whether it failed. */
   readonly isTainted: boolean;
-  /** Whether it got a value that Terraform does not print. */
+  /** Whether it got a value that Terraform does not print, besides its description. */
   readonly isSensitive: boolean;
   /** Addresses of the resources that came before it, without keys. */
   readonly dependencies: readonly string[];
@@ -56,6 +59,22 @@ const histories = new WeakMap<Attributes, History>();
 /** @param attributes a value of `stateOf()` */
 export function historyOf(attributes: Attributes): History {
   return histories.get(attributes) ?? { isTainted: false, isSensitive: false, dependencies: [] };
+}
+
+/** The state has the type beside the value of a dynamic attribute. */
+export function valueOf<Value = Attributes>(attribute: unknown): Value | undefined {
+  return (attribute as { value?: Value } | null | undefined)?.value;
+}
+
+/** The triggers of a `null_resource` or a `terraform_data`. */
+export function triggersOf({ triggers, triggers_replace: replacing }: Attributes): Attributes {
+  return (triggers as Attributes | null | undefined) ?? valueOf(replacing) ?? {};
+}
+
+/** The description of the machine or the setting that a step has deployed. Steps of older versions have none. */
+export function descriptionIn<Description>(step: Attributes): Description | undefined {
+  const json = triggersOf(step)[DESCRIPTION_KEY];
+  return typeof json === "string" ? JSON.parse(json) : undefined;
 }
 
 /** An escape, or the start of an expression. The groups are the address and the attribute of a plain reference. */

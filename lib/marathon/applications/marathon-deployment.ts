@@ -1,5 +1,4 @@
 import { Construct } from "constructs";
-import satisfies from "semver/functions/satisfies";
 import { checkLater } from "../../core/check-later";
 import type { Duration } from "../../core/duration";
 import { RemovalPolicy } from "../../core/removal-policy";
@@ -7,12 +6,12 @@ import { ITerraformDependable, TerraformResource } from "../../core/terraform";
 import { Secret } from "../../machine/secret";
 import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definition-catalogue";
-import { comparingAllFields } from "../../workloads/file-properties";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import { MarathonApi } from "../marathon-api";
 import { IMarathonService } from "../marathon-service";
 import { ApplicationModel } from "./application-model";
 import { addUrlsToOutput, urlsOf } from "./application-urls";
+import { definitionInput, DefinitionKind, NOUNS } from "./definition-input";
 import { addToRouting } from "./proxies";
 import { checkWorkload } from "./workload-checks";
 
@@ -91,7 +90,7 @@ const DEFAULT_SECONDS = 300;
 
 /** An application, a group, or a pod as Marathon reads it. */
 export interface DeploymentDefinition {
-  readonly kind: keyof typeof NOUNS;
+  readonly kind: DefinitionKind;
   readonly id: string;
   readonly definition: JsonObject;
   /** The applications or the pod in it. */
@@ -103,9 +102,6 @@ export interface DeploymentDefinition {
   /** What a plan shows. */
   readonly values: JsonObject;
 }
-
-/** They are part of the keys in Terraform's state. A different word would remove running applications. */
-const NOUNS = { apps: "application", groups: "group", pods: "pod" };
 
 /**
  * Adds the step that deploys an application, a group, or a pod.
@@ -141,7 +137,6 @@ export function deploy(
   return deployWithSecrets(api, secrets)(scope, "Deployment", {
     id,
     noun: NOUNS[kind],
-    // `drift` reads this key from the state.
     values: scaled.length === 0 ? values : { ...values, "autoscaled instances": scaled },
     dependencies,
     after,
@@ -149,15 +144,12 @@ export function deploy(
     input: () => ({
       ...common,
       path,
-      // Before 1.4, absent fields keep their values.
-      merges: satisfies(version, "<1.4.0"),
-      definition,
-      decided: Object.fromEntries(parts.map((part) => [part.id, part.decided])),
-      comparison: parts.reduce((rules, part) => comparingAllFields(rules, part.definition), comparison),
+      ...definitionInput(kind, definition, comparison, version),
       addresses: addresses(),
       ...(scaled.length > 0 && { autoscaled: scaled }),
       ...(rollback === true && { rollback }),
     }),
+    described: () => ({ definition, autoscaled: scaled }),
     seconds,
     removal: { input: common, path: `/v2/${kind}${id}?force=true` },
   }).step;

@@ -14,7 +14,7 @@ import { IMesosMasters, MasterEndpoint } from "../cluster";
 import { isAtLeast, MesosBuild, mesosVersion } from "../flags/mesos-build";
 import { isRoleName } from "../role-name";
 import { OPERATOR_FILE } from "../security/authentication-features";
-import { agentsProgram, DrainCommand, SettingKind, settingProgram } from "./programs";
+import { agentsProgram, DrainCommand, SECONDS_TO_APPLY, SettingKind, settingProgram } from "./programs";
 
 /** Permission that a setting needs from the masters' ACLs. */
 export interface RequiredAcl {
@@ -56,8 +56,6 @@ export interface AgentStep {
   readonly needs: readonly RequiredAcl[];
 }
 
-/** Long enough to elect a leader, and for an agent to register again. */
-const SECONDS = 300;
 /** Shorter, so that a broken cluster does not delay its own removal. */
 const SECONDS_OF_REMOVAL = 60;
 
@@ -150,7 +148,9 @@ export class MasterApi {
       values,
       program: settingProgram(kind),
       input: () => ({ ...common, ...input() }),
-      seconds: SECONDS,
+      // Windows of maintenance pass by themselves.
+      described: kind === "maintenance" ? undefined : input,
+      seconds: SECONDS_TO_APPLY,
       removal: removal && {
         settings,
         key: what,

@@ -16,6 +16,9 @@ export function settingProgram(kind: SettingKind): string {
   return pythonProgram(ENTRY_POINTS[kind]);
 }
 
+/** The timeout of a setting. It is long enough to elect a leader, and for an agent to register again. */
+export const SECONDS_TO_APPLY = 300;
+
 /** Long enough for an agent to restart, find the leading master, and register. */
 export const SECONDS_TO_REGISTER = 600;
 

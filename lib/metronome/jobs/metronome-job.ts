@@ -216,6 +216,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
         keepsSchedule,
         comparison: comparingAllFields(jobComparison(version), definition),
       }),
+      described: () => ({ job: definition, schedule, keepsSchedule }),
       seconds,
       removal: {
         input: { id: jobId, stopCurrentJobRuns, dependents: ofStack.dependentsOf(jobId) },

@@ -47,6 +47,8 @@ export interface ReplacementStepProps {
   /** Time that a machine can take to end its tasks. */
   readonly drainSeconds: number;
   readonly access?: MachineAccess;
+  /** Records what the machines have after the step. */
+  readonly descriptionTrigger: Record<string, string>;
 }
 
 /** Two launches in a row can time out, such as those of lost spot machines, and a third one needs time to boot. */
@@ -100,6 +102,12 @@ export function addReplacementStep(nodes: Construct, props: ReplacementStepProps
     [`replaces the machines of the pool ${prefix} whose type leaves this list, and ends their tasks`]: capacity.TYPES,
   });
   // A replaced group has the same name, but a new ARN.
-  step.addOverride("triggers_replace", { ...impact, ...wanted, GROUP: resource.arn, RECORD: record?.getStringAttribute("id") });
+  step.addOverride("triggers_replace", {
+    ...impact,
+    ...wanted,
+    ...props.descriptionTrigger,
+    GROUP: resource.arn,
+    RECORD: record?.getStringAttribute("id"),
+  });
   return step;
 }

@@ -9,6 +9,7 @@ import { RemoteTarget } from "../../remote/management-host";
 import { RemoteScript } from "../../remote/remote-script";
 import { terraformAddress } from "../../terraform/dependencies";
 import { eachItem, lazyTemplate } from "../../terraform/template";
+import { addDescription } from "../description-local";
 import { IP_LENGTH, MachineBuilder } from "../machine-builder";
 import type { Machine } from "../machine-set";
 import { DataVolumes, DEVICES, ebsVolume, reportFinalSnapshot, VolumeName, VolumeRequest } from "../volumes/data-volumes";
@@ -43,10 +44,15 @@ export class MachineResources implements Machine {
   /** Only for machines without `access`. Rolling updates change the configuration of the others. */
   public readonly bootRecord?: BootRecord;
 
+  /** The trigger that records the description of the machine in the state. */
+  public readonly descriptionTrigger: Record<string, string>;
+
   /** The A and PTR records. */
   public readonly records: Route53Record[];
 
   public readonly volumes = new Map<VolumeName, EbsVolume>();
+
+  public readonly volumeRoleNames = new Map<string, string>();
 
   /** Availability zone of a named machine. */
   public readonly availabilityZone?: string;
@@ -98,6 +104,7 @@ export class MachineResources implements Machine {
       forEach: each,
     });
     scope.node.defaultChild = this.resource;
+    this.descriptionTrigger = addDescription(scope, this.builder, this.resource);
     new DataVolumes(scope);
     const sizes = () => [...this.sizes.values()].join(" ");
     this.bootRecord =
@@ -163,6 +170,7 @@ export class MachineResources implements Machine {
       tags: { ...tags, Name: `${tags.Name} ${name}`, ...aws.volumes.backupTags(name, kmsKeyId) },
     });
     this.volumes.set(name, volume);
+    this.volumeRoleNames.set(name, roleName);
     // EC2 cannot delete an attached volume, so replacing only the volume would wait for its whole timeout.
     const trigger = `${terraformAddress(volume)}${each === undefined ? "" : "[each.key]"}.id`;
     const { lifecycle } = instance;

@@ -76,6 +76,7 @@ export class Member extends Construct {
         instance: instance.id,
         ...builder.triggers,
         ...this.resources.sizeTriggers,
+        ...this.resources.descriptionTrigger,
         ...rollout.impactOn(builder.config),
       }),
       dependsOn: instances,

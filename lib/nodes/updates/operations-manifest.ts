@@ -2,9 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { EbsVolume, Instance, NetworkInterface } from "../../core/aws";
 import { TerraformResource } from "../../core/terraform";
 import { inputLines, UpdateRecords, updateRecords } from "../../in-place-update/render-script";
-import { FileForms, fileForms } from "../../machine/file-triggers";
 import { HealthCheck } from "../../machine/health-check";
-import { machineFiles } from "../../machine/machine-contents";
 import { AwsCredentials, awsCredentials } from "../../remote/aws-credentials";
 import { MachineAccess, SshAccessOptions } from "../../remote/machine-access";
 import { RemoteStep } from "../../remote/remote-step";
@@ -26,7 +24,6 @@ export interface OperationsManifest {
   readonly services: readonly ServiceManifest[];
   /** Files that can contain certificates. */
   readonly certificates: readonly string[];
-  readonly fileForms?: FileForms;
   /** The attributes of a new instance that an apply does not change on a running one. */
   readonly newInstance?: Readonly<Partial<Record<"ami" | "instance_type" | "key_name" | "kms_key_id", string>>>;
   readonly group?: GroupManifest;
@@ -64,7 +61,8 @@ export interface MachineManifest {
   /** Address of an existing host. */
   readonly address?: string;
   readonly networkInterface?: string;
-  readonly volumes: ReadonlyArray<{ readonly name: string; readonly volume: string; readonly attachment: string }>;
+  /** `roleName` is the name that a volume has on the machine. */
+  readonly volumes: ReadonlyArray<Readonly<Record<"name" | "roleName" | "volume" | "attachment", string>>>;
   /** Its step in a rolling update, or those of all batches. Without `access`, the record of the configuration that it booted with. */
   readonly steps: readonly string[];
   /** With `<hostname>` and `<private_ip>` for each machine. */
@@ -131,7 +129,6 @@ export function operationsManifest(
       batchSize,
       services,
       certificates: secretFiles.map(({ path }) => path).filter((path) => /(?<!key)\.(pem|crt)$/.test(path)),
-      fileForms: fileForms(machines.flatMap((machine) => machineFiles(machine.builder.config))),
       group: scaling && {
         configuration: addressIn(nodes, "configuration"),
         template: addressIn(nodes, "template"),
@@ -165,7 +162,7 @@ function accessManifest(nodes: Construct, access: MachineAccess, instance: Terra
   return { ssh: options, healthSeconds };
 }
 
-function machineManifest({ builder, resource }: Machine, address: string, domainName: string): MachineManifest {
+function machineManifest({ builder, resource, volumeRoleNames }: Machine, address: string, domainName: string): MachineManifest {
   const { hostname, fqdn, adoption, health: checks } = builder.original;
   if (!(resource instanceof Instance)) {
     const ownName = resource.terraformResourceType === "null_resource" && fqdn !== `${hostname}.${domainName}`;
@@ -181,7 +178,8 @@ function machineManifest({ builder, resource }: Machine, address: string, domain
       .filter((child) => child instanceof EbsVolume)
       .map((volume) => {
         const name = volume.node.id.replace(/-volume$/, "");
-        return { name, volume: terraformAddress(volume), attachment: addressIn(scope, `${name}-attachment`) };
+        const roleName = volumeRoleNames?.get(name) ?? name;
+        return { name, roleName, volume: terraformAddress(volume), attachment: addressIn(scope, `${name}-attachment`) };
       }),
     steps: steps.length > 0 ? steps : [addressIn(scope, "booted-with")],
     checks,

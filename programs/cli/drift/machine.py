@@ -2,7 +2,7 @@
 
 The arguments are the folder with `input.json` and `software`, and the folder with the records of updates. The input has these fields:
 
-- `files`: each with `path`, `mode`, `sha256`, and optionally `owner` and `decodedSha256`. With `text`, the report lists its different lines
+- `files`: each with `path`, `mode`, `sha256`, and optionally `owner`. With `text`, the report lists its different lines
 - `places`: paths of downloads and signing keys
 - `exclusive`: directories in which a daemon reads every file
 - `secrets`: the file that lists the secret files
@@ -63,7 +63,7 @@ def has_digest(wanted):
     with open(native(path), "rb") as stream:
         for block in iter(lambda: stream.read(1 << 16), b""):
             digest.update(block)
-    if digest.hexdigest() in (sha256, wanted.get("decodedSha256")):
+    if digest.hexdigest() == sha256:
         return True
     # Terraform normalizes the text in its state, but not a file that it sends in base64.
     text = text_of(path)

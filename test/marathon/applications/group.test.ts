@@ -1,5 +1,6 @@
 import { DockerEngine, Duration, MarathonApplication, MarathonConstraint, MarathonGroup } from "../../../lib";
 import { Synthesized } from "../../support/cluster";
+import { printed } from "../../support/descriptions";
 import { StubMarathon } from "../../support/marathon/stub-marathon";
 import { PYTHONS, pythonNamed } from "../../support/pythons";
 import { removalsOf } from "../../support/run-step";
@@ -109,7 +110,7 @@ describe("a group in a stack", () => {
     const { triggers } = Synthesized.of(stack).resource("null_resource", "Group/Deployment/values/Resource") as {
       triggers: Record<string, string>;
     };
-    expect(Object.keys(triggers).sort()).toEqual(["/shop/backend/db", "/shop/queue", "/shop/web", "dependencies"]);
+    expect(Object.keys(printed(triggers)).sort()).toEqual(["/shop/backend/db", "/shop/queue", "/shop/web", "dependencies"]);
     expect(triggers.dependencies).toBe('{"/shop/backend":["/shop/queue","/infra"]}');
     expect(Object.keys(removalsOf(stack, "Marathon/Told/Resource"))).toEqual(["group /shop"]);
   });

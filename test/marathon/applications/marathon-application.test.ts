@@ -12,6 +12,7 @@ import {
   Size,
 } from "../../../lib";
 import { newStack, Synthesized } from "../../support/cluster";
+import { printed } from "../../support/descriptions";
 import { removalsOf } from "../../support/run-step";
 import { archive, withMarathon } from "../marathons";
 import { application, inputOf, Options, reached, WEB } from "./applications";
@@ -25,7 +26,7 @@ describe("an application", () => {
       "null_resource",
       STEP,
     );
-    expect(triggers).toEqual({
+    expect(printed(triggers)).toEqual({
       id: "/web/server",
       cmd: "python3 -m http.server $PORT0",
       mem: "64",

@@ -1,4 +1,5 @@
 import { AclEntity, MesosPackages, MesosQuota, OperatingSystem, Secret, Size } from "../../../lib";
+import { printed } from "../../support/descriptions";
 import { FakeMesos } from "../../support/mesos/fake-mesos";
 import { partsOf, runHere, toldScripts } from "../../support/mesos/told";
 import { PYTHONS } from "../../support/pythons";
@@ -111,7 +112,13 @@ test("names the manual command for a failed removal", () => {
 
 test("shows every amount in plans", () => {
   const { triggers } = scripts({ limits: { cpus: 10, mem: Size.gibibytes(1) }, guarantees: { cpus: 1 }, force: true });
-  expect(triggers).toEqual({ role: "dev", "limit cpus": "10", "limit mem": "1024", "guarantee cpus": "1", force: "true" });
+  expect(printed(triggers)).toEqual({
+    role: "dev",
+    "limit cpus": "10",
+    "limit mem": "1024",
+    "guarantee cpus": "1",
+    force: "true",
+  });
 });
 
 describe("rejects", () => {

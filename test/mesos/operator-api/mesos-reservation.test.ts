@@ -10,6 +10,7 @@ import {
   Secret,
   Size,
 } from "../../../lib";
+import { printed } from "../../support/descriptions";
 import { FakeAgent, Resource } from "../../support/mesos/fake-agent";
 import { FakeMesos } from "../../support/mesos/fake-mesos";
 import { partsOf, runHere, toldScripts } from "../../support/mesos/told";
@@ -239,7 +240,7 @@ test("cannot resize a volume before Mesos 1.6", async () => {
 
 test("shows resources and volumes in plans", () => {
   const { triggers, keys } = scripts({ resources: of("cpus:1;mem:512"), volumes: [volume("data", 1)], agent: "agents-0001" });
-  expect(triggers).toEqual({
+  expect(printed(triggers)).toEqual({
     role: "db",
     agent: "agents-0001.mesos.example.internal",
     resources: "cpus:1;mem:512",

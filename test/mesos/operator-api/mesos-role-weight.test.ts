@@ -1,4 +1,5 @@
 import { MesosPackages, MesosRoleWeight, OperatingSystem } from "../../../lib";
+import { printed } from "../../support/descriptions";
 import { FakeMesos } from "../../support/mesos/fake-mesos";
 import { runHere, toldScripts } from "../../support/mesos/told";
 import { PYTHONS } from "../../support/pythons";
@@ -35,7 +36,7 @@ test.each(PYTHONS)("sets, changes, and resets the weight (%s)", async (python) =
 });
 
 test("shows only role and weight in plans", () => {
-  expect(scripts("services", 2).triggers).toEqual({ role: "services", weight: "2" });
+  expect(printed(scripts("services", 2).triggers)).toEqual({ role: "services", weight: "2" });
 });
 
 describe("rejects", () => {

@@ -1,12 +1,16 @@
 import { TerraformStack } from "cdktf";
 import { withReferences } from "../../../lib/cli/cluster/state";
 import { parseReport } from "../../../lib/cli/health/reports";
+import { DESCRIPTION_KEY } from "../../../lib/core/description-key";
 import { Synthesized } from "../cluster";
+import { describing, unmarked } from "../descriptions";
 import { StubMarathon } from "../marathon/stub-marathon";
 import { FakeAgent } from "../mesos/fake-agent";
 import { FakeMesos } from "../mesos/fake-mesos";
 import { StubMetronome } from "../metronome/stub-metronome";
+import { machineOf } from "../one-machine";
 import { runScript } from "../run-step";
+import { file, OS, service } from "../sandbox/changed";
 import { encoded, FakeCluster } from "./fake-cluster";
 import { FakeMachine } from "./fake-machine";
 import { HISTORY } from "./fake-terraform";
@@ -19,6 +23,8 @@ export interface MachineDrift {
   added?: string[];
   isDrained?: boolean;
 }
+
+const DESCRIPTION = describing(machineOf(OS, { files: [file("/etc/flag", "deployed\n")], services: [service("mesos-agent")] }));
 
 /** The services of a `FakeCluster` as test servers, on which the real programs of `drift` run. Its machines give canned answers. */
 export class DriftingCluster {
@@ -41,8 +47,12 @@ export class DriftingCluster {
     cluster.reset();
     state.forEach((attributes, address) => cluster.terraform.state.set(address, attributes));
     for (const machine of cluster.machines) {
-      const triggers = { instance: machine.instanceId, "/etc/flag": "deployed\n", "service mesos-agent": "started" };
-      cluster.terraform.state.set(machine.step, { triggers });
+      cluster.terraform.state.set(machine.step, { triggers: { instance: machine.instanceId, ...DESCRIPTION } });
+    }
+    const { group } = cluster.terraform;
+    if (group !== undefined) {
+      const value = { VERSION: group.version, MIN: group.manifest.scaling?.min, ...DESCRIPTION };
+      cluster.terraform.state.set(group.addresses.steps[0], { triggers_replace: { value } });
     }
     this.mesos = await FakeMesos.start(new FakeAgent([{ name: "cpus", type: "SCALAR", scalar: { value: 8 }, role: "*" }]));
     const [marathon, metronome] = [`http://127.0.0.1:${await this.marathon.listen()}`, await this.metronome.listen()];
@@ -92,6 +102,16 @@ export class DriftingCluster {
   }
 }
 
+/** How Terraform records that the description is sensitive. */
+const SENSITIVE = {
+  sensitive_attributes: [
+    [
+      { type: "get_attr", value: "triggers" },
+      { type: "index", value: { value: DESCRIPTION_KEY, type: "string" } },
+    ],
+  ],
+};
+
 /** The steps of a stack's settings and their cleanups, as an apply leaves them in the state. */
 export function settingsState(stack: TerraformStack, { machines }: FakeCluster): Map<string, Record<string, unknown>> {
   const synthesized = Synthesized.of(stack);
@@ -108,7 +128,10 @@ export function settingsState(stack: TerraformStack, { machines }: FakeCluster):
       .filter(({ path }) => path.endsWith("/values/Resource"))
       .map(({ address, path }) => {
         const dependencies = (steps[path].depends_on as string[]).map((each) => each.replace(/^\$\{|\[.*|\}$/g, ""));
-        return [address, { triggers: evaluated(steps[path].triggers), [HISTORY]: { dependencies } }] as const;
+        return [
+          address,
+          { triggers: evaluated(unmarked(steps[path].triggers)), [HISTORY]: { dependencies, ...SENSITIVE } },
+        ] as const;
       }),
     ...blocks("terraform_data")
       .filter(({ path }) => /\/(Told|settings)\/Resource$/.test(path))

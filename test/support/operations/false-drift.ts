@@ -1,13 +1,15 @@
 import { isDeepStrictEqual } from "util";
 import { TerraformStack } from "cdktf";
-import { jobDefinition, marathonDefinitions, rulesOf } from "../../../lib/cli/commands/drift/definitions";
+import { definitionsFor, rulesOf } from "../../../lib/cli/commands/drift/definitions";
 import { comparisonInput } from "../../../lib/cli/commands/drift/settings";
 import { parseReport } from "../../../lib/cli/health/reports";
 import { withoutEscapes } from "../../../lib/cli/stacks/manifests";
+import { DESCRIPTION_KEY } from "../../../lib/core/description-key";
 import { pythonProgram } from "../../../lib/core/program";
 import type { ManifestLocal } from "../../../lib/nodes/manifest";
 import type { FrameworkManifest } from "../../../lib/nodes/updates/operations-manifest";
 import { Synthesized } from "../cluster";
+import { unmarked } from "../descriptions";
 import { StubMarathon } from "../marathon/stub-marathon";
 import { StubMetronome } from "../metronome/stub-metronome";
 import { runEach } from "../run-each";
@@ -30,13 +32,10 @@ export async function falseDrift(stack: TerraformStack): Promise<{ compared: num
   const wrong: string[] = [];
   const steps = Object.entries(synthesized.resources("null_resource")).filter(([path]) => path.endsWith("/values/Resource"));
   const definitions = steps.flatMap(([, step]) => {
-    const { triggers, provisioner } = withoutEscapes(step) as unknown as Step;
+    const { triggers, provisioner } = withoutEscapes(unmarked(step)) as unknown as Step;
     const input = JSON.parse(provisioner.at(-1)?.["remote-exec"].inline[0].trimEnd().split("\n").at(-2) ?? "");
     const { kind, id, definition, job, schedule } = input;
-    const rebuilt =
-      framework.kind === "marathon"
-        ? marathonDefinitions(framework, rules, input, triggers)
-        : [jobDefinition(rules, input, triggers)];
+    const rebuilt = definitionsFor(framework)(input, JSON.parse(triggers[DESCRIPTION_KEY]).input);
     const query = new URLSearchParams("force=true");
     const [status] =
       job === undefined

@@ -1,4 +1,7 @@
 import { SynthesizedMachine } from "../../../lib/testing";
+import { runcmdScript } from "../cloud-config";
+import { machineConfigs } from "../machine-configs";
+import { SCENARIOS } from "../scenarios";
 import { output } from "../tools";
 import { readUnit } from "../unit-file";
 import { filled } from "./machines";
@@ -13,7 +16,7 @@ export interface Script {
 /** Files that the packages' shell scripts source. The caller excludes those that units read with `EnvironmentFile`. */
 const SOURCED = /^\/etc\/(default|sysconfig)\/|^\/etc\/jenkins\/profile$/;
 
-/** Every shell script of a machine, from its files, first boot, and unit commands. Sourced files get a shebang line too. */
+/** Every shell script of a machine, from its files, `bootcmd`, and unit commands. Sourced files get a shebang line too. */
 export function shellScripts(name: string, machine: SynthesizedMachine): Script[] {
   const read = (path: string) => filled(machine.file(path).content);
   const paths = machine.files.filter(({ base64 }) => !base64).map(({ path }) => path);
@@ -35,8 +38,17 @@ export function shellScripts(name: string, machine: SynthesizedMachine): Script[
         .flatMap(([key, command]) => inUnit(command).map((text) => script(`${path} ${key}`, text))),
     ),
     ...machine.commands.flatMap((command) => inWords(command).map((text) => script("bootcmd", text))),
-    script("runcmd", filled(machine._firstBoot)),
   ];
+}
+
+/** The scripts that complete the first boot of all machines in the golden scenarios. */
+export function runcmdScripts(): Script[] {
+  return Object.entries(SCENARIOS).flatMap(([scenario, stack]) =>
+    [...machineConfigs(stack())].map(([path, machine]) => ({
+      place: `${scenario}/${path}: runcmd`,
+      text: runcmdScript(machine),
+    })),
+  );
 }
 
 /** Every Python script of a machine. */

@@ -1,8 +1,8 @@
 import { createHash } from "crypto";
 import { TerraformStack } from "cdktf";
 import { Address4 } from "ip-address";
+import { compressedParts } from "../../../lib/testing/from-text/user-data";
 import { joinParts, templateParts } from "../../../lib/testing/terraform-template";
-import { compressedParts } from "../../../lib/testing/user-data";
 import { Synthesized } from "../cluster";
 import { evaluate as inTerraform } from "../evaluate";
 import { evaluate, listOf } from "./expression";

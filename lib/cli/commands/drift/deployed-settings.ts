@@ -1,22 +1,13 @@
 import { basename } from "node:path";
+import type { SettingDescription } from "../../../remote/cluster-setting";
+import type { JsonObject } from "../../../workloads/definition-catalogue";
 import { Cluster, DeployedStack, Nodes } from "../../cluster/cluster";
 import { Framework, frameworksOf } from "../../cluster/frameworks";
-import { Attributes, historyOf } from "../../cluster/state";
+import { descriptionIn, History, historyOf, valueOf, withKey } from "../../cluster/state";
 import { Failure } from "../../failure";
 import { Stack } from "../../stacks/stacks";
-import {
-  Definition,
-  identityOfRemoval,
-  identityOfStep,
-  jobDefinition,
-  marathonDefinitions,
-  mesosDefinition,
-  Removal,
-  rulesOf,
-  Values,
-} from "./definitions";
-import { valueOf } from "./deployed-machines";
-import { Findings, merged, notCompared, unfinished } from "./findings";
+import { Definition, definitionsFor, Removal } from "./definitions";
+import { Findings, merged, notCompared, requireDescription } from "./findings";
 
 export interface DeployedDefinition extends Definition {
   /** Its step, and the steps that came before it, as the stack's name with the address. */
@@ -45,7 +36,7 @@ export interface DeployedSettings extends Pick<Findings, "unchecked"> {
 
 /** An instance of a `SettingsCleanup`. */
 interface Cleanup {
-  readonly resource: string;
+  readonly address: string;
   /** Such as `application /web`. */
   readonly key: string;
   readonly host: string;
@@ -63,8 +54,8 @@ export function deployingStacks(cluster: Cluster, all: readonly Stack[]): Deploy
 }
 
 /**
- * Reads applications, groups, pods, jobs, quotas, weights, and reservations from states. Each has a step with its values, and an instance of a
- * cleanup with its kind and its service.
+ * Reads applications, groups, pods, jobs, quotas, weights, and reservations from states. Each has a step with its description, and an instance
+ * of a cleanup with its kind and its service.
  *
  * @param chosen names of the stacks that must deploy only to this cluster, or none for all
  */
@@ -80,15 +71,9 @@ export function deployedSettings(
   );
   const ofFrameworks = frameworksOf(cluster).map((framework) => ({ nodes: framework.nodes, name: framework.service, framework }));
   const services = [...ofMasters, ...ofFrameworks].map((service): Service => ({ ...service, definitions: [], unfinished: [] }));
-  const rules = new Map(ofFrameworks.map(({ framework }) => [framework, rulesOf(framework)]));
-  const definitionsOf = ({ framework }: Service, removal: Removal, values: Values): Definition[] =>
-    framework === undefined
-      ? [mesosDefinition(removal, values)]
-      : framework.kind === "marathon"
-        ? marathonDefinitions(framework, rules.get(framework) ?? {}, removal, values)
-        : [jobDefinition(rules.get(framework) ?? {}, removal, values)];
+  const definitionsOf = new Map(services.map((service) => [service, definitionsFor(service.framework)]));
   const problems = stacks.flatMap((stack) => {
-    const steps = stepsByIdentity(stack);
+    const steps = finishedSteps(stack);
     return cleanupsIn(stack).flatMap((cleanup) => {
       const { key, removal } = cleanup;
       const service = serviceOf(services, stack, cleanup);
@@ -101,30 +86,34 @@ export function deployedSettings(
       }
       const { endpoints, certificate, credentials } = removal;
       service.client ??= service.framework && ({ endpoints, certificate, credentials } as Framework["client"]);
-      // If one step depends on a different service's step with the same ID, it has more dependencies.
-      const [step] = (steps.get(identityOfRemoval(removal)) ?? [])
-        .map(([address, attributes]) => ({ address, values: attributes.triggers as Values, ...historyOf(attributes) }))
-        .filter(({ dependencies }) => dependencies.includes(cleanup.resource))
-        .sort((a, b) => a.dependencies.length - b.dependencies.length);
-      if (step === undefined || step.isTainted) {
+      try {
+        const { address, description, isSensitive, dependencies = [] } = steps.get(cleanup.address) ?? {};
+        const { input } = requireDescription(description, "deployment or removal", stack.name);
+        const order = { step: `${stack.name} ${address}`, after: dependencies.map((each) => `${stack.name} ${each}`) };
+        for (const each of definitionsOf.get(service)?.(removal, input as JsonObject) ?? []) {
+          service.definitions.push({ ...each, ...order, input: { ...each.input, isSensitive: isSensitive === true } });
+        }
+        return [];
+      } catch (error) {
         service.unfinished.push(removal);
-        return notCompared(key, unfinished("deployment or removal", stack.name));
+        return notCompared(key, error as Error);
       }
-      const inStack = (address: string) => `${stack.name} ${address}`;
-      const order = { step: inStack(step.address), after: step.dependencies.map(inStack) };
-      for (const each of definitionsOf(service, removal, step.values)) {
-        service.definitions.push({ ...each, ...order, input: { ...each.input, isSensitive: step.isSensitive } });
-      }
-      return [];
     });
   });
   return { services, unchecked: merged(problems).unchecked };
 }
 
-function stepsByIdentity({ state }: DeployedStack): Map<string, Array<[string, Attributes]>> {
-  const steps = new Map<string, Array<[string, Attributes]>>();
-  for (const step of [...state].filter(([address]) => address.startsWith("null_resource."))) {
-    identityOfStep((step[1].triggers ?? {}) as Values).forEach((key) => steps.set(key, [...(steps.get(key) ?? []), step]));
+type FinishedStep = History & { readonly address: string; readonly description: SettingDescription };
+
+/** The steps that have deployed a setting, by the address of its cleanup. */
+function finishedSteps({ state }: DeployedStack): Map<string, FinishedStep> {
+  const steps = new Map<string, FinishedStep>();
+  for (const [address, attributes] of state) {
+    const [description, history] = [descriptionIn<SettingDescription>(attributes), historyOf(attributes)];
+    // Steps of machines have descriptions too.
+    if (description?.cleanup !== undefined && !history.isTainted) {
+      steps.set(withKey(description.cleanup.resource, description.cleanup.key), { ...history, address, description });
+    }
   }
   return steps;
 }
@@ -132,13 +121,13 @@ function stepsByIdentity({ state }: DeployedStack): Map<string, Array<[string, A
 /** Windows of maintenance pass by themselves, so they are left out. */
 function cleanupsIn({ state }: DeployedStack): Cleanup[] {
   return [...state].flatMap(([address, attributes]) => {
-    const [, resource, key] = /^(terraform_data\.[\w-]+)\[(".*")\]$/s.exec(address) ?? [];
-    const { host, instance, input } = valueOf(attributes.input) as Partial<Record<string, string>>;
-    if (resource === undefined || host === undefined || typeof input !== "string" || !input.includes('"ifLeft":')) {
+    const [, key] = /^terraform_data\.[\w-]+\[(".*")\]$/s.exec(address) ?? [];
+    const { host, instance, input } = valueOf<Partial<Record<string, string>>>(attributes.input) ?? {};
+    if (key === undefined || host === undefined || typeof input !== "string" || !input.includes('"ifLeft":')) {
       return [];
     }
     const removal: Removal = JSON.parse(input);
-    return removal.kind === "maintenance" ? [] : { resource, key: JSON.parse(key), host, instance, removal };
+    return removal.kind === "maintenance" ? [] : { address, key: JSON.parse(key), host, instance, removal };
   });
 }
 

@@ -44,8 +44,26 @@ export function notCompared(subject: Unchecked["subject"], { message: reason }: 
   return { unchecked: [{ subject, reason }] };
 }
 
-export function unfinished(what: string, stack: string): Failure {
-  return new Failure(`its last ${what} has not finished`, `deploy the stack ${stack}`);
+/**
+ * Returns the description in the state, or says why `drift` cannot use it.
+ *
+ * @param action what records the description, such as `update`
+ */
+export function requireDescription<Description extends { readonly version: number }>(
+  description: Description | undefined,
+  action: string,
+  stack: string,
+): Description {
+  if (description === undefined) {
+    throw new Failure(
+      `its last ${action} has not finished, or used an older version of the library`,
+      `deploy the stack ${stack}`,
+    );
+  }
+  if (description.version > 1) {
+    throw new Failure("a newer version of the library has deployed it", "upgrade mesos-constructs");
+  }
+  return description;
 }
 
 /** The output of `--json`. */

@@ -3,8 +3,8 @@ import { ClusterMachine } from "../../cluster/cluster-machine";
 import { runScript } from "../../cluster/remote";
 import { PoolMember } from "../../cluster/scaling-pool";
 import { Failure } from "../../failure";
-import { parseReport } from "../../health/reports";
 import { ClusterHealth } from "../../health/cluster-health";
+import { parseReport } from "../../health/reports";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { DeployedMachine, DeployedMachines } from "./deployed-machines";
 import { Difference, Findings, merged, notCompared } from "./findings";
@@ -129,9 +129,6 @@ async function compareMachine({ cluster }: ClusterHealth, machine: ClusterMachin
   const own = differences.filter(({ manualFix }) => manualFix === undefined);
   return {
     differences,
-    unchecked: deployed.files
-      .filter(({ sha256 }) => sha256 === undefined)
-      .map(({ path }) => ({ subject: machine, reason: `the state does not show the whole content of ${path}` })),
     repair: own.length === 0 ? undefined : { machine, deployed, differences: own, restarts, restartsAgent, endsTasks, isDrained },
   };
 }

@@ -5,8 +5,8 @@ import { ClusterMachine } from "../../cluster/cluster-machine";
 import { clientOn, onAnyMachine } from "../../cluster/frameworks";
 import { runProgram, runScript, systemOf } from "../../cluster/remote";
 import { Failure } from "../../failure";
-import { mastersInput, parseReport } from "../../health/reports";
 import { ClusterHealth } from "../../health/cluster-health";
+import { mastersInput, parseReport } from "../../health/reports";
 import { FailureSummary } from "../../rolling/failure-summary";
 import { withReminders } from "../../terminal/progress";
 import { Definition, Removal, rulesOf } from "./definitions";
@@ -168,7 +168,7 @@ export async function repairSettings(
     const [machine] = machinesOf(health, service);
     const input = () => ({ ...clientOf(health, service, machine), ...definition.input });
     // Its progress shows the values that it replaces, and Systems Manager would store them.
-    const script = `exec > /dev/null\n${scriptFor({ program: pythonProgram(definition.program), input }, systemOf(machine))}`;
+    const script = `exec > /dev/null\n${scriptFor({ program: definition.program, input }, systemOf(machine))}`;
     summary.note(subject, "sent again, and possibly not healthy");
     await withReminders(`restoring the ${subject} (${index + 1} of ${repairs.length})`, () =>
       runScript(machine, script, { seconds: Number(definition.input.seconds) + 120 }),

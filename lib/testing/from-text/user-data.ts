@@ -1,18 +1,19 @@
-import { JINJA_HEADER, LITERAL_BRACE } from "../cloud-init/jinja";
-import { LOADER_FOLDER, SERVICES_NOTE, VALUES_FILE } from "../cloud-init/stored-boot";
-import { fillPlaceholders, placeholder } from "../machine/placeholders";
-import { BOOT_VALUES } from "../nodes/auto-scaling/machine-names";
-import { MachineContents, readCloudConfig } from "./cloud-config";
+import { JINJA_HEADER, LITERAL_BRACE } from "../../cloud-init/jinja";
+import { LOADER_FOLDER, SERVICES_NOTE, VALUES_FILE } from "../../cloud-init/stored-boot";
+import { fillPlaceholders, placeholder } from "../../machine/placeholders";
+import { BOOT_VALUES } from "../../nodes/auto-scaling/machine-names";
+import { MachineContents } from "../machine-contents";
+import { naturalCompare } from "../names";
+import { SynthesizedResource } from "../stacks";
+import { argumentParts, joinParts, TemplatePart, templateParts } from "../terraform-template";
+import { CloudConfigContents, readCloudConfig } from "./cloud-config";
 import { readStoredFiles } from "./machine-script";
-import { naturalCompare } from "./names";
-import { SynthesizedResource } from "./stacks";
-import { argumentParts, joinParts, TemplatePart, templateParts } from "./terraform-template";
 
 /** The expression for the zone of an interface, which lists all subnets. */
 const ZONE = /^lookup\(\{.*\}, \S+\.subnet_id, ""\)$/;
 
 /** Reads the user data of an instance or a launch template, with the files that it downloads from the stack's bucket. */
-export function contentsOf(resource: SynthesizedResource): MachineContents | undefined {
+export function contentsInUserData(resource: SynthesizedResource): MachineContents | undefined {
   const references: string[] = [];
   // A name with a colon would change the meaning of the YAML.
   const text = joinParts(userDataParts(resource), (expression) =>
@@ -46,7 +47,7 @@ function storedCloudConfig(resource: SynthesizedResource, text: string, referenc
  *
  * @param references expressions for the placeholders `reference:<index>`
  */
-export function readUserData(text: string, references: readonly string[] = []): MachineContents | undefined {
+export function readUserData(text: string, references: readonly string[] = []): CloudConfigContents | undefined {
   const contents = readCloudConfig(asCloudConfig(text), (piece) => shown(piece, references));
   const note = text.split("\n", 4).find((line) => line.startsWith(SERVICES_NOTE));
   if (contents === undefined || note === undefined) {

@@ -1,49 +1,14 @@
 import { parseDocument } from "yaml";
-import { shellQuote } from "../machine/formats";
-import { CANDIDATE } from "../machine/machine-contents";
-import { MIRRORED_PACKAGES } from "../machine/mirrored-packages";
-import { readDcosDownloads } from "./dcos-downloads";
-import { naturalCompare } from "./names";
-import { argumentParts, joinParts } from "./terraform-template";
+import { shellQuote } from "../../machine/formats";
+import { CANDIDATE } from "../../machine/machine-contents";
+import { MachineFile } from "../../machine/machine-fragment";
+import { MIRRORED_PACKAGES } from "../../machine/mirrored-packages";
+import { dcosLine, directoryLine, MachineContents, shownFile, SynthesizedFile, userLine, volumeLine } from "../machine-contents";
+import { naturalCompare } from "../names";
+import { argumentParts, joinParts } from "../terraform-template";
 
-/** A file on a machine. */
-export interface SynthesizedFile {
-  /** Absolute path on the machine. */
-  readonly path: string;
-
-  /**
-   * Content of the file. Values that are known after apply are references with readable names, such as
-   * `${ZooKeeper/Nodes/zk-1/interface.private_ip}`.
-   */
-  readonly content: string;
-
-  /** Whether `content` is base64, because the file is not text. */
-  readonly base64: boolean;
-
-  /** Permissions as four octal digits, such as `0644`. */
-  readonly mode: string;
-
-  /**
-   * User that owns the file.
-   *
-   * @default - root
-   */
-  readonly owner?: string;
-}
-
-/** The contents of a machine, read from its cloud-config or script. */
-export interface MachineContents {
-  readonly hostname: string;
-  readonly fqdn: string;
-  readonly files: SynthesizedFile[];
-  readonly packages: string[];
-  readonly services: Record<string, string>;
-  readonly users: string[];
-  readonly directories: string[];
-  readonly volumes: string[];
-  readonly downloads: string[];
-  readonly commands: string[];
-  /** The script that completes the first boot. */
+export interface CloudConfigContents extends MachineContents {
+  /** The commands of `runcmd`, which name the objects that a machine downloads from the stack's bucket. */
   readonly firstBoot: string;
 }
 
@@ -68,7 +33,10 @@ interface CloudConfig {
  * @param show converts each text of the parsed document
  * @returns `undefined` for user data that this library did not create
  */
-export function readCloudConfig(text: string, show: (text: string) => string = (piece) => piece): MachineContents | undefined {
+export function readCloudConfig(
+  text: string,
+  show: (text: string) => string = (piece) => piece,
+): CloudConfigContents | undefined {
   const config = parse(text, show);
   if (config === undefined) {
     return undefined;
@@ -83,12 +51,12 @@ export function readCloudConfig(text: string, show: (text: string) => string = (
     packages: [...packages, ...readMirroredPackages(commands)].map((item) => packageText(item, commands)).sort(naturalCompare),
     services: readServices(commands),
     users: users
-      .flatMap((user) => (typeof user === "string" ? [] : [`${user.name}: home ${user.homedir}, shell ${user.shell}`]))
+      .flatMap((user) => (typeof user === "string" ? [] : userLine({ ...user, home: user.homedir })))
       .sort(naturalCompare),
     directories: readDirectories(commands),
     volumes: readVolumes(files),
     downloads: [...readDownloads(commands), ...readDcosDownloads(commands, "dcos_fetch", "dcos_unpack")].sort(naturalCompare),
-    firstBoot: ["#!/bin/sh", ...runcmd, ""].join("\n"),
+    firstBoot: runcmd.join("\n"),
     commands: bootcmd.filter((command) => systemctl(command) === undefined).map((c) => c.map(shellQuote).join(" ")),
   };
 }
@@ -129,7 +97,7 @@ function withUnits(commands: ReadonlyArray<readonly string[]>): string[][] {
 
 function readFiles(config: CloudConfig): SynthesizedFile[] {
   return (config.write_files ?? [])
-    .map(({ path, content, permissions, encoding }) => ({ path, mode: permissions ?? "0644", ...readContent(content, encoding) }))
+    .map(({ permissions, ...file }) => readFile({ ...file, mode: permissions }))
     .sort((a, b) => naturalCompare(a.path, b.path));
 }
 
@@ -140,18 +108,12 @@ export function withOwners(files: readonly SynthesizedFile[], commands: Readonly
   return files.map((file) => (owners.has(file.path) ? { ...file, owner: owners.get(file.path) } : file));
 }
 
-/** Decodes base64 if the file is text. */
-export function readContent(content: string, encoding?: "b64"): { readonly content: string; readonly base64: boolean } {
-  if (encoding === undefined) {
-    return { content, base64: false };
-  }
-  const template = argumentParts("base64encode", content);
-  if (template !== undefined) {
-    return { content: joinParts(template, (expression) => `\${${expression}}`), base64: false };
-  }
-  const bytes = Buffer.from(content, "base64");
-  const text = bytes.toString("utf8");
-  return Buffer.from(text).equals(bytes) ? { content: text, base64: false } : { content, base64: true };
+/** Terraform encodes text with references, so the content can be a call of `base64encode()`. */
+export function readFile(file: MachineFile): SynthesizedFile {
+  const template = file.encoding && argumentParts("base64encode", file.content);
+  return shownFile(
+    template ? { ...file, content: joinParts(template, (expression) => `\${${expression}}`), encoding: undefined } : file,
+  );
 }
 
 /** Derives the state of each service from the commands, in their order. */
@@ -194,10 +156,7 @@ function readDirectories(commands: ReadonlyArray<readonly string[]>): string[] {
   const emptied = new Set(commands.filter(([program]) => program === "find").flatMap((command) => command.slice(1)));
   return commands
     .filter(([program, option]) => program === "install" && option === "-d")
-    .map((command) => {
-      const [, , , mode, , owner, , group, path] = command;
-      return `${path}: ${mode} ${owner}:${group}${emptied.has(path) ? ", nothing else in it" : ""}`;
-    })
+    .map(([, , , mode, , owner, , , path]) => directoryLine({ path, mode, owner, purge: emptied.has(path) }))
     .sort(naturalCompare);
 }
 
@@ -205,18 +164,8 @@ function readDirectories(commands: ReadonlyArray<readonly string[]>): string[] {
 function readVolumes(files: readonly SynthesizedFile[]): string[] {
   return files
     .filter(({ path }) => /\/data-volume-[^/]+\.service$/.test(path))
-    .flatMap(({ content }) => {
-      const line = /^ExecStart=\S+ (.+) (\S+) (\S+) (\S+)$/m.exec(content);
-      if (line === null) {
-        return [];
-      }
-      const [, device, mountPoint, owner, mode] = line;
-      return [
-        [`${mountPoint}:`, ...(mode === "-" ? [] : [mode]), ...(owner === "-" ? [] : [`${owner}:${owner}`]), "on", device].join(
-          " ",
-        ),
-      ];
-    })
+    .flatMap(({ content }) => [...content.matchAll(/^ExecStart=\S+ (.+) (\S+) (?:-|(\S+)) (?:-|(\S+))$/gm)])
+    .map(([, device, mountPoint, owner, mode]) => volumeLine({ device, mountPoint, owner, mode }))
     .sort(naturalCompare);
 }
 
@@ -241,4 +190,20 @@ function readDownloads(commands: ReadonlyArray<readonly string[]>): string[] {
 export function splitShellWords(command: string): string[] {
   const found = command.match(/(?:'[^']*'|\\.|[^\s'\\])+/g) ?? [];
   return found.map((word) => word.replace(/'([^']*)'|\\(.)/g, "$1$2"));
+}
+
+/**
+ * The directories from packages of DC/OS, with one line for each directory and URL.
+ *
+ * @param fetch name of the command that downloads packages
+ * @param unpack name of the command that fills a directory
+ */
+export function readDcosDownloads(commands: ReadonlyArray<readonly string[]>, fetch: string, unpack: string): string[] {
+  const named = (name: string) => commands.filter(([program]) => program === name);
+  return named(unpack).flatMap(([, , , wanted, path]) =>
+    named(fetch).flatMap(([, url, checksum, offered]) => {
+      const names = wanted.split(" ").filter((name) => offered.split(" ").includes(name));
+      return names.length === 0 ? [] : dcosLine(path, names, url, checksum);
+    }),
+  );
 }

@@ -1,6 +1,7 @@
-import { MachineContents, readContent, splitShellWords, SynthesizedFile, withOwners } from "./cloud-config";
-import { readDcosDownloads } from "./dcos-downloads";
-import { naturalCompare } from "./names";
+import { directoryLine, MachineContents, SynthesizedFile, userLine } from "../machine-contents";
+import { naturalCompare } from "../names";
+import { SynthesizedResource } from "../stacks";
+import { readDcosDownloads, readFile, splitShellWords, withOwners } from "./cloud-config";
 
 /** A shell command with its here-document. */
 interface Command {
@@ -15,7 +16,12 @@ const PUT: Readonly<Record<string, (input: string) => { readonly content: string
   put_base64: (input) => ({ content: input.trimEnd(), encoding: "b64" }),
 };
 
-/** Reads the script that updates a running machine. */
+/** Reads the script that sets up an existing host in a stack without descriptions. Newer scripts have a different form. */
+export function contentsInScript({ args, expand }: SynthesizedResource): MachineContents {
+  const [{ "remote-exec": step }] = args.provisioner as ReadonlyArray<Record<string, { readonly inline: readonly string[] }>>;
+  return readMachineScript(expand(step.inline[0]), (args.triggers as { readonly fqdn: string }).fqdn);
+}
+
 export function readMachineScript(script: string, fqdn: string): MachineContents {
   // The first part of the script defines functions, the second part calls them.
   const start = script.indexOf("\nfirst_boot\n");
@@ -42,12 +48,10 @@ export function readMachineScript(script: string, fqdn: string): MachineContents
       .sort(naturalCompare),
     services: Object.fromEntries(services.sort(([a], [b]) => naturalCompare(a, b))),
     users: named("user")
-      .map(({ words: [, name, home, shell] }) => `${name}: home ${home}, shell ${shell}`)
+      .map(({ words: [, name, home, shell] }) => userLine({ name, home, shell }))
       .sort(naturalCompare),
     directories: named("directory")
-      .map(({ words: [, mode, owner, path] }) => {
-        return `${path}: ${mode} ${owner}:${owner}${exclusive.includes(path) ? ", nothing else in it" : ""}`;
-      })
+      .map(({ words: [, mode, owner, path] }) => directoryLine({ path, mode, owner, purge: exclusive.includes(path) }))
       .sort(naturalCompare),
     volumes: [],
     downloads: [
@@ -68,7 +72,6 @@ export function readMachineScript(script: string, fqdn: string): MachineContents
       ),
     ].sort(naturalCompare),
     commands: ["signing_key", "pinned_key"].flatMap(named).map((command) => command.words.join(" ")),
-    firstBoot: script,
   };
 }
 
@@ -78,7 +81,11 @@ export function readStoredFiles(text: string): SynthesizedFile[] {
 }
 
 function filesOf(commands: readonly Command[]): SynthesizedFile[] {
-  const files = commands.flatMap(readFile).sort((a, b) => naturalCompare(a.path, b.path));
+  const files = commands
+    .flatMap(({ words: [command, mode, path], input }) =>
+      command in PUT ? readFile({ path, mode, ...PUT[command](input) }) : [],
+    )
+    .sort((a, b) => naturalCompare(a.path, b.path));
   return withOwners(
     files,
     commands.map(({ words }) => words),
@@ -107,12 +114,4 @@ function readCommands(script: string): Command[] {
     at = end;
   }
   return commands;
-}
-
-function readFile({ words: [command, mode, path], input }: Command): SynthesizedFile[] {
-  if (!(command in PUT)) {
-    return [];
-  }
-  const { content, encoding } = PUT[command](input);
-  return [{ path, mode, ...readContent(content, encoding) }];
 }

@@ -1,0 +1,78 @@
+import { Construct } from "constructs";
+import { bootCommandLines } from "../cloud-init/render";
+import { DESCRIPTION_KEY } from "../core/description-key";
+import { mapTexts } from "../core/plain-object";
+import { escapeTemplate } from "../core/template-text";
+import { IResolveContext, TerraformLocal, TerraformResource } from "../core/terraform";
+import { keyCommandLines } from "../in-place-update/commands";
+import { describeMachine, MachineDescription } from "../machine/description";
+import { keyDownloads } from "../machine/machine-contents";
+import { terraformAddress } from "../terraform/dependencies";
+import { LONG_TEXT, shareParts } from "../terraform/shared-texts";
+import { lazyValue, renderTemplate, resolveTemplate } from "../terraform/template";
+import { MachineBuilder } from "./machine-builder";
+
+/** A machine in a synthesized stack. Only its description reaches the state, and the rest is for snapshots. */
+export interface DescribedMachine {
+  readonly description: MachineDescription;
+  /** Terraform address of the instance, the launch template, or the step that sets up a host. Undefined if the user has replaced the user data. */
+  readonly resource?: string;
+  /** The commands that run before the installation of packages. */
+  readonly commands: readonly string[];
+  /** The units that the first boot starts before the services. */
+  readonly firstUnits: readonly string[];
+  /** The Terraform templates that placeholders stand for. They are escaped, because a local cannot refer to `each`. */
+  readonly placeholders: Readonly<Record<string, string>>;
+}
+
+/** The value of the local. The key distinguishes it from the user's locals. */
+export interface DescriptionLocal {
+  readonly mesosConstructsMachine: DescribedMachine;
+}
+
+type BootedResource = TerraformResource & { readonly userDataInput?: string; readonly userDataBase64Input?: string };
+
+/**
+ * Adds the description of a machine, or of all machines in a pool, to the stack. Returns the trigger that records it in the state.
+ *
+ * @param resource the instance, the launch template, or the step that sets up a host
+ */
+export function addDescription(scope: Construct, builder: MachineBuilder, resource: BootedResource): Record<string, string> {
+  const type = resource.terraformResourceType;
+  const ownUserData = userDataOf(resource);
+  const produce = (context: IResolveContext): DescriptionLocal => {
+    const { config } = builder;
+    const template = (text: string) => resolveTemplate(context, renderTemplate(text)) as string;
+    // Machines learn their zone, and with a launch template everything, only when they exist.
+    const known = type === "aws_launch_template" ? [] : builder.references.filter(([name]) => name !== "zone");
+    const isHost = type === "null_resource";
+    const machine = {
+      description: describeMachine(config),
+      resource: userDataOf(resource) === ownUserData ? terraformAddress(resource) : undefined,
+      commands: isHost ? keyCommandLines(keyDownloads(config)) : bootCommandLines(config),
+      firstUnits: config.units.flatMap(({ name, startsFirst }) => (startsFirst === true && !isHost ? name : [])),
+    };
+    return {
+      mesosConstructsMachine: {
+        ...mapTexts<typeof machine>(machine, (text) => template(withSharedText(scope, text))),
+        placeholders: Object.fromEntries(known.map(([name, reference]) => [name, escapeTemplate(template(reference))])),
+      },
+    };
+  };
+  // cdktf prepares a stack to find its references to other stacks. The user data or the script has the same ones.
+  const value = lazyValue((context) => (context.preparing ? undefined : produce(context)));
+  // Members of a group have their host name as ID, which contains no space.
+  const { friendlyUniqueId: local } = new TerraformLocal(scope, "machine description", value);
+  return { [DESCRIPTION_KEY]: `\${sensitive(jsonencode(local.${local}.mesosConstructsMachine.description))}` };
+}
+
+/** Update scripts share the same long texts. */
+function withSharedText(scope: Construct, text: string): string {
+  return text.length < LONG_TEXT ? text : shareParts(scope, text, [text.trimEnd()]);
+}
+
+/** Changes if the user sets or overrides the user data. */
+function userDataOf(resource: BootedResource): string {
+  const { user_data: plain, user_data_base64: compressed } = resource["rawOverrides"];
+  return JSON.stringify([resource.userDataInput, resource.userDataBase64Input, plain, compressed]);
+}
