@@ -1,5 +1,5 @@
+import { serviceDropIn } from "./setup-unit";
 import { WarningDetails } from "../core/warning-ids";
-import { systemdUnit } from "./formats";
 import { MachineFragment } from "./machine-fragment";
 import { OperatingSystem } from "./operating-system";
 import { pythonFile } from "./python-file";
@@ -19,11 +19,10 @@ export function keepAlive(os: OperatingSystem, service: string): MachineFragment
   if (!canKeepAlive(os)) {
     return {};
   }
-  // The program stays in the service's control group, and ends with it.
-  const content = systemdUnit({ Service: { ExecStartPost: `-+${SCRIPT} $MAINPID` } });
   return {
     files: [pythonFile(os, SCRIPT, "installed.keep_alive")],
-    dropIns: [{ unit: `${service}.service`, name: "keep-alive.conf", content }],
+    // The program stays in the service's control group, and ends with it.
+    dropIns: [serviceDropIn(service, "keep-alive", { Service: { ExecStartPost: `-+${SCRIPT} $MAINPID` } })],
   };
 }
 

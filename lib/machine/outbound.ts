@@ -1,3 +1,4 @@
+import { namesOf, unitFiles } from "./machine-contents";
 import { createHash } from "node:crypto";
 import { isIPv4 } from "node:net";
 import { GENERATED, shellQuote, shellVariables, systemdUnit } from "./formats";
@@ -72,7 +73,7 @@ export function withOutbound(machine: MachineConfig, settings: OutboundSettings 
       ...forUsers.map((content) => ({ path: PROXY_FILE, content })),
       ...imageDropIns(machine, outbound),
     ],
-    dropIns: [...machine.dropIns, ...serviceDropIns(machine, outbound)],
+    dropIns: [...machine.dropIns, ...ownDropIns(machine, outbound)],
   };
 }
 
@@ -124,7 +125,7 @@ function aptFiles(proxy: ProxySettings): MachineFile[] {
 /** Drop-ins for units that the image can have, and that the library does not start. */
 export function imageDropIns(machine: MachineConfig, settings: OutboundSettings): MachineFile[] {
   const { operatingSystem: os } = machine;
-  const started = startedServices(machine);
+  const started = namesOf(machine.services, "started");
   const hasOwnDocker = !started.includes("docker") && started.some((name) => AGENTS.includes(name));
   const units = [
     ...SYSTEMS_MANAGER,
@@ -133,15 +134,15 @@ export function imageDropIns(machine: MachineConfig, settings: OutboundSettings)
     // yum's own setting has no exceptions, so yum gets variables from the stages of cloud-init.
     ...(usesApt(os) ? [] : ["cloud-config", "cloud-final"]),
   ];
-  return (os._hasUpstart ? [] : units)
-    .map((unit) => dropIn(`${unit}.service`, proxyVariables(settings), settings.certificates))
-    .map(({ unit, name, content }) => ({ path: `/etc/systemd/system/${unit}.d/${name}`, content }));
+  const dropIns = units.map((unit) => dropIn(`${unit}.service`, proxyVariables(settings), settings.certificates));
+  return os._hasUpstart ? [] : unitFiles({ dropIns });
 }
 
-function serviceDropIns(machine: MachineConfig, settings: OutboundSettings): DropIn[] {
+/** Drop-ins for the library's own units, and for the services that it starts. */
+function ownDropIns(machine: MachineConfig, settings: OutboundSettings): DropIn[] {
   const { proxy, certificates } = settings;
   const variables = proxyVariables(settings);
-  const started = startedServices(machine);
+  const started = namesOf(machine.services, "started");
   const units = (names: readonly string[]) => names.filter((name) => started.includes(name)).map((name) => `${name}.service`);
   const clients = machine.units.map(({ name }) => name).filter((name) => ["ecr-login.service", LIFECYCLE_UNIT].includes(name));
   // Their short-lived programs read the authorities at every run.
@@ -151,10 +152,6 @@ function serviceDropIns(machine: MachineConfig, settings: OutboundSettings): Dro
     ...units(["docker"]).map((unit) => dropIn(unit, variables, certificates)),
     ...units(JAVA_SERVICES).map((unit) => dropIn(unit, [...variables, ...javaVariables(settings)], certificates)),
   ];
-}
-
-function startedServices({ services }: MachineConfig): string[] {
-  return services.filter(({ state }) => state === "started").map(({ name }) => name);
 }
 
 /** Its name sorts early, so that other drop-ins can override it. The digest restarts daemons that read the authorities only once. */

@@ -1,11 +1,16 @@
-import { systemdUnit, UnitSetting } from "./formats";
+import { systemdUnit, UnitSections, UnitSetting } from "./formats";
 import { DropIn, MachineFragment, Service } from "./machine-fragment";
 import { OperatingSystem } from "./operating-system";
 import { sandbox } from "./sandbox";
 
+/** A drop-in for a service. Both names are without suffix. */
+export function serviceDropIn(service: string, name: string, sections: UnitSections): DropIn {
+  return { unit: `${service}.service`, name: `${name}.conf`, content: systemdUnit(sections) };
+}
+
 /** A drop-in that starts a service only after a unit succeeded. `name` is the drop-in's, without suffix. */
 export function requiresDropIn(service: string, unit: string, name: string): DropIn {
-  return { unit: `${service}.service`, name: `${name}.conf`, content: systemdUnit({ Unit: { Requires: unit, After: unit } }) };
+  return serviceDropIn(service, name, { Unit: { Requires: unit, After: unit } });
 }
 
 /** The `unit` of a drop-in for all services that a machine starts, including those of other roles. */

@@ -63,12 +63,6 @@ export class DockerEngine {
     return new DockerEngine();
   }
 
-  /**
-   * Service of the engine, without suffix.
-   * @internal
-   */
-  public readonly _service = "docker";
-
   private constructor(private readonly install?: (path: string, os: OperatingSystem) => Software) {}
 
   /**
@@ -82,7 +76,7 @@ export class DockerEngine {
     const software = this.install(path, os);
     // Other changes of a machine do not restart the engine and its containers.
     const inputs = software.packages.map(({ name }) => `package ${name}`);
-    return { ...software, services: [{ name: this._service, state: "started", inputs }] };
+    return { ...software, services: [{ name: "docker", state: "started", inputs }] };
   }
 }
 

@@ -1,4 +1,4 @@
-import { systemdUnit } from "../../machine/formats";
+import { serviceDropIn } from "../../machine/setup-unit";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { pythonFile } from "../../machine/python-file";
@@ -8,12 +8,6 @@ import { AGENT_IDENTITY } from "../../machine/restart-triggers";
 export function agentIdentity(os: OperatingSystem, service: string, workDir: string): MachineFragment {
   return {
     files: [pythonFile(os, AGENT_IDENTITY, "installed.agent_identity")],
-    dropIns: [
-      {
-        unit: `${service}.service`,
-        name: "identity.conf",
-        content: systemdUnit({ Service: { ExecStartPre: `${AGENT_IDENTITY} /etc/${service} ${workDir}` } }),
-      },
-    ],
+    dropIns: [serviceDropIn(service, "identity", { Service: { ExecStartPre: `${AGENT_IDENTITY} /etc/${service} ${workDir}` } })],
   };
 }

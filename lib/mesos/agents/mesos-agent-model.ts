@@ -10,7 +10,7 @@ import { ContainerSettings } from "../containers/container-features";
 import { reconcileGpus } from "../containers/nvidia-gpus";
 import { agentFeatures, withContainerizers, withIsolators } from "../daemon/agent-features";
 import { cgroupWarnings, checkCgroups, killsSharedCgroups, neededControllers } from "../daemon/cgroups";
-import { AgentFeature, mergeFeatureFlags, resolveDaemon, ResolvedDaemon } from "../daemon/daemon-feature";
+import { AgentFeature, DaemonModel, mergeFeatureFlags, resolveDaemon } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { Launcher } from "../flags/flag-enums";
 import { AgentAttribute, resolveAttributes } from "../resources/agent-attributes";
@@ -40,14 +40,10 @@ export interface AgentContext {
 }
 
 /** Properties of agents with all defaults. */
-export interface MesosAgentModel extends ResolvedDaemon<MesosAgentFlags> {
-  readonly packages: MesosPackages;
+export interface MesosAgentModel extends DaemonModel<MesosAgentFlags> {
   readonly masters: ZkConnection;
   /** Empty for imported masters. */
   readonly masterUrls: readonly string[];
-  readonly port: number;
-  readonly logDir: string;
-  readonly workDir: string;
   readonly attributes: readonly AgentAttribute[];
   /** The flag `resources`, or empty text if the agent detects all of them. */
   readonly resources: string;

@@ -1,3 +1,4 @@
+import { daemonFragment } from "../daemon/daemon-role";
 import { ConfigurationError } from "../../core/errors";
 import { systemdUnit } from "../../machine/formats";
 import { combineFragments, MachineFragment, MachineRole } from "../../machine/machine-fragment";
@@ -6,9 +7,6 @@ import { MachineFacts } from "../../machine/placeholders";
 import { sandbox } from "../../machine/sandbox";
 import { requiresDropIn } from "../../machine/setup-unit";
 import { USEFUL_CONTROLLERS } from "../daemon/cgroups";
-import { daemonFiles, logRetention, restartDropIn } from "../daemon/daemon-files";
-import { daemonSoftware } from "../daemon/daemon-software";
-import { logLimit } from "../daemon/log-limit";
 import { isAtLeast } from "../flags/mesos-build";
 import { agentHealth } from "./agent-health";
 import { agentIdentity } from "./agent-identity";
@@ -30,50 +28,25 @@ export function mesosAgentRole(name: string, os: OperatingSystem, model: MesosAg
 
 function configure(name: string, os: OperatingSystem, model: MesosAgentModel, machine: MachineFacts): MachineFragment {
   const service = model.packages.agentServiceName;
-  const own = [
-    { name: "hostname", value: machine.fqdn },
-    { name: "ip", value: machine.privateIp },
-    { name: "port", value: String(model.port) },
-    { name: "work_dir", value: model.workDir },
-    ...model.attributes.map((attribute) => ({ name: `attributes/${attribute.name}`, value: attribute.value })),
-    ...(model.resources === "" ? [] : [{ name: "resources", value: model.resources }]),
-  ];
-  const cgroups = model.cgroupsV2 === undefined ? {} : cgroupControllers(os, service, model.cgroupsV2);
-  const logMode = model.features.some(({ showsSecrets }) => showsSecrets === true) ? "0700" : "0755";
-  const features = model.features.flatMap((feature) => feature.configure?.(machine) ?? []);
-  const files = daemonFiles({
+  const daemon = daemonFragment(name, os, model, machine, {
     service,
-    logDir: model.logDir,
+    otherService: "mesos-master",
     masters: model.masters,
-    variables: [],
     zkVariable: "MASTER",
-    flags: [...own, ...model.flags],
-    libprocess: model.libprocess,
-    process: model.process,
+    ownFlags: [
+      { name: "port", value: String(model.port) },
+      ...model.attributes.map((attribute) => ({ name: `attributes/${attribute.name}`, value: attribute.value })),
+      ...(model.resources === "" ? [] : [{ name: "resources", value: model.resources }]),
+    ],
   });
   return combineFragments(
-    daemonSoftware(name, os, model.packages, service),
-    files,
+    daemon,
     agentIdentity(os, service, model.workDir),
-    logLimit(os, service, model.logDir),
     taskOutputLimit(os, service, model.workDir),
-    ...features,
+    model.cgroupsV2 === undefined ? {} : cgroupControllers(os, service, model.cgroupsV2),
     {
       // HTTP health checks of tasks run curl. Systems with rpm always have it.
       packages: os.packageFormat === PackageFormat.APT ? [{ name: "curl" }] : [],
-      directories: [
-        { path: `/etc/${service}`, mode: "0755", owner: "root", purge: true },
-        { path: model.logDir, mode: logMode, owner: "root" },
-      ],
-      files: [logRetention(model.logDir, logMode)],
-      units: cgroups.units,
-      dropIns: [restartDropIn(service), ...(cgroups.dropIns ?? [])],
-      services: [
-        { name: service, state: "started" },
-        { name: "mesos-master", state: "masked" },
-        { name: "zookeeper", state: "masked" },
-      ],
-      volumes: [{ name: service, mountPoint: model.workDir, mode: "0755", owner: "root", before: service }],
       ports: [{ port: model.port, what: "Mesos agent" }],
       health: [agentHealth(service, model, machine)],
       portRanges: model.taskPorts.map((range) => ({ ...range, what: "tasks of the Mesos agent" })),

@@ -1,3 +1,4 @@
+import { serviceDropIn } from "../../machine/setup-unit";
 import { program } from "../../core/program";
 import { shellQuote, systemdUnit } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
@@ -30,8 +31,6 @@ export function taskOutputLimit(os: OperatingSystem, service: string, workDir: s
       },
       { name: `${NAME}.timer`, content: systemdUnit({ Unit, Timer: { OnCalendar: "minutely", AccuracySec: "5s" } }) },
     ],
-    dropIns: [
-      { unit: `${service}.service`, name: "output-limit.conf", content: systemdUnit({ Unit: { Wants: `${NAME}.timer` } }) },
-    ],
+    dropIns: [serviceDropIn(service, "output-limit", { Unit: { Wants: `${NAME}.timer` } })],
   };
 }

@@ -1,3 +1,4 @@
+import { serviceDropIn } from "../../machine/setup-unit";
 import { Address4 } from "ip-address/dist/ipv4";
 import { ConfigurationError } from "../../core/errors";
 import { systemdUnit } from "../../machine/formats";
@@ -114,7 +115,6 @@ function pluginPath(
 }
 
 const FORWARDING = "cni-forwarding.service";
-const DOCKER = "docker.service";
 
 /** If Docker enables IP forwarding itself, it also drops forwarded packets of other networks, and CNI containers lose their connection. */
 const ipForwardingBeforeDocker = (os: OperatingSystem): MachineFragment => ({
@@ -122,7 +122,7 @@ const ipForwardingBeforeDocker = (os: OperatingSystem): MachineFragment => ({
     {
       name: FORWARDING,
       content: systemdUnit({
-        Unit: { Description: "Enable IP forwarding for CNI networks before Docker starts", Before: DOCKER },
+        Unit: { Description: "Enable IP forwarding for CNI networks before Docker starts", Before: "docker.service" },
         Service: {
           Type: "oneshot",
           RemainAfterExit: true,
@@ -133,5 +133,5 @@ const ipForwardingBeforeDocker = (os: OperatingSystem): MachineFragment => ({
       }),
     },
   ],
-  dropIns: [{ unit: DOCKER, name: "cni.conf", content: systemdUnit({ Unit: { Wants: FORWARDING, After: FORWARDING } }) }],
+  dropIns: [serviceDropIn("docker", "cni", { Unit: { Wants: FORWARDING, After: FORWARDING } })],
 });

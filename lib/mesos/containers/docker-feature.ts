@@ -1,7 +1,7 @@
+import { serviceDropIn } from "../../machine/setup-unit";
 import { Duration } from "../../core/duration";
 import { program } from "../../core/program";
 import { Warning } from "../../core/warning-ids";
-import { systemdUnit } from "../../machine/formats";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { DockerEngine } from "../../packages/docker-engine";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
@@ -22,9 +22,8 @@ export function dockerFeature(
   const { path, os, packages, service } = context;
   const hasCni = cniNetworks.length > 0 || flags.networkCniConfigDir !== undefined;
   const cni = packages._distribution === "clusterd" && !hasCni ? emptyCni(service) : {};
-  const engine = `${docker._service}.service`;
   // With Requires=, systemd would not start the agent again after Docker failed once. The agent itself retries.
-  const order = systemdUnit({ Unit: { Wants: engine, After: engine } });
+  const order = serviceDropIn(service, "docker", { Unit: { Wants: "docker.service", After: "docker.service" } });
   return [
     {
       property: "docker",
@@ -36,10 +35,7 @@ export function dockerFeature(
         // An ended container keeps its files, its log, and its image on the disk.
         dockerRemoveDelay: Duration.hours(1),
       },
-      configure: () =>
-        combineFragments(docker._installOn(path, os), limitingClient(service, flags), cni, {
-          dropIns: [{ unit: `${service}.service`, name: "docker.conf", content: order }],
-        }),
+      configure: () => combineFragments(docker._installOn(path, os), limitingClient(service, flags), cni, { dropIns: [order] }),
     },
   ];
 }
@@ -53,8 +49,7 @@ const NO_QUOTA: Warning = {
 
 /** The script stays if flags name a different client, because running executors still call it. */
 function limitingClient(service: string, { docker, dockerMesosImage }: MesosAgentFlags): MachineFragment {
-  const content = systemdUnit({ Service: { Environment: `MESOS_DOCKER=${CLIENT}` } });
-  const dropIn = { unit: `${service}.service`, name: "docker-client.conf", content };
+  const dropIn = serviceDropIn(service, "docker-client", { Service: { Environment: `MESOS_DOCKER=${CLIENT}` } });
   return {
     files: [{ path: CLIENT, mode: "0755", content: `#!/bin/sh\n${CLIENT_PROGRAM}` }],
     dropIns: (docker ?? dockerMesosImage) === undefined ? [dropIn] : [],
@@ -71,7 +66,7 @@ function emptyCni(service: string): MachineFragment {
   const Environment = `MESOS_NETWORK_CNI_CONFIG_DIR=${NO_CNI} MESOS_NETWORK_CNI_PLUGINS_DIR=${NO_CNI}`;
   return {
     directories: [{ path: NO_CNI, mode: "0755", owner: "root" }],
-    dropIns: [{ unit: `${service}.service`, name: "no-cni.conf", content: systemdUnit({ Service: { Environment } }) }],
+    dropIns: [serviceDropIn(service, "no-cni", { Service: { Environment } })],
   };
 }
 

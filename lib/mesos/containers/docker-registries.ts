@@ -1,5 +1,5 @@
+import { serviceDropIn } from "../../machine/setup-unit";
 import { ConfigurationError, flagOfProperty } from "../../core/errors";
-import { systemdUnit } from "../../machine/formats";
 import { Base64Text, MachineFragment, SecretFile } from "../../machine/machine-fragment";
 import { jsonText } from "../../machine/reference-escapes";
 import { Secret } from "../../machine/secret";
@@ -46,11 +46,7 @@ export function dockerRegistriesFeature({ path, service }: FeatureContext, setti
     dockerRegistries === undefined
       ? { files: withDocker ? [{ path: FILE, content: content.join("") }] : [] }
       : { secretFiles: [{ path: FILE, mode: "0400", owner: "root", content, before: [service] }] };
-  const environment = systemdUnit({ Service: { Environment: `DOCKER_CONFIG=${DIRECTORY}` } });
-  const configure = (): MachineFragment => ({
-    ...file,
-    dropIns: withDocker ? [{ unit: `${service}.service`, name: "docker-registries.conf", content: environment }] : [],
-  });
+  const dropIn = serviceDropIn(service, "docker-registries", { Service: { Environment: `DOCKER_CONFIG=${DIRECTORY}` } });
   const hasFlag = withMesos && dockerRegistries !== undefined;
   return [
     {
@@ -58,7 +54,7 @@ export function dockerRegistriesFeature({ path, service }: FeatureContext, setti
       ownFlags: hasFlag ? [{ name: "docker_config", value: `file://${FILE}` }] : [],
       showsSecrets: hasFlag,
       variables: ["DOCKER_CONFIG"],
-      configure,
+      configure: () => ({ ...file, dropIns: withDocker ? [dropIn] : [] }),
     },
   ];
 }

@@ -1,3 +1,4 @@
+import { serviceDropIn } from "../../machine/setup-unit";
 import { ConfigurationError } from "../../core/errors";
 import { program } from "../../core/program";
 import { GENERATED, systemdUnit } from "../../machine/formats";
@@ -32,7 +33,7 @@ export function ecrLoginFeature({ path, os, service }: FeatureContext, settings:
     });
   }
   const { withDocker, withMesos } = imagePullers(path, "ecrRepositories", settings);
-  const dropIn = systemdUnit({
+  const dropIn = serviceDropIn(service, NAME, {
     ...(withMesos && { Unit: { Wants: `${NAME}.service ${NAME}.timer`, After: `${NAME}.service` } }),
     Service: { Environment: [CACHE, ...(withMesos ? [`CURL_HOME=${CURL_HOME}`] : [])] },
   });
@@ -40,7 +41,7 @@ export function ecrLoginFeature({ path, os, service }: FeatureContext, settings:
     packages: [{ name: "amazon-ecr-credential-helper" }],
     // The package recommends an engine.
     unwantedPackages: withDocker ? [] : ["docker.io", "docker-ce"],
-    dropIns: [{ unit: `${service}.service`, name: `${NAME}.conf`, content: dropIn }],
+    dropIns: [dropIn],
     ...(withMesos && tokensForCurl(os, registries)),
   });
   return [{ property: "ecrRepositories", variables: ["AWS_ECR_CACHE_DIR", "CURL_HOME"], configure }];

@@ -1,5 +1,5 @@
+import { serviceDropIn } from "../../machine/setup-unit";
 import { ConfigurationError } from "../../core/errors";
-import { systemdUnit } from "../../machine/formats";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { checkAvailable } from "../flags/mesos-build";
 import { MesosResources } from "../resources/mesos-resources";
@@ -45,13 +45,7 @@ export function portMappingFeature(
       configure: () => ({
         files: [{ path: file, content: `net.ipv4.ip_local_port_range = ${last + 1} ${HOST_PORTS.end}\n` }],
         // The first boot and updates write the file after the system has read it.
-        dropIns: [
-          {
-            unit: `${service}.service`,
-            name: "port-mapping.conf",
-            content: systemdUnit({ Service: { ExecStartPre: `/sbin/sysctl -p ${file}` } }),
-          },
-        ],
+        dropIns: [serviceDropIn(service, "port-mapping", { Service: { ExecStartPre: `/sbin/sysctl -p ${file}` } })],
       }),
     },
   ];

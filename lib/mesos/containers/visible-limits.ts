@@ -1,6 +1,6 @@
+import { serviceDropIn } from "../../machine/setup-unit";
 import { program } from "../../core/program";
-import { shellQuote, systemdUnit } from "../../machine/formats";
-import { MachineFragment } from "../../machine/machine-fragment";
+import { shellQuote } from "../../machine/formats";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { Launcher } from "../flags/flag-enums";
@@ -23,7 +23,7 @@ export function visibleLimitsFeature({ os, packages, service }: FeatureContext, 
   }
   const helpers = `${packages._prefix}/libexec/mesos`;
   const header = `#!/bin/sh\nreal=${helpers}/mesos-containerizer root=${shellQuote(`/sys/fs/cgroup/${flags.cgroupsRoot ?? "mesos"}`)}`;
-  const dropIn = systemdUnit({
+  const dropIn = serviceDropIn(service, "launcher", {
     Service: {
       // Unlike a flag file, the variable is left out together with the script.
       Environment: `MESOS_LAUNCHER_DIR=${LINKS}`,
@@ -34,9 +34,6 @@ export function visibleLimitsFeature({ os, packages, service }: FeatureContext, 
       ],
     },
   });
-  const configure = (): MachineFragment => ({
-    files: [{ path: SCRIPT, mode: "0755", content: `${header}\n${PROGRAM}` }],
-    dropIns: [{ unit: `${service}.service`, name: "launcher.conf", content: dropIn }],
-  });
-  return [{ property: "flags.launcher", configure }];
+  const script = { path: SCRIPT, mode: "0755", content: `${header}\n${PROGRAM}` };
+  return [{ property: "flags.launcher", configure: () => ({ files: [script], dropIns: [dropIn] }) }];
 }

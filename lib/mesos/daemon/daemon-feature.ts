@@ -74,8 +74,12 @@ export function mergeFeatureFlags<Group extends "flags" | "libprocess", Flags ex
   }, given);
 }
 
-/** All settings of a daemon. */
-export interface ResolvedDaemon<Flags> {
+/** The properties that masters and agents share, with all defaults. */
+export interface DaemonModel<Flags> {
+  readonly packages: MesosPackages;
+  readonly port: number;
+  readonly logDir: string;
+  readonly workDir: string;
   readonly flags: readonly ResolvedFlag[];
   readonly libprocess: readonly ResolvedFlag[];
   readonly features: ReadonlyArray<DaemonFeature<Flags>>;
@@ -93,7 +97,7 @@ export function resolveDaemon<Flags extends object>(
   given: MesosDaemonProps & { readonly flags: Flags },
   features: ReadonlyArray<DaemonFeature<Flags>>,
   build: MesosBuild,
-): ResolvedDaemon<Flags> {
+): Pick<DaemonModel<Flags>, "flags" | "libprocess" | "features" | "process"> {
   const modules = features.flatMap((feature) => feature.modules ?? []).map(({ name }) => name);
   const ownFlags = features.flatMap((feature) => feature.ownFlags ?? []);
   const libprocess = mergeFeatureFlags(path, "libprocess", given.libprocess ?? {}, features);

@@ -1,5 +1,6 @@
+import { serviceDropIn } from "../../machine/setup-unit";
 import { program } from "../../core/program";
-import { shellQuote, systemdUnit } from "../../machine/formats";
+import { shellQuote, systemdUnit, UnitSections } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { sandbox } from "../../machine/sandbox";
@@ -16,15 +17,13 @@ const SYSLOG_FILTER = "if $programname startswith 'mesos-' and re_match($msg, '^
 /** Keeps a busy daemon's logs from filling the root disk. */
 export function logLimit(os: OperatingSystem, service: string, logDir: string): MachineFragment {
   const script = os._hasUpstart ? `/etc/cron.hourly/${NAME}` : `/usr/local/sbin/${NAME}`;
-  const dropIn = systemdUnit(
-    os._hasUpstart
-      ? { Service: { Environment: FILE_SIZE } }
-      : {
-          Unit: { Wants: `${NAME}.timer` },
-          // rsyslog cannot reload its rules.
-          Service: { Environment: FILE_SIZE, ExecStartPre: "-/bin/systemctl --no-block try-restart rsyslog.service" },
-        },
-  );
+  const settings: UnitSections = os._hasUpstart
+    ? { Service: { Environment: FILE_SIZE } }
+    : {
+        Unit: { Wants: `${NAME}.timer` },
+        // rsyslog cannot reload its rules.
+        Service: { Environment: FILE_SIZE, ExecStartPre: "-/bin/systemctl --no-block try-restart rsyslog.service" },
+      };
   const units = [
     {
       name: `${NAME}.service`,
@@ -36,9 +35,5 @@ export function logLimit(os: OperatingSystem, service: string, logDir: string): 
     { path: script, mode: "0755", content: `#!/bin/sh\ncd ${shellQuote(logDir)} || exit\n${PROGRAM}` },
     { path: "/etc/rsyslog.d/49-mesos.conf", content: SYSLOG_FILTER },
   ];
-  return {
-    files,
-    units: os._hasUpstart ? [] : units,
-    dropIns: [{ unit: `${service}.service`, name: "log-limit.conf", content: dropIn }],
-  };
+  return { files, units: os._hasUpstart ? [] : units, dropIns: [serviceDropIn(service, "log-limit", settings)] };
 }

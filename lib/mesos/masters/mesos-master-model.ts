@@ -10,7 +10,7 @@ import { masterAclsFeature, withMasterAcls } from "../acls/acls-feature";
 import { MesosAcls } from "../acls/mesos-acls";
 import { checkZkPath, WORK_DIR } from "../checks";
 import { checkAuthorizer, closedMasterAcls } from "../closed/closed-acls";
-import { mergeFeatureFlags, resolveDaemon, ResolvedDaemon } from "../daemon/daemon-feature";
+import { DaemonModel, mergeFeatureFlags, resolveDaemon } from "../daemon/daemon-feature";
 import { MesosMasterFlags } from "../flags/master-flags";
 import { addModulesFlag, modulesFeature } from "../modules/load-modules";
 import { masterAuthenticationFeature } from "../security/authentication-features";
@@ -35,16 +35,12 @@ export interface MasterContext {
 }
 
 /** Properties of masters with all defaults. */
-export interface MesosMasterModel extends ZkConnection, ResolvedDaemon<MesosMasterFlags> {
-  readonly packages: MesosPackages;
+export interface MesosMasterModel extends ZkConnection, DaemonModel<MesosMasterFlags> {
   readonly hostnames: readonly string[];
   readonly fqdns: readonly string[];
   readonly quorum: number;
   readonly cluster?: string;
   readonly zkPath: string;
-  readonly port: number;
-  readonly logDir: string;
-  readonly workDir: string;
   readonly acls?: MesosAcls;
   /** Whether the library has credentials for the masters. */
   readonly hasOperator: boolean;

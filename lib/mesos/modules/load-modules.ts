@@ -1,4 +1,5 @@
-import { GENERATED, systemdUnit } from "../../machine/formats";
+import { serviceDropIn } from "../../machine/setup-unit";
+import { GENERATED } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { jsonText } from "../../machine/reference-escapes";
 import { checkUnique } from "../../settings/check-value";
@@ -41,13 +42,8 @@ function linkedLibraries(service: string, modules: readonly LoadedModule[]): Mac
     elsewhere === undefined || !("file" in library) ? [] : [`L ${library.file} - - - - ${elsewhere}`],
   );
   const path = `/etc/tmpfiles.d/${service}-modules.conf`;
-  const content = systemdUnit({ Service: { ExecStartPre: `/usr/bin/systemd-tmpfiles --create ${path}` } });
-  return links.length === 0
-    ? {}
-    : {
-        files: [{ path, content: [`# ${GENERATED}`, ...links, ""].join("\n") }],
-        dropIns: [{ unit: `${service}.service`, name: "modules.conf", content }],
-      };
+  const dropIn = serviceDropIn(service, "modules", { Service: { ExecStartPre: `/usr/bin/systemd-tmpfiles --create ${path}` } });
+  return links.length === 0 ? {} : { files: [{ path, content: [`# ${GENERATED}`, ...links, ""].join("\n") }], dropIns: [dropIn] };
 }
 
 /** The protobuf message `Modules` as JSON, with one library on each line. */

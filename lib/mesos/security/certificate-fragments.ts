@@ -1,9 +1,9 @@
-import { GENERATED, systemdUnit } from "../../machine/formats";
+import { GENERATED } from "../../machine/formats";
 import { DropIn, MachineFragment, SecretFile } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
 import { Secret, SecretRecipe } from "../../machine/secret";
-import { setupUnit } from "../../machine/setup-unit";
+import { serviceDropIn, setupUnit } from "../../machine/setup-unit";
 
 /** The process that a certificate is for. */
 export interface CertificateSubject {
@@ -122,7 +122,7 @@ function sharedNames({ name, service }: CertificateSubject, { ptrName, domainNam
 /** A shared certificate cannot contain the machine's short name, so /etc/hosts answers the lookup of its own address. */
 function ownNameDropIn(service: string, line: string): DropIn {
   const command = `/bin/sh -c 'grep -qxF "${line}" /etc/hosts || echo "${line}" >> /etc/hosts'`;
-  return { unit: `${service}.service`, name: "own-name.conf", content: systemdUnit({ Service: { ExecStartPre: command } }) };
+  return serviceDropIn(service, "own-name", { Service: { ExecStartPre: command } });
 }
 
 /** Clients call agents and frameworks by address, and masters and web UIs by name. */

@@ -3,7 +3,7 @@ import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { UNITS } from "../../machine/restart-triggers";
 import { sandbox } from "../../machine/sandbox";
-import { EVERY_SERVICE } from "../../machine/setup-unit";
+import { EVERY_SERVICE, serviceDropIn } from "../../machine/setup-unit";
 
 const SERVICE = "local-firewall";
 const RULES = `/etc/${SERVICE}.nft`;
@@ -37,7 +37,6 @@ export function metadataFirewall(os: OperatingSystem): MachineFragment {
 /** Rejects connections from unprivileged users and from containers behind bridges. The guarded unit starts only if the rules load. */
 export function localFirewall(os: OperatingSystem, guardedUnit: string, destinations: Destinations): MachineFragment {
   const unit = `${SERVICE}.service`;
-  const name = `${SERVICE}.conf`;
   const withRules = (command: string) => ["", `${NFT} '${command}; include "${RULES}"'`];
   const reload = withRules('include "/etc/nftables.conf"');
   return {
@@ -47,13 +46,11 @@ export function localFirewall(os: OperatingSystem, guardedUnit: string, destinat
     units: [{ name: unit, content: firewallUnit(os) }],
     dropIns: [
       // With Requires=, a restart of the firewall would restart voters without a check of their quorum.
-      { unit: guardedUnit, name, content: systemdUnit({ Service: { ExecStartPre: `+${LOAD}` } }) },
+      { unit: guardedUnit, name: `${SERVICE}.conf`, content: systemdUnit({ Service: { ExecStartPre: `+${LOAD}` } }) },
       // The distribution's service flushes all tables. Restore ours in the same transaction.
-      {
-        unit: "nftables.service",
-        name,
-        content: systemdUnit({ Service: { ExecStart: reload, ExecReload: reload, ExecStop: withRules("flush ruleset") } }),
-      },
+      serviceDropIn("nftables", SERVICE, {
+        Service: { ExecStart: reload, ExecReload: reload, ExecStop: withRules("flush ruleset") },
+      }),
     ],
     services: [{ name: SERVICE, state: "started", inputs: [RULES, `${UNITS}/${unit}`, "package nftables"] }],
   };
