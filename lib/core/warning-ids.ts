@@ -127,6 +127,11 @@ export interface Warning {
   readonly text: string;
 }
 
+/** A list with the warning, or an empty one, to spread into a model's warnings. */
+export function warningIf(condition: boolean, id: WarningId, text: string): Warning[] {
+  return condition ? [{ id, text }] : [];
+}
+
 /** A warning in the parts of an error message. */
 export interface WarningDetails extends ErrorDetails {
   readonly id: WarningId;

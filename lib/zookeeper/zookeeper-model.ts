@@ -2,7 +2,7 @@ import lt from "semver/functions/lt";
 import { ConfigurationError } from "../core/errors";
 import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
-import { Warning } from "../core/warning-ids";
+import { Warning, warningIf } from "../core/warning-ids";
 import { OperatingSystem } from "../machine/operating-system";
 import { HIDDEN_BY_SANDBOX } from "../machine/sandbox";
 import { InstalledZooKeeper } from "../packages/zookeeper-packages";
@@ -126,22 +126,16 @@ export function resolveZooKeeper(
 export function riskySettings({ fourLetterWords, settings }: ZooKeeperModel): Warning[] {
   const isPurgeOff = settings.some(([name, value]) => name === "autopurge.purgeInterval" && value === "0");
   return [
-    ...(fourLetterWords.includes("*")
-      ? [
-          {
-            id: "all-four-letter-words",
-            text: "4lw.commands.whitelist is *, so every client can list sessions and slow a member down; list the commands that you need",
-          } as const,
-        ]
-      : []),
-    ...(isPurgeOff
-      ? [
-          {
-            id: "no-autopurge",
-            text: "autopurge.purgeInterval is 0, so snapshots fill the data volume; use at least 1 hour, or purge them yourself",
-          } as const,
-        ]
-      : []),
+    ...warningIf(
+      fourLetterWords.includes("*"),
+      "all-four-letter-words",
+      "4lw.commands.whitelist is *, so every client can list sessions and slow a member down; list the commands that you need",
+    ),
+    ...warningIf(
+      isPurgeOff,
+      "no-autopurge",
+      "autopurge.purgeInterval is 0, so snapshots fill the data volume; use at least 1 hour, or purge them yourself",
+    ),
   ];
 }
 

@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { Warning } from "../../core/warning-ids";
+import { Warning, warningIf } from "../../core/warning-ids";
 import { jsonText } from "../../machine/reference-escapes";
 import { isUnresolved } from "../../machine/unresolved";
 import { DaemonFeature, FeatureContext } from "../daemon/daemon-feature";
@@ -29,9 +29,9 @@ function aclsFeature(
   acls: MesosAcls | undefined,
   authorizer = "local",
   executorsAuthenticate: boolean,
-): Array<DaemonFeature<object>> {
+): DaemonFeature<object> | undefined {
   if (acls === undefined) {
-    return [];
+    return undefined;
   }
   if (authorizer !== "local" && !isUnresolved(authorizer)) {
     throw new ConfigurationError(context.path, {
@@ -41,7 +41,7 @@ function aclsFeature(
     });
   }
   const { text, warnings } = resolveAcls(context, acls, executorsAuthenticate);
-  return [{ property: "acls", ownFlags: [{ name: "acls", value: text }], warnings }];
+  return { property: "acls", ownFlags: [{ name: "acls", value: text }], warnings };
 }
 
 /**
@@ -124,18 +124,15 @@ function checkDeniedActions(
   const [reading, nested] = [omitted(READING), executorsAuthenticate ? "" : omitted(NESTED_CONTAINERS)];
   const denied = (actions: string) => `acls of the ${daemon}s deny ${actions} to everyone, because permissive is false`;
   return [
-    ...(reading === ""
-      ? []
-      : [
-          { id: "acls-deny-reading", text: `${denied(reading)}; add entries for the web UI, operators, and monitoring` } as const,
-        ]),
-    ...(nested === ""
-      ? []
-      : [
-          {
-            id: "acls-deny-nested-containers",
-            text: `${denied(nested)}; add entries if executors run task groups or their health checks`,
-          } as const,
-        ]),
+    ...warningIf(
+      reading !== "",
+      "acls-deny-reading",
+      `${denied(reading)}; add entries for the web UI, operators, and monitoring`,
+    ),
+    ...warningIf(
+      nested !== "",
+      "acls-deny-nested-containers",
+      `${denied(nested)}; add entries if executors run task groups or their health checks`,
+    ),
   ];
 }

@@ -69,7 +69,8 @@ export function resolveAgents(
   const context = { path, os, packages, service: packages.agentServiceName };
   const flagFeatures = agentFeatures(context, security, props, mastersDrain);
   const flags = allFlags(path, os, props.flags, flagFeatures);
-  const features = [...flagFeatures, ...taskFirewallFeature(context, security, { ...props, flags, servers })];
+  const firewall = taskFirewallFeature(context, security, { ...props, flags, servers });
+  const features = firewall === undefined ? flagFeatures : [...flagFeatures, firewall];
   checkCgroups(path, os, flags, packages._build);
   const masters = clientConnection(zkUrl, security);
   checkPasswordNotLogged(path, masters, packages);

@@ -19,7 +19,7 @@ import { MesosContainersProps } from "./mesos-containers-props";
 const NETWORKS = "/etc/mesos-cni";
 
 /** The properties `cniNetworks` and `cniPlugins`. */
-export function cniFeature(context: FeatureContext, props: MesosContainersProps, withDocker: boolean): AgentFeature[] {
+export function cniFeature(context: FeatureContext, props: MesosContainersProps, withDocker: boolean): AgentFeature | undefined {
   const { cniNetworks: networks = [], cniPlugins } = props;
   const { path, os } = context;
   if (networks.length === 0 ? cniPlugins !== undefined : cniPlugins?.length === 0) {
@@ -29,30 +29,28 @@ export function cniFeature(context: FeatureContext, props: MesosContainersProps,
     });
   }
   if (networks.length === 0) {
-    return [];
+    return undefined;
   }
   checkNetworks(path, networks, { ...RESERVED, ...(withDocker ? { "172.17.0.0/16": "Docker's default network" } : {}) });
   const installed = (cniPlugins ?? [CniPlugins.distribution()]).map((plugins) => plugins._installOn(path, os));
-  return [
-    {
-      property: "cniNetworks",
-      isolators: ["network/cni"],
-      flags: {
-        networkCniConfigDir: NETWORKS,
-        networkCniPluginsDir: pluginPath(
-          context,
-          installed.map(({ directory }) => directory),
-          networks.some(({ _mapsPorts }) => _mapsPorts),
-        ),
-      },
-      configure: () =>
-        combineFragments(...installed.map(({ fragment }) => fragment), withDocker ? ipForwardingBeforeDocker(os) : {}, {
-          packages: [{ name: "iptables" }],
-          directories: [{ path: NETWORKS, mode: "0755", owner: "root", purge: true }],
-          files: networks.map((network) => ({ path: `${NETWORKS}/${network.name}.json`, content: network._file })),
-        }),
+  return {
+    property: "cniNetworks",
+    isolators: ["network/cni"],
+    flags: {
+      networkCniConfigDir: NETWORKS,
+      networkCniPluginsDir: pluginPath(
+        context,
+        installed.map(({ directory }) => directory),
+        networks.some(({ _mapsPorts }) => _mapsPorts),
+      ),
     },
-  ];
+    configure: () =>
+      combineFragments(...installed.map(({ fragment }) => fragment), withDocker ? ipForwardingBeforeDocker(os) : {}, {
+        packages: [{ name: "iptables" }],
+        directories: [{ path: NETWORKS, mode: "0755", owner: "root", purge: true }],
+        files: networks.map((network) => ({ path: `${NETWORKS}/${network.name}.json`, content: network._file })),
+      }),
+  };
 }
 
 /** Rejects networks that overlap the cluster's network, because their machines could not reach the rest of the cluster. */

@@ -30,7 +30,8 @@ export interface ContainerSettings extends MesosContainersProps {
 /** All of `MesosContainersProps` except CNI networks. */
 export function containerFeatures(context: FeatureContext, settings: ContainerSettings): readonly AgentFeature[] {
   const { path } = context;
-  const { isolators, defaultContainerVolumes, flags = {}, workDir = WORK_DIR } = settings;
+  const { isolators, containerDiskQuota, imageProviders, defaultContainerVolumes, nvidiaGpus, sysdig } = settings;
+  const { flags = {}, workDir = WORK_DIR } = settings;
   for (const property of [
     "isolators",
     "imageProviders",
@@ -44,18 +45,18 @@ export function containerFeatures(context: FeatureContext, settings: ContainerSe
   }
   const isolation = [...(flags.isolation ?? []), ...(isolators ?? [])];
   return [
-    ...visibleLimitsFeature(context, flags),
-    ...(isolators === undefined ? [] : [{ property: "isolators", isolators }]),
-    ...(settings.containerDiskQuota === undefined ? [] : [diskQuotaFeature(settings.containerDiskQuota)]),
-    ...dockerFeature(context, settings),
-    ...(settings.imageProviders === undefined ? [] : [imageProvidersFeature(context, settings.imageProviders, workDir)]),
-    ...dockerRegistriesFeature(context, settings),
-    ...ecrLoginFeature(context, settings),
-    ...defaultContainerVolumesFeature(path, defaultContainerVolumes, isolation),
-    ...portMappingFeature(context, isolation, settings.resources),
-    ...nvidiaGpusFeature(settings.nvidiaGpus),
-    ...(settings.sysdig === undefined ? [] : [sysdigFeature(context, settings.sysdig)]),
-  ];
+    visibleLimitsFeature(context, flags),
+    isolators && { property: "isolators", isolators },
+    containerDiskQuota && diskQuotaFeature(containerDiskQuota),
+    dockerFeature(context, settings),
+    imageProviders && imageProvidersFeature(context, imageProviders, workDir),
+    dockerRegistriesFeature(context, settings),
+    ecrLoginFeature(context, settings),
+    defaultContainerVolumes && defaultContainerVolumesFeature(path, defaultContainerVolumes, isolation),
+    portMappingFeature(context, isolation, settings.resources),
+    nvidiaGpus && nvidiaGpusFeature(nvidiaGpus),
+    sysdig && sysdigFeature(context, sysdig),
+  ].filter((feature) => feature !== undefined);
 }
 
 function diskQuotaFeature({ containerDiskWatchInterval = Duration.seconds(15) }: ContainerDiskQuota): AgentFeature {

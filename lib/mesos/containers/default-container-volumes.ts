@@ -40,12 +40,9 @@ const SHARED = "filesystem/shared";
  */
 export function defaultContainerVolumesFeature(
   path: string,
-  volumes: readonly ContainerVolume[] | undefined,
+  volumes: readonly ContainerVolume[],
   isolators: readonly string[],
-): AgentFeature[] {
-  if (volumes === undefined) {
-    return [];
-  }
+): AgentFeature {
   volumes.forEach(({ containerPath, hostPath }, i) => {
     checkValue(path, { [`defaultContainerVolumes[${i}].containerPath`]: containerPath }, CONTAINER_PATH);
     checkValue(path, { [`defaultContainerVolumes[${i}].hostPath`]: hostPath }, HOST_PATH);
@@ -65,22 +62,20 @@ export function defaultContainerVolumesFeature(
       fix: `remove ${SHARED} to use filesystem/linux, or use ContainerVolumeMode.RW`,
     });
   }
-  return [
-    {
-      property: "defaultContainerVolumes",
-      isolators: shared ? [] : ["filesystem/linux"],
-      flags: {
-        defaultContainerInfo: {
-          type: "MESOS",
-          volumes: volumes.map(({ containerPath, hostPath, mode = ContainerVolumeMode.RW }) => ({
-            mode,
-            container_path: containerPath,
-            host_path: hostPath,
-          })),
-        },
+  return {
+    property: "defaultContainerVolumes",
+    isolators: shared ? [] : ["filesystem/linux"],
+    flags: {
+      defaultContainerInfo: {
+        type: "MESOS",
+        volumes: volumes.map(({ containerPath, hostPath, mode = ContainerVolumeMode.RW }) => ({
+          mode,
+          container_path: containerPath,
+          host_path: hostPath,
+        })),
       },
     },
-  ];
+  };
 }
 
 const CONTAINER_PATH: ValueType = {

@@ -1,7 +1,7 @@
 import { serviceDropIn } from "../../machine/setup-unit";
 import { Duration } from "../../core/duration";
 import { program } from "../../core/program";
-import { Warning } from "../../core/warning-ids";
+import { Warning, warningIf } from "../../core/warning-ids";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { DockerEngine } from "../../packages/docker-engine";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
@@ -15,29 +15,27 @@ const CLIENT_PROGRAM = program("installed/mesos-docker.sh");
 export function dockerFeature(
   context: FeatureContext,
   { docker, containerDiskQuota, cniNetworks = [], flags = {} }: ContainerSettings,
-): AgentFeature[] {
+): AgentFeature | undefined {
   if (docker === undefined) {
-    return [];
+    return undefined;
   }
   const { path, os, packages, service } = context;
   const hasCni = cniNetworks.length > 0 || flags.networkCniConfigDir !== undefined;
   const cni = packages._distribution === "clusterd" && !hasCni ? emptyCni(service) : {};
   // With Requires=, systemd would not start the agent again after Docker failed once. The agent itself retries.
   const order = serviceDropIn(service, "docker", { Unit: { Wants: "docker.service", After: "docker.service" } });
-  return [
-    {
-      property: "docker",
-      containerizers: ["docker"],
-      warnings: [...versionWarnings(context, docker), ...(containerDiskQuota === undefined ? [] : [NO_QUOTA])],
-      defaults: {
-        // Mesos' default timeout is too short for pulling large images.
-        executorRegistrationTimeout: Duration.minutes(5),
-        // An ended container keeps its files, its log, and its image on the disk.
-        dockerRemoveDelay: Duration.hours(1),
-      },
-      configure: () => combineFragments(docker._installOn(path, os), limitingClient(service, flags), cni, { dropIns: [order] }),
+  return {
+    property: "docker",
+    containerizers: ["docker"],
+    warnings: [...versionWarnings(context, docker), ...(containerDiskQuota === undefined ? [] : [NO_QUOTA])],
+    defaults: {
+      // Mesos' default timeout is too short for pulling large images.
+      executorRegistrationTimeout: Duration.minutes(5),
+      // An ended container keeps its files, its log, and its image on the disk.
+      dockerRemoveDelay: Duration.hours(1),
     },
-  ];
+    configure: () => combineFragments(docker._installOn(path, os), limitingClient(service, flags), cni, { dropIns: [order] }),
+  };
 }
 
 const NO_QUOTA: Warning = {
@@ -78,30 +76,15 @@ function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerE
   const installed = docker._installOn(path, os).packages ?? [];
   const major = Number(/^5:(\d+)/.exec(installed[0]?.version ?? "")?.[1]);
   if (packages._distribution !== "clusterd") {
-    return major < 26
-      ? []
-      : [
-          {
-            id: "docker-too-new",
-            text: "Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd",
-          },
-        ];
+    const text =
+      "Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd";
+    return warningIf(Number.isNaN(major) || major >= 26, "docker-too-new", text);
   }
   const problem = "with which clusterd 0.9.0 cannot run images that set no environment variables";
   if (os.name === "Ubuntu" && installed.some(({ name }) => name === "docker.io")) {
-    return [
-      {
-        id: "docker-too-new",
-        text: `DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`,
-      },
-    ];
+    const text = `DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`;
+    return [{ id: "docker-too-new", text }];
   }
-  return major >= 29
-    ? [
-        {
-          id: "docker-too-new",
-          text: `the version of DockerEngine.vendor() selects Docker ${major}, ${problem}; remove it to get Docker 28`,
-        },
-      ]
-    : [];
+  const text = `the version of DockerEngine.vendor() selects Docker ${major}, ${problem}; remove it to get Docker 28`;
+  return warningIf(major >= 29, "docker-too-new", text);
 }

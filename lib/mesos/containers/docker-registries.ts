@@ -30,10 +30,13 @@ const FILE = `${DIRECTORY}/config.json`;
  * Writes the credentials to a file that only root can read. Docker's client reads the file itself. The Mesos containerizer needs them in a flag,
  * which the agent shows in its API and log. The same file names the registries for which the client calls ECR's credential helper.
  */
-export function dockerRegistriesFeature({ path, service }: FeatureContext, settings: ContainerSettings): AgentFeature[] {
+export function dockerRegistriesFeature(
+  { path, service }: FeatureContext,
+  settings: ContainerSettings,
+): AgentFeature | undefined {
   const { dockerRegistries, ecrRegistries = [], flags = {} } = settings;
   if (dockerRegistries === undefined && ecrRegistries.length === 0) {
-    return [];
+    return undefined;
   }
   const property = dockerRegistries === undefined ? "ecrRepositories" : "dockerRegistries";
   if (flags.dockerConfig !== undefined) {
@@ -48,15 +51,13 @@ export function dockerRegistriesFeature({ path, service }: FeatureContext, setti
       : { secretFiles: [{ path: FILE, mode: "0400", owner: "root", content, before: [service] }] };
   const dropIn = serviceDropIn(service, "docker-registries", { Service: { Environment: `DOCKER_CONFIG=${DIRECTORY}` } });
   const hasFlag = withMesos && dockerRegistries !== undefined;
-  return [
-    {
-      property,
-      ownFlags: hasFlag ? [{ name: "docker_config", value: `file://${FILE}` }] : [],
-      showsSecrets: hasFlag,
-      variables: ["DOCKER_CONFIG"],
-      configure: () => ({ ...file, dropIns: withDocker ? [dropIn] : [] }),
-    },
-  ];
+  return {
+    property,
+    ownFlags: hasFlag ? [{ name: "docker_config", value: `file://${FILE}` }] : [],
+    showsSecrets: hasFlag,
+    variables: ["DOCKER_CONFIG"],
+    configure: () => ({ ...file, dropIns: withDocker ? [dropIn] : [] }),
+  };
 }
 
 /** Which containerizers pull Docker images. Throws an error for a property that neither would use. */

@@ -19,10 +19,10 @@ const TOKENS = `/run/${NAME}`;
 const CACHE = `AWS_ECR_CACHE_DIR=${TOKENS}`;
 
 /** Installs Amazon's credential helper, which gets tokens with the machine's role. Docker's client calls it for each pull. */
-export function ecrLoginFeature({ path, os, service }: FeatureContext, settings: ContainerSettings): AgentFeature[] {
+export function ecrLoginFeature({ path, os, service }: FeatureContext, settings: ContainerSettings): AgentFeature | undefined {
   const { ecrRegistries: registries } = settings;
   if (registries === undefined) {
-    return [];
+    return undefined;
   }
   // The systems with cgroup v1 predate the helper's package.
   if (os.cgroupVersion !== 2) {
@@ -44,7 +44,7 @@ export function ecrLoginFeature({ path, os, service }: FeatureContext, settings:
     dropIns: [dropIn],
     ...(withMesos && tokensForCurl(os, registries)),
   });
-  return [{ property: "ecrRepositories", variables: ["AWS_ECR_CACHE_DIR", "CURL_HOME"], configure }];
+  return { property: "ecrRepositories", variables: ["AWS_ECR_CACHE_DIR", "CURL_HOME"], configure };
 }
 
 /**

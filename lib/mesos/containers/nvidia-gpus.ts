@@ -21,18 +21,13 @@ export interface NvidiaGpus {
   readonly nvidiaGpuDevices?: number[];
 }
 
-export function nvidiaGpusFeature(gpus: NvidiaGpus | undefined): AgentFeature[] {
-  const devices = gpus?.nvidiaGpuDevices;
-  return gpus === undefined
-    ? []
-    : [
-        {
-          property: "nvidiaGpus",
-          // Early versions of Mesos require this order.
-          isolators: ["filesystem/linux", "cgroups/devices", "gpu/nvidia"],
-          flags: devices === undefined ? {} : { nvidiaGpuDevices: devices.map(String) },
-        },
-      ];
+export function nvidiaGpusFeature({ nvidiaGpuDevices: devices }: NvidiaGpus): AgentFeature {
+  return {
+    property: "nvidiaGpus",
+    // Early versions of Mesos require this order.
+    isolators: ["filesystem/linux", "cgroups/devices", "gpu/nvidia"],
+    flags: devices === undefined ? {} : { nvidiaGpuDevices: devices.map(String) },
+  };
 }
 
 /** The resources with the GPUs in the flags. Rejects GPUs without isolation, and numbers that differ. */

@@ -17,9 +17,9 @@ export function portMappingFeature(
   { path, packages, service }: FeatureContext,
   isolation: readonly string[],
   resources: MesosResources | undefined,
-): AgentFeature[] {
+): AgentFeature | undefined {
   if (!isolation.includes(ISOLATOR)) {
-    return [];
+    return undefined;
   }
   checkAvailable(path, `the isolator ${ISOLATOR}`, { buildOption: "ENABLE_PORT_MAPPING_ISOLATOR" }, packages._build);
   const ends = (wanted: string) =>
@@ -39,14 +39,12 @@ export function portMappingFeature(
     });
   }
   const file = "/etc/sysctl.d/60-mesos-port-mapping.conf";
-  return [
-    {
-      property: "isolators",
-      configure: () => ({
-        files: [{ path: file, content: `net.ipv4.ip_local_port_range = ${last + 1} ${HOST_PORTS.end}\n` }],
-        // The first boot and updates write the file after the system has read it.
-        dropIns: [serviceDropIn(service, "port-mapping", { Service: { ExecStartPre: `/sbin/sysctl -p ${file}` } })],
-      }),
-    },
-  ];
+  return {
+    property: "isolators",
+    configure: () => ({
+      files: [{ path: file, content: `net.ipv4.ip_local_port_range = ${last + 1} ${HOST_PORTS.end}\n` }],
+      // The first boot and updates write the file after the system has read it.
+      dropIns: [serviceDropIn(service, "port-mapping", { Service: { ExecStartPre: `/sbin/sysctl -p ${file}` } })],
+    }),
+  };
 }

@@ -12,14 +12,17 @@ const PROGRAM = program("installed/mesos-launcher.sh");
 const LINKS = "/var/lib/mesos-launcher";
 
 /** Lets tasks see their CPU and memory limits on cgroup version 2. The agent starts each container through a script in its `launcher_dir`. */
-export function visibleLimitsFeature({ os, packages, service }: FeatureContext, flags: MesosAgentFlags): AgentFeature[] {
+export function visibleLimitsFeature(
+  { os, packages, service }: FeatureContext,
+  flags: MesosAgentFlags,
+): AgentFeature | undefined {
   // With dockerMesosImage, launcher_dir is a path in that image.
   if (
     os.cgroupVersion !== 2 ||
     flags.launcher === Launcher.POSIX ||
     (flags.launcherDir ?? flags.dockerMesosImage) !== undefined
   ) {
-    return [];
+    return undefined;
   }
   const helpers = `${packages._prefix}/libexec/mesos`;
   const header = `#!/bin/sh\nreal=${helpers}/mesos-containerizer root=${shellQuote(`/sys/fs/cgroup/${flags.cgroupsRoot ?? "mesos"}`)}`;
@@ -35,5 +38,5 @@ export function visibleLimitsFeature({ os, packages, service }: FeatureContext, 
     },
   });
   const script = { path: SCRIPT, mode: "0755", content: `${header}\n${PROGRAM}` };
-  return [{ property: "flags.launcher", configure: () => ({ files: [script], dropIns: [dropIn] }) }];
+  return { property: "flags.launcher", configure: () => ({ files: [script], dropIns: [dropIn] }) };
 }

@@ -9,7 +9,7 @@ import { containerLoggerFeature } from "../modules/container-logger";
 import { addModulesFlag, modulesFeature } from "../modules/load-modules";
 import { oversubscriptionFeature } from "../modules/oversubscription";
 import { agentAuthenticationFeature } from "../security/authentication-features";
-import { agentTlsFeature, warnAboutTlsInCni } from "../security/libprocess-tls";
+import { agentTlsFeature, tlsInCniFeature } from "../security/libprocess-tls";
 import { SecurityModel } from "../security/security-model";
 import { taskUserFeature } from "../security/task-user";
 import { commandExecutorFeature } from "./command-executor";
@@ -39,23 +39,23 @@ export function agentFeatures(
   const containers = containerFeatures(context, settings);
   const secretFlags = containers.some(({ showsSecrets }) => showsSecrets === true) && settings.flags?.authorizer === undefined;
   const authenticated = agentAuthenticationFeature(context, security);
-  const flags = mergeFeatureFlags(context.path, "flags", settings.flags ?? {}, authenticated);
-  const executor = mastersDrain ? commandExecutorFeature(context, security, settings, authenticated) : [];
-  const features: readonly AgentFeature[] = [
-    ...agentAclsFeature(context, secretFlags ? withSecretFlags(acls) : acls, flags),
-    ...authenticated,
-    ...executor,
-    ...(isClosed ? [closedAgentFeature(context.packages._build, settings.acls)] : []),
-    ...taskUserFeature(taskUser, settings.flags),
-    ...agentTlsFeature(context, tls, settings.libprocess),
+  const flags = mergeFeatureFlags(context.path, "flags", settings.flags ?? {}, [authenticated]);
+  const executor = mastersDrain ? commandExecutorFeature(context, security, settings, authenticated) : undefined;
+  const features = [
+    agentAclsFeature(context, secretFlags ? withSecretFlags(acls) : acls, flags),
+    authenticated,
+    executor,
+    isClosed ? closedAgentFeature(context.packages._build, settings.acls) : undefined,
+    taskUser === undefined ? undefined : taskUserFeature(taskUser, settings.flags),
+    tls && agentTlsFeature(context, tls, settings.libprocess),
     ...containers,
-    ...modulesFeature(settings.modules),
-    ...oversubscriptionFeature(context, settings.oversubscription),
-    ...containerLoggerFeature(context, settings.containerLogger, settings.flags?.launcherDir),
+    modulesFeature(settings.modules),
+    settings.oversubscription && oversubscriptionFeature(context, settings.oversubscription),
+    settings.containerLogger && containerLoggerFeature(context, settings.containerLogger, settings.flags?.launcherDir),
+    tls && settings.cniNetworks && executor === undefined ? tlsInCniFeature(settings.flags) : undefined,
   ];
-  const beside = settings.cniNetworks === undefined || executor.length > 0 ? [] : warnAboutTlsInCni(tls, settings.flags);
-  const docker = withContainerizers(settings.flags?.containerizers ?? [], features).includes("docker");
-  return addModulesFlag(context, [...features, ...beside, ...cniFeature(context, settings, docker)]);
+  const docker = withContainerizers(settings.flags?.containerizers ?? [], containers).includes("docker");
+  return addModulesFlag(context, [...features, cniFeature(context, settings, docker)]);
 }
 
 /** Adds the isolators of features. */

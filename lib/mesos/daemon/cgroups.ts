@@ -1,7 +1,7 @@
 import coerce from "semver/functions/coerce";
 import lte from "semver/functions/lte";
 import { ConfigurationError } from "../../core/errors";
-import { Warning } from "../../core/warning-ids";
+import { Warning, warningIf } from "../../core/warning-ids";
 import { OperatingSystem } from "../../machine/operating-system";
 import { isUnresolved } from "../../machine/unresolved";
 import { MesosPackages } from "../../packages/mesos-packages";
@@ -79,14 +79,11 @@ export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgen
 
 /** Isolators that start on cgroup version 2, but do nothing. */
 export function cgroupWarnings(os: OperatingSystem, { isolation }: MesosAgentFlags): Warning[] {
-  return os.cgroupVersion === 2 && isolation?.includes("network/ports") === true
-    ? [
-        {
-          id: "ports-isolator-unused",
-          text: `the isolator network/ports finds no tasks on ${os.toString()}, which has cgroup version 2; remove it, or use a system with cgroup version 1`,
-        },
-      ]
-    : [];
+  return warningIf(
+    os.cgroupVersion === 2 && isolation?.includes("network/ports") === true,
+    "ports-isolator-unused",
+    `the isolator network/ports finds no tasks on ${os.toString()}, which has cgroup version 2; remove it, or use a system with cgroup version 1`,
+  );
 }
 
 /**

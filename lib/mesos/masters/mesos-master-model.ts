@@ -14,7 +14,7 @@ import { DaemonModel, mergeFeatureFlags, resolveDaemon } from "../daemon/daemon-
 import { MesosMasterFlags } from "../flags/master-flags";
 import { addModulesFlag, modulesFeature } from "../modules/load-modules";
 import { masterAuthenticationFeature } from "../security/authentication-features";
-import { masterTlsFeature } from "../security/libprocess-tls";
+import { daemonTlsFeature } from "../security/libprocess-tls";
 import { SecurityModel } from "../security/security-model";
 import { withoutRootTasks } from "../security/task-user";
 import { checkPasswordNotLogged, ZkConnection } from "../security/zk-authentication";
@@ -81,10 +81,10 @@ export function resolveMasters(
   const closedAcls = closed?.isEnforced === true ? closedMasterAcls(closed, packages._build, props.acls) : props.acls;
   const acls = taskUser === undefined ? closedAcls : withoutRootTasks(closedAcls);
   const features = addModulesFlag(context, [
-    ...(acls === props.acls ? givenAcls : masterAclsFeature(context, acls, props.flags)),
-    ...masterAuthenticationFeature(context, security.authentication, props.flags),
-    ...masterTlsFeature(context, security.tls, props.libprocess),
-    ...modulesFeature(props.modules),
+    acls === props.acls ? givenAcls : masterAclsFeature(context, acls, props.flags),
+    masterAuthenticationFeature(context, security.authentication, props.flags),
+    security.tls && daemonTlsFeature(context, security.tls, props.libprocess),
+    modulesFeature(props.modules),
   ]);
   // clusterd's packages do not find the web UI that they install.
   const webui: MesosMasterFlags =

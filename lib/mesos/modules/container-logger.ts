@@ -131,21 +131,16 @@ export class ContainerLogger {
  */
 export function containerLoggerFeature(
   context: FeatureContext,
-  logger: ContainerLogger | undefined,
+  logger: ContainerLogger,
   launcherDir: string | undefined,
-): AgentFeature[] {
-  if (logger === undefined) {
-    return [];
-  }
+): AgentFeature {
   const module = logger._module(context, launcherDir);
-  return [
-    {
-      property: "containerLogger",
-      modules: [module],
-      ownFlags: [{ name: "container_logger", value: module.name }],
-      configure: () => ({ packages: logger._packages.map((name) => ({ name })) }),
-    },
-  ];
+  return {
+    property: "containerLogger",
+    modules: [module],
+    ownFlags: [{ name: "container_logger", value: module.name }],
+    configure: () => ({ packages: logger._packages.map((name) => ({ name })) }),
+  };
 }
 
 const PATH = "ContainerLogger";

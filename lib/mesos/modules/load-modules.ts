@@ -7,18 +7,19 @@ import { DaemonFeature, FeatureContext } from "../daemon/daemon-feature";
 import { LoadedModule, MesosModule } from "./mesos-module";
 
 /** The property `modules`. */
-export function modulesFeature(modules: readonly MesosModule[] = []): Array<DaemonFeature<never>> {
-  return modules.length === 0 ? [] : [{ property: "modules", modules: modules.map(({ _module }) => _module) }];
+export function modulesFeature(modules: readonly MesosModule[] = []): DaemonFeature<never> {
+  return { property: "modules", modules: modules.map(({ _module }) => _module) };
 }
 
-/** Adds the flag `modules`, which loads the modules of all features. */
+/** Returns the features that are on, and adds the flag `modules`, which loads their modules. */
 export function addModulesFlag<Flags>(
   { path, service }: Pick<FeatureContext, "path" | "service">,
-  features: ReadonlyArray<DaemonFeature<Flags>>,
+  candidates: ReadonlyArray<DaemonFeature<Flags> | undefined>,
 ): Array<DaemonFeature<Flags>> {
+  const features = candidates.filter((feature) => feature !== undefined);
   const modules = features.flatMap((feature) => feature.modules ?? []);
   if (modules.length === 0) {
-    return [...features];
+    return features;
   }
   // Mesos supports only one set of parameters for each module.
   checkUnique(

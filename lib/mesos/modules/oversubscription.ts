@@ -1,3 +1,4 @@
+import { warningIf } from "../../core/warning-ids";
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { checkValue, ValueType } from "../../settings/check-value";
@@ -152,36 +153,27 @@ export interface Oversubscription {
   readonly qosCorrectionIntervalMin?: Duration;
 }
 
-export function oversubscriptionFeature(context: FeatureContext, settings: Oversubscription | undefined): AgentFeature[] {
-  if (settings === undefined) {
-    return [];
-  }
+export function oversubscriptionFeature(context: FeatureContext, settings: Oversubscription): AgentFeature {
   checkOversubscription(context.path, settings);
   const { qosCorrectionIntervalMin = Duration.minutes(1), oversubscribedResourcesInterval } = settings;
   const estimator = settings.resourceEstimator?._module(context);
   const controller = settings.qosController?._module(context);
   const flag = (name: string, value: string | undefined) => (value === undefined ? [] : [{ name, value }]);
-  return [
-    {
-      property: "oversubscription",
-      modules: [estimator, controller].filter((module) => module !== undefined),
-      ownFlags: [
-        ...flag("resource_estimator", estimator?.name),
-        ...flag("oversubscribed_resources_interval", oversubscribedResourcesInterval?.toMesos()),
-        ...flag("qos_controller", controller?.name),
-        ...flag("qos_correction_interval_min", controller && qosCorrectionIntervalMin.toMesos()),
-      ],
-      warnings:
-        controller === undefined
-          ? [
-              {
-                id: "no-qos-controller",
-                text: "Mesos never reclaims revocable resources from overloaded machines; set oversubscription.qosController",
-              },
-            ]
-          : [],
-    },
-  ];
+  return {
+    property: "oversubscription",
+    modules: [estimator, controller].filter((module) => module !== undefined),
+    ownFlags: [
+      ...flag("resource_estimator", estimator?.name),
+      ...flag("oversubscribed_resources_interval", oversubscribedResourcesInterval?.toMesos()),
+      ...flag("qos_controller", controller?.name),
+      ...flag("qos_correction_interval_min", controller && qosCorrectionIntervalMin.toMesos()),
+    ],
+    warnings: warningIf(
+      controller === undefined,
+      "no-qos-controller",
+      "Mesos never reclaims revocable resources from overloaded machines; set oversubscription.qosController",
+    ),
+  };
 }
 
 /** Mesos accepts these settings, but ignores them or polls without a pause. */

@@ -25,66 +25,62 @@ export function masterAuthenticationFeature(
   { service }: FeatureContext,
   authentication: ClusterAuthentication,
   given: MesosMasterFlags = {},
-): MasterFeature[] {
+): MasterFeature | undefined {
   const { frameworks, agents, http, isOn, operator, agentLogin } = authentication;
   const forAgents = agentLogin === undefined ? {} : { agents: agentLogin };
   const operatorFile = operator === undefined ? [] : [secretFile(OPERATOR_FILE, { ...operator, ...forAgents }, service, "0600")];
   if (!isOn && given.credentials !== undefined) {
     return operator === undefined
-      ? []
-      : [{ property: "authentication.operator", configure: () => ({ secretFiles: operatorFile }) }];
+      ? undefined
+      : { property: "authentication.operator", configure: () => ({ secretFiles: operatorFile }) };
   }
-  return [
-    {
-      property: "authentication",
-      flags: {
-        ...(isOn ? { credentials: CREDENTIALS } : {}),
-        ...(frameworks
-          ? { authenticateFrameworks: true, authenticateHttpFrameworks: true, httpFrameworkAuthenticators: "basic" }
-          : {}),
-        ...(agents === undefined ? {} : { authenticateAgents: true }),
-        ...(http === undefined ? {} : HTTP),
-      },
-      configure: () => {
-        const { credentials } = authentication;
-        // Even without mandatory authentication, masters reject clients that authenticate with unknown credentials.
-        const flag = { path: `/etc/${service}/credentials`, content: `${CREDENTIALS}\n` };
-        return credentials.length === 0
-          ? {}
-          : { files: isOn ? [] : [flag], secretFiles: [secretFile(CREDENTIALS, { credentials }, service), ...operatorFile] };
-      },
+  return {
+    property: "authentication",
+    flags: {
+      ...(isOn ? { credentials: CREDENTIALS } : {}),
+      ...(frameworks
+        ? { authenticateFrameworks: true, authenticateHttpFrameworks: true, httpFrameworkAuthenticators: "basic" }
+        : {}),
+      ...(agents === undefined ? {} : { authenticateAgents: true }),
+      ...(http === undefined ? {} : HTTP),
     },
-  ];
+    configure: () => {
+      const { credentials } = authentication;
+      // Even without mandatory authentication, masters reject clients that authenticate with unknown credentials.
+      const flag = { path: `/etc/${service}/credentials`, content: `${CREDENTIALS}\n` };
+      return credentials.length === 0
+        ? {}
+        : { files: isOn ? [] : [flag], secretFiles: [secretFile(CREDENTIALS, { credentials }, service), ...operatorFile] };
+    },
+  };
 }
 
 /** The agents' credential for the masters, and authentication by the agents' HTTP endpoints. */
 export function agentAuthenticationFeature(
   { os, packages, service }: FeatureContext,
   { authentication, closed }: SecurityModel,
-): AgentFeature[] {
+): AgentFeature {
   const { agents, http } = authentication.ofAgents;
   // A task can read the token of its executor, which launches containers as any user, whatever the ACLs say.
   const isClosed = closed?.isEnforced === true;
   // Executors launch task groups through the agent's HTTP endpoints, and authenticate with tokens.
   const tokens = http !== undefined && !isClosed && isAtLeast(packages._build, "1.3.0");
-  return [
-    {
-      property: "authentication of the masters",
-      flags: {
-        ...(agents === undefined ? {} : { credential: CREDENTIAL }),
-        ...(http === undefined ? {} : { ...HTTP, httpCredentials: HTTP_CREDENTIALS }),
-        ...(tokens ? { authenticateHttpExecutors: true, jwtSecretKey: EXECUTOR_KEY } : {}),
-        ...(isClosed ? { authenticateHttpExecutors: false } : {}),
-      },
-      configure: () => ({
-        ...(tokens ? executorKey(os, service) : {}),
-        secretFiles: [
-          ...(agents === undefined ? [] : [secretFile(CREDENTIAL, agents, service)]),
-          ...(http === undefined ? [] : [secretFile(HTTP_CREDENTIALS, { credentials: http }, service)]),
-        ],
-      }),
+  return {
+    property: "authentication of the masters",
+    flags: {
+      ...(agents === undefined ? {} : { credential: CREDENTIAL }),
+      ...(http === undefined ? {} : { ...HTTP, httpCredentials: HTTP_CREDENTIALS }),
+      ...(tokens ? { authenticateHttpExecutors: true, jwtSecretKey: EXECUTOR_KEY } : {}),
+      ...(isClosed ? { authenticateHttpExecutors: false } : {}),
     },
-  ];
+    configure: () => ({
+      ...(tokens ? executorKey(os, service) : {}),
+      secretFiles: [
+        ...(agents === undefined ? [] : [secretFile(CREDENTIAL, agents, service)]),
+        ...(http === undefined ? [] : [secretFile(HTTP_CREDENTIALS, { credentials: http }, service)]),
+      ],
+    }),
+  };
 }
 
 function secretFile(path: string, document: object, service: string, mode = "0400"): SecretFile {

@@ -1,8 +1,8 @@
-import { Warning } from "../../core/warning-ids";
+import { warningIf } from "../../core/warning-ids";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
-import { AgentFeature, FeatureContext, MasterFeature } from "../daemon/daemon-feature";
+import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { LibprocessFlags } from "../flags/libprocess-flags";
 import { MesosBuild } from "../flags/mesos-build";
@@ -10,29 +10,8 @@ import { resolveFlags } from "../flags/resolve-flags";
 import { serviceSubject } from "./certificate-fragments";
 import { EXECUTOR, MesosTls } from "./mesos-tls";
 
-/** TLS for masters. */
-export function masterTlsFeature(context: FeatureContext, tls: MesosTls | undefined, given?: LibprocessFlags): MasterFeature[] {
-  return tls === undefined ? [] : [daemonTlsFeature(tls, context, given)];
-}
-
-/** TLS for agents and executors. Executors run as the tasks' users, so they have a separate certificate with a key that all users can read. */
-export function agentTlsFeature(context: FeatureContext, tls: MesosTls | undefined, given?: LibprocessFlags): AgentFeature[] {
-  if (tls === undefined) {
-    return [];
-  }
-  const { path, os, packages, service } = context;
-  const { configure, ...agent } = daemonTlsFeature(tls, context, given);
-  const executor = { os, name: EXECUTOR, service, user: "root", keyMode: "0444" };
-  return [
-    {
-      ...agent,
-      executorEnvironment: Object.fromEntries(tlsVariables(path, tls, EXECUTOR, packages._build)),
-      configure: (machine) => combineFragments(configure(machine), tls._certificates._of(executor, machine)),
-    },
-  ];
-}
-
-function daemonTlsFeature(tls: MesosTls, { os, packages, service }: FeatureContext, given: LibprocessFlags = {}) {
+/** TLS for the daemon itself, which is all that masters need. */
+export function daemonTlsFeature({ os, packages, service }: FeatureContext, tls: MesosTls, given: LibprocessFlags = {}) {
   const { sslCiphers, ...libprocess } = tls._flags(service, packages._build);
   const holder = serviceSubject(os, service, "root");
   return {
@@ -43,15 +22,24 @@ function daemonTlsFeature(tls: MesosTls, { os, packages, service }: FeatureConte
   };
 }
 
-/** Agents connect to executors of the old API by address, and certificates do not contain the addresses of CNI networks. */
-export function warnAboutTlsInCni(tls: MesosTls | undefined, { httpCommandExecutor }: MesosAgentFlags = {}): AgentFeature[] {
-  const warning: Warning = {
-    id: "tls-in-cni-networks",
-    text:
-      "with tls, agents lose command tasks in cniNetworks, because they cannot connect to executors of the old API; " +
-      "set flags.httpCommandExecutor to true",
+/** TLS for agents and executors. Executors run as the tasks' users, so they have a separate certificate with a key that all users can read. */
+export function agentTlsFeature(context: FeatureContext, tls: MesosTls, given?: LibprocessFlags): AgentFeature {
+  const { path, os, packages, service } = context;
+  const { configure, ...agent } = daemonTlsFeature(context, tls, given);
+  const executor = { os, name: EXECUTOR, service, user: "root", keyMode: "0444" };
+  return {
+    ...agent,
+    executorEnvironment: Object.fromEntries(tlsVariables(path, tls, EXECUTOR, packages._build)),
+    configure: (machine) => combineFragments(configure(machine), tls._certificates._of(executor, machine)),
   };
-  return tls === undefined || httpCommandExecutor === true ? [] : [{ property: "tls", warnings: [warning] }];
+}
+
+/** Agents connect to executors of the old API by address, and certificates do not contain the addresses of CNI networks. */
+export function tlsInCniFeature({ httpCommandExecutor }: MesosAgentFlags = {}): AgentFeature {
+  const text =
+    "with tls, agents lose command tasks in cniNetworks, because they cannot connect to executors of the old API; " +
+    "set flags.httpCommandExecutor to true";
+  return { property: "tls", warnings: warningIf(httpCommandExecutor !== true, "tls-in-cni-networks", text) };
 }
 
 /** TLS of a framework that uses libmesos. */

@@ -1,4 +1,4 @@
-import { Warning } from "../../core/warning-ids";
+import { Warning, warningIf } from "../../core/warning-ids";
 import { HostnameValidationScheme } from "../flags/flag-enums";
 import { LibprocessFlags } from "../flags/libprocess-flags";
 import { isAtLeast, MesosBuild } from "../flags/mesos-build";
@@ -86,16 +86,12 @@ export class MesosTls {
    * @internal
    */
   public get _warnings(): Warning[] {
-    return this._supportsDowngrade && !this._certificates._ofClosedCluster
-      ? [
-          {
-            id: "tls-downgrade",
-            text:
-              "tls.supportDowngrade accepts connections without TLS; remove it when the whole cluster uses TLS. " +
-              "Restart all tasks first, because its removal ends the tasks that started without TLS",
-          },
-        ]
-      : [];
+    return warningIf(
+      this._supportsDowngrade && !this._certificates._ofClosedCluster,
+      "tls-downgrade",
+      "tls.supportDowngrade accepts connections without TLS; remove it when the whole cluster uses TLS. " +
+        "Restart all tasks first, because its removal ends the tasks that started without TLS",
+    );
   }
 
   /**

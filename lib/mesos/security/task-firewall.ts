@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { Warning } from "../../core/warning-ids";
+import { Warning, warningIf } from "../../core/warning-ids";
 import { systemdUnit } from "../../machine/formats";
 import { combineFragments, DropIn } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
@@ -35,7 +35,7 @@ export function taskFirewallFeature(
   context: FeatureContext,
   security: SecurityModel,
   settings: FirewallSettings,
-): AgentFeature[] {
+): AgentFeature | undefined {
   const { path, os, service } = context;
   const isClosed = security.closed?.isEnforced === true;
   const { taskMetadata = isClosed ? TaskMetadata.BLOCKED : TaskMetadata.ALLOWED } = settings;
@@ -48,7 +48,7 @@ export function taskFirewallFeature(
   }
   const metadata = taskMetadata === TaskMetadata.BLOCKED;
   if (!metadata && !isClosed) {
-    return [];
+    return undefined;
   }
   const property = isClosed ? "the firewall of a closed cluster" : "taskMetadata BLOCKED";
   checkRequirements(context, property, security, settings.flags);
@@ -56,13 +56,11 @@ export function taskFirewallFeature(
   const firewall = () => localFirewall(os, `${service}.service`, { metadata, servers: isClosed ? settings.servers : [] });
   const dropIns = metadata && settings.flags.containerizers?.includes("docker") === true ? [DOCKER_SCOPES] : [];
   const gaps = [...userGaps(os, security, settings.flags), ...containerGaps(settings)];
-  return [
-    {
-      property,
-      configure: () => combineFragments(firewall(), { dropIns }),
-      warnings: gaps.map(({ id, text }) => ({ id, text: `${property} cannot stop ${text}` })),
-    },
-  ];
+  return {
+    property,
+    configure: () => combineFragments(firewall(), { dropIns }),
+    warnings: gaps.map(({ id, text }) => ({ id, text: `${property} cannot stop ${text}` })),
+  };
 }
 
 function checkRequirements(
@@ -102,25 +100,17 @@ function userGaps(os: OperatingSystem, { acls, taskUser }: SecurityModel, flags:
   );
   const fix = `allow only ${taskUser} in acls.runTasks of the masters${acls === undefined ? ", which this app cannot check" : ""}`;
   return [
-    ...(users.length === 0
-      ? []
-      : [{ id: "firewall-gap-users", text: `tasks that a framework runs as ${users.join(" or ")}; ${fix}` } as const]),
-    ...(flags.authenticateHttpExecutors === true
-      ? [
-          {
-            id: "firewall-gap-executor-token",
-            text: "tasks that start a container as root with their executor's token; set `security` on the masters",
-          } as const,
-        ]
-      : []),
-    ...(flags.authenticateHttpReadwrite === true
-      ? []
-      : [
-          {
-            id: "firewall-gap-agent-api",
-            text: "tasks that start a container as root through their agent's API; set `security` on the masters",
-          } as const,
-        ]),
+    ...warningIf(users.length > 0, "firewall-gap-users", `tasks that a framework runs as ${users.join(" or ")}; ${fix}`),
+    ...warningIf(
+      flags.authenticateHttpExecutors === true,
+      "firewall-gap-executor-token",
+      "tasks that start a container as root with their executor's token; set `security` on the masters",
+    ),
+    ...warningIf(
+      flags.authenticateHttpReadwrite !== true,
+      "firewall-gap-agent-api",
+      "tasks that start a container as root through their agent's API; set `security` on the masters",
+    ),
   ];
 }
 
@@ -133,30 +123,21 @@ function containerGaps({ flags, cniNetworks = [] }: FirewallSettings): Warning[]
   });
   const fix = "run only trusted tasks on this pool, or remove";
   return [
-    ...(containerizers.includes("docker")
-      ? [
-          {
-            id: "firewall-gap-docker",
-            text: `Docker containers that are privileged, mount host paths, or run as root in the machine's network, which is their default; ${fix} Docker`,
-          } as const,
-        ]
-      : []),
-    ...(isolation.includes("filesystem/linux") && !isolation.includes("linux/nnp")
-      ? [
-          {
-            id: "firewall-gap-setuid",
-            text: "tasks that become root with a setuid program and their own image or mounts; add linux/nnp to isolators",
-          } as const,
-        ]
-      : []),
-    ...(isolation.includes("linux/capabilities")
-      ? [
-          {
-            id: "firewall-gap-capabilities",
-            text: `tasks with capabilities such as NET_ADMIN, NET_RAW, or SETUID; ${fix} the isolator linux/capabilities`,
-          } as const,
-        ]
-      : []),
+    ...warningIf(
+      containerizers.includes("docker"),
+      "firewall-gap-docker",
+      `Docker containers that are privileged, mount host paths, or run as root in the machine's network, which is their default; ${fix} Docker`,
+    ),
+    ...warningIf(
+      isolation.includes("filesystem/linux") && !isolation.includes("linux/nnp"),
+      "firewall-gap-setuid",
+      "tasks that become root with a setuid program and their own image or mounts; add linux/nnp to isolators",
+    ),
+    ...warningIf(
+      isolation.includes("linux/capabilities"),
+      "firewall-gap-capabilities",
+      `tasks with capabilities such as NET_ADMIN, NET_RAW, or SETUID; ${fix} the isolator linux/capabilities`,
+    ),
     ...unrouted.map(({ name }): Warning => ({
       id: "firewall-gap-cni",
       text: `tasks in the CNI network ${name} unless the machine routes its packets; use CniNetwork.bridge()`,

@@ -35,16 +35,12 @@ function privateCaches({ imageProviders = [] }: MesosAgentFlags): MesosAgentFlag
 }
 
 /** Creates the user on agents. Without `switch_user`, tasks would run as root whatever user they name. */
-export function taskUserFeature(name: string | undefined, flags: MesosAgentFlags = {}): AgentFeature[] {
+export function taskUserFeature(name: string, flags: MesosAgentFlags = {}): AgentFeature {
   const home = "/var/lib/mesos-tasks";
-  return name === undefined
-    ? []
-    : [
-        {
-          property: "taskUser of the masters",
-          flags: { switchUser: true },
-          defaults: privateCaches(flags),
-          configure: () => ({ users: [{ name, home }], directories: [{ path: home, mode: "0700", owner: name }] }),
-        },
-      ];
+  return {
+    property: "taskUser of the masters",
+    flags: { switchUser: true },
+    defaults: privateCaches(flags),
+    configure: () => ({ users: [{ name, home }], directories: [{ path: home, mode: "0700", owner: name }] }),
+  };
 }
