@@ -1,3 +1,5 @@
+import { literal, text } from "../settings/value-types";
+import { checkValue } from "../settings/check-value";
 import { ConfigurationError } from "../core/errors";
 import { VENDORS } from "../core/vendors";
 import { MachineFragment, Package } from "../machine/machine-fragment";
@@ -28,6 +30,8 @@ export interface DockerVendorPackagesProps {
   readonly repository?: PackageRepository;
 }
 
+const VERSION = literal(text(/^\d+(\.\d+){1,2}$/, "a version number without epoch and release", "28.5.2"));
+
 /** The Docker engine of a machine, with its client. */
 export class DockerEngine {
   /**
@@ -47,14 +51,7 @@ export class DockerEngine {
    * repository Extras, which images of RHEL 7 must enable.
    */
   public static vendor(props: DockerVendorPackagesProps = {}): DockerEngine {
-    const { version } = props;
-    if (version !== undefined && !/^\d+(\.\d+){1,2}$/.test(version)) {
-      throw new ConfigurationError("DockerEngine", {
-        what: "version must be a version number without epoch and release",
-        got: version,
-        fix: "use a value such as 28.5.2",
-      });
-    }
+    checkValue("DockerEngine", { version: props.version }, VERSION);
     return new DockerEngine((path, os) => fromVendor(path, os, props));
   }
 

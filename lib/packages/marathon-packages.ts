@@ -1,11 +1,18 @@
 import lt from "semver/functions/lt";
-import valid from "semver/functions/valid";
 import { ConfigurationError } from "../core/errors";
 import { OperatingSystem } from "../machine/operating-system";
 import { DCOS_INSTALLER, DcosInstaller } from "./dcos-installer";
 import { mesosphere } from "./mesos-packages";
 import { PackageRepository } from "./package-repository";
-import { checkArchive, CheckedDownload, checkPackagesExist, Software, unpackedArchive } from "./software";
+import {
+  anyBuildOf,
+  checkArchive,
+  CheckedDownload,
+  checkPackagesExist,
+  Software,
+  unpackedArchive,
+  upstreamVersion,
+} from "./software";
 
 /** Options of Mesosphere's package of Marathon. */
 export interface MesosphereMarathonPackagesProps {
@@ -51,8 +58,8 @@ const NEW_LAUNCHER = "1.5.0";
 
 /** The version of Marathon in the version of a package. Throws an error if the library does not support it. */
 export function marathonVersion(path: string, packageVersion: string): string {
-  const version = valid(packageVersion.split("-")[0]);
-  if (version === null || !/^\d[\w.+~-]*$/.test(packageVersion) || lt(version, "1.3.0") || !lt(version, "2.0.0")) {
+  const version = upstreamVersion(packageVersion);
+  if (version === null || lt(version, "1.3.0") || !lt(version, "2.0.0")) {
     throw new ConfigurationError(path, {
       what: "version must be from 1.3.0 to 1.11.24, or a build of such a version",
       got: packageVersion,
@@ -127,7 +134,7 @@ export class MarathonPackages {
       on: ({ mesosVendor }) => os._isAdopted || mesosVendor === "mesosphere",
       instead: "MarathonPackages.archive()",
     });
-    const version = `${this.packageVersion}${this.packageVersion.includes("-") ? "" : "-"}*`;
+    const version = anyBuildOf(this.packageVersion);
     const directory = "/usr/share/marathon";
     return {
       ...(source.repository ?? mesosphere(os))._installOn(path, os, [{ name: "marathon", version }]),

@@ -1,12 +1,11 @@
 import gte from "semver/functions/gte";
-import valid from "semver/functions/valid";
 import { ConfigurationError } from "../core/errors";
 import { VENDORS } from "../core/vendors";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { installMesosArchive, MesosArchive, MesosArchiveProps, resolveMesosArchive } from "./mesos-archive";
 import { PackageRepository } from "./package-repository";
-import { checkPackagesExist, Software } from "./software";
+import { anyBuildOf, checkPackagesExist, Software, upstreamVersion } from "./software";
 
 /** The versions that can replace a clusterd that the vendor does not offer. */
 const ANY_1_X = "1.*";
@@ -97,8 +96,8 @@ export class MesosPackages {
     public readonly _archive?: MesosArchive,
     private readonly fallbackVersion?: string,
   ) {
-    const parsed = valid(version.split("-")[0]);
-    if (parsed === null || !/^\d[\w.+~-]*$/.test(version)) {
+    const parsed = upstreamVersion(version);
+    if (parsed === null) {
       throw new ConfigurationError("MesosPackages", {
         what: "version must be a version of Mesos, or a build of it",
         got: version,
@@ -168,7 +167,7 @@ export class MesosPackages {
       on: ({ mesosVendor }) => os._isAdopted || mesosVendor === this._distribution,
       instead: `MesosPackages.${os._facts.mesosVendor}()`,
     });
-    const version = `${this.version}${this.version.includes("-") ? "" : "-"}*`;
+    const version = anyBuildOf(this.version);
     // Versions 1.x work with each other. Older ones work only with the next version.
     const oldestUpgradable = gte(this.mesosVersion, "1.1.0") ? "1.0" : "0.28";
     const { fallbackVersion } = this;

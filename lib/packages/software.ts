@@ -1,3 +1,4 @@
+import valid from "semver/functions/valid";
 import { ConfigurationError } from "../core/errors";
 import { isInstalled } from "../machine/adoption";
 import { MachineFragment } from "../machine/machine-fragment";
@@ -39,6 +40,16 @@ export function checkPackagesExist(
       fix: `use ${exist.instead}`,
     });
   }
+}
+
+/** The program's version in that of its package: `1.4.13` in `1.4.13-1.0.685`. `null` if the text is neither. */
+export function upstreamVersion(packageVersion: string): string | null {
+  return /^\d[\w.+~-]*$/.test(packageVersion) ? valid(packageVersion.split("-")[0]) : null;
+}
+
+/** The pattern for all packages whose version starts like this. */
+export function anyBuildOf(version: string): string {
+  return version.includes("-") ? `${version}*` : `${version}-*`;
 }
 
 /** A file and its checksum, as users specify them. */

@@ -1,4 +1,5 @@
-import { ConfigurationError } from "../core/errors";
+import { literal, text } from "../settings/value-types";
+import { checkValue } from "../settings/check-value";
 import { VENDORS } from "../core/vendors";
 import { combineFragments, MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
@@ -30,6 +31,8 @@ export interface SysdigVendorPackagesProps {
   readonly epelRepository?: PackageRepository;
 }
 
+const VERSION = literal(text(/^\d+\.\d+\.\d+$/, "a version of Sysdig", "0.34.1"));
+
 /**
  * The packages of Sysdig. The machine builds the kernel module for its running kernel, with the headers of that kernel.
  *
@@ -53,14 +56,7 @@ export class Sysdig {
 
   /** The packages of Sysdig, Inc. */
   public static vendor(props: SysdigVendorPackagesProps = {}): Sysdig {
-    const { version } = props;
-    if (version !== undefined && !/^\d+\.\d+\.\d+$/.test(version)) {
-      throw new ConfigurationError("Sysdig", {
-        what: "version must be a version of Sysdig",
-        got: version,
-        fix: "use a value such as 0.34.1",
-      });
-    }
+    checkValue("Sysdig", { version: props.version }, VERSION);
     return new Sysdig((path, os) => fromVendor(path, os, props));
   }
 

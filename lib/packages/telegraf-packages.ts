@@ -1,6 +1,7 @@
+import { literal } from "../settings/value-types";
+import { checkValue } from "../settings/check-value";
 import lt from "semver/functions/lt";
 import valid from "semver/functions/valid";
-import { ConfigurationError } from "../core/errors";
 import { DOWNLOADS, VENDORS } from "../core/vendors";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
@@ -46,17 +47,19 @@ export interface InstalledTelegraf extends Software {
   readonly program: string;
 }
 
-/** The names of the options that select metrics exist since this version. */
-const OLDEST = "1.29.0";
+/** The names of the options that select metrics exist since 1.29.0. */
+const VERSION = literal({
+  description: "a release of Telegraf, 1.29.0 or later",
+  example: "1.39.3",
+  accepts: (version) => valid(version as string) === version && !lt(version as string, "1.29.0"),
+});
 
 /** The software that collects metrics, Telegraf. The library runs it with its own unit. */
 export class TelegrafPackages {
   /** The vendor's packages, for every operating system. They are signed, and upgrades of the machine include them. */
   public static repository(props: TelegrafRepositoryProps = {}): TelegrafPackages {
     const { version } = props;
-    if (version !== undefined) {
-      checkVersion(version);
-    }
+    checkValue("TelegrafPackages", { version }, VERSION);
     return new TelegrafPackages((path, os) => ({
       ...(props.repository ?? vendor(os, version))._installOn(path, os, [
         { name: "telegraf", ...(version === undefined ? {} : { version: `${version}-*` }) },
@@ -71,7 +74,7 @@ export class TelegrafPackages {
    */
   public static archive(archive: TelegrafArchive): TelegrafPackages {
     const { version, sha256 } = archive;
-    checkVersion(version);
+    checkValue("TelegrafPackages", { version }, VERSION);
     return new TelegrafPackages((path, _, architecture) => {
       const { url = `${DOWNLOADS.telegraf}/telegraf-${version}_linux_${architecture}.tar.gz` } = archive;
       const directory = "/opt/telegraf";
@@ -86,16 +89,6 @@ export class TelegrafPackages {
     /** @internal */
     public readonly _installOn: (path: string, os: OperatingSystem, architecture: Architecture) => InstalledTelegraf,
   ) {}
-}
-
-function checkVersion(version: string): void {
-  if (valid(version) !== version || lt(version, OLDEST)) {
-    throw new ConfigurationError("TelegrafPackages", {
-      what: "version must be a release of Telegraf, 1.29.0 or later",
-      got: version,
-      fix: "use a value such as 1.39.3",
-    });
-  }
 }
 
 function vendor(os: OperatingSystem, version: string | undefined): PackageRepository {

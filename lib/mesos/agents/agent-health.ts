@@ -1,3 +1,4 @@
+import { flagValue } from "../flags/resolve-flags";
 import { HealthCheck } from "../../machine/health-check";
 import { MachineFacts } from "../../machine/placeholders";
 import { daemonTls, urlOf } from "../daemon/daemon-health";
@@ -20,5 +21,5 @@ export function agentHealth(service: string, model: MesosAgentModel, machine: Ma
 function needsIdForLargerDisk({ resources, flags }: MesosAgentModel): boolean {
   // The flag is text or JSON.
   const hasDisk = /(^|;)disk[(:]|"name": ?"disk"/.test(resources);
-  return !hasDisk && !flags.some(({ name, value }) => name === "reconfiguration_policy" && value === "additive");
+  return !hasDisk && flagValue(flags, "reconfiguration_policy") !== "additive";
 }

@@ -1,3 +1,4 @@
+import { flagValue } from "../flags/resolve-flags";
 import { ConfigurationError } from "../../core/errors";
 import { systemdUnit } from "../../machine/formats";
 import { MachineRole } from "../../machine/machine-fragment";
@@ -55,7 +56,7 @@ function check(path: string, { model, graceSeconds }: AgentLifecycleProps): void
       fix: "lower it",
     });
   }
-  if (model.flags.some(({ name }) => name === "recover")) {
+  if (flagValue(model.flags, "recover") !== undefined) {
     throw new ConfigurationError(path, {
       what: "flags.recover cannot be combined with scaling, because a leaving machine sets it to end its tasks",
       fix: "remove it",
@@ -96,7 +97,7 @@ function settings({ model, group, graceSeconds }: AgentLifecycleProps, machine: 
     name: machine.fqdn,
     port: model.port,
     tls: daemonTls(model.libprocess),
-    logins: model.flags.find(({ name }) => name === "http_credentials")?.value.replace(/^file:\/\//, ""),
+    logins: flagValue(model.flags, "http_credentials")?.replace(/^file:\/\//, ""),
     id: `${model.workDir}/meta/slaves/latest`,
     launched: "/var/lib/mesos-launched-",
     leaving: leavingDropIn(model.packages.agentServiceName),

@@ -1,6 +1,5 @@
 import { Duration } from "../../core/duration";
 import { Size } from "../../core/size";
-import { isListToken } from "../../core/tokens";
 import { isUnresolved } from "../../machine/unresolved";
 import { isHostLocalBridge } from "../containers/cni-config";
 import { parseRepository } from "../containers/ecr-repositories";
@@ -107,5 +106,5 @@ function literalAmount(amount?: number): number | undefined {
 }
 
 function literalList(list: readonly string[] = []): readonly string[] | undefined {
-  return !Array.isArray(list) || isListToken(list) || list.some(isUnresolved) ? undefined : list;
+  return list.some(isUnresolved) ? undefined : list;
 }

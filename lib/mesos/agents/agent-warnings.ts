@@ -1,11 +1,8 @@
 import { Warning } from "../../core/warning-ids";
 import { MesosAgentFlags } from "../flags/agent-flags";
-import { Resource } from "../resources/resource-model";
+import { EPHEMERAL_PORTS, rangesOf, Resource } from "../resources/resource-model";
 import { excessAmounts, misspelledResources } from "../resources/resource-warnings";
 import { AgentHardware } from "./agent-offer";
-
-/** Linux's default for net.ipv4.ip_local_port_range. */
-const EPHEMERAL = { begin: 32768, end: 60999 };
 
 interface AgentSettings {
   readonly resources: readonly Resource[];
@@ -36,15 +33,15 @@ export function agentWarnings(
       text: `resources offer ${name}:${amount}, but the ${property} has only ${name}:${limit}; offer less, or use a larger ${property}`,
     });
   }
-  const ports = resources
-    .flatMap(({ name, value }) => (name === "ports" && value.kind === "ranges" ? value.ranges : []))
-    .find(({ begin, end }) => begin <= EPHEMERAL.end && end >= EPHEMERAL.begin);
+  const ports = rangesOf(resources, "ports").find(
+    ({ begin, end }) => begin <= EPHEMERAL_PORTS.end && end >= EPHEMERAL_PORTS.begin,
+  );
   if (ports !== undefined) {
     warnings.push({
       id: "ephemeral-ports",
       text:
         `resources offer the ports ${ports.begin}-${ports.end}, which outbound connections can occupy before a task starts; ` +
-        `use ports outside Linux's ephemeral range, ${EPHEMERAL.begin}-${EPHEMERAL.end}`,
+        `use ports outside Linux's ephemeral range, ${EPHEMERAL_PORTS.begin}-${EPHEMERAL_PORTS.end}`,
     });
   }
   if (flags.containerizers?.includes("docker") === true && !hasDocker) {

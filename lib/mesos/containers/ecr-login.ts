@@ -1,5 +1,5 @@
+import { requireCgroupsV2 } from "../daemon/cgroups";
 import { serviceDropIn } from "../../machine/setup-unit";
-import { ConfigurationError } from "../../core/errors";
 import { program } from "../../core/program";
 import { GENERATED, systemdUnit } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
@@ -25,13 +25,7 @@ export function ecrLoginFeature({ path, os, service }: FeatureContext, settings:
     return undefined;
   }
   // The systems with cgroup v1 predate the helper's package.
-  if (os.cgroupVersion !== 2) {
-    throw new ConfigurationError(path, {
-      what: `ecrRepositories requires one of ${OperatingSystem._namesWith(({ cgroupVersion }) => cgroupVersion === 2)}`,
-      got: os.toString(),
-      fix: "change operatingSystem",
-    });
-  }
+  requireCgroupsV2(path, "ecrRepositories", os);
   const { withDocker, withMesos } = imagePullers(path, "ecrRepositories", settings);
   const dropIn = serviceDropIn(service, NAME, {
     ...(withMesos && { Unit: { Wants: `${NAME}.service ${NAME}.timer`, After: `${NAME}.service` } }),

@@ -1,5 +1,5 @@
-import { ConfigurationError, unresolvedList } from "../../core/errors";
-import { isListToken, TOKEN } from "../../core/tokens";
+import { ConfigurationError } from "../../core/errors";
+import { TOKEN } from "../../core/tokens";
 
 /** A repository of Amazon ECR, or a pattern for several. All parts can contain Terraform references. */
 export interface EcrRepository {
@@ -23,9 +23,6 @@ export function isOneReference(url: string): boolean {
 }
 
 export function checkRepositories(path: string, urls: readonly string[]): void {
-  if (!Array.isArray(urls) || isListToken(urls)) {
-    throw unresolvedList(path, "ecrRepositories");
-  }
   const isValid = (url: string) => /^[a-z0-9*][a-z0-9._/*-]*$/.test(parseRepository(url)?.name.replace(TOKEN, "a") ?? "");
   const invalid = urls.find((url) => !isOneReference(url) && !isValid(url));
   if (invalid !== undefined) {

@@ -1,3 +1,4 @@
+import { rangesOf, EPHEMERAL_PORTS } from "../resources/resource-model";
 import { serviceDropIn } from "../../machine/setup-unit";
 import { ConfigurationError } from "../../core/errors";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
@@ -6,11 +7,8 @@ import { MesosResources } from "../resources/mesos-resources";
 
 const ISOLATOR = "network/port_mapping";
 
-/** Linux's default range of ephemeral ports. */
-const HOST_PORTS = { begin: 32768, end: 60999 };
-
 /** Leaves 1024 ephemeral ports for the machine. */
-const LAST_CONTAINER_PORT = HOST_PORTS.end - 1024;
+const LAST_CONTAINER_PORT = EPHEMERAL_PORTS.end - 1024;
 
 /** With port mapping, an agent starts only if its containers and its machine have separate ephemeral ports. */
 export function portMappingFeature(
@@ -22,15 +20,12 @@ export function portMappingFeature(
     return undefined;
   }
   checkAvailable(path, `the isolator ${ISOLATOR}`, { buildOption: "ENABLE_PORT_MAPPING_ISOLATOR" }, packages._build);
-  const ends = (wanted: string) =>
-    (resources?._checked(path) ?? []).flatMap(({ name, value }) =>
-      name === wanted && value.kind === "ranges" ? value.ranges.map(({ end }) => end) : [],
-    );
+  const ends = (name: string) => rangesOf(resources?._checked(path) ?? [], name).map(({ end }) => end);
   const fix = 'use MesosResource.ranges("ephemeral_ports", [{ begin: 32768, end: 57343 }])';
   if (ends("ephemeral_ports").length === 0) {
     throw new ConfigurationError(path, { what: `resources must contain ephemeral_ports for the isolator ${ISOLATOR}`, fix });
   }
-  const last = Math.max(HOST_PORTS.begin - 1, ...ends("ephemeral_ports"), ...ends("ports"));
+  const last = Math.max(EPHEMERAL_PORTS.begin - 1, ...ends("ephemeral_ports"), ...ends("ports"));
   if (last > LAST_CONTAINER_PORT) {
     throw new ConfigurationError(path, {
       what: `with the isolator ${ISOLATOR}, ports and ephemeral_ports in resources must end at ${LAST_CONTAINER_PORT} or below`,
@@ -42,7 +37,7 @@ export function portMappingFeature(
   return {
     property: "isolators",
     configure: () => ({
-      files: [{ path: file, content: `net.ipv4.ip_local_port_range = ${last + 1} ${HOST_PORTS.end}\n` }],
+      files: [{ path: file, content: `net.ipv4.ip_local_port_range = ${last + 1} ${EPHEMERAL_PORTS.end}\n` }],
       // The first boot and updates write the file after the system has read it.
       dropIns: [serviceDropIn(service, "port-mapping", { Service: { ExecStartPre: `/sbin/sysctl -p ${file}` } })],
     }),

@@ -77,6 +77,17 @@ export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgen
   }
 }
 
+/** Rejects a property on the old systems, which have cgroup version 1. */
+export function requireCgroupsV2(path: string, property: string, os: OperatingSystem): void {
+  if (os.cgroupVersion !== 2) {
+    throw new ConfigurationError(path, {
+      what: `${property} requires one of ${OperatingSystem._namesWith(({ cgroupVersion }) => cgroupVersion === 2)}`,
+      got: os.toString(),
+      fix: "change operatingSystem",
+    });
+  }
+}
+
 /** Isolators that start on cgroup version 2, but do nothing. */
 export function cgroupWarnings(os: OperatingSystem, { isolation }: MesosAgentFlags): Warning[] {
   return warningIf(

@@ -1,3 +1,4 @@
+import { splitList } from "../resources/resource-parser";
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
@@ -43,7 +44,7 @@ export function parseFlag(source: FileSource, { name, type, separator = "," }: M
     case "bytes":
       return Size.bytes(parseAmount(path, name, text, BYTES));
     case "list":
-      return split(text, separator);
+      return splitList(text, separator);
     case "json":
       return json();
     default:
@@ -65,18 +66,11 @@ function parseAmount(path: string, name: string, text: string, units: Readonly<R
 }
 
 function parseAttributes(path: string, text: string): Record<string, string> {
-  const pairs = split(text, /[;\n]/).map((item) => item.split(/\s*:\s*(.*)/));
+  const pairs = splitList(text, /[;\n]/).map((item) => item.split(/\s*:\s*(.*)/));
   checkUnique(
     path,
     "names of attributes",
     pairs.map(([name]) => name),
   );
   return Object.fromEntries(pairs.map(([name, value = ""]) => [name, value]));
-}
-
-function split(text: string, separator: string | RegExp): string[] {
-  return text
-    .split(separator)
-    .map((item) => item.trim())
-    .filter((item) => item !== "");
 }

@@ -2,26 +2,18 @@ import { ConfigurationError } from "../../core/errors";
 import * as generic from "../../settings/find-flag";
 import { FlagConstraint, FlagOwner, FlagType, PublicSetting, SettingDefinition, settableOf } from "../../settings/flag-entry";
 import entries from "./catalogue.json";
+import type { Availability } from "./mesos-build";
 
 /** Where a flag is set: on a daemon, or in the environment of both daemons, which libprocess and glog read. */
 export type FlagScope = "master" | "agent" | "libprocess";
 
 /** A row of `catalogue.json`: a flag of a daemon, or a variable of its environment. */
-export interface MesosFlag extends Omit<SettingDefinition, "type"> {
+export interface MesosFlag extends Omit<SettingDefinition, "type">, Availability {
   readonly scope: FlagScope | "both";
   readonly type: FlagType | "json";
   readonly defaultBefore?: { readonly version: string; readonly default: string };
-  /** The first version with the flag, under any name. 1.12.0 was never released, but clusterd contains it. */
-  readonly since?: string;
-  /** The first version without the flag. */
-  readonly removed?: string;
   /** The name in versions before `until`. */
   readonly formerly?: { readonly name: string; readonly until: string };
-  readonly distribution?: "clusterd";
-  /** The last release of clusterd without the flag. */
-  readonly afterRelease?: string;
-  /** The option of Mesos' configure script that adds the flag. */
-  readonly buildOption?: string;
   /** The first version of values that early versions do not have. */
   readonly valuesSince?: Readonly<Record<string, string>>;
   /** Built-in implementations. Other values are names of modules. */

@@ -3,12 +3,10 @@ import { isUnresolved } from "../../machine/unresolved";
 import { requires } from "../../settings/check-value";
 import { declaredModules, FlagSet, unknownModule } from "./flag-set";
 import table from "./isolators.json";
-import { checkAvailable, isAtLeast } from "./mesos-build";
+import { Availability, checkAvailable, isAtLeast } from "./mesos-build";
 
-interface Isolator {
+interface Isolator extends Availability {
   readonly name: string;
-  readonly since?: string;
-  readonly buildOption?: string;
   /** The isolator requires the launcher linux. */
   readonly linuxLauncher?: boolean;
   /** The first version in which the isolator requires filesystem/linux. */

@@ -41,10 +41,14 @@ export function isAtLeast(build: MesosBuild, since: string): boolean {
 
 /** The packages that have a flag or an isolator. */
 export interface Availability {
+  /** The first version with it, under any name. 1.12.0 was never released, but clusterd contains it. */
   readonly since?: string;
+  /** The first version without it. */
   readonly removed?: string;
   readonly distribution?: "clusterd";
+  /** The last release of clusterd without it. */
   readonly afterRelease?: string;
+  /** The option of Mesos' configure script that adds it. */
   readonly buildOption?: string;
 }
 

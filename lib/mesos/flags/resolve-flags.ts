@@ -12,6 +12,11 @@ export interface ResolvedFlag {
   readonly value: string;
 }
 
+/** The value of a flag, if it is set. */
+export function flagValue(flags: readonly ResolvedFlag[], wanted: string): string | undefined {
+  return flags.find(({ name }) => name === wanted)?.value;
+}
+
 /**
  * Checks the flags of a daemon, or the variables of its environment, and translates them for a version of Mesos. The result is sorted by name.
  *

@@ -1,3 +1,4 @@
+import { flagValue } from "../flags/resolve-flags";
 import { Construct } from "constructs";
 import { Duration } from "../../core/duration";
 import { ConfigurationError, tooLongForSystemsManager } from "../../core/errors";
@@ -157,7 +158,7 @@ function missingAccess(scope: Construct, masters: IMesosMasters, nodes: INodes):
 
 /** The settings that determine whether agents keep their ID. Unset flags are empty. */
 function identityOf(model: MesosAgentModel) {
-  const flag = (wanted: string) => model.flags.find(({ name }) => name === wanted)?.value ?? "";
+  const flag = (name: string) => flagValue(model.flags, name) ?? "";
   return {
     port: flag("advertise_port") || String(model.port),
     attributes: Object.fromEntries(model.attributes.map(({ name, value }) => [name, value.replace(ZONE, ZONE_MARK)])),

@@ -1,3 +1,4 @@
+import { flagValue } from "../flags/resolve-flags";
 import { Construct } from "constructs";
 import { TerraformResource } from "../../core/terraform";
 import { MachineConfig } from "../../machine/merge";
@@ -14,7 +15,7 @@ export type AgentRestarts = Readonly<Record<"identity" | "agent" | "docker" | "e
 
 /** Returns a function for synthesis, because other constructs can still add to the machines. */
 export function agentRestarts(nodes: INodes, model: MesosAgentModel, identity: object): () => AgentRestarts {
-  const flag = (wanted: string) => model.flags.find(({ name }) => name === wanted)?.value;
+  const flag = (name: string) => flagValue(model.flags, name);
   const key = flag("jwt_secret_key") ?? "none";
   const restartsOf = (machine: MachineConfig): AgentRestarts => ({
     identity: changeDigest(JSON.stringify(identity)),

@@ -1,7 +1,7 @@
 import { Size } from "../../core";
 import { isNumberToken } from "../../core/tokens";
 import { checkResources } from "./resource-checks";
-import { DEFAULT_PORTS, AUTO_DETECTED, DiskSource, Resource } from "./resource-model";
+import { AUTO_DETECTED, DEFAULT_PORTS, DiskSource, rangesOf, Resource } from "./resource-model";
 import { parseResources, renderResources } from "./resource-parser";
 
 /** A range of whole numbers, for example of ports. It includes both ends. */
@@ -203,9 +203,7 @@ export class MesosResources {
    */
   public _portRanges(path: string): ReadonlyArray<MesosRange> {
     const ports = this._checked(path).filter(({ name }) => name === "ports");
-    return ports.length === 0
-      ? [DEFAULT_PORTS]
-      : ports.flatMap(({ value }) => (value.kind === "ranges" ? value.ranges : [])).sort((a, b) => a.begin - b.begin);
+    return ports.length === 0 ? [DEFAULT_PORTS] : rangesOf(ports, "ports").sort((a, b) => a.begin - b.begin);
   }
 
   /**

@@ -1,6 +1,7 @@
 import { ConfigurationError } from "../../core/errors";
 import { jsonText } from "../../machine/reference-escapes";
-import { label, Resource, ResourceValue, ValueRange } from "./resource-model";
+import type { MesosRange } from "./mesos-resources";
+import { label, Resource, ResourceValue } from "./resource-model";
 
 const ITEM = /^([^:()]*)(?:\(([^:()]*)\)\s*)?:([^:]*)$/;
 const NUMBER = /^-?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i;
@@ -8,7 +9,7 @@ const RANGE = /^(\d+)\s*-\s*(\d+)$/;
 
 /** Reads Mesos' text format, `name(role):value;...`. The syntax of a value determines its type. */
 export function parseResources(path: string, text: string): Resource[] {
-  return list(text, ";").map((item) => {
+  return splitList(text, ";").map((item) => {
     const [, name, role, valueText] = ITEM.exec(item) ?? [];
     const value = valueText === undefined ? undefined : parseValue(valueText.trim());
     if (name === undefined || value === undefined) {
@@ -25,7 +26,7 @@ export function parseResources(path: string, text: string): Resource[] {
 }
 
 /** Reads ranges such as `[1-3,7-9]`. Returns `undefined` for other text. */
-export function parseRanges(text: string): ValueRange[] | undefined {
+export function parseRanges(text: string): MesosRange[] | undefined {
   const pairs = inner(text, "[", "]")?.map((part) => RANGE.exec(part));
   return pairs?.every((pair) => pair !== null) === true
     ? pairs.map(([, begin, end]) => ({ begin: Number(begin), end: Number(end) }))
@@ -52,11 +53,11 @@ function parseValue(text: string): ResourceValue | undefined {
 }
 
 function inner(text: string, open: string, close: string): string[] | undefined {
-  return text.startsWith(open) && text.endsWith(close) ? list(text.slice(1, -1), ",") : undefined;
+  return text.startsWith(open) && text.endsWith(close) ? splitList(text.slice(1, -1), ",") : undefined;
 }
 
 /** Splits a list. Like Mesos, it ignores empty items. */
-function list(text: string, separator: string): string[] {
+export function splitList(text: string, separator: string | RegExp): string[] {
   return text
     .split(separator)
     .map((part) => part.trim())
@@ -88,6 +89,6 @@ function valueJson(value: ResourceValue): object {
   return value.kind === "scalar"
     ? { scalar: { value: value.scalar } }
     : value.kind === "ranges"
-      ? { ranges: { range: value.ranges.map(({ begin, end }) => ({ begin, end })) } }
+      ? { ranges: { range: value.ranges } }
       : { set: { item: value.items } };
 }

@@ -1,3 +1,4 @@
+import { requireCgroupsV2 } from "../daemon/cgroups";
 import { ConfigurationError } from "../../core/errors";
 import { Warning, warningIf } from "../../core/warning-ids";
 import { systemdUnit } from "../../machine/formats";
@@ -70,13 +71,7 @@ function checkRequirements(
   flags: MesosAgentFlags,
 ): void {
   // The systems with cgroup v1 predate the features of nftables and systemd that the firewall uses.
-  if (os.cgroupVersion !== 2) {
-    throw new ConfigurationError(path, {
-      what: `${property} requires one of ${OperatingSystem._namesWith(({ cgroupVersion }) => cgroupVersion === 2)}`,
-      got: os.toString(),
-      fix: "change operatingSystem",
-    });
-  }
+  requireCgroupsV2(path, property, os);
   if (taskUser === undefined) {
     throw new ConfigurationError(path, {
       what: `${property} requires taskUser of the masters, because the firewall cannot stop tasks that run as root`,
