@@ -1,8 +1,8 @@
-import { serviceDropIn } from "./setup-unit";
 import { WarningDetails } from "../core/warning-ids";
 import { MachineFragment } from "./machine-fragment";
 import { OperatingSystem } from "./operating-system";
 import { pythonFile } from "./python-file";
+import { serviceDropIn } from "./setup-unit";
 
 const SCRIPT = "/usr/local/sbin/mesos-keep-alive";
 

@@ -1,7 +1,7 @@
-import { namesOf, unitFiles } from "./machine-contents";
 import { createHash } from "node:crypto";
 import { isIPv4 } from "node:net";
 import { GENERATED, shellQuote, shellVariables, systemdUnit } from "./formats";
+import { namesOf, unitFiles } from "./machine-contents";
 import { DropIn, MachineFile } from "./machine-fragment";
 import type { MachineConfig } from "./merge";
 import { OperatingSystem } from "./operating-system";

@@ -1,9 +1,9 @@
-import { literal, text } from "../settings/value-types";
-import { checkValue } from "../settings/check-value";
 import { ConfigurationError } from "../core/errors";
 import { VENDORS } from "../core/vendors";
 import { MachineFragment, Package } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
+import { checkValue } from "../settings/check-value";
+import { literal, text } from "../settings/value-types";
 import { PackageRepository } from "./package-repository";
 import { distributionPackages, Software } from "./software";
 

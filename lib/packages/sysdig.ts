@@ -1,8 +1,8 @@
-import { literal, text } from "../settings/value-types";
-import { checkValue } from "../settings/check-value";
 import { VENDORS } from "../core/vendors";
 import { combineFragments, MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
+import { checkValue } from "../settings/check-value";
+import { literal, text } from "../settings/value-types";
 import { PackageRepository } from "./package-repository";
 import { checkPackagesExist, distributionPackages } from "./software";
 

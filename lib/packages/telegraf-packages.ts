@@ -1,10 +1,10 @@
-import { literal } from "../settings/value-types";
-import { checkValue } from "../settings/check-value";
 import lt from "semver/functions/lt";
 import valid from "semver/functions/valid";
 import { DOWNLOADS, VENDORS } from "../core/vendors";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
+import { checkValue } from "../settings/check-value";
+import { literal } from "../settings/value-types";
 import { PackageRepository } from "./package-repository";
 import { checkDownload, Software, unpackedArchive } from "./software";
 

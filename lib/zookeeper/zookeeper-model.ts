@@ -11,6 +11,7 @@ import { checkUnique, checkValue, ValueType } from "../settings/check-value";
 import { MOUNT_POINT } from "../settings/directories";
 import { PublicSetting, SettingDefinition } from "../settings/flag-entry";
 import { HEAP_SIZE } from "../settings/heap-size";
+import { Entry } from "../settings/pass-through";
 import { renderValue } from "../settings/render-value";
 import { integer, literal, text } from "../settings/value-types";
 import catalogue from "./catalogue.json";
@@ -41,8 +42,6 @@ export interface ZooKeeperMember {
   readonly myId: number;
 }
 
-type Setting = readonly [name: string, value: string];
-
 /** An ensemble with all defaults applied and all values checked. */
 export interface ZooKeeperModel extends ZooKeeperPassThrough {
   /** Voters and leaving members. */
@@ -52,7 +51,7 @@ export interface ZooKeeperModel extends ZooKeeperPassThrough {
   readonly clientPort: number;
   readonly dataDir: string;
   /** Lines of zoo.cfg for the settings of the catalogue, in its order. */
-  readonly settings: readonly Setting[];
+  readonly settings: readonly Entry[];
   readonly fourLetterWords: readonly string[];
   readonly heapSize: Size;
   readonly quorumAuthentication?: Required<QuorumAuthentication>;
@@ -165,7 +164,7 @@ function checkMyIds(path: string, myIds: readonly number[], members: number): vo
 type CatalogueRow = PublicSetting<SettingDefinition>;
 
 /** Returns the line of zoo.cfg for a setting, or nothing for a setting without a value and without a default. */
-function settingOf(path: string, row: CatalogueRow, props: ZooKeeperEnsembleProps): Setting[] {
+function settingOf(path: string, row: CatalogueRow, props: ZooKeeperEnsembleProps): Entry[] {
   const { name, property, unit, default: byDefault, constraint } = row;
   const value = (props as Readonly<Record<string, unknown>>)[property];
   if (value !== undefined) {

@@ -1,7 +1,7 @@
-import { flagValue } from "../flags/resolve-flags";
 import { HealthCheck } from "../../machine/health-check";
 import { MachineFacts } from "../../machine/placeholders";
 import { daemonTls, urlOf } from "../daemon/daemon-health";
+import { flagValue } from "../flags/resolve-flags";
 import { MesosAgentModel } from "./mesos-agent-model";
 
 /** An agent is healthy if it is registered with the leading master. */

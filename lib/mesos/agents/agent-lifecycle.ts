@@ -1,4 +1,3 @@
-import { flagValue } from "../flags/resolve-flags";
 import { ConfigurationError } from "../../core/errors";
 import { systemdUnit } from "../../machine/formats";
 import { MachineRole } from "../../machine/machine-fragment";
@@ -10,6 +9,7 @@ import { jsonText } from "../../machine/reference-escapes";
 import { sandbox } from "../../machine/sandbox";
 import { allocationMetric, HOOKS, leavingDropIn, ScalingGroup } from "../../nodes/auto-scaling/scaling-group";
 import { daemonTls } from "../daemon/daemon-health";
+import { flagValue } from "../flags/resolve-flags";
 import { MesosAgentModel } from "./mesos-agent-model";
 
 export const LIFECYCLE_SCRIPT = "/usr/local/sbin/mesos-agent-lifecycle";

@@ -8,7 +8,7 @@ import { checkAgentRegistration } from "../acls/registration";
 import { WORK_DIR } from "../checks";
 import { ContainerSettings } from "../containers/container-features";
 import { reconcileGpus } from "../containers/nvidia-gpus";
-import { agentFeatures, withContainerizers, withIsolators } from "../daemon/agent-features";
+import { agentFeatures, withContainerizers } from "../daemon/agent-features";
 import { cgroupWarnings, checkCgroups, killsSharedCgroups, neededControllers } from "../daemon/cgroups";
 import { AgentFeature, DaemonModel, mergeFeatureFlags, resolveDaemon } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
@@ -129,8 +129,8 @@ function allFlags(
   const defaults = [defaultFlags(os, given), ...features.map((feature) => feature.defaults)];
   const flags = Object.assign({}, ...defaults, defined) as MesosAgentFlags;
   const { isolation = ["posix/cpu", "posix/mem"], containerizers = ["mesos"] } = flags;
-  const isolators = withIsolators(isolation, features);
-  const all = withContainerizers(containerizers, features);
+  const isolators = [...new Set([...isolation, ...features.flatMap((feature) => feature.isolators ?? [])])];
+  const allContainerizers = withContainerizers(containerizers, features);
   const environment = Object.assign({}, ...features.map(({ executorEnvironment }) => executorEnvironment)) as object;
   return {
     ...mergeFeatureFlags(path, "flags", flags, features),
@@ -138,7 +138,7 @@ function allFlags(
       ? {}
       : { executorEnvironmentVariables: { ...environment, ...flags.executorEnvironmentVariables } }),
     ...(isolators.length === isolation.length ? {} : { isolation: isolators }),
-    ...(all.length === containerizers.length ? {} : { containerizers: all }),
+    ...(allContainerizers.length === containerizers.length ? {} : { containerizers: allContainerizers }),
   };
 }
 

@@ -1,4 +1,3 @@
-import { daemonFragment } from "../daemon/daemon-role";
 import { ConfigurationError } from "../../core/errors";
 import { systemdUnit } from "../../machine/formats";
 import { combineFragments, MachineFragment, MachineRole } from "../../machine/machine-fragment";
@@ -7,6 +6,7 @@ import { MachineFacts } from "../../machine/placeholders";
 import { sandbox } from "../../machine/sandbox";
 import { requiresDropIn } from "../../machine/setup-unit";
 import { USEFUL_CONTROLLERS } from "../daemon/cgroups";
+import { daemonFragment } from "../daemon/daemon-role";
 import { isAtLeast } from "../flags/mesos-build";
 import { agentHealth } from "./agent-health";
 import { agentIdentity } from "./agent-identity";

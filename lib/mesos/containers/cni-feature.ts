@@ -1,10 +1,10 @@
-import { serviceDropIn } from "../../machine/setup-unit";
 import { Address4 } from "ip-address/dist/ipv4";
 import { ConfigurationError } from "../../core/errors";
 import { systemdUnit } from "../../machine/formats";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { sandbox } from "../../machine/sandbox";
+import { serviceDropIn } from "../../machine/setup-unit";
 import { isUnresolved } from "../../machine/unresolved";
 import { overlap, parseCidrBlock } from "../../network/cidr";
 import { checkUnique } from "../../settings/check-value";

@@ -1,8 +1,8 @@
-import { serviceDropIn } from "../../machine/setup-unit";
 import { Duration } from "../../core/duration";
 import { program } from "../../core/program";
 import { Warning, warningIf } from "../../core/warning-ids";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
+import { serviceDropIn } from "../../machine/setup-unit";
 import { DockerEngine } from "../../packages/docker-engine";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
@@ -74,6 +74,7 @@ function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerE
     return [];
   }
   const installed = docker._installOn(path, os).packages ?? [];
+  // NaN if the version is not pinned.
   const major = Number(/^5:(\d+)/.exec(installed[0]?.version ?? "")?.[1]);
   if (packages._distribution !== "clusterd") {
     const text =

@@ -1,8 +1,8 @@
-import { serviceDropIn } from "../../machine/setup-unit";
 import { ConfigurationError, flagOfProperty } from "../../core/errors";
 import { Base64Text, MachineFragment, SecretFile } from "../../machine/machine-fragment";
 import { jsonText } from "../../machine/reference-escapes";
 import { Secret } from "../../machine/secret";
+import { serviceDropIn } from "../../machine/setup-unit";
 import { checkUnique, checkValue, conflicts } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";

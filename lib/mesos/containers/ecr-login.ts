@@ -1,10 +1,10 @@
-import { requireCgroupsV2 } from "../daemon/cgroups";
-import { serviceDropIn } from "../../machine/setup-unit";
 import { program } from "../../core/program";
 import { GENERATED, systemdUnit } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { sandbox } from "../../machine/sandbox";
+import { serviceDropIn } from "../../machine/setup-unit";
+import { requireCgroupsV2 } from "../daemon/cgroups";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import type { ContainerSettings } from "./container-features";
 import { imagePullers } from "./docker-registries";

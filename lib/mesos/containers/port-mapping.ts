@@ -1,9 +1,9 @@
-import { rangesOf, EPHEMERAL_PORTS } from "../resources/resource-model";
-import { serviceDropIn } from "../../machine/setup-unit";
 import { ConfigurationError } from "../../core/errors";
+import { serviceDropIn } from "../../machine/setup-unit";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { checkAvailable } from "../flags/mesos-build";
 import { MesosResources } from "../resources/mesos-resources";
+import { rangesOf, EPHEMERAL_PORTS } from "../resources/resource-model";
 
 const ISOLATOR = "network/port_mapping";
 

@@ -1,6 +1,6 @@
-import { serviceDropIn } from "../../machine/setup-unit";
 import { program } from "../../core/program";
 import { shellQuote } from "../../machine/formats";
+import { serviceDropIn } from "../../machine/setup-unit";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { Launcher } from "../flags/flag-enums";
@@ -28,7 +28,7 @@ export function visibleLimitsFeature(
   const header = `#!/bin/sh\nreal=${helpers}/mesos-containerizer root=${shellQuote(`/sys/fs/cgroup/${flags.cgroupsRoot ?? "mesos"}`)}`;
   const dropIn = serviceDropIn(service, "launcher", {
     Service: {
-      // Unlike a flag file, the variable is left out together with the script.
+      // A variable instead of a flag file, so that it disappears together with this drop-in.
       Environment: `MESOS_LAUNCHER_DIR=${LINKS}`,
       ExecStartPre: [
         `/bin/cp -rsfT ${helpers} ${LINKS}`,

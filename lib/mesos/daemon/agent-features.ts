@@ -58,11 +58,6 @@ export function agentFeatures(
   return addModulesFlag(context, [...features, cniFeature(context, settings, docker)]);
 }
 
-/** Adds the isolators of features. */
-export function withIsolators(isolation: readonly string[], features: readonly AgentFeature[]): string[] {
-  return [...new Set([...isolation, ...features.flatMap(({ isolators = [] }) => isolators)])];
-}
-
 /** Adds the containerizers of features. They come first, because Mesos tries containerizers in order, and the default one accepts all tasks. */
 export function withContainerizers(containerizers: readonly string[], features: readonly AgentFeature[]): string[] {
   return [...new Set([...features.flatMap(({ containerizers: own = [] }) => own), ...containerizers])];

@@ -37,7 +37,7 @@ export const USEFUL_CONTROLLERS = CONTROLLERS["cgroups/all"];
 
 /** Rejects flags that the cgroup version of an operating system does not support. Mesos would exit or ignore them. */
 export function checkCgroups(path: string, os: OperatingSystem, flags: MesosAgentFlags, build: MesosBuild): void {
-  // Their owners can have chosen the other version.
+  // Adopted hosts can boot with a different cgroup version than their system's default.
   if (os._isAdopted) {
     return;
   }

@@ -1,14 +1,14 @@
-import { logLimit } from "./log-limit";
-import { daemonSoftware } from "./daemon-software";
-import { DaemonModel } from "./daemon-feature";
-import { MachineFacts } from "../../machine/placeholders";
-import { OperatingSystem } from "../../machine/operating-system";
-import { serviceDropIn } from "../../machine/setup-unit";
 import { GENERATED, shellVariables } from "../../machine/formats";
 import { combineFragments, DropIn, MachineFile, MachineFragment } from "../../machine/machine-fragment";
+import { OperatingSystem } from "../../machine/operating-system";
+import { MachineFacts } from "../../machine/placeholders";
+import { serviceDropIn } from "../../machine/setup-unit";
 import { processFragment } from "../../settings/pass-through";
 import { ResolvedFlag } from "../flags/resolve-flags";
 import { masterUrlOrFile, ZkConnection } from "../security/zk-authentication";
+import { DaemonModel } from "./daemon-feature";
+import { daemonSoftware } from "./daemon-software";
+import { logLimit } from "./log-limit";
 
 /** All packages read the URL of ZooKeeper from this file. */
 const ZK_FILE = "/etc/mesos/zk";

@@ -1,9 +1,9 @@
-import { serviceDropIn } from "../../machine/setup-unit";
 import { program } from "../../core/program";
 import { shellQuote, systemdUnit, UnitSections } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { sandbox } from "../../machine/sandbox";
+import { serviceDropIn } from "../../machine/setup-unit";
 
 const NAME = "mesos-log-limit";
 const PROGRAM = program("installed/limit-logs.sh");

@@ -1,4 +1,3 @@
-import { splitList } from "../resources/resource-parser";
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
@@ -7,6 +6,7 @@ import { BYTES, MILLISECONDS } from "../../settings/amounts";
 import { checkUnique } from "../../settings/check-value";
 import { MesosFlag } from "../flags/flag-catalogue";
 import { MesosResources } from "../resources/mesos-resources";
+import { splitList } from "../resources/resource-parser";
 import { FileSource, unquoted } from "./file-source";
 import { aclsFromJson, modulesFromJson, resourcesFromJson } from "./json-messages";
 

@@ -1,8 +1,8 @@
-import { daemonFragment } from "../daemon/daemon-role";
 import { keepAlive } from "../../machine/keep-alive";
 import { combineFragments, MachineFragment, MachineRole } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
+import { daemonFragment } from "../daemon/daemon-role";
 import { masterHealth } from "./master-health";
 import { MASTER_SERVICE, MesosMasterModel } from "./mesos-master-model";
 

@@ -1,7 +1,7 @@
-import { serviceDropIn } from "../../machine/setup-unit";
 import { GENERATED } from "../../machine/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { jsonText } from "../../machine/reference-escapes";
+import { serviceDropIn } from "../../machine/setup-unit";
 import { checkUnique } from "../../settings/check-value";
 import { DaemonFeature, FeatureContext } from "../daemon/daemon-feature";
 import { LoadedModule, MesosModule } from "./mesos-module";

@@ -1,6 +1,6 @@
-import { warningIf } from "../../core/warning-ids";
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
+import { warningIf } from "../../core/warning-ids";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { POSITIVE_DURATION } from "../../settings/value-types";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";

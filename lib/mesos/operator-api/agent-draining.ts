@@ -1,4 +1,3 @@
-import { flagValue } from "../flags/resolve-flags";
 import { Construct } from "constructs";
 import { Duration } from "../../core/duration";
 import { ConfigurationError, tooLongForSystemsManager } from "../../core/errors";
@@ -13,6 +12,7 @@ import { ZONE } from "../agents/agent-zones";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
 import { IMesosMasters } from "../cluster";
 import { isAtLeast } from "../flags/mesos-build";
+import { flagValue } from "../flags/resolve-flags";
 import { agentImpact } from "./agent-impact";
 import { agentRestarts, firstDocker, firstRestart } from "./agent-restarts";
 import { MasterApi } from "./master-api";
@@ -77,9 +77,9 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
   const api = new MasterApi(scope, masters);
   const hasZones = JSON.stringify(identity).includes(ZONE_MARK);
   const healthSeconds = recoverySeconds(nodes);
-  const first = model.containerizers.includes("docker") ? { firstDocker: firstDocker(scope, restarts) } : {};
+  const docker = model.containerizers.includes("docker") ? { firstDocker: firstDocker(scope, restarts) } : {};
   const adoption = nodes.operatingSystem._isAdopted ? { firstRestart: firstRestart(scope, restarts) } : undefined;
-  const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts(), ...first, ...adoption });
+  const input = () => ({ identity, grace, drains, healthSeconds, restarts: restarts(), ...docker, ...adoption });
   const needs = drains ? DRAIN_ACLS : [{ action: "get_maintenance_schedules" }, { action: "update_maintenance_schedules" }];
   const { port, attributes, resources, domain, default_role, additive } = identity;
   const settings = {

@@ -1,4 +1,3 @@
-import { flagValue } from "../flags/resolve-flags";
 import { Construct } from "constructs";
 import { TerraformResource } from "../../core/terraform";
 import { MachineConfig } from "../../machine/merge";
@@ -9,6 +8,7 @@ import { changeDigest } from "../../terraform/change-digest";
 import { addDependency } from "../../terraform/dependencies";
 import { lazyValue } from "../../terraform/template";
 import { MesosAgentModel } from "../agents/mesos-agent-model";
+import { flagValue } from "../flags/resolve-flags";
 
 /** What masters compare to decide whether an update ends tasks. `programs/api/ended_tasks.py` describes the fields. */
 export type AgentRestarts = Readonly<Record<"identity" | "agent" | "docker" | "executorKey" | "requiredKey", string>>;

@@ -13,12 +13,12 @@ import { EXECUTOR, MesosTls } from "./mesos-tls";
 /** TLS for the daemon itself, which is all that masters need. */
 export function daemonTlsFeature({ os, packages, service }: FeatureContext, tls: MesosTls, given: LibprocessFlags = {}) {
   const { sslCiphers, ...libprocess } = tls._flags(service, packages._build);
-  const holder = serviceSubject(os, service, "root");
+  const subject = serviceSubject(os, service, "root");
   return {
     property: tls._certificates._ofClosedCluster ? "security" : "tls",
     libprocess: given.sslCiphers === undefined ? { ...libprocess, sslCiphers } : libprocess,
     warnings: tls._warnings,
-    configure: (machine: MachineFacts): MachineFragment => tls._certificates._of(holder, machine),
+    configure: (machine: MachineFacts): MachineFragment => tls._certificates._of(subject, machine),
   };
 }
 

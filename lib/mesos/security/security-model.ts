@@ -2,8 +2,8 @@ import { checkValue } from "../../settings/check-value";
 import { FrameworkRoles } from "../acls/framework-roles";
 import { MastersAcls } from "../acls/registration";
 import { ClosedCluster } from "../closed/closed-cluster";
-import { ClusterSecurity } from "../closed/cluster-security";
-import { ClusterAuthentication, MesosAuthentication } from "./mesos-authentication";
+import type { MesosMastersProps } from "../masters/mesos-masters-props";
+import { ClusterAuthentication } from "./mesos-authentication";
 import { MesosTls } from "./mesos-tls";
 import { TASK_USER } from "./task-user";
 import { checkZkAuthentication, ZkAuthentication, ZkConnection } from "./zk-authentication";
@@ -24,13 +24,7 @@ export interface SecurityModel {
 }
 
 /** The security properties of created and imported masters. */
-export interface SecuritySettings {
-  readonly security?: ClusterSecurity;
-  readonly authentication?: MesosAuthentication;
-  readonly tls?: MesosTls;
-  readonly zkAuthentication?: ZkAuthentication;
-  readonly taskUser?: string;
-}
+export type SecuritySettings = Pick<MesosMastersProps, "security" | "authentication" | "tls" | "zkAuthentication" | "taskUser">;
 
 /** @param defaultKey ARN of the KMS key for generated secrets, unless `security` has its own */
 export function resolveSecurity(path: string, given: SecuritySettings, defaultKey?: string): SecurityModel {

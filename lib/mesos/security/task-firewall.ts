@@ -1,4 +1,3 @@
-import { requireCgroupsV2 } from "../daemon/cgroups";
 import { ConfigurationError } from "../../core/errors";
 import { Warning, warningIf } from "../../core/warning-ids";
 import { systemdUnit } from "../../machine/formats";
@@ -6,6 +5,7 @@ import { combineFragments, DropIn } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { aclPrincipals } from "../acls/registration";
 import { CniNetwork } from "../containers/cni-network";
+import { requireCgroupsV2 } from "../daemon/cgroups";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { GuardedPort, localFirewall, METADATA_ADDRESSES, METRICS_USER } from "./local-firewall";
