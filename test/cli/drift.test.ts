@@ -232,8 +232,8 @@ describe("a repair", () => {
     expect(await linesOf("--repair", "--yes")).toContain(`    --repair leaves this alone; run ${COMMAND} replace ip-10-0-1-2`);
     expect(cluster.events).toEqual([
       ...["repair node-2", "repair node-1", "repair agents-0003"],
-      ...["mark agents-0001", "drain agents-0001", "repair agents-0001", "undrain agents-0001"],
-      ...["repair agents-0002", "repair ip-10-0-1-1", "unmark agents-0001"],
+      ...["mark agents-0001", "drain agents-0001", "repair agents-0001", "undrain agents-0001", "unmark agents-0001"],
+      ...["repair agents-0002", "repair ip-10-0-1-1"],
     ]);
   });
 
@@ -246,6 +246,22 @@ describe("a repair", () => {
       "  1. restore agents-0002; restart docker; this can end tasks on agents-0002 without a drain",
       "  2. drain agents-0001; restore agents-0001; restart mesos-agent",
     ]);
+  });
+
+  test("keeps a confirmed drain if an answer of the masters is lost", async () => {
+    editFile("agents-0001", "/etc/docker/daemon.json", "docker");
+    let questions = 0;
+    cluster.losesAnswer = (of) => of === "masters" && ++questions === 2;
+    expect(await linesOf("--repair", "--yes")).toContain("  1. drain agents-0001; restore agents-0001; restart docker");
+    expect(cluster.events).toEqual(["mark", "drain", "repair", "undrain", "unmark"].map((event) => `${event} agents-0001`));
+  });
+
+  test("waits for as many healthy instances as before", async () => {
+    ["ip-10-0-1-1", "ip-10-0-1-2"].forEach((name) => editFile(name, "/etc/flag", "mesos-agent"));
+    cluster.applications["/web"] = { healthy: 29, wanted: 30 };
+    cluster.onEvent = () => void (cluster.applications["/web"].healthy -= 10);
+    expect(await run("--repair", "--yes")).toMatchObject({ status: 1, stderr: expect.stringContaining("19 of 30 instances") });
+    expect(cluster.events).toEqual(["repair ip-10-0-1-1"]);
   });
 
   test("shrinks no volume that somebody has grown", async () => {

@@ -5,9 +5,12 @@ import { replaceInstances } from "../../lib/cli/commands/replace/applying";
 import { Entry, ResumeFile } from "../../lib/cli/commands/replace/resume-file";
 import { select } from "../../lib/cli/commands/replace/selection";
 import { replaceAuthority } from "../../lib/cli/commands/rotate/new-authority";
-import { MEMBER_STATES, MemberState } from "../../lib/cli/health/reports";
 import { ClusterHealth } from "../../lib/cli/health/cluster-health";
-import { batchesOf, checkStep } from "../../lib/cli/rolling/order";
+import { NoAnswer } from "../../lib/cli/health/reading";
+import { MEMBER_STATES, MemberState } from "../../lib/cli/health/reports";
+import { replacement } from "../../lib/cli/rolling/impact";
+import { Batch, batchesOf } from "../../lib/cli/rolling/order";
+import { refusalOf } from "../../lib/cli/rolling/refusals";
 import { change, tainted } from "../support/operations/fake-terraform";
 import { libraryGlobals } from "./library-globals";
 
@@ -23,7 +26,7 @@ function newNodes(prefix: string, size: number, kind: string, fields = {}): Node
   return nodes as unknown as Nodes;
 }
 
-/** A reading in which the machines of the first nodes have these states in each quorum. */
+/** A cluster in which the machines of the first nodes have these states in each quorum. */
 function healthOf(all: readonly Nodes[], states: Record<string, readonly MemberState[]>, fields = {}): ClusterHealth {
   const [nodes] = all;
   const quorums = Object.entries(states).map(([name, own]) => ({
@@ -44,12 +47,10 @@ function healthOf(all: readonly Nodes[], states: Record<string, readonly MemberS
 
 const votes = (state: MemberState) => state === "leader" || state === "follower";
 
-function refusalOf(...args: Parameters<typeof checkStep>): string | undefined {
-  try {
-    return void checkStep(...args);
-  } catch (error) {
-    return (error as Error).message;
-  }
+const NO_ANSWER = new NoAnswer(new libraryGlobals.Error("x"));
+
+function refusalToReplace(health: ClusterHealth, batch: Batch, volumes: readonly string[], earlier?: Batch): string | undefined {
+  return refusalOf(health, batch, () => replacement(volumes), { earlier })?.message;
 }
 
 describe("a step", () => {
@@ -61,7 +62,7 @@ describe("a step", () => {
     );
     for (const states of all) {
       const allows = (...volumes: string[]) =>
-        refusalOf(healthOf([nodes], { ZooKeeper: states }), nodes.machines.slice(0, 1), volumes) === undefined;
+        refusalToReplace(healthOf([nodes], { ZooKeeper: states }), nodes.machines.slice(0, 1), volumes) === undefined;
       const othersSuffice = states.slice(1).filter(votes).length > size / 2;
       expect([states, allows(), allows("zookeeper")]).toEqual([states, othersSuffice || states[0] === "down", othersSuffice]);
     }
@@ -71,15 +72,44 @@ describe("a step", () => {
     const masters = newNodes("m", 1, "mesos-master", { path: "M" });
     const agents = newNodes("a", 1, "mesos-agent", { services: [{ kind: "agents", masters: "M" }] });
     const refusal = (fields: object, earlier: readonly ClusterMachine[] = []) =>
-      refusalOf(healthOf([masters], {}, { masters: [{ nodes: masters, error: "x" }], ...fields }), agents.machines, [], earlier);
-    expect([refusal({}), refusal({}, agents.machines)]).toEqual(
-      Array(2).fill(expect.stringMatching("^cannot drain a1, because the masters")),
+      refusalToReplace(
+        healthOf([masters], {}, { masters: [{ nodes: masters, report: NO_ANSWER }], ...fields }),
+        agents.machines,
+        [],
+        earlier,
+      );
+    const silent = { reports: new Map([[agents.machines[0], NO_ANSWER]]) };
+    expect([refusal({}), refusal({}, agents.machines), refusal(silent)]).toEqual(
+      Array(3).fill(expect.stringMatching("^cannot drain a1, because the masters")),
     );
-    expect([
-      refusal({}, masters.machines),
-      refusal({ powerOf: () => "stopped" }),
-      refusal({ reports: new Map([[agents.machines[0], new libraryGlobals.Error()]]) }),
-    ]).toEqual([undefined, undefined, undefined]);
+    expect([refusal({}, masters.machines), refusal({ powerOf: () => "stopped" })]).toEqual([undefined, undefined]);
+  });
+
+  test("repairs a member of a lost quorum that also has an agent, unless the plan showed a drain", () => {
+    const nodes = newNodes("n", 3, "mesos-agent", { path: "M", services: [{ kind: "agents", masters: "M" }] });
+    const fields = { masters: [{ nodes, report: NO_ANSWER }] };
+    const [lost, working] = (["down", "leader"] as const).map((state) =>
+      healthOf([nodes], { Masters: ["down", state, "follower"] }, fields),
+    );
+    const refusals = (confirmed: ClusterHealth) =>
+      [replacement(), { endsTasks: "Docker restarts" }].map(
+        (impact) => refusalOf(lost, nodes.machines.slice(0, 1), () => impact, { confirmed })?.what,
+      );
+    expect(refusals(lost)).toEqual([undefined, undefined]);
+    expect(refusals(working)).toEqual(Array(2).fill(expect.stringContaining("the masters do not answer")));
+  });
+
+  test.each<[MemberState[], boolean]>([
+    [["follower", "leader", "follower"], true],
+    [["follower", "leader", "down"], false],
+    [["waiting", "down", "down"], true],
+    [["leader"], true],
+  ])("restarts the first of the members %j: %s", (states, isAllowed) => {
+    const nodes = newNodes("n", states.length, "zookeeper");
+    const refusal = refusalOf(healthOf([nodes], { ZooKeeper: states }), nodes.machines.slice(0, 1), () => ({
+      restarts: ["zookeeper"],
+    }));
+    expect(refusal === undefined).toBe(isAllowed);
   });
 });
 
@@ -95,7 +125,7 @@ describe("the order", () => {
       const health = healthOf(
         [nodes, agents],
         { Masters: ["leader", up, up, up, up, "waiting", up, down], ZooKeeper: [up, "leader", up, up, up, up, down, down] },
-        { marathons: [{}, { report: { leader } }], reports: new Map([[nodes.machines[4], new libraryGlobals.Error()]]) },
+        { marathons: [{}, { report: { leader } }], reports: new Map([[nodes.machines[4], NO_ANSWER]]) },
       );
       const servers = ["n8", "n7", "n6", "n5", "n4", "n3", "n2", "n1"];
       expect(order(health, [...agents.machines, ...nodes.machines])).toEqual([...servers, "a1 a2", "a3"]);
@@ -169,7 +199,7 @@ describe("the selection", () => {
     const nodes = newNodes("n", 1, "other", fields);
     const volumes = ["a", "b"].map((name) => ({ name, id: `vol-${name}` }));
     const machine = Object.assign(nodes.machines[0], { instanceId: "i-2", awaitsUpdateStep, volumes, steps: [] });
-    const reports = new Map(isBroken === true ? [[machine, new libraryGlobals.Error()]] : []);
+    const reports = new Map(isBroken === true ? [[machine, NO_ANSWER]] : []);
     const instances = new Map(isStray === true ? [[machine, { id: "i-3", state: "running" }]] : []);
     const health = healthOf([nodes], {}, { reports, instances, powerOf: () => power });
     const recorded = { nodes: "", instanceId: "i-1", volumes: { a: "vol-a", b: "vol-b" }, ...entry };

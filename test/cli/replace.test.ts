@@ -5,7 +5,7 @@ import { change, tainted } from "../support/operations/fake-terraform";
 import { deployed, DeployedProps } from "./deployed-stack";
 
 const NEW_IMAGE = { image: MachineImage.ami("ami-2") };
-/** Waits end after their second survey. */
+/** Waits end after their second reading. */
 const IMPATIENT = { access: MachineAccess.ssh({ healthTimeout: Duration.seconds(1) }) };
 
 let cluster: FakeCluster;
@@ -242,7 +242,7 @@ describe("health", () => {
     expect(changes()).toEqual(["replace node-2"]);
   });
 
-  test("drains an agent that registers after the survey, and replaces a dead one", async () => {
+  test("drains an agent that registers after the last reading, and replaces a dead one", async () => {
     deploy();
     const [late] = ["agents-0001", "agents-0002"].map((name) => cluster.machine(name).broken.add("mesos-agent"));
     cluster.terraform.before = ({ args }) => void (args.some((arg) => arg.startsWith("-target")) && late.clear());
@@ -250,11 +250,11 @@ describe("health", () => {
     expect(changes()).toEqual([...withAgents("agents-0001"), "drain nothing", ...withAgents("agents-0002").slice(1), "update"]);
   });
 
-  test("counts the unhealthy applications that the report does not list", async () => {
+  test("notices an unhealthy application beyond the 200 that status lists", async () => {
     deploy(IMPATIENT);
     cluster.unhealthyApplications = Array.from({ length: 200 }, (_, index) => `/old-${index}`);
     cluster.onEvent = (event) => void (event === "replace node-2" && cluster.unhealthyApplications.push("/web"));
-    expect(await failure("node-2")).toContain("for marathon: 1 more of its applications are unhealthy");
+    expect(await failure("node-2")).toContain("for application /web: 1 of 2 instances are healthy");
   });
 
   test("stops at an application that a step made unhealthy, but not at one that was unhealthy before", async () => {

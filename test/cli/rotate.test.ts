@@ -7,6 +7,7 @@ import { Fleet, replaceAuthority } from "../../lib/cli/commands/rotate/new-autho
 import { changedPasswords, checkChanges } from "../../lib/cli/commands/rotate/passwords";
 import { checkComplete } from "../../lib/cli/commands/rotate/scope";
 import { Store, StoredCertificates } from "../../lib/cli/commands/rotate/stored-certificates";
+import { NoAnswer } from "../../lib/cli/health/reading";
 import { certificatesIn, isSignedBy, newAuthority, newKey } from "../../lib/cli/secrets/certificates";
 import { keyName, Secrets } from "../../lib/cli/secrets/generated";
 import { run } from "../../lib/cli/subprocess/subprocess";
@@ -192,6 +193,6 @@ test("refuses the credentials of a different account than the machines'", () => 
 });
 
 test("refuses a new authority if no master lists the agents", () => {
-  const health = { cluster: { machines: [], command: String }, masters: [{}] };
+  const health = { cluster: { machines: [], command: String }, masters: [{ report: new NoAnswer(new Error("x")) }] };
   expect(() => checkComplete(health as never, false)).toThrow("no master answered");
 });

@@ -3,7 +3,7 @@ import { FakeCluster } from "../support/operations/fake-cluster";
 import { change, tainted } from "../support/operations/fake-terraform";
 import { withWorkers } from "./deployed-stack";
 
-/** Waits end after their second survey. */
+/** Waits end after their second reading. */
 const IMPATIENT = { access: MachineAccess.ssh({ healthTimeout: Duration.seconds(1) }), maxGracePeriod: Duration.seconds(1) };
 
 let cluster: FakeCluster;

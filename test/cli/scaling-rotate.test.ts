@@ -194,3 +194,31 @@ test("leaves an agent alone that an operator has drained", async () => {
   expect(await rotate("--certificates")).toMatch(/^exit 0/);
   expect(cluster.machine("agents-0001").agent).toBe("drained");
 });
+
+describe("the guarded step", () => {
+  const ofAgent = () => cluster.events.filter((event) => event.endsWith("agents-0001"));
+
+  beforeEach(() => deploy({}, true));
+
+  test.each([1, 2, 3, 4])("drains although answer %d of the masters is lost", async (lost) => {
+    let questions = 0;
+    cluster.withoutCheckpoints = ["batch"];
+    cluster.losesAnswer = (of) => of === "masters" && ++questions === lost;
+    expect(await rotate("--certificates")).toMatch(/^exit 0/);
+    expect(ofAgent()).toEqual(["mark", "drain", "restart", "undrain", "unmark"].map((event) => `${event} agents-0001`));
+  });
+
+  test("restarts no agent while the masters do not answer", async () => {
+    let questions = 0;
+    cluster.losesAnswer = (of) => of === "masters" && ++questions > 1;
+    expect(await rotate("--certificates")).toMatch(/^exit 1\n[^]*the masters do not answer: Connection timed out/);
+    expect(cluster.events.filter((event) => event !== "store")).toEqual(["restart zk-1"]);
+  });
+
+  test("does not reactivate an agent that an operator has drained", async () => {
+    cluster.withoutCheckpoints = ["batch"];
+    cluster.machine("agents-0001").agent = "drained";
+    expect(await rotate("--certificates")).toMatch(/^exit 0/);
+    expect(ofAgent()).toEqual(["restart agents-0001"]);
+  });
+});

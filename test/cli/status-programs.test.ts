@@ -4,6 +4,7 @@ import { once } from "events";
 import { createServer } from "http";
 import { AddressInfo } from "net";
 import { promisify } from "util";
+import { MachineAccess } from "../../lib";
 import { parseReport } from "../../lib/cli/health/reports";
 import { pythonProgram } from "../../lib/core/program";
 import { FakeCluster } from "../support/operations/fake-cluster";
@@ -102,7 +103,7 @@ let cluster: FakeCluster;
 
 beforeAll(async () => {
   cluster = await FakeCluster.start();
-  cluster.deploy(withWorkers({}, { agents: { size: SIZE } }));
+  cluster.deploy(withWorkers({}, { access: MachineAccess.systemsManager(), agents: { size: SIZE } }));
   await once(server.listen({ port: 0, host: "127.0.0.1", backlog: 1000 }), "listening");
 });
 afterAll(() => {
@@ -119,21 +120,21 @@ time.time = lambda now=time.time(): now
 `;
 }
 
-/** Runs the real programs against the server. Returns a list that gets the length of each output. */
-function usePython(python: string): number[] {
-  const lengths: number[] = [];
+/** The commands that `status` has sent beyond one for each question: three machines, the masters, Marathon, and three agents. */
+const furtherParts = () => cluster.requests.filter((request) => request === "aws send-command").length - 8;
+
+/** Runs the real programs against the server. */
+function usePython(python: string): void {
+  cluster.requests = [];
   cluster.runProgram = (script) =>
     new Promise((resolve, reject) => {
-      const child = execFile("sh", (error, stdout) =>
-        error === null ? resolve((lengths.push(stdout.length), stdout)) : reject(error),
-      );
+      const child = execFile("sh", (error, stdout) => (error === null ? resolve(stdout) : reject(error)));
       child.stdin?.end(script.replace("/usr/bin/python3", pythonPath(python)).replace("<<'INPUT'\n", `$&${toServer()}`));
     });
-  return lengths;
 }
 
 test.each(PYTHONS)("%s reports 250 agents with their disks, frameworks, applications, and pods", async (python) => {
-  const lengths = usePython(python);
+  usePython(python);
   const { agents, marathons, problems } = await cluster.status();
   expect(agents).toEqual({ active: SIZE - 4, expected: SIZE + 3 });
   const counts = { "/checked": [1, 2], "/degraded": [1, 2], "/stable": [2, 2], "/suspended": [0, 0], "/unchecked": [2, 2] };
@@ -156,8 +157,8 @@ test.each(PYTHONS)("%s reports 250 agents with their disks, frameworks, applicat
     "1 of the agents: no answer to node-1 about disks or certificates",
     "node-1, node-2, node-3: no scheduled backup",
   ]);
-  // Systems Manager returns 24,000 characters.
-  expect(Math.max(...lengths)).toBeLessThan(12_000);
+  // Systems Manager returns 24,000 characters at a time.
+  expect(furtherParts()).toBeLessThanOrEqual(2);
 });
 
 test.each(PYTHONS)(
@@ -205,6 +206,17 @@ test.each(PYTHONS)(
   },
 );
 
+test("counts the healthy instances of all versions for the guarded step", async () => {
+  const tasksStats = { withOutdatedConfig: { stats: { counts: { running: 2, healthy: 2 } } } };
+  const original = { ...DOCUMENTS };
+  const apps = [{ id: "/web", instances: 4, tasksRunning: 4, tasksHealthy: 3, healthChecks: [{}], tasksStats }];
+  Object.assign(DOCUMENTS, { "/v2/apps": { apps }, "/v2/pods/::status": [] });
+  const running = promisify(execFile)(pythonPath(PYTHONS[0]), ["-c", toServer() + pythonProgram("cli.status.marathon")]);
+  running.child.stdin?.end(JSON.stringify({ endpoints: [`http://node-3.${DOMAIN}:8080`], seconds: 0 }));
+  const { stdout } = await running.finally(() => Object.assign(DOCUMENTS, original));
+  expect(parseReport(stdout)).toMatchObject({ listed: [["/web", 1, 4, 3]] });
+});
+
 test("finds the frameworks that have tasks and no checkpoints", () => {
   const masters = { hosts: [`node-2.${DOMAIN}`], port: 5050, scheme: "http" };
   const input = JSON.stringify({ masters, checkpoints: true, inspect: false, new: "" });
@@ -213,13 +225,13 @@ test("finds the frameworks that have tasks and no checkpoints", () => {
   return expect(running.then(({ stdout }) => parseReport(stdout))).resolves.toMatchObject({ withoutCheckpoints: ["batch"] });
 });
 
-test("counts 5,000 unhealthy applications within the limit of Systems Manager", async () => {
-  const lengths = usePython(PYTHONS[0]);
+test("counts 5,000 unhealthy applications with few commands of Systems Manager", async () => {
+  usePython(PYTHONS[0]);
   const ids = Array.from({ length: 5000 }, (_, index) => createHash("md5").update(String(index)).digest("hex"));
   const original = { ...DOCUMENTS };
   Object.assign(DOCUMENTS, { "/slaves": { slaves: [] }, "/v2/apps": { apps: ids.map((id) => ({ id, instances: 1 })) } });
   const { stdout } = await cluster.project.run("status").finally(() => Object.assign(DOCUMENTS, original));
   expect(stdout).toContain("1 of 5002 applications healthy");
   expect(stdout).toContain("\n4982 more; --json lists the first 200\n");
-  expect(Math.max(...lengths)).toBeLessThan(12_000);
+  expect(furtherParts()).toBeLessThanOrEqual(6);
 });

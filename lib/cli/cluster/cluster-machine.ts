@@ -85,6 +85,10 @@ export class ClusterMachine {
     return JSON.parse(text.replace(/<hostname>/g, this.hostname).replace(/<private_ip>/g, this.address));
   }
 
+  public get hasAgent(): boolean {
+    return this.manifest.checks.some(({ kind }) => kind === "mesos-agent");
+  }
+
   private own(address: string): string {
     return withKey(address, this.nodes.kind === "pool" ? this.hostname : undefined);
   }

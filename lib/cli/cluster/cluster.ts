@@ -130,12 +130,12 @@ export class Cluster {
    */
   public pendingIn({ changes }: Plan, stack: DeployedStack): Change[] {
     const listed = new Set(stack.repeatedSteps);
-    const ofFresh = new Set(
+    const awaited = new Set(
       this.machines.flatMap((machine) => (machine.nodes.stack === stack && machine.awaitsUpdateStep ? machine.steps : [])),
     );
     return changes.filter(
       (change) =>
-        !listed.has(resourceOf(change)) || !followsReplacement(change) || (isTainted(change) && !ofFresh.has(change.address)),
+        !listed.has(resourceOf(change)) || !followsReplacement(change) || (isTainted(change) && !awaited.has(change.address)),
     );
   }
 

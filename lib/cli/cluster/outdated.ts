@@ -1,4 +1,5 @@
-import { Nodes } from "./cluster";
+import type { OperationsManifest } from "../../nodes/updates/operations-manifest";
+import { Cluster, DeployedStack } from "./cluster";
 import { ClusterMachine } from "./cluster-machine";
 import { Plan } from "./plan";
 import { ScalingPool } from "./scaling-pool";
@@ -11,24 +12,34 @@ const PROPERTIES = {
   kms_key_id: "rootVolumeKmsKeyId",
 } as const;
 
-/** The fixed machines that only a new instance brings up to date, each with its differences in words. */
-export async function outdatedMachines(nodes: Nodes, plan: Plan): Promise<Map<ClusterMachine, string>> {
-  const wanted = (await nodes.newInstance(plan.state)) ?? {};
-  const reasonsOf = (machine: ClusterMachine) => {
-    const { instance } = machine;
-    if (instance === undefined) {
-      return [];
-    }
-    const [disk] = (instance.root_block_device ?? []) as Attributes[];
-    const differences = (Object.keys(PROPERTIES) as Array<keyof typeof PROPERTIES>).flatMap((name) => {
-      const actual = (name === "kms_key_id" ? disk : instance)?.[name];
-      return !wanted[name] || wanted[name] === actual ? [] : `${PROPERTIES[name]} ${actual || "none"} -> ${wanted[name]}`;
-    });
-    return differences.length === 0 && hasOldConfiguration(machine) ? ["configuration"] : differences;
-  };
-  return new Map(
-    nodes.machines.map((machine) => [machine, reasonsOf(machine).join(", ")] as const).filter(([, reason]) => reason !== ""),
-  );
+/** The fixed machines and the pools of a stack that only new instances bring up to date, each with its differences in words. */
+export async function outdatedIn(
+  cluster: Cluster,
+  stack: DeployedStack,
+  plan: Plan,
+): Promise<Map<ClusterMachine | ScalingPool, string>> {
+  const found: Array<readonly [ClusterMachine | ScalingPool, string]> = [];
+  for (const nodes of cluster.nodes.filter((each) => each.stack === stack)) {
+    const wanted = (await nodes.newInstance(plan.state)) ?? {};
+    found.push(...nodes.machines.map((machine) => [machine, differencesOf(machine, wanted).join(", ")] as const));
+  }
+  for (const pool of cluster.pools.filter(({ nodes }) => nodes.stack === stack)) {
+    found.push([pool, await newerImage(pool, plan)]);
+  }
+  return new Map(found.filter(([, reason]) => reason !== ""));
+}
+
+function differencesOf(machine: ClusterMachine, wanted: NonNullable<OperationsManifest["newInstance"]>): string[] {
+  const { instance } = machine;
+  if (instance === undefined) {
+    return [];
+  }
+  const [disk] = (instance.root_block_device ?? []) as Attributes[];
+  const differences = (Object.keys(PROPERTIES) as Array<keyof typeof PROPERTIES>).flatMap((name) => {
+    const actual = (name === "kms_key_id" ? disk : instance)?.[name];
+    return !wanted[name] || wanted[name] === actual ? [] : `${PROPERTIES[name]} ${actual || "none"} -> ${wanted[name]}`;
+  });
+  return differences.length === 0 && hasOldConfiguration(machine) ? ["configuration"] : differences;
 }
 
 /** A machine as its Auto Scaling group describes it. */
@@ -53,10 +64,10 @@ export function isOutdatedInGroup(
 }
 
 /** The difference in words, if a lookup finds a newer image than a pool keeps, and no deployment would renew it. */
-export async function outdatedImage({ nodes, image, manifest }: ScalingPool, plan: Plan): Promise<string | undefined> {
+async function newerImage({ nodes, image, manifest }: ScalingPool, plan: Plan): Promise<string> {
   const { ami = image } = (await nodes.newInstance(plan.state)) ?? {};
   const isPending = plan.changes.some(({ address }) => address === manifest.configuration);
-  return ami === image || isPending ? undefined : `${PROPERTIES.ami} ${image} -> ${ami}`;
+  return ami === image || isPending ? "" : `${PROPERTIES.ami} ${image} -> ${ami}`;
 }
 
 /** Without `access`, a resource has the digest of the configuration that the instance booted with. */

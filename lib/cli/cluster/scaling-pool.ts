@@ -68,7 +68,7 @@ export class ScalingPool {
     return this.addresses.some((address) => pending.has(address) && !this.manifest.steps.includes(address));
   }
 
-  /** Returns the same object for a machine each time, so that surveys can be compared. */
+  /** Returns the same object for a machine each time, so that two states of the cluster can be compared. */
   public member(instanceId: string, address: string | undefined): PoolMember {
     const member = this.members.get(instanceId) ?? new PoolMember(this, instanceId);
     this.members.set(instanceId, member);

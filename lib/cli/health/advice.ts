@@ -2,6 +2,7 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { shellCommand } from "../cluster/remote";
 import { ClusterHealth } from "./cluster-health";
+import { ifAnswered } from "./reading";
 
 /** The next command for machines of one group or pool that have the same problem. */
 export type Advice = (machines: readonly ClusterMachine[]) => string;
@@ -27,7 +28,8 @@ export function forDisk(path: string): Advice {
 
 /** The mount point of a disk that is full enough to stop the machine's services. */
 export function fullDiskOf(health: ClusterHealth, machine: ClusterMachine): string | undefined {
-  return health.reportOf(machine)?.disks.find(({ path, percent }) => percent >= DISK_PERCENT.failed && !isBoot(path))?.path;
+  return ifAnswered(health.reportOf(machine))?.disks.find(({ path, percent }) => percent >= DISK_PERCENT.failed && !isBoot(path))
+    ?.path;
 }
 
 /** Whether a service is a member of a quorum, and does not run at all. */

@@ -6,6 +6,7 @@ import { Cluster, Nodes } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { PoolMember, ScalingPool } from "../cluster/scaling-pool";
 import { mapConcurrently } from "../subprocess/subprocess";
+import { ifAnswered, NoAnswer, Reading, readingOf } from "./reading";
 import {
   AgentState,
   askMachine,
@@ -33,11 +34,14 @@ export interface Quorum {
   readonly leader?: ClusterMachine;
 }
 
-/** The report of a service, with the machine that gave it, or the reason why there is none. */
-export type Answer<Report> = { readonly nodes: Nodes } & (
-  | { readonly report: Report; readonly from: ClusterMachine; readonly error?: undefined }
-  | { readonly report?: undefined; readonly from?: ClusterMachine; readonly error: string }
-);
+/** The report of a service, with the machine that was asked. None is asked if the service is healthy on none. */
+export interface Answer<Report> {
+  readonly nodes: Nodes;
+  readonly from?: ClusterMachine;
+  readonly report: Reading<Report>;
+}
+
+const NOT_ASKED = new NoAnswer(new Error("not asked"));
 
 /** Nodes of this size get one connection for each machine, unless they are agents. */
 const MAX_ASKED = 20;
@@ -56,18 +60,18 @@ export function areServers({ machines, services }: Nodes): boolean {
   );
 }
 
-/** Whether a reading connects to each of the machines. It learns of agents from the masters. */
+/** Whether `ClusterHealth` connects to each of the machines. The masters report the agents. */
 export function areAsked(nodes: Nodes): boolean {
   return areServers(nodes) || (agentsOf(nodes) === undefined && nodes.machines.length <= MAX_ASKED);
 }
 
-/** The state of a running cluster at one moment. The number of its requests does not depend on the number of agents. */
+/** The state of a running cluster at one moment. It sends no request for each agent. */
 export class ClusterHealth {
   public static async of(cluster: Cluster, questions: MesosQuestions = {}): Promise<ClusterHealth> {
-    const health = new ClusterHealth(cluster);
+    const health = new ClusterHealth(cluster, questions);
     [health.instances] = await Promise.all([
-      describeInstances(cluster.machines).catch((error: Error) => error),
-      ...cluster.pools.map(async (pool) => health.groups.set(pool, await describeGroup(pool).catch((error: Error) => error))),
+      readingOf(describeInstances(cluster.machines)),
+      ...cluster.pools.map(async (pool) => health.groups.set(pool, await readingOf(describeGroup(pool)))),
     ]);
     const hasOtherServices = ({ checks }: ClusterMachine) => checks.some(({ kind }) => kind !== "mesos-agent");
     const asked = new Set([
@@ -76,7 +80,7 @@ export class ClusterHealth {
     ]);
     const reports = await mapConcurrently(
       [...asked].filter((machine) => machine.nodes.access !== undefined && !health.isOff(machine)),
-      async (machine) => [machine, await askMachine(machine).catch((error: Error) => error)] as const,
+      async (machine) => [machine, await readingOf(askMachine(machine))] as const,
       10,
     );
     reports.forEach(([machine, report]) => health.reports.set(machine, report));
@@ -102,17 +106,25 @@ export class ClusterHealth {
     return health;
   }
 
-  public instances: ReadonlyMap<ClusterMachine, Ec2Instance> | Error = new Map();
-  public readonly groups = new Map<ScalingPool, GroupState | Error>();
+  public instances: Reading<ReadonlyMap<ClusterMachine, Ec2Instance>> = new Map();
+  public readonly groups = new Map<ScalingPool, Reading<GroupState>>();
   /** The machines that were asked. */
-  public readonly reports = new Map<ClusterMachine, MachineReport | Error>();
+  public readonly reports = new Map<ClusterMachine, Reading<MachineReport>>();
   public quorums: readonly Quorum[] = [];
   public masters: ReadonlyArray<Answer<MesosReport>> = [];
   public marathons: ReadonlyArray<Answer<MarathonReport> & { readonly marathon: MarathonManifest }> = [];
 
-  private constructor(public readonly cluster: Cluster) {
+  private constructor(
+    public readonly cluster: Cluster,
+    private readonly questions: MesosQuestions,
+  ) {
     // The answers can arrive in any order.
-    cluster.pools.forEach((pool) => this.groups.set(pool, new Error("not asked")));
+    cluster.pools.forEach((pool) => this.groups.set(pool, NOT_ASKED));
+  }
+
+  /** Reads the cluster again, with the same question about checkpoints. */
+  public again(replaced?: readonly ClusterMachine[]): Promise<ClusterHealth> {
+    return ClusterHealth.of(this.cluster, { checkpoints: this.questions.checkpoints, replaced });
   }
 
   /** The fixed machines, and those that Auto Scaling groups have in service. */
@@ -120,33 +132,24 @@ export class ClusterHealth {
     return [...this.cluster.machines, ...this.cluster.pools.flatMap((pool) => this.runningIn(pool))];
   }
 
-  /** Undefined if AWS does not answer. */
-  public groupOf(pool: ScalingPool): GroupState | undefined {
-    const group = this.groups.get(pool);
-    return group instanceof Error ? undefined : group;
+  public groupOf(pool: ScalingPool): Reading<GroupState> {
+    return this.groups.get(pool) ?? NOT_ASKED;
   }
 
-  public requireGroup(pool: ScalingPool): GroupState {
-    const group = this.groups.get(pool) as GroupState | Error;
-    if (group instanceof Error) {
-      throw group;
-    }
-    return group;
-  }
-
+  /** The machines that are known to be in service. */
   public runningIn(pool: ScalingPool): PoolMember[] {
     const group = this.groupOf(pool);
-    return group === undefined ? [] : membersIn(group, "running");
+    return group instanceof NoAnswer ? [] : membersIn(group, "running");
   }
 
   /** A machine that has left counts as leaving. Undefined if AWS does not answer. */
   public phaseOf(member: PoolMember): Phase | undefined {
     const group = this.groupOf(member.pool);
-    return group && (group.phases.get(member) ?? "leaving");
+    return group instanceof NoAnswer ? undefined : (group.phases.get(member) ?? "leaving");
   }
 
   public instanceOf(machine: ClusterMachine): Ec2Instance | undefined {
-    return this.instances instanceof Error ? undefined : this.instances.get(machine);
+    return ifAnswered(this.instances)?.get(machine);
   }
 
   /** The state of its instance, `terminated` if it has none, or its phase in a group. Undefined for an existing host, and if AWS does not answer. */
@@ -157,28 +160,34 @@ export class ClusterHealth {
     if (machine instanceof PoolMember) {
       return this.phaseOf(machine);
     }
-    const isKnown = !(this.instances instanceof Error) || machine.instance === undefined;
+    const isKnown = !(this.instances instanceof NoAnswer) || machine.instance === undefined;
     return this.instanceOf(machine)?.state ?? (isKnown ? "terminated" : undefined);
   }
 
-  /** Whether its instance is known not to run. */
+  /** Whether its instance is known not to run, or to be out of service in its group. */
   public isOff(machine: ClusterMachine): boolean {
     return (this.powerOf(machine) ?? "running") !== "running";
   }
 
-  public reportOf(machine: ClusterMachine): MachineReport | undefined {
-    const report = this.reports.get(machine);
-    return report instanceof Error ? undefined : report;
+  /** Whether its services can be running. Those of a machine in standby do. */
+  public mayRun(machine: ClusterMachine): boolean {
+    return !this.isOff(machine) || this.powerOf(machine) === "standby";
+  }
+
+  public reportOf(machine: ClusterMachine): Reading<MachineReport> {
+    return this.reports.get(machine) ?? NOT_ASKED;
   }
 
   /** The settings that a machine runs with, or those of the stack if it does not answer. */
   public checksOf(machine: ClusterMachine): readonly HealthCheck[] {
-    return this.reportOf(machine)?.checks ?? machine.checks;
+    return ifAnswered(this.reportOf(machine))?.checks ?? machine.checks;
   }
 
   /** Whether a machine reports a service as healthy. */
   public runs(machine: ClusterMachine, service: string): boolean {
-    return this.reportOf(machine)?.services.some(({ name, problem }) => name === service && problem === null) === true;
+    return (
+      ifAnswered(this.reportOf(machine))?.services.some(({ name, problem }) => name === service && problem === null) === true
+    );
   }
 
   /** The answer of the masters that these agents register with. */
@@ -187,25 +196,30 @@ export class ClusterHealth {
     return this.masters.find((answer) => answer.nodes.path === path);
   }
 
-  /** Undefined if it has no agent, or if the masters do not answer. */
-  public agentState(machine: ClusterMachine): AgentState | "not registered" | undefined {
-    const { report } = this.mastersOf(machine.nodes) ?? {};
+  /** `unknown` if the masters do not answer. Undefined if it has no agent, or if this app has no `access` to its masters. */
+  public agentState(machine: ClusterMachine): AgentState | "not registered" | "unknown" | undefined {
+    const masters = this.mastersOf(machine.nodes);
     // Only some of the existing hosts can have agents.
-    if (machine.nodes.kind === "hosts" && !machine.checks.some(({ kind }) => kind === "mesos-agent")) {
+    if (masters?.nodes.access === undefined || (machine.nodes.kind === "hosts" && !machine.hasAgent)) {
       return undefined;
     }
-    return report && (report.agents.get(machine.fqdn) ?? "not registered");
+    return masters.report instanceof NoAnswer ? "unknown" : (masters.report.agents.get(machine.fqdn) ?? "not registered");
   }
 
-  /** Whether a drained agent still has tasks or operations. */
+  /** Whether the masters report an agent that is not active. */
+  public lacksAgent(machine: ClusterMachine): boolean {
+    return !["active", "unknown", undefined].includes(this.agentState(machine));
+  }
+
+  /** Whether a drained agent is known to have tasks or operations. */
   public isDraining(machine: ClusterMachine): boolean {
-    return this.mastersOf(machine.nodes)?.report?.draining.has(machine.fqdn) === true;
+    return ifAnswered(this.mastersOf(machine.nodes)?.report)?.draining.has(machine.fqdn) === true;
   }
 
   /** A machine can have begun to leave between the answers of AWS and of the masters. */
   private async noteDepartures(pool: ScalingPool): Promise<void> {
     const before = this.groupOf(pool);
-    if (before === undefined || this.runningIn(pool).every((member) => (this.agentState(member) ?? "active") === "active")) {
+    if (before instanceof NoAnswer || !this.runningIn(pool).some((member) => this.lacksAgent(member))) {
       return;
     }
     const after = await describeGroup(pool).catch(() => before);
@@ -223,12 +237,10 @@ export class ClusterHealth {
   ): Promise<Answer<Report>> {
     const from = nodes.machines.find((machine) => this.runs(machine, service));
     if (from === undefined) {
-      return { nodes, error: nodes.access === undefined ? "its machines have no `access`" : "it is healthy on no machine" };
+      const reason = nodes.access === undefined ? "its machines have no `access`" : "it is healthy on no machine";
+      return { nodes, report: new NoAnswer(new Error(reason)) };
     }
-    return question(from).then(
-      (report) => ({ nodes, from, report }),
-      ({ message }: Error) => ({ nodes, from, error: message }),
-    );
+    return { nodes, from, report: await readingOf(question(from)) };
   }
 
   private quorumsOf(nodes: Nodes): Quorum[] {
@@ -244,7 +256,7 @@ export class ClusterHealth {
         const { service } = check;
         const machines = nodes.machines.filter((machine) => machine.checks.some((each) => each.service === service));
         const views = machines.map(
-          (machine) => this.reportOf(machine)?.services.find(({ name }) => name === service)?.members ?? {},
+          (machine) => ifAnswered(this.reportOf(machine))?.services.find(({ name }) => name === service)?.members ?? {},
         );
         // A machine that commands cannot reach can still vote, so the other members' view counts too.
         const stateOf = (machine: ClusterMachine) =>
@@ -256,7 +268,7 @@ export class ClusterHealth {
           machines.filter((machine) => states.some((state) => state === members.get(machine)));
         const [leader] = withState("leader");
         const deployed = machines
-          .flatMap((machine) => this.reportOf(machine)?.checks ?? [])
+          .flatMap((machine) => ifAnswered(this.reportOf(machine))?.checks ?? [])
           .flatMap((each) => (each.kind === check.kind ? each.quorum : []));
         return {
           name: QUORUM_NAMES[check.kind],

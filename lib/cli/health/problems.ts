@@ -17,7 +17,8 @@ import {
   isNeeded,
   quorumsWork,
 } from "./advice";
-import { ClusterHealth } from "./cluster-health";
+import { Answer, ClusterHealth } from "./cluster-health";
+import { ifAnswered, NoAnswer } from "./reading";
 
 /** What can fail. Each can cause failures of the later ones. */
 const LAYERS = ["machine", "disk", "certificate", "ZooKeeper", "Masters", "service", "application"] as const;
@@ -72,16 +73,16 @@ export function notChecked(subject: Problem["subject"], error: Error): Problem {
  * @param booting machines that need not answer yet
  */
 export function connectionFailure({ reports }: ClusterHealth, booting: readonly ClusterMachine[] = []): Failure | undefined {
-  const first = [...reports].find(([machine]) => !booting.includes(machine));
-  if (
-    first === undefined ||
-    [...reports.values()].some((report) => !(report instanceof Error) || report instanceof MachineBusy)
-  ) {
+  const errors = [...reports].flatMap(([machine, report]) =>
+    report instanceof NoAnswer && !(report.error instanceof MachineBusy) ? { machine, error: report.error } : [],
+  );
+  const first = errors.find(({ machine }) => !booting.includes(machine));
+  if (first === undefined || errors.length < reports.size) {
     return undefined;
   }
-  const [machine, error] = first;
+  const { machine, error } = first;
   const advice = error instanceof NoCredentials ? CHECK_CREDENTIALS : `make this work: ${connectionTest(machine)}`;
-  const { what = (error as Error).message, fix = advice } = error as Partial<Failure>;
+  const { what = error.message, fix = advice } = error as Partial<Failure>;
   return new Failure(`cannot reach any machine, such as ${machine.hostname}: ${what}`, fix);
 }
 
@@ -136,7 +137,7 @@ export function machineProblems(health: ClusterHealth, machine: ClusterMachine, 
   if (outage !== undefined) {
     return [failed(machine, ...outage, "machine")];
   }
-  const { services = [] } = health.reportOf(machine) ?? {};
+  const { services = [] } = ifAnswered(health.reportOf(machine)) ?? {};
   return [
     ...services.flatMap(({ name, problem }) => (problem === null ? [] : unhealthyService(health, machine, name, problem))),
     ...agentProblems(health, machine, allowsDrained),
@@ -162,10 +163,12 @@ function outageOf(health: ClusterHealth, machine: ClusterMachine): [what: string
     return [`the instance is ${power}`, { stopped: ec2("start"), terminated: replace }[String(power)] ?? wait];
   }
   const report = health.reports.get(machine);
-  if (report instanceof MachineBusy) {
-    return [`is busy: ${report.message}`, wait];
+  if (!(report instanceof NoAnswer)) {
+    return undefined;
   }
-  return report instanceof Error ? [`cannot be reached: ${report.message}`, orReplace(health, "systemctl --failed")] : undefined;
+  return report.error instanceof MachineBusy
+    ? [`is busy: ${report.error.message}`, wait]
+    : [`cannot be reached: ${report.error.message}`, orReplace(health, "systemctl --failed")];
 }
 
 /** Runs a command on the first machine, or replaces those that their quorums can spare. */
@@ -197,8 +200,8 @@ function unhealthyService(health: ClusterHealth, machine: ClusterMachine, servic
 }
 
 function agentProblems(health: ClusterHealth, machine: ClusterMachine, allowsDrained: boolean): Problem[] {
-  const state = health.agentState(machine) ?? "active";
-  if (state === "active" || (state === "drained" && allowsDrained)) {
+  const state = health.agentState(machine);
+  if (!health.lacksAgent(machine) || (state === "drained" && allowsDrained)) {
     return [];
   }
   if (state === "drained") {
@@ -235,17 +238,17 @@ function quorumProblems(health: ClusterHealth): Problem[] {
 
 function serviceProblems(health: ClusterHealth): Problem[] {
   const log = (from: ClusterMachine, service: string) => () => inShell(`sudo journalctl -u ${service}`)([from]);
-  const unanswered = (name: string, service: string, { nodes, from, error }: ClusterHealth["masters" | "marathons"][number]) => {
+  const unanswered = (name: string, service: string, { nodes, from }: Answer<unknown>, { error }: NoAnswer) => {
     if (nodes.access === undefined) {
-      return [warning(`${name} on ${nodes.path}`, `not checked: ${error}`, () => "set `access`, and deploy the stack")];
+      return [warning(`${name} on ${nodes.path}`, `not checked: ${error.message}`, () => "set `access`, and deploy the stack")];
     }
     // Without a healthy machine, the machines have their own problems.
-    return from === undefined ? [] : [failed(`${name} on ${nodes.path}`, `no answer: ${error}`, log(from, service))];
+    return from === undefined ? [] : [failed(`${name} on ${nodes.path}`, `no answer: ${error.message}`, log(from, service))];
   };
   return [
     ...health.masters.flatMap((answer) =>
-      answer.report === undefined
-        ? unanswered("Masters", "mesos-master", answer)
+      answer.report instanceof NoAnswer
+        ? unanswered("Masters", "mesos-master", answer, answer.report)
         : answer.report.frameworks
             .filter(({ connected }) => !connected)
             .map(({ name, id }) =>
@@ -258,12 +261,12 @@ function serviceProblems(health: ClusterHealth): Problem[] {
     ),
     ...health.marathons.flatMap((answer) => {
       const { service } = answer.marathon;
-      if (answer.report === undefined) {
-        return unanswered("Marathon", service, answer);
+      if (answer.report instanceof NoAnswer) {
+        return unanswered("Marathon", service, answer, answer.report);
       }
+      const { leader: host, unhealthy, deployments = [] } = answer.report;
       const leader =
-        answer.nodes.machines.find(({ fqdn, address }) => [fqdn, address].includes(answer.report.leader)) ?? answer.from;
-      const { unhealthy, deployments = [] } = answer.report;
+        answer.nodes.machines.find(({ fqdn, address }) => [fqdn, address].includes(host)) ?? (answer.from as ClusterMachine);
       const inLog = (id: string) => log(leader, `${service} | grep ${id}`);
       return [
         ...unhealthy.map(({ id, healthy, wanted, outdated = 0 }) => {

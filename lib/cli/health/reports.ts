@@ -4,6 +4,7 @@ import { HEALTH_RECORD } from "../../in-place-update/health";
 import type { HealthCheck, MesosMasterHealth } from "../../machine/health-check";
 import type { MarathonManifest } from "../../nodes/updates/operations-manifest";
 import { ClusterMachine } from "../cluster/cluster-machine";
+import { clientOn } from "../cluster/frameworks";
 import { runProgram } from "../cluster/remote";
 
 /** From best to worst. A waiting member runs, but does not vote. */
@@ -34,8 +35,8 @@ export interface MesosReport {
   /** The drained agents that still have tasks or operations. */
   readonly draining: ReadonlySet<string>;
   readonly frameworks: ReadonlyArray<{ readonly name: string; readonly id: string; readonly connected: boolean }>;
-  /** Names of the frameworks with tasks that a restart of their agent ends. Empty unless `checkpoints` asks for them. */
-  readonly withoutCheckpoints: readonly string[];
+  /** Names of the frameworks with tasks that a restart of their agent ends. Undefined unless `checkpoints` asks for them. */
+  readonly withoutCheckpoints?: readonly string[];
   readonly disks: ReadonlyArray<readonly [agent: string, percent: number]>;
   readonly certificates: ReadonlyArray<readonly [agent: string, expires: number]>;
   /** The number of agents that did not report their disk or their certificate. */
@@ -45,8 +46,8 @@ export interface MesosReport {
 export interface MarathonReport {
   readonly leader: string;
   readonly applications: number;
-  /** The first applications and pods, by ID. */
-  readonly listed?: ReadonlyArray<readonly [id: string, healthy: number, wanted: number]>;
+  /** All applications and pods, by ID. `healthy` counts the current version, and `serving` the healthy instances of all versions. */
+  readonly listed: ReadonlyArray<readonly [id: string, healthy: number, wanted: number, serving: number]>;
   readonly unhealthyCount: number;
   /** The first of them, by ID. `healthy` counts the current version, and `outdated` the running instances of older ones. */
   readonly unhealthy: ReadonlyArray<{
@@ -79,8 +80,6 @@ export async function askMesos(
   checks: readonly HealthCheck[],
   { checkpoints = false, inspect = false, replaced = [] }: MesosQuestions,
 ): Promise<MesosReport> {
-  type Ranges = Record<string, Array<[first: string, following: number]>>;
-  type Distances = Record<string, Record<string, number[]>>;
   const input = {
     masters: mastersInput(master, checks),
     acls: ["getEndpoints"],
@@ -88,42 +87,18 @@ export async function askMesos(
     inspect,
     new: replaced.map(({ fqdn }) => fqdn).join(" "),
   };
-  const { addresses, ...report } = await ask<Omit<MesosReport, "agents" | "draining"> & { agents: Ranges; addresses: Distances }>(
-    master,
-    "mesos",
-    input,
-  );
-  const nameAfter = (first: string, offset: number) =>
-    first.replace(/^([^.]*-)(\d{4})\./, (_, prefix, number) => `${prefix}${String(Number(number) + offset).padStart(4, "0")}.`);
-  const agents = Object.entries(report.agents).flatMap(([state, ranges]) =>
-    ranges.flatMap(([first, following]) =>
-      Array.from({ length: following + 1 }, (_, offset) => [nameAfter(first, offset), state] as const),
-    ),
-  );
-  const ofEc2 = Object.entries(addresses).flatMap(([state, domains]) =>
-    Object.entries(domains).flatMap(([domain, distances]) => ec2Names(distances, domain).map((name) => [name, state] as const)),
-  );
-  const all = [...agents, ...ofEc2];
+  type Listed = Omit<MesosReport, "agents" | "draining"> & { agents: Record<string, AgentState | "draining"> };
+  const report = await ask<Listed>(master, "mesos", input);
+  const agents = Object.entries(report.agents);
   return {
     ...report,
-    agents: new Map(all.map(([name, state]) => [name, (state === "draining" ? "drained" : state) as AgentState])),
-    draining: new Set(all.flatMap(([name, state]) => (state === "draining" ? name : []))),
+    agents: new Map(agents.map(([name, state]) => [name, state === "draining" ? "drained" : state])),
+    draining: new Set(agents.flatMap(([name, state]) => (state === "draining" ? name : []))),
   };
 }
 
-/** Reverses `address_distances()` in `programs/cli/status/mesos.py`. */
-function ec2Names(distances: readonly number[], domain: string): string[] {
-  let address = 0;
-  return distances.map((distance) => {
-    address += distance;
-    return `ip-${[24, 16, 8, 0].map((bits) => (address >>> bits) & 255).join("-")}.${domain}`;
-  });
-}
-
 export function askMarathon(machine: ClusterMachine, { client }: MarathonManifest): Promise<MarathonReport> {
-  // An instance on a machine that is down would use up the time.
-  const endpoints = ownFirst(client.endpoints, (url) => url.includes(`//${machine.fqdn}:`));
-  return ask(machine, "marathon", { ...client, endpoints, seconds: 0 });
+  return ask(machine, "marathon", { ...clientOn(machine, client), seconds: 0 });
 }
 
 /** The field `masters` in the input of `programs/api/mesos_client.py`, on one of the masters' machines. */
@@ -133,7 +108,7 @@ export function mastersInput({ fqdn }: ClusterMachine, checks: readonly HealthCh
     throw new Error("cannot verify the masters' certificates without `tls` or libprocess.sslCaFile");
   }
   return {
-    hosts: ownFirst(names, (name) => name === fqdn),
+    hosts: [...names.filter((name) => name === fqdn), ...names.filter((name) => name !== fqdn)],
     port: Number(url.replace(/.*:/, "")),
     scheme: url.replace(/:.*/, ""),
     tls: tls && { authority: tls.authority, certificate: tls.certificate, key: tls.key },
@@ -142,15 +117,11 @@ export function mastersInput({ fqdn }: ClusterMachine, checks: readonly HealthCh
   };
 }
 
-function ownFirst(items: readonly string[], isOwn: (item: string) => boolean): string[] {
-  return [...items.filter(isOwn), ...items.filter((item) => !isOwn(item))];
-}
-
 async function ask<Report>(machine: ClusterMachine, name: "machine" | "mesos" | "marathon", input: object): Promise<Report> {
   const output = await runProgram(
     machine,
     { program: pythonProgram(`cli.status.${name}`), input: () => input },
-    { seconds: name === "mesos" ? 120 : 60 },
+    { seconds: name === "mesos" ? 120 : 60, hasLongOutput: name !== "machine" },
   );
   return parseReport(output);
 }

@@ -1,67 +1,89 @@
 import { agentsProgram, DrainCommand, SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } from "../../mesos/operator-api/programs";
-import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
-import { runProgram } from "../cluster/remote";
+import { runProgram, runScript } from "../cluster/remote";
 import { Failure } from "../failure";
-import { mastersInput } from "../health/reports";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
+import { mastersInput } from "../health/reports";
+import { mapConcurrently } from "../subprocess/subprocess";
 import { withReminders } from "../terminal/progress";
 import { FailureSummary } from "./failure-summary";
+import { Impact } from "./impact";
 import { Batch, byNodes } from "./order";
 
-/**
- * Drains the agents among the machines of a batch, like a rolling update, and waits for Marathon's applications.
- *
- * @param reason why all tasks end. Without it, only the agents restart, and only those with tasks without checkpoints are drained
- */
-export async function drain(health: ClusterHealth, batch: Batch, summary: FailureSummary, reason?: string): Promise<void> {
-  // An agent can register again after the reading. The drain looks for itself, and skips those that are still away.
-  const agents = batch.filter(
-    (machine) => isRegistered(health, machine) || (health.agentState(machine) !== undefined && !health.isOff(machine)),
-  );
-  agents.forEach((agent) => summary.drained.add(agent));
-  await changeAgents("drain", health, agents, batch, reason);
-}
+/** This file on a machine says that a command has drained its agent. The masters cannot tell that from an operator's drain. */
+const DRAINED_MARK = "/var/lib/mesos-constructs/drained";
 
-/** Reactivates the registered agents among machines, and waits for Marathon's applications. If no master answers, they stay in the summary. */
-export async function reactivate(
-  health: ClusterHealth,
-  machines: readonly ClusterMachine[],
-  summary: FailureSummary,
-): Promise<void> {
-  noteDrained(health, machines, summary);
-  for (const batch of byNodes(machines)) {
-    const agents = batch.filter((machine) => isRegistered(health, machine));
-    await changeAgents("undrain", health, agents, batch);
-    agents.forEach((agent) => summary.drained.delete(agent));
+/** The agents that a run has drained, and must reactivate. Only the guarded step uses this. */
+export class Drains {
+  /** The machines with the mark. */
+  public readonly marked = new Set<ClusterMachine>();
+  /** The agents that no master listed when it was time to reactivate them. */
+  public readonly overdue = new Set<ClusterMachine>();
+
+  public constructor(private readonly summary: FailureSummary) {}
+
+  /** Notes the agents that can be drained now. */
+  public note(health: ClusterHealth, machines: Batch): void {
+    machines
+      .filter((machine) => ["drained", "unknown"].includes(health.agentState(machine) ?? ""))
+      .forEach((machine) => this.summary.drained.add(machine));
   }
-}
 
-/** Takes over the agents that an earlier run can have drained. */
-export function noteDrained(health: ClusterHealth, machines: readonly ClusterMachine[], summary: FailureSummary): void {
-  for (const machine of machines.filter(({ nodes }) => health.mastersOf(nodes)?.nodes.access !== undefined)) {
-    if (health.agentState(machine)?.startsWith("drain") ?? true) {
-      summary.drained.add(machine);
+  /** Drains agents of a batch like a rolling update. Unless all tasks end, this skips the agents whose tasks all use checkpoints. */
+  public async drain(
+    health: ClusterHealth,
+    agents: Batch,
+    batch: Batch,
+    impactOn: (machine: ClusterMachine) => Impact,
+  ): Promise<void> {
+    const returning = agents.filter((agent) => impactOn(agent).staysDrained !== true);
+    // The mark would end with the instance.
+    await this.mark(
+      returning.filter((agent) => impactOn(agent).replaced === undefined),
+      true,
+    );
+    returning.forEach((agent) => this.summary.drained.add(agent));
+    for (const reason of new Set(agents.map((agent) => impactOn(agent).endsTasks))) {
+      await changeAgents(
+        "drain",
+        health,
+        agents.filter((agent) => impactOn(agent).endsTasks === reason),
+        batch,
+        reason,
+      );
     }
   }
-}
 
-/** Makes a last attempt for the agents in the summary. Throws an error if one stays drained. */
-export async function reactivateRest(cluster: Cluster, summary: FailureSummary): Promise<void> {
-  if (summary.drained.size > 0) {
-    await reactivate(await ClusterHealth.of(cluster), [...summary.drained], summary);
+  /** Reactivates the registered agents among machines, and waits for the applications that their drain has moved. */
+  public async reactivate(health: ClusterHealth, machines: Batch): Promise<void> {
+    const { drained } = this.summary;
+    this.note(health, machines);
+    for (const batch of byNodes(machines)) {
+      const agents = batch.filter((machine) => ["active", "drained"].includes(health.agentState(machine) ?? ""));
+      if (agents.length > 0) {
+        await changeAgents("undrain", health, agents, batch);
+      }
+      agents.forEach((agent) => drained.delete(agent));
+      batch.forEach((machine) => this.overdue[drained.has(machine) ? "add" : "delete"](machine));
+      await this.mark(
+        batch.filter((machine) => this.marked.has(machine) && !drained.has(machine)),
+        false,
+      );
+    }
   }
-  if (summary.drained.size > 0) {
-    throw new Failure(
-      `cannot reactivate ${namesOf([...summary.drained])}, because no master lists these agents`,
-      `repair the cluster with the help of ${cluster.command("status")}, and run this command again`,
-    );
-  }
-}
 
-function isRegistered(health: ClusterHealth, machine: ClusterMachine): boolean {
-  return /^(active|drain)/.test(health.agentState(machine) ?? "");
+  private async mark(machines: Batch, isDrained: boolean): Promise<void> {
+    const change = async (machine: ClusterMachine) => {
+      await runScript(machine, `${isDrained ? "touch" : "rm -f"} ${DRAINED_MARK}`, { seconds: 60 }).catch(
+        ({ message }: Error) => {
+          throw new Failure(`${machine.hostname}: ${message}`, "correct this, and run the command again to continue");
+        },
+      );
+      this.marked[isDrained ? "add" : "delete"](machine);
+    };
+    await mapConcurrently(machines, change, 10);
+  }
 }
 
 /** One master records the applications that lost tasks, so both commands use the first healthy master outside the batch. */
@@ -74,20 +96,15 @@ async function changeAgents(
 ): Promise<void> {
   const [{ nodes }] = batch;
   const { grace = 0, drains } = agentsOf(nodes) ?? {};
-  const { from, nodes: masters } = health.mastersOf(nodes) ?? {};
-  if (agents.length === 0 || from === undefined) {
-    return;
-  }
-  const master = masters?.machines.find((machine) => !batch.includes(machine) && health.runs(machine, "mesos-master")) ?? from;
+  const healthy = health.mastersOf(nodes)?.nodes.machines.filter((machine) => health.runs(machine, "mesos-master")) ?? [];
+  const master = healthy.find((machine) => !batch.includes(machine)) ?? healthy[0];
   const healthSeconds = nodes.access?.healthSeconds ?? SECONDS_TO_RECOVER;
   const seconds = grace + SECONDS_TO_REGISTER;
   const input = {
-    ...{
-      masters: mastersInput(master, health.checksOf(master)),
-      agents: agents.map(({ fqdn }) => fqdn).join(" "),
-      what: "agents",
-      reason,
-    },
+    masters: mastersInput(master, health.checksOf(master)),
+    agents: agents.map(({ fqdn }) => fqdn).join(" "),
+    what: "agents",
+    reason,
     ...{ grace, drains, seconds, healthSeconds },
     acls: drains === true ? ["drainAgents", "reactivateAgents"] : ["getMaintenanceSchedules", "updateMaintenanceSchedules"],
   };

@@ -1,9 +1,11 @@
 import { setTimeout } from "node:timers/promises";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { Failure } from "../failure";
-import { failed, healthProblems, listProblems, machineProblems, Problem } from "../health/problems";
 import { ClusterHealth } from "../health/cluster-health";
+import { failed, healthProblems, listProblems, machineProblems, Problem } from "../health/problems";
+import { ifAnswered, NoAnswer } from "../health/reading";
 import { printError } from "../terminal/output";
+import { instanceCounts, missingInstances } from "./applications";
 
 const PAUSE_MILLISECONDS = 5000;
 
@@ -32,11 +34,11 @@ export function waitForMachines(before: ClusterHealth, batch: readonly ClusterMa
         lacksMembers(health) &&
         own.length > 0 &&
         own.every(({ members }) => members.get(machine) !== "down") &&
-        health.reportOf(machine)
+        !(health.reportOf(machine) instanceof NoAnswer)
       ) {
         return [];
       }
-      const isHidden = before.agentState(machine) !== undefined && health.agentState(machine) === undefined;
+      const isHidden = before.agentState(machine) !== "unknown" && health.agentState(machine) === "unknown";
       return [
         ...machineProblems(health, machine, { allowsDrained: true }),
         ...(isHidden ? [failed(machine, "the masters do not answer", status)] : []),
@@ -45,60 +47,88 @@ export function waitForMachines(before: ClusterHealth, batch: readonly ClusterMa
   );
 }
 
-/** Waits until everything that was healthy before a step is healthy again: other machines, agents, and applications. */
-export function waitForCluster(before: ClusterHealth, batch: readonly ClusterMachine[]): Promise<ClusterHealth> {
+/**
+ * Waits until everything that was healthy before a step is healthy again: other machines, agents, and the instances of applications.
+ *
+ * @param drained agents that are meant to stay drained
+ */
+export function waitForCluster(
+  before: ClusterHealth,
+  batch: readonly ClusterMachine[],
+  drained: readonly ClusterMachine[] = [],
+): Promise<ClusterHealth> {
   const known = new Set(healthProblems(before).map(({ subject }) => subject));
-  // Masters that answer again also report the agents that were drained all along.
-  const wasHidden = (health: ClusterHealth, subject: Problem["subject"]) =>
-    typeof subject !== "string" && before.agentState(subject) === undefined && isUp(health, subject);
+  const counts = instanceCounts(before);
+  const isNew = (health: ClusterHealth, subject: Problem["subject"]) => {
+    if (typeof subject === "string") {
+      return !known.has(subject);
+    }
+    // Masters that answer again also report the agents that were drained all along.
+    const mayBeDrained = drained.includes(subject) || before.agentState(subject) === "unknown";
+    return !(mayBeDrained && isUp(health, subject)) && (!known.has(subject) || hasWorsened(before, health, subject));
+  };
   return waitFor(before, batch, (health) => [
     ...healthProblems(health).filter(
-      ({ severity, subject }) => severity === "failed" && !known.has(subject) && !wasHidden(health, subject),
+      ({ severity, subject, layer }) => severity === "failed" && layer !== "application" && isNew(health, subject),
     ),
-    ...unlistedApplications(before, health),
+    ...silentGroups(before, health),
+    ...missingInstances(counts, health),
   ]);
 }
 
-/** A report lists only the first unhealthy applications. Of the other ones, only the number can be compared. */
-function unlistedApplications(before: ClusterHealth, { cluster, marathons }: ClusterHealth): Problem[] {
-  return marathons.flatMap(({ marathon, report }, index) => {
-    const added = (report?.unhealthyCount ?? 0) - (before.marathons[index].report?.unhealthyCount ?? Infinity);
-    return added > 0
-      ? failed(
-          marathon.service,
-          `${added} more of its applications are unhealthy`,
-          () => cluster.command("status"),
-          "application",
-        )
-      : [];
-  });
+/** Whether a machine has lost its agent, or a service that was healthy. */
+function hasWorsened(before: ClusterHealth, health: ClusterHealth, machine: ClusterMachine): boolean {
+  const { services = [] } = ifAnswered(before.reportOf(machine)) ?? {};
+  return (
+    (before.agentState(machine) === "active" && health.lacksAgent(machine)) ||
+    (health.reports.has(machine) && services.some(({ name, problem }) => problem === null && !health.runs(machine, name)))
+  );
 }
 
-/**
- * Reads the cluster's health until it has none of some problems. Returns that reading.
- *
- * @param limit gets the seconds for a boot of the batch, and returns the seconds to wait
- */
-export async function waitFor(
-  { cluster }: ClusterHealth,
+/** The groups whose machines can no longer be checked. */
+function silentGroups(before: ClusterHealth, { cluster, groups }: ClusterHealth): Problem[] {
+  return [...groups].flatMap(([pool, group]) =>
+    group instanceof NoAnswer && !(before.groupOf(pool) instanceof NoAnswer)
+      ? failed(pool.name, `no answer: ${group.error.message}`, () => cluster.command("status"))
+      : [],
+  );
+}
+
+/** Reads the cluster's health until it has none of some problems, and returns it. The default limit is the time for a boot of the batch. */
+export function waitFor(
+  last: ClusterHealth,
   batch: readonly ClusterMachine[],
   problemsIn: (health: ClusterHealth) => Problem[] | Promise<Problem[]>,
-  limit = (boot: number) => boot,
+  seconds = Math.max(0, ...batch.map(bootSeconds)),
 ): Promise<ClusterHealth> {
-  const seconds = limit(Math.max(0, ...batch.map(bootSeconds)));
+  const replaced = batch.filter(({ nodes }) => nodes.kind !== "scaling");
+  const obstacleIn = async (health: ClusterHealth) => {
+    const [first] = listProblems(await problemsIn(health));
+    return first && { what: `${first.subject}: ${first.what}`, fix: `run ${first.next}. Then run this command again` };
+  };
+  return poll(() => last.again(replaced), obstacleIn, seconds);
+}
+
+type Obstacle = Pick<Failure, "what" | "fix"> | undefined;
+
+/** Reads the cluster's health until it has no obstacle, and returns it. Throws an error at the time limit. */
+export async function poll(
+  read: () => Promise<ClusterHealth>,
+  obstacleIn: (health: ClusterHealth) => Obstacle | Promise<Obstacle>,
+  seconds: number,
+): Promise<ClusterHealth> {
   const end = Date.now() + seconds * 1000;
   for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
-    const health = await ClusterHealth.of(cluster, { replaced: batch.filter(({ nodes }) => nodes.kind !== "scaling") });
-    const [first] = listProblems(await problemsIn(health));
-    if (first === undefined) {
+    const health = await read();
+    const obstacle = await obstacleIn(health);
+    if (obstacle === undefined) {
       return health;
     }
-    const text = `${first.subject}: ${first.what}`;
     if (Date.now() >= end) {
-      throw new Failure(`stopped after waiting ${seconds} seconds for ${text}`, `run ${first.next}. Then run this command again`);
+      throw new Failure(`stopped after waiting ${seconds} seconds for ${obstacle.what}`, obstacle.fix);
     }
-    if (text !== printed) {
-      printError(`waiting for ${(printed = text)}`);
+    if (obstacle.what !== printed) {
+      printError(`waiting for ${(printed = obstacle.what)}`);
     }
   }
 }

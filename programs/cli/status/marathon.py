@@ -1,6 +1,4 @@
-"""Reports the leader of Marathon, its running deployments, and its applications and pods that lack healthy instances of their
-current version.
-"""
+"""Reports the leader of Marathon, its running deployments, and the healthy instances of its applications and pods."""
 
 import calendar
 import time
@@ -20,7 +18,9 @@ MAX_DEPLOYMENTS = 20
 def application_health(app):
     # type: (Json) -> Json
     _, healthy, outdated = instance_counts(app)
-    return {"id": app["id"], "healthy": healthy, "wanted": app["instances"], "outdated": outdated}
+    # During a release, the instances of older versions also answer requests.
+    serving = app.get("tasksHealthy" if app.get("healthChecks") else "tasksRunning", 0)
+    return {"id": app["id"], "healthy": healthy, "wanted": app["instances"], "outdated": outdated, "serving": serving}
 
 
 def deployment_summary(deployment):
@@ -44,7 +44,7 @@ def marathon_status(client):
     return {
         "leader": client.get("/v2/leader")["leader"].split(":")[0],
         "applications": len(apps),
-        "listed": [[item["id"], item["healthy"], item["wanted"]] for item in healths[:MAX_REPORTED]],
+        "listed": [[item["id"], item["healthy"], item["wanted"], item["serving"]] for item in healths],
         "unhealthy": unhealthy[:MAX_REPORTED],
         "unhealthyCount": len(unhealthy),
         "deployments": [deployment_summary(item) for item in deployments[:MAX_DEPLOYMENTS]],

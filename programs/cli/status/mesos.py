@@ -22,44 +22,6 @@ if MYPY:
 
     from programs.api.aliases import Json  # noqa: F401
 
-EC2_NAME = r"ip-(\d+)-(\d+)-(\d+)-(\d+)\.(.+)"
-AGENT_STATES = ("active", "draining", "drained", "inactive")
-
-
-def next_number(match):
-    # type: (Any) -> str
-    return "%s%04d." % (match.group(1), int(match.group(2)) + 1)
-
-
-def name_ranges(names):
-    # type: (List[str]) -> List[List[Any]]
-    """Pairs of a host name, and the number of names in its pool that follow it without a gap. Skips EC2's names."""
-    found = []  # type: List[List[Any]]
-    expected = ""
-    for name in sorted(each for each in names if not re.match(EC2_NAME, each)):
-        if name == expected:
-            found[-1][1] += 1
-        else:
-            found.append([name, 0])
-        expected = re.sub(r"^([^.]*-)(\d{4})\.", next_number, name)
-    return found
-
-
-def address_distances(names):
-    # type: (List[str]) -> Dict[str, List[int]]
-    """For each domain of EC2's names, the differences between the sorted addresses.
-
-    The names of 10,000 agents would be too long.
-    """
-    by_domain = {}  # type: Dict[str, List[int]]
-    for name in names:
-        match = re.match(EC2_NAME, name)
-        if match:
-            address = sum(int(part) << 8 * (3 - index) for index, part in enumerate(match.groups()[:4]))
-            by_domain.setdefault(match.group(5), []).append(address)
-    ordered = {domain: sorted(addresses) for domain, addresses in by_domain.items()}
-    return {domain: [high - low for low, high in zip([0] + addresses, addresses)] for domain, addresses in ordered.items()}
-
 
 def ask_agent(mesos, agent, path):
     # type: (MesosClient, Json, str) -> Json
@@ -131,18 +93,18 @@ def mesos_status(mesos):
     inspected = [name for name in agents if params["inspect"] and agent_state(agents[name]) != "inactive"]
     disks = from_agents(disk_percent, inspected)
     certificates = from_agents(certificate_expiry, inspected if mesos.context else [])
-    by_state = {state: [name for name in agents if agent_state(agents[name]) == state] for state in AGENT_STATES}
-    return {
-        "agents": {state: name_ranges(names) for state, names in by_state.items()},
-        "addresses": {state: address_distances(names) for state, names in by_state.items()},
+    status = {
+        "agents": {name: agent_state(agent) for name, agent in agents.items()},
         "frameworks": [
             {"name": each["name"], "id": each["id"], "connected": each.get("connected", each["active"])} for each in frameworks
         ],
-        "withoutCheckpoints": without_checkpoints(mesos) if params["checkpoints"] else [],
         "disks": sorted([pair for pair in disks.items() if pair[1] is not None], key=lambda pair: -pair[1])[:MAX_REPORTED],
         "certificates": sorted(certificates.items(), key=lambda pair: pair[1])[:MAX_REPORTED],
         "silent": len([name for name in inspected if name not in disks or (mesos.context and name not in certificates)]),
-    }
+    }  # type: Json
+    if params["checkpoints"]:
+        status["withoutCheckpoints"] = without_checkpoints(mesos)
+    return status
 
 
 def main():

@@ -1,6 +1,6 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
-import { deflateSync, gunzipSync } from "zlib";
+import { deflateSync, gunzipSync, gzipSync } from "zlib";
 import { TerraformStack } from "cdktf";
 import type { Status } from "../../../lib/cli/commands/status/status";
 import { agentsProgram } from "../../../lib/mesos/operator-api/programs";
@@ -9,6 +9,7 @@ import { FakeProgram, installFake, Invocation } from "../fake-programs";
 import { Ended, Project } from "../project";
 import { FakeGroup } from "./fake-group";
 import { FakeMachine } from "./fake-machine";
+import { machineReport, marathonReport, mesosReport } from "./fake-reports";
 import { FakeSecrets } from "./fake-secrets";
 import { FakeTerraform } from "./fake-terraform";
 import { InProcess } from "./in-process";
@@ -39,7 +40,12 @@ export class FakeCluster {
   public readonly electing = new Set<string>();
   /** The ID, and the healthy and the wanted instances of each application that `status` lists. */
   public listedApplications: Array<[string, number, number]> = [];
+  /** Each has one of two instances. */
   public unhealthyApplications: string[] = [];
+  /** Further applications by ID. `old` counts the healthy instances of an earlier version. */
+  public applications: Record<string, { healthy: number; wanted: number; old?: number }> = {};
+  /** Whether a question gets no answer. */
+  public losesAnswer: (of: "machine" | "masters" | "marathon") => boolean = () => false;
   /** Frameworks that have tasks, and no checkpoints. */
   public withoutCheckpoints: string[] = [];
   /** The time of a snapshot of every volume. */
@@ -74,6 +80,7 @@ export class FakeCluster {
   private runner?: InProcess;
   private afterRun?: () => void;
   private manifests: Array<[stack: string, manifests: NodesManifest[]]> = [];
+  private readonly longOutputs: string[] = [];
   private readonly invocations: Array<Record<string, string>> = [];
 
   /** Synthesizes a stack, and sets up a healthy fake cluster from it. */
@@ -114,6 +121,8 @@ export class FakeCluster {
       leaders: {},
       listedApplications: [],
       unhealthyApplications: [],
+      applications: {},
+      losesAnswer: () => false,
       withoutCheckpoints: [],
       snapshot: undefined,
       snapshotTags: VOLUME_TAGS,
@@ -181,7 +190,7 @@ export class FakeCluster {
     this.project.remove();
   }
 
-  private get all(): FakeMachine[] {
+  public get all(): FakeMachine[] {
     return [...this.machines, ...(this.terraform.group?.members ?? []), ...this.otherAgents];
   }
 
@@ -252,8 +261,8 @@ export class FakeCluster {
       case "send-command": {
         const script = gunzipSync(Buffer.from(/echo (H4sI[\w+/=]+)/.exec(value("--parameters"))?.[1] ?? "", "base64")).toString();
         const machine = this.all.find(({ instanceId }) => instanceId === value("--instance-ids")) as FakeMachine;
-        const invocation = await this.runOn(machine, script).then(
-          (output) => ({ Status: "Success", StandardOutputContent: output }),
+        const invocation = await this.runInParts(machine, script).then(
+          (output) => ({ Status: "Success", StandardOutputContent: output.slice(0, 24_000) }),
           ({ message }: Error) => ({
             Status: "Failed",
             StandardErrorContent: `${message}\nfailed to run commands: exit status 1`,
@@ -266,6 +275,20 @@ export class FakeCluster {
       default:
         return JSON.stringify({ Account: "123456789012" });
     }
+  }
+
+  /** Answers the scripts of `long-output.ts`, which has its own test with a real shell. */
+  private async runInParts(machine: FakeMachine, script: string): Promise<string> {
+    const [, start, file, length] = /^tail -c \+(\d+) \/run\/(\d+) \| head -c (\d+)/m.exec(script)?.map(Number) ?? [];
+    if (start !== undefined) {
+      return this.longOutputs[file].slice(start - 1, start - 1 + length);
+    }
+    const [, inner, limit] = /^\(\n([^]*)\n\) > "\$output"\n[^]*%\.(\d+)s/m.exec(script) ?? [];
+    if (inner === undefined) {
+      return this.runOn(machine, script);
+    }
+    const output = gzipSync(await this.runOn(machine, inner)).toString("base64");
+    return `output /run/${this.longOutputs.push(output) - 1} ${output.length} ${output.slice(0, Number(limit))}\n`;
   }
 
   private ssh({ args, input }: Invocation): Promise<string> {
@@ -303,15 +326,19 @@ export class FakeCluster {
       await this.record(`${command} ${agents.map(({ hostname }) => hostname).join(" ") || "nothing"}`);
       return "";
     }
-    if (this.runProgram !== undefined && !("checks" in input)) {
+    const asked = "checks" in input ? "machine" : "masters" in input ? "masters" : "marathon";
+    if (this.losesAnswer(asked)) {
+      throw new Error("Connection timed out");
+    }
+    if (this.runProgram !== undefined && asked !== "machine") {
       return this.runProgram(script);
     }
     const report =
-      "checks" in input
-        ? this.machineReport(machine)
-        : "masters" in input
-          ? this.mesosReport(input)
-          : this.marathonReport(machine);
+      asked === "machine"
+        ? machineReport(this, machine)
+        : asked === "masters"
+          ? mesosReport(this, input)
+          : marathonReport(this, machine);
     return encoded(report);
   }
 
@@ -329,7 +356,7 @@ export class FakeCluster {
   }
 
   private async rotateOn(machine: FakeMachine, script: string): Promise<string> {
-    const [, marking] = /^(touch|rm -f) "\$STATE\/drained"$/m.exec(script) ?? [];
+    const [, marking] = /^(touch|rm -f) \/var\/lib\/mesos-constructs\/drained$/m.exec(script) ?? [];
     if (marking !== undefined) {
       this.secrets.drained[marking === "touch" ? "add" : "delete"](machine);
       await this.record(`${marking === "touch" ? "mark" : "unmark"} ${machine.hostname}`);
@@ -339,57 +366,5 @@ export class FakeCluster {
       await this.record(`restart ${machine.hostname}`);
     }
     return encoded(this.secrets.report(machine));
-  }
-
-  private machineReport(machine: FakeMachine): object {
-    const { checks } = machine;
-    const services = checks.map((check) => {
-      const members = "quorum" in check ? this.machines.filter(({ manifest }) => manifest === machine.manifest) : [];
-      const running = members.filter((member) => member.runs(check.service));
-      const leader = this.leaderOf(check.service, members);
-      const hasQuorum = !("quorum" in check) || (running.length >= check.quorum && !this.electing.has(check.service));
-      const stateOf = (member: FakeMachine) =>
-        !running.includes(member) ? "down" : !hasQuorum ? "waiting" : member === leader ? "leader" : "follower";
-      return {
-        name: check.service,
-        problem: !machine.runs(check.service) ? "its unit is failed (failed)" : hasQuorum ? null : "no quorum",
-        members: Object.fromEntries(
-          members.map((member) => [member === machine ? member.address : member.fqdn, stateOf(member)]),
-        ),
-      };
-    });
-    const expires = machine.certificateExpires;
-    const certificates = expires === undefined ? [] : [{ path: machine.certificatePath, expires: Number(expires) / 1000 }];
-    return { checks, services, disks: [{ path: "/", percent: machine.diskPercent }], certificates };
-  }
-
-  private mesosReport({ masters, checkpoints }: { masters: { port: number }; checkpoints: boolean }): object {
-    if (masters.port !== 5050) {
-      throw new Error("Connection refused");
-    }
-    const agents = this.all.filter((machine) => machine.runs("mesos-agent"));
-    const named = (state: string) => agents.filter(({ agent }) => agent === state).map(({ fqdn }) => [fqdn, 0]);
-    return {
-      agents: { active: named("active"), drained: named("drained"), inactive: named("inactive") },
-      addresses: {},
-      frameworks: [{ name: "marathon", id: "1", connected: true }],
-      withoutCheckpoints: checkpoints ? this.withoutCheckpoints : [],
-      disks: agents.map(({ fqdn, diskPercent, workDirPercent = diskPercent }) => [fqdn, workDirPercent]),
-      certificates: agents.flatMap(({ fqdn, certificateExpires: end }) =>
-        end === undefined ? [] : [[fqdn, Number(end) / 1000]],
-      ),
-      silent: 0,
-    };
-  }
-
-  private marathonReport({ fqdn }: FakeMachine): object {
-    const unhealthy = this.unhealthyApplications.map((id) => ({ id, healthy: 1, wanted: 2 }));
-    return {
-      leader: this.electing.has("marathon") ? undefined : (this.leaderOf("marathon")?.fqdn ?? fqdn),
-      applications: 5,
-      listed: this.listedApplications,
-      unhealthy: unhealthy.slice(0, 200),
-      unhealthyCount: unhealthy.length,
-    };
   }
 }

@@ -13,6 +13,7 @@ import { driftCommand } from "../../../lib/cli/commands/drift/command";
 import { replaceCommand } from "../../../lib/cli/commands/replace/command";
 import { restoreCommand } from "../../../lib/cli/commands/restore/command";
 import { rotateCommand } from "../../../lib/cli/commands/rotate/command";
+import { statusCommand } from "../../../lib/cli/commands/status/command";
 import { DEFAULT_OUTPUT } from "../../../lib/cli/stacks/stacks";
 import { FakeProgram } from "../fake-programs";
 import { Ended } from "../project";
@@ -22,7 +23,8 @@ const host: typeof globalThis = runInThisContext("globalThis");
 const { spawnSync } = childProcess;
 const { createPrivateKey, X509Certificate } = crypto;
 
-const COMMANDS = [createSecretsCommand, driftCommand, replaceCommand, restoreCommand, rotateCommand];
+/** A test can add its own command. */
+export const COMMANDS = [createSecretsCommand, driftCommand, replaceCommand, restoreCommand, rotateCommand, statusCommand];
 
 const parseCertificate = remembering((pem) => new X509Certificate(pem));
 const parseKey = remembering(createPrivateKey);
@@ -34,7 +36,7 @@ const opensslOutputs = new Map<string, string>();
  * and come in the same order for each new instance, so that openssl signs each certificate only once.
  */
 export class InProcess {
-  /** Runs while a command pauses between two surveys. */
+  /** Runs while a command pauses between two readings of the cluster. */
   public onPause: () => void = () => undefined;
 
   private usedKeys = 0;

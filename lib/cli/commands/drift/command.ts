@@ -2,8 +2,8 @@ import { isDeepStrictEqual } from "node:util";
 import { Command } from "commander";
 import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { Failure } from "../../failure";
-import { connectionFailure } from "../../health/problems";
 import { ClusterHealth } from "../../health/cluster-health";
+import { connectionFailure } from "../../health/problems";
 import { FailureSummary } from "../../rolling/failure-summary";
 import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
@@ -103,7 +103,7 @@ async function restore(
 ): Promise<void> {
   const { cluster } = health;
   await checkStates(stacks);
-  await repairMachines(cluster, machines.repairs, summary);
+  await repairMachines(health, machines.repairs, summary);
   if (settings.repairs.length > 0) {
     // The question and the machines can have taken long. Somebody can have added to a group since.
     const current = await ClusterHealth.of(cluster);

@@ -21,9 +21,6 @@ import { DeployedFile, DeployedMachine } from "./deployed-machines";
 /** The output on a machine that is leaving its Auto Scaling group. A restart would end its tasks at once. */
 export const LEAVING = "leaving its group";
 
-/** As for `rotate`, this file says that a command has drained the agent. The masters cannot tell that from an operator's drain. */
-export const DRAINED_MARK = "/var/lib/mesos-constructs/drained";
-
 /**
  * The script that compares a machine with its deployment.
  *

@@ -4,6 +4,7 @@ import { runScript } from "../../cluster/remote";
 import { PoolMember } from "../../cluster/scaling-pool";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
+import { NoAnswer, required } from "../../health/reading";
 import { parseReport } from "../../health/reports";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { DeployedMachine, DeployedMachines } from "./deployed-machines";
@@ -26,7 +27,6 @@ export interface MachineRepair {
   readonly deployed: DeployedMachine;
   readonly differences: readonly Difference[];
   readonly restarts: readonly string[];
-  readonly restartsAgent: boolean;
   /** Why the restarts can end all tasks of its agent, if they can. */
   readonly endsTasks?: string;
   /** Whether an earlier run has drained its agent. */
@@ -51,7 +51,7 @@ export async function compareMachines(health: ClusterHealth): Promise<MachineFin
   const stacks = new Map(cluster.stacks.map((stack) => [stack, new DeployedMachines(stack)]));
   const members = cluster.pools.flatMap((pool) => {
     const group = health.groupOf(pool);
-    return group === undefined ? [] : membersIn(group, "running", "standby");
+    return group instanceof NoAnswer ? [] : membersIn(group, "running", "standby");
   });
   const compare = async (machine: ClusterMachine) => {
     checkComparable(health, machine);
@@ -63,7 +63,9 @@ export async function compareMachines(health: ClusterHealth): Promise<MachineFin
       compare(machine).catch(async (error: Error) => ((await hasLeft(machine)) ? {} : notCompared(machine, error))),
     CONNECTIONS,
   );
-  const groups = [...health.groups].flatMap(([pool, group]) => (group instanceof Error ? notCompared(pool.name, group) : []));
+  const groups = [...health.groups].flatMap(([pool, group]) =>
+    group instanceof NoAnswer ? notCompared(pool.name, group.error) : [],
+  );
   const removed = [...stacks]
     .filter(([stack]) => cluster.allNodes.some((nodes) => nodes.stack === stack && nodes.isChosen))
     .flatMap(([{ name }, deployed]) =>
@@ -82,7 +84,7 @@ function checkComparable(health: ClusterHealth, machine: ClusterMachine): void {
   if (health.isOff(machine) && health.powerOf(machine) !== "standby") {
     throw new Failure(`its instance is ${health.powerOf(machine)}`, `run ${health.cluster.command("status")}`);
   }
-  if (machine instanceof PoolMember && health.requireGroup(machine.pool).outdated.includes(machine)) {
+  if (machine instanceof PoolMember && required(health.groupOf(machine.pool)).outdated.includes(machine)) {
     throw new Failure("it has booted with an earlier configuration", `deploy the stack ${stack.name}`);
   }
 }
@@ -129,6 +131,6 @@ async function compareMachine({ cluster }: ClusterHealth, machine: ClusterMachin
   const own = differences.filter(({ manualFix }) => manualFix === undefined);
   return {
     differences,
-    repair: own.length === 0 ? undefined : { machine, deployed, differences: own, restarts, restartsAgent, endsTasks, isDrained },
+    repair: own.length === 0 ? undefined : { machine, deployed, differences: own, restarts, endsTasks, isDrained },
   };
 }

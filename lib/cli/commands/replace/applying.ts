@@ -3,8 +3,8 @@ import { namesOf, shortList } from "../../cluster/names";
 import { Change, describeChange } from "../../cluster/plan";
 import { newHostKeys, pinnedKeys } from "../../cluster/ssh";
 import { Failure } from "../../failure";
-import { machineProblems } from "../../health/problems";
 import { ClusterHealth } from "../../health/cluster-health";
+import { machineProblems } from "../../health/problems";
 import { Batch, quorumsOf } from "../../rolling/order";
 import { withReminders } from "../../terminal/progress";
 
@@ -12,7 +12,7 @@ import { withReminders } from "../../terminal/progress";
  * Replaces instances with a saved plan that changes nothing else. A volume must be in the same plan as its instance: Terraform never detaches
  * it, and would try to delete it for a day.
  *
- * @param run gets the apply after the plan has passed its checks
+ * @param run gets the apply after the plan has passed its checks, and must read the state afterwards
  */
 export async function replaceInstances(
   health: ClusterHealth,
@@ -48,7 +48,6 @@ export async function replaceInstances(
     checkEmptyVolumes(health, batch, plan.changes);
     await run(() => withReminders(`Terraform replaces ${namesOf(batch)}`, apply));
   });
-  await nodes.stack.readState();
 }
 
 function creates({ change }: Change): boolean {
@@ -81,12 +80,12 @@ export async function finish(
   run: (apply: () => Promise<void>) => Promise<void>,
 ): Promise<string | undefined> {
   const machines = health.cluster.machines.filter(({ nodes }) => nodes.stack === stack);
-  const fresh = machines.filter(({ awaitsUpdateStep }) => awaitsUpdateStep);
-  if (fresh.length === 0) {
+  const waiting = machines.filter(({ awaitsUpdateStep }) => awaitsUpdateStep);
+  if (waiting.length === 0) {
     return undefined;
   }
   const unknownKeys: string[] = [];
-  for (const machine of fresh.filter((each) => !health.isOff(each))) {
+  for (const machine of waiting.filter((each) => !health.isOff(each))) {
     const keys = await newHostKeys(machine);
     if (keys.length > 0 && !keys.some((key) => pinnedKeys(machine).includes(key))) {
       unknownKeys.push(`  "${machine.hostname}": ${JSON.stringify(keys.join("\n"))},`);
@@ -103,7 +102,7 @@ export async function finish(
     if (health.cluster.pendingIn(plan, stack).length > 0) {
       return `The next plan of ${stack.name} has steps for the new machines, beside your other changes.`;
     }
-    await run(() => withReminders(`Terraform runs the update steps of ${namesOf(fresh)}`, apply)).catch((error) => {
+    await run(() => withReminders(`Terraform runs the update steps of ${namesOf(waiting)}`, apply)).catch((error) => {
       // The next run could not tell this failed step from that of a deployment.
       throw error instanceof Failure
         ? new Failure(error.what, `correct this, and deploy ${stack.name} to finish the replacement`)

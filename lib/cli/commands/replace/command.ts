@@ -3,9 +3,11 @@ import { Cluster } from "../../cluster/cluster";
 import { namesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { connectionFailure } from "../../health/problems";
-import { reactivateRest } from "../../rolling/draining";
 import { FailureSummary } from "../../rolling/failure-summary";
-import { batchesOf, checkStep } from "../../rolling/order";
+import { Guard } from "../../rolling/guard";
+import { replacement } from "../../rolling/impact";
+import { batchesOf } from "../../rolling/order";
+import { refusalOf } from "../../rolling/refusals";
 import { StackOptions } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
@@ -65,7 +67,14 @@ export function replaceCommand(): Command {
       const batches = batchesOf(health, [...reasons.keys()]);
       const first = [...abandoned, ...resumed];
       // Later steps are checked again in their turn.
-      batches.forEach((batch, index) => checkStep(health, batch, volumes, [...first, ...batches.slice(0, index).flat()]));
+      for (const [index, batch] of batches.entries()) {
+        const refusal = refusalOf(health, batch, () => replacement(volumes), {
+          earlier: [...first, ...batches.slice(0, index).flat()],
+        });
+        if (refusal !== undefined) {
+          throw refusal;
+        }
+      }
       if (batches.length + first.length === 0) {
         [...poolMachines.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(health, pool));
       }
@@ -79,10 +88,11 @@ async function replaceAll(selection: Selection, summary: FailureSummary): Promis
   const { cluster } = selection.health;
   summary.note(poolMachines, "not replaced");
   renewals.forEach((_, { name }) => summary.note(name, "not replaced"));
-  const health = await new FixedMachines(selection, summary).replace();
-  await reactivateRest(cluster, summary);
+  const guard = await Guard.start(selection.health, summary);
+  await new FixedMachines(selection, guard).replace();
+  await guard.finish();
   resumeFile.end(abandoned);
-  await replacePoolMachines(health, selection, summary);
+  await replacePoolMachines(guard, selection);
 
   const count = reasons.size + poolMachines.length;
   [
@@ -96,7 +106,7 @@ async function replaceAll(selection: Selection, summary: FailureSummary): Promis
   const waiting: string[] = [];
   for (const stack of stacks) {
     const own = replaced.filter(({ nodes }) => nodes.stack === stack);
-    const remainder = await finish(health, stack, async (apply) => {
+    const remainder = await finish(guard.health, stack, async (apply) => {
       resumeFile.amend(own, { stage: "updating" });
       summary.note(own, "replaced; after the update steps have finished, naming a machine replaces it again");
       await apply().catch((error) => {

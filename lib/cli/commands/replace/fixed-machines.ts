@@ -1,71 +1,66 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { ClusterHealth } from "../../health/cluster-health";
-import { drain, noteDrained, reactivate } from "../../rolling/draining";
-import { FailureSummary } from "../../rolling/failure-summary";
-import { roll } from "../../rolling/loop";
-import { Batch, byNodes, checkStep, quorumsOf } from "../../rolling/order";
-import { isUp, lacksMembers, waitForCluster, waitForMachines } from "../../rolling/waiting";
+import { Guard } from "../../rolling/guard";
+import { handOver, startServices } from "../../rolling/handover";
+import { replacement } from "../../rolling/impact";
+import { Batch, byNodes } from "../../rolling/order";
+import { isUp } from "../../rolling/waiting";
 import { printError } from "../../terminal/output";
 import { replaceInstances } from "./applying";
-import { handOver, startServices } from "./handover";
 import { Selection } from "./selection";
 
 /** Replaces the selected machines outside of Auto Scaling groups. */
 export class FixedMachines {
   public constructor(
     private readonly selection: Selection,
-    private readonly summary: FailureSummary,
+    private readonly guard: Guard,
   ) {}
 
-  /** Completes or reverts the work of an earlier run, and then replaces the selected machines. Returns the last reading. */
-  public async replace(): Promise<ClusterHealth> {
-    const { health: first, reasons, resumed, abandoned } = this.selection;
-    const { summary } = this;
-    const begun = [...reasons.keys(), ...abandoned].filter((machine) => this.selection.resumeFile.entryOf(machine) !== undefined);
-    summary.note([...reasons.keys()], "not replaced");
+  /** Completes or reverts the work of an earlier run, and then replaces the selected machines. */
+  public async replace(): Promise<void> {
+    const { guard } = this;
+    const { resumeFile, reasons, resumed, abandoned, volumes } = this.selection;
+    const begun = [...reasons.keys(), ...abandoned].filter((machine) => resumeFile.entryOf(machine) !== undefined);
+    guard.summary.note([...reasons.keys()], "not replaced");
     begun.forEach((machine) => this.noteStopped(machine));
-    noteDrained(
-      first,
-      [...resumed, ...begun].filter((machine) => !first.isOff(machine)),
-      summary,
+    guard.takeOver(
+      [...resumed, ...begun].filter((machine) => !guard.health.isOff(machine)),
+      { areMarked: false },
     );
-    await this.putBack(first, abandoned);
+    await this.putBack(abandoned);
+    const outcomeOf = (batch: Batch) => ({ state: "replaced", onUnhealthy: () => resumeFile.amend(batch, { stage: "failed" }) });
     for (const batch of byNodes(resumed)) {
-      await this.bringBack(first, batch);
-      await waitForCluster(first, batch);
+      await guard.resume(batch, outcomeOf(batch));
     }
-    return roll(await ClusterHealth.of(first.cluster), [...reasons.keys()], async (before, batch, progress) => {
-      await this.replaceBatch(before, batch);
-      await this.bringBack(before, batch);
+    for (const { batch, progress } of guard.batches([...reasons.keys()])) {
+      printError(`planning the replacement of ${namesOf(batch)}`);
+      await replaceInstances(guard.health, batch, volumes, (apply) =>
+        guard.step(batch, {
+          ...outcomeOf(batch),
+          impactOn: () => replacement(volumes),
+          onBegin: () => resumeFile.begin(batch),
+          run: (before) => this.replaceBatch(before, batch, apply),
+        }),
+      );
       printError(`replaced ${namesOf(batch)} (${progress})`);
-    });
+    }
   }
 
-  private async replaceBatch(before: ClusterHealth, batch: Batch): Promise<void> {
-    const { resumeFile, volumes } = this.selection;
-    const { summary } = this;
-    checkStep(before, batch, volumes);
-    printError(`planning the replacement of ${namesOf(batch)}`);
-    await replaceInstances(before, batch, volumes, async (apply) => {
-      resumeFile.begin(batch);
-      await drain(before, batch, summary, "its instance is replaced");
-      try {
-        await this.stopServices(before, batch);
-        summary.note(batch, "being replaced by Terraform");
-        await apply();
-      } catch (error) {
-        await this.recover(before, batch).catch(({ message }: Error) => printError(message));
-        throw error;
-      }
-    });
+  private async replaceBatch(before: ClusterHealth, batch: Batch, apply: () => Promise<void>): Promise<void> {
+    try {
+      await this.stopServices(before, batch);
+      this.guard.summary.note(batch, "being replaced by Terraform");
+      await apply();
+    } catch (error) {
+      await this.recover(batch).catch(({ message }: Error) => printError(message));
+      throw error;
+    }
+    await batch[0].nodes.stack.readState();
   }
 
-  private async stopServices(before: ClusterHealth, batch: Batch): Promise<void> {
-    const { resumeFile, volumes } = this.selection;
-    // A member can have failed during the plan or the drain, and a leader can have changed.
-    const health = quorumsOf(before, batch[0]).length > 0 ? await ClusterHealth.of(before.cluster) : before;
-    checkStep(health, batch, volumes);
+  private async stopServices(health: ClusterHealth, batch: Batch): Promise<void> {
+    const { resumeFile } = this.selection;
     for (const machine of batch) {
       await handOver(health, machine, (stopped) => {
         resumeFile.amend([machine], { stopped, wasHealthy: isUp(health, machine) });
@@ -75,54 +70,40 @@ export class FixedMachines {
   }
 
   /** After a failure, returns the instances that Terraform has left alone to the cluster. */
-  private async recover({ cluster }: ClusterHealth, batch: Batch): Promise<void> {
+  private async recover(batch: Batch): Promise<void> {
     const { resumeFile } = this.selection;
     resumeFile.amend(batch, { stage: "failed" });
     batch.forEach((machine) => this.noteStopped(machine, "unless Terraform has ended the instance"));
     await batch[0].nodes.stack.readState();
-    const health = await ClusterHealth.of(cluster);
+    const health = await this.guard.health.again();
     const off = batch.filter((machine) => health.isOff(machine));
     const kept = batch.filter(
       (machine) => !off.includes(machine) && resumeFile.entryOf(machine)?.instanceId === machine.instanceId,
     );
-    this.summary.note(batch, "replaced, but not checked");
-    this.summary.note(off, "not running");
+    this.guard.summary.note(batch, "replaced, but not checked");
+    this.guard.summary.note(off, "not running");
     kept.forEach((machine) => this.noteStopped(machine));
-    await this.putBack(health, kept);
+    await this.putBack(kept);
   }
 
   /** Starts the services and reactivates the agents of machines that still have their old instance. */
-  private async putBack(health: ClusterHealth, machines: readonly ClusterMachine[]): Promise<void> {
+  private async putBack(machines: readonly ClusterMachine[]): Promise<void> {
     const { resumeFile } = this.selection;
     const stopped = machines.filter((machine) => resumeFile.entryOf(machine)?.stopped !== undefined);
     for (const machine of stopped) {
       await startServices(machine, resumeFile.entryOf(machine)?.stopped ?? []);
     }
-    this.summary.note(machines, "not replaced");
+    this.guard.summary.note(machines, "not replaced");
     const healthy = stopped.filter((machine) => resumeFile.entryOf(machine)?.wasHealthy);
-    await reactivate(healthy.length > 0 ? await waitForMachines(health, healthy) : health, machines, this.summary);
-    resumeFile.end(machines.filter((machine) => !this.summary.drained.has(machine)));
-  }
-
-  /** Waits for new machines, and reactivates their agents. */
-  private async bringBack(before: ClusterHealth, batch: Batch): Promise<void> {
-    this.summary.note(batch, "replaced, but not healthy yet");
-    const health = await waitForMachines(before, batch).catch((error) => {
-      this.selection.resumeFile.amend(batch, { stage: "failed" });
-      throw error;
-    });
-    if (lacksMembers(health)) {
-      printError(`${namesOf(batch)} runs, but too many other members are down for a quorum`);
-    }
-    this.summary.note(batch, "replaced");
-    await reactivate(health, batch, this.summary);
+    await this.guard.revert(machines, healthy);
+    resumeFile.end(machines.filter((machine) => !this.guard.summary.drained.has(machine)));
   }
 
   private noteStopped(machine: ClusterMachine, condition?: string): void {
     const { stopped, instanceId } = this.selection.resumeFile.entryOf(machine) ?? {};
     if (instanceId === machine.instanceId) {
       const state = stopped === undefined ? "not replaced" : `${stopped.join(", ")} stopped`;
-      this.summary.note([machine], condition === undefined ? state : `${state}, ${condition}`);
+      this.guard.summary.note([machine], condition === undefined ? state : `${state}, ${condition}`);
     }
   }
 }

@@ -4,10 +4,13 @@ import { namesOf, shortList } from "../../cluster/names";
 import { describeChange } from "../../cluster/plan";
 import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
 import { Failure } from "../../failure";
-import { failed } from "../../health/problems";
 import { agentsOf, ClusterHealth } from "../../health/cluster-health";
+import { failed } from "../../health/problems";
+import { NoAnswer, required } from "../../health/reading";
+import { instanceCounts } from "../../rolling/applications";
 import { FailureSummary } from "../../rolling/failure-summary";
-import { roll } from "../../rolling/loop";
+import { Guard } from "../../rolling/guard";
+import { replacement } from "../../rolling/impact";
 import { bootSeconds, waitFor } from "../../rolling/waiting";
 import { printError } from "../../terminal/output";
 import { withReminders } from "../../terminal/progress";
@@ -45,7 +48,7 @@ export function poolMachinesNamed(
   names: readonly string[],
 ): { poolMachines: PoolMember[]; missing: string[] } {
   const pools = names.length === 0 ? [] : health.cluster.pools.filter(({ nodes }) => nodes.isChosen);
-  const all = pools.flatMap((pool) => [...health.requireGroup(pool).phases.keys()]);
+  const all = pools.flatMap((pool) => [...required(health.groupOf(pool)).phases.keys()]);
   const matches = names.map((name) => {
     const found = all.filter(({ hostname, fqdn, instanceId }) => [hostname, fqdn, instanceId].includes(name));
     if (found.length > 1) {
@@ -59,7 +62,7 @@ export function poolMachinesNamed(
 /** Throws an error if the group would replace no machine, or if new agents could not register. */
 export function checkCanReplace(health: ClusterHealth, pool: ScalingPool): void {
   const { name, nodes } = pool;
-  const suspended = health.groupOf(pool)?.suspended.filter((process) => REPLACING_PROCESSES.includes(process)) ?? [];
+  const suspended = required(health.groupOf(pool)).suspended.filter((process) => REPLACING_PROCESSES.includes(process));
   if (suspended.length > 0) {
     throw new Failure(
       `the Auto Scaling group of ${name} cannot replace machines, because it has suspended ${suspended.join(", ")}`,
@@ -67,38 +70,49 @@ export function checkCanReplace(health: ClusterHealth, pool: ScalingPool): void 
     );
   }
   const masters = health.mastersOf(nodes);
-  if (masters?.error !== undefined && masters.nodes.access !== undefined) {
+  if (masters?.report instanceof NoAnswer && masters.nodes.access !== undefined) {
     throw new Failure(
-      `new machines of ${name} could not register, because the masters do not answer: ${masters.error}`,
+      `new machines of ${name} could not register, because the masters do not answer: ${masters.report.error.message}`,
       `repair the masters first, with the help of ${health.cluster.command("status")}`,
     );
   }
 }
 
 /** Terminates the named machines in batches, and waits until their groups have replaced them. */
-export async function replacePoolMachines(
-  first: ClusterHealth,
-  { poolMachines, refilling, resumeFile }: Selection,
-  summary: FailureSummary,
-): Promise<void> {
-  let health = first;
+export async function replacePoolMachines(guard: Guard, { poolMachines, refilling, resumeFile }: Selection): Promise<void> {
   for (const pool of refilling) {
-    health = await waitForReplacements(health, pool, []);
+    await waitForReplacements(guard.health, pool, []);
   }
-  await roll(health, poolMachines, async (before, machines, progress) => {
-    const batch = machines as readonly PoolMember[];
-    const [{ pool }] = batch;
-    checkCanReplace(before, pool);
-    printError(`terminating ${namesOf(batch)}`);
-    resumeFile.begin(batch);
-    summary.note(batch, "terminating, without a replacement in service yet");
-    for (const machine of batch.filter((each) => before.phaseOf(each) !== "leaving")) {
-      await terminate(machine);
-    }
-    await waitForReplacements(before, pool, batch);
-    summary.note(batch, "replaced");
+  for (const pool of new Set([...refilling, ...poolMachines.map((member) => member.pool)])) {
+    const entries = Object.values(resumeFile.entriesOf(pool.nodes.stack)).filter(({ nodes }) => nodes === pool.nodes.path);
+    await guard.resumeWaiting(
+      entries.map(({ instances = {} }) => instances),
+      bootSeconds(pool),
+    );
+  }
+  for (const { batch, progress } of guard.batches(poolMachines)) {
+    const members = batch as readonly PoolMember[];
+    const [{ pool }] = members;
+    await guard.step(batch, {
+      state: "replaced",
+      impactOn: () => replacement(),
+      onBegin: (before) => {
+        checkCanReplace(before, pool);
+        resumeFile.begin(batch);
+        resumeFile.amend(batch.slice(0, 1), { instances: instanceCounts(before) });
+      },
+      run: async (before) => {
+        printError(`terminating ${namesOf(batch)}`);
+        guard.summary.note(batch, "terminating, without a replacement in service yet");
+        for (const member of members.filter((each) => before.phaseOf(each) !== "leaving")) {
+          await terminate(member);
+        }
+        await waitForReplacements(before, pool, members);
+      },
+    });
+    resumeFile.amend(batch, { instances: undefined });
     printError(`replaced ${namesOf(batch)} (${progress})`);
-  });
+  }
 }
 
 /** A machine is in service only after its agent has registered, so this needs no `access`. */
@@ -108,7 +122,7 @@ function waitForReplacements(
   terminated: readonly PoolMember[],
 ): Promise<ClusterHealth> {
   const shortage = async (health: ClusterHealth) => {
-    const { desired } = health.requireGroup(pool);
+    const { desired } = required(health.groupOf(pool));
     const running = health.runningIn(pool);
     if (running.length >= desired && terminated.every((member) => health.phaseOf(member) === "leaving")) {
       return [];
@@ -118,7 +132,7 @@ function waitForReplacements(
     const what = `${count} of ${desired} machines are in service${failure ? `, and the last launch failed: ${failure.reason}` : ""}`;
     return [failed(pool.name, what, () => before.cluster.command("status"))];
   };
-  return waitFor(before, [], shortage, () => bootSeconds(pool) + (agentsOf(pool.nodes)?.grace ?? 0));
+  return waitFor(before, [], shortage, bootSeconds(pool) + (agentsOf(pool.nodes)?.grace ?? 0));
 }
 
 /** Why all old machines of a pool are replaced. */

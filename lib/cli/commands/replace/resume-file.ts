@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { DeployedStack } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { Failure } from "../../failure";
+import { InstanceCounts } from "../../rolling/applications";
 
 /** A replacement that a run has begun, with the machine as it was before. */
 export interface Entry {
@@ -17,6 +18,8 @@ export interface Entry {
   readonly wasHealthy?: boolean;
   /** `failed` if the run gave up on the new instance, and `updating` once it runs the update steps. */
   readonly stage?: "failed" | "updating";
+  /** The healthy instances before a batch of a pool with `scaling`, until they are back. For drained agents, a master records them. */
+  readonly instances?: InstanceCounts;
 }
 
 /** By host name with the domain. */
@@ -25,7 +28,7 @@ type Entries = Readonly<Record<string, Entry>>;
 /**
  * The unfinished replacements, in a file beside each synthesized stack. It tells a repeated command from a new request, which the state cannot.
  *
- * Losing it is safe. The next run then replaces a named machine again, with all its checks.
+ * Without it, the next run replaces a named machine again, with all its checks, and accepts the applications as they are.
  */
 export class ResumeFile {
   private readonly known = new Map<DeployedStack, Entries>();
@@ -54,7 +57,7 @@ export class ResumeFile {
   }
 
   /** Changes the entries that exist. */
-  public amend(machines: readonly ClusterMachine[], change: Pick<Entry, "stopped" | "wasHealthy" | "stage">): void {
+  public amend(machines: readonly ClusterMachine[], change: Pick<Entry, "stopped" | "wasHealthy" | "stage" | "instances">): void {
     this.update(machines, (machine) => {
       const entry = this.entryOf(machine);
       return entry && { ...entry, ...change };

@@ -1,17 +1,18 @@
 import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { machinesNamed, namesOf } from "../../cluster/names";
-import { outdatedImage, outdatedMachines } from "../../cluster/outdated";
+import { outdatedIn } from "../../cluster/outdated";
 import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { Failure } from "../../failure";
-import { isStray, machineProblems } from "../../health/problems";
 import { ClusterHealth } from "../../health/cluster-health";
+import { isStray, machineProblems } from "../../health/problems";
+import { required } from "../../health/reading";
 import { isUp } from "../../rolling/waiting";
 import { otherVersion } from "../../stacks/manifests";
 import { withReminders } from "../../terminal/progress";
-import { ResumeFile } from "./resume-file";
 import { isPoolMachineName, poolMachinesNamed, rejectPoolNames, Renewal } from "./pools";
+import { ResumeFile } from "./resume-file";
 
 /** The work of one run. It comes from the state, the resume file, and the running cluster, so a run continues where the previous one stopped. */
 export interface Selection {
@@ -58,13 +59,13 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   const begun = chosen.filter((machine) => resumeFile.entryOf(machine) !== undefined);
   const stacks = [...new Set([...candidates, ...begun, ...pools].map(({ nodes }) => nodes.stack))];
   const notUpdated = begun.filter((machine) => !isUpdated(machine));
-  const { outdated, images, pending } = await compare(cluster, stacks);
+  const { outdated, pending } = await compare(cluster, stacks);
   // If the update steps were complete before this command started, a name is a new request.
   const hasWaited = notUpdated.some(isUpdated);
   const isUnfinished = (machine: ClusterMachine) =>
     machine.awaitsUpdateStep || (resumeFile.entryOf(machine)?.stage === "updating" && (hasWaited || !named.includes(machine)));
-  const fresh = chosen.filter(({ nodes, awaitsUpdateStep }) => awaitsUpdateStep && stacks.includes(nodes.stack));
-  const health = await ClusterHealth.of(cluster, { replaced: fresh });
+  const awaitingUpdate = chosen.filter(({ nodes, awaitsUpdateStep }) => awaitsUpdateStep && stacks.includes(nodes.stack));
+  const health = await ClusterHealth.of(cluster, { replaced: awaitingUpdate });
   const done = new Set(
     begun
       .filter(isUnfinished)
@@ -122,13 +123,13 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   // A broken new machine must stop this run too, because the next batch would break in the same way.
   // Skip this check for named machines, so that a broken one can be replaced.
   const resumed = chosen.filter(
-    (machine) => !reasons.has(machine) && (done.has(machine) || (names.length === 0 && fresh.includes(machine))),
+    (machine) => !reasons.has(machine) && (done.has(machine) || (names.length === 0 && awaitingUpdate.includes(machine))),
   );
   const abandoned = begun.filter(
     (machine) =>
       !reasons.has(machine) && resumeFile.entryOf(machine)?.instanceId === machine.instanceId && !health.isOff(machine),
   );
-  const renewals = new Map(pools.flatMap((pool) => renewalOf(health, pool, images.get(pool), pending)));
+  const renewals = new Map(pools.flatMap((pool) => renewalOf(health, pool, outdated.get(pool), pending)));
   return { health, resumeFile, volumes, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes };
 }
 
@@ -166,7 +167,7 @@ function renewalOf(
   pending: ReadonlySet<string>,
 ): Array<[ScalingPool, Renewal]> {
   const { name, nodes } = pool;
-  const { length: count } = health.requireGroup(pool).outdated;
+  const { length: count } = required(health.groupOf(pool)).outdated;
   if (image === undefined && count === 0) {
     return [];
   }
@@ -222,8 +223,7 @@ function checkNamed(named: readonly ClusterMachine[], volumes: readonly string[]
 
 /** Plans the stacks. This waits for the Terraform of an interrupted run, so the state is read again afterwards. */
 async function compare(cluster: Cluster, stacks: readonly DeployedStack[]) {
-  const outdated = new Map<ClusterMachine, string>();
-  const images = new Map<ScalingPool, string | undefined>();
+  const outdated = new Map<ClusterMachine | ScalingPool, string>();
   const pending = new Set<string>();
   for (const stack of stacks) {
     if (stack.repeatedSteps === undefined) {
@@ -234,12 +234,7 @@ async function compare(cluster: Cluster, stacks: readonly DeployedStack[]) {
     );
     await stack.readState();
     cluster.pendingIn(plan, stack).forEach(({ address }) => pending.add(address));
-    for (const nodes of cluster.nodes.filter((each) => each.stack === stack)) {
-      (await outdatedMachines(nodes, plan)).forEach((reason, machine) => outdated.set(machine, reason));
-    }
-    for (const pool of cluster.pools.filter(({ nodes }) => nodes.stack === stack)) {
-      images.set(pool, await outdatedImage(pool, plan));
-    }
+    (await outdatedIn(cluster, stack, plan)).forEach((reason, subject) => outdated.set(subject, reason));
   }
-  return { outdated, images, pending };
+  return { outdated, pending };
 }

@@ -2,9 +2,11 @@ import { Command } from "commander";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf, shortList } from "../../cluster/names";
 import { Failure } from "../../failure";
-import { connectionFailure } from "../../health/problems";
 import { ClusterHealth } from "../../health/cluster-health";
+import { connectionFailure } from "../../health/problems";
+import { ifAnswered } from "../../health/reading";
 import { FailureSummary } from "../../rolling/failure-summary";
+import { disturbsAgent } from "../../rolling/impact";
 import { batchesOf, leadersOn } from "../../rolling/order";
 import { StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
@@ -13,7 +15,7 @@ import { withReminders } from "../../terminal/progress";
 import { Reports } from "./machine-secrets";
 import { Fleet, replaceAuthority } from "./new-authority";
 import { changedPasswords, checkChanges } from "./passwords";
-import { interruptionBy, restartsAgent, rollOut, servicesOf, staleMachines } from "./rollout";
+import { interruptionBy, rollOut, servicesOf, staleMachines } from "./rollout";
 import { RunningMachines } from "./running-machines";
 import { checkComplete, checkNoNewAgents, checkPools, findScope } from "./scope";
 import { StoredCertificates } from "./stored-certificates";
@@ -104,7 +106,7 @@ async function rotate(
       if (unplanned.length > 0) {
         throw new Failure(`${shortList(unplanned)} changed since the plan`, "run the command again");
       }
-      (await rollOut(cluster, reports, summary)).forEach((machine) => updated.add(machine));
+      (await rollOut(health, reports, summary)).forEach((machine) => updated.add(machine));
     };
     const fleet: Fleet = {
       inspect: () => machines.inspect(),
@@ -193,8 +195,8 @@ function restartPlan(health: ClusterHealth, reports: Reports, changing: Readonly
 
 /** Mesos ends the tasks of a framework without checkpoints when their agent restarts. */
 function taskLosses(health: ClusterHealth, planned: Reports): string[] {
-  const agents = [...planned].filter(([machine, { services }]) => restartsAgent(machine, services));
-  const reports = [...new Set(agents.map(([{ nodes }]) => health.mastersOf(nodes)?.report))];
+  const agents = [...planned].filter(([machine, { services }]) => disturbsAgent(machine, { restarts: services }));
+  const reports = [...new Set(agents.map(([{ nodes }]) => ifAnswered(health.mastersOf(nodes)?.report)))];
   const names = reports.flatMap((report) => report?.withoutCheckpoints ?? []);
   return [
     ...(names.length > 0

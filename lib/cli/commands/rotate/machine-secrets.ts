@@ -80,11 +80,6 @@ export async function update(machine: ClusterMachine, report: SecretsReport): Pr
   return !isSkipped(await run(machine, ["export MARK=", writing(report), "restart_marked"], report.services.length));
 }
 
-/** Records on a machine whether `rotate` has drained its agent. The masters cannot tell that from an operator's drain. */
-export async function markDrained(machine: ClusterMachine, isDrained: boolean): Promise<void> {
-  await run(machine, [`${isDrained ? "touch" : "rm -f"} "$STATE/drained"`]);
-}
-
 /** Writes the changed files, and leaves the restarts to `restartAtOnce()`. */
 export async function writeFiles(machine: ClusterMachine, report: SecretsReport): Promise<void> {
   await run(machine, ["export MARK=together", writing(report)]);

@@ -1,16 +1,16 @@
-import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
-import { certificatesOf } from "../../health/readings";
+import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
-import { drain, noteDrained, reactivate, reactivateRest } from "../../rolling/draining";
+import { certificatesOf } from "../../health/disks-and-certificates";
 import { FailureSummary } from "../../rolling/failure-summary";
-import { roll } from "../../rolling/loop";
-import { waitForCluster, waitForMachines } from "../../rolling/waiting";
+import { Guard } from "../../rolling/guard";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { withReminders } from "../../terminal/progress";
-import { CONNECTIONS, markDrained, Reports, restartAtOnce, SecretsReport, update, writeFiles } from "./machine-secrets";
+import { CONNECTIONS, Reports, restartAtOnce, SecretsReport, update, writeFiles } from "./machine-secrets";
 import { changedPasswords } from "./passwords";
+
+const UPDATED = "with the stored secrets";
 
 /** The machines with a changed file, a pending restart, or an agent that an earlier run has drained. */
 export function staleMachines(reports: Reports): ClusterMachine[] {
@@ -35,76 +35,65 @@ export function interruptionBy(health: ClusterHealth, reports: Reports): string 
   return [...reports.values()].some(({ isInterrupted }) => isInterrupted) ? "an earlier run has begun such a restart" : undefined;
 }
 
-/** Brings the stored secrets to the machines. Returns those that it changed. */
-export async function rollOut(cluster: Cluster, reports: Reports, summary: FailureSummary): Promise<ClusterMachine[]> {
+/**
+ * Brings the stored secrets to the machines. Returns those that it changed.
+ *
+ * @param confirmed the cluster as the user's plan showed it
+ */
+export async function rollOut(confirmed: ClusterHealth, reports: Reports, summary: FailureSummary): Promise<ClusterMachine[]> {
   const stale = staleMachines(reports);
   if (stale.length === 0) {
     return [];
   }
-  const reportOf = (machine: ClusterMachine) => reports.get(machine) as SecretsReport;
-  const onEach = <Result>(machines: readonly ClusterMachine[], action: (machine: ClusterMachine) => Promise<Result>) =>
-    mapConcurrently(machines, action, CONNECTIONS);
-  const first = await ClusterHealth.of(cluster, { checkpoints: true });
-  const drained = stale.filter((machine) => reportOf(machine).isDrained);
-  noteDrained(first, drained, summary);
-  summary.note(stale, "without the stored secrets");
-  const release = async (health: ClusterHealth, agents: readonly ClusterMachine[]) => {
-    await reactivate(health, agents, summary);
-    await onEach(
-      agents.filter((agent) => !summary.drained.has(agent)),
-      (agent) => markDrained(agent, false),
-    );
-  };
-  const updated: ClusterMachine[] = [];
-  if (interruptionBy(first, reports) === undefined) {
-    // Masters never drain the machines of an Auto Scaling group.
-    const toDrain = new Set(cluster.machines.filter((machine) => losesTasks(first, machine, reports)));
-    await roll(first, stale, async (health, batch, progress) => {
-      // Systems Manager would try for minutes to reach a machine that has ended. One that boots again fetches the secrets itself.
-      const running = batch.filter((machine) => health.powerOf(machine) === "standby" || !health.isOff(machine));
-      const agents = running.filter((machine) => toDrain.has(machine));
-      if (agents.length > 0) {
-        await onEach(agents, (agent) => markDrained(agent, true));
-        await drain(health, agents, summary);
-      }
-      const services = servicesOf(reports, batch);
-      summary.note(running, `restarting ${services}, which can be down`);
-      const changed = await withReminders(`restarting ${services} on ${namesOf(batch)} (${progress})`, () =>
-        onEach(running, (machine) => update(machine, reportOf(machine))),
-      );
-      updated.push(...running.filter((_, index) => changed[index]));
-      summary.note(running, "with the stored secrets");
-      await release(
-        health,
-        running.filter((machine) => toDrain.has(machine) || drained.includes(machine)),
-      );
-    });
-  } else {
-    summary.note(stale, `restarting ${servicesOf(reports, stale)} together, which can be down until the next run`);
-    await withReminders(`writing the secrets of ${namesOf(stale)}`, () =>
-      onEach(stale, (machine) => writeFiles(machine, reportOf(machine))),
-    );
-    await withReminders(`restarting ${servicesOf(reports, stale)} together`, () => restartAll(stale));
-    await waitForMachines(first, stale);
-    summary.note(stale, "with the stored secrets");
-    await release(await waitForCluster(first, stale), drained);
-    updated.push(...stale);
+  const guard = await Guard.start(confirmed, summary);
+  guard.takeOver(
+    stale.filter((machine) => reports.get(machine)?.isDrained),
+    { areMarked: true },
+  );
+  const interruption = interruptionBy(guard.health, reports);
+  if (interruption !== undefined && interruptionBy(confirmed, reports) === undefined) {
+    throw new Failure(`the services must restart together, because ${interruption}`, "run the command again to confirm that");
   }
-  const rest = [...summary.drained];
-  await reactivateRest(cluster, summary);
-  await onEach(rest, (agent) => markDrained(agent, false));
+  summary.note(stale, "without the stored secrets");
+  const updated = await (interruption === undefined ? restartInBatches : restartTogether)(guard, stale, reports);
+  await guard.finish();
   return updated;
 }
 
-/** Whether the restarts of a machine include its agent. */
-export function restartsAgent({ checks }: ClusterMachine, services: readonly string[] = []): boolean {
-  return checks.some(({ kind, service }) => kind === "mesos-agent" && services.includes(service));
+async function restartInBatches(guard: Guard, stale: readonly ClusterMachine[], reports: Reports): Promise<ClusterMachine[]> {
+  const updated: ClusterMachine[] = [];
+  for (const { batch, progress } of guard.batches(stale)) {
+    const services = servicesOf(reports, batch);
+    await guard.step(batch, {
+      state: UPDATED,
+      impactOn: (machine) => ({ restarts: reports.get(machine)?.services }),
+      run: async (before) => {
+        // Systems Manager would try for minutes to reach a machine that has ended. One that boots again fetches the secrets itself.
+        const running = batch.filter((machine) => before.mayRun(machine));
+        guard.summary.note(running, `restarting ${services}, which can be down`);
+        const changed = await withReminders(`restarting ${services} on ${namesOf(batch)} (${progress})`, () =>
+          mapConcurrently(running, (machine) => update(machine, reports.get(machine) as SecretsReport), CONNECTIONS),
+        );
+        updated.push(...running.filter((_, index) => changed[index]));
+      },
+    });
+  }
+  return updated;
 }
 
-/** Whether a restart of the machine's agent can end the tasks of a framework without checkpoints. */
-function losesTasks(health: ClusterHealth, machine: ClusterMachine, reports: Reports): boolean {
-  const frameworks = health.mastersOf(machine.nodes)?.report?.withoutCheckpoints ?? [];
-  return frameworks.length > 0 && restartsAgent(machine, reports.get(machine)?.services);
+async function restartTogether(guard: Guard, stale: readonly ClusterMachine[], reports: Reports): Promise<ClusterMachine[]> {
+  const text = `restarting ${servicesOf(reports, stale)} together`;
+  await guard.interrupt(stale, {
+    state: UPDATED,
+    run: async () => {
+      guard.summary.note(stale, `${text}, which can be down until the next run`);
+      await withReminders(`writing the secrets of ${namesOf(stale)}`, () =>
+        mapConcurrently(stale, (machine) => writeFiles(machine, reports.get(machine) as SecretsReport), CONNECTIONS),
+      );
+      await withReminders(text, () => restartAll(stale));
+    },
+  });
+  return [...stale];
 }
 
 /** Continues after a failure, because a machine with the old secrets cannot work with those that have restarted. */

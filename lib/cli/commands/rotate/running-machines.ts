@@ -4,9 +4,9 @@ import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { runScript } from "../../cluster/remote";
 import { PoolMember, ScalingPool } from "../../cluster/scaling-pool";
-import { failed } from "../../health/problems";
 import { ClusterHealth } from "../../health/cluster-health";
-import { waitFor } from "../../rolling/waiting";
+import { failed } from "../../health/problems";
+import { bootSeconds, waitFor } from "../../rolling/waiting";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { withReminders } from "../../terminal/progress";
 import { CONNECTIONS, inspect, Reports } from "./machine-secrets";
@@ -57,8 +57,13 @@ export class RunningMachines {
       const found = await mapConcurrently(starting, (machine) => isStarting(health, machine), CONNECTIONS);
       return starting.filter((_, index) => found[index]).map((machine) => failed(machine, "still starting", next));
     };
-    const settled = await waitFor(this.health, starting, stillStarting, (boot) => boot + SECONDS_TO_ABANDON);
-    const late = starting.filter((machine) => settled.powerOf(machine) === "standby" || !settled.isOff(machine));
+    const settled = await waitFor(
+      this.health,
+      starting,
+      stillStarting,
+      Math.max(...starting.map(bootSeconds)) + SECONDS_TO_ABANDON,
+    );
+    const late = starting.filter((machine) => settled.mayRun(machine));
     return late.length === 0 ? new Map() : compare(late);
   }
 }

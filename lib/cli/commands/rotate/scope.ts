@@ -5,6 +5,7 @@ import { Cluster } from "../../cluster/cluster";
 import { namesOf, shortList } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
+import { ifAnswered, NoAnswer, required } from "../../health/reading";
 import { secretsOf } from "../../secrets/generated";
 import { ParameterStore } from "../../secrets/parameter-store";
 import { Stack, StackOptions, stackReader } from "../../stacks/stacks";
@@ -100,15 +101,15 @@ export function checkComplete(health: ClusterHealth, hasExpired: boolean): void 
   if (masters.length === 0) {
     throw new Failure("a new authority needs the masters, which this app does not deploy", "run the command in their app");
   }
-  if (!hasExpired && masters.some(({ report }) => report === undefined)) {
-    throw new Failure("a new authority needs the list of agents, and no master answered", `run ${cluster.command("status")}`);
+  if (!hasExpired) {
+    checkMastersAnswer(health);
   }
-  const poolMachines = cluster.pools.flatMap((pool) => [...health.requireGroup(pool).phases.keys()]);
+  const poolMachines = cluster.pools.flatMap((pool) => [...required(health.groupOf(pool)).phases.keys()]);
   const known = new Set([...cluster.machines, ...poolMachines].map(({ fqdn }) => fqdn));
   const couldHaveEnded = (name: string) => cluster.pools.some(({ domainName }) => name.endsWith(`.${domainName}`));
   // The masters list the agent of a lost machine for a while.
   const foreign = masters
-    .flatMap(({ report }) => [...(report?.agents ?? [])])
+    .flatMap(({ report }) => [...(ifAnswered(report)?.agents ?? [])])
     .flatMap(([name, state]) => (known.has(name) || (state === "inactive" && couldHaveEnded(name)) ? [] : name));
   if (foreign.length > 0) {
     throw new Failure(
@@ -119,12 +120,20 @@ export function checkComplete(health: ClusterHealth, hasExpired: boolean): void 
 }
 
 /** Throws an error if a deployment has added fixed agents since this run read the state. They can have booted with the old authority. */
-export function checkNoNewAgents({ cluster, masters }: ClusterHealth): void {
+export function checkNoNewAgents(health: ClusterHealth): void {
+  const { cluster, masters } = health;
+  checkMastersAnswer(health);
   const known = new Set(cluster.machines.map(({ fqdn }) => fqdn));
   const added = masters
-    .flatMap(({ report }) => [...(report?.agents.keys() ?? [])])
+    .flatMap(({ report }) => [...required(report).agents.keys()])
     .filter((name) => !known.has(name) && !cluster.pools.some(({ domainName }) => name.endsWith(`.${domainName}`)));
   if (added.length > 0) {
     throw new Failure(`${shortList(added)} joined the cluster during this run`, "run the command again to include them");
+  }
+}
+
+function checkMastersAnswer({ cluster, masters }: ClusterHealth): void {
+  if (masters.some(({ report }) => report instanceof NoAnswer)) {
+    throw new Failure("a new authority needs the list of agents, and no master answered", `run ${cluster.command("status")}`);
   }
 }

@@ -17,13 +17,10 @@ export interface ListedApplication {
 }
 
 const MAX_ROWS = 20;
+const MAX_IN_JSON = 200;
 
 /** @param nodes the machines of Marathon */
-export function applicationsOf(
-  { listed }: MarathonReport,
-  nodes: Nodes,
-  stacks: readonly Stack[],
-): ListedApplication[] | undefined {
+export function applicationsOf({ listed }: MarathonReport, nodes: Nodes, stacks: readonly Stack[]): ListedApplication[] {
   const outputs = stacksDeployingTo(nodes, stacks).map(
     ({ json }) => (json.output?.application_urls?.value ?? {}) as Record<string, unknown>,
   );
@@ -31,7 +28,7 @@ export function applicationsOf(
     outputs
       .flatMap((output) => output[id] ?? [])
       .flatMap((url) => (typeof url === "string" && withReferences(url, nodes.stack.state)) || []);
-  return listed?.map(([id, healthy, wanted]) => ({ id, healthy, wanted, urls: [...new Set(urlsOf(id))] }));
+  return listed.slice(0, MAX_IN_JSON).map(([id, healthy, wanted]) => ({ id, healthy, wanted, urls: [...new Set(urlsOf(id))] }));
 }
 
 /** Staging and production have the same IDs. A separate stack reads the state of the one that has its Marathon. */

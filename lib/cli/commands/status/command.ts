@@ -2,9 +2,10 @@ import { setTimeout } from "node:timers/promises";
 import { Command, InvalidArgumentError } from "commander";
 import { Cluster } from "../../cluster/cluster";
 import { shortList } from "../../cluster/names";
-import { connectionFailure, healthProblems, listProblems, Problem } from "../../health/problems";
-import { disksOf } from "../../health/readings";
 import { ClusterHealth } from "../../health/cluster-health";
+import { disksOf } from "../../health/disks-and-certificates";
+import { connectionFailure, healthProblems, listProblems, Problem } from "../../health/problems";
+import { required } from "../../health/reading";
 import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { print, printError } from "../../terminal/output";
 import { capacityProblems, groupWarnings } from "./pool-problems";
@@ -39,7 +40,7 @@ export function statusCommand(): Command {
       const read = stackReader(options);
       const cluster = await Cluster.find(options, names, read);
       cluster.requireAccess();
-      const [{ health, healthIssues }, pending, backup] = await Promise.all([
+      const [{ health, found }, pending, backup] = await Promise.all([
         waitUntilHealthy(cluster, wait === true ? timeout : 0),
         pendingChanges(cluster),
         lastBackup(cluster),
@@ -48,7 +49,7 @@ export function statusCommand(): Command {
       const unreached = connectionFailure(health);
       if (unreached !== undefined) {
         if (json !== true) {
-          const off = healthIssues.filter(({ subject }) => typeof subject !== "string" && health.isOff(subject));
+          const off = found.filter(({ subject }) => typeof subject !== "string" && health.isOff(subject));
           print(
             screenWithoutMachines(statusOf(health, [...off, ...backup.problems], [], { lastBackup: backup.time }), unchecked),
           );
@@ -58,7 +59,7 @@ export function statusCommand(): Command {
       const [ofGroups, sample] = await Promise.all([groupWarnings(health), sampledRootDisks(health)]);
       const disks = [...disksOf(health), ...sample.disks];
       const problems = [
-        ...[...healthIssues, ...upkeepProblems(health, disks), ...sample.problems, ...ofGroups],
+        ...[...found, ...upkeepProblems(health, disks), ...sample.problems, ...ofGroups],
         ...[...pending.problems(health), ...backup.problems],
       ];
       const status = statusOf(
@@ -70,7 +71,7 @@ export function statusCommand(): Command {
       );
       if (status.healthy) {
         // Without a group's machines, nobody has checked their agents.
-        cluster.pools.forEach((pool) => health.requireGroup(pool));
+        cluster.pools.forEach((pool) => required(health.groupOf(pool)));
       }
       print(json === true ? JSON.stringify(status, undefined, 2) : screen(status, unchecked));
       process.exitCode = status.healthy ? 0 : NOT_HEALTHY;
@@ -84,15 +85,15 @@ function minutes(text: string): number {
   return Number(text);
 }
 
-/** The first reading without failures, or the last one within the time. */
-async function waitUntilHealthy(cluster: Cluster, timeout: number): Promise<{ health: ClusterHealth; healthIssues: Problem[] }> {
+/** The first state without failures, or the last one within the time. */
+async function waitUntilHealthy(cluster: Cluster, timeout: number): Promise<{ health: ClusterHealth; found: Problem[] }> {
   const end = Date.now() + timeout * 60_000;
   for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
     const health = await ClusterHealth.of(cluster, { inspect: true });
-    const healthIssues = [...healthProblems(health), ...(await capacityProblems(health))];
-    const failures = listProblems(healthIssues).filter(({ severity }) => severity === "failed");
+    const found = [...healthProblems(health), ...(await capacityProblems(health))];
+    const failures = listProblems(found).filter(({ severity }) => severity === "failed");
     if (failures.length === 0 || Date.now() >= end) {
-      return { health, healthIssues };
+      return { health, found };
     }
     const names = failures.flatMap(({ subject, machines }) => (machines.length > 0 ? machines : subject));
     const text = `waiting for ${shortList([...new Set(names)])}`;

@@ -1,8 +1,9 @@
 import { GroupState, lastRefresh, launchFailure, membersIn, MissingGroup, resumeCommand } from "../../cluster/auto-scaling";
 import { awsCommand } from "../../cluster/remote";
 import { ScalingPool } from "../../cluster/scaling-pool";
-import { failed, notChecked, Problem, warning } from "../../health/problems";
 import { ClusterHealth } from "../../health/cluster-health";
+import { failed, notChecked, Problem, warning } from "../../health/problems";
+import { NoAnswer } from "../../health/reading";
 
 const RUNNING_REFRESH = /^(Pending|InProgress|Baking|Cancelling|RollbackInProgress)$/;
 
@@ -42,8 +43,8 @@ async function ofEachGroup(
   withoutState: (pool: ScalingPool, error: Error) => Problem | [],
 ): Promise<Problem[]> {
   const all = [...groups].map(async ([pool, group]) =>
-    group instanceof Error
-      ? withoutState(pool, group)
+    group instanceof NoAnswer
+      ? withoutState(pool, group.error)
       : problemsOf(pool, group).catch((error: Error) => notChecked(pool.name, error)),
   );
   return (await Promise.all(all)).flat();

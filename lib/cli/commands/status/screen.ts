@@ -1,5 +1,6 @@
 import { shortList } from "../../cluster/names";
 import { ClusterHealth } from "../../health/cluster-health";
+import { NoAnswer } from "../../health/reading";
 import { columns } from "../../terminal/output";
 import { applicationTable } from "./applications";
 import { Status } from "./status";
@@ -20,12 +21,12 @@ export function uncheckedIn(health: ClusterHealth, backup: boolean): Unchecked {
   return {
     backup,
     instances: [
-      ...nodes.filter(({ kind }) => kind !== "hosts" && health.instances instanceof Error),
-      ...pools.filter((pool) => health.groupOf(pool) === undefined).map((pool) => pool.nodes),
+      ...nodes.filter(({ kind }) => kind !== "hosts" && health.instances instanceof NoAnswer),
+      ...pools.filter((pool) => health.groupOf(pool) instanceof NoAnswer).map((pool) => pool.nodes),
     ].map(({ path }) => path),
     quorums: health.quorums.filter(
       ({ members, needed }) =>
-        [...members.keys()].every((machine) => health.reportOf(machine) === undefined) &&
+        [...members.keys()].every((machine) => health.reportOf(machine) instanceof NoAnswer) &&
         [...members.values()].filter((state) => state === undefined).length >= needed,
     ),
   };

@@ -1,9 +1,10 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { rangesOf } from "../../cluster/names";
 import { ScalingPool } from "../../cluster/scaling-pool";
-import { ListedProblem, listProblems, Problem } from "../../health/problems";
-import { certificatesOf, Disk } from "../../health/readings";
 import { agentsOf, areAsked, ClusterHealth } from "../../health/cluster-health";
+import { certificatesOf, Disk } from "../../health/disks-and-certificates";
+import { ListedProblem, listProblems, Problem } from "../../health/problems";
+import { ifAnswered } from "../../health/reading";
 import { Stack } from "../../stacks/stacks";
 import { applicationsOf, ListedApplication } from "./applications";
 
@@ -57,7 +58,7 @@ export function statusOf(
   stacks: readonly Stack[] = [],
 ): Status {
   const { nodes, pools } = health.cluster;
-  const reports = health.masters.flatMap(({ report }) => report ?? []);
+  const reports = health.masters.flatMap(({ report }) => ifAnswered(report) ?? []);
   const [firstCertificateExpiry] = certificatesOf(health)
     .map(({ expires }) => expires)
     .sort((a, b) => Number(a) - Number(b));
@@ -84,14 +85,16 @@ export function statusOf(
       reports.length === 0
         ? undefined
         : reports.flatMap(({ frameworks }) => frameworks.map(({ name, connected }) => ({ name, connected }))),
-    marathons: health.marathons.map(({ marathon, nodes: own, report }) => ({
-      name: marathon.service,
-      leader: report?.leader.replace(/^(?![\d.]+$)([^.]+).*/, "$1"),
-      applications: report?.applications,
-      listed: report && applicationsOf(report, own, stacks),
-      unhealthyCount: report?.unhealthyCount,
-      unhealthy: report?.unhealthy.map(({ id }) => id),
-    })),
+    marathons: health.marathons
+      .map((answer) => ({ ...answer, report: ifAnswered(answer.report) }))
+      .map(({ marathon, nodes: own, report }) => ({
+        name: marathon.service,
+        leader: report?.leader.replace(/^(?![\d.]+$)([^.]+).*/, "$1"),
+        applications: report?.applications,
+        listed: report && applicationsOf(report, own, stacks),
+        unhealthyCount: report?.unhealthyCount,
+        unhealthy: report?.unhealthy.map(({ id }) => id),
+      })),
     ...others,
     firstCertificateExpiry,
     problems: listProblems(problems),
@@ -101,10 +104,10 @@ export function statusOf(
 function agentCounts(health: ClusterHealth): Status["agents"] {
   const { nodes, pools } = health.cluster;
   const fixed = nodes.filter(agentsOf).flatMap(({ machines }) => machines);
-  const isKnown = pools.every((pool) => health.groupOf(pool) !== undefined);
+  const isKnown = pools.every((pool) => ifAnswered(health.groupOf(pool)) !== undefined);
   return {
     active: isKnown ? activeAgents(health, [...fixed, ...pools.flatMap((pool) => health.runningIn(pool))]) : undefined,
-    expected: pools.reduce((sum, pool) => sum + (health.groupOf(pool)?.desired ?? pool.minimum), fixed.length),
+    expected: pools.reduce((sum, pool) => sum + (ifAnswered(health.groupOf(pool))?.desired ?? pool.minimum), fixed.length),
   };
 }
 
@@ -121,7 +124,7 @@ function fullest(machines: readonly ClusterMachine[], disks: readonly Disk[]): n
 }
 
 function poolRow(health: ClusterHealth, pool: ScalingPool, disks: readonly Disk[]): Status["machines"][number] {
-  const [group, running] = [health.groupOf(pool), health.runningIn(pool)];
+  const [group, running] = [ifAnswered(health.groupOf(pool)), health.runningIn(pool)];
   const active = group && activeAgents(health, running);
   const agents = pool.machine.checks.filter(({ kind }) => kind === "mesos-agent");
   return {
@@ -139,12 +142,14 @@ function poolRow(health: ClusterHealth, pool: ScalingPool, disks: readonly Disk[
 /** Undefined if the masters report none of them. */
 function activeAgents(health: ClusterHealth, machines: readonly ClusterMachine[]): number | undefined {
   const states = machines.map((machine) => health.agentState(machine));
-  return states.length > 0 && !states.some(Boolean) ? undefined : states.filter((state) => state === "active").length;
+  return states.length > 0 && states.every((state) => (state ?? "unknown") === "unknown")
+    ? undefined
+    : states.filter((state) => state === "active").length;
 }
 
 function rowOf(health: ClusterHealth, machines: readonly ClusterMachine[], disks: readonly Disk[]): Status["machines"][number] {
   const [first] = machines;
-  const report = machines.length === 1 ? health.reportOf(first) : undefined;
+  const report = machines.length === 1 ? ifAnswered(health.reportOf(first)) : undefined;
   const stateOf = (service: string) => {
     if (first.checks.some((check) => check.service === service && check.kind === "mesos-agent")) {
       const active = activeAgents(health, machines);

@@ -2,16 +2,17 @@ import { byLocation, callAws } from "../../aws/instances";
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { shortList } from "../../cluster/names";
-import { outdatedImage, outdatedMachines } from "../../cluster/outdated";
+import { outdatedIn } from "../../cluster/outdated";
 import { describeChange } from "../../cluster/plan";
 import { awsCommand } from "../../cluster/remote";
 import { SnapshotJson, tagsOf } from "../../cluster/snapshots";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { DISK_PERCENT, forDisk, inShell } from "../../health/advice";
-import { failed, notChecked, Problem, replacing, warning } from "../../health/problems";
-import { certificatesOf, Disk, ofAgents } from "../../health/readings";
-import { askMachine } from "../../health/reports";
 import { areAsked, ClusterHealth } from "../../health/cluster-health";
+import { certificatesOf, Disk, ofAgents } from "../../health/disks-and-certificates";
+import { failed, notChecked, Problem, replacing, warning } from "../../health/problems";
+import { NoAnswer } from "../../health/reading";
+import { askMachine } from "../../health/reports";
 import { mapConcurrently } from "../../subprocess/subprocess";
 
 const CERTIFICATE_DAYS = { warning: 30, failed: 7 };
@@ -68,16 +69,16 @@ export function upkeepProblems(health: ClusterHealth, disks: readonly Disk[]): P
     return days < CERTIFICATE_DAYS.warning ? warning(machine, what, next) : [];
   });
   const silent = health.masters.flatMap(({ report, from }) =>
-    report === undefined || report.silent === 0
+    report instanceof NoAnswer || report.silent === 0
       ? []
       : warning(
           `${report.silent} of the agents`,
-          `no answer to ${from.hostname} about disks or certificates`,
+          `no answer to ${from?.hostname} about disks or certificates`,
           () => "run the command again, and check acls.accessMesosLogs of the agents",
         ),
   );
   const { instances } = health;
-  return [...full, ...expiring, ...silent, ...(instances instanceof Error ? [notChecked("EC2", instances)] : [])];
+  return [...full, ...expiring, ...silent, ...(instances instanceof NoAnswer ? [notChecked("EC2", instances.error)] : [])];
 }
 
 /** What a stack's next plan has. It takes no lock, and reads no resources. */
@@ -90,25 +91,24 @@ export async function pendingChanges(
   for (const stack of cluster.stacks) {
     try {
       const plan = await stack.terraform.preview();
-      const nodes = cluster.nodes.filter((each) => each.stack === stack);
-      for (const each of nodes) {
-        outdated.push(...(await outdatedMachines(each, plan)));
-      }
-      for (const pool of cluster.pools.filter((each) => each.nodes.stack === stack)) {
-        const image = await outdatedImage(pool, plan);
-        problems.push(
-          ...(image === undefined ? [] : [warning(pool.name, `outdated: ${image}`, () => cluster.command("replace", stack))]),
-        );
+      for (const [subject, reason] of await outdatedIn(cluster, stack, plan)) {
+        if (subject instanceof ClusterMachine) {
+          outdated.push([subject, reason]);
+        } else {
+          problems.push(warning(subject.name, `outdated: ${reason}`, () => cluster.command("replace", stack)));
+        }
       }
       const pending = cluster.pendingIn(plan, stack).map(describeChange);
-      const fresh = nodes.flatMap(({ machines }) => machines.filter(({ awaitsUpdateStep }) => awaitsUpdateStep));
+      const unfinished = cluster.machines.filter(({ nodes, awaitsUpdateStep }) => nodes.stack === stack && awaitsUpdateStep);
       changes = changes?.concat(pending);
       if (pending.length > 0) {
         const what = `${pending.length} pending ${pending.length === 1 ? "change" : "changes"}: ${shortList(pending.slice(0, 2))}${pending.length > 2 ? ", ..." : ""}`;
         problems.push(warning(`stack ${stack.name}`, what, () => `cdktn deploy ${stack.name}`));
       } else {
         problems.push(
-          ...fresh.map((machine) => warning(machine, "its replacement is not finished", () => cluster.command("replace", stack))),
+          ...unfinished.map((machine) =>
+            warning(machine, "its replacement is not finished", () => cluster.command("replace", stack)),
+          ),
         );
       }
     } catch (error) {

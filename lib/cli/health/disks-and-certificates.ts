@@ -1,5 +1,6 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { ClusterHealth } from "./cluster-health";
+import { ifAnswered, NoAnswer } from "./reading";
 
 export interface Disk {
   readonly machine: ClusterMachine;
@@ -13,32 +14,30 @@ export interface Certificate {
   readonly expires: Date;
 }
 
-/** What the masters report of agents that the reading did not ask. */
+/** What the masters report of agents that gave no report themselves. */
 export function ofAgents(
   health: ClusterHealth,
   field: "disks" | "certificates",
 ): Array<{ machine: ClusterMachine; value: number }> {
-  const values = new Map(health.masters.map(({ nodes, report }) => [nodes, new Map(report?.[field])]));
+  const values = new Map(health.masters.map(({ nodes, report }) => [nodes, new Map(ifAnswered(report)?.[field])]));
   return health.machines.flatMap((machine) => {
     const masters = health.mastersOf(machine.nodes);
     const value = masters && values.get(masters.nodes)?.get(machine.fqdn);
-    return value === undefined || health.reportOf(machine) !== undefined ? [] : { machine, value };
+    return value !== undefined && health.reportOf(machine) instanceof NoAnswer ? { machine, value } : [];
   });
 }
 
 export function disksOf(health: ClusterHealth): Disk[] {
   return [
-    ...[...health.reports.keys()].flatMap(
-      (machine) => health.reportOf(machine)?.disks.map((disk) => ({ machine, ...disk })) ?? [],
-    ),
+    ...[...health.reports].flatMap(([machine, report]) => ifAnswered(report)?.disks.map((disk) => ({ machine, ...disk })) ?? []),
     ...ofAgents(health, "disks").map(({ machine, value }) => ({ machine, path: "workDir", percent: value })),
   ];
 }
 
 export function certificatesOf(health: ClusterHealth): Certificate[] {
   return [
-    ...[...health.reports.keys()].flatMap(
-      (machine) => health.reportOf(machine)?.certificates.map((each) => ({ machine, ...each })) ?? [],
+    ...[...health.reports].flatMap(
+      ([machine, report]) => ifAnswered(report)?.certificates.map((each) => ({ machine, ...each })) ?? [],
     ),
     ...ofAgents(health, "certificates").map(({ machine, value }) => ({ machine, path: "the agent", expires: value })),
   ].map((certificate) => ({ ...certificate, expires: new Date(certificate.expires * 1000) }));

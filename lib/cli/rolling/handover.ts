@@ -1,14 +1,17 @@
-import { shellQuote } from "../../../machine/formats";
-import { ClusterMachine } from "../../cluster/cluster-machine";
-import { namesOf } from "../../cluster/names";
-import { runScript, systemOf } from "../../cluster/remote";
-import { Failure } from "../../failure";
-import { failed, Problem } from "../../health/problems";
-import { areAsked, Quorum, ClusterHealth } from "../../health/cluster-health";
-import { leadersOn, quorumsOf } from "../../rolling/order";
-import { waitFor } from "../../rolling/waiting";
-import { printError } from "../../terminal/output";
-import { withReminders } from "../../terminal/progress";
+import { shellQuote } from "../../machine/formats";
+import type { HealthCheck } from "../../machine/health-check";
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { namesOf } from "../cluster/names";
+import { runScript, systemOf } from "../cluster/remote";
+import { Failure } from "../failure";
+import { areAsked, Quorum, ClusterHealth } from "../health/cluster-health";
+import { failed, Problem } from "../health/problems";
+import { ifAnswered, NoAnswer, readingOf } from "../health/reading";
+import { askMachine } from "../health/reports";
+import { printError } from "../terminal/output";
+import { withReminders } from "../terminal/progress";
+import { leadersOn, quorumsOf } from "./order";
+import { waitFor } from "./waiting";
 
 /** systemd kills a service that has not stopped after 90 seconds. */
 const SECONDS_TO_STOP = 300;
@@ -27,7 +30,7 @@ export async function handOver(
   machine: ClusterMachine,
   onStop: (services: string[]) => void,
 ): Promise<void> {
-  const checks = areAsked(machine.nodes) && before.reportOf(machine) ? before.checksOf(machine) : [];
+  const checks = areAsked(machine.nodes) && !before.isOff(machine) ? await runningChecks(before, machine) : [];
   const all = checks.filter(({ kind }) => kind !== "mesos-agent").map(({ service }) => service);
   const zooKeeper = checks.filter(({ kind }) => kind === "zookeeper").map(({ service }) => service);
   const clients = all.filter((service) => !zooKeeper.includes(service));
@@ -49,13 +52,23 @@ export async function handOver(
       checkOtherMembers(before, health, machine);
       return missingLeaders(before, health, machine, stopped);
     };
-    await waitFor(before, [machine], problemsIn, () => SECONDS_TO_ELECT);
+    await waitFor(before, [machine], problemsIn, SECONDS_TO_ELECT);
   }
 }
 
 /** Starts the services of an instance that was not replaced after all. */
 export function startServices(machine: ClusterMachine, services: readonly string[]): Promise<void> {
   return control(machine, "start", [...services].reverse());
+}
+
+/** One lost answer must not cancel the handover, but a machine that stays silent must stay replaceable. */
+async function runningChecks(before: ClusterHealth, machine: ClusterMachine): Promise<readonly HealthCheck[]> {
+  const report = ifAnswered(before.reportOf(machine)) ?? (await readingOf(askMachine(machine)));
+  if (report instanceof NoAnswer) {
+    printError(`${machine.hostname} cannot hand over its services: ${report.error.message}`);
+    return [];
+  }
+  return report.checks;
 }
 
 function canSpare({ leader, voting, needed }: Quorum, machine: ClusterMachine): boolean {
@@ -92,8 +105,8 @@ function missingLeaders(
   });
   const marathons = before.marathons.flatMap(({ nodes, marathon, report }, index) => {
     const couldLead =
-      report !== undefined && nodes.machines.some((other) => other !== machine && before.runs(other, marathon.service));
-    const leader = health.marathons[index].report?.leader;
+      !(report instanceof NoAnswer) && nodes.machines.some((other) => other !== machine && before.runs(other, marathon.service));
+    const leader = ifAnswered(health.marathons[index].report)?.leader;
     const isLeaving = [machine.fqdn, machine.address].includes(String(leader)) && stopped.includes(marathon.service);
     return couldLead && (leader === undefined || isLeaving) ? "Marathon" : [];
   });

@@ -1,0 +1,54 @@
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { PoolMember } from "../cluster/scaling-pool";
+import { ClusterHealth } from "../health/cluster-health";
+import { ifAnswered } from "../health/reading";
+import { quorumsOf } from "./order";
+
+/** What an action disturbs on one machine. */
+export interface Impact {
+  /** The services that restart. */
+  readonly restarts?: readonly string[];
+  /** Why all tasks of its agent end, if they do. */
+  readonly endsTasks?: string;
+  /** Set if the machine gets a new instance. It has the names of the data volumes that are replaced too. */
+  readonly replaced?: { readonly volumes: readonly string[] };
+  /** Whether its agent stays drained afterwards. */
+  readonly staysDrained?: boolean;
+}
+
+export function replacement(volumes: readonly string[] = []): Impact {
+  return { endsTasks: "its instance is replaced", replaced: { volumes } };
+}
+
+export function disturbsAgent({ checks }: ClusterMachine, { restarts = [], endsTasks }: Impact): boolean {
+  return checks.some(({ kind, service }) => kind === "mesos-agent" && (endsTasks !== undefined || restarts.includes(service)));
+}
+
+/** Whether tasks can end. A restart of an agent is harmless only if the masters say that all frameworks use checkpoints. */
+export function canEndTasks(health: ClusterHealth, machine: ClusterMachine, impact: Impact): boolean {
+  const allUseCheckpoints = ifAnswered(health.mastersOf(machine.nodes)?.report)?.withoutCheckpoints?.length === 0;
+  return disturbsAgent(machine, impact) && (impact.endsTasks !== undefined || !allUseCheckpoints);
+}
+
+/** Whether the machine is a member of a quorum that is lost. The masters may answer only after its repair. */
+export function hasLostQuorum(health: ClusterHealth, machine: ClusterMachine): boolean {
+  return quorumsOf(health, machine).some(({ voting, needed }) => voting.length < needed);
+}
+
+/**
+ * Whether the guarded step drains the agent of a machine. Plans use this too.
+ *
+ * @param isMarked whether an earlier run has drained the agent. One that an operator has drained stays as it is
+ */
+export function needsDrain(health: ClusterHealth, machine: ClusterMachine, impact: Impact, isMarked: boolean): boolean {
+  const state = health.agentState(machine);
+  // Masters never drain the machines of an Auto Scaling group.
+  if (state === undefined || machine instanceof PoolMember || !canEndTasks(health, machine, impact)) {
+    return false;
+  }
+  if (impact.replaced !== undefined) {
+    // An agent can register again at any time. The drain looks for itself, and skips those that are still away.
+    return state === "active" || state === "drained" || !health.isOff(machine);
+  }
+  return state === "unknown" ? !hasLostQuorum(health, machine) : state === "active" || isMarked;
+}

@@ -1,0 +1,133 @@
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { namesOf } from "../cluster/names";
+import { PoolMember } from "../cluster/scaling-pool";
+import { Failure } from "../failure";
+import { ClusterHealth } from "../health/cluster-health";
+import { replacing } from "../health/problems";
+import { NoAnswer } from "../health/reading";
+import { canEndTasks, disturbsAgent, hasLostQuorum, Impact } from "./impact";
+import { Batch, quorumsOf } from "./order";
+
+interface Circumstances {
+  /** The machines that will be healthy by the time of the step. */
+  readonly earlier?: Batch;
+  /** The cluster as the user's plan showed it. */
+  readonly confirmed?: ClusterHealth;
+}
+
+/** The reason why a step would cost a quorum, acknowledged writes, or tasks. Undefined if it is safe. */
+export function refusalOf(
+  health: ClusterHealth,
+  batch: Batch,
+  impactOn: (machine: ClusterMachine) => Impact,
+  { earlier = [], confirmed = health }: Circumstances = {},
+): Failure | undefined {
+  // Without this exception, nothing could repair masters that share their machines with agents.
+  const repairsMasters = (machine: ClusterMachine) =>
+    hasLostQuorum(confirmed, machine) &&
+    hasLostQuorum(health, machine) &&
+    (impactOn(machine).replaced === undefined || health.reportOf(machine) instanceof NoAnswer);
+  const agents = batch.filter(
+    (machine) => health.mayRun(machine) && disturbsAgent(machine, impactOn(machine)) && !repairsMasters(machine),
+  );
+  const ending = agents.filter((machine) => [confirmed, health].some((each) => canEndTasks(each, machine, impactOn(machine))));
+  // Voters change one at a time.
+  const [first] = batch;
+  return (
+    forQuorums(health, first, impactOn(first), earlier) ??
+    forMasters(health, agents, impactOn(first), earlier) ??
+    forMarathons(health, ending, earlier) ??
+    forGroup(health, first)
+  );
+}
+
+function forQuorums(health: ClusterHealth, machine: ClusterMachine, impact: Impact, earlier: Batch): Failure | undefined {
+  const { hostname } = machine;
+  const { replaced, restarts = [] } = impact;
+  for (const { name, service, needed, members, voting } of quorumsOf(health, machine)) {
+    const others = [...members.keys()].filter((other) => other !== machine);
+    const absent = others.filter((other) => !voting.includes(other) && !earlier.includes(other));
+    if (others.length - absent.length >= needed) {
+      continue;
+    }
+    const needsAll = others.length < needed;
+    const repair = () => `first repair ${namesOf(absent)}, for example with ${replacing(health, absent)}`;
+    const loss = `${hostname} would cost the quorum of ${name}, which needs ${needed} of ${members.size} members`;
+    const state = members.get(machine);
+    if (replaced?.volumes.includes(service)) {
+      return new Failure(
+        `cannot replace the volume ${service} of ${hostname}, because the other members have no quorum to copy its data from`,
+        needsAll ? "restore it from a snapshot" : `${repair()}, or restore all members from snapshots`,
+      );
+    }
+    if (replaced !== undefined && state !== "down") {
+      return new Failure(
+        `replacing ${loss}`,
+        needsAll ? `add members, or accept an outage with ${byTerraform(machine)}` : repair(),
+      );
+    }
+    // A restart is short, so a quorum that needs every member accepts it. A member that does not vote has nothing to lose.
+    if (restarts.includes(service) && !needsAll && state !== "down" && state !== "waiting") {
+      return new Failure(`restarting ${service} on ${loss}`, repair());
+    }
+  }
+  return undefined;
+}
+
+function forMasters(health: ClusterHealth, agents: Batch, { replaced }: Impact, earlier: Batch): Failure | undefined {
+  if (agents.length === 0) {
+    return undefined;
+  }
+  const [first] = agents;
+  const masters = health.mastersOf(first.nodes);
+  if (masters !== undefined && (!(masters.report instanceof NoAnswer) || earlier.some(({ nodes }) => nodes === masters.nodes))) {
+    return undefined;
+  }
+  const reason =
+    masters?.report instanceof NoAnswer
+      ? `the masters do not answer: ${masters.report.error.message}`
+      : "this app does not deploy the masters";
+  if (replaced !== undefined && !(first instanceof PoolMember)) {
+    return new Failure(
+      `cannot drain ${namesOf(agents)}, because ${reason}`,
+      `repair or deploy the masters with \`access\`, or lose the tasks with ${byTerraform(first)}`,
+    );
+  }
+  // Masters without `access` can never answer, and the plan says so.
+  return masters?.nodes.access === undefined ? undefined : unprotected(health, agents, reason);
+}
+
+/** Without Marathon's answer, the step could not tell when its applications have recovered. */
+function forMarathons(health: ClusterHealth, agents: Batch, earlier: Batch): Failure | undefined {
+  const masters = agents.length === 0 ? undefined : health.mastersOf(agents[0].nodes);
+  for (const { nodes, from, report, marathon } of masters === undefined ? [] : health.marathons) {
+    const isBeingRepaired = from === undefined && [...earlier, ...agents].some((machine) => machine.nodes === nodes);
+    if (
+      report instanceof NoAnswer &&
+      marathon.masters === masters?.nodes.path &&
+      nodes.access !== undefined &&
+      !isBeingRepaired
+    ) {
+      return unprotected(health, agents, `${marathon.service} does not answer: ${report.error.message}`);
+    }
+  }
+  return undefined;
+}
+
+function forGroup(health: ClusterHealth, machine: ClusterMachine): Failure | undefined {
+  const group = machine instanceof PoolMember ? health.groupOf(machine.pool) : undefined;
+  return group instanceof NoAnswer
+    ? unprotected(health, [machine], `Auto Scaling does not answer: ${group.error.message}`)
+    : undefined;
+}
+
+function unprotected({ cluster }: ClusterHealth, agents: Batch, reason: string): Failure {
+  return new Failure(
+    `cannot protect the tasks on ${namesOf(agents)}, because ${reason}`,
+    `repair the cluster with the help of ${cluster.command("status")}, and run this command again`,
+  );
+}
+
+function byTerraform({ nodes, resource }: ClusterMachine): string {
+  return `${nodes.stack.terraform.command} apply -replace='${resource}'`;
+}

@@ -1,0 +1,144 @@
+import { Command } from "commander";
+import { Cluster } from "../../lib/cli/cluster/cluster";
+import { ClusterHealth } from "../../lib/cli/health/cluster-health";
+import { FailureSummary } from "../../lib/cli/rolling/failure-summary";
+import { Guard } from "../../lib/cli/rolling/guard";
+import { DEFAULT_OUTPUT } from "../../lib/cli/stacks/stacks";
+import { FakeCluster } from "../support/operations/fake-cluster";
+import { COMMANDS } from "../support/operations/in-process";
+import { withWorkers } from "./deployed-stack";
+
+const WORKERS = ["ip-10-0-1-1", "ip-10-0-1-2", "ip-10-0-1-3"];
+const ALL_ENDED = WORKERS.map((name) => `terminate ${name}`);
+
+let cluster: FakeCluster;
+
+beforeAll(async () => {
+  cluster = await FakeCluster.start();
+  cluster.deploy(withWorkers());
+});
+beforeEach(() => {
+  cluster.reset();
+  cluster.onPause = () => cluster.group.advance();
+});
+afterAll(() => cluster.stop());
+
+async function replace(...names: string[]): Promise<string> {
+  const { status, stderr } = await cluster.run("replace", "--yes", ...names);
+  return `exit ${status}\n${stderr}`;
+}
+
+/** An application that loses ten instances with each machine, and gets no new ones. */
+function shrinking(counts: FakeCluster["applications"][string], field: "healthy" | "old" = "healthy") {
+  cluster.applications["/web"] = counts;
+  cluster.onEvent = (event) =>
+    void (/^(terminate|replace)/.test(event) && (counts[field] = Math.max(Number(counts[field]) - 10, 0)));
+  return counts;
+}
+
+describe("an application", () => {
+  test.each([30, 29])("with %d of 30 healthy instances must get them back before the next machine ends", async (healthy) => {
+    shrinking({ healthy, wanted: 30 });
+    expect(await replace(...WORKERS)).toMatch(new RegExp(`^exit 1\n[^]*application /web: ${healthy - 10} of 30 instances`));
+    expect(cluster.events).toEqual(ALL_ENDED.slice(0, 1));
+  });
+
+  test("also holds back fixed machines", async () => {
+    shrinking({ healthy: 29, wanted: 30 });
+    expect(await replace("agents-0001", "agents-0002")).toMatch(
+      /^exit 1\n[^]*19 of 30 instances are healthy, and 29 were before/,
+    );
+    expect(cluster.events).not.toContain("drain agents-0002");
+  });
+
+  test("keeps the instances of its old version during a release that is stuck", async () => {
+    shrinking({ healthy: 0, old: 30, wanted: 30 }, "old");
+    expect(await replace(...WORKERS)).toMatch(/^exit 1/);
+    expect(cluster.events).toEqual(ALL_ENDED.slice(0, 1));
+  });
+
+  test("holds back the next run too, until it has recovered", async () => {
+    const counts = shrinking({ healthy: 29, wanted: 30 });
+    await replace(...WORKERS);
+    expect(await replace(...WORKERS)).toMatch(/^exit 1\n[^]*19 of 30 instances are healthy, and 29 were before/);
+    expect(cluster.events).toEqual(ALL_ENDED.slice(0, 1));
+    counts.healthy = 29;
+    cluster.onEvent = () => undefined;
+    expect(await replace(...WORKERS)).toMatch(/^exit 0/);
+    expect(cluster.events).toEqual(ALL_ENDED);
+  });
+
+  test.each([
+    ["recovers", { healthy: 29, wanted: 30 }, { healthy: 29, wanted: 30 }],
+    ["is scaled down", { healthy: 29, wanted: 30 }, { healthy: 5, wanted: 5 }],
+    ["is scaled up", { healthy: 30, wanted: 30 }, { healthy: 30, wanted: 40 }],
+    ["is removed", { healthy: 29, wanted: 30 }, undefined],
+    ["had no healthy instance", { healthy: 0, wanted: 30 }, { healthy: 0, wanted: 30 }],
+  ])("that %s holds nothing back", async (_, before, after) => {
+    cluster.applications = { "/web": before };
+    cluster.onEvent = () => void (cluster.applications = after === undefined ? {} : { "/web": after });
+    expect(await replace(...WORKERS)).toMatch(/^exit 0/);
+    expect(cluster.events).toEqual(ALL_ENDED);
+  });
+});
+
+describe("without an answer", () => {
+  test.each([
+    ["masters", "agents-0001"],
+    ["marathon", "agents-0001"],
+    ["marathon", WORKERS[0]],
+  ])("of %s after the confirmation, %s keeps running", async (silent, name) => {
+    let questions = 0;
+    cluster.losesAnswer = (of) => of === silent && ++questions > 1;
+    expect(await replace(name)).toMatch(/^exit 1\n[^]*not answer: Connection timed out/);
+    expect(cluster.events).toEqual([]);
+  });
+
+  test("of the masters, the step waits and then drains", async () => {
+    let questions = 0;
+    cluster.losesAnswer = (of) => of === "masters" && ++questions === 2;
+    expect(await replace("agents-0001")).toMatch(/^exit 0/);
+    expect(cluster.events).toEqual(["drain agents-0001", "replace agents-0001", "undrain agents-0001", "update"]);
+  });
+
+  test("of a leader, its handover still happens", async () => {
+    let questions = 0;
+    cluster.terraform.before = ({ args }) =>
+      void (
+        args.some((arg) => arg.startsWith("-target")) && (cluster.losesAnswer = (of) => of === "machine" && ++questions <= 1)
+      );
+    expect(await replace("node-1")).toMatch(/^exit 0/);
+    expect(cluster.events[0]).toBe("stop marathon mesos-master on node-1");
+  });
+
+  test("of Auto Scaling, the agents of a group do not count as healthy", async () => {
+    cluster.onEvent = () => void (cluster.group.exists = false);
+    expect(await replace("agents-0001", "agents-0002")).toMatch(/^exit 1\n[^]*for workers: /);
+    expect(cluster.events).not.toContain("drain agents-0002");
+  });
+});
+
+test("a machine with an old problem must not get a new one", async () => {
+  const { broken } = cluster.machine("node-3");
+  broken.add("marathon");
+  cluster.onEvent = () => void broken.add("zookeeper");
+  expect(await replace("agents-0001", "agents-0002")).toMatch(/^exit 1\n[^]*for node-3: zookeeper is not healthy/);
+  expect(cluster.events).not.toContain("drain agents-0002");
+});
+
+test("an action can leave its agent drained", async () => {
+  const action = {
+    state: "drained",
+    impactOn: () => ({ endsTasks: "maintenance", staysDrained: true }),
+    run: async () => undefined,
+  };
+  const drainLast = async (summary: FailureSummary) => {
+    const health = await ClusterHealth.of(await Cluster.find({ output: DEFAULT_OUTPUT }, []));
+    const guard = await Guard.start(health, summary);
+    await guard.step(health.cluster.machines.slice(-1), action);
+    await guard.finish();
+  };
+  COMMANDS.push(() => new Command("drain-last").action(() => FailureSummary.keep(drainLast)));
+  expect(await cluster.run("drain-last")).toMatchObject({ status: 0 });
+  expect(cluster.events).toEqual(["drain agents-0004"]);
+});

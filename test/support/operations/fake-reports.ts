@@ -1,0 +1,59 @@
+// What the programs in `programs/cli/status` would report of a `FakeCluster`.
+import type { FakeCluster } from "./fake-cluster";
+import { FakeMachine } from "./fake-machine";
+
+export function machineReport(cluster: FakeCluster, machine: FakeMachine): object {
+  const { checks } = machine;
+  const services = checks.map((check) => {
+    const members = "quorum" in check ? cluster.machines.filter(({ manifest }) => manifest === machine.manifest) : [];
+    const running = members.filter((member) => member.runs(check.service));
+    const leader = cluster.leaderOf(check.service, members);
+    const hasQuorum = !("quorum" in check) || (running.length >= check.quorum && !cluster.electing.has(check.service));
+    const stateOf = (member: FakeMachine) =>
+      !running.includes(member) ? "down" : !hasQuorum ? "waiting" : member === leader ? "leader" : "follower";
+    return {
+      name: check.service,
+      problem: !machine.runs(check.service) ? "its unit is failed (failed)" : hasQuorum ? null : "no quorum",
+      members: Object.fromEntries(members.map((member) => [member === machine ? member.address : member.fqdn, stateOf(member)])),
+    };
+  });
+  const expires = machine.certificateExpires;
+  const certificates = expires === undefined ? [] : [{ path: machine.certificatePath, expires: Number(expires) / 1000 }];
+  return { checks, services, disks: [{ path: "/", percent: machine.diskPercent }], certificates };
+}
+
+export function mesosReport(
+  cluster: FakeCluster,
+  { masters, checkpoints }: { masters: { port: number }; checkpoints: boolean },
+): object {
+  if (masters.port !== 5050) {
+    throw new Error("Connection refused");
+  }
+  const agents = cluster.all.filter((machine) => machine.runs("mesos-agent"));
+  return {
+    agents: Object.fromEntries(agents.map(({ fqdn, agent }) => [fqdn, agent])),
+    frameworks: [{ name: "marathon", id: "1", connected: true }],
+    withoutCheckpoints: checkpoints ? cluster.withoutCheckpoints : undefined,
+    disks: agents.map(({ fqdn, diskPercent, workDirPercent = diskPercent }) => [fqdn, workDirPercent]),
+    certificates: agents.flatMap(({ fqdn, certificateExpires: end }) => (end === undefined ? [] : [[fqdn, Number(end) / 1000]])),
+    silent: 0,
+  };
+}
+
+export function marathonReport(cluster: FakeCluster, { fqdn }: FakeMachine): object {
+  const all = [
+    ...cluster.unhealthyApplications.map((id) => ({ id, healthy: 1, wanted: 2, old: 0 })),
+    ...Object.entries(cluster.applications).map(([id, counts]) => ({ id, old: 0, ...counts })),
+  ];
+  const unhealthy = all.filter(({ healthy, wanted }) => healthy < wanted);
+  return {
+    leader: cluster.electing.has("marathon") ? undefined : (cluster.leaderOf("marathon")?.fqdn ?? fqdn),
+    applications: 5,
+    listed: [
+      ...cluster.listedApplications.map(([id, healthy, wanted]) => [id, healthy, wanted, healthy]),
+      ...all.map(({ id, healthy, wanted, old }) => [id, healthy, wanted, healthy + old]),
+    ],
+    unhealthy: unhealthy.slice(0, 200),
+    unhealthyCount: unhealthy.length,
+  };
+}
