@@ -8,3 +8,6 @@ export class Failure extends Error {
     super(`${what}; ${fix}`);
   }
 }
+
+/** Programs on machines use this advice instead of "apply again" if a command runs them. */
+export const TRY_AGAIN = "try again";

@@ -25,6 +25,21 @@ export function heredoc(command: string, text: string): string {
   return `${command} <<'${end}'\n${text}${text === "" || text.endsWith("\n") ? "" : "\n"}${end}\n`;
 }
 
+/** The command that writes lines to a file. The path can contain variables. */
+export function table(path: string, lines: readonly string[]): string {
+  return heredoc(`cat > "${path}"`, lines.map((line) => `${line}\n`).join(""));
+}
+
+/** Joins commands, of which here-documents already end with a line break. */
+export function joinCommands(commands: readonly string[]): string {
+  return commands.map((command) => (command.endsWith("\n") ? command : `${command}\n`)).join("");
+}
+
+/** Defines a function. Its commands are not indented, because that would change here-documents. */
+export function shellFunction(name: string, commands: readonly string[]): string {
+  return `${name}() {\n${joinCommands(commands)}}\n`;
+}
+
 /** The commands that download a signing key. */
 export function keyCommands({ path, url, command, dearmor, pin }: KeyDownload): string[] {
   if (pin?.by === "gpg") {

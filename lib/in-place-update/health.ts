@@ -1,6 +1,7 @@
 import { pythonProgram } from "../core/program";
 import { MachineConfig } from "../machine/merge";
 import { jsonText } from "../machine/reference-escapes";
+import { heredoc } from "./commands";
 
 /** The input of the last successful update. The program compares the members of clusters with it. */
 export const HEALTH_RECORD = "/var/lib/mesos-constructs/health.json";
@@ -26,4 +27,9 @@ export function healthChecks({ hostname, health }: Pick<MachineConfig, "hostname
  */
 export function healthProgram(): string {
   return pythonProgram("update.health");
+}
+
+/** The command that stages the program for the steps of an update. */
+export function stageHealthProgram(): string {
+  return heredoc('cat > "$NEW/health.py"', healthProgram());
 }

@@ -1,7 +1,8 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
-import { checkingScript, definitionsFunction, ExpectedDefinition } from "../in-place-update/adoption";
+import { definitionsJson, ExpectedDefinition } from "../in-place-update/adoption";
+import { ScriptOptions } from "../in-place-update/preamble";
 import { asAdopted } from "../machine/adoption";
 import { volumesAsDirectories } from "../machine/data-volume";
 import { rolloutTriggers } from "../machine/machine-contents";
@@ -85,7 +86,7 @@ export class ExistingHostMachine extends Construct implements Machine {
     this.resource = new RemoteStep(this, "setup", {
       access,
       target: this.target,
-      run: () => (isAdopted ? this.check : this.builder.firstScript),
+      run: () => this.script(isAdopted ? { mode: "check" } : { isFirstSetup: true }),
       // A check that has passed says nothing about a different configuration.
       triggers: () => ({
         ...this.identity,
@@ -102,7 +103,7 @@ export class ExistingHostMachine extends Construct implements Machine {
       id: "rollout",
       fqdns: this.fqdn,
       target: this.target,
-      script: () => (this.target.operatingSystem._isAdopted ? this.adoptingScript : this.builder.script),
+      script: (options) => this.script(options),
       triggers: () => ({
         ...this.identity,
         ...this.builder.triggers,
@@ -124,16 +125,10 @@ export class ExistingHostMachine extends Construct implements Machine {
     return [];
   }
 
-  /** The update compares the definitions again, because it can run days after the check. */
-  private get adoptingScript(): RemoteScript {
-    const { script } = this.builder;
-    const definitions = definitionsFunction(this.definitions.map((each) => each()));
-    return { ...script, text: `${definitions}${script.text}`, shared: [definitions, ...(script.shared ?? [])] };
-  }
-
-  private get check(): RemoteScript {
-    const script = this.adoptingScript;
-    return { ...script, text: checkingScript(script.text) };
+  /** The update of an adopted host compares the definitions again, because it can run days after the check. */
+  private script(options: ScriptOptions): RemoteScript {
+    const definitions = this.target.operatingSystem._isAdopted ? definitionsJson(this.definitions.map((each) => each())) : undefined;
+    return this.builder.script({ ...options, definitions });
   }
 
   private get identity(): Record<string, string> {

@@ -1,5 +1,6 @@
 import { Size } from "../core/size";
-import { commonParts, initialSetupScript, renderScript } from "../in-place-update/render-script";
+import { ScriptOptions } from "../in-place-update/preamble";
+import { commonParts, renderScript } from "../in-place-update/render-script";
 import { checkNothingInstalled } from "../machine/adoption";
 import { rolloutTriggers } from "../machine/machine-contents";
 import { MachineFragment, MachineRole } from "../machine/machine-fragment";
@@ -144,18 +145,9 @@ export class MachineBuilder {
   }
 
   /** Script that updates a running machine to its current configuration. */
-  public get script(): RemoteScript {
-    return this.remote(renderScript(this.config));
-  }
-
-  /** The same script, which downloads the stored files. Systems Manager limits the size of commands. */
-  public get shortScript(): RemoteScript {
-    return this.remote(renderScript(this.config, this.stored));
-  }
-
-  /** Script that sets up a machine without running services. It does not wait for other machines. */
-  public get firstScript(): RemoteScript {
-    return this.remote(initialSetupScript(renderScript(this.config)));
+  public script(options: ScriptOptions = {}): RemoteScript {
+    const { config } = this;
+    return { text: renderScript(config, options), references: (name) => this.reference(name), shared: commonParts(config, options) };
   }
 
   /** Contents of the machine by name. Plans show their differences. */
@@ -166,10 +158,6 @@ export class MachineBuilder {
   /** The same with different values for placeholders. */
   public triggersWith(references: (name: string) => string | undefined): Record<string, string> {
     return triggerTemplates(rolloutTriggers(this.config), references);
-  }
-
-  private remote(text: string): RemoteScript {
-    return { text, references: (name) => this.reference(name), shared: commonParts(this.config) };
   }
 
   private merge(roles: readonly MachineRole[]): MachineConfig {

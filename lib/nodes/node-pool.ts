@@ -183,7 +183,7 @@ export class NodePool extends Construct implements INodes {
       const machines = ref(`{${numbers} : ${name} => ${interfaces.fqn}[${name}]}`);
       rollout.add(this, `rollout-${String(first).padStart(4, "0")}`, {
         target,
-        script: () => resources.updateScript(target),
+        script: (options) => resources.updateScript(target, options),
         triggers: () => ({ instance: instanceId, configuration }),
         dependsOn: [instance],
         fqdns: Token.asString(ref(`join(" ", [${numbers} : format("${prefix}-%04d.${this.network.domainName}", i)])`)),

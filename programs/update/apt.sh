@@ -19,8 +19,8 @@ apt_get() {
 
 # The new package lists decide between a version and its fallback.
 update_and_install() {
-  # shellcheck disable=SC2046
-  recover_dpkg && apt_get update && apt_get -oAPT::Get::allow-downgrades=true install $(changed_packages)
+  # shellcheck disable=SC2046,SC2086
+  recover_dpkg && apt_get update && apt_get -oAPT::Get::allow-downgrades=true install $(changed_packages) $extra_packages
 }
 
 install_wanted() {

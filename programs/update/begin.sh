@@ -1,5 +1,4 @@
-# The start and end of an update script, in POSIX sh. Requires the variables HOST, PYTHON, SERVICES, MASKED, and EXCLUSIVE, and
-# the function first_boot_contents, which runs the Python program of that name.
+# The start and end of an update script, in POSIX sh. Requires the function first_boot_contents, which runs the Python program of that name.
 #
 # The script records pending changes and restarts before it makes them, and clears the records after they succeed. This lets the next run
 # resume an interrupted update, without restarting a service twice.
@@ -21,6 +20,8 @@ ATTEMPT=$NEW/log
 fix=
 grown=
 temporary_masks=
+# Further arguments for apt's installation.
+extra_packages=
 
 log() {
   echo "mesos-constructs: $HOST: $*"
@@ -33,6 +34,14 @@ fail() {
   exit 1
 }
 
+is_repair() {
+  [ "$MODE" = repair ]
+}
+
+is_adopted() {
+  [ -n "$ADOPTED" ]
+}
+
 # Removes temporary masks and reports the failed step. The report comes last, because the connection may be closed.
 on_exit() {
   remove_temporary_masks
@@ -40,6 +49,12 @@ on_exit() {
   [ "$1" -eq 0 ] || log "stopped while $step${fix:+. $fix}" >&2
 }
 
+# The second round of a rolling update is only for a machine that has deferred its update.
+skip_unless_deferred() {
+  [ "$ROUND" != second ] || [ -e "$STATE/deferred" ] || exit 0
+}
+
+# Waits until cloud-init has finished.
 first_boot() {
   step="waiting for the boot to finish"
   waited=0
@@ -50,21 +65,23 @@ first_boot() {
   done
 }
 
+# Locks the machine, and prepares the records in $STATE and the staging directory $NEW.
 begin() {
+  before_begin
   step="preparing"
   mkdir -p "$STATE"
   exec 9> "$STATE/lock"
-  flock -w 600 9 || fail "another update of this machine is still running after ten minutes; apply again when it has finished"
+  flock -w 600 9 || fail "another update of this machine is still running after ten minutes; $AGAIN when it has finished"
   trap 'on_exit $?' EXIT
   trap 'exit 143' HUP INT PIPE TERM
   free=$(stat -f -c '%f %S' "$STATE" | awk '{ printf "%d", $1 * $2 / 1024 }')
-  [ "$free" -ge "$MIN_FREE_KIB" ] || fail "only $free KiB are free in $STATE, and the update needs $MIN_FREE_KIB; free some disk space and apply again"
+  [ "$free" -ge "$MIN_FREE_KIB" ] || fail "only $free KiB are free in $STATE, and the update needs $MIN_FREE_KIB; free some disk space and $AGAIN"
   rm -rf "$NEW"
   mkdir -p "$STATE/restart" "$STATE/restarted" "$STATE/downloads" "$STATE/contents" "$NEW/root"
   chmod 0700 "$NEW"
-  : > "$NEW/files"
+  touch "$NEW/files" "$NEW/left" "$NEW/left-places"
   touch "$STATE/directories" "$STATE/places" "$STATE/inputs"
-  [ -e "$STATE/files" ] || adopt
+  [ -e "$STATE/files" ] || record_first_boot
   # Resume the pending changes of an interrupted run.
   CHANGED=$NEW/changed
   cat "$STATE/changed" > "$CHANGED" 2> /dev/null || : > "$CHANGED"
@@ -73,6 +90,7 @@ begin() {
   # Secret files of the previous configuration are managed files too.
   [ ! -e "$SECRETS" ] || sed -n 's/^{"path":"\([^"]*\)".*/\1/p' "$SECRETS" > "$NEW/fetched-before"
   [ ! -e "$SECRETS" ] || while read -r path; do track files "$path"; done < "$NEW/fetched-before"
+  after_begin
 }
 
 # track LIST NAME: marks an item as managed, immediately, in case this run is interrupted. LIST is files, directories, places (download
@@ -82,21 +100,21 @@ track() {
 }
 
 # Tracks the files, services, and downloads of the first boot, if this library generated the user data.
-adopt() {
-  : > "$NEW/adopted-files"
-  : > "$NEW/adopted-services"
-  : > "$NEW/adopted-places"
-  ! grep -qs 'mesos-constructs: stopped while' "$CLOUD_CONFIG" || first_boot_contents "$CLOUD_CONFIG" "$NEW/adopted-files" "$NEW/adopted-services" "$NEW/adopted-places"
-  [ ! -e "$STATE/stored-files" ] || cat "$STATE/stored-files" >> "$NEW/adopted-files"
-  # Adopt only drop-in directories. The origin of other directories is unknown.
-  sed -n 's|^\(/etc/systemd/system/[^/]*\.d\)/[^/]*$|\1|p' "$NEW/adopted-files" | sort -u > "$STATE/directories"
+record_first_boot() {
+  : > "$NEW/booted-files"
+  : > "$NEW/booted-services"
+  : > "$NEW/booted-places"
+  ! grep -qs 'mesos-constructs: stopped while' "$CLOUD_CONFIG" || first_boot_contents "$CLOUD_CONFIG" "$NEW/booted-files" "$NEW/booted-services" "$NEW/booted-places"
+  [ ! -e "$STATE/stored-files" ] || cat "$STATE/stored-files" >> "$NEW/booted-files"
+  # Track only drop-in directories. The origin of other directories is unknown.
+  sed -n 's|^\(/etc/systemd/system/[^/]*\.d\)/[^/]*$|\1|p' "$NEW/booted-files" | sort -u > "$STATE/directories"
   while read -r path; do
     [ ! -s "$(contents_of "$path")" ] || continue
     [ ! -d "$path" ] || (cd "$path" && find . -mindepth 1 -depth -cnewer "$RUNCMD_MARKER") > "$(contents_of "$path")" 2> /dev/null || true
-  done < "$NEW/adopted-places"
-  mv "$NEW/adopted-places" "$STATE/places"
-  mv "$NEW/adopted-services" "$STATE/services"
-  mv "$NEW/adopted-files" "$STATE/files"
+  done < "$NEW/booted-places"
+  mv "$NEW/booted-places" "$STATE/places"
+  mv "$NEW/booted-services" "$STATE/services"
+  mv "$NEW/booted-files" "$STATE/files"
 }
 
 # mark_changed NAME: records that an item differs from the configuration
@@ -109,6 +127,10 @@ is_changed() {
   grep -qxF -e "$1" "$CHANGED"
 }
 
+changes_packages() {
+  grep -q '^package ' "$CHANGED"
+}
+
 # Saves the list of changes. The following steps modify the machine.
 save_changes() {
   step="recording the pending changes"
@@ -118,6 +140,13 @@ save_changes() {
 
 finish() {
   step="recording the completed update"
+  is_repair || record_configuration
+  : > "$STATE/changed"
+  is_repair || rm -f "$STATE/first" "$STATE/deferred" "$STATE/grown"
+  rm -f "$STATE/scheduled" "$STATE"/restart/* "$STATE"/restarted/*
+}
+
+record_configuration() {
   cp "$NEW/paths" "$STATE/files"
   cp "$NEW/places" "$STATE/places"
   cp "$NEW/inputs" "$STATE/inputs"
@@ -129,6 +158,4 @@ finish() {
   printf '%s\n' $SERVICES $MASKED > "$STATE/services"
   cp "$NEW/health.json" "$STATE/health.json"
   if [ -s "$CHANGED" ]; then log "changed"; elif [ -z "$grown" ]; then log "nothing to change"; fi
-  : > "$STATE/changed"
-  rm -f "$STATE/first" "$STATE/deferred" "$STATE/grown" "$STATE/scheduled" "$STATE"/restart/* "$STATE"/restarted/*
 }

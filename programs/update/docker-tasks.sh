@@ -2,7 +2,7 @@
 
 # Whether the update restarts Docker, or stops it for good.
 stops_docker() {
-  case " $SERVICES " in *" docker "*) ;; *) ! grep -qxF docker "$STATE/services" || return 0 ;; esac
+  is_among docker "$SERVICES" || ! grep -qxF docker "$STATE/services" || return 0
   needs_restart docker
 }
 
@@ -12,13 +12,13 @@ count_docker_tasks() {
 }
 
 check_docker_tasks() {
-  stops_docker && systemctl --quiet is-active docker.service || return 0
+  stops_docker && is_active docker || return 0
   step="checking whether Docker runs tasks"
   waited=0
   until [ "$(count_docker_tasks)" -eq 0 ]; do
     [ -n "$DRAINED" ] || { log "warning: the update stops Docker, and its tasks end without a drain" && return 0; }
     [ "$waited" -lt 60 ] ||
-      fail "the update would stop Docker while it runs tasks, and has changed nothing; drain this agent with DRAIN_AGENT, and apply again"
+      fail "the update would stop Docker while it runs tasks, and has changed nothing; drain this agent with DRAIN_AGENT, and $AGAIN"
     sleep 2
     waited=$((waited + 2))
   done

@@ -182,7 +182,7 @@ signing_key() {
 
 # renew_key COMMAND...: vendors renew keys at the same URL. Without a usable new one, the old key stays.
 renew_key() {
-  grep -q '^package ' "$CHANGED" || return 0
+  changes_packages || return 0
   if /usr/lib/apt/apt-helper -o Acquire::Retries=2 download-file "$url" "$NEW/key" > "$NEW/log" 2>&1 &&
     grep -q '^-----BEGIN PGP PUBLIC KEY BLOCK-----' "$NEW/key" && "$@" < "$NEW/key" > "$NEW/renewed"; then
     cat "$NEW/renewed" > "$path"
@@ -193,6 +193,7 @@ renew_key() {
 
 # A secret file counts as changed if its line in the description differs.
 compare_secrets() {
+  [ -s "$NEW/secret-files" ] || return 0
   step="comparing the secrets"
   old=$SECRETS
   [ -e "$old" ] || old=/dev/null
@@ -206,6 +207,7 @@ compare_secrets() {
 }
 
 write_secrets() {
+  [ -s "$NEW/secret-files" ] || return 0
   grep -q -e '^secret ' -e "^$SECRETS\$" -e "^$WRITE_SECRETS\$" "$CHANGED" || return 0
   step="fetching the secrets"
   if systemctl --quiet is-active secrets.service; then

@@ -40,7 +40,10 @@ compare_files() {
     is_up_to_date "$mode" "$path" || mark_changed "$path"
   done < "$NEW/files"
   cut -d ' ' -f 2- "$NEW/files" > "$NEW/paths"
-  # Find files that are no longer in the configuration, and undeclared files in purged directories.
+}
+
+# Finds files that are no longer in the configuration, and undeclared files in purged directories.
+find_obsolete_files() {
   grep -vxF -f "$NEW/paths" -f "$NEW/secret-files" -f "$NEW/places" "$STATE/files" > "$NEW/left" || true
   for directory in $EXCLUSIVE; do
     [ -d "$directory" ] || continue
@@ -101,7 +104,7 @@ replace() {
   # Keep the draft out of the target directory, where daemons read every file as a setting.
   cp "$NEW/root$1" "$NEW/draft"
   # A new package can bring the owner. Files are compared again after the packages.
-  [ ! -f "$NEW/owners$1" ] || chown "$(cat "$NEW/owners$1")" "$NEW/draft" || grep -q '^package ' "$CHANGED"
+  [ ! -f "$NEW/owners$1" ] || chown "$(cat "$NEW/owners$1")" "$NEW/draft" || changes_packages
   chmod "$mode" "$NEW/draft"
   mv -fT "$NEW/draft" "$1"
   ! command -v restorecon > /dev/null || restorecon "$1"
@@ -114,6 +117,10 @@ replace_below() {
   while read -r path; do
     ! is_changed "$path" || replace "$path"
   done < "$NEW/below"
+}
+
+replace_repositories() {
+  for folder in /etc/apt/ /etc/yum.repos.d/ /etc/pki/; do replace_below "$folder"; done
 }
 
 # Runs before packages are installed, because a repository that is offline would stop the package manager.
@@ -131,6 +138,10 @@ remove_obsolete_files() {
     rm -f "$path"
     remove_parents "$path"
   done < "$NEW/left"
+  remove_empty_directories
+}
+
+remove_empty_directories() {
   for directory in $EXCLUSIVE; do
     [ ! -d "$directory" ] || find "$directory" -mindepth 1 -type d -empty -delete
   done

@@ -1,5 +1,4 @@
-# Replaces `install_packages` on machines whose packages come from the user's bucket.
-
+# For machines whose packages come from the user's bucket.
 install_mirrored_packages() {
   names=$(sed -n 's/^package //p' "$CHANGED")
   [ -n "$names" ] || return 0

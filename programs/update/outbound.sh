@@ -21,8 +21,7 @@ outbound_inputs() {
 
 # has_new_outbound SERVICE: whether a running service of the image has new settings
 has_new_outbound() {
-  case " $SERVICES " in *" $1 "*) return 1 ;; esac
-  [ -e "$STATE/restart/$1" ] && systemctl --quiet is-active "$1.service"
+  ! is_among "$1" "$SERVICES" && [ -e "$STATE/restart/$1" ] && is_active "$1"
 }
 
 update_outbound_of_services() {

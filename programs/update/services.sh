@@ -1,9 +1,31 @@
+# is_among WORD LIST
+is_among() {
+  case " $2 " in *" $1 "*) ;; *) return 1 ;; esac
+}
+
+is_active() {
+  systemctl --quiet is-active "$1.service"
+}
+
+enablement_of() {
+  systemctl is-enabled "$1.service" 2> /dev/null || true
+}
+
+is_masked() {
+  [ "$(enablement_of "$1")" = masked ]
+}
+
+# health COMMAND SERVICE SECONDS: runs a command of lib/in-place-update/health.ts, with the checks of this update and of the last one
+health() {
+  "$PYTHON" "$NEW/health.py" "$@" "$STATE/health.json" < "$NEW/health.json"
+}
+
 # Skips the initial setup if a service with a health check is running, because the machine may belong to a cluster. An interrupted setup
 # resumes anyway.
 skip_setup_if_running() {
   if [ -z "$FIRST" ] || [ -e "$STATE/first" ]; then return 0; fi
   for service in $SERVICES; do
-    if grep -qF "\"service\":\"$service\"" "$NEW/health.json" && systemctl --quiet is-active "$service.service"; then
+    if grep -qF "\"service\":\"$service\"" "$NEW/health.json" && is_active "$service"; then
       log "$service is already running; skipping the initial setup"
       exit 0
     fi
@@ -20,7 +42,7 @@ find_affected() {
     input ~ /\/$/ { for (name in changed) if (index(name, input) == 1) { print service; next } }' \
     "$NEW/unscheduled" - > "$NEW/affected"
   for service in $SERVICES; do
-    systemctl --quiet is-active "$service.service" || echo "$service" >> "$NEW/affected"
+    is_active "$service" || echo "$service" >> "$NEW/affected"
   done
 }
 
@@ -34,32 +56,35 @@ confirm_restarts() {
   for service in $SERVICES; do
     [ -e "$STATE/restarted/$service" ] || continue
     step="checking whether $service is healthy after its last restart"
-    if ! grep -qxF "$service" "$NEW/affected" && "$PYTHON" "$NEW/health.py" wait "$service" 20 "$STATE/health.json" < "$NEW/health.json" 2> /dev/null; then
+    if ! grep -qxF "$service" "$NEW/affected" && health wait "$service" 20 2> /dev/null; then
       rm -f "$STATE/restart/$service"
     fi
     rm "$STATE/restarted/$service"
   done
 }
 
-# defer_if_leader SERVICE...: leaves the update to a later step if it would restart a leader. Otherwise, leadership could pass to a member that
+# Leaves the update to a later step if it would restart a leader. Otherwise, leadership could pass to a member that
 # has yet to restart. Only the first affected service counts, because two machines that wait would restart in the order of their names again.
 defer_if_leader() {
-  [ -n "$MAY_DEFER" ] && [ ! -s "$STATE/changed" ] || return 0
-  for service in "$@"; do
+  [ "$ROUND" = first ] && [ ! -s "$STATE/changed" ] || return 0
+  # Masters come before ZooKeeper, because their election takes much longer.
+  for service in $(echo "$VOTERS" | tr ' ' '\n' | sort); do
     needs_restart "$service" || continue
     step="checking whether $service leads"
-    [ "$("$PYTHON" "$NEW/health.py" goes-last "$service" 0 "$STATE/health.json" < "$NEW/health.json")" = yes ] || return 0
+    [ "$(health goes-last "$service" 0)" = yes ] || return 0
     : > "$STATE/deferred"
     log "$service is the leader, so this machine is updated last"
     exit 0
   done
 }
 
-# check_membership SERVICE: checks that the cluster can safely change to the new members in one step
+# Checks that each cluster can safely change to its new members in one step
 check_membership() {
   [ -z "$FIRST" ] || return 0
-  step="checking whether the members of $1 can change"
-  "$PYTHON" "$NEW/health.py" change "$1" 300 "$STATE/health.json" < "$NEW/health.json"
+  for service in $VOTERS; do
+    step="checking whether the members of $service can change"
+    health change "$service" 300
+  done
 }
 
 # Checks that all affected services can restart, before anything changes.
@@ -85,15 +110,8 @@ check_can_restart() {
 stop_obsolete_services() {
   step="stopping obsolete services"
   while read -r service; do
-    case " $SERVICES $MASKED " in
-      *" $service "*) ;;
-      *) systemctl --quiet disable --now "$service.service" 2> /dev/null || true ;;
-    esac
+    is_among "$service" "$SERVICES $MASKED" || systemctl --quiet disable --now "$service.service" 2> /dev/null || true
   done < "$STATE/services"
-}
-
-is_masked() {
-  [ "$(systemctl is-enabled "$1.service" 2> /dev/null || true)" = masked ]
 }
 
 mask_services() {
@@ -103,6 +121,24 @@ mask_services() {
       systemctl --quiet disable --now "$service.service" 2> /dev/null || true
       systemctl --quiet mask "$service.service"
     }
+  done
+}
+
+reload_units() {
+  step="reloading the units"
+  systemctl daemon-reload
+}
+
+# Restarts the services that have a mark in $STATE/restart. The other units with inputs prepare something for these services.
+restart_marked() {
+  # shellcheck disable=SC2013 # the names contain no spaces
+  for name in $(cut -d ' ' -f 1 "$NEW/inputs" | uniq); do
+    is_among "$name" "$SERVICES" || rerun "$name"
+  done
+  for name in $SERVICES; do
+    before_restart "$name"
+    restart "$name"
+    after_restart "$name"
   done
 }
 
@@ -118,10 +154,9 @@ waits_for_health() {
   [ -z "$FIRST" ] && { [ -z "$grown" ] || [ -s "$CHANGED" ]; }
 }
 
-# restart SERVICE UNIT...: restarts an affected service, and reruns its setup units
+# restart SERVICE: restarts an affected service, and reruns its setup units
 restart() {
   service=$1
-  shift
   [ -e "$STATE/restart/$service" ] || return 0
   check_can_restart "$service"
   step="restarting $service"
@@ -130,24 +165,28 @@ restart() {
   ! is_masked "$service" || log "$service was masked; unmasking it, because the configuration starts it"
   track services "$service"
   date +%s > "$NEW/restarted-$service"
-  for unit in "$@"; do systemctl stop "$unit"; done
+  for unit in $(setup_units "$service"); do systemctl stop "$unit"; done
   systemctl --quiet unmask "$service.service"
   systemctl --quiet enable "$service.service"
   systemctl reset-failed "$service.service" 2> /dev/null || true
   if ! waits_for_health; then
     systemctl restart --no-block "$service.service"
   else
-    timeout "$HEALTH_SECONDS" systemctl restart "$service.service" || unhealthy "$service"
+    timeout "$HEALTH_SECONDS" systemctl restart "$service.service" || fail_with_log "$service"
   fi
   : > "$STATE/restarted/$service"
-  healthy "$service"
+  wait_until_healthy "$service"
   rm "$STATE/restart/$service" "$STATE/restarted/$service"
 }
 
-healthy() {
+wait_until_all_healthy() {
+  for name in $SERVICES; do wait_until_healthy "$name"; done
+}
+
+wait_until_healthy() {
   waits_for_health && [ ! -e "$NEW/healthy-$1" ] || return 0
   step="waiting until $1 is healthy"
-  "$PYTHON" "$NEW/health.py" wait "$1" "$HEALTH_SECONDS" "$STATE/health.json" < "$NEW/health.json" || unhealthy "$1"
+  health wait "$1" "$HEALTH_SECONDS" || fail_with_log "$1"
   : > "$NEW/healthy-$1"
 }
 
@@ -155,7 +194,12 @@ healthy() {
 CAUSES='^Caused by|^[a-z][A-Za-z0-9_.$]*(Exception|Error)(:|$)|^F[0-9]{4,8} |already in use|FATAL|level=(error|fatal)'
 
 # Prints the causes in the service's log since its restart, and the log's end. The pipe disables colors, because Terraform allocates a terminal.
-unhealthy() {
+fail_with_log() {
+  # The log can contain passwords, which the commands `drift` and `rotate` never show.
+  if [ "$MODE" != update ]; then
+    fix="See journalctl -u $1"
+    exit 1
+  fi
   since=$(cat "$NEW/restarted-$1" 2> /dev/null || echo 0)
   journalctl --no-pager --since "@$since" -n 2000 -o cat -u "$1.service" 2>&1 | grep -aE "$CAUSES" | cut -c 1-300 | awk '!seen[$0]++' | tail -n 10 >&2
   journalctl --no-pager --since "@$since" -n 20 -u "$1.service" 2>&1 | cat >&2

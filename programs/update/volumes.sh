@@ -1,6 +1,7 @@
 # mount_volume UNIT_FILE COMMAND...: mounts a data volume. If the mount point has changed, the volume gets a second one until the next boot.
 # A restart of the unit would stop its service without a check of the quorum.
 mount_volume() {
+  step="mounting the data volumes"
   unit=$1
   shift
   if is_changed "$unit" && systemctl --quiet is-active "${unit##*/}"; then "$@"; else systemctl start "${unit##*/}"; fi
@@ -20,7 +21,7 @@ has_grown() {
   for size in $VOLUME_SIZES; do [ "${size%=*}" != "$1" ] || wanted=${size#*=}; done
   # Terraform can continue before EC2 has changed the volume from one whole number of GiB to the next.
   while bytes=$(blockdev --getsize64 "$2") && [ $((bytes % (1 << 30))) -eq 0 ] && [ $((bytes >> 30)) -lt "$wanted" ]; do
-    [ "$waited" -lt "$HEALTH_SECONDS" ] || fail "the volume on $3 still has $((bytes >> 30)) GiB instead of $wanted; apply again when EC2 has modified it"
+    [ "$waited" -lt "$HEALTH_SECONDS" ] || fail "the volume on $3 still has $((bytes >> 30)) GiB instead of $wanted; $AGAIN when EC2 has modified it"
     sleep 1
     waited=$((waited + 1))
   done
@@ -31,7 +32,7 @@ has_grown() {
 grow_volume() {
   if has_grown "$@"; then
     : > "$STATE/grown"
-    resize2fs "$2" || fail "the file system on $3 cannot grow while it is in use; reboot this machine, and apply again"
+    resize2fs "$2" || fail "the file system on $3 cannot grow while it is in use; reboot this machine, and $AGAIN"
     log "the file system on $3 has grown"
   fi
   # The file outlives a failed run. Only an update may act on it, not `rotate`.

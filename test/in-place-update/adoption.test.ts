@@ -1,10 +1,10 @@
 import { MesosPackages } from "../../lib";
+import { previewScript } from "../../lib/cli/commands/adopt/preview/check-scripts";
 import { HostPreview, previewText } from "../../lib/cli/commands/adopt/preview/preview-text";
-import { previewScript } from "../../lib/in-place-update/adoption";
 import { adoptingStack, Differences, HandBuiltHost, PASSWORD, scriptsOf, WEB } from "../support/adoption/hand-built";
 import { describeUnless } from "../support/describe-unless";
 import { missingForSandbox } from "../support/sandbox";
-import { exists, text } from "../support/sandbox/changed";
+import { exists, failingAt, text } from "../support/sandbox/changed";
 import { inFolder, missingTools } from "../support/tools";
 
 const ORIGINALS = "/var/lib/mesos-constructs/adopted";
@@ -175,7 +175,7 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
   test("resumes after an interruption, and later swaps the packages before it stops the old agent", async () => {
     const upgrade = (await scriptsOf(adoptingStack(MesosPackages.clusterd()))).update;
     onHost((host) => {
-      expect(host.applyBesideDaemons(update.replace(/^restart zookeeper/m, "false")).status).toBe(1);
+      expect(host.applyBesideDaemons(failingAt(update, "restart zookeeper")).status).toBe(1);
       const resumed = host.applyBesideDaemons(update, { args: { "mesos-slave": ["--port=5052"] } });
       expect(resumed).toMatchObject({ status: 1, stderr: expect.stringContaining("port 5052 -> 5051") });
       expect(host.applyBesideDaemons(update)).toMatchObject({ status: 0, stderr: "" });

@@ -1,7 +1,6 @@
-import { withHealthTimeout } from "../../lib/in-place-update/render-script";
 import { describeUnless } from "../support/describe-unless";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
-import { changed, exists, file, MARATHON, MASTER, scriptOf, secret, service, text } from "../support/sandbox/changed";
+import { changed, exists, file, MARATHON, MASTER, scriptOf, scriptWith, secret, service, text } from "../support/sandbox/changed";
 import { inFolder } from "../support/tools";
 
 describeUnless(missingForSandbox, "an update of a running machine", () => {
@@ -57,7 +56,7 @@ describeUnless(missingForSandbox, "an update of a running machine", () => {
       "can-restart mesos-master 300",
       expect.stringMatching(/^wait mesos-master 300 \S+\/health\.json$/),
     ]);
-    expect(asked(withHealthTimeout(script, 7))).toEqual([
+    expect(asked(scriptWith({ healthSeconds: 7 }, { ...MASTER, files }, MARATHON))).toEqual([
       "can-restart mesos-master 7",
       "can-restart mesos-master 7",
       expect.stringMatching(/^wait mesos-master 7 \S+\/health\.json$/),

@@ -1,15 +1,12 @@
-import { initialSetupScript } from "../../lib/in-place-update/render-script";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { describeUnless } from "../support/describe-unless";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
-import { MARATHON, MASTER, scriptOf, service, text } from "../support/sandbox/changed";
+import { failingAt, MARATHON, MASTER, scriptWith, service, text } from "../support/sandbox/changed";
 import { inFolder } from "../support/tools";
 
 describeUnless(missingForSandbox, "the first setup of an existing host", () => {
   const firstOf = (...fragments: MachineFragment[]) =>
-    initialSetupScript(
-      scriptOf({ health: [{ kind: "port", service: "mesos-master", host: "127.0.0.1", port: 5050 }] }, ...fragments),
-    ).replace(/^PYTHON=.*$/m, "PYTHON=/usr/bin/false");
+    scriptWith({ isFirstSetup: true }, { health: [{ kind: "port", service: "mesos-master", host: "127.0.0.1", port: 5050 }] }, ...fragments).replace(/^PYTHON=.*$/m, "PYTHON=/usr/bin/false");
 
   test("runs if the host's services are not part of a cluster", () => {
     inFolder((folder) => {
@@ -24,7 +21,7 @@ describeUnless(missingForSandbox, "the first setup of an existing host", () => {
     const alone = firstOf(MASTER, MARATHON);
     inFolder((folder) => {
       const machine = new Sandbox(`${folder}/machine`);
-      expect(machine.apply(alone.replace(/^restart marathon/m, "false"))).toMatchObject({ status: 1 });
+      expect(machine.apply(failingAt(alone, "restart marathon"))).toMatchObject({ status: 1 });
       expect(machine.state.filter((line) => line.startsWith("active "))).not.toContain("active marathon.service");
       expect(machine.apply(alone)).toMatchObject({ status: 0 });
       expect(machine.state).toContain("active marathon.service");

@@ -1,8 +1,8 @@
-import { deferringLeader, ifDeferred } from "../../lib/in-place-update/render-script";
+import { ScriptOptions } from "../../lib/in-place-update/preamble";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { describeUnless } from "../support/describe-unless";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
-import { file, scriptOf, service, text } from "../support/sandbox/changed";
+import { failingAt, file, scriptWith, service, text } from "../support/sandbox/changed";
 import { inFolder } from "../support/tools";
 
 /** The sandbox answers for the daemons, so the kind of the check does not matter. */
@@ -11,7 +11,7 @@ const voter = (name: string, setting: string): MachineFragment => ({
   services: [service(name)],
   health: [{ kind: "zookeeper", service: name, host: "h", others: [], members: ["zk-1 1"], port: 1, quorum: 1, words: [] }],
 });
-const script = (zooKeeper: string, master: string) => scriptOf(voter("zookeeper", zooKeeper), voter("mesos-master", master));
+const script = (zooKeeper: string, master: string, round?: ScriptOptions["round"]) => scriptWith({ round }, voter("zookeeper", zooKeeper), voter("mesos-master", master));
 
 /** @param use gets a function that runs a script, and returns the services that it restarted */
 function withLeader(leader: string, use: (restarts: (script: string, status?: number) => string[], machine: Sandbox) => void) {
@@ -30,27 +30,27 @@ function withLeader(leader: string, use: (restarts: (script: string, status?: nu
 describeUnless(missingForSandbox, "the machine of a leader", () => {
   test("stays unchanged in the first round, and restarts once in the second", () => {
     withLeader("mesos-master", (restarts, machine) => {
-      const update = script("new", "new");
-      expect(restarts(deferringLeader(update))).toEqual([]);
+      const second = script("new", "new", "second");
+      expect(restarts(script("new", "new", "first"))).toEqual([]);
       expect([text(machine, "/etc/zookeeper"), text(machine, "/etc/mesos-master")]).toEqual(["old", "old"]);
-      expect(restarts(ifDeferred(update).replace(/^restart mesos-master/m, "false"), 1)).toEqual(["zookeeper"]);
-      expect(restarts(ifDeferred(update))).toEqual(["mesos-master"]);
-      expect(machine.apply(ifDeferred(update))).toEqual({ status: 0, stdout: "", stderr: "" });
+      expect(restarts(failingAt(second, "restart mesos-master"), 1)).toEqual(["zookeeper"]);
+      expect(restarts(second)).toEqual(["mesos-master"]);
+      expect(machine.apply(second)).toEqual({ status: 0, stdout: "", stderr: "" });
     });
   });
 
   test("waits for ZooKeeper's sake only if its master does not restart", () => {
     withLeader("zookeeper", (restarts) => {
-      expect(restarts(deferringLeader(script("new", "old")))).toEqual([]);
-      expect(restarts(deferringLeader(script("new", "new")))).toEqual(["zookeeper", "mesos-master"]);
+      expect(restarts(script("new", "old", "first"))).toEqual([]);
+      expect(restarts(script("new", "new", "first"))).toEqual(["zookeeper", "mesos-master"]);
     });
   });
 
   test("keeps its place if the leader does not restart, or if an earlier update has stopped halfway", () => {
     withLeader("mesos-master", (restarts) => {
-      expect(restarts(deferringLeader(script("new", "old")))).toEqual(["zookeeper"]);
-      restarts(script("new", "new").replace(/^restart mesos-master/m, "false"), 1);
-      expect(restarts(deferringLeader(script("new", "new")))).toEqual(["mesos-master"]);
+      expect(restarts(script("new", "old", "first"))).toEqual(["zookeeper"]);
+      restarts(failingAt(script("new", "new"), "restart mesos-master"), 1);
+      expect(restarts(script("new", "new", "first"))).toEqual(["mesos-master"]);
     });
   });
 });

@@ -4,7 +4,7 @@ import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { describeUnless } from "../support/describe-unless";
 import { machineOf } from "../support/one-machine";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
-import { exists, file, OS, scriptOf, service } from "../support/sandbox/changed";
+import { exists, failingAt, file, OS, scriptOf, service } from "../support/sandbox/changed";
 import { inFolder } from "../support/tools";
 
 /** A machine that cloud-init or a script created. */
@@ -123,9 +123,9 @@ describeUnless(missingForSandbox, "what the configuration no longer contains", (
       inFolder((folder) => {
         const machine = new Sandbox(`${folder}/machine`);
         made("script", machine, own);
-        expect(machine.apply(scriptOf(withDownloads).replace(/^restart own$/m, "false"))).toMatchObject({ status: 1 });
+        expect(machine.apply(failingAt(scriptOf(withDownloads), "restart own"))).toMatchObject({ status: 1 });
         expect(exists(machine, "/opt/own-1/unpacked")).toBe(true);
-        expect(machine.apply(scriptOf(own).replace(/^finish$/m, "false"))).toMatchObject({ status: 1 });
+        expect(machine.apply(failingAt(scriptOf(own), "finish"))).toMatchObject({ status: 1 });
         expect(machine.files.paths.filter((path) => /^\/(opt|etc\/own)\//.test(path))).toEqual([]);
         expect(machine.apply(scriptOf(withDownloads))).toMatchObject({ status: 0, stderr: "" });
         expect(exists(machine, "/opt/own-1/unpacked")).toBe(true);

@@ -1,10 +1,10 @@
-import { afterDrain, renderScript } from "../../lib/in-place-update/render-script";
+import { renderScript } from "../../lib/in-place-update/render-script";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { withOutbound } from "../../lib/machine/outbound";
 import { describeUnless } from "../support/describe-unless";
 import { machineOf } from "../support/one-machine";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
-import { file, OS, scriptOf, service, text } from "../support/sandbox/changed";
+import { file, OS, scriptOf, scriptWith, service, text } from "../support/sandbox/changed";
 import { inFolder } from "../support/tools";
 
 const docker = (version: string): MachineFragment => ({
@@ -62,7 +62,7 @@ describeUnless(missingForSandbox, "a retry of a failed update", () => {
 
   test("restarts a service whose package was installed before the failure", () =>
     withMachine((_, update) => {
-      expect(update(NEW.replace(/^install_packages$/m, "$&\nfalse"))).toEqual([1]);
+      expect(update(NEW.replace(/^  after_packages$/m, "false"))).toEqual([1]);
       expect(update(NEW)).toEqual([0, "docker", "mesos-agent"]);
     }));
 
@@ -93,24 +93,25 @@ describeUnless(missingForSandbox, "a service that does not start", () => {
 
 describeUnless(missingForSandbox, "with running Docker tasks", () => {
   const CONTAINERS = "backup\nmesos-2f0c\n";
+  const drained = (...fragments: MachineFragment[]) => scriptWith({ isDrained: true }, ...fragments);
 
   test.each([
-    ["restart", NEW],
-    ["remove", scriptOf(agent("2"))],
+    ["restart", drained(docker("28"), agent("2"))],
+    ["remove", drained(agent("2"))],
   ])("the update of a drained pool refuses to %s Docker, and changes nothing", (_, script) =>
     withMachine((machine, update) => {
       machine.write("/fake/containers", CONTAINERS);
-      expect(machine.apply(afterDrain(script)).stderr).toContain("would stop Docker while it runs tasks");
-      expect([text(machine, "/etc/mesos-agent/port"), update(afterDrain(OLD))]).toEqual(["1", [0]]);
+      expect(machine.apply(script).stderr).toContain("would stop Docker while it runs tasks");
+      expect([text(machine, "/etc/mesos-agent/port"), update(drained(docker("27"), agent("1")))]).toEqual(["1", [0]]);
       machine.write("/fake/containers", "backup\n");
-      expect(update(afterDrain(script))[0]).toBe(0);
+      expect(update(script)[0]).toBe(0);
     }),
   );
 
   test("an update that leaves Docker alone goes on", () =>
     withMachine((machine, update) => {
       machine.write("/fake/containers", CONTAINERS);
-      expect(update(afterDrain(scriptOf(docker("27"), agent("2"))))).toEqual([0, "mesos-agent"]);
+      expect(update(drained(docker("27"), agent("2")))).toEqual([0, "mesos-agent"]);
     }));
 
   test("the update of a pool that cannot be drained warns", () =>

@@ -1,7 +1,7 @@
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { describeUnless } from "../support/describe-unless";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
-import { changed, exists, file, MARATHON, MASTER, scriptOf, secret, service, text } from "../support/sandbox/changed";
+import { changed, exists, failingAt, file, MARATHON, MASTER, scriptOf, secret, service, text } from "../support/sandbox/changed";
 import { inFolder } from "../support/tools";
 
 describeUnless(missingForSandbox, "an interrupted update", () => {
@@ -12,7 +12,7 @@ describeUnless(missingForSandbox, "an interrupted update", () => {
       const machine = new Sandbox(`${folder}/machine`);
       machine.apply(scriptOf(MASTER, MARATHON));
       machine.takeLog();
-      const stopped = machine.apply(script.replace(/^restart mesos-master/m, "false"));
+      const stopped = machine.apply(failingAt(script, "restart mesos-master"));
       expect(stopped).toMatchObject({ status: 1, stderr: expect.stringContaining("stopped while") });
       expect(machine.takeLog().filter((line) => line.startsWith("restart "))).toEqual([]);
       expect(machine.apply(script)).toMatchObject({ status: 0 });
@@ -27,7 +27,7 @@ describeUnless(missingForSandbox, "an interrupted update", () => {
     inFolder((folder) => {
       const machine = new Sandbox(`${folder}/machine`);
       machine.apply(scriptOf(MASTER));
-      expect(machine.apply(scriptOf(MASTER, more).replace(/^healthy more$/m, "false"))).toMatchObject({ status: 1 });
+      expect(machine.apply(failingAt(scriptOf(MASTER, more), "wait_until_all_healthy"))).toMatchObject({ status: 1 });
       expect(machine.state).toEqual(expect.arrayContaining(["active more.service", "enabled more.service"]));
       expect(machine.apply(scriptOf(MASTER))).toMatchObject({ status: 0, stderr: "" });
       expect(exists(machine, "/etc/default/more")).toBe(false);

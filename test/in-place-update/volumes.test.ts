@@ -1,9 +1,8 @@
-import { withVolumeSizes } from "../../lib/in-place-update/render-script";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { fillPlaceholders } from "../../lib/machine/placeholders";
 import { describeUnless } from "../support/describe-unless";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
-import { exists, file, scriptOf, service } from "../support/sandbox/changed";
+import { exists, file, scriptOf, scriptWith, service } from "../support/sandbox/changed";
 import { inFolder } from "../support/tools";
 
 const DAEMON: MachineFragment = {
@@ -22,7 +21,7 @@ resize2fs() { : > /fake/resized; }
 /** Raises the size to 2 GiB, while the daemon cannot become healthy. */
 function enlarge({ before = {}, after = before, commands = "" }: { before?: object; after?: object; commands?: string }) {
   const script = (more: MachineFragment, size: number) =>
-    DISK + commands + fillPlaceholders(withVolumeSizes(scriptOf({ ...DAEMON, ...more }), new Map([["data", size]])), () => "id");
+    DISK + commands + fillPlaceholders(scriptWith({ volumeSizes: new Map([["data", size]]), healthSeconds: 2 }, { ...DAEMON, ...more }), () => "id");
   return inFolder((folder) => {
     const machine = new Sandbox(`${folder}/machine`);
     expect([machine.apply(script(before, 1)).status, exists(machine, "/fake/resized")]).toEqual([0, false]);
@@ -58,7 +57,7 @@ describeUnless(missingForSandbox, "an update with a larger volume", () => {
   });
 
   test.each([
-    ["EC2 does not enlarge the volume", "sleep() { :; }\nHEALTH_SECONDS=2\n", "still has 1 GiB instead of 2; apply again"],
+    ["EC2 does not enlarge the volume", "sleep() { :; }\n", "still has 1 GiB instead of 2; apply again"],
     ["the kernel refuses", "resize2fs() { false; }\n", "cannot grow while it is in use; reboot this machine"],
   ])("fails without a restart if %s", (_, commands, message) => {
     expect(enlarge({ commands })).toMatchObject({ status: 1, stderr: expect.stringContaining(message), restarted: [] });

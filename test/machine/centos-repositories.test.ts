@@ -76,7 +76,8 @@ test("changes the repositories before packages are installed, only on CentOS", (
   const [command] = centosRepositories(CENTOS_7);
   expect(rendered(machineOf(CENTOS_7)).bootcmd?.[0]).toEqual(command);
   const script = renderScript(machineOf(CENTOS_7));
-  expect(script.indexOf("\nfind /etc -name ")).toBeLessThan(script.lastIndexOf("\ninstall_packages"));
+  expect(script).toContain("\nredirect_centos_repositories() {\nfind /etc -name ");
+  expect(script).toMatch(/then redirect_centos_repositories;[^}]* install_packages;/);
   expect(script).toContain("\nfind /etc -name ");
   expect(ALL_SYSTEMS.filter((os) => centosRepositories(os).length > 0)).toEqual([CENTOS_7]);
 });

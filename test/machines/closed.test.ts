@@ -321,7 +321,7 @@ function describeCluster(): void {
     const facts: Record<string, string> = { hostname: agent.hostname, private_ip: agent.privateIp };
     const update = (defaults: MachineDefaultsProps) => {
       const { nodes } = stackWith(defaults).node.findChild("Agents") as MesosAgentPool;
-      const script = fillPlaceholders(nodes._machines.builders[0].script.text, (name) => facts[name] ?? volume);
+      const script = fillPlaceholders(nodes._machines.builders[0].script().text, (name) => facts[name] ?? volume);
       // The firewall has references to the address of the servers.
       return agent.run(script.replace(TOKEN, node.privateIp));
     };

@@ -4,7 +4,7 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { MesosPackages, OperatingSystem } from "../../lib";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
-import { initialSetupScript, renderScript } from "../../lib/in-place-update/render-script";
+import { renderScript } from "../../lib/in-place-update/render-script";
 import { AptRepository, MachineFragment } from "../../lib/machine/machine-fragment";
 import { Bench, BenchOptions, describeMachines, Machine, openVpc, vendorRepository } from "../support/machine";
 import { IMPATIENT, secondsSlept } from "../support/machine/impatient";
@@ -170,13 +170,13 @@ describeMachines("a machine with an unreliable vendor", () => {
 
   test.concurrent("sets up an existing host after its key, index, and download failed, but never with 2.x", () =>
     booted("#cloud-config\nbootcmd:\n", { asc: 300, "pruned.*Release": 615, jar: 930 }, async (machine) => {
-      const { status, output: refused } = await machine.try(initialSetupScript(renderScript(clusterd("major"))));
+      const { status, output: refused } = await machine.try(renderScript(clusterd("major"), { isFirstSetup: true }));
       expect(refused).toMatch(/available: 2\.0\.0-1 \n.*stopped while installing .*A package or version is missing/);
       expect([status, await secondsSlept(machine)]).toEqual([1, 315]);
-      const script = renderScript(clusterd("pruned", {}, DOWNLOAD));
-      expect(await machine.run(initialSetupScript(script))).toContain(FALLBACK);
+      const pruned = clusterd("pruned", {}, DOWNLOAD);
+      expect(await machine.run(renderScript(pruned, { isFirstSetup: true }))).toContain(FALLBACK);
       expect([await installed(machine), await state(machine), await secondsSlept(machine)]).toEqual([NEWEST, "active", 945]);
-      expect(await machine.run(script)).toContain("nothing to change");
+      expect(await machine.run(renderScript(pruned))).toContain("nothing to change");
     }),
   );
 });

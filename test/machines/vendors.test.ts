@@ -73,7 +73,7 @@ function updateScript(stack: TerraformStack, { hostname }: Machine): string {
   const nodes = stack.node
     .findAll()
     .find((each): each is INodes => "_machines" in each && (each as INodes).hostnames[0] === hostname);
-  const { text = "", references } = nodes?._machines.aws?.machines[0].builder.script ?? {};
+  const { text = "", references } = nodes?._machines.aws?.machines[0].builder.script() ?? {};
   const resolver = new DefaultTokenResolver(new StringConcat());
   const template = Tokenization.resolve(renderTemplate(text, references), { scope: stack, resolver });
   return Plan.of(stack)

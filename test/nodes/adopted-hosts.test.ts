@@ -19,7 +19,6 @@ import { adoptedHostsOf, DeployedStack } from "../../lib/cli/cluster/cluster";
 import { checkScripts } from "../../lib/cli/commands/adopt/preview/check-scripts";
 import { manifestsOf } from "../../lib/cli/stacks/manifests";
 import { pythonProgram } from "../../lib/core/program";
-import { withAdoptionSteps } from "../../lib/in-place-update/adoption";
 import { KEEP_VALUE, withoutReferences } from "../../lib/workloads/kept-values";
 import { application } from "../marathon/applications/applications";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
@@ -160,8 +159,16 @@ test("the preview lets Terraform evaluate the references in a check", async () =
   const hosts = await adoptedHostsOf(json, deployed);
   const checkOf = await checkScripts(json, deployed, hosts);
   expect(evaluate.mock.calls).toEqual([["[var.name]"]]);
-  expect(checkOf(hosts[0])).toMatch(/^: "\$\{CHECK:=check\}"\n[^]*\nfrom-variable\n/);
+  expect(checkOf(hosts[0])).toMatch(/^MODE=\$\{1:-check\}\n[^]*\nfrom-variable\n/);
   expect(hosts.map((host) => checkOf(host).includes('"id":"/web"'))).toEqual([false, true, false, false]);
+});
+
+test("the preview refuses the check of a different version", async () => {
+  const json = JSON.parse(JSON.stringify(synthesized(cluster(emptyStack()))).replaceAll("{1:-check}", "{CHECK:=check}"));
+  const deployed = new DeployedStack("/nonexistent", undefined);
+  const hosts = await adoptedHostsOf(json, deployed);
+  const checkOf = await checkScripts(json, deployed, hosts);
+  expect(() => checkOf(hosts[0])).toThrow("a different version of the library");
 });
 
 test("the check accepts any running value in place of a reference, and says so", () => {
@@ -206,7 +213,6 @@ describe("rejects", () => {
     ["path must be a literal absolute path", () => Secret.fromFile("/etc/../root/secret")],
     ["path must be a literal absolute path", () => Secret.fromFile("/tmp/secret")],
     ["must be a whole value", () => application({ id: "/web", cmd: `serve -p ${KEEP_VALUE}` })],
-    ["an update has no step", () => withAdoptionSteps(["finish"])],
     ["one group", () => Secret.fromFile("/etc/secret", { pattern: "\\([(]*(?:a)" })],
     ["fqdn", () => newHosts(emptyStack(), [], { hosts: twice })],
     ["only those of `hosts`", () => newHosts(emptyStack(), [1]).select(["host-2"])],

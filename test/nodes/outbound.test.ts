@@ -99,7 +99,7 @@ test("the host of the proxy can be a reference", () => {
 
 test("an update sets the proxy before it downloads stored files", () => {
   const [config] = machineConfigs(clusterWith({ proxy: { url } }).stack).values();
-  const script = renderScript(config, { url: "s3://bucket/files", sha256: "0".repeat(64), paths: new Set() });
+  const script = renderScript(config, { stored: { url: "s3://bucket/files", sha256: "0".repeat(64), paths: new Set() } });
   expect(script.match(/^export http_proxy|s3:\/\/bucket\/files/gm)).toEqual(["export http_proxy", "s3://bucket/files"]);
 });
 

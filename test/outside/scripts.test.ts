@@ -1,7 +1,6 @@
 import { buildUserData, resolveBuild } from "../../lib/archive-builder/build";
 import { BUILD_STEPS } from "../../lib/archive-builder/build-steps";
 import { pythonProgram } from "../../lib/core/program";
-import { checkingScript, definitionsFunction } from "../../lib/in-place-update/adoption";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { MIRRORED_PACKAGES } from "../../lib/machine/mirrored-packages";
 import { DRAIN_REMOVED } from "../../lib/mesos/operator-api/pool-size";
@@ -55,7 +54,7 @@ describeUnless(missingShellcheck, "shellcheck", () => {
       ...running,
       ...[...machineConfigs(adoptingStack())].map(([path, machine]) => ({
         place: `${path}: adoption`,
-        text: asRoot({ text: checkingScript(definitionsFunction([]) + renderScript(machine)) }).text,
+        text: asRoot({ text: renderScript(machine, { mode: "check" }) }).text,
       })),
       { place: "Systems Manager", text: `#!/bin/sh\n${RUN_COMMAND}` },
       { place: "SSH", text: `#!/bin/sh\n${RUN_OVER_SSH}` },

@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { EbsVolume, Instance, LbTargetGroupAttachment, NetworkInterface, Route53Record, VolumeAttachment } from "../../core/aws";
 import { checkLater } from "../../core/check-later";
 import { Fn, ref, ResourceTerraformIterator, TerraformIterator, Token } from "../../core/terraform";
-import { withVolumeSizes } from "../../in-place-update/render-script";
+import { ScriptOptions } from "../../in-place-update/preamble";
 import { placeholder, volumeIdPlaceholder } from "../../machine/placeholders";
 import { HostRecords } from "../../network/host-records";
 import { RemoteTarget } from "../../remote/management-host";
@@ -127,10 +127,10 @@ export class MachineResources implements Machine {
     return Object.fromEntries([...this.sizes].map(([name, size]) => [`size of the volume ${name}`, `${size} GiB`]));
   }
 
-  /** The script of a rolling update. */
-  public updateScript({ instance }: RemoteTarget): RemoteScript {
-    const script = instance === undefined ? this.builder.script : this.builder.shortScript;
-    return { ...script, text: withVolumeSizes(script.text, this.sizes) };
+  /** The script of a rolling update. Systems Manager limits the size of commands, so its script downloads the stored files. */
+  public updateScript({ instance }: RemoteTarget, options: ScriptOptions): RemoteScript {
+    const stored = instance === undefined ? undefined : this.builder.storedFiles;
+    return this.builder.script({ ...options, stored, volumeSizes: this.sizes });
   }
 
   /** Terraform reference to the zone of the interface, for resources that iterate over the interfaces. */

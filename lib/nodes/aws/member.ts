@@ -71,7 +71,7 @@ export class Member extends Construct {
       fqdns: this.fqdn,
       zones: builder.reference("zone"),
       target: this.target,
-      script: () => this.resources.updateScript(this.target),
+      script: (options) => this.resources.updateScript(this.target, options),
       triggers: () => ({
         instance: instance.id,
         ...builder.triggers,

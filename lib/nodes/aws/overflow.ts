@@ -3,7 +3,7 @@ import { authoritiesScript } from "../../cloud-init/stored-boot";
 import { checkLater } from "../../core/check-later";
 import { Lazy } from "../../core/terraform";
 import { warn } from "../../core/warnings";
-import { putFile } from "../../in-place-update/render-script";
+import { putFile } from "../../in-place-update/commands";
 import { fileTriggers } from "../../machine/file-triggers";
 import { MachineFile } from "../../machine/machine-fragment";
 import { hasTerraformReference } from "../../machine/placeholders";
@@ -60,7 +60,7 @@ export class Overflow {
     if (access !== undefined && access._ssh === undefined && !forTemplate) {
       // An update names every file that restarts a service, even if the file is stored.
       const fix = "pack many files into one archive for `downloads`";
-      checkLater(this.nodes, () => ({ errors: [commandSizeError(builder.shortScript, fix)] }));
+      checkLater(this.nodes, () => ({ errors: [commandSizeError(builder.script({ stored: builder.storedFiles }), fix)] }));
     }
     return new FileStore(this.nodes, tags, forTemplate);
   }

@@ -1,7 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { EbsVolume, Instance, NetworkInterface } from "../../core/aws";
 import { TerraformResource } from "../../core/terraform";
-import { inputLines, UpdateRecords, updateRecords } from "../../in-place-update/render-script";
+import { inputLines, UpdateRecords, updateRecords } from "../../in-place-update/records";
 import { HealthCheck } from "../../machine/health-check";
 import { AwsCredentials, awsCredentials } from "../../remote/aws-credentials";
 import { MachineAccess, SshAccessOptions } from "../../remote/machine-access";

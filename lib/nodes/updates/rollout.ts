@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { ITerraformIterator, TerraformResource } from "../../core/terraform";
-import { afterDrain, deferringLeader, ifDeferred, withHealthTimeout } from "../../in-place-update/render-script";
+import { ScriptOptions } from "../../in-place-update/preamble";
 import { MachineConfig } from "../../machine/merge";
 import { MachineAccess } from "../../remote/machine-access";
 import { RemoteTarget } from "../../remote/management-host";
@@ -15,7 +15,7 @@ import { Impact, impactTriggers, restartImpact } from "./impact";
 export interface MachineUpdate {
   readonly target: RemoteTarget;
   /** Updates the machine to its configuration, and waits until its services are healthy. */
-  readonly script: () => RemoteScript;
+  readonly script: (options: ScriptOptions) => RemoteScript;
   /** Contents of the machine by name. A different value runs the step again, and plans show the difference. */
   readonly triggers: () => Record<string, string>;
   /** Resources that must exist before, such as the instance. */
@@ -104,8 +104,8 @@ export class Rollout {
     const { lastSteps, batches } = this;
     const index = batches.length;
     // Hooks surround only the first round, so a later update would restart an agent that nobody has drained.
-    const adapt = (script: string) => (index < this.leaderSteps.length && !this.hasHooks ? deferringLeader(script) : script);
-    const steps = machines.map((machine) => this.addStep({ ...machine, dependsOn: [...machine.dependsOn, ...lastSteps] }, adapt));
+    const round = () => (index < this.leaderSteps.length && !this.hasHooks ? "first" : undefined);
+    const steps = machines.map((machine) => this.addStep({ ...machine, dependsOn: [...machine.dependsOn, ...lastSteps] }, round));
     const fqdns = machines.map((machine) => machine.fqdns).join(" ");
     const zones = machines.map((machine) => machine.zones ?? "").join(" ");
     const needs = [...new Set(machines.flatMap(({ dependsOn }) => dependsOn))];
@@ -119,7 +119,7 @@ export class Rollout {
   public updateLeaderLast(): void {
     for (const { machines, steps } of this.batches.slice(this.leaderSteps.length, -1)) {
       const triggers = () => ({ rollout: steps[0].runId });
-      const step = this.addStep({ ...machines[0], id: "leader", triggers, dependsOn: this.lastSteps }, ifDeferred);
+      const step = this.addStep({ ...machines[0], id: "leader", triggers, dependsOn: this.lastSteps }, () => "second");
       this.leaderSteps.push(step.resource);
     }
   }
@@ -133,14 +133,10 @@ export class Rollout {
     return impactTriggers(Object.assign({}, restartImpact(machine, machines), ...this.impacts.map((of) => of(machines))));
   }
 
-  private addStep({ scope, id, ...update }: BatchMember, adapt: (script: string) => string): RemoteStep {
+  private addStep({ scope, id, ...update }: BatchMember, round: () => ScriptOptions["round"]): RemoteStep {
     const { access } = this;
     const { _healthSeconds: seconds } = access;
-    const run = () => {
-      const script = update.script();
-      const text = adapt(this.drains ? afterDrain(script.text) : script.text);
-      return { ...script, text: seconds === undefined ? text : withHealthTimeout(text, seconds) };
-    };
+    const run = () => update.script({ round: round(), isDrained: this.drains, healthSeconds: seconds });
     // The script can wait for several services, before and after their restart.
     return new RemoteStep(scope, id, { ...update, run, access, seconds: (seconds ?? 0) * 10 });
   }

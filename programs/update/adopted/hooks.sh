@@ -1,15 +1,42 @@
-# The steps that an update adds on an adopted host. Requires the functions of an update script, and these:
+# The hooks of update/steps.sh on an adopted host. Requires the functions of an update script, and these:
 #
-# - CHECK: `check` or `preview` to change nothing
+# - MODE: `check` and `preview` change nothing
 # - DAEMONS and PORTS: the services with a health check, and their ports
 # - DIRECTORIES: those of the configuration
-# - expected_definitions: prints what the frameworks must already run
 # - inspect_host MODE: runs inspection.py
 #
 # PHASE is `untouched` before the first change, `resumed` after an interruption, and empty if there is nothing to take over. OLD has the
 # daemons that have yet to restart with the stack's settings. During an adoption, the file `adopting` has the others.
 
 ORIGINALS=/var/lib/mesos-constructs/adopted
+
+before_begin() {
+  # A directory can be a link, which find follows only with a slash.
+  EXCLUSIVE=$(for directory in $EXCLUSIVE; do echo "$directory/"; done)
+  find_phase
+  ! is_check || prepare_check
+}
+after_begin() { ! is_check || trap 'rm -rf "$STATE"' EXIT; }
+before_comparison() { compare_archives; }
+after_comparison() {
+  check_adoption
+  check_package_swap
+}
+before_checks() { show_changes; }
+before_first_file() {
+  keep_originals
+  take_over
+}
+before_packages() { prepare_package_swap; }
+after_packages() { stop_obsolete_services; }
+after_reload() { enable_new_units; }
+before_downloads() { link_archives; }
+before_restart() { leave_old_settings "$1"; }
+before_finish() { [ -z "$PHASE" ] || cp "$NEW/final-health.json" "$NEW/health.json"; }
+after_finish() {
+  rm -f "$STATE/adopting" "$STATE/new-host"
+  [ -z "$PHASE" ] || log "adopted; the original files are in $ORIGINALS"
+}
 
 find_phase() {
   PHASE=untouched
@@ -20,7 +47,7 @@ find_phase() {
   elif [ -e "$STATE/health.json" ]; then
     # The stack can take over a further daemon later.
     for service in $DAEMONS; do
-      grep -qxF "$service" "$STATE/services" || ! systemctl --quiet is-active "$service.service" || OLD="$OLD $service"
+      grep -qxF "$service" "$STATE/services" || ! is_active "$service" || OLD="$OLD $service"
     done
     [ -n "$OLD" ] || PHASE=
   elif [ -e "$STATE/new-host" ]; then
@@ -30,15 +57,12 @@ find_phase() {
   fi
 }
 
-begin_on_adopted_host() {
-  : "${CHECK:=}"
-  # A directory can be a link, which find follows only with a slash.
-  EXCLUSIVE=$(for directory in $EXCLUSIVE; do echo "$directory/"; done)
-  find_phase
-  if [ -z "$CHECK" ]; then
-    begin
-    return
-  fi
+is_check() {
+  [ "$MODE" != update ]
+}
+
+# A check works in a temporary directory, on a copy of the records.
+prepare_check() {
   [ "$PHASE" != resumed ] || skip_check "its adoption has begun, and the next apply continues it"
   [ -n "$PHASE" ] || skip_check "the library already manages it"
   records=$STATE
@@ -47,19 +71,17 @@ begin_on_adopted_host() {
   for record in files services places inputs downloads fallbacks; do
     [ ! -e "$records/health.json" ] || [ ! -e "$records/$record" ] || cp -a "$records/$record" "$STATE/"
   done
-  begin
-  trap 'rm -rf "$STATE"' EXIT
 }
 
 skip_check() {
-  if [ "$CHECK" = preview ]; then echo "{\"skipped\":\"$1\"}"; else echo "mesos-constructs: $HOST: nothing to check, because $1"; fi
+  if [ "$MODE" = preview ]; then echo "{\"skipped\":\"$1\"}"; else echo "mesos-constructs: $HOST: nothing to check, because $1"; fi
   exit 0
 }
 
 # Whether the host has none of the cluster's services, ports, data, and files. A daemon can run in a different unit, and with different files.
 is_new_host() {
   for service in $DAEMONS $MASKED; do
-    ! systemctl --quiet is-active "$service.service" || return 1
+    ! is_active "$service" || return 1
   done
   for port in $PORTS; do
     ! grep -qs ":$(printf %04X "$port") 0*:0000 0A " /proc/net/tcp /proc/net/tcp6 || return 1
@@ -90,7 +112,7 @@ check_adoption() {
   [ -n "$PHASE" ] || return 0
   step="checking whether the host can be adopted"
   if [ "$PHASE" = untouched ] && is_new_host; then
-    [ -z "$CHECK" ] || skip_check "it is a new host, which the apply sets up"
+    ! is_check || skip_check "it is a new host, which the apply sets up"
     : > "$STATE/new-host"
     PHASE='' OLD=''
     return 0
@@ -102,9 +124,11 @@ check_adoption() {
   cp "$NEW/health.json" "$NEW/final-health.json"
   grep '^package ' "$CHANGED" | while read -r _ name; do echo "$name $(installed "$name")"; done > "$NEW/other-packages"
   echo "$OLD" > "$NEW/old"
-  expected_definitions > "$NEW/definitions.json"
-  inspect_host "${CHECK:-$PHASE}"
-  [ -z "$CHECK" ] || exit 0
+  if is_check; then
+    inspect_host "$MODE"
+    exit 0
+  fi
+  inspect_host "$PHASE"
 }
 
 # A file that somebody else wrote can contain passwords, so it gets no diff.
@@ -144,13 +168,11 @@ take_over() {
   step="removing the old settings"
   # This comes before the new files, because a directory such as `resources` can become a file, and the reverse.
   cat "$NEW/left" "$NEW/overrides" | grep -vxF -f "$STATE/files" | while read -r path; do rm -f "$path"; done
-  for directory in $EXCLUSIVE; do
-    [ ! -d "$directory" ] || find "$directory" -mindepth 1 -type d -empty -delete
-  done
+  remove_empty_directories
 }
 
 is_old() {
-  case " $OLD " in *" $1 "*) ;; *) return 1 ;; esac
+  is_among "$1" "$OLD"
 }
 
 # leave_old_settings SERVICE: comes before its restart. A resumed update then no longer compares it with the stack.
@@ -184,11 +206,4 @@ enable_new_units() {
     unit=/usr/local/lib/systemd/system/$service.service
     [ ! -f "$unit" ] || find /etc/systemd/system -path "*.wants/$service.service" -type l -exec ln -sfT "$unit" {} \;
   done
-}
-
-finish_on_adopted_host() {
-  [ -z "$PHASE" ] || cp "$NEW/final-health.json" "$NEW/health.json"
-  finish
-  rm -f "$STATE/adopting" "$STATE/new-host"
-  [ -z "$PHASE" ] || log "adopted; the original files are in $ORIGINALS"
 }

@@ -5,7 +5,7 @@ needs_repository() (
   ! grep -qxF -e "$1" "$STATE/files" || exit 0
   shift
   while read -r name version _ fallback; do
-    case " $* " in *" $name "*) is_wanted "$name" "$version" "$fallback" || exit 0 ;; esac
+    ! is_among "$name" "$*" || is_wanted "$name" "$version" "$fallback" || exit 0
   done < "$NEW/packages"
   exit 1
 )
@@ -46,13 +46,7 @@ check_package_swap() {
   done
 }
 
-install_on_adopted_host() {
-  if swaps_packages; then
-    # Both packages have the same files, so one transaction swaps them. apt would also remove what depends on the old one, unless it is named.
-    # shellcheck disable=SC2046,SC2317
-    update_and_install() {
-      recover_dpkg && apt_get update && apt_get install $(changed_packages) mesos- $(grep -o '^marathon ' "$NEW/packages")
-    }
-  fi
-  install_packages
+# Both packages have the same files, so one transaction swaps them. apt would also remove what depends on the old one, unless it is named.
+prepare_package_swap() {
+  ! swaps_packages || extra_packages="mesos- $(sed -n 's/^\(marathon\) .*/\1/p' "$NEW/packages")"
 }

@@ -207,7 +207,8 @@ test("machines without components can have more certificates than fit", () => {
 test("an update downloads nothing, so it needs no new permission; the user's own role gets a warning", () => {
   const stack = masterWith(600, { access: MachineAccess.systemsManager(), instanceProfileName: "own" });
   const { _machines } = stack.node.findChild("Nodes") as NodeGroup;
-  expect(_machines.builders[0].shortScript.text).not.toContain("downloading the stored files");
+  const [builder] = _machines.builders;
+  expect(builder.script({ stored: builder.storedFiles }).text).not.toContain("downloading the stored files");
   expect(warnings(stack).join()).toContain("allow s3:GetObject on arn:aws:s3:::mesos-files-*/files*");
 });
 

@@ -19,7 +19,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { renderCloudConfig } from "../../../lib/cloud-init/render";
-import { renderScript } from "../../../lib/in-place-update/render-script";
+import { inputLines, updateRecords } from "../../../lib/in-place-update/records";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { evaluate } from "../../support/evaluate";
 import { firstBootScripts } from "../../support/first-boot";
@@ -120,7 +120,9 @@ test("restarts only the units of a changed content, and the components in `befor
   expect(readers("/etc/early")).toEqual(["helper", "mesos-agent", "prepare"]);
   // Stopping a required unit in the usual way would stop the component without a check of its quorum.
   expect(config().restartTriggers.flatMap(({ setupUnits }) => setupUnits)).not.toContain("prepare.service");
-  expect(renderScript(config()).match(/^rerun \w.*/gm)).toEqual(["rerun prepare"]);
+  // An update reruns the units that have inputs, but are not among its services.
+  const [{ services }, inputs] = [updateRecords(config()), inputLines(config())];
+  expect(new Set(inputs.map((line) => line.split(" ")[0]).filter((name) => !services.includes(name)))).toEqual(new Set(["prepare"]));
   const dropIn = (name: string) => machine().file(`/etc/systemd/system/mesos-agent.service.d/after-${name}.conf`).content;
   expect(dropIn("prepare")).toBe("[Unit]\nRequires=prepare.service\nAfter=prepare.service\n");
   expect(dropIn("helper")).toBe("[Unit]\nWants=helper.service\nAfter=helper.service\n");

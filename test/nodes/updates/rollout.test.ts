@@ -58,7 +58,7 @@ test("updates voters one at a time, ZooKeeper first and agents last", () => {
 describe("a leader", () => {
   const scriptOf = ({ provisioner }: Step) => provisioner[0]["remote-exec"].inline[0];
   const deferring = (all: Record<string, Step>) =>
-    Object.keys(all).filter((path) => path.endsWith("/rollout") && /^MAY_DEFER=yes$/m.test(scriptOf(all[path])));
+    Object.keys(all).filter((path) => path.endsWith("/rollout") && /^ROUND=first$/m.test(scriptOf(all[path])));
 
   test("is updated in a second round, before the components that connect to it", () => {
     const all = steps(cluster());
@@ -72,7 +72,7 @@ describe("a leader", () => {
     expect(all["Agents/Nodes/rollout-0001/drain"].before).toContain("Masters/Nodes/masters-2/leader");
     expect(all[`${first}/leader`].triggers).toEqual({ rollout: expect.stringMatching(/zk-1_rollout_\w+\.id\}$/) });
     const [one, other] = ["rollout", "leader"].map((id) => scriptOf(all[`${first}/${id}`]));
-    expect(other).toBe(one.replace("MAY_DEFER=yes", "[ -e /var/lib/mesos-constructs/deferred ] || exit 0"));
+    expect(other).toBe(one.replace("ROUND=first", "ROUND=second"));
   });
 
   test("keeps its place if its machine has an agent, which only the first round drains", () => {
@@ -98,7 +98,7 @@ test("scripts wait for healthTimeout", () => {
     Object.entries(steps(stack))
       .filter(([path]) => /rollout[^/]*$/.test(path))
       .map(([, { provisioner }]) => /^HEALTH_SECONDS=.*/m.exec(provisioner[0]["remote-exec"].inline[0])?.[0]);
-  expect(new Set(waits(cluster()))).toEqual(new Set([undefined]));
+  expect(new Set(waits(cluster()))).toEqual(new Set(["HEALTH_SECONDS=300"]));
   const access = MachineAccess.ssh({ healthTimeout: Duration.minutes(10) });
   const stack = emptyStack();
   const nodes = newHosts(stack, [1, 2, 3], { access });

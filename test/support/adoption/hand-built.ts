@@ -66,7 +66,7 @@ export async function scriptsOf(stack = adoptingStack()): Promise<{ check: strin
   const deployed = new DeployedStack("/nonexistent", undefined);
   const hosts = await adoptedHostsOf(synthesized, deployed);
   const check = (await checkScripts(synthesized, deployed, hosts))(hosts[0]);
-  return { check, update: check.slice(check.indexOf("\n")) };
+  return { check, update: `set -- update\n${check}` };
 }
 
 const FILES = {

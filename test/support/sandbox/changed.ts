@@ -1,3 +1,4 @@
+import { ScriptOptions } from "../../../lib/in-place-update/preamble";
 import { renderScript } from "../../../lib/in-place-update/render-script";
 import { MachineFragment } from "../../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
@@ -33,7 +34,16 @@ export function secret(name: string) {
   return { secret: Secret.fromParameter(name)._reference };
 }
 
-export const scriptOf = (...fragments: MachineFragment[]) => renderScript(machineOf(OS, ...fragments));
+export const scriptWith = (options: ScriptOptions, ...fragments: MachineFragment[]) => renderScript(machineOf(OS, ...fragments), options);
+export const scriptOf = (...fragments: MachineFragment[]) => scriptWith({}, ...fragments);
+
+/** Makes a script fail when it reaches a step, such as `finish` or `restart marathon`. */
+export function failingAt(script: string, step: string): string {
+  const [name, argument = "${1-}"] = step.split(" ");
+  const start = `\n${name}() {\n`;
+  expect(script).toContain(start);
+  return script.replace(start, () => `${start}[ "\${1-}" != "${argument}" ]\n`);
+}
 
 /** The result of an update: the script's run, the commands that changed the machine, and the restarts among them. */
 export interface Change {

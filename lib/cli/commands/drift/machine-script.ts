@@ -1,14 +1,9 @@
 import { program, pythonProgram } from "../../../core/program";
-import { healthChecks, healthProgram } from "../../../in-place-update/health";
-import {
-  heredoc,
-  inRestartOrder,
-  packageManagerOf,
-  putFile,
-  updateLibrary,
-  UPSTART,
-} from "../../../in-place-update/render-script";
-import { asciiJson, shellQuote } from "../../../machine/formats";
+import { heredoc, putFile, table } from "../../../in-place-update/commands";
+import { healthChecks, stageHealthProgram } from "../../../in-place-update/health";
+import { ScriptOptions, scriptVariables, updateLibrary, upstartCommands } from "../../../in-place-update/preamble";
+import { inRestartOrder, writeRecords } from "../../../in-place-update/records";
+import { asciiJson } from "../../../machine/formats";
 import { PROXY_FILE } from "../../../machine/outbound";
 import { UNITS } from "../../../machine/restart-triggers";
 import { SECRETS_FILE } from "../../../machine/secret-files";
@@ -16,6 +11,7 @@ import { leavingDropIn } from "../../../nodes/auto-scaling/scaling-group";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { systemOf } from "../../cluster/remote";
 import { PoolMember } from "../../cluster/scaling-pool";
+import { TRY_AGAIN } from "../../failure";
 import { DeployedFile, DeployedMachine } from "./deployed-machines";
 
 /** The output on a machine that is leaving its Auto Scaling group. A restart would end its tasks at once. */
@@ -38,7 +34,7 @@ export function comparingScript(machine: ClusterMachine, deployed: DeployedMachi
   return [
     ...beginning(machine, deployed, "begin_comparison"),
     "describe_software",
-    heredoc('cat > "$NEW/input.json"', asciiJson(input)),
+    table("$NEW/input.json", [asciiJson(input)]),
     heredoc('"$PYTHON" - "$NEW" "$STATE"', pythonProgram("cli.drift.machine")),
   ].join("\n");
 }
@@ -55,13 +51,12 @@ export function repairingScript(
   isDrained: boolean,
 ): string {
   return [
-    `HEALTH_SECONDS=${healthSecondsOf(machine)} FIRST= DRAINED=${isDrained ? "yes" : ""} UNITS=${UNITS} PROXY=${PROXY_FILE}`,
-    ...beginning(machine, deployed, "first_boot\nbegin"),
+    ...beginning(machine, deployed, "first_boot\nbegin", { isDrained, healthSeconds: healthSecondsOf(machine) }),
     ...(machine instanceof PoolMember ? recording(machine, deployed) : []),
     ...files.flatMap(({ content, ...file }) =>
       content === undefined ? [] : putFile({ ...file, content: content.toString("base64"), encoding: "b64" }),
     ),
-    heredoc('cat > "$NEW/health.py"', healthProgram()),
+    stageHealthProgram(),
     "repair",
   ].join("\n");
 }
@@ -70,29 +65,26 @@ export function healthSecondsOf({ nodes }: ClusterMachine): number {
   return nodes.access?.healthSeconds ?? 300;
 }
 
-function beginning(machine: ClusterMachine, { started, masked, packages }: DeployedMachine, begin: string): string[] {
-  const system = systemOf(machine);
-  const words = (names: readonly string[]) => shellQuote(names.join(" "));
+function beginning(machine: ClusterMachine, deployed: DeployedMachine, begin: string, options: ScriptOptions = {}): string[] {
+  const { started, masked, packages } = deployed;
+  const operatingSystem = systemOf(machine);
   return [
-    `HOST=${shellQuote(machine.hostname)}`,
-    `PYTHON=${system._facts.python}`,
-    `SERVICES=${words(inRestartOrder(started))} MASKED=${words(masked)} SECRETS=${SECRETS_FILE}`,
+    scriptVariables(
+      { hostname: machine.hostname, operatingSystem, started: inRestartOrder(started), masked },
+      { ...options, mode: "repair", again: TRY_AGAIN },
+    ),
+    `UNITS=${UNITS} PROXY=${PROXY_FILE}`,
     `! ls ${leavingDropIn("*")} > /dev/null 2>&1 || { echo ${LEAVING}; exit; }`,
-    updateLibrary(),
-    packageManagerOf(system),
-    program("update/mirrored-packages.sh", "cli/rotate/rotate.sh", "cli/drift/machine.sh"),
+    ...updateLibrary(operatingSystem),
+    program("cli/records.sh", "cli/drift/machine.sh"),
     begin,
-    system._hasUpstart ? UPSTART : "",
+    ...upstartCommands(operatingSystem),
     heredoc("list_packages", [...packages].map(([name, version]) => `${name} ${version}\n`).join("")),
   ];
 }
 
 /** No update runs on these machines, so they lack its records. */
 function recording({ pool, hostname, checks }: PoolMember, { started, masked }: DeployedMachine): string[] {
-  const records = {
-    services: [...inRestartOrder(started), ...masked],
-    inputs: pool.manifest.inputs ?? [],
-    "health.json": [healthChecks({ hostname, health: checks })],
-  };
-  return Object.entries(records).map(([name, lines]) => heredoc(`cat > "$STATE/${name}"`, lines.join("\n")));
+  const records = { services: [...inRestartOrder(started), ...masked], inputs: pool.manifest.inputs ?? [] };
+  return writeRecords(records, healthChecks({ hostname, health: checks }));
 }

@@ -1,15 +1,16 @@
 import { program, pythonProgram } from "../../../core/program";
-import { healthChecks, healthProgram } from "../../../in-place-update/health";
-import { updateLibrary, UPSTART } from "../../../in-place-update/render-script";
+import { heredoc } from "../../../in-place-update/commands";
+import { healthChecks, stageHealthProgram } from "../../../in-place-update/health";
+import { ScriptOptions, scriptVariables, updateLibrary, upstartCommands } from "../../../in-place-update/preamble";
+import { writeRecords } from "../../../in-place-update/records";
 import { shellQuote } from "../../../machine/formats";
 import { UNITS } from "../../../machine/restart-triggers";
-import { SECRETS_FILE, SECRETS_SCRIPT } from "../../../machine/secret-files";
 import { leavingDropIn } from "../../../nodes/auto-scaling/scaling-group";
 import { describeGroup } from "../../cluster/auto-scaling";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { connectionTest, runScript, systemOf } from "../../cluster/remote";
 import { PoolMember } from "../../cluster/scaling-pool";
-import { Failure } from "../../failure";
+import { Failure, TRY_AGAIN } from "../../failure";
 import { parseReport } from "../../health/reports";
 import { mapConcurrently } from "../../subprocess/subprocess";
 
@@ -87,7 +88,7 @@ export async function writeFiles(machine: ClusterMachine, report: SecretsReport)
 
 /** Restarts services without checks, because they cannot become healthy before the other machines have restarted. */
 export async function restartAtOnce(machine: ClusterMachine): Promise<void> {
-  await run(machine, ["FIRST=yes", "restart_marked"]);
+  await run(machine, ["restart_marked"], 0, { isFirstSetup: true });
 }
 
 function writing({ files }: SecretsReport): string {
@@ -95,23 +96,22 @@ function writing({ files }: SecretsReport): string {
   return ["changed_secrets /dev/null", ...files.filter(({ changed }) => changed).map(({ path }) => shellQuote(path))].join(" ");
 }
 
-async function run(machine: ClusterMachine, commands: readonly string[], restarts = 0): Promise<string> {
-  const system = systemOf(machine);
+async function run(machine: ClusterMachine, commands: readonly string[], restarts = 0, options: ScriptOptions = {}): Promise<string> {
+  const operatingSystem = systemOf(machine);
   const healthSeconds = machine.nodes.access?.healthSeconds ?? 300;
-  const file = (name: string, text: string) => `cat > "$NEW/${name}" << 'PROGRAM'\n${text.trimEnd()}\nPROGRAM`;
   const script = [
-    `HOST=${shellQuote(machine.hostname)} PYTHON=${system._facts.python} HEALTH_SECONDS=${healthSeconds} FIRST=`,
-    `SECRETS=${SECRETS_FILE} WRITE_SECRETS=${SECRETS_SCRIPT} UNITS=${UNITS}`,
-    updateLibrary(),
-    program("cli/rotate/rotate.sh"),
+    scriptVariables({ hostname: machine.hostname, operatingSystem }, { ...options, mode: "rotate", healthSeconds, again: TRY_AGAIN }),
+    `UNITS=${UNITS}`,
+    ...updateLibrary(operatingSystem),
+    program("cli/records.sh", "cli/rotate/rotate.sh"),
     "first_boot",
     `[ -e "$SECRETS" ] || { echo ${SKIPPED}; exit; }`,
     "begin",
-    system._hasUpstart ? UPSTART : "",
+    ...upstartCommands(operatingSystem),
     ...(machine instanceof PoolMember ? [SKIP_IF_LEAVING, ...recording(machine)] : []),
     "require_update",
-    file("changed-secrets.py", pythonProgram("cli.rotate.changed_secrets")),
-    restarts > 0 ? file("health.py", healthProgram()) : "",
+    heredoc('cat > "$NEW/changed-secrets.py"', pythonProgram("cli.rotate.changed_secrets")),
+    restarts > 0 ? stageHealthProgram() : "",
     ...commands,
   ].join("\n");
   // A restart waits for the quorum, for systemd, and for health.
@@ -135,8 +135,7 @@ function isSkipped(output: string): boolean {
 /** The commands that write what an update would have recorded. */
 function recording({ pool, hostname, checks }: PoolMember): string[] {
   const { services = [], inputs = [] } = pool.manifest.records ?? {};
-  const records = { services, inputs, "health.json": [healthChecks({ hostname, health: checks })] };
-  return Object.entries(records).map(([name, lines]) => `printf '%s\\n' ${lines.map(shellQuote).join(" ")} > "$STATE/${name}"`);
+  return writeRecords({ services, inputs }, healthChecks({ hostname, health: checks }));
 }
 
 /** After a spot notice, the machine knows it before its group does. */

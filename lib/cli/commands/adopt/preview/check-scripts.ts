@@ -1,13 +1,12 @@
+import { CHECK_MODE } from "../../../../in-place-update/preamble";
 import { DeployedStack } from "../../../cluster/cluster";
 import { ClusterMachine } from "../../../cluster/cluster-machine";
+import { Failure } from "../../../failure";
 import { Stack } from "../../../stacks/stacks";
 
 /** An escape, or an expression of Terraform. */
 const TEMPLATE = /\$\$\{|%%\{|\$\{((?:"(?:\\.|[^"\\])*"|[^"{}])*)\}/g;
 const SHARED_LOCAL = /^local\.(mesos_text_\w+)$/;
-
-/** The lines with which Terraform's script becomes root, and deletes its own file. */
-const BECOMING_ROOT = /^[^]*?\n(?=: "\$\{CHECK:=)/;
 
 interface CheckStep {
   readonly provisioner: ReadonlyArray<{ readonly "remote-exec": { readonly inline: readonly string[] } }>;
@@ -34,5 +33,19 @@ export async function checkScripts(
       const [, local] = SHARED_LOCAL.exec(expression) ?? [];
       return local === undefined ? String(values[references.indexOf(expression)]) : render(json.locals?.[local] as string);
     });
-  return (host) => render(templateOf(host)).replace(BECOMING_ROOT, "");
+  return (host) => withoutWrapper(render(templateOf(host)));
+}
+
+/** Makes a check print its findings as JSON, and succeed. The mode is the script's argument. */
+export function previewScript(check: string): string {
+  return `set -- preview\n${check}`;
+}
+
+/** Removes the lines with which Terraform's script becomes root, and deletes its own file. */
+function withoutWrapper(script: string): string {
+  const start = script.indexOf(CHECK_MODE);
+  if (start < 0) {
+    throw new Failure("a different version of the library has synthesized the stack", "run cdktn synth, and preview again");
+  }
+  return script.slice(start);
 }

@@ -1,4 +1,3 @@
-import { previewScript } from "../../../../in-place-update/adoption";
 import { adoptedHostsOf, DeployedStack } from "../../../cluster/cluster";
 import { ClusterMachine } from "../../../cluster/cluster-machine";
 import { shortList } from "../../../cluster/names";
@@ -7,7 +6,7 @@ import { Failure } from "../../../failure";
 import { readStacks, Stack, StackOptions } from "../../../stacks/stacks";
 import { mapConcurrently } from "../../../subprocess/subprocess";
 import { print, printError } from "../../../terminal/output";
-import { checkScripts } from "./check-scripts";
+import { checkScripts, previewScript } from "./check-scripts";
 import { HostPreview, previewText } from "./preview-text";
 
 const CONNECTIONS = 20;

@@ -1,0 +1,113 @@
+import { program, pythonProgram } from "../core/program";
+import { shellQuote } from "../machine/formats";
+import { OperatingSystem } from "../machine/operating-system";
+import { usesApt } from "../machine/repository-files";
+import { SECRETS_FILE, SECRETS_SCRIPT } from "../machine/secret-files";
+import { StoredFiles } from "../machine/stored-files";
+import { heredoc, shellFunction } from "./commands";
+
+/** How a script runs the steps of `programs/update/steps.sh`. */
+export interface ScriptOptions {
+  /**
+   * `check` only tests whether the first update of an adopted host is safe. The commands `drift` and `rotate` use the last two modes.
+   *
+   * @default "update"
+   */
+  readonly mode?: "update" | "check" | "repair" | "rotate";
+  /** Whether to start services without waiting for other machines. An update then skips a machine that runs a service with a health check. */
+  readonly isFirstSetup?: boolean;
+  /** Whether masters drain the agent before Docker restarts. The script then refuses to end Docker tasks that were not drained. */
+  readonly isDrained?: boolean;
+  /** The first round leaves a leader's machine unchanged, and the second updates only such a machine. @default - leaders do not wait */
+  readonly round?: "first" | "second";
+  /** How long to wait for healthy services. @default 300 */
+  readonly healthSeconds?: number;
+  /** Sizes in GiB, by the names of volumes. The script waits for them before it grows the file systems. */
+  readonly volumeSizes?: ReadonlyMap<string, number>;
+  /** The files to download from S3, instead of including them. */
+  readonly stored?: StoredFiles;
+  /** What the frameworks of an adopted host must already run, from `definitionsJson()`. */
+  readonly definitions?: string;
+  /** The advice for repeating the script, in error messages. @default "apply again" */
+  readonly again?: string;
+}
+
+/** What the steps know of a machine before its configuration is staged. */
+export interface ScriptMachine {
+  readonly hostname: string;
+  readonly operatingSystem: OperatingSystem;
+  /** The running services, in the order of their restarts. */
+  readonly started?: readonly string[];
+  readonly masked?: readonly string[];
+  /** The services that need a quorum. */
+  readonly voters?: readonly string[];
+  /** The directories that contain only the library's files. */
+  readonly exclusive?: readonly string[];
+  /** The services with a health check, if the host is adopted. */
+  readonly adopted?: readonly string[];
+  /** Whether its packages come from the user's bucket. */
+  readonly hasMirror?: boolean;
+}
+
+/** The first line of a check. `adopt --preview` passes a different mode as the script's argument. */
+export const CHECK_MODE = "MODE=${1:-check}";
+
+/** The variables that the steps read. */
+export function scriptVariables(machine: ScriptMachine, options: ScriptOptions): string {
+  const { mode = "update", round = "", healthSeconds = 300, volumeSizes = [], again = "apply again" } = options;
+  const words = (names: readonly string[] = []) => shellQuote(names.join(" "));
+  const flag = (isSet = false) => (isSet ? "yes" : "");
+  return [
+    mode === "check" ? CHECK_MODE : `MODE=${mode}`,
+    `FIRST=${flag(options.isFirstSetup)}`,
+    `DRAINED=${flag(options.isDrained)}`,
+    `ROUND=${round}`,
+    `HEALTH_SECONDS=${healthSeconds}`,
+    `VOLUME_SIZES='${[...volumeSizes].map(([name, size]) => `${name}=${size}`).join(" ")}'`,
+    `AGAIN=${shellQuote(again)}`,
+    `HOST=${shellQuote(machine.hostname)}`,
+    `PYTHON=${machine.operatingSystem._facts.python}`,
+    `SERVICES=${words(machine.started)}`,
+    `MASKED=${words(machine.masked)}`,
+    `VOTERS=${words(machine.voters)}`,
+    `EXCLUSIVE=${words(machine.exclusive)}`,
+    `ADOPTED=${flag(machine.adopted !== undefined)}`,
+    ...(machine.adopted === undefined ? [] : [`DAEMONS=${words(machine.adopted)}`]),
+    `HAS_MIRROR=${flag(machine.hasMirror)}`,
+    `SECRETS=${SECRETS_FILE}`,
+    `WRITE_SECRETS=${SECRETS_SCRIPT}`,
+    "",
+  ].join("\n");
+}
+
+const SHELL_FUNCTIONS = program(
+  "update/steps.sh",
+  "update/begin.sh",
+  "update/files.sh",
+  "installed/retry.sh",
+  "installed/fallback-version.sh",
+  "update/packages.sh",
+  "update/mirrored-packages.sh",
+  "update/downloads.sh",
+  "update/services.sh",
+  "update/volumes.sh",
+  "update/docker-tasks.sh",
+  "installed/trust-in-system.sh",
+  "installed/trust-in-java.sh",
+  "update/outbound.sh",
+);
+const APT = program("update/apt.sh");
+const YUM = program("update/yum.sh");
+const UPSTART =
+  heredoc('cat > "$NEW/systemctl"', `#!/bin/sh\n${program("update/upstart-systemctl.sh")}`) + program("update/upstart.sh");
+
+/** The steps and their functions. */
+export function updateLibrary(system: OperatingSystem): string[] {
+  const listing = heredoc('"$PYTHON" - "$@"', pythonProgram("update.first_boot_contents"));
+  return [`${SHELL_FUNCTIONS}\n${shellFunction("first_boot_contents", [listing])}`, usesApt(system) ? APT : YUM];
+}
+
+/** The commands that imitate systemd on a system with Upstart. They come after `begin`. */
+export function upstartCommands(system: OperatingSystem): string[] {
+  return system._hasUpstart ? [UPSTART] : [];
+}
