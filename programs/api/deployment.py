@@ -120,7 +120,7 @@ def deploy(step):
         )
     if lines and progress.is_deploying:
         lines.append(
-            "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and apply again"
+            "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and " + step.again
         )
     if lines:
         step.time_out("\n  ".join(lines))

@@ -58,7 +58,7 @@ def set_logging_level(mesos):
     errors += [reason for _, reason in pending]
     if errors:
         summary = "%s of %s daemons kept their logging level" % (len(errors), len(hosts))
-        mesos.fail("%s; apply again to retry all daemons: %s" % (summary, "; ".join(errors)))
+        mesos.fail("%s; %s to retry all daemons: %s" % (summary, mesos.again, "; ".join(errors)))
 
 
 def main():

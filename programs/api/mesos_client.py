@@ -5,6 +5,7 @@ It reads these fields of the input:
 - `masters`: their `hosts`, `port`, and `scheme`, and optionally `tls`, `downgrade`, and the file with the `operator`'s credential
 - `acls`: the ACLs that the program needs, for error messages
 - `ifLeft` (optional): advice to print if a removal fails
+- `again` (optional): advice for repeating the program, if Terraform does not run it
 """
 
 import base64
@@ -16,6 +17,7 @@ import ssl
 import sys
 import time
 
+from programs.api.step import APPLY_AGAIN
 from programs.shared.http_client import Unreachable, send
 
 if sys.version_info[0] >= 3:
@@ -79,6 +81,7 @@ class MesosClient(object):
     def __init__(self, params):
         # type: (Json) -> None
         self.params = params
+        self.again = params.get("again", APPLY_AGAIN)
         self.masters = params["masters"]
         self.context = self._tls_context()
         self.credential = self._read_credential()

@@ -67,7 +67,7 @@ def reconcile(mesos, plan, advice=lambda status: SEE_LOG, lock_file=None):
             if lock_file:
                 fcntl.flock(lock_file, fcntl.LOCK_UN)
         if time.time() > end:
-            mesos.fail("%s; timed out after %s seconds%s" % (reason, seconds, "" if removing else "; apply again to retry"))
+            mesos.fail("%s; timed out after %s seconds%s" % (reason, seconds, "" if removing else "; %s to retry" % mesos.again))
         if wait:
             time.sleep(2)
     if not logged:

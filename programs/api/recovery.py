@@ -182,8 +182,8 @@ def wait_for_applications(mesos, attempt, stage=lambda: 0):
         logged = reason
         if time.time() > starts.setdefault(stage(), time.time()) + seconds:
             fix = mesos.params.get("advice") or (
-                "Repair the applications or raise healthTimeout of the agents' access, and apply again. "
-                "To continue without them, first run `sudo rm %s` on %s" % (RECOVERY_RECORD, socket.gethostname())
+                "Repair the applications or raise healthTimeout of the agents' access, and %s. "
+                "To continue without them, first run `sudo rm %s` on %s" % (mesos.again, RECOVERY_RECORD, socket.gethostname())
             )
             mesos.fail("%s; timed out after %d seconds. %s%s" % (reason, seconds, advice, fix))
         time.sleep(3)

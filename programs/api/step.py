@@ -5,6 +5,7 @@ The input is JSON with these fields:
 - `seconds`: timeout of the whole program
 - `path` (optional): construct path for error messages
 - `ifLeft` (optional): advice to print if a removal fails
+- `again` (optional): advice for repeating the program, if Terraform does not run it
 """
 
 import json
@@ -18,6 +19,7 @@ if MYPY:
     from programs.api.aliases import Json  # noqa: F401
 
 PAUSE = 2
+APPLY_AGAIN = "apply again"
 
 
 def read_input():
@@ -48,6 +50,7 @@ class Step(object):
     def __init__(self, config, mask=None):
         # type: (Json, Optional[Mask]) -> None
         self.config = config
+        self.again = config.get("again", APPLY_AGAIN)
         self.mask = mask or Mask()
         self.hide = self.mask.hide
         self.logged = set()  # type: Set[str]

@@ -40,7 +40,7 @@ def finish_drain(mesos, agent, since):
         culprit = "the stopped framework " + " or ".join(stopped) if stopped else "a framework"
         mesos.fail(
             "%s kept its ID, and gets no tasks until %s acknowledges the end of its tasks; "
-            "start that framework, or remove it with POST /master/teardown, and apply again" % (agent["hostname"], culprit)
+            "start that framework, or remove it with POST /master/teardown, and %s" % (agent["hostname"], culprit, mesos.again)
         )
     # Masters do not check the agent when they remove a framework, but they do on this call. It would cancel an operator's
     # mark_gone.

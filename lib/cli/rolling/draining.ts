@@ -2,7 +2,7 @@ import { agentsProgram, DrainCommand, SECONDS_TO_RECOVER, SECONDS_TO_REGISTER } 
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { runProgram, runScript } from "../cluster/remote";
-import { Failure } from "../failure";
+import { Failure, TRY_AGAIN } from "../failure";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { mastersInput } from "../health/reports";
 import { mapConcurrently } from "../subprocess/subprocess";
@@ -114,7 +114,7 @@ async function changeAgents(
   await withReminders(text, () => runProgram(master, { program: agentsProgram(command), input: () => input }, options)).catch(
     ({ message }: Error) => {
       throw new Failure(
-        `${text} failed: ${message.replace(/\bapply again\b/g, "try again")}`,
+        `${text} failed: ${message}`,
         "run this command again to continue",
       );
     },

@@ -80,7 +80,7 @@ async function repairMachine({ machine, deployed, differences, restarts }: Machi
   const script = repairingScript(machine, deployed, files, isDrained);
   await runScript(machine, script, { seconds }).catch(({ message }: Error) => {
     throw new Failure(
-      `${machine.hostname}: ${message.replaceAll(`${machine.hostname}: `, "").replace(/\bapply again\b/g, "try again")}`,
+      `${machine.hostname}: ${message.replaceAll(`${machine.hostname}: `, "")}`,
       "correct this, and run the command again to continue",
     );
   });

@@ -4,7 +4,7 @@ import type { JsonObject } from "../../../workloads/definition-catalogue";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { clientOn, onAnyMachine } from "../../cluster/frameworks";
 import { runProgram, runScript, systemOf } from "../../cluster/remote";
-import { Failure } from "../../failure";
+import { Failure, TRY_AGAIN } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { mastersInput, parseReport } from "../../health/reports";
 import { FailureSummary } from "../../rolling/failure-summary";
@@ -166,7 +166,7 @@ export async function repairSettings(
   for (const [index, { service, definition }] of repairs.entries()) {
     const subject = subjectText(definition);
     const [machine] = machinesOf(health, service);
-    const input = () => ({ ...clientOf(health, service, machine), ...definition.input });
+    const input = () => ({ ...clientOf(health, service, machine), ...definition.input, again: TRY_AGAIN });
     // Its progress shows the values that it replaces, and Systems Manager would store them.
     const script = `exec > /dev/null\n${scriptFor({ program: definition.program, input }, systemOf(machine))}`;
     summary.note(subject, "sent again, and possibly not healthy");
@@ -174,7 +174,7 @@ export async function repairSettings(
       runScript(machine, script, { seconds: Number(definition.input.seconds) + 120 }),
     ).catch(({ message }: Error) => {
       throw new Failure(
-        `cannot restore the ${subject}: ${message.replace(/\bapply again\b/g, "try again")}`,
+        `cannot restore the ${subject}: ${message}`,
         "correct this, and run the command again to continue",
       );
     });
