@@ -12,25 +12,22 @@ import { checkKeptValues, keepsValues } from "./kept-values";
 export interface DeployedSecrets {
   readonly service: IConstruct;
   readonly secrets: readonly Secret[];
-  /** Entry point of the deploy program that inserts secrets. */
+  /** Entry point of the deploy program that inserts secrets, and keeps running values. */
   readonly program: string;
-  /** Entry point of the one that also reads files, and keeps running values. */
-  readonly hostProgram: string;
 }
 
 /** Returns the function that deploys a definition with these secrets. A definition without secrets gets the ordinary step. */
 export function deployWithSecrets(
   api: FrameworkApi,
-  { service, secrets, program, hostProgram }: DeployedSecrets,
+  { service, secrets, program }: DeployedSecrets,
 ): FrameworkApi["deploy"] {
   return (scope, id, deployment) => {
     checkKeptValues(scope.node.path, deployment.values);
-    const needsHost = keepsValues(deployment.values) || secrets.some(({ _reference }) => _reference.kind === "file");
     if (secrets.length === 0) {
-      return api.deploy(scope, id, needsHost ? { ...deployment, program: hostProgram } : deployment);
+      return api.deploy(scope, id, keepsValues(deployment.values) ? { ...deployment, program } : deployment);
     }
     const values = { ...deployment.values, secretEnv: rotationOf(scope).getStringAttribute("id") };
-    const deployed = api.deploy(scope, id, { ...deployment, values, program: needsHost ? hostProgram : program });
+    const deployed = api.deploy(scope, id, { ...deployment, values, program });
     const references = secrets.map(({ _reference }) => _reference);
     FrameworkSecrets.of(service).add(scope, deployed.step, references);
     return deployed;

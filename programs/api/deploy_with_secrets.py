@@ -1,4 +1,4 @@
-"""Deploys an application, a group, or a pod with `secretEnv`. A separate program keeps the code for AWS out of other stacks."""
+"""Deploys an application, a group, or a pod with `secretEnv` or kept values. Other stacks get a smaller program."""
 
 from programs.api.deployment import deploy
 from programs.api.secret_env import step_with_secrets

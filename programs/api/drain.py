@@ -140,9 +140,22 @@ class Drain(object):
         return one_request(lines, lambda: write_windows(self.mesos, windows))
 
 
+def is_adoption(params):
+    # type: (Json) -> bool
+    """The first update of adopted agents needs no drain, because each host has checked that it keeps its tasks.
+
+    The masters could not tell, for example if they cannot log in to the agents yet. `firstRestart` is the first value of `agent`
+    in `restarts` that has passed these checks.
+    """
+    if "firstRestart" not in params or params["firstRestart"] != params["restarts"]["agent"]:
+        return False
+    return not any("agent" in update for update in last_updates(params, params["agents"].split()).values())
+
+
 def drain_batch(params):
     # type: (Json) -> None
-    Drain(MesosClient(params), params["agents"].split()).run()
+    if not is_adoption(params):
+        Drain(MesosClient(params), params["agents"].split()).run()
 
 
 if __name__ == "__main__":

@@ -1,4 +1,4 @@
-"""Deploys a job with `secretEnv`. A separate program keeps the code for AWS out of other stacks."""
+"""Deploys a job with `secretEnv` or kept values. Other stacks get a smaller program."""
 
 from programs.api.job_deployment import deploy_job
 from programs.api.secret_env import step_with_secrets

@@ -1,4 +1,4 @@
-"""Replaces the references of `secretEnv` in a definition with their values. The values stay in memory, and out of the output."""
+"""Inserts the values of `secretEnv` into a definition, and the running ones that it keeps. They stay out of the output."""
 
 import functools
 import json
@@ -10,8 +10,13 @@ import time
 import traceback
 
 from programs.api.comparison import ENVIRONMENTS
+from programs.api.framework_client import FrameworkClient
+from programs.api.kept_values import KEEP_VALUE, counterpart, depends_on_position, is_in_place
+from programs.api.marathon_client import MarathonResource
+from programs.api.metronome_client import read_job
 from programs.api.step import PAUSE, Mask, Step, log
 from programs.shared.aws_errors import AwsError
+from programs.shared.host_file import HostFileError, read_host_file
 from programs.shared.http_client import Unreachable
 from programs.shared.secret_store import fetch_secret
 
@@ -21,6 +26,7 @@ if MYPY:
 
     from programs.api.aliases import Json  # noqa: F401
 
+SECRET_SOURCES = {"fromParameter", "fromSecretsManager", "fromFile", "unsafePlainText"}
 PROXY_FILE = "/etc/mesos-constructs/proxy.env"
 # IAM needs a few seconds to apply a new permission.
 RETRY_SECONDS = 60
@@ -132,16 +138,38 @@ class SecretStep(Step):
         # type: (Json) -> None
         for variables in environments(definition):
             for name, reference in sorted(variables.items()):
-                if isinstance(reference, dict) and set(reference) & {"fromParameter", "fromSecretsManager", "unsafePlainText"}:
+                if isinstance(reference, dict) and set(reference) & SECRET_SOURCES:
                     variables[name] = self._value(name, reference)
                     self.secrets.remember(name, variables[name])
+
+    def keep_values(self, wanted, running, name=""):
+        # type: (Any, Any, str) -> Any
+        """Returns a definition with the running values in place of KEEP_VALUE."""
+        if isinstance(wanted, dict):
+            fields = running if isinstance(running, dict) else {}
+            return {key: self.keep_values(item, fields.get(key), key) for key, item in wanted.items()}
+        if isinstance(wanted, list):
+            if running and any(map(depends_on_position, wanted)) and not is_in_place(wanted, running):
+                self.fail("%s has changed, so %s in it could keep a wrong value; move the secret to env" % (name, KEEP_VALUE))
+            return [self.keep_values(item, counterpart(item, index, running), name) for index, item in enumerate(wanted)]
+        if wanted != KEEP_VALUE:
+            return wanted
+        if running is None:
+            self.fail("%s is %s, but has no running value to keep; set it with secretEnv" % (name, KEEP_VALUE))
+        self.secrets.remember(name, "%s" % running)
+        return running
 
     def _value(self, variable, reference):
         # type: (str, Json) -> str
         if "unsafePlainText" in reference:
             return reference["unsafePlainText"]
-        name, field = reference.get("fromParameter") or reference["fromSecretsManager"], reference.get("jsonField")
-        value = decode_secret(self._fetch(variable, name), field)
+        name = reference.get("fromFile") or reference.get("fromParameter") or reference["fromSecretsManager"]
+        try:
+            data = read_host_file(name, reference.get("pattern")) if "fromFile" in reference else self._fetch(variable, name)
+        except HostFileError as error:
+            self.fail("secretEnv.%s: %s" % (variable, error))
+        field = reference.get("jsonField")
+        value = decode_secret(data, field)
         if value is None:
             form = "a JSON object with text in the field " + field if field else "UTF-8 text"
             self.fail("%s for secretEnv.%s must be %s, without null characters; change the secret" % (name, variable, form))
@@ -162,9 +190,28 @@ class SecretStep(Step):
         return self.fetched[name]
 
 
+def complete_definition(step):
+    # type: (SecretStep) -> Optional[Json]
+    """Inserts all values into the step's definition. Returns the running definition, if there is one."""
+    config = step.config
+    field = "job" if "job" in config else "definition"
+    step.insert_secrets(config[field])
+    if field == "job":
+        running = read_job(FrameworkClient(step), config["id"])  # type: Optional[Json]
+    else:
+        running = MarathonResource(step).read()
+        running = running["spec"] if running and config["kind"] == "pods" else running
+    config[field] = step.keep_values(config[field], running)
+    return running
+
+
 def step_with_secrets(config):
     # type: (Json) -> Step
     """Inserts the secrets before the first request to the framework."""
     step = SecretStep(config)
-    step.insert_secrets(config.get("definition") or config["job"])
+    definition = config.get("definition") or config["job"]
+    if KEEP_VALUE in json.dumps(definition):
+        complete_definition(step)
+    else:
+        step.insert_secrets(definition)
     return step

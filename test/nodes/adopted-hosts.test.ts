@@ -114,7 +114,7 @@ describe("adopted hosts", () => {
   });
 
   test("only the first update skips the drain", async () => {
-    const parts = scriptOf(stack, "Workers/agent/rollout/drain/Resource").split(/(?<= )drain_batch\(params\)$/m);
+    const parts = scriptOf(stack, "Workers/agent/rollout/drain/Resource").split(/(?<= )Drain\(MesosClient\(params\).*\.run\(\)$/m);
     expect(parts).toHaveLength(2);
     const script = parts.join('print("drains")');
     const [, agent] = /"agent":"(\w+)"/.exec(script) ?? [];
@@ -141,9 +141,9 @@ describe("adopted hosts", () => {
     const { "application /web": web, "application /new": added } = cleanups["Marathon/Told/Resource"].for_each;
     expect([web, added].map((input) => JSON.parse(input).retain)).toEqual([true, undefined]);
     const settings = cleanups["Masters/settings/Resource"];
-    expect(JSON.stringify(settings)).toContain("because the cluster is adopted");
+    expect(JSON.stringify(settings)).toContain("/dev/fd/3 adopted ");
     const [input] = Object.values(settings.for_each);
-    const script = `\nexec /usr/bin/python3 /dev/fd/3 3<<'PROGRAM' <<'INPUT'\n${pythonProgram("api.remove_adopted_setting")}\nPROGRAM\n${input}\nINPUT\n`;
+    const script = `\nexec /usr/bin/python3 /dev/fd/3 adopted 3<<'PROGRAM' <<'INPUT'\n${pythonProgram("api.remove_setting")}\nPROGRAM\n${input}\nINPUT\n`;
     expect(await runScript(script, python, {})).toMatchObject({
       status: 0,
       stdout: expect.stringContaining("keeping the weight"),

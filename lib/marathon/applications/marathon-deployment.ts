@@ -132,7 +132,6 @@ export function deploy(
     service: marathon,
     secrets: parts.flatMap((part) => part.secrets),
     program: "api.deploy_with_secrets",
-    hostProgram: "api.deploy_with_host_secrets",
   };
   return deployWithSecrets(api, secrets)(scope, "Deployment", {
     id,

@@ -190,7 +190,8 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this._settings =
       host &&
       new SettingsCleanup(this, "settings", behindBarrier(this, sticky(host), this), () => ({
-        program: pythonProgram(nodes.operatingSystem._isAdopted ? "api.remove_adopted_setting" : "api.remove_setting"),
+        program: pythonProgram("api.remove_setting"),
+        args: nodes.operatingSystem._isAdopted ? ["adopted"] : [],
       }));
     if (security.closed !== undefined) {
       closeMasters(this, nodes, security.closed);

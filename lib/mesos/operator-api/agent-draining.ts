@@ -100,7 +100,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
     impact,
     before: (batch) =>
       api.runForAgents("drain", {
-        command: adoption === undefined ? "drain" : "drain_adopted",
+        command: "drain",
         batch,
         triggers: () => ({ ...triggers, ...restartTriggers() }),
         input: () => (hasZones ? { ...input(), zones: batch.zones } : input()),

@@ -26,7 +26,7 @@ export const SECONDS_TO_REGISTER = 600;
 export const SECONDS_TO_RECOVER = 300;
 
 /** Programs that prepare agents for an update, and reactivate them. */
-export type DrainCommand = "drain" | "drain_adopted" | "undrain";
+export type DrainCommand = "drain" | "undrain";
 
 export function agentsProgram(command: DrainCommand | "renew" | "shrink"): string {
   return pythonProgram(`api.${command}`);

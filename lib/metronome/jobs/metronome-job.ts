@@ -198,7 +198,6 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
       service: metronome,
       secrets: Object.values(props.secretEnv ?? {}),
       program: "api.job_with_secrets",
-      hostProgram: "api.job_with_host_secrets",
     };
     const ofStack = JobDependencies.of(this, api.identity);
     const { step, hasCycle } = deployWithSecrets(api, secrets)(this, "Job", {

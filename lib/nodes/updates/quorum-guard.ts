@@ -1,10 +1,9 @@
 import { Construct } from "constructs";
 import { DataAwsSsmParametersByPath, SsmParameter } from "../../core/aws";
 import { ConfigurationError } from "../../core/errors";
-import { pythonProgram } from "../../core/program";
 import { restrictedTags } from "../../core/tags";
 import { escapeTemplate } from "../../core/template-text";
-import { HEALTH_RECORD } from "../../in-place-update/health";
+import { HEALTH_RECORD, healthProgram } from "../../in-place-update/health";
 import { MachineRole } from "../../machine/machine-fragment";
 import { registerUnique } from "../../network/unique-names";
 import { RemoteStep } from "../../remote/remote-step";
@@ -86,7 +85,7 @@ export class QuorumGuard extends Construct {
       access,
       target,
       run: {
-        program: pythonProgram("update.health_on_any_host"),
+        program: healthProgram(),
         args: ["change", service, "10", HEALTH_RECORD],
         input: () => ({
           ...machineChecks(nodes, role, 0),

@@ -3,7 +3,7 @@
 import json
 
 from programs.api.comparison import redact
-from programs.api.host_secrets import HostSecretStep
+from programs.api.secret_env import SecretStep
 from programs.api.secret_env import is_text
 from programs.cli.drift.comparing import NotCompared, without_prefix
 from programs.cli.drift.redaction import known_words, redacted, with_known_words
@@ -15,7 +15,7 @@ if MYPY:
     from programs.api.aliases import Hide, Json  # noqa: F401
 
 
-class DefinitionStep(HostSecretStep):
+class DefinitionStep(SecretStep):
     """A secret that cannot be read affects only its definition."""
 
     def fail(self, text):

@@ -2,7 +2,7 @@
 
 import re
 
-from programs.api.host_secrets import HostSecretStep, complete_definition
+from programs.api.secret_env import SecretStep, complete_definition
 from programs.api.job_comparison import job_requests
 from programs.api.marathon_comparison import definition_changes
 from programs.update.adopted.processes import options_in, zk_url_refusals
@@ -78,7 +78,7 @@ class NotDeployable(Exception):
     """The deployment of a definition would fail."""
 
 
-class InspectingStep(HostSecretStep):
+class InspectingStep(SecretStep):
     def fail(self, text):
         # type: (str) -> NoReturn
         raise NotDeployable(text.split("\n")[0])

@@ -55,7 +55,7 @@ function marathonDefinitions(
   const definitionOf = (kind: DefinitionKind, definition: JsonObject, parts = [definition]): Definition => ({
     kind: NOUNS[kind],
     name: String(definition.id),
-    program: pythonProgram("api.deploy_with_host_secrets"),
+    program: pythonProgram("api.deploy_with_secrets"),
     dependencies: [definition, ...parts].flatMap(({ dependencies }) => (dependencies ?? []) as string[]),
     input: {
       kind,
@@ -79,7 +79,7 @@ function jobDefinition(rules: Record<string, JsonObject>, { id = "", seconds }: 
   return {
     kind: "job",
     name: id,
-    program: pythonProgram("api.job_with_host_secrets"),
+    program: pythonProgram("api.job_with_secrets"),
     dependencies: ((job.dependencies ?? []) as JsonObject[]).map((each) => String(each.id)),
     input: {
       ...described,
