@@ -127,7 +127,9 @@ export class ExistingHostMachine extends Construct implements Machine {
 
   /** The update of an adopted host compares the definitions again, because it can run days after the check. */
   private script(options: ScriptOptions): RemoteScript {
-    const definitions = this.target.operatingSystem._isAdopted ? definitionsJson(this.definitions.map((each) => each())) : undefined;
+    const definitions = this.target.operatingSystem._isAdopted
+      ? definitionsJson(this.definitions.map((each) => each()))
+      : undefined;
     return this.builder.script({ ...options, definitions });
   }
 

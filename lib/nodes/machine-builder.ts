@@ -147,7 +147,11 @@ export class MachineBuilder {
   /** Script that updates a running machine to its current configuration. */
   public script(options: ScriptOptions = {}): RemoteScript {
     const { config } = this;
-    return { text: renderScript(config, options), references: (name) => this.reference(name), shared: commonParts(config, options) };
+    return {
+      text: renderScript(config, options),
+      references: (name) => this.reference(name),
+      shared: commonParts(config, options),
+    };
   }
 
   /** Contents of the machine by name. Plans show their differences. */

@@ -17,10 +17,7 @@ export interface DeployedSecrets {
 }
 
 /** Returns the function that deploys a definition with these secrets. A definition without secrets gets the ordinary step. */
-export function deployWithSecrets(
-  api: FrameworkApi,
-  { service, secrets, program }: DeployedSecrets,
-): FrameworkApi["deploy"] {
+export function deployWithSecrets(api: FrameworkApi, { service, secrets, program }: DeployedSecrets): FrameworkApi["deploy"] {
   return (scope, id, deployment) => {
     checkKeptValues(scope.node.path, deployment.values);
     if (secrets.length === 0) {

@@ -97,7 +97,9 @@ class Reservation(object):
         host, agents = self.params["agent"], self.mesos.call_leader("GET", "/slaves")["slaves"]
         same = [agent for agent in agents if agent["hostname"].lower() == host]
         if len(same) > 1:
-            self.mesos.fail("%s agents are registered as %s; %s when only one has this host name" % (len(same), host, self.mesos.again))
+            self.mesos.fail(
+                "%s agents are registered as %s; %s when only one has this host name" % (len(same), host, self.mesos.again)
+            )
         if not same:
             names = ", ".join(sorted(agent["hostname"] for agent in agents))
             raise RetryableError("no agent %s is registered; registered agents: %s" % (host, names or "none"))

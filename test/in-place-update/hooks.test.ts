@@ -7,8 +7,8 @@ import { OS } from "../support/sandbox/changed";
 import { SCENARIOS } from "../support/scenarios";
 
 const [LIBRARY] = updateLibrary(OS);
-const HOOKS = program("update/steps.sh").match(/\w+(?=\(\) \{ :; \})/g) ?? [];
-const functionsIn = (text: string) => text.match(/^\w+(?=\(\) [{(])/gm) ?? [];
+const HOOKS: string[] = program("update/steps.sh").match(/\w+(?=\(\) \{ :; \})/g) ?? [];
+const functionsIn = (text: string): string[] => text.match(/^\w+(?=\(\) [{(])/gm) ?? [];
 
 test("the steps call every hook", () => {
   expect(HOOKS).toContain("before_restart");

@@ -6,7 +6,11 @@ import { inFolder } from "../support/tools";
 
 describeUnless(missingForSandbox, "the first setup of an existing host", () => {
   const firstOf = (...fragments: MachineFragment[]) =>
-    scriptWith({ isFirstSetup: true }, { health: [{ kind: "port", service: "mesos-master", host: "127.0.0.1", port: 5050 }] }, ...fragments).replace(/^PYTHON=.*$/m, "PYTHON=/usr/bin/false");
+    scriptWith(
+      { isFirstSetup: true },
+      { health: [{ kind: "port", service: "mesos-master", host: "127.0.0.1", port: 5050 }] },
+      ...fragments,
+    ).replace(/^PYTHON=.*$/m, "PYTHON=/usr/bin/false");
 
   test("runs if the host's services are not part of a cluster", () => {
     inFolder((folder) => {

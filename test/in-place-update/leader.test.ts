@@ -11,7 +11,8 @@ const voter = (name: string, setting: string): MachineFragment => ({
   services: [service(name)],
   health: [{ kind: "zookeeper", service: name, host: "h", others: [], members: ["zk-1 1"], port: 1, quorum: 1, words: [] }],
 });
-const script = (zooKeeper: string, master: string, round?: ScriptOptions["round"]) => scriptWith({ round }, voter("zookeeper", zooKeeper), voter("mesos-master", master));
+const script = (zooKeeper: string, master: string, round?: ScriptOptions["round"]) =>
+  scriptWith({ round }, voter("zookeeper", zooKeeper), voter("mesos-master", master));
 
 /** @param use gets a function that runs a script, and returns the services that it restarted */
 function withLeader(leader: string, use: (restarts: (script: string, status?: number) => string[], machine: Sandbox) => void) {

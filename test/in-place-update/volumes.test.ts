@@ -21,7 +21,12 @@ resize2fs() { : > /fake/resized; }
 /** Raises the size to 2 GiB, while the daemon cannot become healthy. */
 function enlarge({ before = {}, after = before, commands = "" }: { before?: object; after?: object; commands?: string }) {
   const script = (more: MachineFragment, size: number) =>
-    DISK + commands + fillPlaceholders(scriptWith({ volumeSizes: new Map([["data", size]]), healthSeconds: 2 }, { ...DAEMON, ...more }), () => "id");
+    DISK +
+    commands +
+    fillPlaceholders(
+      scriptWith({ volumeSizes: new Map([["data", size]]), healthSeconds: 2 }, { ...DAEMON, ...more }),
+      () => "id",
+    );
   return inFolder((folder) => {
     const machine = new Sandbox(`${folder}/machine`);
     expect([machine.apply(script(before, 1)).status, exists(machine, "/fake/resized")]).toEqual([0, false]);

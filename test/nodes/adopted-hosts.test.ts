@@ -114,7 +114,9 @@ describe("adopted hosts", () => {
   });
 
   test("only the first update skips the drain", async () => {
-    const parts = scriptOf(stack, "Workers/agent/rollout/drain/Resource").split(/(?<= )Drain\(MesosClient\(params\).*\.run\(\)$/m);
+    const parts = scriptOf(stack, "Workers/agent/rollout/drain/Resource").split(
+      /(?<= )Drain\(MesosClient\(params\).*\.run\(\)$/m,
+    );
     expect(parts).toHaveLength(2);
     const script = parts.join('print("drains")');
     const [, agent] = /"agent":"(\w+)"/.exec(script) ?? [];

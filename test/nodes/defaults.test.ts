@@ -148,7 +148,9 @@ test("existing hosts inherit access, proxy, and authorities, and keep their oper
     hosts: [{ hostname: "a", address: "10.10.0.1" }],
   });
   expect(_machines.access).toBe(access);
-  expect(_machines.builders[0].script({ isFirstSetup: true }).text).toContain("\nexport http_proxy=http://proxy.example.com:3128 ");
+  expect(_machines.builders[0].script({ isFirstSetup: true }).text).toContain(
+    "\nexport http_proxy=http://proxy.example.com:3128 ",
+  );
   expect(_machines.builders[0].script({ isFirstSetup: true }).text).toContain(COMPANY.caCertificates[0]);
 });
 

@@ -113,10 +113,7 @@ async function changeAgents(
   const options = { seconds: grace + (seconds + healthSeconds) * agents.length + 60, showsProgress: true };
   await withReminders(text, () => runProgram(master, { program: agentsProgram(command), input: () => input }, options)).catch(
     ({ message }: Error) => {
-      throw new Failure(
-        `${text} failed: ${message}`,
-        "run this command again to continue",
-      );
+      throw new Failure(`${text} failed: ${message}`, "run this command again to continue");
     },
   );
 }

@@ -3,8 +3,7 @@
 import json
 
 from programs.api.comparison import redact
-from programs.api.secret_env import SecretStep
-from programs.api.secret_env import is_text
+from programs.api.secret_env import SecretStep, is_text
 from programs.cli.drift.comparing import NotCompared, without_prefix
 from programs.cli.drift.redaction import known_words, redacted, with_known_words
 

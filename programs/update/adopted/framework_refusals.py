@@ -2,9 +2,9 @@
 
 import re
 
-from programs.api.secret_env import SecretStep, complete_definition
 from programs.api.job_comparison import job_requests
 from programs.api.marathon_comparison import definition_changes
+from programs.api.secret_env import SecretStep, complete_definition
 from programs.update.adopted.processes import options_in, zk_url_refusals
 from programs.update.adopted.staged import assignments_in, text_in
 from programs.update.probes import port_of

@@ -122,7 +122,9 @@ test("restarts only the units of a changed content, and the components in `befor
   expect(config().restartTriggers.flatMap(({ setupUnits }) => setupUnits)).not.toContain("prepare.service");
   // An update reruns the units that have inputs, but are not among its services.
   const [{ services }, inputs] = [updateRecords(config()), inputLines(config())];
-  expect(new Set(inputs.map((line) => line.split(" ")[0]).filter((name) => !services.includes(name)))).toEqual(new Set(["prepare"]));
+  expect(new Set(inputs.map((line) => line.split(" ")[0]).filter((name) => !services.includes(name)))).toEqual(
+    new Set(["prepare"]),
+  );
   const dropIn = (name: string) => machine().file(`/etc/systemd/system/mesos-agent.service.d/after-${name}.conf`).content;
   expect(dropIn("prepare")).toBe("[Unit]\nRequires=prepare.service\nAfter=prepare.service\n");
   expect(dropIn("helper")).toBe("[Unit]\nWants=helper.service\nAfter=helper.service\n");

@@ -34,7 +34,8 @@ export function secret(name: string) {
   return { secret: Secret.fromParameter(name)._reference };
 }
 
-export const scriptWith = (options: ScriptOptions, ...fragments: MachineFragment[]) => renderScript(machineOf(OS, ...fragments), options);
+export const scriptWith = (options: ScriptOptions, ...fragments: MachineFragment[]) =>
+  renderScript(machineOf(OS, ...fragments), options);
 export const scriptOf = (...fragments: MachineFragment[]) => scriptWith({}, ...fragments);
 
 /** Makes a script fail when it reaches a step, such as `finish` or `restart marathon`. */

@@ -173,10 +173,7 @@ export async function repairSettings(
     await withReminders(`restoring the ${subject} (${index + 1} of ${repairs.length})`, () =>
       runScript(machine, script, { seconds: Number(definition.input.seconds) + 120 }),
     ).catch(({ message }: Error) => {
-      throw new Failure(
-        `cannot restore the ${subject}: ${message}`,
-        "correct this, and run the command again to continue",
-      );
+      throw new Failure(`cannot restore the ${subject}: ${message}`, "correct this, and run the command again to continue");
     });
     summary.note(subject, "restored");
   }

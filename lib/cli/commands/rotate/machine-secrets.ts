@@ -96,11 +96,19 @@ function writing({ files }: SecretsReport): string {
   return ["changed_secrets /dev/null", ...files.filter(({ changed }) => changed).map(({ path }) => shellQuote(path))].join(" ");
 }
 
-async function run(machine: ClusterMachine, commands: readonly string[], restarts = 0, options: ScriptOptions = {}): Promise<string> {
+async function run(
+  machine: ClusterMachine,
+  commands: readonly string[],
+  restarts = 0,
+  options: ScriptOptions = {},
+): Promise<string> {
   const operatingSystem = systemOf(machine);
   const healthSeconds = machine.nodes.access?.healthSeconds ?? 300;
   const script = [
-    scriptVariables({ hostname: machine.hostname, operatingSystem }, { ...options, mode: "rotate", healthSeconds, again: TRY_AGAIN }),
+    scriptVariables(
+      { hostname: machine.hostname, operatingSystem },
+      { ...options, mode: "rotate", healthSeconds, again: TRY_AGAIN },
+    ),
     `UNITS=${UNITS}`,
     ...updateLibrary(operatingSystem),
     program("cli/records.sh", "cli/rotate/rotate.sh"),
