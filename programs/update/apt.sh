@@ -1,5 +1,8 @@
 # Ubuntu 14.04 lacks the field db:Status-Status and the flag --allow-downgrades. Its --force-yes would also accept unsigned packages.
 
+# Further arguments for the installation.
+extra_packages=
+
 installed() {
   dpkg-query -W -f='${Status} ${Version}\n' "$1" 2> /dev/null | sed -n 's/^[^ ]* [^ ]* installed //p'
 }

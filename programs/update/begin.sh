@@ -20,8 +20,6 @@ ATTEMPT=$NEW/log
 fix=
 grown=
 temporary_masks=
-# Further arguments for apt's installation.
-extra_packages=
 
 log() {
   echo "mesos-constructs: $HOST: $*"

@@ -62,7 +62,7 @@ describeUnless(missingForSandbox, "a retry of a failed update", () => {
 
   test("restarts a service whose package was installed before the failure", () =>
     withMachine((_, update) => {
-      expect(update(NEW.replace(/^  after_packages$/m, "false"))).toEqual([1]);
+      expect(update(NEW.replace(/^ +after_packages$/m, "false"))).toEqual([1]);
       expect(update(NEW)).toEqual([0, "docker", "mesos-agent"]);
     }));
 

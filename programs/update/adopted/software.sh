@@ -48,5 +48,6 @@ check_package_swap() {
 
 # Both packages have the same files, so one transaction swaps them. apt would also remove what depends on the old one, unless it is named.
 prepare_package_swap() {
+  # shellcheck disable=SC2034 # apt.sh reads it
   ! swaps_packages || extra_packages="mesos- $(sed -n 's/^\(marathon\) .*/\1/p' "$NEW/packages")"
 }
