@@ -108,6 +108,13 @@ describeUnless(missingForSandbox, "with running Docker tasks", () => {
     }),
   );
 
+  test("the refusal has the advice of the script's caller", () =>
+    withMachine((machine) => {
+      machine.write("/fake/containers", CONTAINERS);
+      const { stderr } = machine.apply(scriptWith({ isDrained: true, again: "try again" }, agent("2")));
+      expect(stderr).toContain("with DRAIN_AGENT, and try again\n");
+    }));
+
   test("an update that leaves Docker alone goes on", () =>
     withMachine((machine, update) => {
       machine.write("/fake/containers", CONTAINERS);

@@ -50,6 +50,12 @@ describe("programs", () => {
     ]);
   });
 
+  test("give the advice of their caller", async () => {
+    mesos.instead["GET /redirect"] = Array.from({ length: 9 }, () => [503, "No leader elected"] as const);
+    const { lines } = await run({ told: { seconds: 3, again: "try again" } });
+    expect(lines).toEqual([expect.stringMatching(/; try again to retry$/)]);
+  });
+
   test("print a manual command if a removal fails", async () => {
     mesos.weights.services = 2;
     const remove = (told: object) => runHere(weightScripts().remove, mesos.port, { told });
