@@ -106,6 +106,7 @@ async function changeAgents(
     what: "agents",
     reason,
     ...{ grace, drains, seconds, healthSeconds },
+    again: TRY_AGAIN,
     acls: drains === true ? ["drainAgents", "reactivateAgents"] : ["getMaintenanceSchedules", "updateMaintenanceSchedules"],
   };
   const text = `${command === "drain" ? "draining" : "reactivating"} ${namesOf(agents)}`;
