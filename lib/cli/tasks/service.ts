@@ -1,9 +1,9 @@
 import { buffer } from "node:stream/consumers";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { Framework } from "../cluster/frameworks";
+import { printable } from "../terminal/escape";
 import { Client, HttpCall, Relay, RelayResponse } from "./relay";
 import { Relays } from "./relays";
-import { printable } from "./text";
 
 /** The server did not answer, or has no leader. */
 export class Unavailable extends Error {}

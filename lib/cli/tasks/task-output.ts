@@ -1,7 +1,7 @@
 import { Mesos } from "./mesos";
 import { answerOf, documentOf } from "./service";
 import { Task } from "./task";
-import { LineSplitter, MAX_LINE } from "./text";
+import { LineSplitter, MAX_LINE } from "./line-splitter";
 
 export const STREAMS = ["stdout", "stderr"] as const;
 

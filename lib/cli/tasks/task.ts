@@ -1,5 +1,5 @@
 import { Failure } from "../failure";
-import { printable } from "./text";
+import { printable } from "../terminal/escape";
 
 interface Id {
   readonly value: string;

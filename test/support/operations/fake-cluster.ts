@@ -46,6 +46,7 @@ export class FakeCluster {
   public applications: Record<string, { healthy: number; wanted: number; old?: number }> = {};
   /** Whether a question gets no answer. */
   public losesAnswer: (of: "machine" | "masters" | "marathon") => boolean = () => false;
+  public frameworks = [{ name: "marathon", id: "1", connected: true }];
   /** Frameworks that have tasks, and no checkpoints. */
   public withoutCheckpoints: string[] = [];
   /** The time of a snapshot of every volume. */

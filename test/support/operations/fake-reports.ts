@@ -32,7 +32,7 @@ export function mesosReport(
   const agents = cluster.all.filter((machine) => machine.runs("mesos-agent"));
   return {
     agents: Object.fromEntries(agents.map(({ fqdn, agent }) => [fqdn, agent])),
-    frameworks: [{ name: "marathon", id: "1", connected: true }],
+    frameworks: cluster.frameworks,
     withoutCheckpoints: checkpoints ? cluster.withoutCheckpoints : undefined,
     disks: agents.map(({ fqdn, diskPercent, workDirPercent = diskPercent }) => [fqdn, workDirPercent]),
     certificates: agents.flatMap(({ fqdn, certificateExpires: end }) => (end === undefined ? [] : [[fqdn, Number(end) / 1000]])),

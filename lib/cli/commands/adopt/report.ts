@@ -1,3 +1,4 @@
+import { printable } from "../../terminal/escape";
 import { Danger } from "./dangers/danger";
 import { Statement } from "./project/code/program";
 import { NoteKind, Notes, someOf } from "./project/notes";
@@ -145,11 +146,8 @@ function item(subject: string, text: string): string {
   return `- **${markdown(subject.replace(/^the /, "The ").replaceAll("`", "'"))}:** ${markdown(text)}`;
 }
 
-/** Shows control characters and invisible ones as escapes, so that they cannot start a line or control a terminal. */
 function oneLine(text: string): string {
-  return text
-    .replace(/\s*\n\s*/g, " ")
-    .replace(/[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu, (character) => `\\u{${character.codePointAt(0)?.toString(16)}}`);
+  return printable(text.replace(/\s*\n\s*/g, " "));
 }
 
 /** Makes text inert, except for spans of code. */

@@ -4,6 +4,7 @@ import { awsOf } from "../../aws/account";
 import { Failure } from "../../failure";
 import { buildsOf, lockFileOf, manifestsOf } from "../../stacks/manifests";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
+import { visibleJson } from "../../terminal/escape";
 import { print } from "../../terminal/output";
 import { checkAccount } from "./account-checks";
 import { checkAwsCli } from "./aws-cli-check";
@@ -30,7 +31,7 @@ export function checkCommand(): Command {
       const { json, ...options } = command.optsWithGlobals<StackOptions & { json?: boolean }>();
       const findings = await check(readStacks(options, names));
       const ok = findings.every(({ result }) => result !== "failed");
-      print(json === true ? JSON.stringify({ ok, findings }, undefined, 2) : table(findings));
+      print(json === true ? visibleJson({ ok, findings }, 2) : table(findings));
       process.exitCode = ok ? 0 : 1;
     });
 }

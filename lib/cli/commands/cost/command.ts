@@ -1,7 +1,8 @@
 import { Command } from "commander";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
+import { visibleJson } from "../../terminal/escape";
 import { columns, print } from "../../terminal/output";
-import { Estimate, estimate, range, tableOf } from "./estimate";
+import { estimate, Estimate, range, tableOf } from "./estimate";
 import { PRICE_LIST } from "./prices";
 
 const BASIS =
@@ -30,9 +31,7 @@ export function costCommand(): Command {
         withoutPrice: stacks.flatMap(({ withoutPrice }) => withoutPrice),
       };
       if (json === true) {
-        print(
-          JSON.stringify({ currency: "USD", prices: PRICE_LIST, least: total.least, most: total.most, stacks }, undefined, 2),
-        );
+        print(visibleJson({ currency: "USD", prices: PRICE_LIST, least: total.least, most: total.most, stacks }, 2));
       } else {
         print([...stacks.map(section), ...(stacks.length > 1 ? [headline("All stacks", total)] : []), BASIS].join("\n\n"));
       }

@@ -8,6 +8,7 @@ import { FailureSummary } from "../../rolling/failure-summary";
 import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
+import { visibleJson } from "../../terminal/escape";
 import { print, printError } from "../../terminal/output";
 import { deployedSettings, DeployedSettings, deployingStacks } from "./deployed-settings";
 import { Findings, findingsJson, findingsText, merged } from "./findings";
@@ -79,7 +80,7 @@ async function compare(cluster: Cluster, deployed: DeployedSettings) {
 
 function report(findings: Findings, json: boolean, last?: string): void {
   const text = json
-    ? JSON.stringify(findingsJson(findings), undefined, 2)
+    ? visibleJson(findingsJson(findings), 2)
     : [findingsText(findings), last].filter(Boolean).join("\n\n");
   if (text !== "") {
     print(text);

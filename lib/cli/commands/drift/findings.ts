@@ -1,6 +1,7 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
+import { printable } from "../../terminal/escape";
 
 /** Something that a stack deploys. */
 export interface Subject {
@@ -122,9 +123,4 @@ function groupedBy<Item>(items: readonly Item[], keyOf: (item: Item) => unknown)
       ?.push(item);
   }
   return [...groups.values()];
-}
-
-/** Whoever changed the cluster has chosen the names, which must not control the terminal. */
-function printable(line: string): string {
-  return line.replace(/\p{Cc}/gu, " ");
 }

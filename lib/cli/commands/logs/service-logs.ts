@@ -7,7 +7,7 @@ import { findMachine, poolMembers } from "../../tasks/machines";
 import { pause, Troubles } from "../../tasks/polling";
 import { Relays } from "../../tasks/relays";
 import { shellWord } from "../../tasks/session";
-import { LineSplitter } from "../../tasks/text";
+import { LineSplitter } from "../../tasks/line-splitter";
 import { print } from "../../terminal/output";
 
 /** Each machine needs its own connection. */

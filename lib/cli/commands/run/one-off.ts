@@ -3,7 +3,7 @@ import { Failure } from "../../failure";
 import { Answer, documentOf, Service } from "../../tasks/service";
 import { shellWord } from "../../tasks/session";
 import { Task, taskPattern } from "../../tasks/task";
-import { printable } from "../../tasks/text";
+import { printable } from "../../terminal/escape";
 import { Run } from "./run";
 
 /** The parts of Marathon's definition of an application that need more than a copy. */

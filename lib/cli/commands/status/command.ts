@@ -7,6 +7,7 @@ import { disksOf } from "../../health/disks-and-certificates";
 import { connectionFailure, healthProblems, listProblems, Problem } from "../../health/problems";
 import { required } from "../../health/reading";
 import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
+import { visibleJson } from "../../terminal/escape";
 import { print, printError } from "../../terminal/output";
 import { capacityProblems, groupWarnings } from "./pool-problems";
 import { screen, screenWithoutMachines, uncheckedIn } from "./screen";
@@ -73,7 +74,7 @@ export function statusCommand(): Command {
         // Without a group's machines, nobody has checked their agents.
         cluster.pools.forEach((pool) => required(health.groupOf(pool)));
       }
-      print(json === true ? JSON.stringify(status, undefined, 2) : screen(status, unchecked));
+      print(json === true ? visibleJson(status, 2) : screen(status, unchecked));
       process.exitCode = status.healthy ? 0 : NOT_HEALTHY;
     });
 }

@@ -1,6 +1,7 @@
 import { shortList } from "../../cluster/names";
 import { ClusterHealth } from "../../health/cluster-health";
 import { NoAnswer } from "../../health/reading";
+import { printable } from "../../terminal/escape";
 import { columns } from "../../terminal/output";
 import { applicationTable } from "./applications";
 import { Status } from "./status";
@@ -51,7 +52,7 @@ export function screenWithoutMachines(status: Status, unchecked: Unchecked): str
 function paragraphs(...all: ReadonlyArray<readonly string[]>): string {
   return all
     .filter((lines) => lines.length > 0)
-    .map((lines) => lines.join("\n"))
+    .map((lines) => lines.map(printable).join("\n"))
     .join("\n\n");
 }
 

@@ -4,7 +4,7 @@ import fc from "fast-check";
 import * as ts from "typescript";
 import { printStatement } from "../../../../lib/cli/commands/adopt/project/code/print";
 import { KEEP_VALUE } from "../../../../lib/workloads/kept-values";
-import { amongFiles, filesIn, generated, Generated } from "./generated";
+import { amongFiles, filesIn, Generated, generated } from "./generated";
 import { agent, application, machine, marathon, master, metronome, settingsOf, survey } from "./surveys";
 
 const ROOT = join(__dirname, "../../../..");
@@ -103,9 +103,9 @@ test("files have plain names that differ in more than their case", () => {
 });
 
 test("the report and the summary show text without its markup and control characters", () => {
-  expect(project.section("Not understood")).toContain("\\<script> # Heading \\\\u{1b}\\[2J \\[link\\](https://example.com).");
+  expect(project.section("Not understood")).toContain("\\<script> # Heading \\\\x1b\\[2J \\[link\\](https://example.com).");
   expect(project.section("Dangers")).toContain("`<code>` stays. Fix \\<it>.");
-  expect(project.summary).toContain("Danger: Red\\u{1b}[31m line.\n");
+  expect(project.summary).toContain("Danger: Red line.\n");
   expect(Object.values(project.files).join()).not.toMatch(/(?!\n)[\p{Cc}\p{Cf}]/u);
 });
 

@@ -1,4 +1,5 @@
 import { shortList } from "../../../cluster/names";
+import { printable } from "../../../terminal/escape";
 import { columns } from "../../../terminal/output";
 
 /** The output of `programs/update/adopted/inspection.py` on one host. */
@@ -17,7 +18,7 @@ const VERBS = ["change", "delete", "create", "stop", "restart", "deploy"];
 export function previewText(previews: readonly HostPreview[]): string {
   const changes = grouped(previews, (preview) => {
     const { actions = [], skipped } = preview;
-    const rows = VERBS.flatMap((verb) => actions.filter(([each]) => each === verb)).map((row) => row.map(printable));
+    const rows = VERBS.flatMap((verb) => actions.filter(([each]) => each === verb));
     return skipped !== undefined
       ? [`  not checked, because ${skipped}`]
       : rows.length === 0
@@ -43,9 +44,4 @@ function grouped(previews: readonly HostPreview[], textsOf: (preview: HostPrevie
     textsOf(preview).forEach((text) => groups.set(text, [...(groups.get(text) ?? []), preview.hostname]));
   }
   return [...groups];
-}
-
-/** Names of files come from the host, and must not control the terminal. */
-function printable(text: string): string {
-  return text.replace(/\p{Cc}/gu, "?");
 }

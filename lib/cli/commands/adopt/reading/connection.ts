@@ -4,6 +4,7 @@ import { setTimeout as sleep } from "node:timers/promises";
 import { pythonProgram } from "../../../../core/program";
 import { Failure } from "../../../failure";
 import { attempt, Outcome, run, TimedOut } from "../../../subprocess/subprocess";
+import { printable } from "../../../terminal/escape";
 import { SshLogin } from "../survey";
 import { MachineRequest, parseMachineReport, Visit } from "./machine-report";
 
@@ -21,8 +22,7 @@ export class NotRead extends Failure {
     fix: string,
     public readonly canUseOtherName = false,
   ) {
-    // Text from a machine must not control the terminal.
-    super(what.replace(/\p{Cc}/gu, "?"), fix);
+    super(printable(what), fix);
   }
 }
 

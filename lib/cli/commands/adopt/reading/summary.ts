@@ -1,3 +1,4 @@
+import { printable } from "../../../terminal/escape";
 import { DaemonKind, Survey } from "../survey";
 
 export function counted(count: number, noun: string): string {
@@ -31,6 +32,5 @@ export function missingParts({ unreachable, gaps }: Survey): string[] {
   for (const { machine, text } of problems) {
     machines.set(text, [...(machines.get(text) ?? []), ...(machine === undefined ? [] : [machine])]);
   }
-  // Text from the cluster must not control the terminal.
-  return [...machines].map(([text, names]) => `  ${names.join(", ") || "cluster"}: ${text}`.replace(/\p{Cc}/gu, "?"));
+  return [...machines].map(([text, names]) => printable(`  ${names.join(", ") || "cluster"}: ${text}`));
 }

@@ -1,18 +1,8 @@
+import { visibleJson } from "../../../../terminal/escape";
 import { Call, Code, isList, isProperties, Name, withoutRefused } from "./code";
 
 /** The project's `.prettierrc` has the same width. */
 export const WIDTH = 130;
-
-/** Characters that editors hide, or that change the direction of text. */
-const INVISIBLE = /[\p{Cc}\p{Cf}\p{Zl}\p{Zp}]/gu;
-
-/** JSON whose invisible characters are escapes. */
-export function visibleJson(value: unknown, indent?: number): string {
-  const escape = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`;
-  return JSON.stringify(value, undefined, indent).replace(INVISIBLE, (character) =>
-    character === "\n" ? character : character.split("").map(escape).join(""),
-  );
-}
 
 /** Returns a statement such as `const masters = ...;`, formatted like Prettier's output. */
 export function printStatement(start: string, code: Code): string {

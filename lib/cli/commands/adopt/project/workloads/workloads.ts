@@ -1,10 +1,10 @@
 import { CATALOGUE as APPLICATION } from "../../../../../marathon/applications/application-catalogue";
 import { POD_CATALOGUE } from "../../../../../marathon/pods/pod-catalogue";
 import { CATALOGUE as JOB } from "../../../../../metronome/jobs/job-catalogue";
+import { visibleJson } from "../../../../terminal/escape";
 import { JsonObject, MarathonState, MetronomeState } from "../../survey";
 import { Name } from "../code/code";
 import { slug, UniqueNames } from "../code/names";
-import { visibleJson } from "../code/print";
 import { Draft } from "../services/settings";
 import { whyNotLiteral } from "../text";
 import { withKeptValues, withoutDefaults } from "./definitions";
