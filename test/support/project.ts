@@ -1,5 +1,5 @@
 import { ChildProcess, execFile, spawn } from "child_process";
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "fs";
+import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { App, TerraformStack } from "cdktf";
@@ -7,6 +7,7 @@ import { EmbeddedAws } from "../../embedded-aws/embedded-aws";
 import type { Finding } from "../../lib/cli/commands/check/findings";
 import { DEFAULT_LOCK_FILE, Lock } from "../../lib/mirror/lock-file";
 import { installAwsCli } from "./aws-cli";
+import { bundledCommand } from "./bundled-command";
 import { newStack } from "./cluster";
 import { output } from "./tools";
 
@@ -47,8 +48,8 @@ export class Project {
   public constructor() {
     mkdirSync(this.environment.TMPDIR);
     symlinkSync(join(ROOT, "programs"), join(this.folder, "programs"));
-    const options = ["--bundle", "--platform=node", "--log-level=error", `--outfile=${this.program}`];
-    output(join(ROOT, "node_modules/.bin/esbuild"), [join(ROOT, "lib/cli/main.ts"), ...options]);
+    // The command finds `programs` relative to its own file, so a link to the bundle would not do.
+    cpSync(bundledCommand(), this.program);
     // The real AWS CLI takes a second to start, so software tests use a fake.
     writeFileSync(join(this.folder, "aws"), EMPTY_ACCOUNT, { mode: 0o755 });
   }

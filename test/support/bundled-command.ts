@@ -1,0 +1,29 @@
+import { createHash } from "crypto";
+import { readdirSync, readFileSync } from "fs";
+import { join } from "path";
+import { filledOnce, output } from "./tools";
+
+const ROOT = join(__dirname, "../..");
+
+let bundle: string | undefined;
+
+/** The path of the bundled command. All test files share it until a source or a dependency changes. */
+export function bundledCommand(): string {
+  return (bundle ??= join(filledOnce(`command/${digestOfSources()}`, bundleInto), "main.js"));
+}
+
+function bundleInto(folder: string): void {
+  const options = ["--bundle", "--platform=node", "--log-level=error", `--outfile=${join(folder, "main.js")}`];
+  output(join(ROOT, "node_modules/.bin/esbuild"), [join(ROOT, "lib/cli/main.ts"), ...options]);
+}
+
+function digestOfSources(): string {
+  const sources = readdirSync(join(ROOT, "lib"), { recursive: true, encoding: "utf8" })
+    .filter((name) => /\.(ts|json)$/.test(name))
+    .map((name) => join("lib", name));
+  const hash = createHash("sha256").update(readFileSync(__filename));
+  for (const name of ["package-lock.json", "tsconfig.json", ...sources.sort()]) {
+    hash.update(`${name}\0`).update(readFileSync(join(ROOT, name)));
+  }
+  return hash.digest("hex").slice(0, 16);
+}
