@@ -10,7 +10,8 @@ from programs.cli.adopt.processes import Process  # noqa: F401
 from programs.cli.adopt.software import Software  # noqa: F401
 from programs.cli.adopt.units import Unit, manager_variables, unit_of, usual_units, without_comments  # noqa: F401
 from programs.cli.adopt.variables import COMPUTED, Variables
-from programs.cli.adopt.znodes import Znodes, ZooKeeperUrl
+from programs.cli.adopt.znodes import Znodes  # noqa: F401
+from programs.shared.daemon_settings import ZooKeeperUrl, without_scheme
 
 MYPY = False
 if MYPY:
@@ -154,7 +155,7 @@ class Daemon(object):
             user, _, password = value.partition(":")
             return user + ":" + self.hider.marker(password)
         # Mesos' credentials are paths, in any spelling.
-        is_path = value.startswith(("/", "file://")) and self.host.is_file(re.sub("^file://", "", value))
+        is_path = value.startswith(("/", "file://")) and self.host.is_file(without_scheme(value))
         return value if is_path else self.hider.named(name, value)
 
     def hidden_settings(self, settings):

@@ -6,7 +6,8 @@ import re
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.local_api import LocalApi, Unreadable, local_tls
-from programs.cli.adopt.znodes import Znodes, ZooKeeperUrl  # noqa: F401
+from programs.cli.adopt.znodes import Znodes  # noqa: F401
+from programs.shared.daemon_settings import ZooKeeperUrl
 
 MYPY = False
 if MYPY:

@@ -8,11 +8,12 @@ import hmac
 import json
 import re
 
+from programs.shared.daemon_settings import TEXT_TYPES
+
 MYPY = False
 if MYPY:
     from typing import Any, Dict, List, Set  # noqa: F401
 
-TEXT_TYPES = (str, type(b"".decode("ascii")))
 MARKER = re.compile(r"(\(secret [0-9a-f]{24}\))")
 
 SECRET_WORD = re.compile(

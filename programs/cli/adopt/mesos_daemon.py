@@ -7,7 +7,7 @@ from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.hiding import has_marker
 from programs.cli.adopt.local_api import LocalApi, Unreadable, local_tls
 from programs.cli.adopt.mesos_state import read_leader
-from programs.cli.adopt.named_files import read_credentials
+from programs.shared.daemon_settings import read_credentials, without_scheme
 
 MYPY = False
 if MYPY:
@@ -45,7 +45,7 @@ class Flags(object):
         name = self.current_name(name)
         if not separator or self.types.get(name) == "bool":
             value = {"": "true", "1": "true", "0": "false"}.get(value, value)
-        path = re.sub("^file://", "", value)
+        path = without_scheme(value)
         if name in PATH_FLAGS:
             return name, {"value": path}
         names_file = path != value or (value.startswith("/") and self.types.get(name) == "json")

@@ -4,8 +4,8 @@ import json
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.local_api import LocalApi, Unreadable  # noqa: F401
-from programs.cli.adopt.named_files import as_list
-from programs.cli.adopt.znodes import Znodes, ZooKeeperUrl, address_of_pid  # noqa: F401
+from programs.cli.adopt.znodes import Znodes  # noqa: F401
+from programs.shared.daemon_settings import ZooKeeperUrl, address_of_pid, as_list
 
 MYPY = False
 if MYPY:
@@ -127,8 +127,6 @@ def framework_summary(framework):
         "user": framework.get("user", ""),
         "isActive": framework.get("active", False),
         "checkpoint": framework.get("checkpoint", False),
-        "failoverTimeoutSeconds": framework.get("failover_timeout", 0),
-        "webUrl": framework.get("webui_url") or None,
     }
 
 

@@ -1,12 +1,12 @@
 """Describes the files that a daemon's settings name. The content of a file is shown only if its kind is known to be public."""
 
-import json
 import re
 import stat
 
-from programs.cli.adopt.hiding import TEXT_TYPES, Hider, has_marker  # noqa: F401
+from programs.cli.adopt.hiding import Hider, has_marker  # noqa: F401
 from programs.cli.adopt.host import Host, decoded  # noqa: F401
 from programs.cli.adopt.processes import Process  # noqa: F401
+from programs.shared.daemon_settings import read_credentials, without_scheme
 
 MYPY = False
 if MYPY:
@@ -17,28 +17,6 @@ PASSWORD_FILE = re.compile(r"(?i)secret_(file|key)$")
 PRIVATE_FILE = re.compile(r"(?i)key_?file$|keystore|login\.config$|docker_config$|password")
 PUBLIC_FILE = re.compile(r"(?i)^whitelist$|(cert|ca)_file$|plugin_conf$|log(back|4j|ger)|_config_dir$|^modules_dir$")
 MAX_SHOWN_BYTES = 65536
-
-
-def read_credentials(text):
-    # type: (str) -> Tuple[str, List[Tuple[str, str]]]
-    """The format of a file of Mesos credentials, and its logins."""
-    try:
-        document = json.loads(text)
-    except ValueError:
-        # In broken JSON, the first word of a line is no principal.
-        return "text", [] if "{" in text[:10] else re.findall(r"(?m)^[ \t]*(\S+)[ \t]+(\S+)[ \t]*$", text)
-    if not isinstance(document, dict):
-        return "text", []
-    entries = document.get("credentials", document)
-    pairs = [(each.get("principal"), each.get("secret", "")) for each in as_list(entries) if isinstance(each, dict)]
-    logins = [pair for pair in pairs if all(isinstance(part, TEXT_TYPES) for part in pair)]  # type: List[Any]
-    return "list" if "credentials" in document else "single", logins
-
-
-def as_list(value):
-    # type: (Any) -> List[Any]
-    """Mesos accepts a single object in place of a list."""
-    return value if isinstance(value, list) else [value]
 
 
 def describe_files(host, hider, process, config_files, settings):
@@ -78,7 +56,7 @@ def describe_file(host, hider, name, path, started):
     is_public = PUBLIC_FILE.search(name or "") is not None
     # Comments in a configuration file often show an example of a password.
     content = text if is_public else re.sub(r"(?m)^\s*#.*", "", text)
-    is_path = host.is_file(re.sub("^file://", "", content.strip())[:255]) and "/" in content
+    is_path = host.is_file(without_scheme(content.strip())[:255]) and "/" in content
     own_name = "" if name or is_path else path.rpartition("/")[2]
     if PRIVATE_FILE.search(name or "") or (is_text and has_marker(hider.named(own_name, content.strip()))):
         return dict(result, isSecret=True)

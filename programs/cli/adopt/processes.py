@@ -4,10 +4,11 @@ import os
 import re
 
 from programs.cli.adopt.host import Host  # noqa: F401
+from programs.shared.process_info import ProcessInfo
 
 MYPY = False
 if MYPY:
-    from typing import Dict, List, Optional, Tuple  # noqa: F401
+    from typing import List, Optional, Tuple  # noqa: F401
 
 KIND_OF_PROGRAM = {
     "mesos-master": "master",
@@ -22,14 +23,12 @@ NEIGHBORS = re.compile(r"chronos|jenkins|traefik|haproxy|marathon.lb|mesos-dns|m
 MANAGERS = re.compile(r"puppet|chef-client|salt-minion|exhibitor")
 
 
-class Process(object):
+class Process(ProcessInfo):
     def __init__(self, host, pid):
         # type: (Host, str) -> None
+        ProcessInfo.__init__(self, "/proc/" + pid, host.text)
         self.host = host
-        self.folder = "/proc/" + pid
-        self.pid = pid
-        self.words = host.text(self.folder + "/cmdline").split("\0")[:-1] or [""]
-        self.name = host.text(self.folder + "/comm").strip()
+        self.name = self.file("comm").strip()
         self.program = self.words[0]
         self.arguments = self.words[1:]
         self.java_options = None  # type: Optional[List[str]]
@@ -79,16 +78,6 @@ class Process(object):
         pattern = r"(mesosphere\.marathon\.)?(marathon(-assembly|-runnable)?(-\d.*)?(\.jar)?|(?<=\.)Main)\Z"
         return "marathon" if re.match(pattern, main) else None
 
-    def environment(self):
-        # type: () -> Dict[str, str]
-        entries = [entry.partition("=") for entry in self.host.text(self.folder + "/environ").split("\0")]
-        return dict((name, value) for name, separator, value in entries if separator)
-
-    def field(self, name, pattern):
-        # type: (str, str) -> str
-        match = re.search(pattern, self.host.text(self.folder + "/" + name), re.M)
-        return match.group(1) if match else ""
-
     def java_property(self, name):
         # type: (str) -> Optional[str]
         values = [option.partition("=")[2] for option in self.java_options or [] if option.startswith("-D%s=" % name)]
@@ -106,9 +95,9 @@ class Process(object):
 
     def start_time(self):
         # type: () -> float
-        ticks = self.field("stat", r".*\)(?: \S+){19} (\d+)")
+        ticks = self.start_ticks()
         boot = re.search(r"^btime (\d+)", self.host.text("/proc/stat"), re.M)
-        return int(boot.group(1)) + float(ticks) / os.sysconf("SC_CLK_TCK") if boot and ticks else float("inf")
+        return int(boot.group(1)) + float(ticks) / os.sysconf("SC_CLK_TCK") if boot and ticks is not None else float("inf")
 
     def is_in_container(self):
         # type: () -> bool

@@ -1,29 +1,21 @@
 """Lists the masters and frameworks that have registered in ZooKeeper. The machines have no client library, and this one can only read."""
 
 import json
-import re
 import socket
 import struct
 
 from programs.cli.adopt.host import decoded
+from programs.shared.daemon_settings import ZooKeeperUrl, address_of_pid  # noqa: F401
+from programs.update.probes import exchange
 
 MYPY = False
 if MYPY:
-    from typing import Any, Dict, List, Optional, Tuple  # noqa: F401
+    from typing import Any, Dict, List, Tuple  # noqa: F401
 
 GET_DATA, GET_CHILDREN, ADD_AUTH, CLOSE_SESSION = 4, 8, 100, -11
 AUTH_XID = -4
 NO_NODE = -101
 MAX_TOP_ZNODES = 100
-
-
-class ZooKeeperUrl(object):
-    def __init__(self, url):
-        # type: (str) -> None
-        match = re.match(r"(?s)zk://(?:(.*)@)?([^/]*)(.*)", url.strip())
-        self.login, hosts, self.path = match.groups("") if match else ("", "", "")
-        servers = [server.strip().partition(":") for server in hosts.split(",") if server.strip()]
-        self.servers = [(name, int(port) if port.isdigit() else 2181) for name, _, port in servers]
 
 
 def zk_buffer(text):
@@ -120,20 +112,9 @@ class Znodes(object):
         return [(path, result) for path, result in found if result]
 
 
-def address_of_pid(pid):
-    # type: (str) -> str
-    """A process of libprocess is `name@address:port`."""
-    return pid.rpartition("@")[2].rpartition(":")[0]
-
-
 def four_letter_word(address, port, word):
     # type: (str, int, str) -> str
     try:
-        connection = socket.create_connection((address, port), 5)
-        try:
-            connection.sendall(word.encode("ascii"))
-            return decoded(b"".join(iter(lambda: connection.recv(65536), b"")))
-        finally:
-            connection.close()
+        return decoded(exchange(address, port, word.encode("ascii")))
     except EnvironmentError:
         return ""

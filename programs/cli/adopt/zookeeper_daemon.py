@@ -5,7 +5,8 @@ import re
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.system import listening_address
-from programs.cli.adopt.znodes import Znodes, ZooKeeperUrl, four_letter_word  # noqa: F401
+from programs.cli.adopt.znodes import Znodes, four_letter_word  # noqa: F401
+from programs.shared.daemon_settings import ZooKeeperUrl
 
 MYPY = False
 if MYPY:

@@ -35,12 +35,12 @@ def framework_options(staged, process, service, name):
         return process.options(*MARATHON_PREFIXES), wanted
     properties = dict(
         word[2:].upper().replace(".", "_").partition("=")[:1] + word.partition("=")[2:]
-        for word in process.arguments
+        for word in process.words
         if word.startswith("-D")
     )
     old, new = (
         {METRONOME_OPTIONS.get(key, key): value for key, value in options_in(each, "METRONOME_").items()}
-        for each in (dict(process.environment, **properties), variables)
+        for each in (dict(process.environment(), **properties), variables)
     )
     return old, new
 

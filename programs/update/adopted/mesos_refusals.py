@@ -6,6 +6,7 @@ import os
 import re
 
 from programs.shared.agent_info import first_conflict, registration_for
+from programs.shared.daemon_settings import address_of_pid, read_credentials, without_scheme
 from programs.shared.work_dir import file_system_megabytes
 from programs.update.adopted.processes import address_of, all_processes, options_in, zk_url_refusals
 from programs.update.adopted.staged import assignments_in, text_in
@@ -102,11 +103,6 @@ class Daemon(object):
                 yield "%s would lose or change the secret of %s; keep the file as a flag" % (name, ", ".join(sorted(dict(lost))))
 
 
-def without_scheme(value):
-    # type: (str) -> str
-    return value[len("file://") :] if value.startswith("file://") else value
-
-
 def content_of_flag(value, read):
     # type: (str, Callable[[str], Optional[str]]) -> str
     return (read(without_scheme(value)) or "").strip() if value.startswith("file://") else value
@@ -114,12 +110,7 @@ def content_of_flag(value, read):
 
 def logins_in(text):
     # type: (Optional[str]) -> Set[Tuple[str, str]]
-    """Mesos reads JSON, or a principal and its secret on each line."""
-    try:
-        document = json.loads(text or "")
-    except ValueError:
-        return {(words[0], words[1]) for words in (line.split() for line in (text or "").splitlines()) if len(words) == 2}
-    return {(each.get("principal"), each.get("secret")) for each in document.get("credentials", [document])}
+    return set(read_credentials(text or "")[1])
 
 
 def master_refusals(staged, process, check):
@@ -170,7 +161,7 @@ def fragile_frameworks(state, work_dir):
         for each in state.get("frameworks", [])
         if each.get("executors") and each.get("checkpoint") is False
     }
-    for variables in (process.environment for process in all_processes()):
+    for variables in (process.environment() for process in all_processes()):
         if variables.get("MESOS_CHECKPOINT") == "0" and variables.get("MESOS_DIRECTORY", "").startswith(work_dir + "/"):
             found.setdefault(variables.get("MESOS_FRAMEWORK_ID"), variables.get("MESOS_FRAMEWORK_ID"))
     return sorted(map(str, found.values()))
@@ -205,10 +196,7 @@ def agent_refusals(staged, process, check):
             % (check["hostname"], hostname)
         )
     # Masters shut down an agent that returns from a different address.
-    address, wanted = (
-        state.get("pid", "").rpartition("@")[2].partition(":")[0],
-        agent.wanted.get("advertise_ip", agent.wanted["ip"]),
-    )
+    address, wanted = address_of_pid(state.get("pid", "")), agent.wanted.get("advertise_ip", agent.wanted["ip"])
     if address not in ("", wanted):
         refusals.append(
             "it would lose its tasks, because its address would change from %s to %s; correct `address` of the host"

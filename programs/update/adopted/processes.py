@@ -5,26 +5,25 @@ import os
 import re
 import socket
 
+from programs.shared.daemon_settings import ZooKeeperUrl
+from programs.shared.process_info import ProcessInfo
 from programs.update.adopted.staged import text_in
 
 MYPY = False
 if MYPY:
-    from typing import Dict, Iterator, List, Optional, Set, Tuple  # noqa: F401
+    from typing import Dict, Iterator, List, Optional  # noqa: F401
 
 LISTENING = "0A"
 
 
-class Process(object):
+class Process(ProcessInfo):
     def __init__(self, folder):
         # type: (str) -> None
-        self.folder = folder
-        self.arguments = (text_in(folder + "/cmdline") or "").rstrip("\0").split("\0")
-        entries = (text_in(folder + "/environ") or "").split("\0")
-        self.environment = dict(entry.partition("=")[::2] for entry in entries if entry)
+        ProcessInfo.__init__(self, folder, text_in)
 
     def belongs_to(self, service):
         # type: (str) -> bool
-        return re.search(r"(?m)/%s\.service(/|$)" % re.escape(service), text_in(self.folder + "/cgroup") or "") is not None
+        return re.search(r"(?m)/%s\.service(/|$)" % re.escape(service), self.file("cgroup")) is not None
 
     def mesos_program(self):
         # type: () -> Optional[str]
@@ -34,8 +33,8 @@ class Process(object):
 
     def class_path(self):
         # type: () -> List[str]
-        given = re.search(r"\0-(?:cp|classpath|jar)\0([^\0]*)", "\0".join(self.arguments))
-        return (given.group(1) if given else self.environment.get("CLASSPATH", "")).split(":")
+        given = re.search(r"\0-(?:cp|classpath|jar)\0([^\0]*)", "\0".join(self.words))
+        return (given.group(1) if given else self.environment().get("CLASSPATH", "")).split(":")
 
     def resolve(self, path):
         # type: (str) -> str
@@ -44,8 +43,8 @@ class Process(object):
     def options(self, *prefixes):
         # type: (*str) -> Dict[str, str]
         """Arguments win over the variables with these prefixes."""
-        found = options_in(self.environment, *prefixes)
-        for word, following in zip(self.arguments, self.arguments[1:] + ["--"]):
+        found = options_in(self.environment(), *prefixes)
+        for word, following in zip(self.words, self.words[1:] + ["--"]):
             name, has_value, value = word[2:].partition("=")
             if word.startswith("--no-"):
                 found[name[len("no-") :]] = "false"
@@ -82,13 +81,7 @@ def listeners(port):
     if not sockets:
         return []
     folders = {path.split("/fd/")[0] for path in glob.iglob("/proc/[0-9]*/fd/*") if link_target(path) in sockets}
-    return [Process(folder) for folder in sorted(folders, key=start_time)]
-
-
-def start_time(folder):
-    # type: (str) -> int
-    fields = (text_in(folder + "/stat") or "").rpartition(")")[2].split()
-    return int(fields[19]) if fields else 0
+    return sorted(map(Process, folders), key=lambda process: process.start_ticks() or 0)
 
 
 def address_of(name):
@@ -99,27 +92,19 @@ def address_of(name):
         return None
 
 
-def parse_zk_url(url):
-    # type: (str) -> Optional[Tuple[str, Set[Optional[str]], str]]
-    """The login, the addresses of the servers, and the znode."""
-    found = re.match(r"zk://(?:(.*)@)?([^/@]+)(/[^@]*)$", url.strip())
-    if found is None:
-        return None
-    servers = {address_of(server.split(":")[0]) for server in found.group(2).split(",")}
-    return found.group(1) or "", servers, found.group(3).rstrip("/")
-
-
 def zk_url_refusals(running, wanted, compares_login=True):
     # type: (str, str, bool) -> Iterator[str]
-    old, new = parse_zk_url(running), parse_zk_url(wanted)
-    if old is None or new is None:
+    old, new = ZooKeeperUrl(running), ZooKeeperUrl(wanted)
+    if not all(url.servers and url.path for url in (old, new)):
         yield "it does not use ZooKeeper now, and would lose its state; move it to ZooKeeper first"
         return
-    if old[2] != new[2]:
-        yield "its znode would change from %s to %s; set zkPath" % (old[2], new[2])
-    if compares_login and old[0] != new[0]:
+    znodes = old.path.rstrip("/"), new.path.rstrip("/")
+    if znodes[0] != znodes[1]:
+        yield "its znode would change from %s to %s; set zkPath" % znodes
+    if compares_login and old.login != new.login:
         yield "its login to ZooKeeper would change; set zkAuthentication to the one that it uses"
-    if None in new[1]:
+    before, after = ({address_of(name) for name, _ in url.servers} for url in (old, new))
+    if None in after:
         yield "this host cannot resolve all names of ZooKeeper's members; set `fqdn` of their hosts"
-    elif not old[1] & new[1] and not any(str(address).startswith("127.") for address in old[1]):
+    elif not before & after and not any(str(address).startswith("127.") for address in before):
         yield "it would use a different ZooKeeper ensemble; set zooKeeper to the one that it uses"

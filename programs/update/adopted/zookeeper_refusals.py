@@ -97,7 +97,7 @@ def access_refusals(staged):
 
 def zookeeper_refusals(staged, process):
     # type: (Staged, Process) -> List[str]
-    running = assignments_in(text_in(process.resolve(process.arguments[-1])))
+    running = assignments_in(text_in(process.resolve(process.words[-1])))
     if "dataDir" not in running:
         return ["its last argument is not a zoo.cfg with dataDir; start it with such a file first"]
     if "dynamicConfigFile" in running:
