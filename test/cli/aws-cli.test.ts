@@ -5,7 +5,7 @@ import { awsOf, checkedLocation } from "../../lib/cli/aws/account";
 import { AwsCli, fixFor } from "../../lib/cli/aws/aws-cli";
 import { callAws, Located } from "../../lib/cli/aws/instances";
 import { Provider, Stack } from "../../lib/cli/stacks/stacks";
-import { run } from "../../lib/cli/subprocess/subprocess";
+import { outputOf } from "../../lib/cli/subprocess/subprocess";
 import { withReminders } from "../../lib/cli/terminal/progress";
 import { libraryGlobals } from "./library-globals";
 
@@ -38,7 +38,7 @@ beforeAll(() => writeFileSync(join(folder, "aws"), FAKE, { mode: 0o755 }));
 beforeEach(async () => {
   rmSync(join(folder, "aws.log"), { force: true });
   jest.replaceProperty(libraryGlobals.process, "env", { PATH: `${folder}:/usr/bin:/bin`, AWS_EC2_METADATA_DISABLED: "true" });
-  expect(await run("sh", () => ["-c", "command -v aws"])).toBe(`${folder}/aws\n`);
+  expect(await outputOf("sh", () => ["-c", "command -v aws"])).toBe(`${folder}/aws\n`);
 });
 afterEach(() => jest.restoreAllMocks());
 afterAll(() => rmSync(folder, { recursive: true }));

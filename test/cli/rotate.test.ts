@@ -10,7 +10,7 @@ import { Store, StoredCertificates } from "../../lib/cli/commands/rotate/stored-
 import { NoAnswer } from "../../lib/cli/health/reading";
 import { certificatesIn, isSignedBy, newAuthority, newKey } from "../../lib/cli/secrets/certificates";
 import { keyName, Secrets } from "../../lib/cli/secrets/generated";
-import { run } from "../../lib/cli/subprocess/subprocess";
+import { outputOf } from "../../lib/cli/subprocess/subprocess";
 
 jest.setTimeout(300_000);
 beforeAll(() => jest.spyOn(process.stderr, "write").mockReturnValue(true));
@@ -137,7 +137,7 @@ describe("a new authority", () => {
   test("can be the user's, if it has its key and fits into the parameter", async () => {
     const key = await newKey();
     const own = (...args: string[]) =>
-      run("openssl", (file) => ["req", "-x509", "-key", file(key), "-subj", "/CN=Company", ...args]);
+      outputOf("openssl", (file) => ["req", "-x509", "-key", file(key), "-subj", "/CN=Company", ...args]);
     const withNext = (certificate: string, nextKey = key) =>
       new World(new Map([...first, [`${AUTHORITY}-next`, certificate], [`${AUTHORITY}-next-key`, nextKey]]));
     await expect(withNext(await newAuthority(await newKey())).rotate()).rejects.toThrow("-next-key does not belong to");

@@ -2,7 +2,7 @@ import { Readable } from "stream";
 import timers from "timers/promises";
 import { runInThisContext } from "vm";
 import { Run } from "../../lib/cli/commands/run/run";
-import { complete } from "../../lib/cli/commands/run/watch";
+import { watchToEnd } from "../../lib/cli/commands/run/watch";
 import { Mesos } from "../../lib/cli/tasks/mesos";
 import { Task } from "../../lib/cli/tasks/task";
 
@@ -36,7 +36,7 @@ function watch(
     result: async ([task]: readonly Task[]) => (task?.hasEnded ? task.exitStatus : undefined),
     stop: async () => undefined,
   };
-  return complete(run as unknown as Run, mesos as unknown as Mesos);
+  return watchToEnd(run as unknown as Run, mesos as unknown as Mesos);
 }
 
 test("a run goes on while the masters have no leader", async () => {

@@ -9,7 +9,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { certificatesIn, isSignedBy } from "../../lib/cli/secrets/certificates";
-import { run } from "../../lib/cli/subprocess/subprocess";
+import { outputOf } from "../../lib/cli/subprocess/subprocess";
 import { newNetwork } from "../support/cluster";
 import { FakeCluster } from "../support/operations/fake-cluster";
 import { FakeMachine } from "../support/operations/fake-machine";
@@ -91,7 +91,7 @@ test("replaces an expired authority, and restarts all machines together although
   const { secrets, machines, group } = cluster;
   Array.from({ length: 10 }, () => group.launch());
   const [certificate, key] = [generated[AUTHORITY], generated[`${AUTHORITY}-key`]];
-  const expired = await run("openssl", (file) => ["x509", "-in", file(certificate), "-signkey", file(key), "-days", "-1"]);
+  const expired = await outputOf("openssl", (file) => ["x509", "-in", file(certificate), "-signkey", file(key), "-days", "-1"]);
   secrets.parameters.set(AUTHORITY, expired);
   daemons().forEach((machine) => secrets.fetch(machine));
   const master = Object.assign(machines[0], {

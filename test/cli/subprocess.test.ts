@@ -1,6 +1,6 @@
 import { spawnSync } from "child_process";
 import { setImmediate, setTimeout } from "timers/promises";
-import { attempt, mapConcurrently } from "../../lib/cli/subprocess/subprocess";
+import { mapConcurrently, tryProcess } from "../../lib/cli/subprocess/subprocess";
 import { withStateOnFailure } from "../../lib/cli/terminal/progress";
 import { libraryGlobals } from "./library-globals";
 
@@ -17,7 +17,7 @@ test("mapConcurrently starts nothing after a failure, and waits for the running 
   expect(finished).toEqual([2]);
 });
 
-describe("attempt", () => {
+describe("tryProcess", () => {
   afterEach(() => jest.restoreAllMocks());
 
   /** Returns a function that runs the library's timers, also those that they set. */
@@ -38,7 +38,7 @@ describe("attempt", () => {
     );
     // The child ends when it can no longer write.
     const script = "trap '' TERM; (while echo running; do sleep 1; done) & wait";
-    const ended = attempt("sh", () => ["-c", script], { seconds: 60, showsProgress: true });
+    const ended = tryProcess("sh", () => ["-c", script], { seconds: 60, showsProgress: true });
     await started;
     runTimers();
     await expect(ended).rejects.toThrow("sh did not finish within 60 seconds");
@@ -53,7 +53,7 @@ describe("attempt", () => {
       jest.spyOn(libraryGlobals.process.stderr, "write").mockImplementation((data) => (resolve(String(data).trim()), true)),
     );
     const script = `(sh -c "${trap}"' echo $$; exec sleep 600'; :); :`;
-    const ended = attempt("sh", () => ["-c", script], { showsProgress: true });
+    const ended = tryProcess("sh", () => ["-c", script], { showsProgress: true });
     const id = await started;
     runTimers();
     await expect(ended).rejects.toThrow("did not finish");
@@ -66,7 +66,7 @@ describe("attempt", () => {
 
   test("has a time limit by default", async () => {
     const runTimers = holdTimers();
-    const ended = attempt("sleep", () => ["30"]);
+    const ended = tryProcess("sleep", () => ["30"]);
     runTimers();
     await expect(ended).rejects.toThrow("sleep did not finish within 1800 seconds");
   });

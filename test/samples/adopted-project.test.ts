@@ -1,10 +1,10 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import { JsonObject } from "../../lib/cli/commands/adopt/survey";
+import { JsonObject } from "../../lib/cli/commands/adopt/inventory";
 import { firstDeployment } from "../cli/adopt/project/first-deployment";
 import { filesIn, generated } from "../cli/adopt/project/generated";
-import { agent, marathon, master, metronome, survey, zooKeeper } from "../cli/adopt/project/surveys";
-import { deployed, CAPABLE, load } from "../marathon/files/loading";
+import { agent, inventory, marathon, master, metronome, zooKeeper } from "../cli/adopt/project/inventories";
+import { CAPABLE, deployed, load } from "../marathon/files/loading";
 import { normalized } from "../support/marathon/normalized-app";
 import { normalizedPod } from "../support/marathon/pods";
 import { SAMPLES } from "./folder";
@@ -52,7 +52,7 @@ describe("adopting a cluster with public files", () => {
         network_cni_plugins_dir: "/opt/cni",
       }),
     ];
-    const project = await generated(survey({ frameworks, agents, applications, pods, jobs }));
+    const project = await generated(inventory({ frameworks, agents, applications, pods, jobs }));
     const running = [...applications, ...pods, ...jobs];
     expect(project.section("Left out")).toBe("");
     expect(firstDeployment(project, running)).toEqual(running.map(({ id }) => id));
@@ -60,7 +60,7 @@ describe("adopting a cluster with public files", () => {
 
   test.each(named("mesos", "acls-"))("%s stays, or the report says why not", async (name) => {
     const acls = read("mesos", name);
-    const project = await generated(survey({ master: master({ acls }) }));
+    const project = await generated(inventory({ master: master({ acls }) }));
     const kept = JSON.parse(filesIn(project, "master-1", "/etc/mesos-master").acls ?? "{}");
     const lost = Object.keys(JSON.parse(acls)).filter((action) => !(action in kept) && !project.report.includes(action));
     expect(project.section("Do this first").includes("omits acls,") ? [] : lost).toEqual([]);
@@ -83,7 +83,7 @@ describe("adopting a cluster with public files", () => {
     const [ofMaster, ofAgent] = [flagsIn("flags-aurora-master.txt"), flagsIn("flags-aurora-agent.txt")];
     // The sample offers GPUs that do not exist, which the library refuses.
     const agents = [agent({ ...ofAgent, resources: ofAgent.resources.replace(";gpus(*):4", "") })];
-    const project = await generated(survey({ master: master({ ...ofMaster, quorum: "2" }), agents }));
+    const project = await generated(inventory({ master: master({ ...ofMaster, quorum: "2" }), agents }));
     expect(Object.keys(filesIn(project, "master-1", "/etc/mesos-master"))).toEqual(expect.arrayContaining(Object.keys(ofMaster)));
     expect(Object.keys(filesIn(project, "agent-1", "/etc/mesos-slave"))).toEqual(expect.arrayContaining(Object.keys(ofAgent)));
   });
@@ -91,7 +91,7 @@ describe("adopting a cluster with public files", () => {
   test.each(named("zookeeper"))("%s stays", async (name) => {
     const lines = read("zookeeper", name).match(/^(?!server\.|dynamicConfigFile)\w.*/gm) ?? [];
     const values = Object.fromEntries(lines.map((line) => line.split("=")));
-    const project = await generated(survey({ zooKeeper: (id) => zooKeeper(id, values) }));
+    const project = await generated(inventory({ zooKeeper: (id) => zooKeeper(id, values) }));
     expect(filesIn(project, "master-1", "/etc/zookeeper/conf")["zoo.cfg"].split("\n")).toEqual(expect.arrayContaining(lines));
   });
 });

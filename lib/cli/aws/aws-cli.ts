@@ -1,7 +1,7 @@
 import type { AwsCredentials } from "../../remote/aws-credentials";
 import { Failure } from "../failure";
 import { parseOutput } from "../subprocess/json-output";
-import { Arguments, attempt, RunOptions, TimedOut } from "../subprocess/subprocess";
+import { Arguments, ProcessOptions, TimedOut, tryProcess } from "../subprocess/subprocess";
 import { printError } from "../terminal/output";
 import { namedIfSlow } from "../terminal/progress";
 
@@ -17,18 +17,18 @@ const SESSION_SECONDS = 3600;
 /** Each call can use a role's credentials for at least this long. */
 const RESERVE_SECONDS = SESSION_SECONDS / 2;
 
-/** What makes the AWS CLI use certain credentials. */
-interface Session {
+/** The profile or the variables that select the credentials of the AWS CLI. */
+interface AwsSession {
   readonly profile?: string;
-  readonly env?: RunOptions["env"];
+  readonly env?: ProcessOptions["env"];
   /** The time from which new calls need a new session. */
   readonly renewal: number;
 }
 
 /** By profile and role, so that a command assumes each role once. */
-const sessions = new Map<string, Promise<Session>>();
+const sessions = new Map<string, Promise<AwsSession>>();
 
-export interface CallOptions extends Pick<RunOptions, "seconds" | "showsProgress"> {
+export interface CallOptions extends Pick<ProcessOptions, "seconds" | "showsProgress"> {
   readonly region?: string;
 }
 
@@ -46,16 +46,16 @@ export class AwsCli {
 
   /** Runs a command, and returns its result. */
   public async json<Result>(args: readonly string[], options?: CallOptions): Promise<Result> {
-    return parseAwsOutput(await this.run(() => args, options), args);
+    return parseAwsOutput(await this.output(() => args, options), args);
   }
 
   /** Runs a command, and returns its output. The arguments start with the service and the operation. */
-  public async run(args: Arguments, options: CallOptions = {}): Promise<string> {
+  public async output(args: Arguments, options: CallOptions = {}): Promise<string> {
     return call(args, await this.session(), { region: this.region, ...options });
   }
 
   /** The variables of a script with `programs/local/aws-cli.sh`. If it can outlast the session, it assumes the role itself. */
-  public async variables(seconds: number): Promise<NonNullable<RunOptions["env"]>> {
+  public async variables(seconds: number): Promise<NonNullable<ProcessOptions["env"]>> {
     const session = await this.session();
     const { profile = "", roleArn = "" } = this.credentials;
     const common = { REGION: this.region ?? "", IF_FAILED: "" };
@@ -64,7 +64,7 @@ export class AwsCli {
       : { ...common, ...session.env, PROFILE: session.profile ?? "", ROLE_ARN: "" };
   }
 
-  private session(): Promise<Session> {
+  private session(): Promise<AwsSession> {
     const { profile, roleArn } = this.credentials;
     if (roleArn === undefined) {
       return Promise.resolve({ profile, renewal: Infinity });
@@ -82,7 +82,7 @@ export class AwsCli {
   }
 }
 
-async function assumeRole(roleArn: string, profile?: string, region?: string): Promise<Session> {
+async function assumeRole(roleArn: string, profile?: string, region?: string): Promise<AwsSession> {
   const renewal = Date.now() + (SESSION_SECONDS - RESERVE_SECONDS) * 1000;
   const args = [
     ...["sts", "assume-role", "--role-arn", roleArn, "--role-session-name", "mesos-constructs"],
@@ -104,7 +104,7 @@ async function assumeRole(roleArn: string, profile?: string, region?: string): P
 }
 
 /** Often only a pipeline may assume the role, and operators have their own credentials for its account. */
-async function ownSession(roleArn: string, region: string | undefined, refusal: Error): Promise<Session> {
+async function ownSession(roleArn: string, region: string | undefined, refusal: Error): Promise<AwsSession> {
   const account = await new AwsCli(region).account().catch(() => undefined);
   if (account === undefined || account !== accountOfRole(roleArn)) {
     throw refusal;
@@ -119,7 +119,7 @@ export function accountOfRole(roleArn = ""): string | undefined {
 
 async function call(
   args: Arguments,
-  { profile, env }: Pick<Session, "profile" | "env">,
+  { profile, env }: Pick<AwsSession, "profile" | "env">,
   { region, seconds = CALL_SECONDS, showsProgress }: CallOptions,
   format = "json",
 ): Promise<string> {
@@ -129,7 +129,7 @@ async function call(
   // Systems Manager allows few writes per second. Other calls keep the default, because ten attempts at an unreachable AWS take minutes.
   const attempts = service === "ssm" && { AWS_MAX_ATTEMPTS: process.env.AWS_MAX_ATTEMPTS ?? "10" };
   const start = () =>
-    attempt("aws", (file) => [service, operation, ...options, ...args(file).slice(2)], {
+    tryProcess("aws", (file) => [service, operation, ...options, ...args(file).slice(2)], {
       env: { ...attempts, ...env },
       seconds,
       showsProgress,

@@ -1,4 +1,5 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
+import { groupsOf } from "../collections";
 import { AwsCli } from "./aws-cli";
 import { checkLocation, locationText } from "./location";
 
@@ -12,15 +13,8 @@ export function callAws<Result>({ location, nodes }: Located, args: readonly str
 
 /** Groups instances by their region and credentials, so that one request covers each group. */
 export function byLocation(machines: readonly ClusterMachine[]): ClusterMachine[][] {
-  const groups = new Map<string, ClusterMachine[]>();
-  for (const machine of machines.filter(({ location }) => location !== undefined)) {
-    const key = JSON.stringify([machine.location, machine.nodes.credentials]);
-    groups
-      .set(key, groups.get(key) ?? [])
-      .get(key)
-      ?.push(machine);
-  }
-  return [...groups.values()];
+  const instances = machines.filter(({ location }) => location !== undefined);
+  return groupsOf(instances, ({ location, nodes }) => [location, nodes.credentials]);
 }
 
 /** The instance that has the network interface of a machine. */

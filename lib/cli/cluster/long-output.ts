@@ -8,10 +8,10 @@ const FIRST_PART = /^output (\/[\w./-]+) (\d+) (\S+)\s*$/m;
 /**
  * Runs a script, and fetches its output in compressed parts. Between two parts, the output is in a file that only root can read.
  *
- * @param run runs a script on the machine, and returns the limited output
+ * @param runLimited runs a script on the machine, and returns the limited output
  */
-export async function withLongOutput(script: string, run: (script: string) => Promise<string>): Promise<string> {
-  const [, file, size, first] = FIRST_PART.exec(await run(keepingOutput(script))) ?? [];
+export async function withLongOutput(script: string, runLimited: (script: string) => Promise<string>): Promise<string> {
+  const [, file, size, first] = FIRST_PART.exec(await runLimited(keepingOutput(script))) ?? [];
   if (first === undefined) {
     throw new Error("its answer is incomplete");
   }
@@ -19,7 +19,7 @@ export async function withLongOutput(script: string, run: (script: string) => Pr
   while (encoded.length < Number(size)) {
     const isLast = encoded.length + PART_LENGTH >= Number(size);
     const read = `tail -c +${encoded.length + 1} ${file} | head -c ${PART_LENGTH}`;
-    const part = (await run(isLast ? `${read}; rm -f ${file}` : read)).trim();
+    const part = (await runLimited(isLast ? `${read}; rm -f ${file}` : read)).trim();
     if (part.length !== Math.min(PART_LENGTH, Number(size) - encoded.length)) {
       throw new Error("its answer is incomplete");
     }

@@ -9,7 +9,7 @@ import { MAX_COMMAND_SECONDS, RUN_COMMAND } from "../../remote/systems-manager-c
 import { AwsCli, CHECK_CREDENTIALS, fixFor } from "../aws/aws-cli";
 import { Located } from "../aws/instances";
 import { Failure } from "../failure";
-import { attempt, Outcome, TimedOut, withFolder } from "../subprocess/subprocess";
+import { ProcessResult, TimedOut, tryProcess, withFolder } from "../subprocess/subprocess";
 import { namedIfSlow } from "../terminal/progress";
 import { ClusterMachine } from "./cluster-machine";
 import { withLongOutput } from "./long-output";
@@ -48,7 +48,7 @@ export async function runScript(machine: ClusterMachine, script: string, options
   }
   const start = () =>
     access.ssh === undefined
-      ? runCommand(machine, access.credentials, script, options)
+      ? runOverSystemsManager(machine, access.credentials, script, options)
       : runOverSsh(machine, access.ssh, loginOf(machine), script, options);
   const { status, stdout, stderr } = await namedIfSlow(machine.hostname, start).catch((error: Error) => {
     throw error instanceof TimedOut
@@ -90,12 +90,12 @@ export function reasonsIn(stderr: string): string[] {
   return [...new Set(own.length > 0 ? own : lines.filter(Boolean))].slice(-2);
 }
 
-function runCommand(
+function runOverSystemsManager(
   machine: ClusterMachine,
   credentials: AwsCredentials | undefined,
   script: string,
   options: RemoteOptions,
-): Promise<Outcome> {
+): Promise<ProcessResult> {
   return withFolder(async (folder) => {
     const env = {
       ...(await new AwsCli(machine.location?.region, credentials).variables(options.seconds)),
@@ -105,7 +105,7 @@ function runCommand(
       SECONDS_TO_RUN: String(Math.min(options.seconds + 60, MAX_COMMAND_SECONDS)),
       ACCEPTED_FILE: join(folder, "accepted"),
     };
-    return attempt("sh", () => ["-c", RUN_COMMAND], { ...options, env }).catch((error: Error) => {
+    return tryProcess("sh", () => ["-c", RUN_COMMAND], { ...options, env }).catch((error: Error) => {
       throw error instanceof TimedOut && existsSync(env.ACCEPTED_FILE)
         ? new MachineBusy(`its SSM agent answers, but has not finished the command within ${options.seconds} seconds`)
         : error;
@@ -128,7 +128,7 @@ export function runProgram(machine: ClusterMachine, call: ProgramCall, options: 
 }
 
 /** The command with which the user gets a shell on a machine. */
-export function shellCommand(machine: ClusterMachine): string {
+export function loginCommand(machine: ClusterMachine): string {
   const { ssh } = machine.nodes.access ?? {};
   return ssh === undefined
     ? awsCommand(machine, `ssm start-session --target ${machine.instanceId}`)
@@ -138,7 +138,7 @@ export function shellCommand(machine: ClusterMachine): string {
 /** The command with which the user tests a machine's `access`. Unlike a shell, it needs no further permission. */
 export function connectionTest(machine: ClusterMachine): string {
   const words = `ssm send-command --instance-ids ${machine.instanceId} --document-name AWS-RunShellScript --parameters commands=hostname`;
-  return machine.nodes.access?.ssh === undefined ? awsCommand(machine, words) : shellCommand(machine);
+  return machine.nodes.access?.ssh === undefined ? awsCommand(machine, words) : loginCommand(machine);
 }
 
 /** A command of the AWS CLI for the user. */

@@ -4,12 +4,11 @@ import type { AccessManifest } from "../../nodes/updates/operations-manifest";
 import { publicKeys, SSH_PORT } from "../../remote/host-keys";
 import { callAws } from "../aws/instances";
 import { Failure } from "../failure";
-import { Arguments, attempt, Outcome, RunOptions } from "../subprocess/subprocess";
+import { Arguments, ProcessOptions, ProcessResult, tryProcess } from "../subprocess/subprocess";
 import { ClusterMachine } from "./cluster-machine";
+import { asRoot } from "./as-root";
 
 export type SshSettings = NonNullable<AccessManifest["ssh"]>;
-
-const AS_ROOT = `sh -c '[ "$(id -u)" -eq 0 ] && exec /bin/sh; exec sudo -n /bin/sh'`;
 
 const COMMON = [
   "Host *",
@@ -26,11 +25,11 @@ export async function runOverSsh(
   ssh: SshSettings,
   user: string,
   script: string,
-  options: RunOptions,
-): Promise<Outcome> {
-  const args = await sshArguments(machine, ssh, user, ["-T", "machine", AS_ROOT]);
+  options: ProcessOptions,
+): Promise<ProcessResult> {
+  const args = await sshArguments(machine, ssh, user, ["-T", "machine", asRoot(["/bin/sh"])]);
   // The braces keep the script's commands from reading the rest of it.
-  return attempt("ssh", args, { ...options, input: `{\n${script}\n} < /dev/null\n` });
+  return tryProcess("ssh", args, { ...options, input: `{\n${script}\n} < /dev/null\n` });
 }
 
 /** The settings of Terraform's connection, followed by `words`. These call the host `machine`. */

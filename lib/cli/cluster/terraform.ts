@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { Failure } from "../failure";
 import { parseOutput } from "../subprocess/json-output";
-import { attempt, startFailure, withFolder } from "../subprocess/subprocess";
+import { startFailure, tryProcess, withFolder } from "../subprocess/subprocess";
 import { printError } from "../terminal/output";
 import { namedIfSlow } from "../terminal/progress";
 import { Plan, PlanJson, planOf } from "./plan";
@@ -94,7 +94,7 @@ export class Terraform {
   private async read(args: readonly string[], input?: string): Promise<string> {
     const run = (words: readonly string[]) =>
       namedIfSlow(`${this.command} ${words[0]}`, () =>
-        attempt(terraformProgram(), () => words, { cwd: this.directory, env: UNATTENDED, input }),
+        tryProcess(terraformProgram(), () => words, { cwd: this.directory, env: UNATTENDED, input }),
       );
     let { status, stdout, stderr } = await run(args);
     if (status !== 0 && args[0] !== "init" && needsInit(stderr)) {

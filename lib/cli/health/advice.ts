@@ -1,6 +1,6 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
-import { shellCommand } from "../cluster/remote";
+import { loginCommand } from "../cluster/remote";
 import { ClusterHealth } from "./cluster-health";
 import { ifAnswered } from "./reading";
 
@@ -13,7 +13,7 @@ const isBoot = (path: string) => /^\/boot(\/|$)/.test(path);
 
 /** Opens a shell on the first machine, and says what to run there. */
 export function inShell(command: string): Advice {
-  return ([machine]) => `${shellCommand(machine)}, and there: ${command}`;
+  return ([machine]) => `${loginCommand(machine)}, and there: ${command}`;
 }
 
 /** @param path a mount point, or `workDir` for an agent that only the masters were asked about */

@@ -1,6 +1,6 @@
 import { createPrivateKey, generateKeyPair, randomBytes, X509Certificate } from "node:crypto";
 import { promisify } from "node:util";
-import { run } from "../subprocess/subprocess";
+import { outputOf } from "../subprocess/subprocess";
 
 /** A certificate and its private key, in PEM format. */
 export interface KeyPair {
@@ -22,7 +22,7 @@ export function newAuthority(key: string): Promise<string> {
     "basicConstraints = critical, CA:TRUE, pathlen:0",
     "keyUsage = critical, keyCertSign, cRLSign",
   ]);
-  return run("openssl", (file) => [
+  return outputOf("openssl", (file) => [
     "req",
     "-new",
     "-x509",
@@ -43,8 +43,8 @@ export async function newCertificate(key: string, names: readonly string[], auth
     "authorityKeyIdentifier = keyid",
     `subjectAltName = ${names.map((name) => `DNS:${name}`).join(", ")}`,
   ]);
-  const request = await run("openssl", (file) => ["req", "-new", "-key", file(key), "-config", file(config)]);
-  return run("openssl", (file) => [
+  const request = await outputOf("openssl", (file) => ["req", "-new", "-key", file(key), "-config", file(config)]);
+  return outputOf("openssl", (file) => [
     ...["x509", "-req", "-in", file(request), ...signing(DAYS.certificate), "-extfile", file(config)],
     ...["-CA", file(authority.certificate), "-CAkey", file(authority.key)],
   ]);

@@ -37,11 +37,11 @@ export class ParameterStore {
   /** Without `overwrite`, this fails if somebody else has just created the parameter. */
   public async write(name: string, value: string, overwrite: boolean, kmsKeyArn?: string): Promise<void> {
     const request = JSON.stringify({ Name: name, Value: value, Type: "SecureString", Overwrite: overwrite, KeyId: kmsKeyArn });
-    await this.aws.run((file) => ["ssm", "put-parameter", "--cli-input-json", `file://${file(request)}`]);
+    await this.aws.output((file) => ["ssm", "put-parameter", "--cli-input-json", `file://${file(request)}`]);
   }
 
   public async remove(names: readonly string[]): Promise<void> {
-    await this.aws.run(() => ["ssm", "delete-parameters", "--names", ...names]);
+    await this.aws.output(() => ["ssm", "delete-parameters", "--names", ...names]);
   }
 
   private async get(names: readonly string[], decryption: string): Promise<Parameter[]> {

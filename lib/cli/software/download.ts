@@ -1,10 +1,12 @@
 import { createHash } from "node:crypto";
-import { createReadStream, existsSync, readFileSync, rmSync } from "node:fs";
+import { createReadStream, existsSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
+import { fileNameOf } from "../../mirror/lock-file";
 import { withoutLogin } from "../../mirror/software-list";
 import { Failure } from "../failure";
-import { Arguments, attempt, TimedOut, withFolder } from "../subprocess/subprocess";
+import { Arguments, TimedOut, tryProcess, withFolder } from "../subprocess/subprocess";
+import { withProgress } from "../terminal/progress";
 
 /** A file on a server, and the checksum that it must have. */
 export interface RemoteFile {
@@ -24,11 +26,13 @@ const CURL = [
 /** curl gives up on a server that stalls. This limit is for one that sends a few bytes at a time. */
 const DOWNLOAD_SECONDS = 3600;
 
+const PROGRESS_SECONDS = 5;
+
 /** Exit statuses of curl. */
 const [HTTP_ERROR, CANNOT_RESUME, UNTRUSTED_CERTIFICATE] = [22, 33, 60];
 
 /** The server answered, but does not deliver the file. */
-export class NotServed extends Failure {}
+class NotServed extends Failure {}
 
 /** Downloads to a file, and continues after the bytes that the file already has. */
 async function download(url: string, path: string): Promise<void> {
@@ -38,7 +42,7 @@ async function download(url: string, path: string): Promise<void> {
     // The URL can contain a password.
     ...["--config", file(`url = ${JSON.stringify(url)}\n`)],
   ];
-  const { status, stdout, stderr } = await attempt("curl", args, { seconds: DOWNLOAD_SECONDS }).catch((error: Error) => {
+  const { status, stdout, stderr } = await tryProcess("curl", args, { seconds: DOWNLOAD_SECONDS }).catch((error: Error) => {
     throw error instanceof TimedOut
       ? new Failure(`cannot download ${withoutLogin(url)}: ${error.what}`, "run the command again, or set the address of a copy")
       : error;
@@ -61,7 +65,7 @@ async function download(url: string, path: string): Promise<void> {
 }
 
 /** Downloads a file, or completes an interrupted download. After a checksum mismatch, it removes the file and throws an error. */
-export async function downloadVerified(remote: RemoteFile, path: string): Promise<void> {
+async function downloadVerified(remote: RemoteFile, path: string): Promise<void> {
   if (existsSync(path)) {
     if (await hasChecksum(path, remote.checksum)) {
       return;
@@ -75,6 +79,12 @@ export async function downloadVerified(remote: RemoteFile, path: string): Promis
   }
   await download(remote.url, path);
   await verifyChecksum(remote, path);
+}
+
+/** Like `downloadVerified()`, and prints the size so far. */
+export function downloadWithProgress(remote: RemoteFile, path: string): Promise<void> {
+  const size = () => `: ${Math.round((statSync(path, { throwIfNoEntry: false })?.size ?? 0) / 2 ** 20)} MiB`;
+  return withProgress(`downloading ${fileNameOf(remote.url)}`, PROGRESS_SECONDS, size, () => downloadVerified(remote, path));
 }
 
 export async function verifyChecksum(

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { SigningKey } from "../../machine/machine-fragment";
 import { withoutLogin } from "../../mirror/software-list";
 import { Failure } from "../failure";
-import { Arguments, attempt, LOCAL_SECONDS, withFolder } from "../subprocess/subprocess";
+import { Arguments, LOCAL_SECONDS, tryProcess, withFolder } from "../subprocess/subprocess";
 import { fetchBytes } from "./download";
 
 /** A primary key or a subkey. */
@@ -130,8 +130,8 @@ function gpg(keys: Buffer, args: Arguments): Promise<{ status: string[][]; outpu
   return withFolder(async (home) => {
     const options = ["--homedir", home, "--batch", "--no-autostart", "--trust-model", "always"];
     const log = join(home, "status");
-    await attempt("gpg", (file) => [...options, "--import", file(keys)], { seconds: LOCAL_SECONDS });
-    const { stdout } = await attempt("gpg", (file) => [...options, "--status-file", log, ...args(file)], {
+    await tryProcess("gpg", (file) => [...options, "--import", file(keys)], { seconds: LOCAL_SECONDS });
+    const { stdout } = await tryProcess("gpg", (file) => [...options, "--status-file", log, ...args(file)], {
       seconds: LOCAL_SECONDS,
     });
     const lines = existsSync(log) ? readFileSync(log, "utf8").split("\n") : [];

@@ -13,14 +13,14 @@ export class Bucket {
     const [, , bucket, ...folders] = this.location.split("/");
     const prefix = folders.map((folder) => `${folder}/`).join("");
     const args = ["s3api", "list-objects-v2", "--bucket", bucket, `--prefix=${prefix}`, "--query", "Contents[].Key"];
-    const keys = parseAwsOutput<string[] | null>((await this.aws.run(() => args)) || "null", args);
+    const keys = parseAwsOutput<string[] | null>((await this.aws.output(() => args)) || "null", args);
     return new Set(keys?.map((key) => `s3://${bucket}/${key}`));
   }
 
   /** Uploads a folder with the layout of the bucket. */
   public async upload(folder: string): Promise<void> {
     const progress = process.stderr.isTTY ? [] : ["--no-progress"];
-    await this.aws.run(() => ["s3", "cp", "--recursive", ...progress, folder, `${this.location}/`], {
+    await this.aws.output(() => ["s3", "cp", "--recursive", ...progress, folder, `${this.location}/`], {
       showsProgress: true,
       seconds: TRANSFER_SECONDS,
     });
@@ -30,6 +30,6 @@ export class Bucket {
   public async download(files: readonly LockedFile[], folder: string): Promise<void> {
     const filters = files.flatMap((file) => ["--include", objectUrl("", file).slice(1)]);
     const args = ["s3", "cp", "--recursive", "--only-show-errors", `${this.location}/`, folder, "--exclude", "*", ...filters];
-    await this.aws.run(() => args, { seconds: TRANSFER_SECONDS });
+    await this.aws.output(() => args, { seconds: TRANSFER_SECONDS });
   }
 }

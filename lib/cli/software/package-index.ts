@@ -3,7 +3,7 @@ import { gunzip } from "node:zlib";
 import { Package } from "../../machine/machine-fragment";
 import { withoutLogin } from "../../mirror/software-list";
 import { Failure } from "../failure";
-import { attempt, LOCAL_SECONDS } from "../subprocess/subprocess";
+import { LOCAL_SECONDS, tryProcess } from "../subprocess/subprocess";
 import { fetchBytes, RemoteFile } from "./download";
 import { Signature } from "./keyring";
 import { Comparison } from "./versions";
@@ -43,7 +43,7 @@ export async function fetchIndex({ url, checksum }: RemoteFile): Promise<string>
     throw new Failure(`cannot decompress ${withoutLogin(url)}: ${reason}`, "ask the repository's owner to repair it");
   };
   if (Object.hasOwn(DECOMPRESSORS, suffix)) {
-    const { status, stdout, stderr } = await attempt(DECOMPRESSORS[suffix], (file) => ["-dc", file(bytes)], {
+    const { status, stdout, stderr } = await tryProcess(DECOMPRESSORS[suffix], (file) => ["-dc", file(bytes)], {
       seconds: LOCAL_SECONDS,
     });
     return status === 0 ? stdout.toString() : corrupt(stderr);

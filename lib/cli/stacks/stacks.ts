@@ -3,6 +3,7 @@ import { join } from "node:path";
 import { REJECTED_STACKS } from "../../mirror/rejected-stacks";
 import type { SecretList } from "../../nodes/aws/secret-list";
 import type { BuildLocal, ManifestLocal } from "../../nodes/manifest";
+import { getOrCreate } from "../collections";
 import { Failure } from "../failure";
 
 /** Settings of the AWS provider that choose the account and the region. */
@@ -80,7 +81,7 @@ function withOptions(all: readonly Part[], { account, provider }: Omit<StackOpti
   });
 }
 
-/** The value of a provider's setting, unless only Terraform knows it. */
+/** The value of a provider's setting, unless it is known only after apply. */
 export function literal(value: string | undefined): string | undefined {
   return value?.includes("${") === true ? undefined : value;
 }
@@ -108,8 +109,7 @@ function partReader(folder: string): (names: readonly string[]) => Part[] {
     }));
   };
   const known = new Map<string, Part[]>();
-  return (names) =>
-    (names.length === 0 ? all : names).flatMap((name) => known.set(name, known.get(name) ?? read(name)).get(name) ?? []);
+  return (names) => (names.length === 0 ? all : names).flatMap((name) => getOrCreate(known, name, () => read(name)));
 }
 
 /** Groups the locals that describe machines by the alias of the machines' provider. Each group also gets all other locals. */

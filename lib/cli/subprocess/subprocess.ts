@@ -1,9 +1,8 @@
-import { spawn } from "node:child_process";
+import { ChildProcess, spawn, SpawnOptions } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { Readable } from "node:stream";
 import { Failure } from "../failure";
 import { signalAll, withDescendants } from "./process-tree";
 
@@ -58,7 +57,7 @@ export async function withFolder<Result>(action: (folder: string) => Promise<Res
 export type Arguments = (file: (content: string | Buffer) => string) => readonly string[];
 
 /** Writes the files of the arguments into a private folder. */
-export function argumentsIn(folder: string, args: Arguments): readonly string[] {
+function argumentsIn(folder: string, args: Arguments): readonly string[] {
   let count = 0;
   return args((content) => {
     const path = join(folder, String(count++));
@@ -67,7 +66,7 @@ export function argumentsIn(folder: string, args: Arguments): readonly string[] 
   });
 }
 
-export interface Outcome {
+export interface ProcessResult {
   readonly status: number | null;
   readonly stdout: Buffer;
   readonly stderr: string;
@@ -81,7 +80,7 @@ const HOW_TO_INSTALL: Readonly<Record<string, string>> = {
   terraform: "install Terraform or OpenTofu, or set TERRAFORM_BINARY_NAME",
 };
 
-export interface RunOptions {
+export interface ProcessOptions {
   /** Whether the program's output goes to the user. */
   readonly showsProgress?: boolean;
   /** Its standard input. */
@@ -118,61 +117,71 @@ export function startFailure(program: string, error: unknown): unknown {
   return isMissing ? new Failure(`${program} is not in the PATH`, HOW_TO_INSTALL[program] ?? "install it") : error;
 }
 
-/** Runs a program that can fail. At the time limit, it ends the program and its children, even if they ignore signals, and throws `TimedOut`. */
-export function attempt(program: string, args: Arguments, options: RunOptions = {}): Promise<Outcome> {
-  const { showsProgress = false, input, cwd, env, seconds = DEFAULT_SECONDS } = options;
+/** Starts a program, and returns its exit status when it has ended. `env` has additional variables. */
+export function superviseProcess(
+  program: string,
+  args: Arguments,
+  options: SpawnOptions,
+  onStart: (child: ChildProcess) => void,
+): Promise<number | null> {
   return withFolder(async (folder) => {
-    // In its own process group, the AWS CLI would lose the terminal on which it asks for an MFA code.
-    const child = spawn(program, argumentsIn(folder, args), { env: { ...process.env, ...env }, cwd });
-    let family = child.pid === undefined ? [] : [child.pid];
-    family.forEach((id) => {
-      running.add(id);
-      child.once("exit", () => running.delete(id));
-    });
-    const [stdout, stderr] = [chunksOf(child.stdout), chunksOf(child.stderr)];
-    const kill = () => signalAll(withDescendants(family.splice(0)), "SIGKILL");
-    let isLate = false;
-    let timer = setTimeout(() => {
-      isLate = true;
-      // Children can be found only while their parent runs.
-      family = withDescendants(family.filter((id) => running.has(id)));
-      signalAll(family, "SIGTERM");
-      timer = setTimeout(() => {
-        kill();
-        // A daemon that the program has started can keep the pipes open.
-        child.stdio.forEach((pipe) => pipe?.destroy());
-      }, SECONDS_TO_STOP * 1000);
-    }, seconds * 1000);
-    // A program can exit before it reads its input.
-    child.stdin.on("error", () => undefined).end(input);
-    if (showsProgress) {
-      child.stdout.on("data", (data) => process.stderr.write(data));
-    }
-    const [status] = await once(child, "close")
-      .catch((error) => Promise.reject(startFailure(program, error)))
-      .finally(() => clearTimeout(timer));
-    const errors = Buffer.concat(stderr).toString().trim();
-    if (isLate) {
-      kill();
-      throw new TimedOut(program, seconds, errors);
-    }
-    return { status, stdout: Buffer.concat(stdout), stderr: errors };
+    const child = spawn(program, argumentsIn(folder, args), { ...options, env: { ...process.env, ...options.env } });
+    onStart(child);
+    const [status] = await once(child, "close").catch((error) => Promise.reject(startFailure(program, error)));
+    return status;
   });
 }
 
-/** The list grows until the stream closes. */
-function chunksOf(stream: Readable): Buffer[] {
-  const chunks: Buffer[] = [];
-  stream.on("data", (chunk) => chunks.push(chunk));
-  return chunks;
+/** Runs a program that can fail. At the time limit, it ends the program and its children, even if they ignore signals, and throws `TimedOut`. */
+export async function tryProcess(program: string, args: Arguments, options: ProcessOptions = {}): Promise<ProcessResult> {
+  const { showsProgress = false, input, cwd, env, seconds = DEFAULT_SECONDS } = options;
+  const [stdout, stderr]: Buffer[][] = [[], []];
+  let family: number[] = [];
+  let timer: NodeJS.Timeout | undefined;
+  let isLate = false;
+  const kill = () => signalAll(withDescendants(family.splice(0)), "SIGKILL");
+  const stop = (child: ChildProcess) => {
+    isLate = true;
+    // Children can be found only while their parent runs.
+    family = withDescendants(family.filter((id) => running.has(id)));
+    signalAll(family, "SIGTERM");
+    timer = setTimeout(() => {
+      kill();
+      // A daemon that the program has started can keep the pipes open.
+      child.stdio.forEach((pipe) => pipe?.destroy());
+    }, SECONDS_TO_STOP * 1000);
+  };
+  // In its own process group, the AWS CLI would lose the terminal on which it asks for an MFA code.
+  const status = await superviseProcess(program, args, { env, cwd }, (child) => {
+    const { pid } = child;
+    if (pid !== undefined) {
+      family = [pid];
+      running.add(pid);
+      child.once("exit", () => running.delete(pid));
+    }
+    timer = setTimeout(() => stop(child), seconds * 1000);
+    child.stdout?.on("data", (data) => stdout.push(data));
+    child.stderr?.on("data", (data) => stderr.push(data));
+    // A program can exit before it reads its input.
+    child.stdin?.on("error", () => undefined).end(input);
+    if (showsProgress) {
+      child.stdout?.on("data", (data) => process.stderr.write(data));
+    }
+  }).finally(() => clearTimeout(timer));
+  const errors = Buffer.concat(stderr).toString().trim();
+  if (isLate) {
+    kill();
+    throw new TimedOut(program, seconds, errors);
+  }
+  return { status, stdout: Buffer.concat(stdout), stderr: errors };
 }
 
 /** The time limit of programs that only compute, such as openssl and gpg. */
 export const LOCAL_SECONDS = 120;
 
 /** Runs a program that needs no network and must succeed. Returns its output. */
-export async function run(program: string, args: Arguments): Promise<string> {
-  const { status, stdout, stderr } = await attempt(program, args, { seconds: LOCAL_SECONDS });
+export async function outputOf(program: string, args: Arguments): Promise<string> {
+  const { status, stdout, stderr } = await tryProcess(program, args, { seconds: LOCAL_SECONDS });
   if (status !== 0) {
     throw new Error(`${program} failed: ${stderr}`);
   }

@@ -16,7 +16,7 @@ export async function findMachine(cluster: Cluster, name: string): Promise<Clust
   if (found.length === 1) {
     return found[0];
   }
-  // It has the errors for unknown and ambiguous names.
+  // This throws the errors for unknown and ambiguous names.
   machinesNamed(
     [...new Set([...cluster.machines, ...found])],
     [name],

@@ -12,9 +12,6 @@ export interface Agent {
   readonly pid: string;
 }
 
-/** The flags and the description of the option with which the commands for applications choose a cluster. */
-export const STACK_OPTION = ["--stack <name>", "a stack with machines of the cluster, if the app has several clusters"] as const;
-
 function masterCheck({ machines }: Pick<Nodes, "machines">): MesosMasterHealth | undefined {
   return machines.flatMap(({ checks }) => checks).find((check): check is MesosMasterHealth => check.kind === "mesos-master");
 }
@@ -79,8 +76,8 @@ export class Mesos {
 
   /** The running tasks that match, and the ended ones that the leader remembers, in the order of their last updates. */
   public async tasks(pattern: string): Promise<Task[]> {
-    const response = await this.askLeader("/api/v1", { ...jsonCall("POST", { type: "GET_TASKS" }), tasks: pattern });
-    const tasks = documentOf<TaskJson[]>("Mesos", await answerOf(response)).map((json) => new Task(json));
+    const call = { ...jsonCall("POST", { type: "GET_TASKS" }), tasks: pattern };
+    const tasks = (await this.read<TaskJson[]>("/api/v1", call)).map((json) => new Task(json));
     const frameworks = new Set(tasks.flatMap((task) => (task.hasEnded ? [] : task.frameworkId)));
     if (frameworks.size > 1) {
       throw new Failure(`${frameworks.size} frameworks run tasks with this ID`, "give them different IDs, or use the command ui");
@@ -94,16 +91,15 @@ export class Mesos {
     if (user !== undefined) {
       return user;
     }
-    const response = await this.askLeader("/api/v1", jsonCall("POST", { type: "GET_FRAMEWORKS" }));
-    const { frameworks = [] } = documentOf<{ get_frameworks: Frameworks }>("Mesos", await answerOf(response)).get_frameworks;
-    return frameworks.find(({ framework_info: info }) => info.id.value === frameworkId)?.framework_info.user;
+    const answer = await this.read<{ get_frameworks: Frameworks }>("/api/v1", jsonCall("POST", { type: "GET_FRAMEWORKS" }));
+    return answer.get_frameworks.frameworks?.find(({ framework_info: info }) => info.id.value === frameworkId)?.framework_info
+      .user;
   }
 
   /** The registered agents, or only the one with this ID. */
   public async listAgents(id?: string): Promise<Agent[]> {
     const query = id === undefined ? "" : `?slave_id=${encodeURIComponent(id)}`;
-    const response = await this.askLeader(`/slaves${query}`, jsonCall("GET"));
-    const { slaves } = documentOf<{ slaves: Agent[] }>("Mesos", await answerOf(response));
+    const { slaves } = await this.read<{ slaves: Agent[] }>(`/slaves${query}`, jsonCall("GET"));
     return slaves.map(({ id, hostname, pid }) => ({ id, hostname, pid }));
   }
 
@@ -120,6 +116,10 @@ export class Mesos {
 
   public askAgent(agent: Agent, path: string, call: HttpCall): Promise<RelayResponse> {
     return this.masters.sendTo(`${this.scheme}://${addressOf(agent)}`, path, call, this.agentClient);
+  }
+
+  private async read<Document>(path: string, call: HttpCall): Promise<Document> {
+    return documentOf("Mesos", await answerOf(await this.askLeader(path, call)));
   }
 
   private async findLeader(): Promise<string> {

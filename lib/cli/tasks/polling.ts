@@ -41,11 +41,11 @@ export class TaskList {
 }
 
 /** Prints each problem of a loop once, until the subject has recovered. */
-export class Troubles {
+export class ErrorLog {
   private readonly last = new Map<string, string>();
 
   /** Returns `undefined` if the action fails. */
-  public async tolerate<Result>(subject: string, action: () => Promise<Result>): Promise<Result | undefined> {
+  public async catchAndPrintOnce<Result>(subject: string, action: () => Promise<Result>): Promise<Result | undefined> {
     try {
       const result = await action();
       this.last.delete(subject);

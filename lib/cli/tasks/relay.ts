@@ -4,10 +4,12 @@ import { createInterface } from "node:readline";
 import { PassThrough, Readable } from "node:stream";
 import { pythonProgram } from "../../core/program";
 import { ClusterMachine } from "../cluster/cluster-machine";
+import { asRoot } from "../cluster/as-root";
 import { accessOf, reasonsIn, runProgram } from "../cluster/remote";
 import { signalAll } from "../subprocess/process-tree";
+import { superviseProcess } from "../subprocess/subprocess";
 import { namedIfSlow } from "../terminal/progress";
-import { asRoot, managedSession, pythonWords, requireSessionPlugin, runSession, Session, sshSession } from "./session";
+import { managedSession, pythonWords, requireSessionPlugin, Session, sshSession } from "./session";
 
 const RELAY = "cli.relay.relay";
 const PING_SECONDS = 10;
@@ -82,7 +84,7 @@ export class Relay {
 
   private constructor(
     public readonly machine: ClusterMachine,
-    session: Session,
+    { program, args, env }: Session,
     key: string,
     private readonly onReady: () => void,
   ) {
@@ -90,7 +92,7 @@ export class Relay {
     const onExit = () => this.hangUp();
     process.on("exit", onExit);
     // In its own process group, the session survives Ctrl-C, so the command can still clean up.
-    this.ended = runSession(session, { detached: true }, (child) => this.attach(child, key))
+    this.ended = superviseProcess(program, args, { env, detached: true }, (child) => this.attach(child, key))
       .then(() => new Error(`${machine.hostname}: ${reasonsIn(this.stderr).join("; ") || "the connection ended"}`))
       .catch((error: Error) => error)
       .then((error) => {
@@ -178,7 +180,7 @@ export class Relay {
 async function sessionWith(machine: ClusterMachine): Promise<{ session: Session; key: string }> {
   const { ssh } = accessOf(machine);
   if (ssh !== undefined) {
-    return { session: await sshSession(machine, ssh, ["-T", "machine", asRoot(pythonWords(machine, RELAY))]), key: "" };
+    return { session: await sshSession(machine, ssh, asRoot(pythonWords(machine, RELAY))), key: "" };
   }
   await requireSessionPlugin();
   const key = randomBytes(32).toString("hex");

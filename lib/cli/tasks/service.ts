@@ -64,9 +64,9 @@ export class Service {
     return answerOf(await this.send(path, { ...jsonCall(method, document), undo }));
   }
 
-  /** Returns `undefined` for HTTP 404. */
-  public async get<Document>(path: string): Promise<Document | undefined> {
-    const answer = await this.call("GET", path);
+  /** Returns the document of a successful response, or `undefined` for HTTP 404. */
+  public async callIfPresent<Document>(method: string, path: string): Promise<Document | undefined> {
+    const answer = await this.call(method, path);
     return answer.status === 404 ? undefined : documentOf<Document>(this.name, answer);
   }
 }

@@ -3,9 +3,9 @@ import { answerOf, documentOf } from "./service";
 import { Task } from "./task";
 import { LineSplitter, MAX_LINE } from "./line-splitter";
 
-export const STREAMS = ["stdout", "stderr"] as const;
+const STREAMS = ["stdout", "stderr"] as const;
 
-export type Stream = (typeof STREAMS)[number];
+type Stream = (typeof STREAMS)[number];
 
 /** Agents return at most 16 pages. */
 const READ_BYTES = 65_536;

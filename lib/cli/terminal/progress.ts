@@ -1,19 +1,19 @@
 import { shortList } from "../cluster/names";
 import { printError } from "./output";
 
-const INTERVAL_MILLISECONDS = 5000;
-
 /** The number of running actions that print their own progress. */
 let reporting = 0;
 
-/** Prints the name of an action, and its size so far while it runs. Whole lines work in terminals and in logs. */
+/** Prints what a command does, and repeats it with a detail until the action ends. Whole lines work in terminals and in logs. */
 export async function withProgress<Result>(
-  name: string,
-  bytes: () => number | undefined,
+  text: string,
+  intervalSeconds: number,
+  detail: (seconds: number) => string,
   action: () => Promise<Result>,
 ): Promise<Result> {
-  printError(name);
-  const timer = setInterval(() => printError(`${name}: ${Math.round((bytes() ?? 0) / 2 ** 20)} MiB`), INTERVAL_MILLISECONDS);
+  printError(text);
+  let seconds = 0;
+  const timer = setInterval(() => printError(text + detail((seconds += intervalSeconds))), intervalSeconds * 1000);
   reporting++;
   try {
     return await action();
@@ -25,18 +25,9 @@ export async function withProgress<Result>(
 
 const REMINDER_SECONDS = 30;
 
-/** Prints what a command does, and repeats it with the elapsed time until the action ends. */
-export async function withReminders<Result>(text: string, action: () => Promise<Result>): Promise<Result> {
-  printError(text);
-  let seconds = 0;
-  const timer = setInterval(() => printError(`${text} (${(seconds += REMINDER_SECONDS)} s)`), REMINDER_SECONDS * 1000);
-  reporting++;
-  try {
-    return await action();
-  } finally {
-    reporting--;
-    clearInterval(timer);
-  }
+/** The progress is the elapsed time. */
+export function withReminders<Result>(text: string, action: () => Promise<Result>): Promise<Result> {
+  return withProgress(text, REMINDER_SECONDS, (seconds) => ` (${seconds} s)`, action);
 }
 
 const QUIET_SECONDS = 10;

@@ -1,6 +1,6 @@
 import { dangersOf } from "../../../lib/cli/commands/adopt/dangers";
-import { Daemon, DaemonKind, NamedFile, Survey } from "../../../lib/cli/commands/adopt/survey";
-import { madeUpDaemon, madeUpMachine, madeUpSurvey } from "../../support/adopt/made-up-survey";
+import { Daemon, DaemonKind, Inventory, NamedFile } from "../../../lib/cli/commands/adopt/inventory";
+import { madeUpDaemon, madeUpInventory, madeUpMachine } from "../../support/adopt/made-up-inventory";
 
 const ZK = "zk://mesos:(secret 1)@10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181";
 const server = (id: number) => ({ [`server.${id}`]: `10.0.0.${id}:2888:3888` });
@@ -26,7 +26,7 @@ interface Change extends Partial<Omit<Daemon, "settings">> {
   readonly everywhere?: boolean;
 }
 
-function cluster(change?: Change, size = 3, more: Partial<Survey> = {}): Survey {
+function cluster(change?: Change, size = 3, more: Partial<Inventory> = {}): Inventory {
   const machines = Array.from({ length: size }, (_, index) => {
     const daemons = (Object.keys(SOUND) as DaemonKind[]).map((kind) => {
       const {
@@ -43,10 +43,10 @@ function cluster(change?: Change, size = 3, more: Partial<Survey> = {}): Survey 
       daemons.filter(({ kind }) => index < 3 || kind === "master"),
     );
   });
-  return madeUpSurvey(machines, more);
+  return madeUpInventory(machines, more);
 }
 
-const titlesOf = (survey: Survey) => dangersOf(survey).map(({ severity, title }) => `${severity} ${title}`);
+const titlesOf = (inventory: Inventory) => dangersOf(inventory).map(({ severity, title }) => `${severity} ${title}`);
 const masters = (settings: Record<string, string>): Change => ({ kind: "master", settings, everywhere: true });
 const acls = (actions: object) => masters({ acls: JSON.stringify({ permissive: false, ...actions }) });
 const file = (more: Partial<NamedFile>): NamedFile[] => [{ path: "/file", type: "file", isSecret: false, ...more }];
@@ -177,7 +177,7 @@ test("tells standalone servers behind one URL from a server that nothing uses", 
     "high A ZooKeeper URL lists servers that do not form one ensemble.",
   ]);
   const stray = madeUpMachine(9, [madeUpDaemon("zookeeper", { dataDir: "/tmp/zookeeper" })]);
-  expect(dangersOf(madeUpSurvey([...cluster().machines, stray]))).toMatchObject([{ severity: "low", machines: ["node-9"] }]);
+  expect(dangersOf(madeUpInventory([...cluster().machines, stray]))).toMatchObject([{ severity: "low", machines: ["node-9"] }]);
 });
 
 test("finds what the next boot or restart would start", () => {
@@ -186,7 +186,7 @@ test("finds what the next boot or restart would start", () => {
     packages: [{ name: "mesos", version: "1.12.0-2.0.1" }],
     idleUnits: [{ ...unit(""), kind: "master" as const }],
   };
-  expect(titlesOf(madeUpSurvey([...cluster().machines, machine]))).toEqual([
+  expect(titlesOf(madeUpInventory([...cluster().machines, machine]))).toEqual([
     "high The agent runs version 1.11.0, but the package mesos has version 1.12.0-2.0.1.",
     "medium The service own does not run, but starts at the next boot.",
   ]);
@@ -201,7 +201,6 @@ test("names frameworks that a rolling update would harm", () => {
     user: "",
     isActive: true,
     checkpoint: false,
-    failoverTimeoutSeconds: 0,
   };
   const mesos = {
     leader: "",
@@ -220,7 +219,7 @@ test("names frameworks that a rolling update would harm", () => {
 test("names repositories that are offline or unsigned", () => {
   const repository = { file: "/list", url: "http://repos.mesosphere.io/ubuntu", isSigned: false };
   const machine = { ...madeUpMachine(9, []), packages: [{ name: "mesos", version: "1", repository }] };
-  expect(titlesOf(madeUpSurvey([machine]))).toEqual([
+  expect(titlesOf(madeUpInventory([machine]))).toEqual([
     "medium /list names Mesosphere's repository.",
     "low /list accepts unsigned packages from http://repos.mesosphere.io/ubuntu.",
   ]);

@@ -1,10 +1,10 @@
-import { surveyOf } from "../../../lib/cli/commands/adopt/reading/assemble";
+import { inventoryOf } from "../../../lib/cli/commands/adopt/reading/assemble";
 import { NotRead } from "../../../lib/cli/commands/adopt/reading/connection";
 import { discover } from "../../../lib/cli/commands/adopt/reading/discovery";
 import { DaemonReport, Peer, Visit } from "../../../lib/cli/commands/adopt/reading/machine-report";
 import { missingParts, summaryOf } from "../../../lib/cli/commands/adopt/reading/summary";
-import { DaemonKind } from "../../../lib/cli/commands/adopt/survey";
-import { madeUpDaemon, madeUpMachine } from "../../support/adopt/made-up-survey";
+import { DaemonKind } from "../../../lib/cli/commands/adopt/inventory";
+import { madeUpDaemon, madeUpMachine } from "../../support/adopt/made-up-inventory";
 
 const peer = (kind: DaemonKind, number: number): Peer => ({ kind, name: `node-${number}`, address: `10.0.0.${number}` });
 
@@ -75,38 +75,38 @@ async function read(first: string, machines = cluster(), refuse?: (host: string)
     }
     return visit;
   };
-  const survey = surveyOf(await discover(first, visitor, () => undefined));
-  return { survey, hosts, mostOpen };
+  const inventory = inventoryOf(await discover(first, visitor, () => undefined));
+  return { inventory, hosts, mostOpen };
 }
 
 test("finds the whole cluster from an agent, with one connection for each machine, and many at once", async () => {
-  const { survey, hosts, mostOpen } = await read("10.0.0.150");
-  expect(summaryOf(survey)).toBe(
+  const { inventory, hosts, mostOpen } = await read("10.0.0.150");
+  expect(summaryOf(inventory)).toBe(
     "Read 103 machines: 2 ZooKeeper members, 2 masters, 100 agents, 1 Marathon instance, 1 application.",
   );
-  expect(survey.machines.slice(0, 5).map(({ address }) => address)).toEqual(
+  expect(inventory.machines.slice(0, 5).map(({ address }) => address)).toEqual(
     [150, 1, 2, 3, 100].map((number) => `10.0.0.${number}`),
   );
-  expect([hosts.length, mostOpen, missingParts(survey)]).toEqual([103, 32, []]);
+  expect([hosts.length, mostOpen, missingParts(inventory)]).toEqual([103, 32, []]);
 });
 
 test("switches to names if only these have known host keys", async () => {
   const refuse = (host: string) => (/^10\.0\.0\.(?!1$)/.test(host) ? new NotRead("unknown key", "add it", true) : undefined);
-  const { survey, hosts } = await read("10.0.0.1", cluster(), refuse);
-  expect([survey.machines.length, hosts.length]).toEqual([103, 104]);
+  const { inventory, hosts } = await read("10.0.0.1", cluster(), refuse);
+  expect([inventory.machines.length, hosts.length]).toEqual([103, 104]);
 });
 
 test("names every machine that it cannot reach, and every daemon that does not run", async () => {
   const machines = cluster().set(107, visitOf(107, []));
   AGENTS.slice(0, 7).forEach((number) => machines.delete(number));
-  const { survey } = await read("node-1", machines);
-  expect(survey.unreachable[0]).toEqual({
+  const { inventory } = await read("node-1", machines);
+  expect(inventory.unreachable[0]).toEqual({
     host: "node-100 (10.0.0.100)",
     expected: ["agent", "marathon"],
     reason: "it is off",
     fix: "start it",
   });
-  expect(missingParts(survey)).toEqual([
+  expect(missingParts(inventory)).toEqual([
     `  ${AGENTS.slice(0, 7)
       .map((number) => `node-${number} (10.0.0.${number})`)
       .join(", ")}: not reached: it is off; start it`,
@@ -115,24 +115,24 @@ test("names every machine that it cannot reach, and every daemon that does not r
 });
 
 test("does not avoid a changed host key by using a different name", async () => {
-  const { survey, hosts } = await read("10.0.0.1", cluster(), (host) =>
+  const { inventory, hosts } = await read("10.0.0.1", cluster(), (host) =>
     host === "10.0.0.3" ? new NotRead("changed key", "") : undefined,
   );
-  expect(survey.unreachable).toMatchObject([{ reason: "changed key" }]);
+  expect(inventory.unreachable).toMatchObject([{ reason: "changed key" }]);
   expect(hosts).not.toContain("node-3");
 });
 
 test("does not take a machine that only has the same name", async () => {
   const machines = cluster().set(3, visitOf(77, []));
-  const { survey } = await read("node-1", machines, (host) =>
+  const { inventory } = await read("node-1", machines, (host) =>
     host === "10.0.0.3" ? new NotRead("it is off", "", true) : undefined,
   );
-  expect(survey.unreachable).toMatchObject([{ reason: "node-3 is a machine without the address 10.0.0.3" }]);
+  expect(inventory.unreachable).toMatchObject([{ reason: "node-3 is a machine without the address 10.0.0.3" }]);
 });
 
 test("says that the agents are unknown without a leader", async () => {
   const machines = cluster().set(2, visitOf(2, [daemon("zookeeper", []), daemon("master", [])]));
-  expect(missingParts((await read("node-1", machines)).survey)).toEqual([
+  expect(missingParts((await read("node-1", machines)).inventory)).toEqual([
     expect.stringContaining("cluster: no leading master answered"),
   ]);
 });
@@ -143,7 +143,7 @@ test("notices a stopped master by the quorum", async () => {
     1,
     visitOf(1, [daemon("zookeeper", []), daemon("master", MASTERS, { settings, isStartKnown: false })]),
   );
-  expect(missingParts((await read("node-1", machines)).survey)).toEqual([
+  expect(missingParts((await read("node-1", machines)).inventory)).toEqual([
     expect.stringContaining("a quorum of 2 is for 3 masters, but the cluster shows 2"),
   ]);
 });
@@ -155,7 +155,7 @@ test("joins the instances of one Marathon, even if one does not answer, and keep
   const visits = [marathon("A"), { apiFailure: "no answer" }, marathon("A"), marathon("B")].map((more, index) =>
     visitOf(index + 1, [daemon("marathon", [], more)]),
   );
-  const { marathons, gaps } = surveyOf({ visits, leads: [], unreachable: [] });
+  const { marathons, gaps } = inventoryOf({ visits, leads: [], unreachable: [] });
   expect(marathons.map(({ frameworkId, machines }) => [frameworkId, machines.length])).toEqual([
     ["A", 3],
     ["B", 1],

@@ -1,8 +1,8 @@
 import { readdirSync, rmSync, statSync } from "fs";
 import { join } from "path";
-import { surveyOf } from "../../../lib/cli/commands/adopt/reading/assemble";
+import { inventoryOf } from "../../../lib/cli/commands/adopt/reading/assemble";
 import { MachineReport } from "../../../lib/cli/commands/adopt/reading/machine-report";
-import { Daemon, DaemonKind, Survey } from "../../../lib/cli/commands/adopt/survey";
+import { Daemon, DaemonKind, Inventory } from "../../../lib/cli/commands/adopt/inventory";
 import { ACLS, madeUpCluster, SECRET, VOLUME } from "../../support/adopt/made-up-cluster";
 import { MadeUpMachine, reportsOf } from "../../support/adopt/made-up-machine";
 import { MadeUpServers } from "../../support/adopt/made-up-servers";
@@ -27,10 +27,10 @@ afterAll(() => servers.close());
 describe.each(PYTHONS)("with %s, the reading", (python) => {
   let before: unknown;
   let reports: MachineReport[];
-  let survey: Survey;
+  let inventory: Inventory;
   const daemon = (hostname: string, kind: DaemonKind) =>
-    survey.machines.find((each) => each.hostname === hostname)?.daemons.find((each) => each.kind === kind) as Daemon;
-  const notes = (hostname: string, list = survey.notUnderstood) =>
+    inventory.machines.find((each) => each.hostname === hostname)?.daemons.find((each) => each.kind === kind) as Daemon;
+  const notes = (hostname: string, list = inventory.notUnderstood) =>
     list.filter((note) => note.machine === hostname).map(({ text }) => text);
   const marker = expect.stringMatching(/^\(secret \d+\)$/);
 
@@ -41,7 +41,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
       report,
       ssh: { user: "root", host: report.hostname, port: 22, hostKeys: report.hostKeys },
     }));
-    survey = surveyOf({ visits, leads: [], unreachable: [] });
+    inventory = inventoryOf({ visits, leads: [], unreachable: [] });
   });
 
   test("writes no file, and only reads from APIs and from ZooKeeper", () => {
@@ -51,7 +51,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
 
   test("sends no password, and numbers equal passwords equally", () => {
     expect(JSON.stringify(reports)).not.toMatch(new RegExp(`${SECRET}|PRIVATE KEY`));
-    expect(JSON.stringify(survey)).not.toMatch(/\(secret \w{24}/);
+    expect(JSON.stringify(inventory)).not.toMatch(/\(secret \w{24}/);
     const [agent, operator] =
       daemon("master", "master").files.find(({ namedBy }) => namedBy === "credentials")?.credentials?.entries ?? [];
     expect([agent, operator]).toEqual([
@@ -66,7 +66,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
 
   test("finds the daemons, but not their children, tasks, or containers", () => {
     expect(
-      survey.machines.map(({ address, daemons }) => [
+      inventory.machines.map(({ address, daemons }) => [
         address,
         ...daemons.map(({ kind, version, unit }) => `${kind} ${version} ${unit?.name}`),
       ]),
@@ -75,7 +75,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
       ["10.0.0.2", "agent 1.9.0 worker", "metronome 0.6.33 undefined"],
       ["10.0.0.3", "master 1.11.0 mesos-master", "marathon 1.4.13 marathon"],
     ]);
-    expect(survey.machines[0]).toMatchObject({
+    expect(inventory.machines[0]).toMatchObject({
       fqdn: "master.example.internal",
       system: { id: "ubuntu", version: "16.04", init: "systemd", memoryMiB: 4096, cpus: 2 },
       ssh: { hostKeys: ["ssh-ed25519 AAAAmaster"] },
@@ -84,10 +84,10 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
   });
 
   test("finds the repositories of apt and yum", () => {
-    expect(survey.machines[0].packages).toMatchObject([
+    expect(inventory.machines[0].packages).toMatchObject([
       { name: "mesos", repository: { file: "/etc/apt/sources.list.d/own.list", isSigned: false } },
     ]);
-    expect(survey.machines[1].packages).toEqual([
+    expect(inventory.machines[1].packages).toEqual([
       {
         name: "mesos",
         version: "1.9.0-2.0.1.el7",
@@ -182,20 +182,20 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
   });
 
   test("reads the leader's state over TLS, with the login that its ACLs allow", () => {
-    expect(survey.mesos).toMatchObject({
+    expect(inventory.mesos).toMatchObject({
       leader: "10.0.0.1",
       agents: [{ id: "S1", address: "10.0.0.2", port: 5051, reservations: [VOLUME] }],
       quotas: [{ role: "db", guarantees: {}, limits: { cpus: 4, gpus: 0 } }],
     });
-    expect(survey.mesos?.weights).toEqual({ db: 2 });
-    expect(survey.mesos?.frameworks.map(({ kind }) => kind)).toEqual(["marathon", undefined]);
+    expect(inventory.mesos?.weights).toEqual({ db: 2 });
+    expect(inventory.mesos?.frameworks.map(({ kind }) => kind)).toEqual(["marathon", undefined]);
   });
 
   test("keeps definitions as they are, without counters and passwords", () => {
-    expect(survey.marathons).toMatchObject([{ machines: ["10.0.0.1"], pods: [], deploying: ["/web/a"] }]);
-    expect(survey.marathons[0].applications).toEqual([{ id: "/web/a", user: null, env: { DB_PASSWORD: marker, NAME: "ü" } }]);
-    expect(survey.marathons[0].groups).toEqual([{ id: "/web" }, { id: "/web/inner" }]);
-    expect(survey.metronomes).toEqual([
+    expect(inventory.marathons).toMatchObject([{ machines: ["10.0.0.1"], pods: [], deploying: ["/web/a"] }]);
+    expect(inventory.marathons[0].applications).toEqual([{ id: "/web/a", user: null, env: { DB_PASSWORD: marker, NAME: "ü" } }]);
+    expect(inventory.marathons[0].groups).toEqual([{ id: "/web" }, { id: "/web/inner" }]);
+    expect(inventory.metronomes).toEqual([
       { machines: ["10.0.0.2"], jobs: [{ id: "backup", run: { env: { S3_SECRET: marker } }, schedules: [] }] },
     ]);
   });
@@ -209,7 +209,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
   });
 
   test("says what it could not read or understand", () => {
-    expect(survey.gaps.map(({ machine: name, text }) => `${name}: ${text}`)).toEqual([
+    expect(inventory.gaps.map(({ machine: name, text }) => `${name}: ${text}`)).toEqual([
       expect.stringMatching(/^master: the ACLs can hide some frameworks .*view_frameworks/),
       "standby: the agent runs in a container, which the library cannot take over",
       "standby: cannot read Marathon's applications: /v2/info refuses the logins on this machine (status 401)",

@@ -1,7 +1,7 @@
 import { mkdirSync, symlinkSync, writeFileSync } from "fs";
 import { basename, dirname, join, relative } from "path";
 import { flagTables, MachineReport, parseMachineReport } from "../../../lib/cli/commands/adopt/reading/machine-report";
-import { attempt } from "../../../lib/cli/subprocess/subprocess";
+import { tryProcess } from "../../../lib/cli/subprocess/subprocess";
 import { pythonProgram } from "../../../lib/core/program";
 import { ASCII_LOCALE, pythonPath } from "../pythons";
 
@@ -93,7 +93,10 @@ print("\\n".join(${expression}))
 `;
   const start = "import json, sys; exec(json.loads(sys.stdin.readline()))";
   const input = `${JSON.stringify(script)}\n${JSON.stringify(given)}\n`;
-  const { status, stdout, stderr } = await attempt(pythonPath(python), () => ["-B", "-c", start], { input, env: ASCII_LOCALE });
+  const { status, stdout, stderr } = await tryProcess(pythonPath(python), () => ["-B", "-c", start], {
+    input,
+    env: ASCII_LOCALE,
+  });
   expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
   return stdout.toString().trimEnd().split("\n");
 }

@@ -61,10 +61,10 @@ async function adopt(login: string, { out, sshConfig, acceptNewHostKeys }: Adopt
     throw new Failure(`--ssh-config must be a file, got ${sshConfig}`, "correct the path");
   }
   checkEmpty(out);
-  const survey = await readCluster(host, { user, sshConfig, acceptNewHostKeys });
-  const missing = missingParts(survey);
-  print([summaryOf(survey), ...missing].join("\n"));
-  if (!survey.machines.some(({ daemons }) => daemons.some(({ kind }) => kind === "master"))) {
+  const inventory = await readCluster(host, { user, sshConfig, acceptNewHostKeys });
+  const missing = missingParts(inventory);
+  print([summaryOf(inventory), ...missing].join("\n"));
+  if (!inventory.machines.some(({ daemons }) => daemons.some(({ kind }) => kind === "master"))) {
     throw new Failure(
       `found no running master from ${host}, and wrote no project`,
       missing.length > 0 ? "fix the problems above" : "name a machine that runs a master",
@@ -72,9 +72,9 @@ async function adopt(login: string, { out, sshConfig, acceptNewHostKeys }: Adopt
   }
   // The reading can have taken minutes.
   checkEmpty(out);
-  const dangers = dangersOf(survey);
+  const dangers = dangersOf(inventory);
   const blocking = dangers.filter(({ blocksApply }) => blocksApply);
-  const { summary, isSafe } = await withReminders("writing the project", () => writeProject(out, survey, dangers));
+  const { summary, isSafe } = await withReminders("writing the project", () => writeProject(out, inventory, dangers));
   print(summary);
   if (missing.length > 0) {
     print("The project is incomplete. Fix the problems above, and run the command again with an empty folder.");

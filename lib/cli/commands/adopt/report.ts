@@ -3,19 +3,18 @@ import { Danger } from "./dangers/danger";
 import { Statement } from "./project/code/program";
 import { NoteKind, Notes, someOf } from "./project/notes";
 import { counted } from "./reading/summary";
-import { Note, Survey } from "./survey";
+import { Inventory, Note } from "./inventory";
 
 export const REPORT = "REPORT.md";
 
 export interface Findings {
-  readonly survey: Survey;
+  readonly inventory: Inventory;
+  /** The worst come first. */
   readonly dangers: readonly Danger[];
   readonly notes: Notes;
   /** What the project manages. */
   readonly statements: readonly Statement[];
 }
-
-const SEVERITIES = ["high", "medium", "low"];
 
 const NEXT_STEPS = `\`\`\`sh
 npm install
@@ -31,10 +30,9 @@ You need Node.js 22.19 and Terraform 1.7, or later versions. With Node.js 20, ru
 first apply creates.`;
 
 /** The Markdown file that tells an operator what the project does, and what it does not. */
-export function report({ survey, dangers, notes, statements }: Findings): string {
+export function report({ inventory, dangers, notes, statements }: Findings): string {
   const notesOf = (kind: NoteKind) => notes.of(kind).map(({ subjects, text }) => item(subjects.join(", "), text));
-  const sorted = [...dangers].sort((a, b) => SEVERITIES.indexOf(a.severity) - SEVERITIES.indexOf(b.severity));
-  const ofSurvey = ({ machine, text }: Note) => item(machine ?? "the cluster", `${text}.`);
+  const ofInventory = ({ machine, text }: Note) => item(machine ?? "the cluster", `${text}.`);
   const sections: ReadonlyArray<readonly [title: string, introduction: string, items: readonly string[]]> = [
     [
       "Do this first",
@@ -45,7 +43,7 @@ export function report({ survey, dangers, notes, statements }: Findings): string
     [
       "Dangers",
       "The cluster has these risks today. They stay after the first apply, unless the next section lists a correction.",
-      sorted.map(({ severity, title, machines, why, fix }) => {
+      dangers.map(({ severity, title, machines, why, fix }) => {
         const where = machines.length === 0 ? "" : ` On ${machines.join(", ")}.`;
         return `- **${capitalized(severity)}:** ${markdown(`${title}${where} ${why} ${fix}`)}`;
       }),
@@ -65,19 +63,19 @@ export function report({ survey, dangers, notes, statements }: Findings): string
       "Not read",
       "The project lacks what the command could not read. Fix the causes, and adopt again.",
       [
-        ...survey.unreachable.map(({ host, expected, reason, fix }) =>
+        ...inventory.unreachable.map(({ host, expected, reason, fix }) =>
           item(`${host} (${expected.join(", ")})`, `${reason}; ${fix}.`),
         ),
-        ...survey.gaps.map(ofSurvey),
+        ...inventory.gaps.map(ofInventory),
       ],
     ],
     [
       "Not understood",
       "The project has nothing for these findings. Check whether the cluster needs them.",
-      survey.notUnderstood.map(ofSurvey),
+      inventory.notUnderstood.map(ofInventory),
     ],
   ];
-  const machines = survey.machines.map(({ hostname, address, system, daemons }) => {
+  const machines = inventory.machines.map(({ hostname, address, system, daemons }) => {
     const running = daemons.map(({ kind, version }) => `${kind} ${version ?? ""}`.trim()).join(", ");
     return `| ${[hostname, address, `${system.id} ${system.version}`, running].map((cell) => markdown(cell.replaceAll("`", "'"))).join(" | ")} |`;
   });
@@ -95,15 +93,15 @@ export function report({ survey, dangers, notes, statements }: Findings): string
 }
 
 /** A few lines for the terminal. */
-export function summary({ survey, dangers, notes, statements }: Findings): string {
+export function summary({ inventory, dangers, notes, statements }: Findings): string {
   const count = (kind: NoteKind) => notes.of(kind).reduce((sum, { subjects }) => sum + subjects.length, 0);
   const high = dangers.filter(({ severity }) => severity === "high");
   const counts = [
     counted(dangers.length, "danger"),
     `${counted(notes.of("change").length, "change")} of the first apply`,
     `${counted(count("leftOut"), "part")} left out`,
-    `${survey.unreachable.length + survey.gaps.length} not read`,
-    `${survey.notUnderstood.length} not understood`,
+    `${inventory.unreachable.length + inventory.gaps.length} not read`,
+    `${inventory.notUnderstood.length} not understood`,
   ];
   const first = [...new Set(notes.of("first").flatMap(({ subjects }) => subjects))];
   return [

@@ -1,4 +1,4 @@
-import { hasSecret } from "./survey";
+import { hasSecret } from "./inventory";
 
 /** A `zk://` URL. */
 export interface ZkUrl {

@@ -6,15 +6,13 @@ import { ParameterStore } from "../../secrets/parameter-store";
 import { manifestsOf } from "../../stacks/manifests";
 import { Stack } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
-import { failed, Finding, notTried, ok, Subject, Verdict, verdictOf } from "./findings";
-
-type Row = Subject & Verdict;
+import { failed, Finding, notTried, ok, Row, Verdict, verdictOf } from "./findings";
 
 /** A pool can lack thousands of generated parameters. */
 const NAMES_SHOWN = 3;
 
 /** Names the AWS account of a stack, and looks for the secrets that its machines read. It decrypts no secret. */
-export async function checkAccount(stack: Stack, aws: AwsCli): Promise<{ findings: Finding[]; location?: string }> {
+export async function checkAccountAndSecrets(stack: Stack, aws: AwsCli): Promise<{ findings: Finding[]; location?: string }> {
   const account =
     stack.provider === undefined
       ? notTried("the stack has no AWS provider")
@@ -24,9 +22,10 @@ export async function checkAccount(stack: Stack, aws: AwsCli): Promise<{ finding
   const store = new ParameterStore(aws);
   const rows: Row[] = [{ kind: "account", name: stack.name, ...account }];
 
-  const generated = parameterNames(secretsOf(stack.json));
+  const recipes = secretsOf(stack.json);
+  const generated = parameterNames(recipes);
   if (generated.length > 0) {
-    const verdict = await ifReachable(() => checkGenerated(store, secretsOf(stack.json)));
+    const verdict = await ifReachable(() => checkGenerated(store, recipes));
     rows.push({ kind: "secret", name: `generated parameters of ${stack.name}`, ...verdict });
   }
   const secrets = manifestsOf(stack).flatMap(({ secrets: listed, pool }) =>
@@ -40,11 +39,7 @@ export async function checkAccount(stack: Stack, aws: AwsCli): Promise<{ finding
       ? notTried("its name is known only after apply")
       : Object.values(stack.json.resource?.aws_ssm_parameter ?? {}).some((parameter) => parameter.name === name)
         ? notTried("the stack creates it")
-        : await ifReachable(() =>
-            kind === "parameter"
-              ? checkParameters(store, names, "create it with `aws ssm put-parameter --type SecureString`")
-              : checkSecret(aws, name),
-          );
+        : await ifReachable(() => (kind === "parameter" ? checkParameters(store, names) : checkSecret(aws, name)));
     return { kind: "secret", name, ...verdict };
   });
   return {
@@ -77,8 +72,8 @@ export async function checkGenerated(store: Pick<ParameterStore, "missing">, sec
   return parametersVerdict(names, required, `${restore}run \`mesos-constructs create-secrets\``);
 }
 
-async function checkParameters(store: ParameterStore, names: readonly string[], fix: string): Promise<Verdict> {
-  return parametersVerdict(names, await store.missing(names), fix);
+async function checkParameters(store: ParameterStore, names: readonly string[]): Promise<Verdict> {
+  return parametersVerdict(names, await store.missing(names), "create it with `aws ssm put-parameter --type SecureString`");
 }
 
 function parametersVerdict(names: readonly string[], missing: readonly string[], fix: string): Verdict {

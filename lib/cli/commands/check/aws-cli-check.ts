@@ -1,4 +1,4 @@
-import { attempt, LOCAL_SECONDS } from "../../subprocess/subprocess";
+import { LOCAL_SECONDS, tryProcess } from "../../subprocess/subprocess";
 import { failed, ok, Verdict, verdictOf, warning } from "./findings";
 
 /** The oldest release of each major version that knows all calls of the steps and commands. The newest field is `SkipMatching` of Auto Scaling. */
@@ -10,7 +10,7 @@ const INSTALL = "install the current version 2 of the AWS CLI";
 export function checkAwsCli(): Promise<Verdict> {
   return verdictOf(async () => {
     // With Python 2, the version is on standard error.
-    const { stdout, stderr } = await attempt("aws", () => ["--version"], { seconds: LOCAL_SECONDS });
+    const { stdout, stderr } = await tryProcess("aws", () => ["--version"], { seconds: LOCAL_SECONDS });
     const [, version, major] = /aws-cli\/((\d+)\.\d+\.\d+)/.exec(`${stdout} ${stderr}`) ?? [];
     if (version === undefined) {
       return warning("`aws --version` prints no version", INSTALL);

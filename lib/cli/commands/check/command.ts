@@ -6,7 +6,7 @@ import { buildsOf, lockFileOf, manifestsOf } from "../../stacks/manifests";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { visibleJson } from "../../terminal/escape";
 import { print } from "../../terminal/output";
-import { checkAccount } from "./account-checks";
+import { checkAccountAndSecrets } from "./account-checks";
 import { checkAwsCli } from "./aws-cli-check";
 import { arrange, Finding, notTried, table } from "./findings";
 import { checkMirror, unmirrored } from "./mirror-checks";
@@ -53,7 +53,7 @@ async function check(all: readonly Stack[]): Promise<Finding[]> {
     const manifests = manifestsOf(stack);
     const lockFile = lockFileOf(stack);
     const mirrored = manifests.filter(({ kind }) => lockFile !== undefined && kind !== "hosts");
-    const account = await checkAccount(stack, aws);
+    const account = await checkAccountAndSecrets(stack, aws);
     findings.push(...account.findings);
     instances.push({ needs: instanceNeeds(stack), aws, location: account.location });
     if (lockFile !== undefined) {

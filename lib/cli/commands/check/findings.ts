@@ -10,13 +10,14 @@ export interface Verdict {
   readonly fix?: string;
 }
 
-export interface Subject {
+/** A subject with its verdict. */
+export interface Row extends Verdict {
   readonly kind: "tool" | "account" | "quota" | "secret" | "key" | "index" | "package" | "download" | "mirror" | "launch";
   readonly name: string;
 }
 
-/** A row of the table. */
-export interface Finding extends Subject, Verdict {
+/** A row of the table, with its users. */
+export interface Finding extends Row {
   /** The stacks, or the construct paths of the machines, that need it. */
   readonly neededBy: readonly string[];
 }

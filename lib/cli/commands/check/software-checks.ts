@@ -1,4 +1,3 @@
-import { statSync } from "node:fs";
 import { join } from "node:path";
 import { Package } from "../../../machine/machine-fragment";
 import { isInS3 } from "../../../machine/s3-downloads";
@@ -14,17 +13,15 @@ import {
   withoutLogin,
 } from "../../../mirror/software-list";
 import { AwsCli, TRANSFER_SECONDS } from "../../aws/aws-cli";
-import { downloadVerified, fetchBytes, RemoteFile, verifyChecksum } from "../../software/download";
+import { getOrCreate } from "../../collections";
+import { downloadWithProgress, fetchBytes, RemoteFile, verifyChecksum } from "../../software/download";
 import { day, hasExpired, Key, longestValid } from "../../software/keyring";
 import { selectPackage, withDependencies } from "../../software/package-index";
 import { unpinnedKey } from "../../software/pins";
 import { withChecksum } from "../../software/releases";
 import { Repositories } from "../../software/repositories";
 import { mapConcurrently, withFolder } from "../../subprocess/subprocess";
-import { withProgress } from "../../terminal/progress";
-import { failed, notTried, ok, Subject, Verdict, verdictOf, warning } from "./findings";
-
-type Row = Subject & Verdict;
+import { failed, notTried, ok, Row, Verdict, verdictOf, warning } from "./findings";
 
 /** Leaves time to make a mirror. */
 const WARNING_MILLISECONDS = 30 * 86_400_000;
@@ -141,7 +138,7 @@ export class SoftwareChecks {
         );
       }
       await withFolder(async (folder) => {
-        await aws.run(() => ["s3", "cp", "--only-show-errors", url, join(folder, "file")], { seconds: TRANSFER_SECONDS });
+        await aws.output(() => ["s3", "cp", "--only-show-errors", url, join(folder, "file")], { seconds: TRANSFER_SECONDS });
         await verifyChecksum(remote, join(folder, "file"), "restore the object, or set its new checksum");
       });
       return ok("the checksum matches; read with your credentials, not with the machines' role");
@@ -159,10 +156,7 @@ export class SoftwareChecks {
   }
 
   private once(identity: unknown, attempt: () => Promise<Verdict>): Promise<Verdict> {
-    const key = JSON.stringify(identity);
-    const verdict = this.verdicts.get(key) ?? verdictOf(attempt);
-    this.verdicts.set(key, verdict);
-    return verdict;
+    return getOrCreate(this.verdicts, JSON.stringify(identity), () => verdictOf(attempt));
   }
 }
 
@@ -183,8 +177,7 @@ function lifetimeOf(name: string, key: Pick<Key, "expires">): Verdict {
 function withDownload<Result>(remote: RemoteFile, action: (path: string) => Promise<Result>): Promise<Result> {
   return withFolder(async (folder) => {
     const path = join(folder, "file");
-    const size = () => statSync(path, { throwIfNoEntry: false })?.size;
-    await withProgress(`downloading ${fileNameOf(remote.url)}`, size, () => downloadVerified(remote, path));
+    await downloadWithProgress(remote, path);
     return action(path);
   });
 }

@@ -79,9 +79,7 @@ async function compare(cluster: Cluster, deployed: DeployedSettings) {
 }
 
 function report(findings: Findings, json: boolean, last?: string): void {
-  const text = json
-    ? visibleJson(findingsJson(findings), 2)
-    : [findingsText(findings), last].filter(Boolean).join("\n\n");
+  const text = json ? visibleJson(findingsJson(findings), 2) : [findingsText(findings), last].filter(Boolean).join("\n\n");
   if (text !== "") {
     print(text);
   }

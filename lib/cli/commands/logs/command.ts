@@ -1,14 +1,12 @@
 import { Command, InvalidArgumentError, Option } from "commander";
-import { Cluster } from "../../cluster/cluster";
 import { Failure } from "../../failure";
-import { StackOptions } from "../../stacks/stacks";
-import { Mesos, STACK_OPTION } from "../../tasks/mesos";
+import { chosenCluster, ClusterOptions, SESSION_NEEDS, STACK_OPTION } from "../../tasks/cluster-option";
+import { Mesos } from "../../tasks/mesos";
 import { Relays } from "../../tasks/relays";
 import { isService, printServiceLogs, ServiceLogOptions } from "./service-logs";
 import { followLogs, printLogs, printPrevious } from "./task-logs";
 
-interface LogsOptions extends StackOptions, ServiceLogOptions {
-  readonly stack?: string;
+interface LogsOptions extends ClusterOptions, ServiceLogOptions {
   readonly previous?: boolean;
 }
 
@@ -18,7 +16,7 @@ export function logsCommand(): Command {
     .description(
       "Prints the standard output and the standard error of all running tasks, each line with its task. If none runs, it takes the task that " +
         "ended last. For a service, each line has its machine. Control characters appear as text. Exits with 1 if it cannot read a log. " +
-        "Needs Terraform and the machines' access, and for Systems Manager the AWS CLI with its Session Manager plugin.",
+        SESSION_NEEDS,
     )
     .argument("<name>", "an application or a pod such as /web, a job such as nightly, or a service such as mesos-master")
     .option("-f, --follow", "print new lines until Ctrl-C, also those of new tasks")
@@ -37,8 +35,8 @@ function lineCount(text: string): number {
 }
 
 async function logs(name: string, options: LogsOptions): Promise<void> {
-  const { stack, previous, follow, machine, tail } = options;
-  const cluster = await Cluster.find(options, stack === undefined ? [] : [stack]);
+  const { previous, follow, machine, tail } = options;
+  const cluster = await chosenCluster(options);
   const ofService = isService(cluster, name);
   if (ofService && previous) {
     throw new Failure(`--previous needs an application or a job, got the service ${name}`, "raise --tail instead");
@@ -46,7 +44,7 @@ async function logs(name: string, options: LogsOptions): Promise<void> {
   if (!ofService && machine !== undefined) {
     throw new Failure(`--machine needs a service of the cluster, got ${name}`, "omit it for an application or a job");
   }
-  // A reader such as head has enough.
+  // Exit quietly when the pipe closes.
   process.stdout.on("error", ({ code }: NodeJS.ErrnoException) => process.exit(code === "EPIPE" ? 0 : 1));
   const printTasks = previous ? printPrevious : follow ? followLogs : printLogs;
   await Relays.during((relays) =>

@@ -1,12 +1,12 @@
+import { shellQuote } from "../../../machine/formats";
 import type { MachineManifest } from "../../../nodes/updates/operations-manifest";
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { findMachine, poolMembers } from "../../tasks/machines";
-import { pause, Troubles } from "../../tasks/polling";
+import { ErrorLog, pause } from "../../tasks/polling";
 import { Relays } from "../../tasks/relays";
-import { shellWord } from "../../tasks/session";
 import { LineSplitter } from "../../tasks/line-splitter";
 import { print } from "../../terminal/output";
 
@@ -45,7 +45,7 @@ export async function printServiceLogs(
   options: ServiceLogOptions,
 ): Promise<void> {
   const machines = await machinesWith(cluster, name, options.machine);
-  const troubles = new Troubles();
+  const errors = new ErrorLog();
   const printFrom = async (machine: ClusterMachine) => {
     let { tail } = options;
     const copy = async () => {
@@ -60,7 +60,7 @@ export async function printServiceLogs(
       lines.flush();
       return true;
     };
-    const attempt = () => troubles.tolerate(`the log on ${machine.hostname}`, copy);
+    const attempt = () => errors.catchAndPrintOnce(`the log on ${machine.hostname}`, copy);
     const isRead = await attempt();
     while (options.follow === true && tail === 0) {
       await pause();
@@ -90,7 +90,7 @@ async function machinesWith(cluster: Cluster, name: string, chosen?: string): Pr
 /** The reason why a service does not start is only in the journal. */
 function scriptFor(machine: ClusterMachine, name: string, { tail, follow }: ServiceLogOptions): string {
   const { kind, service } = checkOf(machine, name) as Checked["checks"][number];
-  const unit = shellWord(service);
+  const unit = shellQuote(service);
   const last = `tail -n ${tail === Infinity ? "+1" : tail}${follow ? " -F" : ""}`;
   return [
     "command -v journalctl > /dev/null && active='systemctl -q is-active' || active=true",

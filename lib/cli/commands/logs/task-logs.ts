@@ -1,7 +1,7 @@
 import { Failure } from "../../failure";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { Mesos } from "../../tasks/mesos";
-import { pause, TaskList, Troubles } from "../../tasks/polling";
+import { ErrorLog, pause, TaskList } from "../../tasks/polling";
 import { Task, taskPattern } from "../../tasks/task";
 import { TaskOutput } from "../../tasks/task-output";
 import { print, printError } from "../../terminal/output";
@@ -43,13 +43,13 @@ export async function printPrevious(mesos: Mesos, id: string, tail: number): Pro
 }
 
 async function printTasks(mesos: Mesos, tasks: readonly Task[], tail: number): Promise<void> {
-  const troubles = new Troubles();
+  const errors = new ErrorLog();
   // To keep the lines of each task together, only the first of a batch prints at once.
   const size = tail > MAX_WAITING_LINES ? 1 : CONCURRENT_TASKS;
   const read = async (task: Task, index: number) => {
     const waiting: string[] = [];
     const output = outputOf(mesos, task, tail, index === 0 ? print : (line) => waiting.push(line));
-    const exists = await troubles.tolerate(`the output of ${task.name}`, () => output.read());
+    const exists = await errors.catchAndPrintOnce(`the output of ${task.name}`, () => output.read());
     output.flush();
     return { task, waiting, exists };
   };
@@ -72,7 +72,7 @@ async function printTasks(mesos: Mesos, tasks: readonly Task[], tail: number): P
 /** Prints the last lines of the running tasks, and then every new line of them and of later tasks. */
 export async function followLogs(mesos: Mesos, id: string, tail: number): Promise<never> {
   const list = new TaskList(mesos, taskPattern(id));
-  const troubles = new Troubles();
+  const errors = new ErrorLog();
   let tasks = await list.current();
   const running = tasks.filter(({ hasEnded }) => !hasEnded);
   const outputs = new Map(running.map((task) => [task.id, outputOf(mesos, task, tail)]));
@@ -91,7 +91,7 @@ export async function followLogs(mesos: Mesos, id: string, tail: number): Promis
     }
     const output = outputs.get(task.id) ?? outputOf(mesos, task);
     outputs.set(task.id, output);
-    await troubles.tolerate(`the output of ${task.name}`, () => output.read());
+    await errors.catchAndPrintOnce(`the output of ${task.name}`, () => output.read());
     if (task.hasEnded) {
       output.flush();
       printError(task.ending);
@@ -101,6 +101,6 @@ export async function followLogs(mesos: Mesos, id: string, tail: number): Promis
   for (;;) {
     await mapConcurrently(tasks, follow, CONCURRENT_TASKS);
     await pause();
-    tasks = (await troubles.tolerate("the list of tasks", () => list.current())) ?? tasks;
+    tasks = (await errors.catchAndPrintOnce("the list of tasks", () => list.current())) ?? tasks;
   }
 }

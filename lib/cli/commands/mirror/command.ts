@@ -25,11 +25,11 @@ export function mirrorCommand(): Command {
     .option("--allow-expired-keys", "accept signatures of pinned keys that have expired, and indexes after their Valid-Until")
     .option("--update", "replace locked packages with the versions that the vendors have today")
     .action((location: string, names: string[], _, command: Command) =>
-      run(location.replace(/\/+$/, ""), names, command.optsWithGlobals()),
+      mirrorStacks(location.replace(/\/+$/, ""), names, command.optsWithGlobals()),
     );
 }
 
-async function run(location: string, names: readonly string[], options: MirrorOptions & StackOptions): Promise<void> {
+async function mirrorStacks(location: string, names: readonly string[], options: MirrorOptions & StackOptions): Promise<void> {
   if (!LOCATION.test(location)) {
     throw new Failure(
       `the location must be an s3 URL with a prefix of letters, digits, and _.-/, got ${location}`,

@@ -1,6 +1,7 @@
 import { basename } from "node:path";
 import { fileNameOf, LockedFile, Requirement } from "../../../mirror/lock-file";
 import { KNOWN_AFTER_APPLY, urlOf, withoutLogin } from "../../../mirror/software-list";
+import { getOrCreate } from "../../collections";
 import { Failure } from "../../failure";
 import { ExtractedPackage } from "../../software/dcos-installer";
 import { checksumOf } from "../../software/download";
@@ -118,8 +119,7 @@ export class Copier {
     const names = this.requirements.flatMap((each) =>
       each.kind === "dcos" && each.download.checksum === download.checksum ? each.name : [],
     );
-    const extracted = this.installers.get(download.checksum) ?? this.staging.extract(download, names);
-    this.installers.set(download.checksum, extracted);
+    const extracted = getOrCreate(this.installers, download.checksum, () => this.staging.extract(download, names));
     const [{ id, path }] = (await extracted).filter((each) => each.name === name);
     const file = { name, version: id, origin: withoutLogin(download.url), sha256: await checksumOf(path), file: basename(path) };
     await this.staging.add(file, async () => path);

@@ -1,10 +1,10 @@
-import { constants, copyFileSync, mkdirSync, rmSync, statSync } from "node:fs";
+import { constants, copyFileSync, mkdirSync, rmSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileNameOf, LockedFile, objectUrl } from "../../../mirror/lock-file";
+import { getOrCreate } from "../../collections";
 import { ExtractedPackage, extractPackages } from "../../software/dcos-installer";
-import { downloadVerified, RemoteFile } from "../../software/download";
+import { downloadWithProgress, RemoteFile } from "../../software/download";
 import { Bucket } from "../../software/mirror-bucket";
-import { withProgress } from "../../terminal/progress";
 
 /** Files on their way to the bucket. Downloads stay on the disk until the lock file has them, so that an interrupted run can resume. */
 export class Staging {
@@ -33,15 +33,7 @@ export class Staging {
   /** Returns the path of a verified file. It tries each file once. */
   public download(remote: RemoteFile): Promise<string> {
     const path = join(this.subfolder("downloads"), fileNameOf(remote.checksum));
-    const start = () =>
-      withProgress(
-        `downloading ${fileNameOf(remote.url)}`,
-        () => statSync(path, { throwIfNoEntry: false })?.size,
-        () => downloadVerified(remote, path).then(() => path),
-      );
-    const result = this.downloads.get(path) ?? start();
-    this.downloads.set(path, result);
-    return result;
+    return getOrCreate(this.downloads, path, () => downloadWithProgress(remote, path).then(() => path));
   }
 
   public async extract(installer: RemoteFile, names: readonly string[]): Promise<ExtractedPackage[]> {

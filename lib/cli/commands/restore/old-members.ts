@@ -75,8 +75,8 @@ export class OldMembers {
     await withStateOnFailure(`${names} are terminated, and their old volumes may still be in the stack. ${again}`, async () => {
       for (const { id, name } of this.volumes) {
         const tags = [{ Key: "Name", Value: `${name}, replaced ${timeText(Date.now())}` }];
-        await this.aws.run(() => ["ec2", "create-tags", "--resources", id, "--tags", JSON.stringify(tags)]);
-        await this.aws.run(() => ["ec2", "delete-tags", "--resources", id, "--tags", `Key=${BACKUP_TAG}`]);
+        await this.aws.output(() => ["ec2", "create-tags", "--resources", id, "--tags", JSON.stringify(tags)]);
+        await this.aws.output(() => ["ec2", "delete-tags", "--resources", id, "--tags", `Key=${BACKUP_TAG}`]);
       }
       if (this.addresses.length > 0) {
         await terraform.forget(this.addresses);
@@ -90,8 +90,8 @@ export class OldMembers {
 
   private async terminate(): Promise<void> {
     const ids = ["--instance-ids", ...this.instances];
-    await this.aws.run(() => ["ec2", "terminate-instances", ...ids]);
-    await this.aws.run(() => ["ec2", "wait", "instance-terminated", ...ids], { seconds: WAIT_SECONDS });
+    await this.aws.output(() => ["ec2", "terminate-instances", ...ids]);
+    await this.aws.output(() => ["ec2", "wait", "instance-terminated", ...ids], { seconds: WAIT_SECONDS });
   }
 }
 

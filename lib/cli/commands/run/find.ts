@@ -22,7 +22,7 @@ async function findIn<Document>(cluster: Cluster, relays: Relays, kind: Framewor
   const found: Array<Found<Document>> = [];
   for (const framework of frameworks) {
     const service = frameworkService(framework, relays);
-    const document = await service.get<Document>(path);
+    const document = await service.callIfPresent<Document>("GET", path);
     found.push(...(document === undefined ? [] : [{ framework, service, document }]));
   }
   if (frameworks.length > 0 && found.length === 0) {

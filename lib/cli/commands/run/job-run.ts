@@ -39,7 +39,7 @@ export class JobRun implements Run {
     if (tasks.some(({ hasEnded }) => !hasEnded)) {
       return undefined;
     }
-    const { history } = (await this.service.get<Job>(`/v1/jobs/${this.job}?embed=history`)) ?? {};
+    const { history } = (await this.service.callIfPresent<Job>("GET", `/v1/jobs/${this.job}?embed=history`)) ?? {};
     const isIn = (runs: Runs = []) => runs.some(({ id }) => id === this.id);
     const hasSucceeded = isIn(history?.successfulFinishedRuns);
     this.isFinished = hasSucceeded || isIn(history?.failedFinishedRuns);
@@ -48,10 +48,7 @@ export class JobRun implements Run {
 
   public async stop(): Promise<void> {
     if (this.id !== undefined && !this.isFinished) {
-      const answer = await this.service.call("POST", this.stopPath(this.id));
-      if (answer.status !== 404) {
-        documentOf("Metronome", answer);
-      }
+      await this.service.callIfPresent("POST", this.stopPath(this.id));
     }
   }
 

@@ -1,7 +1,7 @@
 import { randomBytes } from "node:crypto";
+import { shellQuote } from "../../../machine/formats";
 import { Failure } from "../../failure";
 import { Answer, documentOf, Service } from "../../tasks/service";
-import { shellWord } from "../../tasks/session";
 import { Task, taskPattern } from "../../tasks/task";
 import { printable } from "../../terminal/escape";
 import { Run } from "./run";
@@ -73,10 +73,7 @@ export class OneOff implements Run {
   }
 
   public async stop(): Promise<void> {
-    const answer = await this.service.call("DELETE", this.removal);
-    if (answer.status !== 404) {
-      documentOf("Marathon", answer);
-    }
+    await this.service.callIfPresent("DELETE", this.removal);
   }
 
   private get removal(): string {
@@ -94,7 +91,7 @@ export class OneOff implements Run {
     return {
       ...Object.fromEntries(COPIED.map((field) => [field, this.application[field]])),
       id: this.name,
-      cmd: `case "$MESOS_TASK_ID" in *${FIRST_ATTEMPT}) exec ${this.words.map(shellWord).join(" ")} ;; esac; ${refusal}`,
+      cmd: `case "$MESOS_TASK_ID" in *${FIRST_ATTEMPT}) exec ${this.words.map(shellQuote).join(" ")} ;; esac; ${refusal}`,
       instances: 1,
       labels: { "traefik.enable": "false", "mesos-constructs.run": id },
       // Without these lists, Marathon adds a port.

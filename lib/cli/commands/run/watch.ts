@@ -1,7 +1,7 @@
 import { Failure } from "../../failure";
 import { handlingInterrupts } from "../../subprocess/subprocess";
 import { Mesos } from "../../tasks/mesos";
-import { pause, TaskList, Troubles } from "../../tasks/polling";
+import { ErrorLog, pause, TaskList } from "../../tasks/polling";
 import { Relay } from "../../tasks/relay";
 import { Task } from "../../tasks/task";
 import { TaskOutput } from "../../tasks/task-output";
@@ -17,9 +17,9 @@ const LAST_READS = 5;
 /** npx passes on a signal that the command has also got from the terminal. */
 const ECHO_MILLISECONDS = 1000;
 
-/** Starts a run, prints its output, and returns its exit status. In the end, nothing of it is left. */
-export async function complete(run: Run, mesos: Mesos): Promise<number> {
-  // Nothing must start if its result cannot be seen.
+/** Starts a run, prints its output, and returns its exit status. Afterwards, it removes the run's remains. */
+export async function watchToEnd(run: Run, mesos: Mesos): Promise<number> {
+  // Start nothing unless the masters answer, because only they know its result.
   await mesos.listAgents("none");
   const watch = new Watch(run, mesos, await run.service.relay());
   return handlingInterrupts(
@@ -52,7 +52,7 @@ class Watch {
 
   private readonly outputs = new Map<string, TaskOutput>();
   private readonly finished = new Set<string>();
-  private readonly troubles = new Troubles();
+  private readonly errors = new ErrorLog();
   private list?: TaskList;
   private interrupted?: number;
 
@@ -77,7 +77,7 @@ class Watch {
   }
 
   public async follow(): Promise<number> {
-    const { run, troubles } = this;
+    const { run, errors } = this;
     const list = (this.list = new TaskList(this.mesos, await run.start()));
     printError(`started ${run.name}`);
     for (let busy = Date.now(), reminded = busy; this.interrupted === undefined; await pause()) {
@@ -86,12 +86,12 @@ class Watch {
           `lost the connection to ${this.relay.failure.message}; this stops ${run.name}, and its result is unknown`,
         );
       }
-      const tasks = await troubles.tolerate("the list of tasks", () => list.current());
+      const tasks = await errors.catchAndPrintOnce("the list of tasks", () => list.current());
       await this.printOutput(tasks);
       const status = tasks && (await this.resultOf(tasks));
       if (status !== undefined) {
         // The framework can know of a task that was not in the list yet.
-        await this.printOutput(await troubles.tolerate("the list of tasks", () => list.fresh()));
+        await this.printOutput(await errors.catchAndPrintOnce("the list of tasks", () => list.fresh()));
         return status;
       }
       // A task goes on while the masters have no leader.
@@ -138,7 +138,7 @@ class Watch {
 
   private async resultOf(tasks: readonly Task[]): Promise<number | undefined> {
     // A framework without a leader will have one again, but a failure is final.
-    const result = await this.troubles.tolerate(`the state of ${this.run.name}`, () =>
+    const result = await this.errors.catchAndPrintOnce(`the state of ${this.run.name}`, () =>
       this.run.result(tasks).catch((error: Error) => (error instanceof Failure ? error : Promise.reject(error))),
     );
     if (result instanceof Error) {
@@ -153,7 +153,7 @@ class Watch {
         this.outputs.get(task.id) ??
         new TaskOutput(this.mesos, task, (line, stream) => (stream === "stdout" ? print : printError)(line));
       this.outputs.set(task.id, output);
-      const read = () => this.troubles.tolerate(`the output of ${task.name}`, () => output.read());
+      const read = () => this.errors.catchAndPrintOnce(`the output of ${task.name}`, () => output.read());
       let exists = await read();
       if (task.hasEnded) {
         for (let left = LAST_READS; exists === undefined && left > 0; left--) {

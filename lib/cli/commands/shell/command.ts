@@ -1,18 +1,16 @@
 import { Command } from "commander";
-import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
+import { asRoot } from "../../cluster/as-root";
 import { accessOf } from "../../cluster/remote";
 import { Failure } from "../../failure";
-import { StackOptions } from "../../stacks/stacks";
-import { handlingInterrupts } from "../../subprocess/subprocess";
+import { handlingInterrupts, superviseProcess } from "../../subprocess/subprocess";
+import { chosenCluster, ClusterOptions, SESSION_NEEDS, STACK_OPTION } from "../../tasks/cluster-option";
 import { findMachine } from "../../tasks/machines";
-import { STACK_OPTION } from "../../tasks/mesos";
-import { asRoot, managedSession, requireSessionPlugin, runSession, Session, sshSession } from "../../tasks/session";
+import { managedSession, requireSessionPlugin, Session, sshSession } from "../../tasks/session";
 import { isApplication } from "../../tasks/task";
 import { taskShell } from "./task-shell";
 
-interface ShellOptions extends StackOptions {
-  readonly stack?: string;
+interface ShellOptions extends ClusterOptions {
   readonly task?: string;
 }
 
@@ -22,7 +20,7 @@ export function shellCommand(): Command {
     .description(
       "On a machine, the shell belongs to the login of its access. In a task, it has the task's container, user, and variables. " +
         "With SSH, the command exits with the shell's status. " +
-        "Needs Terraform and the machines' access, and for Systems Manager the AWS CLI with its Session Manager plugin.",
+        SESSION_NEEDS,
     )
     .argument("<name>", "the host name or the instance ID of a machine, or an application or a pod such as /web")
     .option("--task <name>", "the task, as logs names it (default: any running task)")
@@ -30,26 +28,27 @@ export function shellCommand(): Command {
     .action((name: string, _, command: Command) => shell(name, command.optsWithGlobals<ShellOptions>()));
 }
 
-async function shell(name: string, { stack, task, ...options }: ShellOptions): Promise<void> {
+async function shell(name: string, { task, ...options }: ShellOptions): Promise<void> {
   if (task !== undefined && !isApplication(name)) {
     throw new Failure(`--task needs an application, got ${name}`, "start its ID with a slash");
   }
-  const cluster = await Cluster.find(options, stack === undefined ? [] : [stack]);
+  const cluster = await chosenCluster(options);
   const { machine, words } = isApplication(name)
     ? await taskShell(cluster, name, task)
     : { machine: await findMachine(cluster, name), words: undefined };
-  const session = await sessionFor(machine, words && asRoot(words));
-  process.exitCode = await handlingInterrupts(
+  const { program, args, env } = await sessionFor(machine, words && asRoot(words));
+  const status = await handlingInterrupts(
     // The plugin of Systems Manager passes Ctrl-C on to the shell.
     (signal) => signal === "SIGINT",
-    () => runSession(session, { stdio: "inherit" }, (child) => process.once("exit", () => child.kill())),
+    () => superviseProcess(program, args, { env, stdio: "inherit" }, (child) => process.once("exit", () => child.kill())),
   );
+  process.exitCode = status ?? 1;
 }
 
 async function sessionFor(machine: ClusterMachine, command?: string): Promise<Session> {
   const { ssh } = accessOf(machine);
   if (ssh !== undefined) {
-    return sshSession(machine, ssh, [process.stdin.isTTY ? "-t" : "-T", "machine", ...(command === undefined ? [] : [command])]);
+    return sshSession(machine, ssh, command, process.stdin.isTTY);
   }
   await requireSessionPlugin();
   const document =

@@ -1,17 +1,14 @@
 import { Argument, Command, InvalidArgumentError } from "commander";
-import { Cluster } from "../../cluster/cluster";
 import { Failure } from "../../failure";
-import { StackOptions } from "../../stacks/stacks";
 import { handlingInterrupts, withFolder } from "../../subprocess/subprocess";
-import { STACK_OPTION } from "../../tasks/mesos";
+import { chosenCluster, ClusterOptions, SESSION_NEEDS, STACK_OPTION } from "../../tasks/cluster-option";
 import { Relays } from "../../tasks/relays";
 import { print, printError } from "../../terminal/output";
 import { openInBrowser } from "./browser";
 import { UiServer } from "./server";
 import { SITE_NAMES, SiteName, siteOf } from "./sites";
 
-interface UiOptions extends StackOptions {
-  readonly stack?: string;
+interface UiOptions extends ClusterOptions {
   readonly port?: number;
   readonly open: boolean;
 }
@@ -22,7 +19,7 @@ export function uiCommand(): Command {
     .description(
       "Serves the leader's web UI on loopback until Ctrl-C, and prints its address. The address contains a key, so keep it to yourself. " +
         "Mesos and Marathon need no further login. " +
-        "Needs Terraform and the machines' access, and for Systems Manager the AWS CLI with its Session Manager plugin.",
+        SESSION_NEEDS,
     )
     .addArgument(new Argument("[service]", "whose UI to open").choices(SITE_NAMES).default("mesos"))
     .option("--port <number>", "the local port (default: a free one)", portNumber)
@@ -38,8 +35,8 @@ function portNumber(text: string): number {
   return Number(text);
 }
 
-async function ui(name: SiteName, { stack, port = 0, open, ...options }: UiOptions): Promise<void> {
-  const cluster = await Cluster.find(options, stack === undefined ? [] : [stack]);
+async function ui(name: SiteName, { port = 0, open, ...options }: UiOptions): Promise<void> {
+  const cluster = await chosenCluster(options);
   await Relays.during(async (relays) => {
     const site = siteOf(name, cluster, relays);
     const { status, body } = await site.send("/", { method: "GET" });

@@ -1,5 +1,6 @@
 import { Readable } from "node:stream";
 import { buffer } from "node:stream/consumers";
+import { parseJson } from "../../parse-json";
 import { addressOf, Agent, Mesos } from "../../tasks/mesos";
 import { HttpCall, RelayResponse } from "../../tasks/relay";
 import type { Site } from "./sites";
@@ -20,7 +21,7 @@ const EDITS = new Map<string, (script: string) => string>([
   ["jquery.pailer.js", (script) => `${script}\n${GET_JSON}\n`],
 ]);
 
-function made(status: number, type: string, body: Buffer | string): RelayResponse {
+function localResponse(status: number, type: string, body: Buffer | string): RelayResponse {
   return {
     status,
     headers: [
@@ -44,7 +45,7 @@ export class MesosSite implements Site {
   public async send(url: string, { method }: HttpCall): Promise<RelayResponse> {
     // The UI only reads, and the operator's login could do much more.
     if (method !== "GET") {
-      return made(405, "text/plain", "The UI of Mesos allows only GET.\n");
+      return localResponse(405, "text/plain", "The UI of Mesos allows only GET.\n");
     }
     const [, host, path = url] = ON_HOST.exec(url) ?? [];
     if (host === undefined || this.endpoints.some((endpoint) => endpoint.endsWith(`//${host}`))) {
@@ -54,13 +55,17 @@ export class MesosSite implements Site {
       this.agents = new Map((await this.mesos.listAgents()).map((agent) => [addressOf(agent), agent]));
     }
     const agent = this.agents.get(host);
-    return agent === undefined ? made(404, "text/plain", "The cluster has no such agent.\n") : this.fromAgent(agent, path);
+    return agent === undefined
+      ? localResponse(404, "text/plain", "The cluster has no such agent.\n")
+      : this.fromAgent(agent, path);
   }
 
   private async fromLeader(path: string): Promise<RelayResponse> {
     const response = await this.mesos.askLeader(path, { method: "GET" });
     const edit = EDITS.get(path.replace(/\?.*/, "").replace(/.*\//, ""));
-    return response.status === 200 && edit ? made(200, "text/javascript", edit(String(await buffer(response.body)))) : response;
+    return response.status === 200 && edit
+      ? localResponse(200, "text/javascript", edit(String(await buffer(response.body))))
+      : response;
   }
 
   /** Tasks write the files of an agent, and can take its port. So the browser must run nothing that comes from there. */
@@ -74,22 +79,13 @@ export class MesosSite implements Site {
     if (callback === undefined || status !== 200) {
       const name = headers.find(([name]) => name === "content-disposition")?.[1].match(/filename=([\w.-]+)/)?.[1];
       const disposition = `attachment${name === undefined ? "" : `; filename=${name}`}`;
-      const download = made(status, "application/octet-stream", "");
+      const download = localResponse(status, "application/octet-stream", "");
       return { status, headers: [...download.headers, ["content-disposition", disposition]], body };
     }
     const json = String(await buffer(body));
-    if (!/^[\w.$]+$/.test(callback) || !isJson(json)) {
-      return made(502, "text/plain", "The agent returned no JSON, or the callback is not a name.\n");
+    if (!/^[\w.$]+$/.test(callback) || parseJson(json) === undefined) {
+      return localResponse(502, "text/plain", "The agent returned no JSON, or the callback is not a name.\n");
     }
-    return made(200, "text/javascript; charset=utf-8", `${callback}(${json});`);
-  }
-}
-
-function isJson(text: string): boolean {
-  try {
-    JSON.parse(text);
-    return true;
-  } catch {
-    return false;
+    return localResponse(200, "text/javascript; charset=utf-8", `${callback}(${json});`);
   }
 }

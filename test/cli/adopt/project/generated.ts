@@ -7,7 +7,7 @@ import * as library from "../../../../lib";
 import { Danger } from "../../../../lib/cli/commands/adopt/dangers/danger";
 import { writeFiles } from "../../../../lib/cli/commands/adopt/project";
 import { Project, projectFiles } from "../../../../lib/cli/commands/adopt/project/project";
-import { Survey } from "../../../../lib/cli/commands/adopt/survey";
+import { Inventory } from "../../../../lib/cli/commands/adopt/inventory";
 import libraryPackage from "../../../../package.json";
 
 /** Runs an action in a folder with these files, because a project names its files by relative paths. */
@@ -34,10 +34,10 @@ class TerraformStack extends cdktf.TerraformStack {
 }
 
 /** Generates a project, and tries it in this process. */
-export function projectOf(survey: Survey, dangers: readonly Danger[] = []): Promise<Project> {
+export function projectOf(inventory: Inventory, dangers: readonly Danger[] = []): Promise<Project> {
   const trial = (script: string) =>
     Promise.resolve(new Function("cdktf", "library", script)({ ...cdktf, TerraformStack }, library));
-  return projectFiles(survey, dangers, {
+  return projectFiles(inventory, dangers, {
     library: libraryPackage,
     withTrial: (files, action) => amongFiles(files, () => action(trial)),
   });
@@ -60,8 +60,8 @@ export interface Generated extends Project {
 }
 
 /** Generates a project, and runs its `main.ts`. */
-export async function generated(survey: Survey, dangers: readonly Danger[] = []): Promise<Generated> {
-  const project = await projectOf(survey, dangers);
+export async function generated(inventory: Inventory, dangers: readonly Danger[] = []): Promise<Generated> {
+  const project = await projectOf(inventory, dangers);
   const { "main.ts": main, "REPORT.md": report } = project.files;
   const load = (name: string): unknown => {
     if (!name.startsWith("./")) {

@@ -5,7 +5,7 @@ import { CATALOGUE as METRONOME } from "../../../../lib/metronome/options/resolv
 import { toBaseUnit } from "../../../../lib/settings/amounts";
 import ZOOKEEPER from "../../../../lib/zookeeper/catalogue.json";
 import { filesIn, Generated, generated } from "./generated";
-import { agent, marathon, master, metronome, survey, zooKeeper } from "./surveys";
+import { agent, inventory, marathon, master, metronome, zooKeeper } from "./inventories";
 
 /** More rounds find rarer cases: `ROUNDS=50 npx jest round-trip`. */
 const ROUNDS = Number(process.env.ROUNDS ?? 2);
@@ -118,7 +118,7 @@ const DERIVED =
 test("the machines get the running settings, or the report names the difference", async () => {
   let [all, kept] = [0, 0];
   for (const [round, given] of fc.sample(CLUSTERS, { seed: 49, numRuns: ROUNDS }).entries()) {
-    const cluster = survey({
+    const cluster = inventory({
       zooKeeper: (myid) => zooKeeper(myid, { "autopurge.purgeInterval": "0", ...given.zooKeeper }),
       master: master(given.master),
       agents: [agent(given.agent)],

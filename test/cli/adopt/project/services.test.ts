@@ -1,6 +1,6 @@
-import { Daemon, NamedFile, Setting } from "../../../../lib/cli/commands/adopt/survey";
+import { Daemon, NamedFile, Setting } from "../../../../lib/cli/commands/adopt/inventory";
 import { filesIn, generated, projectOf } from "./generated";
-import { agent, machine, marathon, master, metronome, SERVERS, settingsOf, survey, zooKeeper } from "./surveys";
+import { agent, inventory, machine, marathon, master, metronome, SERVERS, settingsOf, zooKeeper } from "./inventories";
 
 const inFile = (value: string, file: string, variable?: string): Setting => ({ value, source: "argument", file, variable });
 
@@ -11,7 +11,7 @@ describe("a usual cluster", () => {
       { principals: { type: "NONE" }, roles: { type: "ANY" } },
     ],
   };
-  const cluster = survey({
+  const cluster = inventory({
     master: master({
       cluster: "Production 1",
       acls: JSON.stringify(acls),
@@ -49,7 +49,7 @@ describe("a usual cluster", () => {
 
 describe("machines", () => {
   test("services on some machines of others share their hosts", async () => {
-    const cluster = survey({ frameworks: [marathon({}, { user: "marathon" }), agent({ work_dir: "/var/lib/agent" })] });
+    const cluster = inventory({ frameworks: [marathon({}, { user: "marathon" }), agent({ work_dir: "/var/lib/agent" })] });
     const { main, cluster: synthesized, isSafe } = await generated(cluster);
     expect(main.match(/nodes: masterNodes\.select\(\["master-1"\]\)/g)).toHaveLength(2);
     expect(main).toContain('mesosUser: "marathon"');
@@ -59,7 +59,7 @@ describe("machines", () => {
   });
 
   test("agents keep the names that they are registered with", async () => {
-    const cluster = survey({ agents: [agent({ hostname: "10.0.0.21" }), agent({ hostname: "Short_1" })] });
+    const cluster = inventory({ agents: [agent({ hostname: "10.0.0.21" }), agent({ hostname: "Short_1" })] });
     const project = await generated(cluster);
     expect(["agent-1", "agent-2"].map((name) => filesIn(project, name, "/etc/mesos-slave").hostname)).toEqual([
       "10.0.0.21",
@@ -69,7 +69,7 @@ describe("machines", () => {
   });
 
   test("agents on an unsupported system stay out, and the report says so", async () => {
-    const [cluster, usual] = [survey(), machine("odd", 40, [agent()])];
+    const [cluster, usual] = [inventory(), machine("odd", 40, [agent()])];
     const odd = { ...usual, system: { ...usual.system, id: "gentoo", version: "2" } };
     const project = await generated({ ...cluster, machines: [...cluster.machines, odd] });
     expect(project.section("Left out")).toMatch(/agent on odd.*does not support gentoo 2/);
@@ -77,7 +77,7 @@ describe("machines", () => {
   });
 
   test("masters share the jump host that some of them need", async () => {
-    const cluster = survey();
+    const cluster = inventory();
     const jump = { proxyJump: "me@10.0.0.11:22", proxyHostKeys: ["ssh-ed25519 AAAA"] };
     const machines = cluster.machines.map((each, index) => (index === 2 ? { ...each, ssh: { ...each.ssh, ...jump } } : each));
     const { main, section, isSafe } = await generated({ ...cluster, machines });
@@ -89,7 +89,7 @@ describe("machines", () => {
   test("unpacked software stays where it is", async () => {
     const source = { package: undefined, version: "1.9.0" };
     const { main, section } = await generated(
-      survey({
+      inventory({
         zooKeeper: (id) =>
           zooKeeper(id, { dataLogDir: "/srv/log" }, { package: undefined, installation: "/opt/zk/zookeeper-3.4.8.jar" }),
         master: master({}, { ...source, executable: "/usr/local/sbin/mesos-master" }),
@@ -108,7 +108,9 @@ describe("machines", () => {
   });
 
   test("masters without ZooKeeper are an error", async () => {
-    await expect(projectOf(survey({ master: master({ zk: undefined }) }))).rejects.toThrow("the masters run without ZooKeeper");
+    await expect(projectOf(inventory({ master: master({ zk: undefined }) }))).rejects.toThrow(
+      "the masters run without ZooKeeper",
+    );
   });
 });
 
@@ -116,7 +118,7 @@ describe("settings that the library refuses", () => {
   test("the first apply corrects a low quorum, and omits settings without an effect", async () => {
     const acls = { run_tasks: [{ principals: { values: ["a"] }, users: { type: "ANY" } }], register_framework: [] };
     const project = await generated(
-      survey({
+      inventory({
         master: master({
           quorum: "1",
           acls: JSON.stringify(acls),
@@ -143,14 +145,18 @@ describe("settings that the library refuses", () => {
   const differing = (myid: number) => zooKeeper(myid, myid === 3 ? { dataDir: "/data" } : {});
 
   test.each([
-    ["a work directory", survey({ agents: [agent({ work_dir: "/var" })] }), "omits work_dir=/var, which the library refuses"],
-    ["a high quorum", survey({ master: master({ quorum: "3" }) }), "The quorum is 3"],
-    ["a missing master", { ...survey(), unreachable }, "lacks the masters on 10.0.0.14"],
-    ["members that differ", survey({ zooKeeper: differing }), "dataDir is /data on master-3"],
-    ["a missing member", survey({ zooKeeper: (id) => zooKeeper(id, { "server.4": "10.0.0.14:2888:3888" }) }), "only imports it"],
+    ["a work directory", inventory({ agents: [agent({ work_dir: "/var" })] }), "omits work_dir=/var, which the library refuses"],
+    ["a high quorum", inventory({ master: master({ quorum: "3" }) }), "The quorum is 3"],
+    ["a missing master", { ...inventory(), unreachable }, "lacks the masters on 10.0.0.14"],
+    ["members that differ", inventory({ zooKeeper: differing }), "dataDir is /data on master-3"],
+    [
+      "a missing member",
+      inventory({ zooKeeper: (id) => zooKeeper(id, { "server.4": "10.0.0.14:2888:3888" }) }),
+      "only imports it",
+    ],
     [
       "a whole service",
-      survey({ frameworks: [metronome({}, { installation: "/home/me/metronome" })] }),
+      inventory({ frameworks: [metronome({}, { installation: "/home/me/metronome" })] }),
       "Metronome:** The library refuses it",
     ],
   ])("%s stops every plan of a project that still synthesizes", async (_, cluster, text) => {
@@ -171,7 +177,7 @@ test("the report has what units, heaps, dangers, and gaps mean for the first app
     files: [{ path: "/etc/systemd/system/metronome.service", text: "User=a\nNice=5" }],
   };
   const login = { METRONOME_MESOS_AUTHENTICATION_PRINCIPAL: "jobs", METRONOME_MESOS_AUTHENTICATION_SECRET_FILE: "/etc/secret" };
-  const cluster = survey({ frameworks: [metronome(login, { unit, javaOptions: ["-Xms256m", "-Xmx1g"] })] });
+  const cluster = inventory({ frameworks: [metronome(login, { unit, javaOptions: ["-Xms256m", "-Xmx1g"] })] });
   const danger = { severity: "high", title: "By hand.", machines: [], why: "", fix: "Use a unit.", blocksApply: true } as const;
   const { section } = await generated({ ...cluster, gaps: [{ text: "no answer" }] }, [danger]);
   expect(section("Do this first")).toMatch(/By hand\. Use a unit\.\n.*was not read/);
@@ -202,7 +208,7 @@ describe("passwords", () => {
     { environment: settingsOf({ API_TOKEN: "(secret 5)" }) },
   );
   const flags = { zk: url, credentials: credentials.path, authenticate_http_readwrite: "true" };
-  const cluster = survey({
+  const cluster = inventory({
     master: master(flags, { files: [credentials] }),
     agents: [
       agent({

@@ -5,7 +5,7 @@ import * as ts from "typescript";
 import { printStatement } from "../../../../lib/cli/commands/adopt/project/code/print";
 import { KEEP_VALUE } from "../../../../lib/workloads/kept-values";
 import { amongFiles, filesIn, Generated, generated } from "./generated";
-import { agent, application, machine, marathon, master, metronome, settingsOf, survey } from "./surveys";
+import { agent, application, inventory, machine, marathon, master, metronome, settingsOf } from "./inventories";
 
 const ROOT = join(__dirname, "../../../..");
 
@@ -27,7 +27,7 @@ const resources = [
   },
 ];
 
-const usual = survey({
+const usual = inventory({
   master: master(
     { cluster: TEXT, new_flag: TEXT, offer_timeout: "2mins", user_token: TOKEN },
     { environment: settingsOf({ GLOG_v: "1" }) },

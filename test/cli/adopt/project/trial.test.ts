@@ -1,10 +1,10 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { writeFiles } from "../../../../lib/cli/commands/adopt/project";
-import { Attempt } from "../../../../lib/cli/commands/adopt/project/code/code";
+import { OptionalSetting } from "../../../../lib/cli/commands/adopt/project/code/code";
 import { Program } from "../../../../lib/cli/commands/adopt/project/code/program";
 import { libraryArchive } from "../../../../lib/cli/commands/adopt/project/library-archive";
-import { fit } from "../../../../lib/cli/commands/adopt/project/trial/fit";
+import { dropRejectedSettings } from "../../../../lib/cli/commands/adopt/project/trial/rejected-settings";
 import { withTrial } from "../../../../lib/cli/commands/adopt/project/trial/process";
 import { temporaryFolder } from "../../../support/tools";
 
@@ -59,13 +59,13 @@ test("the library's archive has the files of its package", async () => {
 
 test("errors that name no construct and no setting are traced to their cause", async () => {
   const program = new Program();
-  const [good, bad] = ["fine", "broken-setting"].map((text) => new Attempt(text, text, false));
+  const [good, bad] = ["fine", "broken-setting"].map((text) => new OptionalSetting(text, text, false));
   const masters = program.construct("services", "the masters", "new MesosMasters", "Masters", { good, bad });
   ["one", "broken-file", "three", "four"].forEach((file) =>
     program.construct("workloads", file, "new Application", "App", { masters, file }),
   );
   // Like an error of the rendering, which a quick trial skips.
-  await fit(program, (script) =>
+  await dropRejectedSettings(program, (script) =>
     Promise.resolve(script.includes("broken") && script.includes("if (true &&") ? [{ message: "no" }] : []),
   );
   expect([good.refusal, bad.refusal]).toEqual([undefined, "no"]);

@@ -1,9 +1,9 @@
-import { JsonObject } from "../../../../lib/cli/commands/adopt/survey";
+import { JsonObject } from "../../../../lib/cli/commands/adopt/inventory";
 import { KEEP_VALUE } from "../../../../lib/workloads/kept-values";
 import { normalized } from "../../../support/marathon/normalized-app";
 import { firstDeployment } from "./first-deployment";
 import { generated } from "./generated";
-import { agent, application, marathon, metronome, survey } from "./surveys";
+import { agent, application, inventory, marathon, metronome } from "./inventories";
 
 const frameworks = [marathon(), metronome()];
 
@@ -52,7 +52,7 @@ test("definitions become files without defaults, status, and passwords", async (
   const applications = [
     application("/shop/web", { env, fetch: [{ uri: "https://me:(secret 2)@example.com/a", extract: true }] }),
   ];
-  const project = await generated(survey({ frameworks, applications, groups: [{ id: "/shop" }], pods: [POD], jobs: [JOB] }));
+  const project = await generated(inventory({ frameworks, applications, groups: [{ id: "/shop" }], pods: [POD], jobs: [JOB] }));
   const json = (path: string) => JSON.parse(project.files[path]);
   expect(json("applications/shop/web.json")).toEqual({
     id: "/shop/web",
@@ -98,14 +98,14 @@ test.each(["1.4.13", "1.11.24"])("the first apply changes no application of Mara
   ].map((each) => normalized(each, version) as JsonObject);
   const running = marathon({}, { version, package: undefined, installation: "/opt/marathon/lib" });
   const project = await generated(
-    survey({ frameworks: [running], agents: [agent({ containerizers: "docker,mesos" })], applications }),
+    inventory({ frameworks: [running], agents: [agent({ containerizers: "docker,mesos" })], applications }),
   );
   expect(firstDeployment(project, applications)).toEqual(["/bridged", "/no-ports", "/slow"]);
 });
 
 test("a default of other applications stays in one with a persistent volume", async () => {
   const container = { type: "MESOS", volumes: [{ containerPath: "data", mode: "RW", persistent: { size: 10 } }] };
-  const { files } = await generated(survey({ frameworks, applications: [application("/db", { container })] }));
+  const { files } = await generated(inventory({ frameworks, applications: [application("/db", { container })] }));
   expect(JSON.parse(files["applications/db.json"]).unreachableStrategy).toEqual({
     inactiveAfterSeconds: 0,
     expungeAfterSeconds: 0,
@@ -121,7 +121,7 @@ test("a group with dependencies is one file, and an empty group is reported", as
     { id: "/empty" },
   ];
   const applications = ["/a/db/one", "/a/web/one", "/a/web/inner/two"].map((id) => application(id));
-  const project = await generated(survey({ frameworks, applications, groups }));
+  const project = await generated(inventory({ frameworks, applications, groups }));
   expect(Object.keys(project.files).filter((path) => path.includes("/"))).toEqual([
     "groups/a/web.json",
     "applications/a/db/one.json",
@@ -139,7 +139,7 @@ test("definitions that the library refuses stay out, and the others are deployed
     application("/no-agent", { constraints: [["rack", "LIKE", "r1"]] }),
     application("/odd", { constraints: [["rack", "SOMETIMES"]] }),
   ];
-  const project = await generated(survey({ frameworks, applications }));
+  const project = await generated(inventory({ frameworks, applications }));
   expect(project.section("Left out")).toMatch(/application \/odd:\*\* The library refuses it: .*unknown operator SOMETIMES/);
   expect(project.main).toContain('// MarathonApplication.fromFile(stack, "application-odd"');
   expect(Object.keys(project.cluster.settings).join()).toContain("application-fine");

@@ -1,7 +1,10 @@
+import { isPlainObject } from "../../../../core/plain-object";
 import { ACTIONS, isEnforced } from "../../../../mesos/acls/acl-catalogue";
-import { Json, JsonObject, Survey } from "../survey";
+import { parseJson } from "../../../parse-json";
+import { daemonsOf, Instance, isOn, valueOf } from "../instance";
+import { Inventory, Json, JsonObject } from "../inventory";
 import { Danger } from "./danger";
-import { buildOf, daemonsOf, dangerOn, isOn, Running, valueOf } from "./running";
+import { buildOf, dangerOn } from "./running";
 
 /** What a stranger can do with an action that is open. */
 const HARMFUL_ACTIONS: Readonly<Record<string, string>> = {
@@ -11,24 +14,21 @@ const HARMFUL_ACTIONS: Readonly<Record<string, string>> = {
   destroy_volumes: "destroy persistent volumes",
 };
 
-const isObject = (value: unknown): value is JsonObject => typeof value === "object" && value !== null && !Array.isArray(value);
-
 /** Mesos accepts a single object in place of a list. */
-const entriesOf = (value: Json | undefined): JsonObject[] => [value].flat().filter(isObject);
+const entriesOf = (value: Json | undefined): JsonObject[] => [value].flat().filter(isPlainObject) as JsonObject[];
 
-const typesOf = (entry: JsonObject) => Object.values(entry).map((entity) => (isObject(entity) ? entity.type : undefined));
+const typesOf = (entry: JsonObject) => Object.values(entry).map((entity) => (isPlainObject(entity) ? entity.type : undefined));
 
-function parsed(text = ""): JsonObject | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    return isObject(value) ? value : undefined;
-  } catch {
-    return undefined;
-  }
+function aclsOf(instance: Instance): JsonObject | undefined {
+  const value = parseJson(valueOf(instance, "acls") ?? "");
+  return isPlainObject(value) ? (value as JsonObject) : undefined;
 }
 
-export function aclDangers(survey: Survey): Danger[] {
-  return [...daemonsOf(survey, "master").flatMap(openActions), ...daemonsOf(survey, "master", "agent").flatMap(droppedParts)];
+export function aclDangers(inventory: Inventory): Danger[] {
+  return [
+    ...daemonsOf(inventory, "master").flatMap(openActions),
+    ...daemonsOf(inventory, "master", "agent").flatMap(droppedParts),
+  ];
 }
 
 /** Whether a principal that no entry names may act on an object that no entry names. The first entry that matches decides. */
@@ -37,11 +37,11 @@ function isOpen(acls: JsonObject, action: string): boolean {
   return entry === undefined ? String(acls.permissive) !== "false" : !typesOf(entry).includes("NONE");
 }
 
-function openActions(master: Running): Danger[] {
+function openActions(master: Instance): Danger[] {
   if ((valueOf(master, "authorizers") ?? "local") !== "local") {
     return [];
   }
-  const acls = parsed(valueOf(master, "acls"));
+  const acls = aclsOf(master);
   const open = Object.keys(HARMFUL_ACTIONS).filter((action) => isOpen(acls ?? {}, action));
   const isAnonymous = !isOn(master, "authenticate_frameworks");
   return [
@@ -58,8 +58,8 @@ function openActions(master: Running): Danger[] {
   ];
 }
 
-function droppedParts(running: Running): Danger[] {
-  const acls = parsed(valueOf(running, "acls")) ?? {};
+function droppedParts(running: Instance): Danger[] {
+  const acls = aclsOf(running) ?? {};
   const [kind, build] = [running.daemon.kind === "master" ? ("master" as const) : ("agent" as const), buildOf(running)];
   return Object.keys(acls)
     .filter((name) => name !== "permissive")

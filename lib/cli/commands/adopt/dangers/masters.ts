@@ -1,15 +1,17 @@
-import { Survey } from "../survey";
+import { parseJson } from "../../../parse-json";
+import { daemonsOf, Instance, valueOf } from "../instance";
+import { Inventory } from "../inventory";
 import { parseZkUrl } from "../zk-url";
 import { Danger } from "./danger";
-import { daemonsOf, dangerOn, differences, flagOf, Running, valueOf } from "./running";
+import { dangerOn, differences, flagOf } from "./running";
 
 /** These name the machine itself, or have dangers of their own. */
 const OWN_FLAGS = ["ip", "hostname", "advertise_ip", "advertise_port", "ip_discovery_command", "quorum", "zk"];
 const CRITICAL_FLAG = /^(acls|authenticat|authoriz|credentials|registry$|roles$|whitelist)/;
 
-export function masterDangers(survey: Survey): Danger[] {
-  const masters = daemonsOf(survey, "master");
-  const count = masters.length + survey.unreachable.filter(({ expected }) => expected.includes("master")).length;
+export function masterDangers(inventory: Inventory): Danger[] {
+  const masters = daemonsOf(inventory, "master");
+  const count = masters.length + inventory.unreachable.filter(({ expected }) => expected.includes("master")).length;
   const names = [...new Set(masters.flatMap(({ daemon }) => Object.keys(daemon.settings)))].sort();
   const znodes = differences(masters, (master) => parseZkUrl(valueOf(master, "zk"))?.path);
   const logins = differences(masters, ({ daemon }) => {
@@ -68,14 +70,11 @@ export function masterDangers(survey: Survey): Danger[] {
 }
 
 function withoutLayout(value: string | undefined): string | undefined {
-  try {
-    return value?.trimStart().startsWith("{") ? JSON.stringify(JSON.parse(value)) : value;
-  } catch {
-    return value;
-  }
+  const json = value?.trimStart().startsWith("{") ? parseJson(value) : undefined;
+  return json === undefined ? value : JSON.stringify(json);
 }
 
-function quorumDangers(master: Running, count: number): Danger[] {
+function quorumDangers(master: Instance, count: number): Danger[] {
   const [quorum, majority] = [Number(valueOf(master, "quorum")), Math.floor(count / 2) + 1];
   if (
     valueOf(master, "zk") === undefined ||

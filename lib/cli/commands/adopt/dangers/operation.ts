@@ -1,7 +1,8 @@
 import { shortList } from "../../../cluster/names";
-import { DaemonKind, Survey } from "../survey";
+import { daemonsOf, installedVersion, Instance } from "../instance";
+import { DaemonKind, Inventory } from "../inventory";
 import { Danger } from "./danger";
-import { DAEMON_NAMES, daemonsOf, dangerOn, differences, Running } from "./running";
+import { DAEMON_NAMES, dangerOn, differences } from "./running";
 
 const PRODUCTS: Readonly<Record<string, readonly DaemonKind[]>> = {
   Mesos: ["master", "agent"],
@@ -11,9 +12,9 @@ const PRODUCTS: Readonly<Record<string, readonly DaemonKind[]>> = {
 };
 
 /** Versions, units, and what the cluster is in the middle of. */
-export function operationDangers(survey: Survey): Danger[] {
+export function operationDangers(inventory: Inventory): Danger[] {
   const versions = Object.entries(PRODUCTS).flatMap(([product, kinds]) => {
-    const all = daemonsOf(survey, ...kinds).filter(({ daemon }) => daemon.version !== undefined);
+    const all = daemonsOf(inventory, ...kinds).filter(({ daemon }) => daemon.version !== undefined);
     const text = differences(all, ({ daemon }) => daemon.version);
     return dangerOn(text === undefined ? [] : all, "medium", {
       title: `${product} runs in different versions: ${text}.`,
@@ -21,7 +22,7 @@ export function operationDangers(survey: Survey): Danger[] {
       fix: "After the first apply, upgrade all machines to one version, with masters before agents.",
     });
   });
-  const strays = survey.machines.flatMap((machine) =>
+  const strays = inventory.machines.flatMap((machine) =>
     machine.idleUnits
       .filter(({ isEnabled, kind }) => isEnabled && !machine.daemons.some((daemon) => daemon.kind === kind))
       .flatMap(({ name }) =>
@@ -34,14 +35,14 @@ export function operationDangers(survey: Survey): Danger[] {
   );
   return [
     ...versions,
-    ...daemonsOf(survey).flatMap(unitDangers),
+    ...daemonsOf(inventory).flatMap(unitDangers),
     ...strays,
-    ...repositoryDangers(survey),
-    ...clusterDangers(survey),
+    ...repositoryDangers(inventory),
+    ...clusterDangers(inventory),
   ];
 }
 
-function repositoryDangers({ machines }: Survey): Danger[] {
+function repositoryDangers({ machines }: Inventory): Danger[] {
   return machines.flatMap((machine) =>
     machine.packages.flatMap(({ repository }) => [
       ...dangerOn(/\/\/repos\.mesosphere\.(io|com)\b/.test(repository?.url ?? "") ? [{ machine }] : [], "medium", {
@@ -58,13 +59,13 @@ function repositoryDangers({ machines }: Survey): Danger[] {
   );
 }
 
-function unitDangers(running: Running): Danger[] {
+function unitDangers(running: Instance): Danger[] {
   const { kind, unit, version, package: packageName } = running.daemon;
   const name = DAEMON_NAMES[kind];
   const text = unit?.files.map((file) => file.text).join("\n") ?? "";
   const last = (key: string) => [...text.matchAll(new RegExp(`^\\s*${key}\\s*=\\s*(\\S*)`, "gm"))].at(-1)?.[1];
   const isRestarted = /^\s*respawn\b/m.test(text) || (last("Restart") ?? "no") !== "no";
-  const installed = running.machine.packages.find((each) => each.name === packageName)?.version.replace(/^\d+:/, "");
+  const installed = installedVersion(running);
   const isOutdated =
     version !== undefined && installed !== undefined && /^\d+\.\d+\.\d+/.exec(installed)?.[0] !== version.split("-")[0];
   const killsTasks = kind === "agent" && last("ExecStart") !== undefined && !["process", "none"].includes(last("KillMode") ?? "");
@@ -100,7 +101,7 @@ function unitDangers(running: Running): Danger[] {
   ];
 }
 
-function clusterDangers({ mesos, marathons }: Survey): Danger[] {
+function clusterDangers({ mesos, marathons }: Inventory): Danger[] {
   const about = (items: readonly string[], severity: Danger["severity"], title: string, why: string, fix: string): Danger[] =>
     items.length === 0 ? [] : [{ severity, title: `${title}: ${shortList(items)}.`, machines: [], why, fix }];
   const { frameworks = [], agents = [], maintenanceWindows = [] } = mesos ?? {};

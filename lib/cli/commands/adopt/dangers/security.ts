@@ -1,19 +1,20 @@
-import { hasSecret, Survey } from "../survey";
+import { daemonsOf, Instance, isOn, valueOf } from "../instance";
+import { hasSecret, Inventory } from "../inventory";
 import { parseZkUrl } from "../zk-url";
 import { Danger } from "./danger";
-import { DAEMON_NAMES, daemonsOf, dangerOn, isOn, Running, valueOf } from "./running";
+import { DAEMON_NAMES, dangerOn } from "./running";
 
-function hasTls({ daemon: { environment } }: Running): boolean {
+function hasTls({ daemon: { environment } }: Instance): boolean {
   return ["1", "true"].includes((environment.LIBPROCESS_SSL_ENABLED ?? environment.SSL_ENABLED)?.value);
 }
 
-export function securityDangers(survey: Survey): Danger[] {
-  const [masters, agents] = [daemonsOf(survey, "master"), daemonsOf(survey, "agent")];
-  const without = (daemons: readonly Running[], flag: string) => daemons.filter((each) => !isOn(each, flag));
-  const isOpen = (marathon: Running) =>
+export function securityDangers(inventory: Inventory): Danger[] {
+  const [masters, agents] = [daemonsOf(inventory, "master"), daemonsOf(inventory, "agent")];
+  const without = (daemons: readonly Instance[], flag: string) => daemons.filter((each) => !isOn(each, flag));
+  const isOpen = (marathon: Instance) =>
     !["http_credentials", "plugin_conf"].some((name) => valueOf(marathon, name)) &&
     marathon.daemon.environment.MESOSPHERE_HTTP_CREDENTIALS === undefined;
-  const hasOpenZnode = (running: Running) => {
+  const hasOpenZnode = (running: Instance) => {
     const url = parseZkUrl(valueOf(running, "zk") ?? valueOf(running, "METRONOME_ZK_URL"));
     return url !== undefined && url.username === undefined;
   };
@@ -42,13 +43,13 @@ export function securityDangers(survey: Survey): Danger[] {
       why: "Anybody who reaches the port can end frameworks on a master, or start containers on an agent, unless ACLs forbid it.",
       fix: "Set authenticate_http_readwrite and authenticate_http_readonly, with credentials for your operators.",
     }),
-    ...dangerOn(daemonsOf(survey, "marathon").filter(isOpen), "high", {
+    ...dangerOn(daemonsOf(inventory, "marathon").filter(isOpen), "high", {
       title: "Marathon needs no login.",
       why: "Anybody who reaches its port can run commands on the agents, and read the variables of all applications.",
       fix: "Set a login for its API. Until then, restrict the port with a firewall.",
     }),
     ...dangerOn(
-      daemonsOf(survey, "metronome").filter((each) => !valueOf(each, "METRONOME_PLUGIN_CONF")),
+      daemonsOf(inventory, "metronome").filter((each) => !valueOf(each, "METRONOME_PLUGIN_CONF")),
       "medium",
       {
         title: "Metronome needs no login.",
@@ -56,7 +57,7 @@ export function securityDangers(survey: Survey): Danger[] {
         fix: "Restrict the port with a firewall.",
       },
     ),
-    ...dangerOn(daemonsOf(survey, "master", "marathon", "metronome").filter(hasOpenZnode), "medium", {
+    ...dangerOn(daemonsOf(inventory, "master", "marathon", "metronome").filter(hasOpenZnode), "medium", {
       title: "The cluster's znodes have no password.",
       why: "Any client of ZooKeeper can take over as the leader, or change and delete the state of the frameworks.",
       fix: "Restrict ZooKeeper's client port to the cluster's machines.",
@@ -70,12 +71,12 @@ export function securityDangers(survey: Survey): Danger[] {
         fix: "Set tls on the masters and agents, or keep the network private.",
       },
     ),
-    ...daemonsOf(survey).flatMap(exposedPasswords),
-    ...daemonsOf(survey, "marathon", "metronome").flatMap(passwordsWithNewline),
+    ...daemonsOf(inventory).flatMap(exposedPasswords),
+    ...daemonsOf(inventory, "marathon", "metronome").flatMap(passwordsWithNewline),
   ];
 }
 
-function exposedPasswords(running: Running): Danger[] {
+function exposedPasswords(running: Instance): Danger[] {
   const { kind, files, settings, javaOptions = [] } = running.daemon;
   const readable = files.filter(({ isSecret, mode = "0" }) => isSecret && (parseInt(mode, 8) & 0o004) !== 0);
   const shown = [
@@ -100,7 +101,7 @@ function exposedPasswords(running: Running): Danger[] {
   ];
 }
 
-function passwordsWithNewline(running: Running): Danger[] {
+function passwordsWithNewline(running: Instance): Danger[] {
   return running.daemon.files
     .filter(({ endsWithNewline }) => endsWithNewline)
     .flatMap(({ path }) =>

@@ -1,7 +1,8 @@
 import { flagsOf } from "../../../../mesos/flags/flag-catalogue";
-import { Disagreement, Survey } from "../survey";
+import { daemonsOf, Instance, valueOf } from "../instance";
+import { Disagreement, Inventory } from "../inventory";
 import { Danger } from "./danger";
-import { DAEMON_NAMES, daemonsOf, dangerOn, flagOf, isTemporary, Running, shortened, valueOf } from "./running";
+import { DAEMON_NAMES, dangerOn, flagOf, isTemporary, shortened } from "./running";
 
 /** An agent refuses to start if one of these differs from its checkpoint. */
 const AGENT_IDENTITY = ["hostname", "port", "resources", "attributes", "domain"];
@@ -9,12 +10,12 @@ const AGENT_IDENTITY = ["hostname", "port", "resources", "attributes", "domain"]
 const CRITICAL_SETTING = /^(work_dir|dataDir|dataLogDir|zk|master|quorum|framework_name|server\.\d+|METRONOME_ZK_URL)$/;
 
 /** Settings that do not do what their files say. */
-export function settingDangers(survey: Survey): Danger[] {
+export function settingDangers(inventory: Inventory): Danger[] {
   return [
-    ...daemonsOf(survey).flatMap(restartDangers),
-    ...daemonsOf(survey).flatMap(ignoredSettings),
-    ...daemonsOf(survey, "master", "agent").flatMap(mesosDangers),
-    ...daemonsOf(survey, "agent").flatMap(agentDangers),
+    ...daemonsOf(inventory).flatMap(restartDangers),
+    ...daemonsOf(inventory).flatMap(ignoredSettings),
+    ...daemonsOf(inventory, "master", "agent").flatMap(mesosDangers),
+    ...daemonsOf(inventory, "agent").flatMap(agentDangers),
   ];
 }
 
@@ -23,7 +24,7 @@ function disagreementText(name: string, { setting, running, configured, file = "
   return `${name} runs ${now}, but ${configured === undefined ? "no file sets it" : `${file} has ${shortened(configured)}`}.`;
 }
 
-function restartDangers(running: Running): Danger[] {
+function restartDangers(running: Instance): Danger[] {
   const { kind, disagreements, startFailures = [], files } = running.daemon;
   const name = DAEMON_NAMES[kind];
   // Changes of the other files show as disagreements.
@@ -64,7 +65,7 @@ function restartDangers(running: Running): Danger[] {
   ];
 }
 
-function ignoredSettings(running: Running): Danger[] {
+function ignoredSettings(running: Instance): Danger[] {
   return running.daemon.ignored.flatMap(({ name, value, file, reason }) => {
     const subject = `${name}${value === "" ? "" : ` (${shortened(value)})`}${file === undefined || file === name ? "" : ` in ${file}`}`;
     return dangerOn([running], "medium", {
@@ -75,7 +76,7 @@ function ignoredSettings(running: Running): Danger[] {
   });
 }
 
-function mesosDangers(running: Running): Danger[] {
+function mesosDangers(running: Instance): Danger[] {
   const { machine, daemon } = running;
   const workDir = flagOf(running, "work_dir") ?? "";
   const variables = flagsOf("libprocess").flatMap(({ name, formerly }) => [name, formerly?.name]);
@@ -106,7 +107,7 @@ function mesosDangers(running: Running): Danger[] {
   ];
 }
 
-function agentDangers(agent: Running): Danger[] {
+function agentDangers(agent: Instance): Danger[] {
   const isolators = (flagOf(agent, "isolation") ?? "").replace("posix/disk", "disk/du").split(",");
   const containerizers = (flagOf(agent, "containerizers") ?? "mesos").split(",");
   const idle = flagsOf("agent").flatMap(({ name, isolators: needed, containerizer }) => {

@@ -1,37 +1,30 @@
-import { Survey } from "../survey";
+import { daemonsOf, Instance, serversOf, valueOf } from "../instance";
+import { Inventory } from "../inventory";
 import { parseZkUrl } from "../zk-url";
 import { Danger } from "./danger";
-import { addressesOf, daemonsOf, dangerOn, differences, isTemporary, Running, valueOf } from "./running";
+import { addressesOf, dangerOn, differences, isTemporary } from "./running";
 
-interface Server {
-  readonly id: number;
-  readonly address: string;
-  readonly votes: boolean;
-}
-
-function serversOf({ machine, daemon }: Running): Server[] {
-  const lines = Object.entries(daemon.settings).filter(([name]) => /^server\.\d+$/.test(name));
-  const servers = lines.map(([name, { value }]) => ({
-    id: Number(name.slice("server.".length)),
-    address: addressesOf(machine, value.split(":")[0])[0],
-    votes: !value.includes(":observer"),
+function resolvedServers(member: Instance): Array<{ readonly id: number; readonly address: string; readonly votes: boolean }> {
+  return serversOf(member).map(({ id, host, rest }) => ({
+    id,
+    address: addressesOf(member.machine, host)[0],
+    votes: !rest.includes(":observer"),
   }));
-  return servers.sort((a, b) => a.id - b.id);
 }
 
-const urlsOf = ({ daemon: { settings } }: Running) =>
+const urlsOf = ({ daemon: { settings } }: Instance) =>
   ["zk", "master", "METRONOME_ZK_URL", "METRONOME_MESOS_MASTER_URL"].flatMap((name) => parseZkUrl(settings[name]?.value) ?? []);
 
 /** The members that a client connects to. */
-function membersBehind(client: Running, hosts: readonly string[], members: readonly Running[]): Running[] {
+function membersBehind(client: Instance, hosts: readonly string[], members: readonly Instance[]): Instance[] {
   const addresses = hosts.flatMap((host) => addressesOf(client.machine, host));
   return members.filter(({ machine }) => [machine.address, ...machine.addresses].some((each) => addresses.includes(each)));
 }
 
 /** Members that list each other, directly or not. Marathon can have an ensemble of its own. */
-function ensemblesOf(members: readonly Running[]): Running[][] {
-  const lists = (a: Running, b: Running) => serversOf(a).some(({ address }) => b.machine.addresses.includes(address));
-  let ensembles: Running[][] = [];
+function ensemblesOf(members: readonly Instance[]): Instance[][] {
+  const lists = (a: Instance, b: Instance) => resolvedServers(a).some(({ address }) => b.machine.addresses.includes(address));
+  let ensembles: Instance[][] = [];
   for (const member of members) {
     const joined = ensembles.filter((ensemble) => ensemble.some((other) => lists(member, other) || lists(other, member)));
     ensembles = [...ensembles.filter((ensemble) => !joined.includes(ensemble)), [...joined.flat(), member]];
@@ -39,18 +32,18 @@ function ensemblesOf(members: readonly Running[]): Running[][] {
   return ensembles;
 }
 
-export function zooKeeperDangers(survey: Survey): Danger[] {
-  const members = daemonsOf(survey, "zookeeper");
-  const clients = daemonsOf(survey, "master", "agent", "marathon", "metronome");
+export function zooKeeperDangers(inventory: Inventory): Danger[] {
+  const members = daemonsOf(inventory, "zookeeper");
+  const clients = daemonsOf(inventory, "master", "agent", "marathon", "metronome");
   const links = clients.flatMap((client) =>
     urlsOf(client)
       .map(({ servers }) => servers.map((server) => server.split(":")[0]))
       .map((hosts) => ({ client, hosts, reached: membersBehind(client, hosts, members) })),
   );
   const ensembles = ensemblesOf(members);
-  const isUsed = (ensemble: Running[]) => links.some(({ reached }) => reached.some((member) => ensemble.includes(member)));
+  const isUsed = (ensemble: Instance[]) => links.some(({ reached }) => reached.some((member) => ensemble.includes(member)));
   const used = ensembles.filter((ensemble) => ensemble.length > 1 || isUsed(ensemble));
-  const ensemblesBehind = (reached: readonly Running[]) =>
+  const ensemblesBehind = (reached: readonly Instance[]) =>
     used.filter((ensemble) => reached.some((each) => ensemble.includes(each)));
   const clientsWhere = (test: (link: (typeof links)[number]) => boolean) => links.filter(test).map(({ client }) => client);
   return [
@@ -85,10 +78,10 @@ export function zooKeeperDangers(survey: Survey): Danger[] {
   ];
 }
 
-function ensembleDangers(ensemble: readonly Running[]): Danger[] {
-  const voters = Math.max(1, ...ensemble.map((member) => serversOf(member).filter(({ votes }) => votes).length));
-  const listText = (member: Running) =>
-    serversOf(member).map(({ id, address, votes }) => `${id}=${address}${votes ? "" : " (observer)"}`);
+function ensembleDangers(ensemble: readonly Instance[]): Danger[] {
+  const voters = Math.max(1, ...ensemble.map((member) => resolvedServers(member).filter(({ votes }) => votes).length));
+  const listText = (member: Instance) =>
+    resolvedServers(member).map(({ id, address, votes }) => `${id}=${address}${votes ? "" : " (observer)"}`);
   const lists = differences(ensemble, (member) => listText(member).join(" ") || undefined);
   const timing = ["tickTime", "initLimit", "syncLimit"].flatMap((name) => {
     const text = differences(ensemble, (member) => valueOf(member, name));
@@ -119,9 +112,9 @@ function ensembleDangers(ensemble: readonly Running[]): Danger[] {
   ];
 }
 
-function memberDangers(member: Running): Danger[] {
+function memberDangers(member: Instance): Danger[] {
   const { machine, daemon } = member;
-  const servers = serversOf(member);
+  const servers = resolvedServers(member);
   const own = servers.find(({ id }) => id === daemon.zookeeper?.myid);
   const isMisplaced = servers.length > 1 && ![machine.address, ...machine.addresses].includes(own?.address ?? "");
   const temporary = ["dataDir", "dataLogDir"].filter((name) => isTemporary(valueOf(member, name) ?? ""));

@@ -1,4 +1,5 @@
 import { shortList } from "../../../cluster/names";
+import { groupsOf } from "../../../collections";
 import { printable } from "../../../terminal/escape";
 import { columns } from "../../../terminal/output";
 
@@ -16,19 +17,7 @@ const VERBS = ["change", "delete", "create", "stop", "restart", "deploy"];
 
 /** Lists hosts with the same changes together. The refusals come last, where the reader's eye is. */
 export function previewText(previews: readonly HostPreview[]): string {
-  const changes = grouped(previews, (preview) => {
-    const { actions = [], skipped } = preview;
-    const rows = VERBS.flatMap((verb) => actions.filter(([each]) => each === verb));
-    return skipped !== undefined
-      ? [`  not checked, because ${skipped}`]
-      : rows.length === 0
-        ? []
-        : [
-            columns(rows)
-              .map((line) => `  ${line}`)
-              .join("\n"),
-          ];
-  });
+  const changes = grouped(previews, changesText);
   const refusals = grouped(previews, ({ refusals: all = [] }) => all.map(printable));
   return [
     ...changes.map(([text, hostnames]) => `${hostnames.join(", ")}\n${text}`),
@@ -38,10 +27,16 @@ export function previewText(previews: readonly HostPreview[]): string {
   ].join("\n\n");
 }
 
-function grouped(previews: readonly HostPreview[], textsOf: (preview: HostPreview) => string[]): Array<[string, string[]]> {
-  const groups = new Map<string, string[]>();
-  for (const preview of previews) {
-    textsOf(preview).forEach((text) => groups.set(text, [...(groups.get(text) ?? []), preview.hostname]));
+/** One text, or none if nothing changes. */
+function changesText({ actions = [], skipped }: HostPreview): string[] {
+  if (skipped !== undefined) {
+    return [`  not checked, because ${skipped}`];
   }
-  return [...groups];
+  const rows = VERBS.flatMap((verb) => actions.filter(([each]) => each === verb));
+  return rows.length === 0 ? [] : [`  ${columns(rows).join("\n  ")}`];
+}
+
+function grouped(previews: readonly HostPreview[], textsOf: (preview: HostPreview) => string[]): Array<[string, string[]]> {
+  const lines = previews.flatMap((preview) => textsOf(preview).map((text) => ({ text, hostname: preview.hostname })));
+  return groupsOf(lines, ({ text }) => text).map((same) => [same[0].text, same.map(({ hostname }) => hostname)]);
 }

@@ -3,18 +3,22 @@ import { dirname, join } from "node:path";
 import { PROGRAMS } from "../../../../core/program";
 import { withFolder } from "../../../subprocess/subprocess";
 import { Danger } from "../dangers/danger";
-import { Survey } from "../survey";
+import { Inventory } from "../inventory";
 import { libraryArchive } from "./library-archive";
 import { Project, projectFiles } from "./project";
 import { archiveName, LibraryPackage } from "./scaffold";
 import { withTrial } from "./trial/process";
 
-/** Writes a project for the surveyed cluster into an empty folder, with the copy of the library that runs this command. */
-export async function writeProject(folder: string, survey: Survey, dangers: readonly Danger[]): Promise<Omit<Project, "files">> {
+/** Writes a project for the cluster of an inventory into an empty folder, with the copy of the library that runs this command. */
+export async function writeProject(
+  folder: string,
+  inventory: Inventory,
+  dangers: readonly Danger[],
+): Promise<Omit<Project, "files">> {
   const root = dirname(PROGRAMS);
   const packageFile = join(root, "package.json");
   const library = JSON.parse(readFileSync(packageFile, "utf8")) as LibraryPackage;
-  const { files, ...project } = await projectFiles(survey, dangers, {
+  const { files, ...project } = await projectFiles(inventory, dangers, {
     library,
     withTrial: (definitions, action) =>
       withFolder((scratch) => {

@@ -1,26 +1,26 @@
+import { groupsOf } from "../../../collections";
 import { Danger } from "../dangers/danger";
-import { daemonsOf } from "../dangers/running";
-import { report, REPORT, summary } from "../report";
-import { MarathonState, MetronomeState, Survey } from "../survey";
-import { Attempt, partsOf } from "./code/code";
+import { daemonsOf, Instance } from "../instance";
+import { REPORT, report, summary } from "../report";
+import { Inventory, MarathonState, MetronomeState } from "../inventory";
+import { OptionalSetting, partsOf } from "./code/code";
 import { slug } from "./code/names";
 import { Program } from "./code/program";
 import { Notes } from "./notes";
 import { LibraryPackage, scaffold } from "./scaffold";
 import { addAgents } from "./services/agents";
-import { addFramework, Cluster, FrameworkKind } from "./services/frameworks";
+import { addFramework, ClusterDraft, FrameworkKind } from "./services/frameworks";
 import { Hosts } from "./services/hosts";
 import { MARATHON } from "./services/marathon";
 import { addMasters } from "./services/masters";
 import { METRONOME } from "./services/metronome";
 import { addRoles } from "./services/roles";
-import { Draft, Instance } from "./services/settings";
+import { Draft } from "./services/settings";
 import { versionOf } from "./services/software";
 import { Ensembles } from "./services/zookeeper";
-import { groupsOf } from "./text";
-import { fit } from "./trial/fit";
+import { dropRejectedSettings } from "./trial/rejected-settings";
 import { Trial } from "./trial/script";
-import { Service, Workloads } from "./workloads/workloads";
+import { DeployTarget, Workloads } from "./workloads/workloads";
 
 export interface Project {
   /** Text by relative path. */
@@ -46,17 +46,17 @@ const GUARD = [
   "});",
 ];
 
-/** Returns the files of a project that manages the surveyed cluster. */
-export async function projectFiles(survey: Survey, dangers: readonly Danger[], tools: ProjectTools): Promise<Project> {
-  const draft = { survey, program: new Program(), notes: new Notes() };
+/** Returns the files of a project that manages the cluster of an inventory. */
+export async function projectFiles(inventory: Inventory, dangers: readonly Danger[], tools: ProjectTools): Promise<Project> {
+  const draft = { inventory, program: new Program(), notes: new Notes() };
   const { program, notes } = draft;
   const stackName = describeCluster(draft);
-  await tools.withTrial(program.files, (trial) => fit(program, trial));
+  await tools.withTrial(program.files, (trial) => dropRejectedSettings(program, trial));
   noteRefusals(draft);
   for (const { title, machines, fix } of dangers.filter(({ blocksApply }) => blocksApply === true)) {
     notes.add("first", machines.join(", ") || "the cluster", `${title} ${fix}`);
   }
-  if (survey.unreachable.length + survey.gaps.length > 0) {
+  if (inventory.unreachable.length + inventory.gaps.length > 0) {
     notes.add(
       "first",
       "the cluster",
@@ -64,7 +64,7 @@ export async function projectFiles(survey: Survey, dangers: readonly Danger[], t
     );
   }
   const isSafe = notes.of("first").length === 0;
-  const findings = { survey, dangers, notes, statements: program.active };
+  const findings = { inventory, dangers, notes, statements: program.active };
   const files = {
     ...scaffold(stackName, tools.library),
     "main.ts": program.mainText(stackName, isSafe ? [] : GUARD),
@@ -77,7 +77,7 @@ export async function projectFiles(survey: Survey, dangers: readonly Danger[], t
 
 /** Returns the name of the stack. */
 function describeCluster(draft: Draft): string {
-  const { survey } = draft;
+  const { inventory } = draft;
   const hosts = new Hosts(draft);
   const ensembles = new Ensembles(draft, hosts);
   const masters = addMasters(draft, hosts, ensembles);
@@ -87,19 +87,19 @@ function describeCluster(draft: Draft): string {
   addAgents(draft, hosts, masters);
   ensembles.noteUnused();
   addRoles(draft, masters);
-  survey.marathons.forEach((state) => workloads.addMarathon(marathons(state), state));
-  survey.metronomes.forEach((state) => workloads.addMetronome(metronomes(state), state));
+  inventory.marathons.forEach((state) => workloads.addMarathon(marathons(state), state));
+  inventory.metronomes.forEach((state) => workloads.addMetronome(metronomes(state), state));
   return slug(masters.settings.daemon.settings.cluster?.value ?? "") || "mesos";
 }
 
 /** Adds one service for each name of a framework. Returns a function that finds the service of some definitions. */
-function addServices(cluster: Cluster, kind: FrameworkKind): (state: MarathonState | MetronomeState) => Service {
-  const { survey } = cluster.draft;
+function addServices(cluster: ClusterDraft, kind: FrameworkKind): (state: MarathonState | MetronomeState) => DeployTarget {
+  const { inventory } = cluster.draft;
   const nameOf = ({ daemon }: Instance) => daemon.settings[kind.names.frameworkName]?.value ?? kind.title.toLowerCase();
-  const groups = groupsOf(daemonsOf(survey, kind.title === "Marathon" ? "marathon" : "metronome"), nameOf);
+  const groups = groupsOf(daemonsOf(inventory, kind.title === "Marathon" ? "marathon" : "metronome"), nameOf);
   const services = groups.map((group) => ({ group, name: addFramework(cluster, kind, group), version: versionOf(group[0]) }));
   return ({ machines, frameworkId }) => {
-    const registered = survey.mesos?.frameworks.find(({ id }) => id === frameworkId)?.name;
+    const registered = inventory.mesos?.frameworks.find(({ id }) => id === frameworkId)?.name;
     const there = services.filter(({ group }) => group.some(({ machine }) => machines.includes(machine.address)));
     // A guess between two services on one machine could deploy the definitions to the wrong one.
     const service = there.length === 1 ? there[0] : there.find(({ group }) => nameOf(group[0]) === registered);
@@ -122,7 +122,7 @@ function noteRefusals({ program, notes }: Draft): void {
       continue;
     }
     for (const { code } of partsOf(value)) {
-      if (code instanceof Attempt && code.refusal !== undefined) {
+      if (code instanceof OptionalSetting && code.refusal !== undefined) {
         const isUnsafe = code.isVital && !HAS_NO_EFFECT.test(code.refusal);
         const text = `The project omits ${code.running}, which the library refuses: ${code.refusal}.`;
         const fix =

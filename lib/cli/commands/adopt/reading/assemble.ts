@@ -1,17 +1,18 @@
 import { isIPv4 } from "node:net";
-import { DaemonKind, MesosState, Note, Survey, SurveyedMachine } from "../survey";
+import { getOrCreate, groupsOf } from "../../../collections";
+import { DaemonKind, Inventory, InventoryMachine, MesosState, Note } from "../inventory";
 import { parseZkUrl } from "../zk-url";
 import { computedSettings, daemonOf } from "./daemons";
 import { Discovery, expectedKinds, isLoopback } from "./discovery";
 import { DaemonReport, Visit } from "./machine-report";
 
-interface Running {
-  readonly machine: SurveyedMachine;
+interface ReportedDaemon {
+  readonly machine: InventoryMachine;
   readonly daemon: DaemonReport;
 }
 
 /** Joins the reports of the machines. */
-export function surveyOf({ visits, leads, unreachable }: Discovery): Survey {
+export function inventoryOf({ visits, leads, unreachable }: Discovery): Inventory {
   const expected = (visit: Visit) => leads.filter((lead) => lead.visit === visit);
   const [first, ...others] = visits.map((visit) => ({
     visit,
@@ -77,7 +78,7 @@ const NAMES: Readonly<Record<DaemonKind, string>> = {
 };
 
 /** A stopped master is not in ZooKeeper, so only the quorum shows that it is missing. */
-function missingMasters(running: readonly Running[], unreachable: Discovery["unreachable"]): Note[] {
+function missingMasters(running: readonly ReportedDaemon[], unreachable: Discovery["unreachable"]): Note[] {
   const masters = running.filter(({ daemon }) => daemon.kind === "master");
   const count = masters.length + unreachable.filter(({ expected }) => expected.includes("master")).length;
   const quorum = Math.max(0, ...masters.map(({ daemon: { settings } }) => (settings.zk && Number(settings.quorum?.value)) || 0));
@@ -86,7 +87,7 @@ function missingMasters(running: readonly Running[], unreachable: Discovery["unr
 }
 
 /** @param knownAs the addresses by which other machines refer to it */
-function machineOf({ report, ssh }: Visit, knownAs: ReadonlyArray<string | undefined>): SurveyedMachine {
+function machineOf({ report, ssh }: Visit, knownAs: ReadonlyArray<string | undefined>): InventoryMachine {
   const { hostname, fqdn, addresses, resolves, system, packages, daemons, idleUnits } = report;
   const candidates = [
     ...daemons.map(({ listensOn }) => listensOn),
@@ -102,19 +103,17 @@ function machineOf({ report, ssh }: Visit, knownAs: ReadonlyArray<string | undef
 }
 
 /** Instances with the same framework ID, or else the same znode, are one cluster, and one answer is enough for it. */
-function frameworkStates<Kind extends "marathon" | "metronome">(running: readonly Running[], kind: Kind, gaps: Note[]) {
+function frameworkStates<Kind extends "marathon" | "metronome">(running: readonly ReportedDaemon[], kind: Kind, gaps: Note[]) {
   const all = running.filter(({ daemon }) => daemon.kind === kind);
-  const placeOf = ({ daemon: { settings } }: Running) => {
+  const placeOf = ({ daemon: { settings } }: ReportedDaemon) => {
     const { zk, METRONOME_ZK_URL: url = zk, METRONOME_FRAMEWORK_NAME: name } = settings;
     return `${parseZkUrl(url?.value)?.path ?? `/${kind}`} ${name?.value ?? kind}`;
   };
-  const clusters = new Map<string, Running[]>();
-  for (const each of all) {
+  const clusters = groupsOf(all, (each) => {
     const answering = [each, ...all].find((other) => placeOf(other) === placeOf(each) && other.daemon.marathon !== undefined);
-    const key = answering?.daemon.marathon?.frameworkId ?? placeOf(each);
-    clusters.set(key, [...(clusters.get(key) ?? []), each]);
-  }
-  return [...clusters.values()].flatMap((instances) => {
+    return answering?.daemon.marathon?.frameworkId ?? placeOf(each);
+  });
+  return clusters.flatMap((instances) => {
     const answered = instances.find(({ daemon }) => daemon[kind] !== undefined);
     const state = answered?.daemon[kind];
     if (answered === undefined || state === undefined) {
@@ -125,12 +124,9 @@ function frameworkStates<Kind extends "marathon" | "metronome">(running: readonl
   });
 }
 
-/** Not even the digest of a password stays. This also drops all properties that are undefined. */
-function withNumberedSecrets(survey: Survey): Survey {
+/** Replaces the digest in each marker with a number. This also drops all properties that are undefined. */
+function withNumberedSecrets(inventory: Inventory): Inventory {
   const numbers = new Map<string, number>();
-  const text = JSON.stringify(survey).replace(/\(secret [0-9a-f]{24}\)/g, (marker) => {
-    numbers.set(marker, numbers.get(marker) ?? numbers.size + 1);
-    return `(secret ${numbers.get(marker)})`;
-  });
-  return JSON.parse(text);
+  const numbered = (marker: string) => `(secret ${getOrCreate(numbers, marker, () => numbers.size + 1)})`;
+  return JSON.parse(JSON.stringify(inventory).replace(/\(secret [0-9a-f]{24}\)/g, numbered));
 }

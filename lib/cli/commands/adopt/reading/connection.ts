@@ -2,10 +2,12 @@ import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pythonProgram } from "../../../../core/program";
+import { EXEC_AS_ROOT } from "../../../cluster/as-root";
+import { getOrCreate } from "../../../collections";
 import { Failure } from "../../../failure";
-import { attempt, Outcome, run, TimedOut } from "../../../subprocess/subprocess";
+import { outputOf, ProcessResult, TimedOut, tryProcess } from "../../../subprocess/subprocess";
 import { printable } from "../../../terminal/escape";
-import { SshLogin } from "../survey";
+import { SshLogin } from "../inventory";
 import { MachineRequest, parseMachineReport, Visit } from "./machine-report";
 
 export interface ConnectionOptions {
@@ -35,8 +37,7 @@ const REMOTE_COMMAND = `sh -c '${[
   "for python in python3 python2.7 /usr/libexec/platform-python",
   "do found=$(command -v $python) || continue",
   'set -- "$found" -B -E -c "import json, sys; exec(json.loads(sys.stdin.readline()))"',
-  '[ "$(id -u)" -eq 0 ] || set -- sudo -n "$@"',
-  'exec "$@"',
+  EXEC_AS_ROOT,
   "done",
   `exit ${NO_PYTHON}`,
 ].join("; ")}'`;
@@ -106,7 +107,7 @@ export class Connections {
     return this.options.sshConfig === undefined ? [] : ["-F", this.options.sshConfig];
   }
 
-  private async connect(destination: readonly string[], request: MachineRequest): Promise<Outcome> {
+  private async connect(destination: readonly string[], request: MachineRequest): Promise<ProcessResult> {
     const { sshConfig, acceptNewHostKeys } = this.options;
     // A jump host gets the file, but no options. The first value of a setting counts.
     const configuration = [
@@ -117,7 +118,7 @@ export class Connections {
     const args = ["-T", ...SETTINGS.flatMap((setting) => ["-o", setting]), ...destination, REMOTE_COMMAND];
     const input = `${JSON.stringify(pythonProgram("cli.adopt.machine"))}\n${JSON.stringify(request)}\n`;
     for (let count = 1; ; count++) {
-      const outcome = await attempt("ssh", (file) => ["-F", file(`${configuration}\n`), ...args], {
+      const outcome = await tryProcess("ssh", (file) => ["-F", file(`${configuration}\n`), ...args], {
         input,
         seconds: SECONDS_FOR_MACHINE,
       }).catch((error) => {
@@ -135,7 +136,7 @@ export class Connections {
 
   /** The effective settings of ssh. This opens no connection. */
   private async settingsOf(destination: readonly string[]): Promise<(name: string) => string[]> {
-    const lines = (await run("ssh", () => [...this.configuration, "-G", ...destination])).split(/\r?\n/);
+    const lines = (await outputOf("ssh", () => [...this.configuration, "-G", ...destination])).split(/\r?\n/);
     return (name) => lines.filter((line) => line.startsWith(`${name} `)).map((line) => line.slice(name.length + 1));
   }
 
@@ -148,7 +149,7 @@ export class Connections {
       const name = last("hostkeyalias")[0] ?? (port === "22" ? host : `[${host}]:${port}`);
       const files = [...last("userknownhostsfile"), ...last("globalknownhostsfile")].flatMap((paths) => paths.split(" "));
       const found = await Promise.all(
-        files.map((path) => attempt("ssh-keygen", () => ["-F", name, "-f", path.replace(/^~/, homedir())])),
+        files.map((path) => tryProcess("ssh-keygen", () => ["-F", name, "-f", path.replace(/^~/, homedir())])),
       );
       const keys = found.flatMap(({ stdout }) =>
         [...stdout.toString().matchAll(/^[^#@\s]\S* (\S+ \S+)/gm)].map(([, key]) => key),
@@ -158,22 +159,20 @@ export class Connections {
         proxyHostKeys: [...new Set(keys)],
       };
     };
-    const resolved = this.jumpHosts.get(jump) ?? resolve();
-    this.jumpHosts.set(jump, resolved);
-    return resolved;
+    return getOrCreate(this.jumpHosts, jump, resolve);
   }
 }
 
 /** A jump host reports these before it drops the connection. */
 const FINAL = /open failed|Host key verification failed|Permission denied|Could not resolve|connect to host/;
 
-function errorLines({ stderr }: Outcome): string[] {
+function errorLines({ stderr }: ProcessResult): string[] {
   return stderr
     .split(/\r?\n/)
     .filter((line) => !/^(debug\d|OpenSSH_|Authenticated to|Transferred|Bytes per second|\s*$)/.test(line));
 }
 
-function explained(host: string, outcome: Outcome): NotRead {
+function explained(host: string, outcome: ProcessResult): NotRead {
   const lines = errorLines(outcome);
   const find = (pattern: RegExp) => lines.find((line) => pattern.test(line))?.replace(/\.$/, "");
   if (find(/Host key verification failed/) && find(DROPPED)) {

@@ -1,5 +1,5 @@
 import { flagsOf } from "../../../../mesos/flags/flag-catalogue";
-import { Daemon, Disagreement, Setting } from "../survey";
+import { Daemon, Disagreement, Setting } from "../inventory";
 import { Configured, DaemonReport } from "./machine-report";
 
 /** The start scripts of the frameworks use these, and `javaOptions` has the result. */

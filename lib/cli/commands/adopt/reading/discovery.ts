@@ -1,6 +1,7 @@
 import { isIPv4 } from "node:net";
+import { getOrCreate } from "../../../collections";
 import { mapConcurrently } from "../../../subprocess/subprocess";
-import { DaemonKind, UnreachableMachine } from "../survey";
+import { DaemonKind, UnreachableMachine } from "../inventory";
 import { NotRead } from "./connection";
 import { MachineReport, Peer, Visit } from "./machine-report";
 
@@ -72,8 +73,7 @@ export async function discover(
     addresses.forEach((address) => byAddress.set(address, byAddress.get(address) ?? visit));
     for (const peer of peersOf(visit.report)) {
       const key = peer.address ?? peer.name ?? "";
-      const lead = leads.get(key) ?? { address: peer.address, names: new Set<string>(), peers: [] };
-      leads.set(key, lead);
+      const lead = getOrCreate(leads, key, () => ({ address: peer.address, names: new Set<string>(), peers: [] }));
       lead.peers.push(peer);
       if (peer.name !== undefined && !isLoopback(peer.name)) {
         lead.names.add(peer.name);

@@ -3,8 +3,8 @@ import { shortList } from "../../../cluster/names";
 import { Failure } from "../../../failure";
 import { printError } from "../../../terminal/output";
 import { namedIfSlow } from "../../../terminal/progress";
-import { Survey } from "../survey";
-import { surveyOf } from "./assemble";
+import { Inventory } from "../inventory";
+import { inventoryOf } from "./assemble";
 import { ConnectionOptions, Connections, NotRead } from "./connection";
 import { discover } from "./discovery";
 import { flagTables } from "./machine-report";
@@ -12,7 +12,7 @@ import { flagTables } from "./machine-report";
 const MILLISECONDS_BETWEEN_LINES = 2000;
 
 /** Reads the cluster that a machine belongs to, and prints the progress. */
-export async function readCluster(host: string, options: ConnectionOptions): Promise<Survey> {
+export async function readCluster(host: string, options: ConnectionOptions): Promise<Inventory> {
   const connections = new Connections(options);
   const [key, flags] = [randomBytes(32).toString("hex"), flagTables()];
   let [printedAt, printedKnown] = [0, 0];
@@ -28,7 +28,7 @@ export async function readCluster(host: string, options: ConnectionOptions): Pro
         }
       },
     );
-    return surveyOf(discovery);
+    return inventoryOf(discovery);
   } catch (error) {
     throw error instanceof NotRead ? new Failure(`cannot read ${host}: ${error.what}`, error.fix) : error;
   } finally {

@@ -1,5 +1,6 @@
 import { flagsOf } from "../../../../mesos/flags/flag-catalogue";
-import { Daemon, DaemonKind, MarathonState, MesosState, MetronomeState, Setting, SshLogin, SurveyedMachine } from "../survey";
+import { parseJson } from "../../../parse-json";
+import { Daemon, DaemonKind, InventoryMachine, MarathonState, MesosState, MetronomeState, Setting, SshLogin } from "../inventory";
 
 /** The input of `programs/cli/adopt/machine.py`. */
 export interface MachineRequest {
@@ -29,7 +30,7 @@ export function flagTables(): MachineRequest["flags"] {
 }
 
 /** The output of `programs/cli/adopt/machine.py`. Its markers hold digests, and not yet numbers. */
-export interface MachineReport extends Omit<SurveyedMachine, "address" | "ssh" | "daemons"> {
+export interface MachineReport extends Omit<InventoryMachine, "address" | "ssh" | "daemons"> {
   readonly hostKeys: readonly string[];
   readonly daemons: readonly DaemonReport[];
   readonly gaps: readonly string[];
@@ -73,11 +74,7 @@ const REPORT = /^machine-report (.*)$/m;
 
 /** Undefined if the output has no complete report. */
 export function parseMachineReport(output: string): MachineReport | undefined {
-  try {
-    return withoutNulls(JSON.parse(REPORT.exec(output)?.[1] ?? "")) as MachineReport;
-  } catch {
-    return undefined;
-  }
+  return withoutNulls(parseJson(REPORT.exec(output)?.[1] ?? "")) as MachineReport | undefined;
 }
 
 /** These stay as the APIs have returned them. */

@@ -1,14 +1,16 @@
+import { groupsOf } from "../../../collections";
 import { printable } from "../../../terminal/escape";
-import { DaemonKind, Survey } from "../survey";
+import { daemonsOf } from "../instance";
+import { DaemonKind, Inventory } from "../inventory";
 
 export function counted(count: number, noun: string): string {
   return `${count} ${noun}${count === 1 ? "" : "s"}`;
 }
 
 /** One line that says what was read. */
-export function summaryOf({ machines, marathons, metronomes }: Survey): string {
-  const daemons = (kind: DaemonKind) =>
-    machines.flatMap((machine) => machine.daemons.filter((daemon) => daemon.kind === kind)).length;
+export function summaryOf(inventory: Inventory): string {
+  const { machines, marathons, metronomes } = inventory;
+  const daemons = (kind: DaemonKind) => daemonsOf(inventory, kind).length;
   const parts = [
     counted(daemons("zookeeper"), "ZooKeeper member"),
     counted(daemons("master"), "master"),
@@ -23,14 +25,12 @@ export function summaryOf({ machines, marathons, metronomes }: Survey): string {
 }
 
 /** Lines that name everything that could not be read. Machines with the same problem share one. */
-export function missingParts({ unreachable, gaps }: Survey): string[] {
+export function missingParts({ unreachable, gaps }: Inventory): string[] {
   const problems = [
     ...unreachable.map(({ host, reason, fix }) => ({ machine: host, text: `not reached: ${reason}; ${fix}` })),
     ...gaps,
   ];
-  const machines = new Map<string, string[]>();
-  for (const { machine, text } of problems) {
-    machines.set(text, [...(machines.get(text) ?? []), ...(machine === undefined ? [] : [machine])]);
-  }
-  return [...machines].map(([text, names]) => printable(`  ${names.join(", ") || "cluster"}: ${text}`));
+  return groupsOf(problems, ({ text }) => text).map((same) =>
+    printable(`  ${same.flatMap(({ machine }) => machine ?? []).join(", ") || "cluster"}: ${same[0].text}`),
+  );
 }

@@ -1,5 +1,5 @@
 /** An expression of the generated program. Text from the cluster enters it only as a string, which the printer quotes. */
-export type Code = string | number | boolean | null | undefined | Name | Call | Attempt | readonly Code[] | Properties;
+export type Code = string | number | boolean | null | undefined | Name | Call | OptionalSetting | readonly Code[] | Properties;
 
 export interface Properties {
   readonly [name: string]: Code;
@@ -23,7 +23,7 @@ export function call(callee: string, ...args: readonly Code[]): Call {
 }
 
 /** A running setting that the project omits if the library refuses it. */
-export class Attempt {
+export class OptionalSetting {
   /** The library's error. */
   public refusal?: string;
 
@@ -43,7 +43,7 @@ export function isList(code: Code): code is readonly Code[] {
 }
 
 export function isProperties(code: Code): code is Properties {
-  return typeof code === "object" && code !== null && ![Array, Name, Call, Attempt].some((type) => code instanceof type);
+  return typeof code === "object" && code !== null && ![Array, Name, Call, OptionalSetting].some((type) => code instanceof type);
 }
 
 /** Omits an empty list or object. */
@@ -53,7 +53,7 @@ export function unlessEmpty<Value extends readonly Code[] | Properties>(code: Va
 
 /** Returns the code without refused settings, and without the lists and objects that had only such settings. */
 export function withoutRefused(code: Code): Code {
-  if (code instanceof Attempt) {
+  if (code instanceof OptionalSetting) {
     return code.refusal === undefined ? withoutRefused(code.value) : undefined;
   }
   if (code instanceof Call) {
@@ -73,7 +73,7 @@ export function withoutRefused(code: Code): Code {
 /** Returns the parts of an expression with their places as the library's errors name them, such as `acls.runTasks[1]`. */
 export function partsOf(code: Code, place = ""): Array<{ readonly place: string; readonly code: Code }> {
   const own = { place, code };
-  if (code instanceof Attempt) {
+  if (code instanceof OptionalSetting) {
     return [own, ...(code.refusal === undefined ? partsOf(code.value, place) : [])];
   }
   if (code instanceof Call) {
@@ -81,7 +81,7 @@ export function partsOf(code: Code, place = ""): Array<{ readonly place: string;
   }
   if (isList(code)) {
     let index = 0;
-    return code.flatMap((item) => partsOf(item, `${place}[${item instanceof Attempt && item.refusal ? "" : index++}]`));
+    return code.flatMap((item) => partsOf(item, `${place}[${item instanceof OptionalSetting && item.refusal ? "" : index++}]`));
   }
   return isProperties(code)
     ? Object.entries(code).flatMap(([key, value]) => partsOf(value, place === "" ? key : `${place}.${key}`))

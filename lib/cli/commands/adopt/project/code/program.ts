@@ -1,4 +1,4 @@
-import { Call, Code, identifiersIn, Name, Properties, call } from "./code";
+import { Call, call, Code, identifiersIn, Name, Properties } from "./code";
 import { UniqueNames } from "./names";
 import { printImport, printStatement } from "./print";
 
@@ -19,7 +19,7 @@ export interface Statement {
   refusal?: string;
 }
 
-export const STACK = new Name("stack");
+const STACK = new Name("stack");
 
 const OF_CDKTF = ["App", "TerraformStack", "TerraformVariable"];
 

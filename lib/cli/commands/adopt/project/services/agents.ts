@@ -1,25 +1,25 @@
 import gte from "semver/functions/gte";
 import { flagNamed, MesosFlag } from "../../../../../mesos/flags/flag-catalogue";
-import { daemonsOf } from "../../dangers/running";
+import { groupsOf, largestFirst } from "../../../../collections";
+import { daemonsOf, Instance } from "../../instance";
 import { parseZkUrl } from "../../zk-url";
-import { Attempt, call, Code, Properties, unlessEmpty } from "../code/code";
+import { call, Code, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { pascalCase } from "../code/names";
 import { printLine } from "../code/print";
 import { someOf } from "../notes";
-import { groupsOf, largestFirst } from "../text";
-import { hostKind, Hosts, systemOf, whyNotHosts } from "./hosts";
+import { hostKind, Hosts, supportedSystem, whyNotHosts } from "./hosts";
 import { Masters } from "./masters";
 import { daemonProperties } from "./mesos-flags";
 import { attributes, modules, resources } from "./mesos-json";
-import { attempt, Draft, fingerprint, Instance, Settings } from "./settings";
+import { Draft, fingerprint, optional, Settings } from "./settings";
 import { mesosPackages, versionOf } from "./software";
-import { loginOf } from "./ssh";
+import { loginKey } from "./ssh";
 import { isDefault, typedValue } from "./values";
 
 /** Adds one pool for each set of equal agents. */
 export function addAgents(draft: Draft, hosts: Hosts, masters: Masters): void {
-  const { program, notes, survey } = draft;
-  const agents = hosts.sorted(daemonsOf(survey, "agent")).filter(({ machine }) => {
+  const { program, notes, inventory } = draft;
+  const agents = hosts.sorted(daemonsOf(inventory, "agent")).filter(({ machine }) => {
     const reason = whyNotHosts([machine]);
     if (reason !== undefined) {
       notes.add("leftOut", `the agent on ${machine.hostname}`, `The project omits it, because ${reason}.`);
@@ -30,7 +30,7 @@ export function addAgents(draft: Draft, hosts: Hosts, masters: Masters): void {
     groupsOf(agents, (each) => [
       fingerprint(each),
       hostKind(each.machine),
-      hosts.groupOf(each.machine) ?? loginOf(each.machine.ssh),
+      hosts.groupOf(each.machine) ?? loginKey(each.machine.ssh),
     ]),
   );
   for (const pool of pools) {
@@ -57,7 +57,7 @@ export function addAgents(draft: Draft, hosts: Hosts, masters: Masters): void {
 }
 
 function sameSystem(a: Instance, b: Instance): boolean {
-  const [first, second] = [a, b].map(({ machine: { system } }) => `${systemOf(system)?.name} ${system.architecture}`);
+  const [first, second] = [a, b].map(({ machine: { system } }) => `${supportedSystem(system)?.name} ${system.architecture}`);
   return first === second;
 }
 
@@ -111,13 +111,13 @@ function ownDefaults(settings: Settings): Properties {
   const flag = (name: string, ofMesos: string, ofLibrary: string, normalize: (text: string) => string = String) => {
     const row = flagNamed("agent", name) as MesosFlag;
     const text = normalize(settings.text(name) ?? ofMesos);
-    return isDefault({ ...row, default: ofLibrary }, text) ? undefined : attempt(name, text, typedValue(row, text));
+    return isDefault({ ...row, default: ofLibrary }, text) ? undefined : optional(name, text, typedValue(row, text));
   };
   const { launcher, isolation } = settings.daemon.settings;
   const isPosix = launcher?.value === "posix";
   // If the library refuses the launcher together with these isolators, its defaults are those of the other launcher.
   const byLauncher = (ofPosix: string, ofLinux: string) => (!isPosix ? ofLinux : isolation === undefined ? ofPosix : "depends");
-  const hasCgroupsV2 = systemOf(settings.machine.system)?.os.cgroupVersion === 2;
+  const hasCgroupsV2 = supportedSystem(settings.machine.system)?.os.cgroupVersion === 2;
   const canDrain = gte(versionOf(settings), "1.9.0");
   const isolators = (text: string) =>
     withMeasuring(
@@ -146,7 +146,7 @@ function moduleProperties(settings: Settings): Properties {
       settings.omit(name, "the flag modules lacks that module", true);
     }
     loaded.delete(text ?? "");
-    return module && new Attempt(call(`${type}.of`, module.value), `${name}=${text}`, true);
+    return module && new OptionalSetting(call(`${type}.of`, module.value), `${name}=${text}`, true);
   };
   const interval = (name: string, isUsed: boolean, ofLibrary: string): Code => {
     const row = flagNamed("agent", name) as MesosFlag;
@@ -155,7 +155,7 @@ function moduleProperties(settings: Settings): Properties {
       settings.omit(name, "it has no effect without its module", false);
     }
     const text = given ?? String(row.default);
-    return !isUsed || isDefault({ ...row, default: ofLibrary }, text) ? undefined : attempt(name, text, typedValue(row, text));
+    return !isUsed || isDefault({ ...row, default: ofLibrary }, text) ? undefined : optional(name, text, typedValue(row, text));
   };
   const [resourceEstimator, qosController] = [
     using("resource_estimator", "ResourceEstimator"),

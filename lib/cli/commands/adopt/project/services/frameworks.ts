@@ -1,7 +1,8 @@
 import { VersionedOption } from "../../../../../settings/versioned-options";
-import { Setting } from "../../survey";
+import { Instance } from "../../instance";
+import { Setting } from "../../inventory";
 import { parseZkUrl } from "../../zk-url";
-import { Attempt, call, Code, Name, Properties, unlessEmpty } from "../code/code";
+import { call, Code, Name, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { pascalCase } from "../code/names";
 import { someOf } from "../notes";
 import { checkMasterUrl } from "./agents";
@@ -10,12 +11,12 @@ import { javaProperties } from "./java";
 import { Masters } from "./masters";
 import { noteOwnedFiles } from "./mesos-flags";
 import { secretIn, zkAuthentication } from "./secrets";
-import { attempt, Draft, Instance, limitsOf, numberOf, Settings } from "./settings";
+import { Draft, limitsOf, numberOf, optional, Settings } from "./settings";
 import { javaRuntime } from "./software";
 import { isDefault, typedValue } from "./values";
 import { Ensembles } from "./zookeeper";
 
-export interface Cluster {
+export interface ClusterDraft {
   readonly draft: Draft;
   readonly hosts: Hosts;
   readonly ensembles: Ensembles;
@@ -38,7 +39,7 @@ export interface FrameworkKind {
 
 /** Adds the service of some instances. Returns nothing if the project cannot manage them. */
 export function addFramework(
-  { draft, hosts, ensembles, masters }: Cluster,
+  { draft, hosts, ensembles, masters }: ClusterDraft,
   kind: FrameworkKind,
   given: readonly Instance[],
 ): Name | undefined {
@@ -73,7 +74,7 @@ export function addFramework(
     masters: masters.name,
     frameworkName: settings.property(names.frameworkName, usual),
     zooKeeper: zooKeeper === masters.zooKeeper ? undefined : zooKeeper,
-    zkPath: url === undefined || url.path === `/${serviceName}` ? undefined : attempt("zk", url.path, url.path),
+    zkPath: url === undefined || url.path === `/${serviceName}` ? undefined : optional("zk", url.path, url.path),
     zkAuthentication: zkAuthentication(settings, names.zk, zk),
     java: javaRuntime(settings),
     nativeJavaLibrary: nativeJavaLibrary(settings),
@@ -112,13 +113,13 @@ function libprocessPort(settings: Settings, byDefault: number): Code {
 /** Returns `options.mesosUser`. A framework's default is the user that runs it, and the library's is root. */
 export function mesosUser(settings: Settings, name: string): Code {
   const user = settings.text(name) ?? settings.daemon.user;
-  return user === "root" ? undefined : attempt(name, user, user);
+  return user === "root" ? undefined : optional(name, user, user);
 }
 
 /** Returns the value of an option's property, unless it is the default in all versions. */
 export function optionValue(row: VersionedOption & { readonly defaultOtherwise?: string }, text: string | undefined): Code {
   const isOmitted = text === undefined || (row.defaultOtherwise === undefined && isDefault(row, text));
-  return isOmitted ? undefined : attempt(row.name, text, typedValue(row, text));
+  return isOmitted ? undefined : optional(row.name, text, typedValue(row, text));
 }
 
 /** Returns `authentication`, for a framework that has it turned on. */
@@ -137,5 +138,5 @@ export function authentication(
   }
   return principal === undefined || secret === undefined
     ? undefined
-    : new Attempt({ principal, secret }, `the principal ${principal}`, true);
+    : new OptionalSetting({ principal, secret }, `the principal ${principal}`, true);
 }

@@ -1,15 +1,19 @@
 import { OperatingSystem } from "../../../../../machine/operating-system";
 import { DOMAIN_NAME } from "../../../../../network/names";
-import { MachineSystem, SurveyedMachine } from "../../survey";
-import { Attempt, call, Code, Name } from "../code/code";
+import { groupsOf, largestFirst } from "../../../../collections";
+import { Instance } from "../../instance";
+import { InventoryMachine, MachineSystem } from "../../inventory";
+import { call, Code, Name, OptionalSetting } from "../code/code";
 import { slug, UniqueNames } from "../code/names";
 import { someOf } from "../notes";
-import { groupsOf, largestFirst } from "../text";
-import { Draft, Instance } from "./settings";
-import { bastionOf, loginOf, sharedLogin } from "./ssh";
+import { Draft } from "./settings";
+import { bastionOf, loginKey, sharedLogin } from "./ssh";
 
 /** The library's name of a machine's system, and its facts, if the library supports it. */
-export function systemOf({ id, version }: MachineSystem): { readonly name: string; readonly os: OperatingSystem } | undefined {
+export function supportedSystem({
+  id,
+  version,
+}: MachineSystem): { readonly name: string; readonly os: OperatingSystem } | undefined {
   const name = `${id}_${id === "ubuntu" ? version.replace(".", "_") : version.split(".")[0]}`.toUpperCase();
   const [, os] = Object.entries(OperatingSystem).find(([key]) => key === name) ?? [];
   return os instanceof OperatingSystem ? { name, os } : undefined;
@@ -18,13 +22,15 @@ export function systemOf({ id, version }: MachineSystem): { readonly name: strin
 const ARCHITECTURES = ["x86_64", "aarch64"];
 
 /** Machines in one `ExistingHosts` have this in common. */
-export function hostKind({ system }: SurveyedMachine): unknown {
-  return [systemOf(system)?.name, system.architecture];
+export function hostKind({ system }: InventoryMachine): unknown {
+  return [supportedSystem(system)?.name, system.architecture];
 }
 
 /** Why the library cannot manage these machines together, if it cannot. */
-export function whyNotHosts(machines: readonly SurveyedMachine[]): string | undefined {
-  const other = machines.find(({ system }) => systemOf(system) === undefined || !ARCHITECTURES.includes(system.architecture));
+export function whyNotHosts(machines: readonly InventoryMachine[]): string | undefined {
+  const other = machines.find(
+    ({ system }) => supportedSystem(system) === undefined || !ARCHITECTURES.includes(system.architecture),
+  );
   if (other !== undefined) {
     const { id, version, architecture } = other.system;
     return `the library does not support ${id} ${version} on ${architecture}`;
@@ -33,29 +39,29 @@ export function whyNotHosts(machines: readonly SurveyedMachine[]): string | unde
 }
 
 interface Group {
-  readonly machines: readonly SurveyedMachine[];
+  readonly machines: readonly InventoryMachine[];
   readonly nodes: Name;
 }
 
 /** Turns machines into `ExistingHosts`. */
 export class Hosts {
-  private readonly hostnames = new Map<SurveyedMachine, string>();
+  private readonly hostnames = new Map<InventoryMachine, string>();
   private readonly groups: Group[] = [];
-  private readonly clusterNames = new Map<SurveyedMachine, string>();
+  private readonly clusterNames = new Map<InventoryMachine, string>();
   private readonly logins = new Map<string, { readonly access: Name; readonly hostKeys: Record<string, string> }>();
 
   public constructor(private readonly draft: Draft) {
     const names = new UniqueNames("-");
-    draft.survey.machines.forEach((machine) => this.hostnames.set(machine, names.take(slug(machine.hostname) || "host")));
+    draft.inventory.machines.forEach((machine) => this.hostnames.set(machine, names.take(slug(machine.hostname) || "host")));
   }
 
-  /** The surveyed machine that a name or address in the settings of `from` stands for. */
-  public find(host: string, from: SurveyedMachine): SurveyedMachine | undefined {
+  /** The machine that a name or address in the settings of `from` stands for. */
+  public find(host: string, from: InventoryMachine): InventoryMachine | undefined {
     const addresses = Object.hasOwn(from.resolves, host) ? from.resolves[host] : [];
     if (/^(localhost$|127\.|0\.0\.0\.0$)/.test(host)) {
       return from;
     }
-    const { machines } = this.draft.survey;
+    const { machines } = this.draft.inventory;
     return (
       machines.find(({ address }) => [host, ...addresses].includes(address)) ??
       machines.find((machine) => [host, ...addresses].some((each) => machine.addresses.includes(each))) ??
@@ -63,12 +69,12 @@ export class Hosts {
     );
   }
 
-  public hostname(machine: SurveyedMachine): string {
+  public hostname(machine: InventoryMachine): string {
     return this.hostnames.get(machine) as string;
   }
 
   /** The `ExistingHosts` that has a machine so far. */
-  public groupOf(machine: SurveyedMachine): Name | undefined {
+  public groupOf(machine: InventoryMachine): Name | undefined {
     return this.groups.find(({ machines }) => machines.includes(machine))?.nodes;
   }
 
@@ -82,7 +88,7 @@ export class Hosts {
    *
    * @param role the start of the names for new hosts, such as `Master`
    */
-  public nodes(role: string, machines: readonly SurveyedMachine[]): Code {
+  public nodes(role: string, machines: readonly InventoryMachine[]): Code {
     const group =
       this.groups.find((each) => each.machines.includes(machines[0])) ?? this.create(role, this.withNeighbors(machines));
     const hostnames = machines.map((machine) => this.hostname(machine));
@@ -109,15 +115,15 @@ export class Hosts {
   }
 
   /** Adds the machines that share a service with these, except for agents, whose pools can be split. */
-  private withNeighbors(machines: readonly SurveyedMachine[]): readonly SurveyedMachine[] {
+  private withNeighbors(machines: readonly InventoryMachine[]): readonly InventoryMachine[] {
     // A package of Mesos starts a ZooKeeper without peers on each machine.
-    const servicesOf = ({ daemons }: SurveyedMachine) =>
+    const servicesOf = ({ daemons }: InventoryMachine) =>
       daemons.flatMap(({ kind, settings }) => {
         const isAlone = kind === "zookeeper" && Object.keys(settings).filter((key) => key.startsWith("server.")).length < 2;
         return kind === "agent" || isAlone ? [] : kind;
       });
     const services = new Set(machines.flatMap(servicesOf));
-    const all = this.draft.survey.machines.filter(
+    const all = this.draft.inventory.machines.filter(
       (machine) =>
         machines.includes(machine) ||
         (servicesOf(machine).some((kind) => services.has(kind)) &&
@@ -127,18 +133,18 @@ export class Hosts {
     return all.length === machines.length ? machines : this.withNeighbors(all);
   }
 
-  private compare(a: SurveyedMachine, b: SurveyedMachine): number {
+  private compare(a: InventoryMachine, b: InventoryMachine): number {
     return this.hostname(a).localeCompare(this.hostname(b), "en", { numeric: true });
   }
 
-  private registeredName({ daemons, address }: SurveyedMachine): string | undefined {
+  private registeredName({ daemons, address }: InventoryMachine): string | undefined {
     const agent = daemons.find(({ kind }) => kind === "agent");
-    const agents = this.draft.survey.mesos?.agents ?? [];
+    const agents = this.draft.inventory.mesos?.agents ?? [];
     return agent && (agents.find(({ id }) => id === agent.agentId) ?? agents.find((each) => each.address === address))?.hostname;
   }
 
   /** The name by which the cluster knows a machine. An agent would lose its ID with a different one. */
-  private clusterName(machine: SurveyedMachine): string {
+  private clusterName(machine: InventoryMachine): string {
     let name = this.clusterNames.get(machine);
     if (name === undefined) {
       const { daemons, address, fqdn } = machine;
@@ -153,7 +159,7 @@ export class Hosts {
     return name;
   }
 
-  private create(role: string, given: readonly SurveyedMachine[]): Group {
+  private create(role: string, given: readonly InventoryMachine[]): Group {
     const { program } = this.draft;
     const machines = [...given].sort((a, b) => this.compare(a, b));
     const domains = machines.flatMap((machine) => {
@@ -170,7 +176,7 @@ export class Hosts {
     const subject = `the hosts ${someOf(machines.map(({ hostname }) => hostname))}`;
     const nodes = program.construct("hosts", subject, "new ExistingHosts", `${role}Nodes`, {
       adopted: true,
-      operatingSystem: new Name(`OperatingSystem.${systemOf(system)?.name}`),
+      operatingSystem: new Name(`OperatingSystem.${supportedSystem(system)?.name}`),
       architecture: system.architecture === "aarch64" ? new Name("HostArchitecture.ARM64") : undefined,
       domainName,
       hosts: program.list(`${role.replace(/^./, (letter) => letter.toLowerCase())}Hosts`, hosts, areAgents),
@@ -181,21 +187,21 @@ export class Hosts {
   }
 
   /** Hosts with the same login share one constant, and one list of keys. */
-  private access(subject: string, machines: readonly SurveyedMachine[]): Name {
+  private access(subject: string, machines: readonly InventoryMachine[]): Name {
     const { program, notes } = this.draft;
     const ssh = sharedLogin(notes, subject, machines);
-    let login = this.logins.get(loginOf(ssh));
+    let login = this.logins.get(loginKey(ssh));
     if (login === undefined) {
       const hostKeys = {};
       const options = {
         user: ssh.user,
         port: ssh.port === 22 ? undefined : ssh.port,
         privateKeyPath: ssh.privateKeyPath,
-        hostKeys: new Attempt(program.list("hostKeys", hostKeys), "the host keys", true),
+        hostKeys: new OptionalSetting(program.list("hostKeys", hostKeys), "the host keys", true),
         bastion: bastionOf(notes, ssh),
       };
       login = { hostKeys, access: program.constant("hosts", "the SSH login", "access", call("MachineAccess.ssh", options)) };
-      this.logins.set(loginOf(ssh), login);
+      this.logins.set(loginKey(ssh), login);
     }
     for (const machine of machines.filter((each) => each.ssh.hostKeys.length > 0)) {
       login.hostKeys[this.hostname(machine)] = machine.ssh.hostKeys.join("\n");

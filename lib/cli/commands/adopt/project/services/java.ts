@@ -1,4 +1,4 @@
-import { Attempt, Properties, unlessEmpty } from "../code/code";
+import { OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { whyNotLiteral } from "../text";
 import { OF_START_SCRIPT, Settings } from "./settings";
 import { size } from "./values";
@@ -43,10 +43,12 @@ export function javaProperties(settings: Settings, options = settings.daemon.jav
         `The project omits the Java option ${option}, which ${reason}. Move it into a file, or remove it, and adopt again.`,
       );
     }
-    return reason === undefined ? new Attempt(option, `the Java option ${option}`, /auth|ssl|acl|secur/i.test(option)) : [];
+    return reason === undefined
+      ? new OptionalSetting(option, `the Java option ${option}`, /auth|ssl|acl|secur/i.test(option))
+      : [];
   });
   return {
-    heapSize: heap === 512 * MIB ? undefined : new Attempt(size(heap), `a heap of ${Math.round(heap / MIB)} MiB`, false),
+    heapSize: heap === 512 * MIB ? undefined : new OptionalSetting(size(heap), `a heap of ${Math.round(heap / MIB)} MiB`, false),
     javaOpts: unlessEmpty(javaOpts),
   };
 }

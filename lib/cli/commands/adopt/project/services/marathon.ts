@@ -1,9 +1,9 @@
 import { CATALOGUE } from "../../../../../marathon/options/option-catalogue";
-import { hasSecret } from "../../survey";
-import { Attempt, Code, Name, Properties, unlessEmpty } from "../code/code";
+import { hasSecret } from "../../inventory";
+import { Code, Name, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { authentication, FrameworkKind, mesosUser, optionValue } from "./frameworks";
 import { secretIn } from "./secrets";
-import { attempt, numberOf, Settings } from "./settings";
+import { numberOf, optional, Settings } from "./settings";
 import { marathonPackages } from "./software";
 import { duration } from "./values";
 
@@ -31,7 +31,7 @@ function secret(settings: Settings, name: string): Code {
   const setting = settings.take(name);
   // The whole value is the secret, also if only a part of it looks like a password.
   const code = setting && secretIn(settings, name, { ...setting, value: "(secret 0)" });
-  return code && new Attempt(code, name, false);
+  return code && new OptionalSetting(code, name, false);
 }
 
 function httpCredentials(settings: Settings): Code {
@@ -49,7 +49,7 @@ function httpCredentials(settings: Settings): Code {
     return undefined;
   }
   const password = secretIn(settings, "http_credentials", { ...setting, value: `${user}:(secret 0)` });
-  return password && new Attempt({ user, password }, `the login ${user} of http_credentials`, true);
+  return password && new OptionalSetting({ user, password }, `the login ${user} of http_credentials`, true);
 }
 
 function mesosLogin(settings: Settings): Code {
@@ -70,14 +70,14 @@ function metrics(settings: Settings): Properties {
   }
   const [prefix, interval] = ["prefix", "interval"].map((name) => url?.searchParams.get(name) ?? undefined);
   const server = url && { host: url.hostname, port: url.port === "" ? undefined : Number(url.port) };
-  const reporter = (value: Code) => server && attempt("graphite", String(text), value);
+  const reporter = (value: Code) => server && optional("graphite", String(text), value);
   settings.take("disable_metrics_statsd");
   if (settings.take("metrics_statsd") !== undefined) {
     const [host, port, every] = ["host", "port", "transmission_interval_ms"].map((name) =>
       settings.text(`metrics_statsd_${name}`),
     );
     const statsd = { host, port: port && numberOf(port), transmissionInterval: every && duration(Number(every)) };
-    return { graphite: reporter(server), statsd: attempt("metrics_statsd_host", String(host), statsd) };
+    return { graphite: reporter(server), statsd: optional("metrics_statsd_host", String(host), statsd) };
   }
   return url?.protocol === "udp:"
     ? { statsd: reporter(server) }

@@ -1,12 +1,12 @@
 import { Failure } from "../../../../failure";
-import { daemonsOf } from "../../dangers/running";
+import { daemonsOf, isOn } from "../../instance";
 import { parseZkUrl, ZkUrl } from "../../zk-url";
-import { Attempt, Code, Name, unlessEmpty } from "../code/code";
+import { Code, Name, OptionalSetting, unlessEmpty } from "../code/code";
 import { Hosts, whyNotHosts } from "./hosts";
 import { daemonProperties } from "./mesos-flags";
 import { modules } from "./mesos-json";
 import { secretOfPrincipal, zkAuthentication } from "./secrets";
-import { attempt, Draft, Settings } from "./settings";
+import { Draft, optional, Settings } from "./settings";
 import { mesosPackages } from "./software";
 import { Ensembles } from "./zookeeper";
 
@@ -20,8 +20,8 @@ export interface Masters {
 }
 
 export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Masters {
-  const { program, notes, survey } = draft;
-  const instances = hosts.sorted(daemonsOf(survey, "master"));
+  const { program, notes, inventory } = draft;
+  const instances = hosts.sorted(daemonsOf(inventory, "master"));
   if (instances.length === 0) {
     throw new Failure("no running master was found", "start the masters, or name a machine that has one");
   }
@@ -49,7 +49,7 @@ export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Ma
     cluster: settings.property("cluster", ""),
     packages,
     quorum: quorum(draft, settings),
-    zkPath: url.path === "/mesos" ? undefined : attempt("zk", url.path, url.path),
+    zkPath: url.path === "/mesos" ? undefined : optional("zk", url.path, url.path),
     zkAuthentication: zkAuthentication(settings, "zk", zk),
     authentication: operator(draft, settings),
     modules: unlessEmpty([...modules(settings).values()]),
@@ -59,11 +59,11 @@ export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Ma
   return { name, zooKeeper, url, packages, settings };
 }
 
-function quorum({ survey }: Draft, settings: Settings): Code {
+function quorum({ inventory }: Draft, settings: Settings): Code {
   const count = settings.instances.length;
   const majority = Math.floor(count / 2) + 1;
   const running = Number(settings.take("quorum")?.value ?? majority);
-  const missing = survey.unreachable.filter(({ expected }) => expected.includes("master")).map(({ host }) => host);
+  const missing = inventory.unreachable.filter(({ expected }) => expected.includes("master")).map(({ host }) => host);
   if (missing.length > 0) {
     settings.note(
       "first",
@@ -79,19 +79,15 @@ function quorum({ survey }: Draft, settings: Settings): Code {
   return kept === majority && count % 2 === 1 ? undefined : kept;
 }
 
-function isOn({ daemon }: Settings, flag: string): boolean {
-  return /^(true|1)$/.test(daemon.settings[flag]?.value ?? "");
-}
-
 /** Health checks, quotas, and weights need a login if the HTTP endpoints require one. */
-function operator({ survey }: Draft, settings: Settings): Code {
+function operator({ inventory }: Draft, settings: Settings): Code {
   if (!isOn(settings, "authenticate_http_readonly") && !isOn(settings, "authenticate_http_readwrite")) {
     return undefined;
   }
   const file = settings.daemon.files.find(({ credentials, namedBy }) => namedBy === "credentials" && credentials !== undefined);
   const ofOthers = [
-    ...(survey.mesos?.frameworks ?? []).map(({ principal }) => principal),
-    ...daemonsOf(survey, "agent").flatMap(
+    ...(inventory.mesos?.frameworks ?? []).map(({ principal }) => principal),
+    ...daemonsOf(inventory, "agent").flatMap(
       ({ daemon }) => daemon.files.find(({ namedBy }) => namedBy === "credential")?.credentials?.entries[0]?.principal,
     ),
   ];
@@ -105,5 +101,5 @@ function operator({ survey }: Draft, settings: Settings): Code {
     `The library logs in to the masters as ${principal}. To use a different principal, change \`authentication.operator\`.`,
   );
   const login = { principal, secret: secretOfPrincipal(file, principal) };
-  return new Attempt({ frameworks: false, http: false, operator: login }, `the login ${principal} of the library`, true);
+  return new OptionalSetting({ frameworks: false, http: false, operator: login }, `the login ${principal} of the library`, true);
 }

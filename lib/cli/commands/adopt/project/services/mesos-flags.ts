@@ -1,7 +1,7 @@
 import { flagNamed, FlagScope, flagsOf, MesosFlag } from "../../../../../mesos/flags/flag-catalogue";
-import { Attempt, Code, Properties, unlessEmpty } from "../code/code";
+import { Code, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { acls } from "./mesos-json";
-import { attempt, directoryOf, limitsOf, numberOf, Settings } from "./settings";
+import { directoryOf, limitsOf, numberOf, optional, Settings } from "./settings";
 import { isDefault, typedValue } from "./values";
 
 type Daemon = "master" | "agent";
@@ -30,7 +30,7 @@ export function daemonProperties(settings: Settings, daemon: Daemon, defaultWork
   const logDir = settings.property("log_dir", "/var/log/mesos", directoryOf);
   return {
     port: settings.property("port", daemon === "master" ? "5050" : "5051", numberOf),
-    workDir: workDir === defaultWorkDir ? undefined : attempt("work_dir", workDir, workDir),
+    workDir: workDir === defaultWorkDir ? undefined : optional("work_dir", workDir, workDir),
     logDir,
     acls: acls(settings),
     flags: unlessEmpty(sorted({ ...typedFlags(settings, daemon), ...own })),
@@ -48,7 +48,7 @@ function dockerConfigFile(settings: Settings): Properties {
     return {};
   }
   settings.take("docker_config");
-  return { docker_config: new Attempt(`file://${path}`, `docker_config=file://${path}`, true) };
+  return { docker_config: new OptionalSetting(`file://${path}`, `docker_config=file://${path}`, true) };
 }
 
 function sorted(properties: Properties): Properties {
@@ -76,14 +76,14 @@ function typedFlags(settings: Settings, scope: FlagScope): Properties {
 }
 
 /** Returns the value of a flag's property, unless it is Mesos' default. */
-export function flagValue(settings: Settings, name: string, flag: MesosFlag): Code {
-  // The survey has the content of the file, which the property names.
+function flagValue(settings: Settings, name: string, flag: MesosFlag): Code {
+  // The inventory has the content of the file, which the property names.
   const path = flag.constraint?.fileUrl === true ? settings.daemon.settings[name]?.valueFile : undefined;
   const text = path === undefined ? settings.text(name) : settings.take(name) && `file://${path}`;
   if (text === undefined || text === MEANS_DEFAULT[name] || (flag.defaultBefore === undefined && isDefault(flag, text))) {
     return undefined;
   }
-  return attempt(name, text, typedValue(flag, text));
+  return optional(name, text, typedValue(flag, text));
 }
 
 export function noteOwnedFiles(settings: Settings): void {

@@ -1,8 +1,9 @@
 import { isPlainObject } from "../../../../../core/plain-object";
 import { ACTIONS, propertyOf } from "../../../../../mesos/acls/acl-catalogue";
-import { Attempt, call, Code, Name, Properties, unlessEmpty } from "../code/code";
+import { parseJson } from "../../../../parse-json";
+import { call, Code, Name, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { Settings } from "./settings";
-import { jsonOf, size } from "./values";
+import { size } from "./values";
 
 /** Mesos has accepted this JSON, so it has the fields of its message. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
@@ -16,7 +17,7 @@ function listOf(value: Message | Message[] | null | undefined): Message[] {
 /** Returns a flag's JSON. Reports other text. */
 function messageOf(settings: Settings, name: string): Message | undefined {
   const text = settings.text(name);
-  const json = jsonOf(text ?? "");
+  const json = parseJson<Message>(text ?? "");
   if (text !== undefined && !isPlainObject(json)) {
     settings.omit(name, "it is not a JSON object");
     return undefined;
@@ -41,12 +42,12 @@ export function acls(settings: Settings): Code {
         settings.note("change", `The project omits the field ${field} of ${name} in acls, which Mesos ignores.`);
       }
       const value = { principals: entity(entry.principals), [propertyOf(object)]: entity(entry[object]) };
-      return new Attempt(value, `the entry ${JSON.stringify(entry)} of ${name} in acls`, true);
+      return new OptionalSetting(value, `the entry ${JSON.stringify(entry)} of ${name} in acls`, true);
     });
-    return [propertyOf(name), list.length === 0 ? undefined : new Attempt(list, `${name} in acls`, true)];
+    return [propertyOf(name), list.length === 0 ? undefined : new OptionalSetting(list, `${name} in acls`, true)];
   });
   const all = { permissive: String(permissive) !== "false", ...Object.fromEntries(properties) };
-  return new Attempt(all, "acls", true);
+  return new OptionalSetting(all, "acls", true);
 }
 
 function entity(json: Message | undefined): Code {
@@ -57,7 +58,7 @@ function entity(json: Message | undefined): Code {
 }
 
 /** The modules of the flag `modules`, by name. */
-export function modules(settings: Settings): Map<string, Attempt> {
+export function modules(settings: Settings): Map<string, OptionalSetting> {
   const loaded = listOf(messageOf(settings, "modules")?.libraries).flatMap(({ file, name: library, modules: list }) =>
     listOf(list).map(({ name, parameters }) => {
       const values = Object.fromEntries(listOf(parameters).map(({ key, value }) => [key, String(value ?? "")])) as Properties;
@@ -67,14 +68,14 @@ export function modules(settings: Settings): Map<string, Attempt> {
         String(name),
         unlessEmpty(values),
       );
-      return [String(name), new Attempt(module, `the module ${name}`, true)] as const;
+      return [String(name), new OptionalSetting(module, `the module ${name}`, true)] as const;
     }),
   );
   return new Map(loaded);
 }
 
 export function resources(text: string): Code {
-  const json = jsonOf(text);
+  const json = parseJson(text);
   return Array.isArray(json) ? call("MesosResources.of", listOf(json).map(resource)) : call("MesosResources.parse", text);
 }
 
@@ -106,7 +107,7 @@ export function attributes(settings: Settings): Code {
   const items = (settings.text("attributes") ?? "").split(/[;\n]/).filter((item) => item.trim() !== "");
   const pairs = items.map((item) => [item.split(":")[0], item.slice(item.indexOf(":") + 1)]);
   const values = Object.fromEntries(
-    pairs.map(([name, value]) => [name, new Attempt(value, `the attribute ${name}:${value}`, true)]),
+    pairs.map(([name, value]) => [name, new OptionalSetting(value, `the attribute ${name}:${value}`, true)]),
   );
   if (Object.keys(values).length < pairs.length) {
     settings.note(

@@ -1,7 +1,7 @@
 import { CATALOGUE } from "../../../../../metronome/options/resolve-options";
 import { Code, Properties, unlessEmpty } from "../code/code";
 import { authentication, FrameworkKind, mesosUser, optionValue } from "./frameworks";
-import { attempt, numberOf, Settings } from "./settings";
+import { numberOf, optional, Settings } from "./settings";
 import { unpacked } from "./software";
 import { duration } from "./values";
 
@@ -31,7 +31,7 @@ function httpPort(settings: Settings): Code {
   const option = settings.daemon.javaOptions?.map((each) => HTTP_PORT.exec(each)?.[1]).find(Boolean);
   const variable = settings.text("METRONOME_PLAY_SERVER_HTTP_PORT");
   const port = option ?? variable ?? "9000";
-  return port === "9000" ? undefined : attempt("the HTTP port", port, numberOf(port));
+  return port === "9000" ? undefined : optional("the HTTP port", port, numberOf(port));
 }
 
 function mesosLogin(settings: Settings): Code {
@@ -51,7 +51,7 @@ function statsd(settings: Settings): Code {
   const names = ["STATSD_HOST", "STATSD_PORT", "METRIC_PREFIX", "STATSD_TRANSMISSION_INTERVAL_MS"];
   const [host = "localhost", port, prefix, interval] = names.map((name) => settings.text(`METRONOME_${name}`));
   const value = { host, port: port && numberOf(port), prefix, transmissionInterval: interval && duration(Number(interval)) };
-  return attempt("METRONOME_STATSD_HOST", host, value);
+  return optional("METRONOME_STATSD_HOST", host, value);
 }
 
 function options(settings: Settings): Properties {

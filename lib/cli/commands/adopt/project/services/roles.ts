@@ -9,8 +9,8 @@ import { versionOf } from "./software";
 import { size } from "./values";
 
 /** Adds the weights and quotas, and reports the rest of the masters' state. */
-export function addRoles({ survey, program, notes }: Draft, masters: Masters): void {
-  const { weights = {}, quotas = [], frameworks = [], agents = [], maintenanceWindows = [] } = survey.mesos ?? {};
+export function addRoles({ inventory, program, notes }: Draft, masters: Masters): void {
+  const { weights = {}, quotas = [], frameworks = [], agents = [], maintenanceWindows = [] } = inventory.mesos ?? {};
   const add = (kind: string, type: string, role: string, properties: object) => {
     const [subject, reason] = [
       `the ${kind.toLowerCase()} of the role ${role}`,

@@ -1,7 +1,7 @@
 import { posix } from "node:path";
-import { NamedFile, Setting } from "../../survey";
+import { NamedFile, Setting } from "../../inventory";
 import { parseZkUrl } from "../../zk-url";
-import { Attempt, call, Code } from "../code/code";
+import { call, Code, OptionalSetting } from "../code/code";
 import { Settings } from "./settings";
 
 /** Returns text as a part of a pattern for Python. */
@@ -45,5 +45,5 @@ export function secretOfPrincipal({ path, credentials }: NamedFile, principal: s
 export function zkAuthentication(settings: Settings, name: string, setting: Setting | undefined): Code {
   const username = parseZkUrl(setting?.value)?.username;
   const password = setting && username !== undefined ? secretIn(settings, name, setting) : undefined;
-  return password && new Attempt({ username, password }, `the login ${username} in ${name}`, true);
+  return password && new OptionalSetting({ username, password }, `the login ${username} in ${name}`, true);
 }

@@ -1,20 +1,16 @@
-import { Daemon, Setting, Survey, SurveyedMachine } from "../../survey";
-import { Attempt, Code } from "../code/code";
+import { groupsOf, largestFirst } from "../../../../collections";
+import { Instance } from "../../instance";
+import { Daemon, Inventory, InventoryMachine, Setting } from "../../inventory";
+import { Code, OptionalSetting } from "../code/code";
 import { Program } from "../code/program";
 import { NoteKind, Notes, someOf } from "../notes";
-import { groupsOf, largestFirst, whyNotLiteral } from "../text";
+import { whyNotLiteral } from "../text";
 
 /** What the parts of a project share while they are written. */
 export interface Draft {
-  readonly survey: Survey;
+  readonly inventory: Inventory;
   readonly program: Program;
   readonly notes: Notes;
-}
-
-/** A running daemon. */
-export interface Instance {
-  readonly machine: SurveyedMachine;
-  readonly daemon: Daemon;
 }
 
 /** Without these settings, a cluster can lose data, tasks, or protection. */
@@ -60,7 +56,7 @@ export function fingerprint(instance: Instance): Record<string, string> {
 /** Hands out each setting of equal daemons once, so that the remaining ones are known. */
 export class Settings {
   public readonly daemon: Daemon;
-  public readonly machine: SurveyedMachine;
+  public readonly machine: InventoryMachine;
   private readonly remaining: Map<string, Setting>;
 
   /** If the daemons differ, the most frequent settings count. */
@@ -125,9 +121,13 @@ export class Settings {
   }
 
   /** Returns the property for a setting, unless the running value is the library's default. */
-  public property(name: string, byDefault: string | undefined, convert: (text: string) => Code = String): Attempt | undefined {
+  public property(
+    name: string,
+    byDefault: string | undefined,
+    convert: (text: string) => Code = String,
+  ): OptionalSetting | undefined {
     const text = this.text(name);
-    return text === undefined || text === byDefault ? undefined : attempt(name, text, convert(text));
+    return text === undefined || text === byDefault ? undefined : optional(name, text, convert(text));
   }
 
   /** The names that nobody has taken yet. */
@@ -152,15 +152,16 @@ export class Settings {
   }
 }
 
-export function attempt(name: string, text: string, value: Code): Attempt {
-  return new Attempt(value, `${name}=${text}`, VITAL.test(name));
+/** The property for a setting of a daemon. The setting's name decides whether it is vital. */
+export function optional(name: string, text: string, value: Code): OptionalSetting {
+  return new OptionalSetting(value, `${name}=${text}`, VITAL.test(name));
 }
 
 /** The library's limit is enough for a daemon that has a lower one. */
 export function limitsOf({ instances }: Settings): Code {
   const nofile = Math.max(...instances.map(({ daemon }) => daemon.openFiles ?? 0));
   return nofile > 16_384
-    ? { nofile: new Attempt(Math.min(nofile, 1_048_576), `a limit of ${nofile} open files`, false) }
+    ? { nofile: new OptionalSetting(Math.min(nofile, 1_048_576), `a limit of ${nofile} open files`, false) }
     : undefined;
 }
 

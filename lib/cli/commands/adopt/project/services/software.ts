@@ -1,17 +1,17 @@
 import { posix } from "node:path";
+import { installedVersion, Instance } from "../../instance";
 import { call, Code } from "../code/code";
-import { systemOf } from "./hosts";
-import { Instance, Settings } from "./settings";
+import { supportedSystem } from "./hosts";
+import { Settings } from "./settings";
 
 /** The whole version of the package that a daemon runs from, if it is one of these. */
-export function packageVersion({ machine, daemon }: Instance, ...names: readonly string[]): string | undefined {
-  const installed = machine.packages.find(({ name }) => name === daemon.package && names.includes(name));
-  return installed?.version.replace(/^\d+:/, "");
+export function packageVersion(instance: Instance, ...names: readonly string[]): string | undefined {
+  return names.includes(instance.daemon.package ?? "") ? installedVersion(instance) : undefined;
 }
 
 /** The version of a daemon in three numbers. */
 export function versionOf(instance: Instance): string {
-  const version = instance.daemon.version ?? packageVersion(instance, instance.daemon.package ?? "");
+  const version = instance.daemon.version ?? installedVersion(instance);
   return /\d+\.\d+\.\d+/.exec(version ?? "")?.[0] ?? "0.0.0";
 }
 
@@ -78,7 +78,8 @@ export function javaRuntime({ machine, daemon }: Instance): Code {
   const home = /^(.*?)(\/jre)?\/bin\/java$/.exec(daemon.executable)?.[1] ?? "/usr";
   const version = Number(/(?:java|jdk|jre)-?(?:1\.)?(\d+)/.exec(home)?.[1] ?? 8);
   const isOfDistribution =
-    /^\/usr\/lib\/jvm\/java-[\d.]+-openjdk/.test(home) && systemOf(machine.system)?.os._facts.javaVersions.includes(version);
+    /^\/usr\/lib\/jvm\/java-[\d.]+-openjdk/.test(home) &&
+    supportedSystem(machine.system)?.os._facts.javaVersions.includes(version);
   return isOfDistribution
     ? call("JavaRuntime.distribution", version)
     : call("JavaRuntime.archive", { version, url: `file://${home}` });

@@ -1,20 +1,20 @@
-import { SshLogin, SurveyedMachine } from "../../survey";
+import { groupsOf, largestFirst } from "../../../../collections";
+import { InventoryMachine, SshLogin } from "../../inventory";
 import { Code } from "../code/code";
 import { Notes, someOf } from "../notes";
-import { groupsOf, largestFirst } from "../text";
 
 /** The parts of a login that all machines of one `ExistingHosts` share. */
-export function loginOf({ user, port, privateKeyPath, proxyJump }: SshLogin): string {
+export function loginKey({ user, port, privateKeyPath, proxyJump }: SshLogin): string {
   return JSON.stringify([user, port, privateKeyPath, proxyJump]);
 }
 
 /** Chooses one login for some machines, and reports those that the command reached in a different way. */
-export function sharedLogin(notes: Notes, subject: string, machines: readonly SurveyedMachine[]): SshLogin {
-  const logins = largestFirst(groupsOf(machines, ({ ssh }) => loginOf(ssh))).map(([{ ssh }]) => ssh);
+export function sharedLogin(notes: Notes, subject: string, machines: readonly InventoryMachine[]): SshLogin {
+  const logins = largestFirst(groupsOf(machines, ({ ssh }) => loginKey(ssh))).map(([{ ssh }]) => ssh);
   // A jump host usually reaches all machines, including itself.
   const shared = logins.find(({ proxyJump }) => proxyJump !== undefined) ?? logins[0];
-  const names = (test: (machine: SurveyedMachine) => boolean) => someOf(machines.filter(test).map(({ hostname }) => hostname));
-  const others = names(({ ssh }) => loginOf(ssh) !== loginOf(shared));
+  const names = (test: (machine: InventoryMachine) => boolean) => someOf(machines.filter(test).map(({ hostname }) => hostname));
+  const others = names(({ ssh }) => loginKey(ssh) !== loginKey(shared));
   if (others !== "") {
     notes.add(
       "change",

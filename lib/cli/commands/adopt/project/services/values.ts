@@ -1,5 +1,6 @@
 import { BYTES, MILLISECONDS } from "../../../../../settings/amounts";
 import { SettingDefinition } from "../../../../../settings/flag-entry";
+import { parseJson } from "../../../../parse-json";
 import { Call, call, Code, Name } from "../code/code";
 import { numberOf } from "./settings";
 
@@ -49,7 +50,7 @@ export function typedValue({ type, unit, separator = ",", enum: enumName, values
       return member === undefined ? text : new Name(`${enumName}.${member.toUpperCase()}`);
     }
     case "json":
-      return jsonOf(text) ?? text;
+      return parseJson<Code>(text) ?? text;
     default:
       return text.trim();
   }
@@ -65,13 +66,4 @@ function amountOf(text: string, units: Readonly<Record<string, number>>, implied
   const [, amount, given] = /^(\d*\.?\d+) *([a-z]*)$/i.exec(text.trim()) ?? [];
   const unit = Object.keys(units).find((name) => name.toLowerCase() === (given === "" ? implied : given)?.toLowerCase());
   return unit === undefined ? undefined : Number((Number(amount) * units[unit]).toPrecision(15));
-}
-
-// eslint-disable-next-line @typescript-eslint/no-explicit-any
-export function jsonOf(text: string): any {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
 }

@@ -1,14 +1,15 @@
 import gte from "semver/functions/gte";
 import catalogue from "../../../../../zookeeper/catalogue.json";
-import { daemonsOf } from "../../dangers/running";
-import { SurveyedMachine } from "../../survey";
+import { groupsOf } from "../../../../collections";
+import { daemonsOf, Instance, serversOf } from "../../instance";
+import { InventoryMachine } from "../../inventory";
 import { ZkUrl } from "../../zk-url";
-import { Attempt, call, Code, Name, Properties, unlessEmpty } from "../code/code";
+import { call, Code, Name, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { someOf } from "../notes";
-import { groupsOf, whyNotLiteral } from "../text";
+import { whyNotLiteral } from "../text";
 import { Hosts, whyNotHosts } from "./hosts";
 import { javaProperties } from "./java";
-import { attempt, directoryOf, Draft, Instance, limitsOf, numberOf, Settings } from "./settings";
+import { directoryOf, Draft, limitsOf, numberOf, optional, Settings } from "./settings";
 import { packageVersion, unpacked, versionOf } from "./software";
 import { isDefault, Row, typedValue } from "./values";
 
@@ -27,7 +28,7 @@ const WORDS_OF_3_4 = "conf,cons,crst,dump,envi,gtmk,isro,mntr,ruok,srst,srvr,sta
 
 /** The ensembles that masters and frameworks use. */
 export class Ensembles {
-  private readonly known: Array<{ readonly machines: readonly SurveyedMachine[]; readonly key?: string; readonly name: Name }> =
+  private readonly known: Array<{ readonly machines: readonly InventoryMachine[]; readonly key?: string; readonly name: Name }> =
     [];
 
   public constructor(
@@ -57,7 +58,7 @@ export class Ensembles {
 
   /** Reports the servers that neither masters nor frameworks use. */
   public noteUnused(): void {
-    const unused = daemonsOf(this.draft.survey, "zookeeper").filter(
+    const unused = daemonsOf(this.draft.inventory, "zookeeper").filter(
       ({ machine }) => !this.known.some((each) => each.machines.includes(machine)),
     );
     if (unused.length > 0) {
@@ -70,10 +71,10 @@ export class Ensembles {
     }
   }
 
-  private membersWith(listed: readonly SurveyedMachine[]): Instance[] {
+  private membersWith(listed: readonly InventoryMachine[]): Instance[] {
     const idsOf = (instance: Instance) =>
       serversOf(instance).map(({ id, host }) => [id, this.hosts.find(host, instance.machine)?.address]);
-    const ensembles = groupsOf(daemonsOf(this.draft.survey, "zookeeper"), (each) =>
+    const ensembles = groupsOf(daemonsOf(this.draft.inventory, "zookeeper"), (each) =>
       serversOf(each).length === 0 ? each.machine.address : idsOf(each),
     );
     return this.hosts.sorted(ensembles.filter((members) => members.some(({ machine }) => listed.includes(machine))).flat());
@@ -118,17 +119,6 @@ export class Ensembles {
       hosts,
     });
   }
-}
-
-function serversOf({ daemon }: Instance): Array<{ readonly id: number; readonly host: string; readonly rest: string }> {
-  return Object.entries(daemon.settings)
-    .filter(([key]) => /^server\.\d+$/.test(key))
-    .map(([key, { value }]) => ({
-      id: Number(key.slice("server.".length)),
-      host: value.split(":")[0],
-      rest: value.slice(value.indexOf(":") + 1),
-    }))
-    .sort((a, b) => a.id - b.id);
 }
 
 function ensembleProperties(settings: Settings): Properties {
@@ -182,7 +172,7 @@ function serverSetting(settings: Settings, name: string, row: Row): Code {
     settings.note("change", `${name} changes from ${given} to ${text}, the value that ZooKeeper uses in its place.`);
   }
   const isUnset = text === undefined || (name === "maxSessionTimeout" && text === "-1");
-  return isUnset || isDefault(row, text) ? undefined : attempt(name, text, typedValue(row, text));
+  return isUnset || isDefault(row, text) ? undefined : optional(name, text, typedValue(row, text));
 }
 
 function whitelist(settings: Settings, version: string): Code {
@@ -194,5 +184,5 @@ function whitelist(settings: Settings, version: string): Code {
   const text = given ?? (gte(version, "3.5.0") ? "" : WORDS_OF_3_4);
   // ZooKeeper always answers srvr.
   const words = text.includes("*") ? ["*"] : [...new Set([...(text.match(/[^\s,]+/g) ?? []), "srvr"])].sort();
-  return words.join() === "mntr,ruok,srvr" ? undefined : new Attempt(words, `4lw.commands.whitelist=${text}`, false);
+  return words.join() === "mntr,ruok,srvr" ? undefined : new OptionalSetting(words, `4lw.commands.whitelist=${text}`, false);
 }

@@ -1,12 +1,11 @@
 import { isPlainObject } from "../../../../../core/plain-object";
 import { DefinitionCatalogue } from "../../../../../workloads/definition-catalogue";
 import { KEEP_VALUE } from "../../../../../workloads/kept-values";
-import { Json, JsonObject } from "../../survey";
+import { Json, JsonObject } from "../../inventory";
 import { whyNotLiteral } from "../text";
 
-/** What frameworks report about a definition. */
-const STATUS =
-  /^(version|versionInfo|deployments|tasks\w*|taskStats|lastTaskFailure|readinessCheckResults|activeRuns|history|historySummary|schedules\[\]\.nextRunAt)$/;
+/** The times that frameworks add to a definition. An inventory has no other status, because `programs/cli/adopt/frameworks.py` removes it. */
+const TIMESTAMPS = /^(version|versionInfo|schedules\[\]\.nextRunAt)$/;
 
 /** Fields that people write even with their default, and empty lists that differ from absent ones. */
 const ALWAYS =
@@ -18,11 +17,11 @@ const LEGACY = ["uris", "storeUrls", "args"];
 /** Their defaults differ for definitions with volumes or with the label for a single instance. */
 const STRATEGIES = /^(scheduling\.)?(upgrade|unreachable)/;
 
-/** Returns a definition without its status, and without the defaults that its framework has added. */
+/** Returns a definition without its timestamps, and without the defaults that its framework has added. */
 export function withoutDefaults(definition: JsonObject, catalogue: DefinitionCatalogue, version: string): JsonObject {
   const hasOwnStrategies = /"(persistent|external|MARATHON_SINGLE_INSTANCE_APP)":/.test(JSON.stringify(definition));
   const visit = (value: Json | undefined, field: string, rule: Json | undefined): Json | undefined => {
-    if (value === null || value === undefined || STATUS.test(field)) {
+    if (value === null || value === undefined || TIMESTAMPS.test(field)) {
       return undefined;
     }
     const inner = isPlainObject(rule) ? (rule as JsonObject) : undefined;

@@ -2,15 +2,15 @@ import { CATALOGUE as APPLICATION } from "../../../../../marathon/applications/a
 import { POD_CATALOGUE } from "../../../../../marathon/pods/pod-catalogue";
 import { CATALOGUE as JOB } from "../../../../../metronome/jobs/job-catalogue";
 import { visibleJson } from "../../../../terminal/escape";
-import { JsonObject, MarathonState, MetronomeState } from "../../survey";
+import { JsonObject, MarathonState, MetronomeState } from "../../inventory";
 import { Name } from "../code/code";
 import { slug, UniqueNames } from "../code/names";
 import { Draft } from "../services/settings";
 import { whyNotLiteral } from "../text";
 import { withKeptValues, withoutDefaults } from "./definitions";
 
-/** A framework of the cluster. */
-export interface Service {
+/** The framework that gets some definitions. */
+export interface DeployTarget {
   /** Missing if the project does not manage it. */
   readonly name?: Name;
   readonly version: string;
@@ -29,7 +29,7 @@ export class Workloads {
 
   public constructor(private readonly draft: Draft) {}
 
-  public addMarathon(service: Service, { applications, pods, groups, deploying, info }: MarathonState): void {
+  public addMarathon(service: DeployTarget, { applications, pods, groups, deploying, info }: MarathonState): void {
     const role = (info.marathon_config as JsonObject | undefined)?.mesos_role ?? "*";
     const tidy = (definition: JsonObject, catalogue = APPLICATION) =>
       withoutDefaults(
@@ -79,11 +79,11 @@ export class Workloads {
     }
   }
 
-  public addMetronome(service: Service, { jobs }: MetronomeState): void {
+  public addMetronome(service: DeployTarget, { jobs }: MetronomeState): void {
     jobs.forEach((job) => this.add(service, "job", withoutDefaults(job, JOB, service.version)));
   }
 
-  private add({ name }: Service, noun: keyof typeof READERS, definition: JsonObject): void {
+  private add({ name }: DeployTarget, noun: keyof typeof READERS, definition: JsonObject): void {
     const { program, notes } = this.draft;
     const subject = `the ${noun} ${String(definition.id)}`;
     const { json, kept } = withKeptValues(definition);

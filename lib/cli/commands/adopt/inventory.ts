@@ -1,19 +1,19 @@
 /**
  * What `adopt` has read from a running cluster, as plain JSON. All text comes from the cluster, and can contain any character.
  *
- * A survey contains no password. Each machine replaces its passwords before it answers, in every text, with a marker such as `(secret 3)`.
- * Within one survey, equal numbers stand for equal passwords. A marker is a whole value, or a part such as `zk://mesos:(secret 3)@zk-1:2181/mesos`.
+ * An inventory contains no password. Each machine replaces its passwords before it answers, in every text, with a marker such as `(secret 3)`.
+ * Within one inventory, equal numbers stand for equal passwords. A marker is a whole value, or a part such as `zk://mesos:(secret 3)@zk-1:2181/mesos`.
  */
-export interface Survey {
+export interface Inventory {
   /** The machines that answered. The first one is the machine that the user named, and the others are sorted by address. */
-  readonly machines: readonly SurveyedMachine[];
+  readonly machines: readonly InventoryMachine[];
   readonly unreachable: readonly UnreachableMachine[];
   /** Missing if no leading master answered. `gaps` says why. */
   readonly mesos?: MesosState;
   /** One entry for each Marathon cluster that answered, however many instances it has. */
   readonly marathons: readonly MarathonState[];
   readonly metronomes: readonly MetronomeState[];
-  /** What should have been read, but could not be. With a gap or an unreachable machine, the survey is incomplete. */
+  /** What should have been read, but could not be. With a gap or an unreachable machine, the inventory is incomplete. */
   readonly gaps: readonly Note[];
   /** What was seen, but not understood. */
   readonly notUnderstood: readonly Note[];
@@ -48,12 +48,12 @@ export interface UnreachableMachine {
   readonly fix: string;
 }
 
-export interface SurveyedMachine {
+export interface InventoryMachine {
   /** The kernel's host name without a domain, in its own case. Two machines can have the same one. */
   readonly hostname: string;
   /** As `hostname -f` prints it. It can lack a domain. */
   readonly fqdn: string;
-  /** The IPv4 address that its daemons use in the cluster. Unique in a survey. */
+  /** The IPv4 address that its daemons use in the cluster. Unique in an inventory. */
   readonly address: string;
   /** All its IPv4 addresses, except those of the loopback interface. */
   readonly addresses: readonly string[];
@@ -284,9 +284,7 @@ export interface RegisteredFramework {
   readonly user: string;
   readonly isActive: boolean;
   readonly checkpoint: boolean;
-  readonly failoverTimeoutSeconds: number;
-  readonly webUrl?: string;
-  /** Missing for a framework that is neither Marathon nor Metronome on a surveyed machine. */
+  /** Missing for a framework that is neither Marathon nor Metronome on a machine of the inventory. */
   readonly kind?: "marathon" | "metronome";
 }
 
@@ -298,7 +296,7 @@ export interface Quota {
 }
 
 interface FrameworkState {
-  /** The `address` of each surveyed machine that runs an instance. */
+  /** The `address` of each machine that runs an instance. */
   readonly machines: readonly string[];
   readonly frameworkId?: string;
 }

@@ -1,4 +1,11 @@
-import { Daemon, DaemonKind, JsonObject, Setting, Survey, SurveyedMachine } from "../../../../lib/cli/commands/adopt/survey";
+import {
+  Daemon,
+  DaemonKind,
+  Inventory,
+  InventoryMachine,
+  JsonObject,
+  Setting,
+} from "../../../../lib/cli/commands/adopt/inventory";
 
 type Values = Readonly<Record<string, string | Setting | undefined>>;
 
@@ -66,8 +73,8 @@ export function machine(
   hostname: string,
   n: number,
   daemons: readonly Daemon[],
-  others: Partial<SurveyedMachine> = {},
-): SurveyedMachine {
+  others: Partial<InventoryMachine> = {},
+): InventoryMachine {
   const [address, fqdn] = [`10.0.${n >> 8}.${n % 256}`, `${hostname}.example.internal`];
   const named = ({ kind, settings }: Daemon) =>
     kind === "master" || kind === "agent" ? { ...settingsOf({ hostname: fqdn, ip: address }), ...settings } : settings;
@@ -109,11 +116,11 @@ export interface ClusterParts {
   readonly groups?: readonly JsonObject[];
   readonly pods?: readonly JsonObject[];
   readonly jobs?: readonly JsonObject[];
-  readonly mesos?: Partial<Survey["mesos"]>;
+  readonly mesos?: Partial<Inventory["mesos"]>;
 }
 
 /** Three machines with ZooKeeper and a master, and some agents. */
-export function survey(parts: ClusterParts = {}): Survey {
+export function inventory(parts: ClusterParts = {}): Inventory {
   const { agents = [agent()], frameworks = [], applications = [], groups = [], pods = [], jobs = [] } = parts;
   const has = (kind: DaemonKind) => frameworks.some((each) => each.kind === kind);
   const masters = [1, 2, 3].map((n) =>

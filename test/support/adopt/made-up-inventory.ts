@@ -1,4 +1,4 @@
-import { Daemon, DaemonKind, Survey, SurveyedMachine } from "../../../lib/cli/commands/adopt/survey";
+import { Daemon, DaemonKind, Inventory, InventoryMachine } from "../../../lib/cli/commands/adopt/inventory";
 
 export function madeUpDaemon(kind: DaemonKind, settings: Readonly<Record<string, string>>, more: Partial<Daemon> = {}): Daemon {
   const text = "ExecStart=/bin/start\nRestart=always\nKillMode=process\n";
@@ -12,7 +12,7 @@ export function madeUpDaemon(kind: DaemonKind, settings: Readonly<Record<string,
 }
 
 /** The machine `node-N` with the address 10.0.0.N. */
-export function madeUpMachine(number: number, daemons: readonly Daemon[]): SurveyedMachine {
+export function madeUpMachine(number: number, daemons: readonly Daemon[]): InventoryMachine {
   const [hostname, address] = [`node-${number}`, `10.0.0.${number}`];
   return {
     ...{ hostname, fqdn: hostname, address, addresses: [address], resolves: {}, packages: [], daemons, idleUnits: [] },
@@ -29,6 +29,6 @@ export function madeUpMachine(number: number, daemons: readonly Daemon[]): Surve
   };
 }
 
-export function madeUpSurvey(machines: readonly SurveyedMachine[], more: Partial<Survey> = {}): Survey {
+export function madeUpInventory(machines: readonly InventoryMachine[], more: Partial<Inventory> = {}): Inventory {
   return { machines, unreachable: [], marathons: [], metronomes: [], gaps: [], notUnderstood: [], ...more };
 }

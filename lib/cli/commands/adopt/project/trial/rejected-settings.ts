@@ -1,6 +1,6 @@
-import { Attempt, partsOf } from "../code/code";
+import { groupsOf } from "../../../../collections";
+import { OptionalSetting, partsOf } from "../code/code";
 import { Program, Statement } from "../code/program";
-import { groupsOf } from "../text";
 import { Trial, trialScript } from "./script";
 
 interface Refusal {
@@ -8,14 +8,14 @@ interface Refusal {
   readonly message: string;
 }
 
-type Run = (statements: readonly Statement[]) => Promise<Refusal[]>;
+type TrySynthesis = (statements: readonly Statement[]) => Promise<Refusal[]>;
 
 /**
  * Omits what the library refuses, until the program synthesizes. The library is the only judge, so no copy of its rules can become outdated.
  * Afterwards, each omitted setting and statement has its `refusal`.
  */
-export async function fit(program: Program, trial: Trial): Promise<void> {
-  const [quickly, fully] = [runner(program, trial, true), runner(program, trial, false)];
+export async function dropRejectedSettings(program: Program, trial: Trial): Promise<void> {
+  const [quickly, fully] = [synthesizer(program, trial, true), synthesizer(program, trial, false)];
   await correctServices(program, quickly);
   for (let refusals = await fully(program.active); refusals.length > 0; refusals = await fully(program.active)) {
     const causes = refusals.filter(({ statement }) => statement !== undefined && !isService(statement));
@@ -33,7 +33,7 @@ function isService({ part }: Statement): boolean {
   return part === "hosts" || part === "services";
 }
 
-function runner(program: Program, trial: Trial, isQuick: boolean): Run {
+function synthesizer(program: Program, trial: Trial, isQuick: boolean): TrySynthesis {
   return async (statements) =>
     (await trial(trialScript(program, statements, isQuick))).map(({ message, index, id }) => {
       // An error during the rendering names its construct only in the message.
@@ -44,47 +44,49 @@ function runner(program: Program, trial: Trial, isQuick: boolean): Run {
 }
 
 /** Returns whether there was an error. */
-async function correctServices(program: Program, run: Run): Promise<boolean> {
+async function correctServices(program: Program, synthesize: TrySynthesis): Promise<boolean> {
   const services = () => program.active.filter(isService);
-  const refusals = await run(services());
+  const refusals = await synthesize(services());
   // Of several errors of one construct, the first correction can fix all.
   for (const [refusal] of groupsOf(refusals, ({ statement }) => statement?.variable ?? "")) {
-    await correct(program, run, services(), refusal);
+    await dropCause(program, synthesize, services(), refusal);
   }
   if (refusals.length > 0) {
-    await correctServices(program, run);
+    await correctServices(program, synthesize);
   }
   return refusals.length > 0;
 }
 
 /** Omits the setting that causes an error, or else the whole statement. */
-async function correct(program: Program, run: Run, all: readonly Statement[], refusal: Refusal): Promise<void> {
+async function dropCause(program: Program, synthesize: TrySynthesis, all: readonly Statement[], refusal: Refusal): Promise<void> {
   const { message } = refusal;
   const fails = (refusals: readonly Refusal[]) =>
     refusals.some((each) => each.message === message && each.statement === refusal.statement);
   // Most errors do not depend on the other constructs, and a small stack is faster.
   const few = refusal.statement === undefined ? all : program.withNeeded([refusal.statement]);
-  const statements = fails(await run(few)) ? few : all;
-  if (few.some((each) => each.refusal !== undefined) || (statements === all && !fails(await run(all)))) {
+  const statements = fails(await synthesize(few)) ? few : all;
+  if (few.some((each) => each.refusal !== undefined) || (statements === all && !fails(await synthesize(all)))) {
     return;
   }
   const candidates = statements
     .flatMap((statement) => partsOf(statement.value).map((part) => ({ ...part, isOwn: statement === refusal.statement })))
     .flatMap(({ code, place, isOwn }) =>
-      code instanceof Attempt && code.refusal === undefined ? { code, place, isOwn, at: mention(message, place, code) } : [],
+      code instanceof OptionalSetting && code.refusal === undefined
+        ? { code, place, isOwn, at: positionInError(message, place, code) }
+        : [],
     )
     .filter(({ at, isOwn }) => isOwn || at < UNMENTIONED || statements === all)
     .sort((a, b) => a.at - b.at || Number(b.isOwn) - Number(a.isOwn) || b.place.length - a.place.length);
-  let needed: Attempt | undefined;
+  let needed: OptionalSetting | undefined;
   for (const { code, place, at } of candidates) {
     if (needed !== undefined && at === UNMENTIONED) {
       break;
     }
     code.refusal = message;
-    const remaining = await run(statements);
+    const remaining = await synthesize(statements);
     if (!fails(remaining)) {
       // A different setting can require this one. Then try the other suspects first.
-      if (remaining.every((each) => mention(each.message, place, code) === UNMENTIONED)) {
+      if (remaining.every((each) => positionInError(each.message, place, code) === UNMENTIONED)) {
         return;
       }
       needed ??= code;
@@ -94,7 +96,7 @@ async function correct(program: Program, run: Run, all: readonly Statement[], re
   if (needed !== undefined) {
     needed.refusal = message;
   } else {
-    const { statement } = refusal.statement === undefined ? await firstFailing(run, [], all, refusal) : refusal;
+    const { statement } = refusal.statement === undefined ? await firstFailing(synthesize, [], all, refusal) : refusal;
     program.refuse(statement as Statement, message);
   }
 }
@@ -102,7 +104,7 @@ async function correct(program: Program, run: Run, all: readonly Statement[], re
 const UNMENTIONED = Number.MAX_SAFE_INTEGER;
 
 /** The position at which an error first names a setting or quotes its value. */
-function mention(message: string, place: string, { value }: Attempt): number {
+function positionInError(message: string, place: string, { value }: OptionalSetting): number {
   const names = [place, place.slice(place.indexOf(".") + 1), ...(typeof value === "string" ? [JSON.stringify(value)] : [])];
   const positions = names.map((name) => message.search(new RegExp(`(?<!\\w)${name.replace(/\W/g, "\\$&")}(?!\\w)`)));
   return Math.min(UNMENTIONED, ...positions.filter((position) => position >= 0));
@@ -110,7 +112,7 @@ function mention(message: string, place: string, { value }: Attempt): number {
 
 /** For an error that names no statement: finds the first one with which the program fails. */
 async function firstFailing(
-  run: Run,
+  synthesize: TrySynthesis,
   working: readonly Statement[],
   suspects: readonly Statement[],
   { message }: Refusal,
@@ -118,7 +120,7 @@ async function firstFailing(
   let [good, bad] = [0, suspects.length];
   while (bad - good > 1) {
     const middle = Math.floor((good + bad) / 2);
-    const fails = (await run([...working, ...suspects.slice(0, middle)])).length > 0;
+    const fails = (await synthesize([...working, ...suspects.slice(0, middle)])).length > 0;
     [good, bad] = fails ? [good, middle] : [middle, bad];
   }
   return { statement: suspects[good], message };
