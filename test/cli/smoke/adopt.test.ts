@@ -1,0 +1,53 @@
+import { readFileSync, symlinkSync, writeFileSync } from "fs";
+import { join } from "path";
+import libraryPackage from "../../../package.json";
+import { madeUpDaemon, madeUpMachine } from "../../support/adopt/made-up-inventory";
+import { Project } from "../../support/project";
+import { output } from "../../support/tools";
+
+const ROOT = join(__dirname, "../../..");
+
+const SSH = `#!/bin/sh
+case " $* " in
+  *" -G "*) printf 'user admin\\nhostname 10.0.0.1\\nport 22\\n' ;;
+  *) cat "$HOME/report" ;;
+esac
+`;
+
+/** A leading master, whose ZooKeeper runs elsewhere. */
+const MASTER = {
+  ...madeUpDaemon(
+    "master",
+    { zk: "zk://zk-1:2181/mesos", quorum: "1", cluster: "shop" },
+    { executable: "/usr/sbin/mesos-master" },
+  ),
+  ...{ configuredSettings: {}, configuredEnvironment: {}, isStartKnown: false, peers: [] },
+  mesos: { agents: [], frameworks: [], weights: { web: 2 }, quotas: [], maintenanceWindows: [] },
+};
+
+const project = new Project();
+afterAll(() => project.remove());
+
+/** The command tries its code with the library that it belongs to. */
+function installLibrary(): void {
+  const peers = ["cdktf", "constructs", "@cdktf/*"].map((name) => `--external:${name}`);
+  const options = ["--bundle", "--platform=node", ...peers, `--outfile=${join(project.folder, "index.js")}`];
+  output(join(ROOT, "node_modules/.bin/esbuild"), [join(ROOT, "lib/index.ts"), ...options]);
+  symlinkSync(join(ROOT, "node_modules"), join(project.folder, "node_modules"));
+  writeFileSync(join(project.folder, "package.json"), JSON.stringify({ ...libraryPackage, main: "index.js", files: [] }));
+}
+
+test("adopt reads a master, and writes a project that manages it", async () => {
+  installLibrary();
+  const report = { ...madeUpMachine(1, []), daemons: [MASTER], hostKeys: [], gaps: [], notes: [] };
+  writeFileSync(join(project.folder, "report"), `machine-report ${JSON.stringify(report)}\n`);
+  writeFileSync(join(project.folder, "ssh"), SSH, { mode: 0o755 });
+
+  expect(await project.run("adopt", "node-1", "--out", "stack")).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("Read 1 machine: 1 master.\nThe project has the masters and 1 weight.\n"),
+  });
+  expect(readFileSync(join(project.folder, "stack/main.ts"), "utf8")).toMatch(
+    /^const masters = new MesosMasters\([^;]*cluster: "shop"/m,
+  );
+});

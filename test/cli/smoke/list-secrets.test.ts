@@ -1,0 +1,13 @@
+import { Project } from "../../support/project";
+import { closedMasters } from "./closed-masters";
+
+const project = new Project();
+afterAll(() => project.remove());
+
+test("list-secrets prints the names of a closed cluster's parameters", async () => {
+  project.synthesize(closedMasters);
+  const { status, stdout } = await project.run("list-secrets");
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/^(\/c\/\S+\n)+$/);
+  expect(stdout).toContain("/c/tls/authority\n/c/tls/authority-key\n");
+});
