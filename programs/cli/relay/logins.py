@@ -1,19 +1,15 @@
 """Requests with the logins and certificates that a machine has for the cluster's services. They never leave the machine."""
 
-import base64
 import io
 import json
 import re
 import ssl
 
-from programs.shared.http_client import open_url
+from programs.shared.http_client import basic_authorization, open_url, trusting
 
 MYPY = False
 if MYPY:
     from typing import Any, Dict, Optional  # noqa: F401
-
-# Trusts a certificate even if its issuer is unknown.
-X509_V_FLAG_PARTIAL_CHAIN = 0x80000
 
 tls_contexts = {}  # type: Dict[str, ssl.SSLContext]
 
@@ -37,10 +33,7 @@ def context_for(tls):
     # type: (Dict[str, str]) -> ssl.SSLContext
     name = json.dumps(tls, sort_keys=True)
     if name not in tls_contexts:
-        context = ssl.create_default_context(cafile=tls.get("authority"))
-        if "trusted" in tls:
-            context.load_verify_locations(tls["trusted"])
-            context.verify_flags |= X509_V_FLAG_PARTIAL_CHAIN
+        context = trusting(tls["trusted"]) if "trusted" in tls else ssl.create_default_context(cafile=tls.get("authority"))
         if "certificate" in tls:
             context.load_cert_chain(tls["certificate"], tls["key"])
         tls_contexts[name] = context
@@ -51,6 +44,6 @@ def open_as(client, method, url, body=None, headers=None):
     # type: (Dict[str, Any], str, str, Optional[bytes], Optional[Dict[str, str]]) -> Any
     headers = dict((str(name), str(value)) for name, value in (headers or {}).items())
     if "login" in client:
-        encoded = base64.b64encode(login_text(client["login"]).encode("utf-8"))
-        headers["Authorization"] = "Basic " + str(encoded.decode("ascii"))
+        user, _, password = login_text(client["login"]).partition(":")
+        headers["Authorization"] = basic_authorization(user, password)
     return open_url(method, url, body, headers, 60, context_for(client["tls"]) if "tls" in client else None)
