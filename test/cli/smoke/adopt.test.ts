@@ -14,16 +14,19 @@ case " $* " in
 esac
 `;
 
-/** A leading master, whose ZooKeeper runs elsewhere. */
-const MASTER = {
-  ...madeUpDaemon(
-    "master",
-    { zk: "zk://zk-1:2181/mesos", quorum: "1", cluster: "shop" },
-    { executable: "/usr/sbin/mesos-master" },
-  ),
-  ...{ configuredSettings: {}, configuredEnvironment: {}, isStartKnown: false, peers: [] },
-  mesos: { agents: [], frameworks: [], weights: { web: 2 }, quotas: [], maintenanceWindows: [] },
-};
+const ZOOKEEPER = { version: "3.4.13", installation: "/opt/zookeeper/zookeeper.jar" };
+const MESOS = { executable: "/usr/local/sbin/mesos-master" };
+const STATE = { agents: [], frameworks: [], weights: { web: 2 }, quotas: [], maintenanceWindows: [] };
+const UNKNOWN_START = { configuredSettings: {}, configuredEnvironment: {}, isStartKnown: false, peers: [] };
+
+const DAEMONS = [
+  { ...madeUpDaemon("zookeeper", { dataDir: "/var/lib/zookeeper" }, ZOOKEEPER), ...UNKNOWN_START },
+  {
+    ...madeUpDaemon("master", { zk: "zk://10.0.0.1:2181/mesos", quorum: "1", cluster: "shop" }, MESOS),
+    ...UNKNOWN_START,
+    mesos: STATE,
+  },
+];
 
 const project = new Project();
 afterAll(() => project.remove());
@@ -39,13 +42,15 @@ function installLibrary(): void {
 
 test("adopt reads a master, and writes a project that manages it", async () => {
   installLibrary();
-  const report = { ...madeUpMachine(1, []), daemons: [MASTER], hostKeys: [], gaps: [], notes: [] };
+  const report = { ...madeUpMachine(1, []), daemons: DAEMONS, hostKeys: [], gaps: [], notes: [] };
   writeFileSync(join(project.folder, "report"), `machine-report ${JSON.stringify(report)}\n`);
   writeFileSync(join(project.folder, "ssh"), SSH, { mode: 0o755 });
 
   expect(await project.run("adopt", "node-1", "--out", "stack")).toMatchObject({
     status: 0,
-    stdout: expect.stringContaining("Read 1 machine: 1 master.\nThe project has the masters and 1 weight.\n"),
+    stdout: expect.stringContaining(
+      "Read 1 machine: 1 ZooKeeper member, 1 master.\nThe project has 1 ZooKeeper ensemble, the masters, and 1 weight.\n",
+    ),
   });
   expect(readFileSync(join(project.folder, "stack/main.ts"), "utf8")).toMatch(
     /^const masters = new MesosMasters\([^;]*cluster: "shop"/m,
