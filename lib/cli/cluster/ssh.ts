@@ -5,8 +5,8 @@ import { publicKeys, SSH_PORT } from "../../remote/host-keys";
 import { callAws } from "../aws/instances";
 import { Failure } from "../failure";
 import { Arguments, ProcessOptions, ProcessResult, tryProcess } from "../subprocess/subprocess";
-import { ClusterMachine } from "./cluster-machine";
 import { asRoot } from "./as-root";
+import { ClusterMachine } from "./cluster-machine";
 
 export type SshSettings = NonNullable<AccessManifest["ssh"]>;
 

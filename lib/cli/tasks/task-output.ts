@@ -1,7 +1,7 @@
+import { LineSplitter, MAX_LINE } from "./line-splitter";
 import { Mesos } from "./mesos";
 import { answerOf, documentOf } from "./service";
 import { Task } from "./task";
-import { LineSplitter, MAX_LINE } from "./line-splitter";
 
 const STREAMS = ["stdout", "stderr"] as const;
 

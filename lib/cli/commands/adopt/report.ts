@@ -1,9 +1,9 @@
 import { printable } from "../../terminal/escape";
 import { Danger } from "./dangers/danger";
+import { Inventory, Note } from "./inventory";
 import { Statement } from "./project/code/program";
 import { NoteKind, Notes, someOf } from "./project/notes";
 import { counted } from "./reading/summary";
-import { Inventory, Note } from "./inventory";
 
 export const REPORT = "REPORT.md";
 

@@ -4,10 +4,10 @@ import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
+import { LineSplitter } from "../../tasks/line-splitter";
 import { findMachine, poolMembers } from "../../tasks/machines";
 import { ErrorLog, pause } from "../../tasks/polling";
 import { Relays } from "../../tasks/relays";
-import { LineSplitter } from "../../tasks/line-splitter";
 import { print } from "../../terminal/output";
 
 /** Each machine needs its own connection. */

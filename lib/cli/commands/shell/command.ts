@@ -1,6 +1,6 @@
 import { Command } from "commander";
-import { ClusterMachine } from "../../cluster/cluster-machine";
 import { asRoot } from "../../cluster/as-root";
+import { ClusterMachine } from "../../cluster/cluster-machine";
 import { accessOf } from "../../cluster/remote";
 import { Failure } from "../../failure";
 import { handlingInterrupts, superviseProcess } from "../../subprocess/subprocess";

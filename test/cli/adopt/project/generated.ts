@@ -5,9 +5,9 @@ import * as cdktf from "cdktf";
 import { transformSync } from "esbuild";
 import * as library from "../../../../lib";
 import { Danger } from "../../../../lib/cli/commands/adopt/dangers/danger";
+import { Inventory } from "../../../../lib/cli/commands/adopt/inventory";
 import { writeFiles } from "../../../../lib/cli/commands/adopt/project";
 import { Project, projectFiles } from "../../../../lib/cli/commands/adopt/project/project";
-import { Inventory } from "../../../../lib/cli/commands/adopt/inventory";
 import libraryPackage from "../../../../package.json";
 
 /** Runs an action in a folder with these files, because a project names its files by relative paths. */

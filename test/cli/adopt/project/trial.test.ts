@@ -4,8 +4,8 @@ import { writeFiles } from "../../../../lib/cli/commands/adopt/project";
 import { OptionalSetting } from "../../../../lib/cli/commands/adopt/project/code/code";
 import { Program } from "../../../../lib/cli/commands/adopt/project/code/program";
 import { libraryArchive } from "../../../../lib/cli/commands/adopt/project/library-archive";
-import { dropRejectedSettings } from "../../../../lib/cli/commands/adopt/project/trial/rejected-settings";
 import { withTrial } from "../../../../lib/cli/commands/adopt/project/trial/process";
+import { dropRejectedSettings } from "../../../../lib/cli/commands/adopt/project/trial/rejected-settings";
 import { temporaryFolder } from "../../../support/tools";
 
 const folder = temporaryFolder();

@@ -1,8 +1,8 @@
 import { groupsOf } from "../../../collections";
 import { Danger } from "../dangers/danger";
 import { daemonsOf, Instance } from "../instance";
-import { REPORT, report, summary } from "../report";
 import { Inventory, MarathonState, MetronomeState } from "../inventory";
+import { REPORT, report, summary } from "../report";
 import { OptionalSetting, partsOf } from "./code/code";
 import { slug } from "./code/names";
 import { Program } from "./code/program";
