@@ -27,6 +27,8 @@ if MYPY:
 
     from programs.update.probes import Check  # noqa: F401
 
+REFUSALS = {"mesos-master": master_refusals, "mesos-agent": agent_refusals, "http": framework_refusals}
+
 
 def is_running(service):
     # type: (str) -> bool
@@ -96,9 +98,8 @@ def daemon_refusals(staged, check, mode):
     try:
         if kind == "zookeeper":
             refusals = zookeeper_refusals(staged, found[0])
-        elif kind in ("mesos-master", "mesos-agent", "http"):
-            find = {"mesos-master": master_refusals, "mesos-agent": agent_refusals, "http": framework_refusals}[kind]
-            refusals = find(staged, found[0], check)
+        elif kind in REFUSALS:
+            refusals = REFUSALS[kind](staged, found[0], check)
         # Each host checks only its own member, so that a broken one does not block its own repair. The update waits for the others.
         if mode in ("check", "preview") and not refusals:
             service_for(name, check).healthy()

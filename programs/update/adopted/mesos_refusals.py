@@ -8,7 +8,7 @@ import re
 from programs.shared.agent_info import first_conflict, registration_for
 from programs.shared.daemon_settings import address_of_pid, read_credentials, without_scheme
 from programs.shared.work_dir import file_system_megabytes
-from programs.update.adopted.processes import address_of, all_processes, options_in, zk_url_refusals
+from programs.update.adopted.processes import Process, address_of, options_in, zk_url_refusals
 from programs.update.adopted.staged import assignments_in, text_in
 from programs.update.check_errors import AccessDenied
 from programs.update.probes import get_json, host_of
@@ -17,7 +17,6 @@ MYPY = False
 if MYPY:
     from typing import Any, Callable, Dict, Iterator, List, Optional, Set, Tuple  # noqa: F401
 
-    from programs.update.adopted.processes import Process  # noqa: F401
     from programs.update.adopted.staged import Staged  # noqa: F401
     from programs.update.probes import Check  # noqa: F401
 
@@ -97,8 +96,8 @@ class Daemon(object):
         if "acls" in self.running and "acls" not in self.wanted:
             yield "it would lose its ACLs; set acls"
         for name in ("credentials", "credential", "http_credentials"):
-            had = logins_in(text_in(without_scheme(self.running.get(name, ""))))
-            lost = had - logins_in(self.staged.text(without_scheme(self.wanted.get(name, ""))))
+            had = logins_in(self.running.get(name, ""), text_in)
+            lost = had - logins_in(self.wanted.get(name, ""), self.staged.text)
             if lost:
                 yield "%s would lose or change the secret of %s; keep the file as a flag" % (name, ", ".join(sorted(dict(lost))))
 
@@ -108,9 +107,9 @@ def content_of_flag(value, read):
     return (read(without_scheme(value)) or "").strip() if value.startswith("file://") else value
 
 
-def logins_in(text):
-    # type: (Optional[str]) -> Set[Tuple[str, str]]
-    return set(read_credentials(text or "")[1])
+def logins_in(path, read):
+    # type: (str, Callable[[str], Optional[str]]) -> Set[Tuple[str, str]]
+    return set(read_credentials(read(without_scheme(path)) or "")[1])
 
 
 def master_refusals(staged, process, check):
@@ -144,7 +143,7 @@ def registrations(agent):
 def agent_state(staged, agent, check):
     # type: (Staged, Daemon, Check) -> Dict[str, Any]
     """Raises AccessDenied if none of the agent's logins can read it."""
-    for principal, secret in sorted(logins_in(text_in(without_scheme(agent.running.get("http_credentials", ""))))):
+    for principal, secret in sorted(logins_in(agent.running.get("http_credentials", ""), text_in)):
         staged.write("login.json", json.dumps({"principal": principal, "secret": secret}))
         try:
             return get_json(dict(check, credential=staged.folder + "/login.json"), check["url"], "/state")
@@ -161,7 +160,7 @@ def fragile_frameworks(state, work_dir):
         for each in state.get("frameworks", [])
         if each.get("executors") and each.get("checkpoint") is False
     }
-    for variables in (process.environment() for process in all_processes()):
+    for variables in (Process(folder).environment() for folder in glob.glob("/proc/[0-9]*")):
         if variables.get("MESOS_CHECKPOINT") == "0" and variables.get("MESOS_DIRECTORY", "").startswith(work_dir + "/"):
             found.setdefault(variables.get("MESOS_FRAMEWORK_ID"), variables.get("MESOS_FRAMEWORK_ID"))
     return sorted(map(str, found.values()))
@@ -186,8 +185,9 @@ def agent_refusals(staged, process, check):
     # type: (Staged, Process, Check) -> List[str]
     agent = Daemon(staged, process, check["service"])
     refusals = list(agent.common_refusals())
-    if agent.values("master")[0].startswith("zk://"):
-        refusals += zk_url_refusals(agent.values("master")[0], agent.zk_url, compares_login=False)
+    master = agent.values("master")[0]
+    if master.startswith("zk://"):
+        refusals += zk_url_refusals(master, agent.zk_url, compares_login=False)
     state = agent_state(staged, agent, check)
     hostname = state.get("hostname", agent.running.get("hostname"))
     if hostname not in (None, check["hostname"]):

@@ -23,7 +23,7 @@ class Process(ProcessInfo):
 
     def belongs_to(self, service):
         # type: (str) -> bool
-        return re.search(r"(?m)/%s\.service(/|$)" % re.escape(service), self.file("cgroup")) is not None
+        return self.field("cgroup", r"/(%s)\.service(/|$)" % re.escape(service)) != ""
 
     def mesos_program(self):
         # type: () -> Optional[str]
@@ -66,11 +66,6 @@ def link_target(path):
         return os.readlink(path)
     except EnvironmentError:
         return ""
-
-
-def all_processes():
-    # type: () -> Iterator[Process]
-    return (Process(folder) for folder in glob.glob("/proc/[0-9]*"))
 
 
 def listeners(port):

@@ -63,28 +63,25 @@ def member_refusals(running, wanted, own_id):
 
 
 def server_jars(class_path):
-    # type: (str) -> Set[str]
-    paths = [path for entry in class_path.split(":") for path in glob.glob(entry)]
+    # type: (List[str]) -> Set[str]
+    paths = [path for entry in class_path for path in glob.glob(entry)]
     return {os.path.realpath(path) for path in paths if re.search(r"/zookeeper(-\d[\w.-]*)?\.jar$", path)}
 
 
 def software_refusals(staged, process):
     # type: (Staged, Process) -> Iterator[str]
-    old = server_jars(":".join(process.class_path()))
-    class_path = ":".join(
-        staged.real_path(entry) for found in re.findall(r" -cp (\S+)", staged.unit("zookeeper")) for entry in found.split(":")
-    )
+    old = server_jars(process.class_path())
+    options = re.findall(r" -cp (\S+)", staged.unit("zookeeper"))
+    class_path = [staged.real_path(entry) for each in options for entry in each.split(":")]
     if old and class_path and not old & server_jars(class_path):
         yield "it runs %s, which the stack does not use; set packages to that software" % min(old)
 
 
 def access_refusals(staged):
     # type: (Staged) -> Iterator[str]
-    if "zookeeper" in [user.pw_name for user in pwd.getpwall()] and "zookeeper" not in [
-        group.gr_name for group in grp.getgrall()
-    ]:
-        yield "the user zookeeper has no group of that name; create it"
     owners = [user.pw_uid for user in pwd.getpwall() if user.pw_name == "zookeeper"]
+    if owners and "zookeeper" not in [group.gr_name for group in grp.getgrall()]:
+        yield "the user zookeeper has no group of that name; create it"
     for directory in zookeeper_directories(staged):
         if re.match(staged.document("adoption.json")["hidden"], os.path.realpath(directory)):
             yield "the library's unit cannot see %s; move it to a directory below /var/lib first" % os.path.realpath(directory)
