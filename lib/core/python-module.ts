@@ -23,7 +23,9 @@ const HIDDEN_STRING = /«(\d+)»/g;
 
 const OWN_IMPORT = /^from programs\.([\w.]+) import /;
 const DEFINITION = /^(?:@.*\n)*(?:def|class) (\w+)|^(\w+) = /;
-const ONLY_FOR_TYPES = /^(MYPY = False|if MYPY:)/;
+
+/** Python 2.7 lacks the module `typing`. Only type comments use its names, and the aliases that are made from them. */
+const ONLY_FOR_TYPES = /^(from typing import |\w+ = (Callable|Dict|List|Optional|Tuple)\[)/;
 
 /** A line at the left margin starts a statement, unless it continues the previous one. This holds for code that Ruff has formatted. */
 const NEXT_STATEMENT = /(?<!^@.*)\n(?![\s)\]}]|(?:else|elif|except|finally)\b)/m;
@@ -43,12 +45,20 @@ export function parseModule(name: string, source: string): PythonModule {
   const imports: string[] = [];
   const statements: Statement[] = [];
   let start: string | undefined;
-  for (const text of code.trim().split(NEXT_STATEMENT)) {
+  const texts = code.trim().split(NEXT_STATEMENT);
+  const used = new Set(
+    texts
+      .filter((text) => !OWN_IMPORT.test(text) && !ONLY_FOR_TYPES.test(text))
+      .join("\n")
+      .match(/\w+/g),
+  );
+  for (const text of texts) {
     const imported = OWN_IMPORT.exec(text)?.[1];
     if (ONLY_FOR_TYPES.test(text) || text === "pass") {
       continue;
     } else if (imported !== undefined && !/ as /.test(text)) {
-      imports.push(imported);
+      // A module that only type comments use is no part of the script.
+      imports.push(...(importedBy(text).some((each) => used.has(each)) ? [imported] : []));
     } else if (/^ *(from|import) (programs\b|\.)/m.test(text)) {
       throw new Error(
         `programs.${name} must import at its top level, as in "from programs.shared.http_client import send": ${text}`,

@@ -2,15 +2,10 @@
 
 import json
 import time
+from typing import List, Optional
 
-from programs.api.mesos_client import RetryableError, agent_address, used_resources
-
-MYPY = False
-if MYPY:
-    from typing import List, Optional  # noqa: F401
-
-    from programs.api.aliases import Change, Json  # noqa: F401
-    from programs.api.mesos_client import MesosClient  # noqa: F401
+from programs.api.aliases import Change, Json
+from programs.api.mesos_client import MesosClient, RetryableError, agent_address, used_resources
 
 # After a leader change, running agents reregister within about a minute.
 REREGISTER_SECONDS = 120

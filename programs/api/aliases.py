@@ -1,4 +1,4 @@
-"""Names for type comments. Only the type checker imports this module."""
+"""Names for type comments. The bundler leaves them out."""
 
 from typing import Any, Callable, Dict, List, Optional, Tuple
 

@@ -4,17 +4,14 @@ Amounts are compared by name, type, and disk source. Scalars count in thousandth
 """
 
 import json
+from typing import Any, Iterable, List, Optional, Tuple
 
+from programs.api.aliases import Json
 from programs.api.mesos_client import format_number
 
-MYPY = False
-if MYPY:
-    from typing import Any, Iterable, List, Optional, Tuple  # noqa: F401
+# The name, the type, and the disk source as JSON.
+ResourceKey = Tuple[str, str, str]
 
-    from programs.api.aliases import Json  # noqa: F401
-
-    # The name, the type, and the disk source as JSON.
-    ResourceKey = Tuple[str, str, str]
 
 ZERO = {"SCALAR": 0, "SET": frozenset(), "RANGES": ()}
 DISK = ("disk", "SCALAR", "")

@@ -1,12 +1,9 @@
 """Compares a framework's copy of a definition with the desired definition."""
 
 import json
+from typing import Any, List, Sequence
 
-MYPY = False
-if MYPY:
-    from typing import Any, List, Sequence  # noqa: F401
-
-    from programs.api.aliases import Hide, Json  # noqa: F401
+from programs.api.aliases import Hide, Json
 
 # Variables often contain secrets, so the output has only their names.
 ENVIRONMENTS = ("env", "environment")

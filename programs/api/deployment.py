@@ -4,7 +4,9 @@ An unchanged definition is a no-op.
 """
 
 import functools
+from typing import Optional
 
+from programs.api.aliases import Json
 from programs.api.comparison import format_value, normalize, without_empty
 from programs.api.deployment_status import Progress, log_addresses, statuses
 from programs.api.marathon_client import MarathonResource
@@ -18,14 +20,7 @@ from programs.api.marathon_comparison import (
 )
 from programs.api.marathon_counts import restarts_pod
 from programs.api.rollback import roll_back, working_version
-from programs.api.step import log
-
-MYPY = False
-if MYPY:
-    from typing import Optional  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.step import Step  # noqa: F401
+from programs.api.step import Step, log
 
 
 def with_resets(step, definition, current):

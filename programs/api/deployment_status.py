@@ -3,19 +3,14 @@
 The optional input `addresses` has more URLs, by application ID.
 """
 
+from typing import List, Set
+
+from programs.api.aliases import Json
 from programs.api.framework_client import Unavailable
-from programs.api.marathon_client import wait_until_done
+from programs.api.marathon_client import MarathonResource, wait_until_done
 from programs.api.marathon_comparison import applications_of
 from programs.api.marathon_counts import instance_counts, pod_as_application
-from programs.api.step import log
-
-MYPY = False
-if MYPY:
-    from typing import List, Set  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.marathon_client import MarathonResource  # noqa: F401
-    from programs.api.step import Step  # noqa: F401
+from programs.api.step import Step, log
 
 MAX_LISTED = 10
 DECLINE_REASONS = {

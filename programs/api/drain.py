@@ -6,8 +6,10 @@ frameworks to move their tasks. The command `replace` has no `identity`, and dra
 
 import functools
 import time
+from typing import Dict, List, Optional, Set
 
 from programs.api.agents import Registration, agents_named, drain_state, has_tasks, send_drain
+from programs.api.aliases import Change, Json
 from programs.api.ended_tasks import can_differ, last_updates, record_update, restart_reasons
 from programs.api.job_runs import JobGrace, job_runs, wait_for_jobs
 from programs.api.mesos_client import MesosClient, RetryableError, agent_address, listing, used_resources
@@ -16,12 +18,6 @@ from programs.api.reconcile import one_request, reconcile
 from programs.api.recovery import Recovering, admit, wait_for_applications
 from programs.api.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_start, write_windows
 from programs.api.step import read_input
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Optional, Set  # noqa: F401
-
-    from programs.api.aliases import Change, Json  # noqa: F401
 
 
 def update_window(agent, now, grace):

@@ -13,15 +13,12 @@ New agents have no record, and neither have any after an upgrade of the library 
 the agent.
 """
 
+from typing import Dict, List, Optional, Set
+
+from programs.api.aliases import Json
 from programs.api.marathon_tasks import running_tasks
 from programs.api.mesos_client import listing
 from programs.api.records import locked_record
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Optional, Set  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 UPDATE_RECORD = "/var/lib/mesos-constructs/updated-agents.json"
 # Matches no digest. The update can fail halfway, and then going back restarts the services too.

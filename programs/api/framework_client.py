@@ -11,15 +11,11 @@ import base64
 import io
 import json
 import re
+from typing import Any, Dict, List, Optional, Tuple
 
+from programs.api.aliases import Json
+from programs.api.step import Step
 from programs.shared.http_client import Unreachable, send, trusting
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.step import Step  # noqa: F401
 
 
 class Unavailable(Exception):

@@ -5,13 +5,10 @@
 - `keepsSchedule` (optional): whether the schedules in Metronome stay
 """
 
+from typing import Dict, List, Optional
+
+from programs.api.aliases import Hide, JobRequest, Json
 from programs.api.comparison import field_changes, normalize
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Optional  # noqa: F401
-
-    from programs.api.aliases import Hide, JobRequest, Json  # noqa: F401
 
 
 def normalize_job(job, rules):

@@ -1,15 +1,11 @@
 """Creates or updates a job and its schedule, with one request for each that differs."""
 
+from typing import List, Tuple
+
 from programs.api.framework_client import FrameworkClient, Unavailable
 from programs.api.job_comparison import job_requests, schedules_of
 from programs.api.metronome_client import read_job
-from programs.api.step import log
-
-MYPY = False
-if MYPY:
-    from typing import List, Tuple  # noqa: F401
-
-    from programs.api.step import Step  # noqa: F401
+from programs.api.step import Step, log
 
 
 def deploy_job(step):

@@ -5,15 +5,11 @@ A run that a drain kills counts as failed, and Metronome does not repeat it by d
 
 import re
 import time
+from typing import Any, Callable, List, Set
 
+from programs.api.aliases import Json
 from programs.api.marathon_tasks import MARATHON_TASK, METRONOME_RUN, running_tasks
 from programs.api.mesos_client import announce, listing
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, List, Set  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 
 class JobsRunning(Exception):

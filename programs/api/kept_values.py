@@ -1,10 +1,7 @@
 """Matches the parts of a definition with those that the framework runs, so that a deployment can keep their values."""
 
 import json
-
-MYPY = False
-if MYPY:
-    from typing import Any  # noqa: F401
+from typing import Any
 
 # As in lib/workloads/kept-values.ts.
 KEEP_VALUE = "{{mesos-constructs:keep}}"

@@ -5,13 +5,10 @@ afterwards.
 """
 
 import time
+from typing import List
 
 from programs.api.mesos_client import MesosClient, RetryableError, announce
 from programs.api.step import read_input
-
-MYPY = False
-if MYPY:
-    from typing import List  # noqa: F401
 
 TOGGLE = "/logging/toggle"
 

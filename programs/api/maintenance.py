@@ -4,20 +4,16 @@ The microseconds of a window's start time identify its owner. A machine's key is
 """
 
 import socket
+from typing import Any, Dict, Iterable, List, Optional, Set, Tuple
 
+from programs.api.aliases import Change, Json
 from programs.api.mesos_client import MesosClient, RetryableError, agent_address, format_number, used_resources
 from programs.api.reconcile import one_request, reconcile
 from programs.api.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_mark, window_start, write_windows
 from programs.api.step import read_input
 
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Iterable, List, Optional, Set, Tuple  # noqa: F401
-
-    from programs.api.aliases import Change, Json  # noqa: F401
-
-    Key = Tuple[str, str]
-    Span = Tuple[int, Any]
+Key = Tuple[str, str]
+Span = Tuple[int, Any]
 
 
 def machine_key(machine):

@@ -4,17 +4,12 @@ The step's input has its `kind` ("apps", "groups", or "pods"), `id`, and `force`
 """
 
 import time
+from typing import Callable, List, Optional, Sequence, Set, Tuple
 
+from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient, Unavailable
 from programs.api.marathon_counts import affected
-from programs.api.step import PAUSE, log
-
-MYPY = False
-if MYPY:
-    from typing import Callable, List, Optional, Sequence, Set, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.step import Step  # noqa: F401
+from programs.api.step import PAUSE, Step, log
 
 
 def lock_text(deployments):

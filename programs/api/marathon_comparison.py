@@ -8,14 +8,10 @@
 """
 
 import copy
+from typing import Dict, List, Optional
 
+from programs.api.aliases import Hide, Json
 from programs.api.comparison import field_changes, normalize, without_empty
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Optional  # noqa: F401
-
-    from programs.api.aliases import Hide, Json  # noqa: F401
 
 UNORDERED_LISTS = ("acceptedResourceRoles", "constraints", "dependencies", "healthChecks", "httpStatusCodesForReady")
 

@@ -1,12 +1,9 @@
 """Counts the instances of Marathon's applications and pods. During a release, only those of the new version count."""
 
 import re
+from typing import List, Tuple
 
-MYPY = False
-if MYPY:
-    from typing import List, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
+from programs.api.aliases import Json
 
 
 def affected(deployment):

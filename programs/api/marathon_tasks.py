@@ -8,12 +8,9 @@ instances that it wants.
 
 import re
 import time
+from typing import Dict, List, Tuple
 
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
+from programs.api.aliases import Json
 
 # The path with underscores, and a time-based UUID. Only pods, and applications since Marathon 1.8, have a prefix before it.
 MARATHON_TASK = r"(.+)\.(instance-|marathon-)?([0-9a-f]{8}-[0-9a-f]{4}-1[0-9a-f]{3}-[0-9a-f]{4}-[0-9a-f]{12})(\..+)?$"

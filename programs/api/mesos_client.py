@@ -16,21 +16,16 @@ import socket
 import ssl
 import sys
 import time
+from typing import Any, Dict, Iterable, List, NoReturn, Optional, Tuple
 
+from programs.api.aliases import Json
 from programs.api.step import APPLY_AGAIN
-from programs.shared.http_client import Unreachable, send
+from programs.shared.http_client import Response, Unreachable, send
 
 if sys.version_info[0] >= 3:
     from urllib.parse import urlencode
 else:
     from urllib import urlencode
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Iterable, List, NoReturn, Optional, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.shared.http_client import Response  # noqa: F401
 
 
 class RetryableError(Exception):

@@ -1,11 +1,9 @@
 """Reads from Metronome."""
 
-MYPY = False
-if MYPY:
-    from typing import Optional  # noqa: F401
+from typing import Optional
 
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.framework_client import FrameworkClient  # noqa: F401
+from programs.api.aliases import Json
+from programs.api.framework_client import FrameworkClient
 
 
 def read_job(client, job_id):

@@ -6,17 +6,12 @@ registration.
 """
 
 import json
+from typing import Optional
 
 from programs.api.agents import AgentQueryError, query_agent
-from programs.api.mesos_client import agent_address
+from programs.api.aliases import Json
+from programs.api.mesos_client import MesosClient, agent_address
 from programs.shared.agent_info import first_conflict, parse_resources, parse_value, registration_for, scalar_value
-
-MYPY = False
-if MYPY:
-    from typing import Optional  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.mesos_client import MesosClient  # noqa: F401
 
 
 def listed_registration(agent):

@@ -1,7 +1,9 @@
 """Sets the quota of a role. `v1` in the input says whether the masters have the calls of Mesos 1.9."""
 
 import sys
+from typing import List
 
+from programs.api.aliases import Change, Json
 from programs.api.mesos_client import ApiError, MesosClient, format_number
 from programs.api.reconcile import reconcile
 from programs.api.step import read_input
@@ -11,11 +13,6 @@ if sys.version_info[0] >= 3:
 else:
     from urllib import quote
 
-MYPY = False
-if MYPY:
-    from typing import List  # noqa: F401
-
-    from programs.api.aliases import Change, Json  # noqa: F401
 
 QUOTA_PARTS = ("limits", "guarantees")
 

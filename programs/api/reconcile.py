@@ -6,15 +6,10 @@ the timeout in `seconds`, the name of the setting in `what`, and `remove` if the
 
 import fcntl
 import time
+from typing import Any, Callable, List, Set
 
-from programs.api.mesos_client import ApiError, RetryableError, announce
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, List, Set  # noqa: F401
-
-    from programs.api.aliases import Change  # noqa: F401
-    from programs.api.mesos_client import MesosClient  # noqa: F401
+from programs.api.aliases import Change
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce
 
 SEE_LOG = "see the log of the leading master"
 

@@ -4,12 +4,9 @@ import contextlib
 import fcntl
 import json
 import os
+from typing import Iterator
 
-MYPY = False
-if MYPY:
-    from typing import Iterator  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
+from programs.api.aliases import Json
 
 
 @contextlib.contextmanager

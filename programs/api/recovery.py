@@ -13,19 +13,13 @@ until the application has as many healthy instances as before. An entry has thes
 
 import socket
 import time
+from typing import Any, Callable, Dict, List, Optional, Tuple
 
-from programs.api.marathon_tasks import applications_in, running_tasks
-from programs.api.mesos_client import ApiError, RetryableError, announce, listing
+from programs.api.aliases import Json
+from programs.api.marathon_tasks import Application, applications_in, running_tasks
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
 from programs.api.reconcile import SEE_LOG
 from programs.api.records import locked_record
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, List, Optional, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.marathon_tasks import Application  # noqa: F401
-    from programs.api.mesos_client import MesosClient  # noqa: F401
 
 RECOVERY_RECORD = "/var/lib/mesos-constructs/recovering-applications.json"
 

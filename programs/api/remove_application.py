@@ -1,11 +1,9 @@
 """Removes an application, a group, or a pod, and waits until its instances have stopped."""
 
+from typing import Optional
+
 from programs.api.marathon_client import MarathonResource, wait_until_done
 from programs.api.step import Step, log, read_input
-
-MYPY = False
-if MYPY:
-    from typing import Optional  # noqa: F401
 
 
 def wait_for_removal(resource, deployment):

@@ -6,16 +6,12 @@ known only after apply.
 """
 
 import sys
+from typing import List, Optional
 
+from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient, Unavailable
 from programs.api.metronome_client import read_job
 from programs.api.step import Step, log, read_input
-
-MYPY = False
-if MYPY:
-    from typing import List, Optional  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 
 def remove_schedules(client, job):

@@ -9,17 +9,13 @@ gone.
 """
 
 import sys
+from typing import List
 
 from programs.api.agents import Registration
+from programs.api.aliases import Json
 from programs.api.mesos_client import MesosClient, agent_address, used_resources
 from programs.api.recovery import Recovering, admit, check_recovery, wait_for_applications
 from programs.api.step import read_input
-
-MYPY = False
-if MYPY:
-    from typing import List  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 
 class Renewal(object):

@@ -4,20 +4,16 @@ The program changes only resources with this stack's label. It destroys volumes 
 """
 
 import json
+from typing import Any, Dict, List, Optional, Tuple
 
+from programs.api.aliases import Change, Json
 from programs.api.amounts import DISK, amount_of, build_resource, format_amount, resource_key, sum_resources, thousandths
 from programs.api.mesos_client import MesosClient, RetryableError, agent_address, announce
 from programs.api.reconcile import SEE_LOG, reconcile
 from programs.api.step import read_input
 
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional, Tuple  # noqa: F401
-
-    from programs.api.aliases import Change, Json  # noqa: F401
-
-    # The owner of a resource, and the resource.
-    Reserved = Tuple[Json, Json]
+# The owner of a resource, and the resource.
+Reserved = Tuple[Json, Json]
 
 
 def reserved_by(resource):

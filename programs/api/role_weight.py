@@ -1,14 +1,11 @@
 """Sets the weight of a role, or resets it to the default of 1."""
 
+from typing import List
+
+from programs.api.aliases import Change, Json
 from programs.api.mesos_client import MesosClient
 from programs.api.reconcile import reconcile
 from programs.api.step import read_input
-
-MYPY = False
-if MYPY:
-    from typing import List  # noqa: F401
-
-    from programs.api.aliases import Change, Json  # noqa: F401
 
 
 def plan_weight(mesos, params):

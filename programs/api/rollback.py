@@ -5,17 +5,13 @@ started, even if they crash a moment later. So the rollback requests the earlier
 """
 
 import time
+from typing import List, Optional
 
+from programs.api.aliases import Json
 from programs.api.deployment_status import Progress, statuses
+from programs.api.marathon_client import MarathonResource
 from programs.api.marathon_counts import instance_counts
 from programs.api.step import log
-
-MYPY = False
-if MYPY:
-    from typing import List, Optional  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.marathon_client import MarathonResource  # noqa: F401
 
 # Systems Manager gives a step one hour more than its timeout.
 MAX_ROLLBACK_SECONDS = 1800

@@ -1,13 +1,10 @@
 """The cluster's single maintenance schedule, which several programs on one machine share."""
 
 import time
+from typing import Any, List
 
-MYPY = False
-if MYPY:
-    from typing import Any, List  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
-    from programs.api.mesos_client import MesosClient  # noqa: F401
+from programs.api.aliases import Json
+from programs.api.mesos_client import MesosClient
 
 # The microseconds in the start time of windows that belong to rolling updates.
 UPDATE_MARK = 704371

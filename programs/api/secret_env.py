@@ -8,7 +8,9 @@ import shlex
 import sys
 import time
 import traceback
+from typing import Any, Dict, List, Optional, Set, Tuple
 
+from programs.api.aliases import Json
 from programs.api.comparison import ENVIRONMENTS
 from programs.api.framework_client import FrameworkClient
 from programs.api.kept_values import KEEP_VALUE, counterpart, depends_on_position, is_in_place
@@ -19,12 +21,6 @@ from programs.shared.aws_errors import AwsError
 from programs.shared.host_file import HostFileError, read_host_file
 from programs.shared.http_client import Unreachable
 from programs.shared.secret_store import fetch_secret
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional, Set, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 SECRET_SOURCES = {"fromParameter", "fromSecretsManager", "fromFile", "unsafePlainText"}
 PROXY_FILE = "/etc/mesos-constructs/proxy.env"

@@ -5,16 +5,13 @@ The input describes the pool of the last apply, and the argument is its new size
 
 import functools
 import sys
+from typing import List
 
 from programs.api.agents import agents_named, drain_state, reactivation
 from programs.api.drain import Drain
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce
 from programs.api.recovery import Recovering, check_recovery, wait_for_applications
 from programs.api.step import read_input
-
-MYPY = False
-if MYPY:
-    from typing import List  # noqa: F401
 
 
 def reactivate(mesos, hostnames):

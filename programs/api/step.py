@@ -11,12 +11,9 @@ The input is JSON with these fields:
 import json
 import sys
 import time
+from typing import Any, NoReturn, Optional, Set
 
-MYPY = False
-if MYPY:
-    from typing import Any, NoReturn, Optional, Set  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
+from programs.api.aliases import Json
 
 PAUSE = 2
 APPLY_AGAIN = "apply again"

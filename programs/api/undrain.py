@@ -1,20 +1,16 @@
 """Reactivates the `agents` after their update, removes their maintenance window, and waits for Marathon's applications."""
 
 import time
+from typing import Dict, List
 
 from programs.api.agents import AgentQueryError, agents_named, drain_state, has_tasks, query_agent, reactivation, send_drain
+from programs.api.aliases import Change, Json
 from programs.api.ended_tasks import record_update
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError
 from programs.api.reconcile import reconcile
 from programs.api.recovery import check_recovery, wait_for_applications
 from programs.api.schedule import UPDATE_MARK, read_windows, schedule_lock, window_mark, write_windows
 from programs.api.step import read_input
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List  # noqa: F401
-
-    from programs.api.aliases import Change, Json  # noqa: F401
 
 # Long enough for a framework to fail over, and for the masters to drop the old ID of an agent.
 ACKNOWLEDGE_SECONDS = 120

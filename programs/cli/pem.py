@@ -1,10 +1,7 @@
 """Finds certificates in PEM files."""
 
 import re
-
-MYPY = False
-if MYPY:
-    from typing import List  # noqa: F401
+from typing import List
 
 
 def certificates_in(data):

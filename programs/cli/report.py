@@ -6,10 +6,7 @@ import sys
 import threading
 import time
 import zlib
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, Iterable  # noqa: F401
+from typing import Any, Callable, Dict, Iterable
 
 # The limit of each list in a report.
 MAX_REPORTED = 200

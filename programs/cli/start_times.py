@@ -4,10 +4,7 @@ import os
 import re
 import subprocess
 import time
-
-MYPY = False
-if MYPY:
-    from typing import Dict  # noqa: F401
+from typing import Dict
 
 
 def read_or_empty(path):

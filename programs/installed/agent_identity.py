@@ -7,13 +7,10 @@ import io
 import json
 import os
 import sys
+from typing import Any, Dict, Optional
 
 from programs.shared.agent_info import first_conflict, registration_for
 from programs.shared.work_dir import IDENTITY_RECORD, file_system_megabytes
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional  # noqa: F401
 
 
 def read_flag(folder, name):

@@ -1,10 +1,7 @@
 """Threads that end with their program."""
 
 import threading
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable  # noqa: F401
+from typing import Any, Callable
 
 
 def in_background(function, *arguments):

@@ -7,15 +7,12 @@ import json
 import signal
 import sys
 import time
+from typing import Callable
 
 from programs.installed.background import in_background
 from programs.installed.lifecycle_leave import Leaver
 from programs.installed.lifecycle_machine import log
 from programs.installed.lifecycle_watch import Watcher
-
-MYPY = False
-if MYPY:
-    from typing import Callable  # noqa: F401
 
 
 def repeat(step, seconds):

@@ -4,14 +4,11 @@ import io
 import json
 import re
 import socket
+from typing import Any, Dict, List, Tuple
 
 from programs.installed.lifecycle_machine import run
 from programs.shared.daemon_tls import wrap_for_daemon
 from programs.shared.http_client import basic_authorization, request_on
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Tuple  # noqa: F401
 
 # Before Mesos starts its log, it prints errors without a header. The agent's unit tries to restart rsyslog, which can be missing.
 PROBLEM_LINE = r"(?m)^ ?(?:[EFW]\d+ .*?\] |I\d+ .*?\] (?=Agent asked)|(?=Failed(?! to try-)|Flag |\S+: (?:error|line) ))(.+)"

@@ -3,6 +3,7 @@
 import random
 import sys
 import time
+from typing import Any, Dict, Optional, Tuple
 
 from programs.installed.lifecycle_machine import log
 from programs.shared.aws_client import post_to_aws
@@ -14,9 +15,6 @@ if sys.version_info[0] >= 3:
 else:
     from urllib import urlencode
 
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional, Tuple  # noqa: F401
 
 # The metadata service answers at once, and the next poll must not wait for a lost request.
 METADATA_SECONDS = 2

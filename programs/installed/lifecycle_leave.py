@@ -5,14 +5,11 @@ import os
 import re
 import sys
 import time
+from typing import Any, Dict, Optional
 
 from programs.installed.lifecycle_agent import probe_agent
 from programs.installed.lifecycle_aws import AwsCalls, metadata_page
 from programs.installed.lifecycle_machine import Conditions, log, run, unit_property
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional  # noqa: F401
 
 
 class Drain(object):

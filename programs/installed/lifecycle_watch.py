@@ -1,14 +1,11 @@
 """Until the machine leaves: the launch hook, the agent's health, and the metric."""
 
 import os
+from typing import Any, Dict, Optional
 
 from programs.installed.lifecycle_agent import agent_journal, last_problems, probe_agent
 from programs.installed.lifecycle_aws import AwsCalls, metadata_page
 from programs.installed.lifecycle_machine import Conditions, report, unit_property
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional  # noqa: F401
 
 
 class Watcher(object):

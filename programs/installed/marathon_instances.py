@@ -4,14 +4,9 @@ import re
 import socket
 import ssl
 import threading
+from typing import Any, Callable, Dict, Tuple
 
-from programs.shared.http_client import request_on
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, Tuple  # noqa: F401
-
-    from programs.shared.http_client import OpenResponse  # noqa: F401
+from programs.shared.http_client import OpenResponse, request_on
 
 # OpenSSL's flags TRUSTED_FIRST and PARTIAL_CHAIN. Like Traefik, they accept an authority that is not a root.
 ANY_AUTHORITY = 0x88000

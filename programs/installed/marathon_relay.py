@@ -2,6 +2,7 @@
 
 import re
 import sys
+from typing import Any
 
 if sys.version_info[0] >= 3:
     from http.server import BaseHTTPRequestHandler
@@ -9,10 +10,6 @@ if sys.version_info[0] >= 3:
 else:
     from BaseHTTPServer import BaseHTTPRequestHandler
     from SocketServer import ThreadingTCPServer
-
-MYPY = False
-if MYPY:
-    from typing import Any  # noqa: F401
 
 
 def bare_event(kind):

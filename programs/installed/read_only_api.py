@@ -16,15 +16,10 @@ import re
 import socket
 import ssl
 import sys
+from typing import Any, Dict, Optional
 
 from programs.installed.marathon_relay import RelayHandler, RelayServer
-from programs.shared.http_client import request_on
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional  # noqa: F401
-
-    from programs.shared.http_client import OpenResponse  # noqa: F401
+from programs.shared.http_client import OpenResponse, request_on
 
 ROUTING_FIELDS = (
     "alive appId apps consecutiveFailures constraints container containerPort deployments discovery docker healthCheckResults "

@@ -12,6 +12,7 @@ import shutil
 import ssl
 import sys
 import time
+from typing import Any, Dict, Optional
 
 from programs.shared.aws_client import signed_request
 from programs.shared.aws_errors import AwsError, with_aws_message
@@ -23,10 +24,6 @@ if sys.version_info[0] >= 3:
     from urllib.parse import quote
 else:
     from urllib import quote
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional  # noqa: F401
 
 
 def open_object(method, name, region, headers, body=None, context=None):

@@ -2,10 +2,7 @@
 
 import json
 import re
-
-MYPY = False
-if MYPY:
-    from typing import Callable, Dict  # noqa: F401
+from typing import Callable, Dict
 
 
 def escape_for_shell(text):

@@ -17,19 +17,14 @@ import socket
 import sys
 import threading
 import time
+from typing import Any, Dict, List, Set
 
 from programs.installed.background import in_background
 from programs.installed.marathon_instances import MarathonInstances
 from programs.installed.marathon_relay import RelayHandler, RelayServer, bare_event
 from programs.installed.task_health import TaskHealth, as_unavailable
-from programs.installed.task_probes import TaskProbes
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Set  # noqa: F401
-
-    from programs.installed.task_probes import Json  # noqa: F401
-    from programs.shared.http_client import OpenResponse  # noqa: F401
+from programs.installed.task_probes import Json, TaskProbes
+from programs.shared.http_client import OpenResponse
 
 
 class FilterServer(RelayServer):

@@ -1,17 +1,13 @@
 """Decides which tasks get requests from Traefik."""
 
 import re
+from typing import Dict, List, Optional
 
-from programs.installed.task_probes import ports_of
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Optional  # noqa: F401
-
-    from programs.installed.task_probes import (
-        Json,  # noqa: F401
-        TaskProbes,  # noqa: F401
-    )
+from programs.installed.task_probes import (
+    Json,
+    TaskProbes,
+    ports_of,
+)
 
 
 def is_current(app, task):

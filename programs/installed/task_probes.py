@@ -7,16 +7,13 @@ deployment, the filter runs the checks of new tasks too, and much more often tha
 import socket
 import ssl
 import time
+from typing import Any, Callable, Dict, List, Set, Tuple
 
 from programs.installed.background import in_background
 from programs.shared.http_client import request_on
 
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, List, Set, Tuple  # noqa: F401
-
-    Json = Dict[str, Any]
-    Address = Tuple[str, int]
+Json = Dict[str, Any]
+Address = Tuple[str, int]
 
 
 def ports_of(app):

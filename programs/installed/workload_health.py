@@ -8,12 +8,9 @@ import io
 import json
 import sys
 import time
+from typing import Any, Dict
 
 from programs.shared.http_client import Unreachable, basic_authorization, send, trusting
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict  # noqa: F401
 
 
 def read_list(settings, path):

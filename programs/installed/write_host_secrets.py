@@ -3,14 +3,11 @@
 import json
 import os
 import sys
+from typing import Any, Dict, List
 
 from programs.installed.write_secrets import FetchError, content_of
 from programs.shared.host_file import HostFileError, read_host_file
 from programs.shared.secret_file import replace_secret_file
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List  # noqa: F401
 
 
 def with_host_files(piece, fetched):

@@ -9,15 +9,12 @@ import os
 import random
 import sys
 import time
+from typing import Any, Dict
 
 from programs.installed.secret_formats import escape_secret
 from programs.shared.aws_errors import AwsError
 from programs.shared.secret_file import replace_secret_file
 from programs.shared.secret_store import fetch_secret
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict  # noqa: F401
 
 
 class FetchError(Exception):

@@ -5,17 +5,21 @@ See src/slave/compatibility.cpp. This runs when an agent starts, and on a master
 
 import json
 import re
+from typing import Any, Dict, Iterator, Optional, Tuple
 
-from programs.shared.mesos_values import add_values, display_value, is_within, parse_value, ranges_value, scalar_value, set_value
+from programs.shared.mesos_values import (
+    Value,
+    add_values,
+    display_value,
+    is_within,
+    parse_value,
+    ranges_value,
+    scalar_value,
+    set_value,
+)
 
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Iterator, Optional, Tuple  # noqa: F401
-
-    from programs.shared.mesos_values import Value  # noqa: F401
-
-    # The name, the role, and the source of a disk.
-    ResourceKey = Tuple[str, str, str]
+# The name, the role, and the source of a disk.
+ResourceKey = Tuple[str, str, str]
 
 
 def resources_in_json(text, default_role):

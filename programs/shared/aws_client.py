@@ -2,16 +2,12 @@
 
 import os
 import time
+from typing import Dict, Optional, Tuple
 
 from programs.shared.aws_errors import accepted_body
 from programs.shared.aws_signature import aws_authorization, sha256_of
 from programs.shared.http_client import send
-
-MYPY = False
-if MYPY:
-    from typing import Dict, Optional, Tuple  # noqa: F401
-
-    from programs.shared.instance_metadata import InstanceMetadata  # noqa: F401
+from programs.shared.instance_metadata import InstanceMetadata
 
 
 def signed_request(metadata, service, region, method, path, headers, body_hash):

@@ -2,9 +2,7 @@
 
 import re
 
-MYPY = False
-if MYPY:
-    from programs.shared.http_client import Response  # noqa: F401
+from programs.shared.http_client import Response
 
 
 class AwsError(Exception):

@@ -2,10 +2,7 @@
 
 import hashlib
 import hmac
-
-MYPY = False
-if MYPY:
-    from typing import Dict  # noqa: F401
+from typing import Dict
 
 
 def sha256_of(data):

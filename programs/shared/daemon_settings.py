@@ -2,10 +2,7 @@
 
 import json
 import re
-
-MYPY = False
-if MYPY:
-    from typing import Any, List, Tuple  # noqa: F401
+from typing import Any, List, Tuple
 
 TEXT_TYPES = (str, type(b"".decode("ascii")))
 

@@ -1,10 +1,7 @@
 """TLS for connections to the daemons of Mesos. `HealthTls` in lib/machine/health-check.ts describes the settings."""
 
 import ssl
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict  # noqa: F401
+from typing import Any, Dict
 
 
 def wrap_for_daemon(connection, host, tls):

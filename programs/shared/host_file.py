@@ -2,10 +2,7 @@
 
 import os
 import re
-
-MYPY = False
-if MYPY:
-    from typing import Optional  # noqa: F401
+from typing import Optional
 
 # An adoption keeps each file that it replaces or deletes here.
 ORIGINALS = "/var/lib/mesos-constructs/adopted"

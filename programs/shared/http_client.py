@@ -9,6 +9,7 @@ import base64
 import re
 import ssl
 import sys
+from typing import Any, Dict, Optional
 
 if sys.version_info[0] >= 3:
     from http.client import HTTPException
@@ -17,9 +18,6 @@ else:
     from httplib import HTTPException
     from urllib2 import HTTPHandler, HTTPSHandler, OpenerDirector, ProxyHandler, Request
 
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional  # noqa: F401
 
 # Before Python 3.7, a mismatched host name is not an SSLError.
 CertificateError = getattr(ssl, "CertificateError", ssl.SSLError)

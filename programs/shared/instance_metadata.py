@@ -2,13 +2,10 @@
 
 import json
 import os
+from typing import Dict
 
 from programs.shared.aws_errors import accepted_body
 from programs.shared.http_client import send
-
-MYPY = False
-if MYPY:
-    from typing import Dict  # noqa: F401
 
 
 class InstanceMetadata(object):

@@ -1,12 +1,9 @@
 """The values of resources and attributes, as Mesos parses and compares them. A value is a pair of its kind and its amount."""
 
 import re
+from typing import Any, Iterable, List, Optional, Tuple
 
-MYPY = False
-if MYPY:
-    from typing import Any, Iterable, List, Optional, Tuple  # noqa: F401
-
-    Value = Tuple[str, Any]
+Value = Tuple[str, Any]
 
 
 def ranges_value(ranges):

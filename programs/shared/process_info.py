@@ -1,10 +1,7 @@
 """What /proc says about a running process."""
 
 import re
-
-MYPY = False
-if MYPY:
-    from typing import Callable, Dict, Optional  # noqa: F401
+from typing import Callable, Dict, Optional
 
 
 class ProcessInfo(object):

@@ -2,10 +2,7 @@
 
 import os
 import pwd
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict  # noqa: F401
+from typing import Any, Dict
 
 
 def replace_secret_file(file, data):

@@ -2,13 +2,10 @@
 
 import base64
 import json
+from typing import Any, Dict, Optional
 
 from programs.shared.aws_client import post_to_aws
 from programs.shared.instance_metadata import InstanceMetadata
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional  # noqa: F401
 
 
 def ask_secret_store(service, action, fields, region=None):

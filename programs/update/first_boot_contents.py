@@ -7,12 +7,9 @@ import io
 import re
 import shlex
 import sys
+from typing import Any, Dict, List
 
 import yaml  # type: ignore[import-untyped]
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List  # noqa: F401
 
 
 def masked_services(config):

@@ -4,17 +4,13 @@ import json
 import os
 import sys
 import time
+from typing import Any, Callable, Dict, List, Optional, Set
 
 from programs.update.check_errors import AccessDenied, CheckError, PermanentError, StartError, describe_error
 from programs.update.mesos_health import MasterService
+from programs.update.probes import Check
+from programs.update.service import Service
 from programs.update.service_kinds import service_for
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, List, Optional, Set  # noqa: F401
-
-    from programs.update.probes import Check  # noqa: F401
-    from programs.update.service import Service  # noqa: F401
 
 MAX_EXITS = 5
 FAILURE_MESSAGES = {

@@ -4,17 +4,12 @@ import glob
 import json
 import os
 import re
+from typing import Any, Dict, List
 
 from programs.shared.work_dir import IDENTITY_RECORD, file_system_megabytes
 from programs.update.check_errors import AccessDenied, CheckError, PermanentError
-from programs.update.probes import get_json, host_of, listens, port_of, probe_url
+from programs.update.probes import Check, get_json, host_of, listens, port_of, probe_url
 from programs.update.service import Service
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List  # noqa: F401
-
-    from programs.update.probes import Check  # noqa: F401
 
 
 def leader_known_to(check, url, names):

@@ -6,16 +6,14 @@ import os
 import re
 import socket
 import time
+from typing import Any, Dict, Optional, Tuple
 
 from programs.shared.daemon_tls import wrap_for_daemon
 from programs.shared.http_client import OpenResponse, basic_authorization, first_line_of, format_request
 from programs.update.check_errors import TIMEOUT_SECONDS, AccessDenied, CheckError, describe_error
 
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional, Tuple  # noqa: F401
+Check = Dict[str, Any]
 
-    Check = Dict[str, Any]
 
 MAX_RESPONSE_BYTES = 1 << 26
 

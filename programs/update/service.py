@@ -2,15 +2,10 @@
 
 import re
 import subprocess
+from typing import Any, Callable, Dict, List
 
 from programs.update.check_errors import CheckError, StartError
-from programs.update.probes import host_of
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, List  # noqa: F401
-
-    from programs.update.probes import Check  # noqa: F401
+from programs.update.probes import Check, host_of
 
 # A misconfigured process exits within this time.
 MIN_UPTIME_SECONDS = 10

@@ -4,13 +4,9 @@ import socket
 
 from programs.update.check_errors import TIMEOUT_SECONDS, CheckError, describe_error
 from programs.update.mesos_health import AgentService, MasterService
-from programs.update.probes import probe_url
+from programs.update.probes import Check, probe_url
 from programs.update.service import Service
 from programs.update.zookeeper_health import ZooKeeperService
-
-MYPY = False
-if MYPY:
-    from programs.update.probes import Check  # noqa: F401
 
 
 class HttpService(Service):

@@ -2,17 +2,12 @@
 
 import os
 import re
+from typing import Dict, List, Optional, Tuple
 
 from programs.shared.http_client import first_line_of
 from programs.update.check_errors import CheckError, PermanentError, describe_error
-from programs.update.probes import exchange, listens
+from programs.update.probes import Check, exchange, listens
 from programs.update.service import Service
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Optional, Tuple  # noqa: F401
-
-    from programs.update.probes import Check  # noqa: F401
 
 
 def kept_ids(before, now):

@@ -11,10 +11,11 @@ const WORDS = `"""Words."""
 
 import json
 import shutil
+from typing import List
 
-MYPY = False
-if MYPY:
-    from typing import List  # noqa: F401
+from programs.only_types import Words
+
+Marks = List[str]
 
 # A comment with "a quote.
 MARKS = [
@@ -38,7 +39,7 @@ def twice(function):
 
 @twice
 def words():
-    # type: () -> List[str]
+    # type: () -> Words
     """Has a docstring.
 
 In two paragraphs.
@@ -85,7 +86,7 @@ describe("the bundler of Python programs", () => {
   });
 
   test("omits what a machine does not need", () => {
-    expect(script).not.toMatch(/unused|shutil|docstring|A comment|typing|type:|MYPY|programs/);
+    expect(script).not.toMatch(/unused|shutil|docstring|A comment|typing|type:|Marks|programs/);
     expect(script.match(/import json|__main__/g)).toEqual(["import json", "__main__"]);
   });
 
@@ -104,7 +105,7 @@ describe("the bundler of Python programs", () => {
     ],
     ["an import under a different name", "from programs.a import f as g\n", "", "must import at its top level"],
     ["an import in a function", "def main():\n    from programs.a import f\n", "", "must import at its top level"],
-    ["a cycle", "from programs.a import f\n", "from programs.main import g\n", "import each other: main, a, main"],
+    ["a cycle", "from programs.a import f\nf()\n", "from programs.main import g\ng()\n", "import each other: main, a, main"],
   ])("rejects %s", (_, main, a, message) => {
     expect(() => bundled({ main: main + START, a })).toThrow(message);
   });

@@ -2,6 +2,7 @@
 
 import os
 import re
+from typing import Any, Callable, Dict, List, Optional, Tuple
 
 from programs.cli.adopt.hiding import Hider  # noqa: F401
 from programs.cli.adopt.host import Host  # noqa: F401
@@ -13,11 +14,8 @@ from programs.cli.adopt.variables import COMPUTED, Variables
 from programs.cli.adopt.znodes import Znodes  # noqa: F401
 from programs.shared.daemon_settings import ZooKeeperUrl, without_scheme
 
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, List, Optional, Tuple  # noqa: F401
+Settings = Dict[str, Dict[str, str]]
 
-    Settings = Dict[str, Dict[str, str]]
 
 # The init system, a login, and the start scripts set these.
 AMBIENT_VARIABLE = re.compile(

@@ -3,15 +3,12 @@
 import json
 import os
 import re
+from typing import Any, Dict, List, Tuple
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.local_api import LocalApi, Unreadable, local_tls
 from programs.cli.adopt.znodes import Znodes  # noqa: F401
 from programs.shared.daemon_settings import ZooKeeperUrl
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Tuple  # noqa: F401
 
 MARATHON_FOLDER = "/etc/marathon/conf"
 # The start script before version 1.5 keeps these for itself.

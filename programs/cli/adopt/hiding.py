@@ -7,12 +7,9 @@ import hashlib
 import hmac
 import json
 import re
+from typing import Any, Dict, List, Set
 
 from programs.shared.daemon_settings import TEXT_TYPES
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Set  # noqa: F401
 
 MARKER = re.compile(r"(\(secret [0-9a-f]{24}\))")
 

@@ -4,10 +4,7 @@ import os
 import socket
 import subprocess
 from itertools import islice
-
-MYPY = False
-if MYPY:
-    from typing import List, Optional  # noqa: F401
+from typing import List, Optional
 
 NOBODY = 65534
 CHUNK_BYTES = 65536

@@ -2,14 +2,11 @@
 
 import json
 import ssl
+from typing import Any, List, Optional, Tuple
 
 from programs.cli.adopt.host import Host  # noqa: F401
 from programs.cli.adopt.system import listening_address
 from programs.shared.http_client import Unreachable, basic_authorization, send
-
-MYPY = False
-if MYPY:
-    from typing import Any, List, Optional, Tuple  # noqa: F401
 
 
 class Unreadable(Exception):

@@ -4,6 +4,7 @@ import json
 import re
 import sys
 import traceback
+from typing import Any, Dict, List
 
 from programs.cli.adopt.daemon import Daemon, unit_report
 from programs.cli.adopt.frameworks import read_marathon, read_metronome
@@ -15,10 +16,6 @@ from programs.cli.adopt.software import Software
 from programs.cli.adopt.system import machine_system, own_addresses, public_host_keys
 from programs.cli.adopt.units import USUAL_UNITS, usual_units
 from programs.cli.adopt.zookeeper_daemon import read_zookeeper
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List  # noqa: F401
 
 
 def read_daemon(daemon, request, is_alone):

@@ -2,16 +2,13 @@
 
 import os
 import re
+from typing import Any, Dict, List, Tuple
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.hiding import has_marker
 from programs.cli.adopt.local_api import LocalApi, Unreadable, local_tls
 from programs.cli.adopt.mesos_state import read_leader
 from programs.shared.daemon_settings import read_credentials, without_scheme
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Tuple  # noqa: F401
 
 # The wrapper's variables and their flags.
 WRAPPER_FLAGS = {

@@ -1,15 +1,12 @@
 """The agents, frameworks, weights, and quotas that the leading master knows."""
 
 import json
+from typing import Any, Dict, List, Optional
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.local_api import LocalApi, Unreadable  # noqa: F401
 from programs.cli.adopt.znodes import Znodes  # noqa: F401
 from programs.shared.daemon_settings import ZooKeeperUrl, address_of_pid, as_list
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional  # noqa: F401
 
 
 def sees_everything(acls, action, principal):

@@ -2,13 +2,10 @@
 
 import os
 import re
+from typing import List, Optional, Tuple
 
 from programs.cli.adopt.host import Host  # noqa: F401
 from programs.shared.process_info import ProcessInfo
-
-MYPY = False
-if MYPY:
-    from typing import List, Optional, Tuple  # noqa: F401
 
 KIND_OF_PROGRAM = {
     "mesos-master": "master",

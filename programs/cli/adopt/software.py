@@ -3,12 +3,9 @@
 import gzip
 import os
 import re
+from typing import Any, Dict, List, Optional
 
 from programs.cli.adopt.host import Host  # noqa: F401
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional  # noqa: F401
 
 RELEVANT_PACKAGE = re.compile(
     r"mesos|clusterd|zookeeper|marathon|metronome|-(jre|jdk)(-headless)?$|^java-.*-openjdk(-headless)?$|^oracle-java|^docker(\.io|-ce|-engine)?$"

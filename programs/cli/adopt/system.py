@@ -4,13 +4,10 @@ import os
 import re
 import socket
 import struct
+from typing import Any, Dict, List, Optional
 
 from programs.cli.adopt.host import Host  # noqa: F401
 from programs.cli.adopt.units import init_system
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional  # noqa: F401
 
 
 def machine_system(host):

@@ -2,14 +2,11 @@
 
 import os
 import re
+from typing import List, Optional, Tuple
 
 from programs.cli.adopt.host import Host  # noqa: F401
 from programs.cli.adopt.processes import Process  # noqa: F401
 from programs.cli.adopt.variables import ASSIGNMENT, COMPUTED, Variables, unit_words  # noqa: F401
-
-MYPY = False
-if MYPY:
-    from typing import List, Optional, Tuple  # noqa: F401
 
 USUAL_UNITS = {
     "zookeeper": ("zookeeper", "zookeeper-server"),

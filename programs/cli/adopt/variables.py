@@ -1,12 +1,9 @@
 """Reads files of variables without running them."""
 
 import re
+from typing import Any, Dict, List
 
 from programs.cli.adopt.host import Host  # noqa: F401
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List  # noqa: F401
 
 # Stands for a part of a value that only a running shell would know.
 COMPUTED = "\0"

@@ -3,14 +3,11 @@
 import json
 import socket
 import struct
+from typing import Any, Dict, List, Tuple
 
 from programs.cli.adopt.host import decoded
 from programs.shared.daemon_settings import ZooKeeperUrl, address_of_pid  # noqa: F401
 from programs.update.probes import exchange
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Tuple  # noqa: F401
 
 GET_DATA, GET_CHILDREN, ADD_AUTH, CLOSE_SESSION = 4, 8, 100, -11
 AUTH_XID = -4

@@ -2,15 +2,12 @@
 
 import os
 import re
+from typing import Dict, List, Tuple
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.system import listening_address
 from programs.cli.adopt.znodes import Znodes, four_letter_word  # noqa: F401
 from programs.shared.daemon_settings import ZooKeeperUrl
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Tuple  # noqa: F401
 
 # The settings that `conf` reports as they were given, with their defaults.
 REPORTED_SETTINGS = {"tickTime": "3000", "maxClientCnxns": "60", "initLimit": None, "syncLimit": None}

@@ -7,14 +7,11 @@ Their input has the fields of the service's client, and these:
 - `unfinished`: what is in a stack without a definition, with `kind`, and `id` or `role`
 """
 
+from typing import Callable, Dict, Iterable, List, Optional, Tuple
+
+from programs.api.aliases import Json
 from programs.cli.drift.redaction import redacted
 from programs.cli.report import report
-
-MYPY = False
-if MYPY:
-    from typing import Callable, Dict, Iterable, List, Optional, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 MISSING = "missing"
 

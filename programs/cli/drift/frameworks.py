@@ -1,17 +1,13 @@
 """Compares one definition of Marathon or Metronome as its deployment does."""
 
 import json
+from typing import Any, Callable, List, NoReturn
 
+from programs.api.aliases import Hide, Json
 from programs.api.comparison import redact
 from programs.api.secret_env import SecretStep, is_text
 from programs.cli.drift.comparing import NotCompared, without_prefix
 from programs.cli.drift.redaction import known_words, redacted, with_known_words
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, List, NoReturn  # noqa: F401
-
-    from programs.api.aliases import Hide, Json  # noqa: F401
 
 
 class DefinitionStep(SecretStep):

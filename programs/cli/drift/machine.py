@@ -20,13 +20,10 @@ import re
 import stat
 import sys
 import unicodedata
+from typing import Any, Dict, Iterator, List, Optional
 
 from programs.cli.drift.redaction import is_secret_name, known_words, redacted, with_known_words
 from programs.cli.report import report
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Iterator, List, Optional  # noqa: F401
 
 MAX_TEXT_BYTES = 1 << 20
 MAX_CHANGED_LINES = 20

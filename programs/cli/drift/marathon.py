@@ -1,16 +1,13 @@
 """Compares the applications, groups, and pods of a Marathon with their last deployment. comparing.py describes the input."""
 
+from typing import Dict, Iterator, List, Tuple
+
+from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient
 from programs.api.marathon_comparison import changes_by_id, definition_changes, group_dependencies, groups_of
 from programs.api.step import Step, read_input
 from programs.cli.drift.comparing import MISSING, report_comparison
 from programs.cli.drift.frameworks import DefinitionStep, changes_of
-
-MYPY = False
-if MYPY:
-    from typing import Dict, Iterator, List, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 NOUNS = {"apps": "application", "pods": "pod", "groups": "group"}
 

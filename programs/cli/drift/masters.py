@@ -1,19 +1,15 @@
 """Compares the weights, quotas, and reservations of a cluster with their last deployment. comparing.py describes the input."""
 
 import re
+from typing import Any, Callable, Dict, Iterator, List, NoReturn, Optional, Tuple
 
+from programs.api.aliases import Json
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError
 from programs.api.quota import plan_quota
 from programs.api.reservation import Reservation, reserved_by
 from programs.api.role_weight import plan_weight
 from programs.api.step import read_input
 from programs.cli.drift.comparing import NotCompared, report_comparison, without_prefix
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, Iterator, List, NoReturn, Optional, Tuple  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 PLANS = {
     "weight": plan_weight,

@@ -1,16 +1,13 @@
 """Compares the jobs of a Metronome with their last deployment. comparing.py describes the input."""
 
+from typing import Dict, Iterator, List, Tuple
+
+from programs.api.aliases import Hide, Json
 from programs.api.framework_client import FrameworkClient
 from programs.api.job_comparison import job_requests, schedules_of
 from programs.api.step import Step, read_input
 from programs.cli.drift.comparing import MISSING, report_comparison
 from programs.cli.drift.frameworks import DefinitionStep, changes_of
-
-MYPY = False
-if MYPY:
-    from typing import Dict, Iterator, List, Tuple  # noqa: F401
-
-    from programs.api.aliases import Hide, Json  # noqa: F401
 
 
 def unmanaged_jobs(jobs, config):

@@ -5,10 +5,7 @@ words of the deployment. Those can include a password too, which `redacted()` hi
 """
 
 import re
-
-MYPY = False
-if MYPY:
-    from typing import Set  # noqa: F401
+from typing import Set
 
 HIDDEN = "(hidden)"
 # Any short number is known, and these words too. They include the defaults that only the code of a comparison has.

@@ -8,10 +8,7 @@ import socket
 import sys
 import threading
 import time
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional  # noqa: F401
+from typing import Any, Dict, List, Optional
 
 SECONDS_TO_CONNECT = 120
 

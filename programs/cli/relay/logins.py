@@ -4,12 +4,9 @@ import io
 import json
 import re
 import ssl
+from typing import Any, Dict, Optional
 
 from programs.shared.http_client import basic_authorization, open_url, trusting
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, Optional  # noqa: F401
 
 tls_contexts = {}  # type: Dict[str, ssl.SSLContext]
 

@@ -11,14 +11,11 @@ import signal
 import subprocess
 import sys
 import threading
+from typing import Any, Callable, Dict, List, Optional
 
 from programs.cli.relay.channel import Channel, session_channel
 from programs.cli.relay.logins import open_as
 from programs.cli.relay.undo import Undo
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, List, Optional  # noqa: F401
 
 # Commands send a message every ten seconds.
 SILENT_SECONDS = 90

@@ -3,13 +3,10 @@
 import json
 import threading
 import time
+from typing import Any, Dict
 
 from programs.cli.relay.logins import open_as
 from programs.shared.http_client import Unreachable
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict  # noqa: F401
 
 # Long enough for a framework to elect a leader.
 UNDO_SECONDS = 600

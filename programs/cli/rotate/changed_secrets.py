@@ -11,17 +11,15 @@ import shutil
 import subprocess
 import sys
 import tempfile
+from typing import Any, Dict, List, Set, Tuple
 
 from programs.cli.pem import certificates_in
 from programs.cli.report import report
 from programs.cli.start_times import executor_starts, read_or_empty, service_start
 from programs.shared.secret_file import replace_secret_file
 
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Set, Tuple  # noqa: F401
+Json = Dict[str, Any]
 
-    Json = Dict[str, Any]
 
 EXECUTOR_TLS = "/etc/mesos/tls/mesos-executor/"
 

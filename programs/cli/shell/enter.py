@@ -9,10 +9,7 @@ import os
 import pwd
 import signal
 import sys
-
-MYPY = False
-if MYPY:
-    from typing import Dict, List, Tuple  # noqa: F401
+from typing import Dict, List, Tuple
 
 PR_CAPBSET_DROP = 24
 PR_SET_NO_NEW_PRIVS = 38

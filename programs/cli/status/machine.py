@@ -5,21 +5,16 @@ import os
 import ssl
 import subprocess
 import sys
+from typing import Any, Dict, List, Optional, Tuple
 
 from programs.cli.pem import certificates_in
 from programs.cli.report import in_parallel, report
 from programs.update.check_errors import TIMEOUT_SECONDS, CheckError, describe_error
 from programs.update.mesos_health import AgentService, MasterService
-from programs.update.probes import host_of
+from programs.update.probes import Check, host_of
+from programs.update.service import Service
 from programs.update.service_kinds import service_for
 from programs.update.zookeeper_health import ZooKeeperService
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional, Tuple  # noqa: F401
-
-    from programs.update.probes import Check  # noqa: F401
-    from programs.update.service import Service  # noqa: F401
 
 
 def members_of(service):

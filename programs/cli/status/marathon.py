@@ -3,14 +3,11 @@
 import calendar
 import time
 
+from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient
 from programs.api.marathon_counts import affected, instance_counts, pod_as_application
 from programs.api.step import Step, read_input
 from programs.cli.report import MAX_REPORTED, report
-
-MYPY = False
-if MYPY:
-    from programs.api.aliases import Json  # noqa: F401
 
 MAX_DEPLOYMENTS = 20
 

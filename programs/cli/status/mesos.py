@@ -10,17 +10,13 @@ import json
 import re
 import socket
 import ssl
+from typing import Any, Callable, Dict, List, Optional
 
 from programs.api.agents import drain_state
+from programs.api.aliases import Json
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError, agent_address
 from programs.api.step import read_input
 from programs.cli.report import MAX_REPORTED, in_parallel, report
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, List, Optional  # noqa: F401
-
-    from programs.api.aliases import Json  # noqa: F401
 
 
 def ask_agent(mesos, agent, path):

@@ -4,25 +4,21 @@ import os
 import pwd
 import re
 import stat
+from typing import Iterator, Tuple
 
-from programs.update.adopted.staged import assignments_in, text_in
+from programs.update.adopted.staged import Staged, assignments_in, text_in
 from programs.update.adopted.zookeeper_refusals import zookeeper_directories
 
-MYPY = False
-if MYPY:
-    from typing import Iterator, Tuple  # noqa: F401
+# A verb, its object, and the reason.
+Action = Tuple[str, str, str]
 
-    from programs.update.adopted.staged import Staged  # noqa: F401
-
-    # A verb, its object, and the reason.
-    Action = Tuple[str, str, str]
 
 FLAG_FILE = r"/etc/(mesos-\w+|marathon/conf)/"
 PURPOSES = [
     (FLAG_FILE + "attributes/", "an attribute of the agent"),
     (r"/etc/(mesos-(master|slave|agent)|marathon/conf)/", "a flag of the stack"),
     (r"/etc/tmpfiles\.d/mesos-logs", "deletes Mesos' logs after 30 days"),
-    (r".*limit-task-output", "limits the size of the tasks' output"),
+    (r".*mesos-output-limit", "limits the size of the tasks' output"),
     (r".*(limit-logs|log-limit)", "limits the size of Mesos' logs"),
     (r"/etc/apt/preferences", "keeps the versions of the packages"),
     (r"/etc/systemd/system/[^/]*\.d/", "a setting of the service"),

@@ -1,23 +1,17 @@
 """Why Marathon or Metronome cannot restart with the stack's options, and which definitions the apply would deploy again."""
 
 import re
+from typing import Dict, Iterator, List, NoReturn, Tuple
 
 from programs.api.job_comparison import job_requests
 from programs.api.marathon_comparison import definition_changes
 from programs.api.secret_env import SecretStep, complete_definition
-from programs.update.adopted.processes import options_in, zk_url_refusals
-from programs.update.adopted.staged import assignments_in, text_in
-from programs.update.probes import port_of
+from programs.update.adopted.processes import Process, options_in, zk_url_refusals
+from programs.update.adopted.staged import Staged, assignments_in, text_in
+from programs.update.probes import Check, port_of
 
-MYPY = False
-if MYPY:
-    from typing import Dict, Iterator, List, NoReturn, Tuple  # noqa: F401
+Options = Dict[str, str]
 
-    from programs.update.adopted.processes import Process  # noqa: F401
-    from programs.update.adopted.staged import Staged  # noqa: F401
-    from programs.update.probes import Check  # noqa: F401
-
-    Options = Dict[str, str]
 
 MARATHON_PREFIXES = ("MESOSPHERE_", "MARATHON_", "MARATHON_CMD_")
 # Metronome's names for Marathon's options.

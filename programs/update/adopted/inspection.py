@@ -8,6 +8,7 @@ import json
 import os
 import re
 import sys
+from typing import Iterator, List
 
 from programs.api.step import log
 from programs.update.adopted.file_plan import planned_actions
@@ -17,15 +18,9 @@ from programs.update.adopted.processes import listeners
 from programs.update.adopted.staged import Staged
 from programs.update.adopted.zookeeper_refusals import zookeeper_directories, zookeeper_refusals
 from programs.update.check_errors import CheckError, describe_error
-from programs.update.probes import exchange, port_of
+from programs.update.probes import Check, exchange, port_of
 from programs.update.service import Service
 from programs.update.service_kinds import service_for
-
-MYPY = False
-if MYPY:
-    from typing import Iterator, List  # noqa: F401
-
-    from programs.update.probes import Check  # noqa: F401
 
 REFUSALS = {"mesos-master": master_refusals, "mesos-agent": agent_refusals, "http": framework_refusals}
 

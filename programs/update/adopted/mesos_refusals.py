@@ -4,21 +4,15 @@ import glob
 import json
 import os
 import re
+from typing import Any, Callable, Dict, Iterator, List, Optional, Set, Tuple
 
 from programs.shared.agent_info import first_conflict, registration_for
 from programs.shared.daemon_settings import address_of_pid, read_credentials, without_scheme
 from programs.shared.work_dir import file_system_megabytes
 from programs.update.adopted.processes import Process, address_of, options_in, zk_url_refusals
-from programs.update.adopted.staged import assignments_in, text_in
+from programs.update.adopted.staged import Staged, assignments_in, text_in
 from programs.update.check_errors import AccessDenied
-from programs.update.probes import get_json, host_of
-
-MYPY = False
-if MYPY:
-    from typing import Any, Callable, Dict, Iterator, List, Optional, Set, Tuple  # noqa: F401
-
-    from programs.update.adopted.staged import Staged  # noqa: F401
-    from programs.update.probes import Check  # noqa: F401
+from programs.update.probes import Check, get_json, host_of
 
 # A change locks clients out, or lets everyone in.
 SWITCHES = [

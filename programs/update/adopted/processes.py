@@ -4,14 +4,11 @@ import glob
 import os
 import re
 import socket
+from typing import Dict, Iterator, List, Optional
 
 from programs.shared.daemon_settings import ZooKeeperUrl
 from programs.shared.process_info import ProcessInfo
 from programs.update.adopted.staged import text_in
-
-MYPY = False
-if MYPY:
-    from typing import Dict, Iterator, List, Optional  # noqa: F401
 
 LISTENING = "0A"
 

@@ -4,12 +4,9 @@ import io
 import json
 import os
 import re
+from typing import Any, Dict, List, Optional
 
 from programs.installed.write_host_secrets import secret_contents
-
-MYPY = False
-if MYPY:
-    from typing import Any, Dict, List, Optional  # noqa: F401
 
 SECRETS_DESCRIPTION = "/etc/mesos-constructs/secrets.json"
 

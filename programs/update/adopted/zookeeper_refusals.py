@@ -6,16 +6,10 @@ import os
 import pwd
 import re
 import stat
+from typing import Dict, Iterator, List, Set
 
-from programs.update.adopted.processes import address_of
-from programs.update.adopted.staged import assignments_in, text_in
-
-MYPY = False
-if MYPY:
-    from typing import Dict, Iterator, List, Set  # noqa: F401
-
-    from programs.update.adopted.processes import Process  # noqa: F401
-    from programs.update.adopted.staged import Staged  # noqa: F401
+from programs.update.adopted.processes import Process, address_of
+from programs.update.adopted.staged import Staged, assignments_in, text_in
 
 ZOOKEEPER_CONF = "/etc/zookeeper/conf/"
 
