@@ -30,6 +30,10 @@ export async function checkScripts(
       if (expression === undefined) {
         return match.slice(1);
       }
+      // Synthesis splits long texts with this expression, also in locals.
+      if (expression === '""') {
+        return "";
+      }
       const [, local] = SHARED_LOCAL.exec(expression) ?? [];
       return local === undefined ? String(values[references.indexOf(expression)]) : render(json.locals?.[local] as string);
     });
