@@ -4,6 +4,7 @@ import { namesOf, rangesOf } from "../cluster/names";
 import { awsCommand, connectionTest, MachineBusy, NoCredentials } from "../cluster/remote";
 import { PoolMember } from "../cluster/scaling-pool";
 import { unfinishedRestores } from "../cluster/unfinished-restores";
+import { groupsOf } from "../collections";
 import { Failure } from "../failure";
 import {
   Advice,
@@ -88,17 +89,14 @@ export function connectionFailure({ reports }: ClusterHealth, booting: readonly 
 
 /** Merges the equal problems of a group or pool. Failures come first, and causes before their symptoms. */
 export function listProblems(problems: readonly Problem[]): ListedProblem[] {
-  const groups = new Map<string, Problem[]>();
   const rankOf = ({ severity, layer = "service" }: Problem) => (severity === "failed" ? LAYERS.indexOf(layer) : LAYERS.length);
-  for (const problem of [...problems].sort((a, b) => rankOf(a) - rankOf(b))) {
-    const { severity, subject, what } = problem;
-    const key = JSON.stringify([severity, typeof subject === "string" ? subject : subject.nodes.path, what]);
-    groups
-      .set(key, groups.get(key) ?? [])
-      .get(key)
-      ?.push(problem);
-  }
-  return [...groups.values()].map((group) => {
+  const sorted = [...problems].sort((a, b) => rankOf(a) - rankOf(b));
+  const keyOf = ({ severity, subject, what }: Problem) => [
+    severity,
+    typeof subject === "string" ? subject : subject.nodes.path,
+    what,
+  ];
+  return groupsOf(sorted, keyOf).map((group) => {
     const [{ severity, subject, what, next }] = group;
     const machines = group.flatMap((each) => (typeof each.subject === "string" ? [] : each.subject));
     const names = machines.map(({ hostname }) => hostname);

@@ -1,5 +1,6 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
+import { groupsOf } from "../../collections";
 import { Failure } from "../../failure";
 import { printable } from "../../terminal/escape";
 
@@ -88,7 +89,7 @@ export function findingsJson({ differences, unmanaged, unchecked }: Findings): o
 
 /** Empty if there is nothing to report. */
 export function findingsText({ differences, unmanaged, unchecked }: Findings): string {
-  const reasons = groupedBy(unchecked, ({ subject, reason }) => [typeof subject === "string" && subject, reason]).map((same) => {
+  const reasons = groupsOf(unchecked, ({ subject, reason }) => [typeof subject === "string" && subject, reason]).map((same) => {
     const [{ subject, reason }] = same;
     return `? ${typeof subject === "string" ? subject : namesOf(same.map((each) => each.subject as ClusterMachine))}: ${reason}`;
   });
@@ -102,7 +103,7 @@ export function findingsText({ differences, unmanaged, unchecked }: Findings): s
 
 /** Machines with the same difference share its lines. */
 function differenceLines(differences: readonly Difference[]): string[] {
-  return groupedBy(differences, ({ kind, name, changes, manualFix }) => [kind, name, changes, manualFix]).flatMap((same) => {
+  return groupsOf(differences, ({ kind, name, changes, manualFix }) => [kind, name, changes, manualFix]).flatMap((same) => {
     const [{ kind, name, changes, manualFix }] = same;
     const machines = same.flatMap(({ machine }) => machine ?? []);
     const subject = `${kind} ${name}${machines.length > 0 ? ` on ${namesOf(machines)}` : ""}`;
@@ -111,16 +112,4 @@ function differenceLines(differences: readonly Difference[]): string[] {
       ...(manualFix === undefined ? [] : [`    --repair leaves this alone; ${manualFix}`]),
     ];
   });
-}
-
-function groupedBy<Item>(items: readonly Item[], keyOf: (item: Item) => unknown): Item[][] {
-  const groups = new Map<string, Item[]>();
-  for (const item of items) {
-    const key = JSON.stringify(keyOf(item));
-    groups
-      .set(key, groups.get(key) ?? [])
-      .get(key)
-      ?.push(item);
-  }
-  return [...groups.values()];
 }
