@@ -1,8 +1,8 @@
 import { TerraformStack } from "cdktf";
 import { runcmdScript } from "./cloud-config";
-import { machineConfigs } from "./machine-configs";
+import { bootedConfigs } from "./machine-configs";
 
 /** The scripts that complete the first boot of a stack's machines, as one text. */
 export function firstBootScripts(stack: TerraformStack): string {
-  return [...machineConfigs(stack).values()].map(runcmdScript).join("");
+  return bootedConfigs(stack).map(runcmdScript).join("");
 }

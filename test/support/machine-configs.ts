@@ -3,6 +3,7 @@ import { ExistingHosts, NodeGroup, NodePool } from "../../lib";
 import { TOKEN } from "../../lib/core/tokens";
 import { MachineConfig } from "../../lib/machine/merge";
 import { fillPlaceholders } from "../../lib/machine/placeholders";
+import { AutoScalingNodes } from "../../lib/nodes/auto-scaling/auto-scaling-nodes";
 
 /** The configuration of each machine in a stack, keyed by construct path. Sample values replace those known only after apply. */
 export function machineConfigs(stack: TerraformStack): Map<string, MachineConfig> {
@@ -16,6 +17,14 @@ export function machineConfigs(stack: TerraformStack): Map<string, MachineConfig
     throw new Error(`no machine below ${stack.node.path}`);
   }
   return new Map(found);
+}
+
+/** The same for the machines that boot in AWS, also in pools with `scaling`. */
+export function bootedConfigs(stack: TerraformStack): MachineConfig[] {
+  return stack.node
+    .findAll()
+    .filter((each) => each instanceof NodeGroup || each instanceof NodePool || each instanceof AutoScalingNodes)
+    .flatMap(({ _machines }) => _machines.builders.map(({ config }) => filledIn(config)));
 }
 
 function filledIn(machine: MachineConfig): MachineConfig {

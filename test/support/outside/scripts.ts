@@ -1,6 +1,6 @@
 import { SynthesizedMachine } from "../../../lib/testing";
 import { runcmdScript } from "../cloud-config";
-import { machineConfigs } from "../machine-configs";
+import { bootedConfigs } from "../machine-configs";
 import { SCENARIOS } from "../scenarios";
 import { output } from "../tools";
 import { readUnit } from "../unit-file";
@@ -44,8 +44,8 @@ export function shellScripts(name: string, machine: SynthesizedMachine): Script[
 /** The scripts that complete the first boot of all machines in the golden scenarios. */
 export function runcmdScripts(): Script[] {
   return Object.entries(SCENARIOS).flatMap(([scenario, stack]) =>
-    [...machineConfigs(stack())].map(([path, machine]) => ({
-      place: `${scenario}/${path}: runcmd`,
+    bootedConfigs(stack()).map((machine) => ({
+      place: `${scenario}/${machine.hostname}: runcmd`,
       text: runcmdScript(machine),
     })),
   );
