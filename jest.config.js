@@ -1,32 +1,32 @@
 const { availableParallelism } = require("node:os");
+const { filesOf, LEVELS, pathOf } = require("./test/levels");
 
-const isNamed = (folder) => process.argv.some((argument) => argument.includes(folder));
-
-/** Suites that need programs which the project cannot provide. `scripts/test` replaces the ignore patterns, so `testMatch` leaves them out. */
-const withoutRealPrograms = [
-  ...(isNamed("test/virtual-machine") ? [] : ["!**/test/virtual-machine/**"]),
-  ...(process.env.MESOS_DEBS && process.env.DCOS_INSTALLER ? [] : ["!**/test/machines/real-platform.test.ts"]),
-];
+const RUNNER = "<rootDir>/scripts/test-runner";
 
 const typescript = { jsc: { target: "es2022", parser: { syntax: "typescript" } }, module: { type: "commonjs" } };
 
+/** A file with tests of two levels runs whole, unless scripts/test asks only for its quick tests. The last entry of a file wins. */
+const levels = process.env.QUICK_RUN === "1" ? ["full", "ci", "quick"] : LEVELS;
+const projectOf = new Map(levels.flatMap((level) => filesOf(level).map((file) => [file, level])));
+
 /** @type {import("jest").Config} */
 module.exports = {
-  testEnvironment: "<rootDir>/scripts/test-environment.js",
   // Many tests wait for Terraform or for machines that boot.
   maxWorkers: Math.ceil(availableParallelism() * 1.5),
-  setupFiles: ["<rootDir>/scripts/property-seed.js"],
-  testSequencer: "<rootDir>/scripts/longest-first.js",
+  testSequencer: `${RUNNER}/longest-first.js`,
   // Ends what hangs; what is only slow on a loaded machine passes.
   testTimeout: 300_000,
-  roots: ["<rootDir>/test"],
-  testMatch: ["**/*.test.ts", ...withoutRealPrograms],
-  // These run only if the command names them: machines take minutes, and samples need their folder.
-  testPathIgnorePatterns: ["test/machines", "test/samples"].filter((folder) => !isNamed(folder)).map((folder) => `/${folder}/`),
-  transformIgnorePatterns: [],
-  transform: {
-    "/node_modules/(constructs|cdktf|@cdktf)/.*[.]js$": "<rootDir>/scripts/load-once.js",
-    [`${__dirname}/lib/.*[.]ts$`]: "<rootDir>/scripts/load-once.js",
-    "[.]ts$": ["@swc/jest", typescript],
-  },
+  projects: LEVELS.map((level) => ({
+    displayName: level,
+    roots: ["<rootDir>/test"],
+    testMatch: [...projectOf].filter(([, own]) => own === level).map(([file]) => pathOf(file)),
+    testEnvironment: `${RUNNER}/test-environment.js`,
+    setupFiles: [`${RUNNER}/property-seed.js`],
+    transformIgnorePatterns: [],
+    transform: {
+      "/node_modules/(constructs|cdktf|@cdktf)/.*[.]js$": `${RUNNER}/load-once.js`,
+      [`${__dirname}/lib/.*[.]ts$`]: `${RUNNER}/load-once.js`,
+      "[.]ts$": ["@swc/jest", typescript],
+    },
+  })),
 };

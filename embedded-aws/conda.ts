@@ -2,6 +2,7 @@ import { spawnSync } from "child_process";
 import { existsSync } from "fs";
 import { homedir } from "os";
 import { join } from "path";
+import { announce } from "./activity";
 import { makeOnce, WORK } from "./folders";
 import { lastLine, SetupError } from "./setup-error";
 
@@ -17,7 +18,7 @@ export function condaPackage(name: string, version: string): string {
     if (spawnSync("micromamba", ["--version"]).status !== 0) {
       throw new SetupError("micromamba is not installed");
     }
-    process.stderr.write(`Installing ${name} ${version} from conda-forge\n`);
+    announce(`Installing ${name} ${version} from conda-forge`);
     // micromamba keeps its downloads and a list of prefixes in the home folder. The user's settings, such as a proxy, still apply.
     const settings = { CONDARC: inHome(".condarc"), MAMBARC: inHome(".mambarc") };
     const belowClone = { HOME: root, MAMBA_ROOT_PREFIX: root, CONDA_PKGS_DIRS: join(root, "pkgs"), XDG_CACHE_HOME: root };

@@ -2,6 +2,7 @@ import { spawnSync } from "child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "fs";
 import { homedir } from "os";
 import { dirname, join } from "path";
+import { announce } from "./activity";
 import { condaPackage } from "./conda";
 import { makeOnce, PROJECT, WORK } from "./folders";
 import { missingFor, SetupError } from "./setup-error";
@@ -63,7 +64,7 @@ function init(provider: Provider, mirror: string): void {
   mkdirSync(folder, { recursive: true });
   const requirement = { [provider.type]: { source: sourceOf(provider), version: provider.version } };
   writeFileSync(join(folder, "main.tf.json"), JSON.stringify({ terraform: { required_providers: requirement } }));
-  process.stderr.write(`Downloading the provider hashicorp/${provider.type} ${provider.version}\n`);
+  announce(`Downloading the provider hashicorp/${provider.type} ${provider.version}`);
   // A plugin cache has the layout of a mirror. The variable also overrides the user's cache, which is outside the clone.
   const env = { ...process.env, ...UNATTENDED, TF_DATA_DIR: undefined, TF_PLUGIN_CACHE_DIR: mirror };
   const { status, stderr } = spawnSync(terraformProgram().command, ["init", "-no-color"], { cwd: folder, env, encoding: "utf8" });

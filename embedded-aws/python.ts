@@ -2,6 +2,7 @@ import { spawnSync } from "child_process";
 import { createHash } from "crypto";
 import { readdirSync, readFileSync, writeFileSync } from "fs";
 import { join, relative } from "path";
+import { announce } from "./activity";
 import { makeOnce, PROJECT, WORK } from "./folders";
 import { lastLine, SetupError } from "./setup-error";
 
@@ -31,7 +32,7 @@ export function pythonWith(requirements: string): string {
 /** Upgrades pip, because a current version installs in a third of the time. Python compiles modules later, on first use. */
 function install(environment: string, requirements: string): void {
   const python = findPython();
-  process.stderr.write(`Installing the Python packages of ${relative(PROJECT, requirements)}\n`);
+  announce(`Installing the Python packages of ${relative(PROJECT, requirements)}`);
   const pip = join(WORK, "venv", "pip");
   makeOnce(pip, (draft) => run(python, "-m", "venv", "--upgrade-deps", draft));
   run(python, "-m", "venv", "--without-pip", environment);

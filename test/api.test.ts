@@ -2,12 +2,13 @@ import { spawnSync } from "node:child_process";
 import { copyFileSync, existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
+import { built } from "./support/build";
 import { filledOnce } from "./support/tools";
 
 const ROOT = join(__dirname, "..");
 
-/** The public API as jsii sees it: what other languages can use. `npm run build` writes it. */
-const MANIFEST = join(ROOT, ".jsii");
+/** The public API as jsii sees it: what other languages can use. */
+const MANIFEST = built(".jsii");
 
 interface Documented {
   readonly docs?: { readonly summary?: string; readonly default?: string };

@@ -1,8 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import { TestRun } from "../scripts/test-run";
-import { longestFirst } from "../scripts/test-times";
+import { TestRun } from "../scripts/test-runner/test-run";
 
 const project = join(__dirname, "..");
 
@@ -16,7 +15,7 @@ const SUITES = {
       test("is said", () => { throw new Error("[a/b] what is wrong, got 3\\nand a second line"); });
       test("is fine", () => {});
       test.skip("is for later", () => {});
-      test.skip("needs root (full run only)", () => {});
+      test.skip("needs root (level ci)", () => {});
     });`,
   "does-not-start.test.js": `require("./nowhere");`,
   "begins-with-an-error.test.js": `
@@ -44,30 +43,24 @@ describe("a test run", () => {
   const folder = mkdtempSync(join(tmpdir(), "test-run-"));
   let run: InstanceType<typeof TestRun>;
 
-  beforeAll(async () => {
+  beforeAll(() => {
     mkdirSync(join(folder, "test"));
     symlinkSync(join(project, "node_modules"), join(folder, "node_modules"));
     writeFileSync(join(folder, "package.json"), "{}");
     Object.entries(SUITES).forEach(([name, content]) => writeFileSync(join(folder, "test", name), content));
-    run = new TestRun(folder);
-    const log = jest.spyOn(console, "log").mockImplementation();
-    await run.suite("all", ["--runInBand", "--color"]);
-    await run.suite("none", ["no-such-file"]);
-    await run.check("a check", "sh", "-c", "echo first; echo last >&2; exit 1");
-    await run.check("another check", "true");
-    await run.repeatLate();
-    log.mockRestore();
+    run = new TestRun(folder, "ignore");
+    run.run("all", ["--runInBand", "--color"]);
+    run.run("none", ["no-such-file"]);
   });
   afterAll(() => rmSync(folder, { recursive: true }));
 
-  test("counts checks, tests, and files that fail outside of tests, and each repeated file once", () => {
-    expect(run.summary).toMatchObject({ passed: 7, failed: 14, skipped: 1 });
+  test("counts tests, and files that fail outside of tests, and each repeated file once", () => {
+    expect(run.summary).toMatchObject({ passed: 6, failed: 13, skipped: 1 });
   });
 
   test("names everything that failed or was skipped, with the reason in the same line", () => {
     const lines = run.summary.lines.filter((line) => !line.includes("test/slow-"));
     expect(lines.sort()).toEqual([
-      "FAILED a check: first | last",
       "FAILED none: jest ended without a failed test",
       "FAILED test/begins-with-an-error.test.js: has a machine: Error: no machine",
       expect.stringMatching(
@@ -96,23 +89,12 @@ describe("a test run", () => {
     ]);
   });
 
-  test("lists when each part began and ended", () => {
-    const titles = run.times.lines.map((line) => line.replace(/^ *\d+:\d\d - +\d+:\d\d {2}/, ""));
+  test("lists how long each run took", () => {
+    const titles = run.times.map((line) => line.replace(/^ *\d+:\d\d {2}/, ""));
     expect(titles).toEqual([
       "all",
-      "none",
-      "a check",
-      "another check",
       ...Array<unknown>(2).fill(expect.stringMatching(/^second attempt of test\/slow-(once|always)/)),
+      "none",
     ]);
   });
-
-  test("knows how long each file took that passed completely", () => {
-    expect(Object.keys(run.seconds).sort()).toEqual(["test/passes.test.js", "test/slow-once.test.js"]);
-  });
-});
-
-test("new test files run first, then the longest", () => {
-  const times = { short: 1, long: 20, deleted: 30 };
-  expect(longestFirst(["short", "new", "long"], String, times)).toEqual(["new", "long", "short"]);
 });

@@ -8,7 +8,7 @@ import { PROJECT } from "../../embedded-aws/folders";
 export interface DemoResult {
   readonly status: number | null;
   readonly output: string;
-  /** Lines on stderr, except those that announce an installation. */
+  /** Lines on stderr, except those that announce an installation or remind of an activity. */
   readonly errors: readonly string[];
 }
 
@@ -34,5 +34,9 @@ export async function demo(
     return output;
   };
   const [output, errors, [status]] = await Promise.all([follow(), text(child.stderr), once(child, "exit")]);
-  return { status, output, errors: errors.split("\n").filter((line) => !/^(Installing |Downloading |$)/.test(line)) };
+  return {
+    status,
+    output,
+    errors: errors.split("\n").filter((line) => !/^(Installing |Downloading | {2}\[\d+ s\] |$)/.test(line)),
+  };
 }

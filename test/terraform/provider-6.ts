@@ -12,7 +12,7 @@ export const WITH_PROVIDER_6 = ["provider-aws-21", "@cdktf/provider-null"].map(p
 /** Terraform with AWS provider 6, for an example that this synthesizes into the folder. */
 export async function withProvider6(name: string, aws: Pick<EmbeddedAws, "environment">, folder: string): Promise<Terraform> {
   // This process has loaded the bindings of provider 5.
-  const args = ["--require", "./scripts/provider-21.js", "--require", "tsx/cjs", `examples/${name}/main.ts`];
+  const args = ["--require", "./scripts/test-runner/provider-21.js", "--require", "tsx/cjs", `examples/${name}/main.ts`];
   await promisify(execFile)(process.execPath, args, { cwd: PROJECT, env: { ...process.env, CDKTF_OUTDIR: join(folder, "out") } });
   const terraform = new Terraform(folder, aws, undefined, WITH_PROVIDER_6);
   terraform.writeJson(JSON.parse(readFileSync(join(folder, `out/stacks/${name}/cdk.tf.json`), "utf8")));

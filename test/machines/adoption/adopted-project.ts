@@ -3,13 +3,14 @@ import { once } from "events";
 import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "fs";
 import { join, relative } from "path";
 import { text } from "stream/consumers";
+import { built } from "../../support/build";
 import { Terraform } from "../../support/terraform";
 import { output } from "../../support/tools";
 
 const ROOT = join(__dirname, "../../..");
 const COMMAND = "build/cli/main.js";
 
-/** The project that `adopt` writes, on the computer of an operator. It needs the library's build. */
+/** The project that `adopt` writes, on the computer of an operator. */
 export class AdoptedProject {
   public readonly folder: string;
   private readonly library: string;
@@ -33,7 +34,7 @@ export class AdoptedProject {
 
   public adopt(login: string): Promise<string> {
     const args = ["adopt", login, "--out", this.folder, "--ssh-config", join(this.home, "ssh_config")];
-    return this.node([join(ROOT, COMMAND), ...args], this.home);
+    return this.node([built(COMMAND), ...args], this.home);
   }
 
   /** Unpacks the project's copy of the library. All other packages are those of this repository, which saves the minute of `npm install`. */

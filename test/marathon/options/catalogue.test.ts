@@ -5,7 +5,7 @@ import { CATALOGUE, MarathonFlag } from "../../../lib/marathon/options/option-ca
 import { toBaseUnit } from "../../../lib/settings/amounts";
 import { settableOf } from "../../../lib/settings/flag-entry";
 import { renderValue } from "../../../lib/settings/render-value";
-import { generate } from "../../../scripts/generate-flags";
+import { generate } from "../../../scripts/generators/flags";
 
 const TYPED = settableOf(CATALOGUE);
 const nameOf = ({ name }: MarathonFlag) => name;

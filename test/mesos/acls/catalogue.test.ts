@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { valid } from "semver";
 import { ACTIONS, AclDaemon, actionOf, enforcedPaths, propertyOf } from "../../../lib/mesos/acls/acl-catalogue";
 import { objects } from "../../../lib/mesos/acls/catalogue.json";
-import { aclFiles } from "../../../scripts/generate-acls";
+import { aclFiles } from "../../../scripts/generators/acls";
 import { action, CLUSTERD, mesosphere, errorOf, denyingEntry } from "./acls-of";
 
 describe("generated files", () => {

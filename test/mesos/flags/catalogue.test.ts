@@ -5,7 +5,7 @@ import { CATALOGUE, MesosFlag, flagsOf, FlagScope } from "../../../lib/mesos/fla
 import isolators from "../../../lib/mesos/flags/isolators.json";
 import { renderValue } from "../../../lib/mesos/flags/render-value";
 import { toBaseUnit } from "../../../lib/settings/amounts";
-import { generate } from "../../../scripts/generate-flags";
+import { generate } from "../../../scripts/generators/flags";
 
 const SCOPES: readonly FlagScope[] = ["master", "agent", "libprocess"];
 const TYPED = CATALOGUE.filter((flag): flag is SettableFlag => flag.property !== undefined);

@@ -4,7 +4,7 @@ import { CATALOGUE, resolveMetronomeOptions } from "../../../lib/metronome/optio
 import { toBaseUnit } from "../../../lib/settings/amounts";
 import { PublicSetting, settableOf } from "../../../lib/settings/flag-entry";
 import { VersionedOption } from "../../../lib/settings/versioned-options";
-import { generate } from "../../../scripts/generate-flags";
+import { generate } from "../../../scripts/generators/flags";
 
 const TYPED = settableOf(CATALOGUE);
 const nameOf = ({ name }: VersionedOption) => name;

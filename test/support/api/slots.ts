@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import * as library from "../../../lib";
+import { built } from "../build";
 import { COMPANIONS, Fixtures, OTHER_SAMPLES, SAMPLES, SIBLINGS, VALUES } from "./samples";
 
 interface Type {
@@ -34,7 +34,7 @@ interface Declaration {
   readonly initializer?: { readonly parameters?: readonly Member[] };
 }
 
-const TYPES: Record<string, Declaration | undefined> = JSON.parse(readFileSync(join(__dirname, "../../../.jsii"), "utf8")).types;
+const TYPES: Record<string, Declaration | undefined> = JSON.parse(readFileSync(built(".jsii"), "utf8")).types;
 
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
 const EXPORTS = library as Record<string, any>;

@@ -1,8 +1,8 @@
 import { execFileSync } from "child_process";
-import { join } from "path";
+import { built } from "../build";
 import { blocks, code, section } from "./markdown";
 
-const MAIN = join(__dirname, "../../../build/cli/main.js");
+const MAIN = built("build/cli/main.js");
 
 const help = (...command: string[]) => execFileSync(process.execPath, [MAIN, ...command, "--help"], { encoding: "utf8" });
 

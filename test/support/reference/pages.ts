@@ -1,7 +1,7 @@
 import { readFileSync } from "fs";
-import { join } from "path";
 import { TerraformStack } from "cdktf";
 import { SynthesizedCluster } from "../../../lib";
+import { built } from "../build";
 import { Synthesized } from "../cluster";
 import { stackOf } from "../snippets/run";
 import { filledIn } from "../snippets/snippets";
@@ -13,11 +13,9 @@ import { prose, Tables } from "./tables";
 import { byTask } from "./tasks";
 import { vendorsPage } from "./vendors";
 
-const ROOT = join(__dirname, "../../..");
-
 /** The pages of the reference, by their paths in the project. */
 export function referencePages(): Record<string, string> {
-  const api = new Api(JSON.parse(readFileSync(join(ROOT, ".jsii"), "utf8")).types);
+  const api = new Api(JSON.parse(readFileSync(built(".jsii"), "utf8")).types);
   const layout = new Layout(api);
   const tables = new Tables(api, layout);
   const head = (type: ApiType) =>

@@ -3,7 +3,7 @@ const { join, relative } = require("node:path");
 const { TestEnvironment } = require("jest-environment-node");
 const { cpuSeconds, logCpu } = require("./cpu-log");
 
-const packages = join(__dirname, "..", "node_modules");
+const packages = join(__dirname, "../..", "node_modules");
 
 /** Jest transforms files while it loads this module, so the setup is deferred until the first test file. */
 let isPrepared = false;
@@ -22,7 +22,7 @@ function prepare() {
     require(join(packages, file)).captureStackTrace = () => [];
   }
   // Loading the library installs the argument checks, which must not depend on which test files ran earlier.
-  require("../lib");
+  require("../../lib");
 }
 
 module.exports = class extends TestEnvironment {

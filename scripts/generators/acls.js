@@ -1,6 +1,6 @@
 "use strict";
 // Generates the typed structs of lib/mesos/acls from its catalogue.json.
-const { actions, objects } = require("../lib/mesos/acls/catalogue.json");
+const { actions, objects } = require("../../lib/mesos/acls/catalogue.json");
 const { code, comment, importOf, withHeader } = require("./generated-text");
 
 const FOLDER = "mesos/acls";

@@ -1,7 +1,8 @@
 import { mkdirSync, readFileSync, writeFileSync } from "fs";
 import { delimiter, join } from "path";
-import { PROJECT } from "../embedded-aws/folders";
-import { shellQuote } from "../lib/machine/formats";
+import { setActivity } from "../../embedded-aws/activity";
+import { PROJECT } from "../../embedded-aws/folders";
+import { shellQuote } from "../../lib/machine/formats";
 import { CdkCli, SIGNALS } from "./cdk-cli";
 
 const COMMAND_NAME = "mesos-constructs";
@@ -9,6 +10,7 @@ const NODE_WITH_TSX = [process.execPath, "--require", require.resolve("tsx/cjs")
 
 /** Prints how to use the emulated AWS, and waits for an interrupt. */
 export async function keepRunning(cli: CdkCli, environment: NodeJS.ProcessEnv, project: string): Promise<void> {
+  setActivity(undefined);
   checkEachSynthesis(cli.folder, String(environment.AWS_ENDPOINT_URL));
   const launcher = join(cli.folder, "emulated");
   writeFileSync(launcher, launcherText(cli.folder, { ...environment, ...cli.variables }), { mode: 0o755 });
@@ -42,7 +44,7 @@ function addCommand(folder: string): void {
 function checkEachSynthesis(folder: string, endpoint: string): void {
   const file = join(folder, "cdktf.json");
   const settings = JSON.parse(readFileSync(file, "utf8")) as { readonly app: string };
-  const check = [...NODE_WITH_TSX, join(__dirname, "demo-check.ts"), endpoint];
+  const check = [...NODE_WITH_TSX, join(__dirname, "check.ts"), endpoint];
   writeFileSync(file, JSON.stringify({ ...settings, app: `${settings.app} && ${check.map(shellQuote).join(" ")}` }));
 }
 

@@ -3,7 +3,7 @@ const { execSync } = require("node:child_process");
 const { existsSync, readdirSync, rmSync, statSync } = require("node:fs");
 const { join } = require("node:path");
 
-process.chdir(join(__dirname, ".."));
+process.chdir(join(__dirname, "../.."));
 
 /** The bundler writes this file last, so an interrupted build does not count as current. */
 const LAST_OUTPUT = "build/LICENSES";

@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# Checks the version of Node.js, and installs the npm packages if they are missing or outdated. Source it in the project's folder.
+# Checks the version of Node.js, and installs the npm packages if they are missing or outdated. Run or source it in the project's folder.
 if ! node -e 'process.exit(process.versions.node.localeCompare("20.9", undefined, { numeric: true }) < 0 ? 1 : 0)' 2> /dev/null; then
   echo "Install Node.js 20.9 or later" >&2
   exit 1

@@ -7,7 +7,7 @@ const { readdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { build, transformSync } = require("esbuild");
 
-const ROOT = join(__dirname, "..");
+const ROOT = join(__dirname, "../..");
 
 /** Columns of catalogues that only the generators of docstrings read. */
 const DOCUMENTATION = ["meaning", "unset"];

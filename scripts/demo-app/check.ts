@@ -1,6 +1,6 @@
 /** Runs after each synthesis in the folder of `scripts/demo --keep`, and fails unless a deployment would stay in the emulated AWS. */
 import { rmSync } from "fs";
-import { checkIsolation, Stack, stackTexts } from "./demo-isolation";
+import { checkIsolation, Stack, stackTexts } from "./isolation";
 
 try {
   if (process.env.AWS_ENDPOINT_URL !== process.argv[2]) {

@@ -3,7 +3,7 @@ const { appendFileSync, existsSync, mkdirSync, readFileSync, rmSync } = require(
 const { dirname, join } = require("node:path");
 
 const CPU_LOG = ".work/cpu-seconds.txt";
-const FILE = join(__dirname, "..", CPU_LOG);
+const FILE = join(__dirname, "../..", CPU_LOG);
 const TICKS_PER_SECOND = 100;
 
 /** @returns {number} the CPU time of this process, and of the programs that it has waited for */

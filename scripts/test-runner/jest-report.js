@@ -3,16 +3,16 @@ const { relative } = require("node:path");
 const { stripVTControlCharacters } = require("node:util");
 
 /**
- * Result of a test file or a check: the number of passed tests, a line for each test that failed or was skipped, and the duration. `isLate` means that
+ * Result of a test file: the number of passed tests, and a line for each test that failed or was skipped. `isLate` means that
  * tests failed, and that all of them ran out of time.
  *
- * @typedef {{ name: string, passed: number, failures: string[], skipped: string[], seconds?: number, isLate?: boolean }} Result
+ * @typedef {{ name: string, passed: number, failures: string[], skipped: string[], isLate?: boolean }} Result
  */
 
 const WIDTH = 400;
 
-/** Name suffix of the placeholders that replace the tests of `scripts/test --all` in the quick run. */
-const FULL_RUN_ONLY = "(full run only)";
+/** Name suffix of the placeholders that replace the tests of `scripts/test --ci` in the quick run. */
+const CI_ONLY = "(level ci)";
 
 /** How a failure begins if a test, a program, or a script on a machine has exceeded its time limit. */
 const OUT_OF_TIME = /^(Error: )?(thrown: "Exceeded timeout of |spawnSync \S+ ETIMEDOUT|on \S+, exit status 124:)/;
@@ -35,7 +35,7 @@ function reason(message) {
  * @returns {Result[]}
  */
 function resultsOf(report, root) {
-  return report.testResults.map(({ name: path, message, status, assertionResults, startTime, endTime }) => {
+  return report.testResults.map(({ name: path, message, status, assertionResults }) => {
     const name = relative(root, path);
     const ended = (outcome) => assertionResults.filter((test) => test.status === outcome);
     const failures = ended("failed").map(
@@ -52,11 +52,10 @@ function resultsOf(report, root) {
       passed: ended("passed").length,
       failures,
       skipped: ended("pending")
-        .filter(({ title }) => !title.endsWith(FULL_RUN_ONLY))
+        .filter(({ title }) => !title.endsWith(CI_ONLY))
         .map(({ fullName }) => `SKIPPED ${name}: ${fullName}`),
-      seconds: Math.round((endTime - startTime) / 1000),
     };
   });
 }
 
-module.exports = { FULL_RUN_ONLY, resultsOf };
+module.exports = { CI_ONLY, resultsOf };

@@ -2,18 +2,18 @@
 // Writes the typed structs of flags, options and ACLs from the catalogue.json beside them: npm run generate
 const { writeFileSync } = require("node:fs");
 const { join } = require("node:path");
-const jenkins = require("../lib/jenkins/catalogue.json");
-const marathon = require("../lib/marathon/options/catalogue.json");
-const mesos = require("../lib/mesos/flags/catalogue.json");
-const isolators = require("../lib/mesos/flags/isolators.json");
-const metronome = require("../lib/metronome/options/catalogue.json");
-const traefik = require("../lib/traefik/catalogue.json");
-const zooKeeper = require("../lib/zookeeper/catalogue.json");
-const { aclFiles } = require("./generate-acls");
-const { definitionFiles } = require("./generate-definitions");
+const jenkins = require("../../lib/jenkins/catalogue.json");
+const marathon = require("../../lib/marathon/options/catalogue.json");
+const mesos = require("../../lib/mesos/flags/catalogue.json");
+const isolators = require("../../lib/mesos/flags/isolators.json");
+const metronome = require("../../lib/metronome/options/catalogue.json");
+const traefik = require("../../lib/traefik/catalogue.json");
+const zooKeeper = require("../../lib/zookeeper/catalogue.json");
+const { aclFiles } = require("./acls");
+const { definitionFiles } = require("./definitions");
 const { code, comment, importOf, rangeWords, sentence, withHeader } = require("./generated-text");
 
-const LIB = join(__dirname, "..", "lib");
+const LIB = join(__dirname, "../..", "lib");
 const TYPES = {
   bool: "boolean",
   int: "number",

@@ -1,18 +1,19 @@
 import { execFileSync } from "child_process";
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { basename, join, relative, resolve } from "path";
-import { EmbeddedAws, withoutMachines } from "../embedded-aws/embedded-aws";
-import { PROJECT, WORK } from "../embedded-aws/folders";
-import { Provider } from "../embedded-aws/providers";
-import { pythonWithMoto } from "../embedded-aws/python";
-import { missingFor } from "../embedded-aws/setup-error";
-import { terraformProgram, UNATTENDED } from "../embedded-aws/terraform";
-import { terraformEnvironment } from "../embedded-aws/terraform-environment";
-import { SynthesizedCluster, SynthesizedMachine } from "../lib/testing";
-import { clusterTable } from "../lib/testing/cluster-table";
+import { announce, setActivity } from "../../embedded-aws/activity";
+import { EmbeddedAws, withoutMachines } from "../../embedded-aws/embedded-aws";
+import { PROJECT, WORK } from "../../embedded-aws/folders";
+import { Provider } from "../../embedded-aws/providers";
+import { pythonWithMoto } from "../../embedded-aws/python";
+import { missingFor } from "../../embedded-aws/setup-error";
+import { terraformProgram, UNATTENDED } from "../../embedded-aws/terraform";
+import { terraformEnvironment } from "../../embedded-aws/terraform-environment";
+import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
+import { clusterTable } from "../../lib/testing/cluster-table";
 import { CdkCli } from "./cdk-cli";
-import { checkIsolation, isolated, Stack, stackTexts } from "./demo-isolation";
-import { keepRunning } from "./demo-keep";
+import { checkIsolation, isolated, Stack, stackTexts } from "./isolation";
+import { keepRunning } from "./keep";
 
 const EXAMPLE = process.argv[2];
 const KEEP = process.argv[3] === "--keep";
@@ -55,7 +56,7 @@ async function synthesize(): Promise<string[]> {
   // The demo uses the Terraform that it finds, whichever version the app names.
   const context = { ...settings.context, "mesos-constructs:terraformVersion": undefined };
   writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, context, output: undefined }));
-  say(`Synthesizing ${NAME}: ${cli.name} synth`);
+  announce(`Synthesizing ${NAME}: ${cli.name} synth`, process.stdout);
   // The library asks Terraform for its version, but also works without it.
   const terraform = missingFor(terraformProgram).length === 0 ? terraformEnvironment([]) : process.env;
   await cli.run({ ...terraform, ...UNATTENDED }, "synth");
@@ -71,6 +72,7 @@ function setUp(stacks: readonly Stack[]): void {
 }
 
 async function deploy(stacks: readonly Stack[]): Promise<void> {
+  setActivity("Starting the emulated AWS");
   const aws = await EmbeddedAws.start();
   try {
     const environment = isolated(withoutMachines(aws.environment(terraformEnvironment(providersOf(stacks)))));
@@ -78,8 +80,9 @@ async function deploy(stacks: readonly Stack[]): Promise<void> {
     const running = () => [...regions].flatMap((region) => aws.machines(region));
     // Locking providers for other platforms needs the registry. High parallelism helps because Terraform mostly waits for AWS.
     const options = ["*", "--auto-approve", "--skip-synth", "--skip-provider-lock", "--terraform-parallelism=50"];
-    say(
+    announce(
       `Deploying ${NAME} to an emulated AWS, whose machines do not boot: ${cli.name} deploy (log: ${relative(PROJECT, cli.log)})`,
+      process.stdout,
     );
     try {
       await cli.run(environment, "deploy", ...options);
@@ -92,6 +95,7 @@ async function deploy(stacks: readonly Stack[]): Promise<void> {
       }
       throw error;
     }
+    setActivity("Reading the cluster from the emulated AWS");
     const machines = running().map(({ userData, privateIp }) => SynthesizedMachine.fromUserData(userData, privateIp));
     machines.forEach((machine) => machine.writeTo(join(MACHINES, machine.name)));
     say(`The outputs (their commands need real machines):\n\n${outputs(environment)}`);
@@ -99,7 +103,7 @@ async function deploy(stacks: readonly Stack[]): Promise<void> {
     if (KEEP) {
       return await keepRunning(cli, environment, EXAMPLE);
     }
-    say(`Destroying the cluster: ${cli.name} destroy`);
+    announce(`Destroying the cluster: ${cli.name} destroy`, process.stdout);
     await cli.run(environment, "destroy", ...options);
     say(`Machines left: ${running().length}\n`);
   } finally {

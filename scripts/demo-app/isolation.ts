@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, realpathSync } from "fs";
 import { dirname, join } from "path";
-import { SetupError } from "../embedded-aws/setup-error";
+import { SetupError } from "../../embedded-aws/setup-error";
 
 /** The parts of `cdk.tf.json` that the demo reads. */
 export interface Stack {

@@ -4,8 +4,9 @@ import { createWriteStream, readFileSync } from "fs";
 import { join } from "path";
 import { createInterface } from "readline";
 import { satisfies } from "semver";
-import { PROJECT } from "../embedded-aws/folders";
-import { SetupError } from "../embedded-aws/setup-error";
+import { setActivity } from "../../embedded-aws/activity";
+import { PROJECT } from "../../embedded-aws/folders";
+import { SetupError } from "../../embedded-aws/setup-error";
 
 export const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
 
@@ -60,7 +61,7 @@ export class CdkCli {
     SIGNALS.forEach((signal) => process.on(signal, interrupt));
     const exit = once(child, "exit") as Promise<[number | null]>;
     child.stderr.pipe(log, { end: false });
-    const progress = new Progress();
+    const progress = new Progress(`${this.name} ${args[0]}`);
     for await (const line of createInterface(child.stdout)) {
       log.write(`${line}\n`);
       progress.follow(line);
@@ -76,22 +77,23 @@ export class CdkCli {
   }
 }
 
-/** Counts finished resources in one line of a terminal. Without a terminal, it prints only the total. */
+/** Counts finished resources for the reminders, and prints the total. */
 class Progress {
   private total = 0;
   private completed = 0;
 
+  public constructor(private readonly command: string) {}
+
   public follow(line: string): void {
     const [, added = 0, destroyed = 0] = /Plan: (\d+) to add, \d+ to change, (\d+) to destroy/.exec(line) ?? [];
     this.total += Number(added) + Number(destroyed);
-    const resource = /(\S+?)(?: \(\S+\)(\S*))?: (?:Creation|Destruction) complete/.exec(line);
-    if (resource !== null && process.stdout.isTTY) {
-      const text = `  ${++this.completed} of ${this.total} resources: ${resource[1]}${resource[2] ?? ""}`;
-      process.stdout.write(`\r\x1b[K${text.slice(0, (process.stdout.columns || 80) - 1)}`);
+    this.completed += Number(/: (Creation|Destruction) complete/.test(line));
+    if (this.total > 0) {
+      setActivity(`${this.command}: ${this.completed} of ${this.total} resources are done`);
     }
   }
 
   public end(): void {
-    process.stdout.write(`${process.stdout.isTTY ? "\r\x1b[K" : ""}${this.total > 0 ? `  ${this.total} resources\n` : ""}`);
+    process.stdout.write(this.total > 0 ? `  ${this.total} resources\n` : "");
   }
 }

@@ -1,7 +1,7 @@
 "use strict";
 // Writes the interfaces of Marathon applications and Metronome jobs from their catalogue.json.
-const applications = require("../lib/marathon/applications/catalogue.json");
-const jobs = require("../lib/metronome/jobs/catalogue.json");
+const applications = require("../../lib/marathon/applications/catalogue.json");
+const jobs = require("../../lib/metronome/jobs/catalogue.json");
 const { comment, importOf, rangeWords, sentence, withHeader } = require("./generated-text");
 
 const TYPES = {

@@ -5,7 +5,7 @@
 const { existsSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 
-const ROOT = join(__dirname, "..");
+const ROOT = join(__dirname, "../..");
 const FILE = join(ROOT, "lib/core/properties.json");
 
 /** Skipped, because their catalogues give better errors for unknown names and wrong types. */

@@ -1,4 +1,4 @@
-/** Prints each test file with its failures. Jest's own summary would count the tests of the full run as skipped. */
+/** Prints each test file with its failures. Jest's own summary would count the tests of the level ci as skipped. */
 const { relative } = require("node:path");
 
 module.exports = class QuickReporter {

@@ -1,0 +1,47 @@
+import { execFile, spawnSync } from "child_process";
+import { delimiter, join } from "path";
+import { promisify } from "util";
+import { condaPackage } from "../../embedded-aws/conda";
+import { PROJECT } from "../../embedded-aws/folders";
+import { pythonWithMoto } from "../../embedded-aws/python";
+import { SetupError } from "../../embedded-aws/setup-error";
+import { terraformProgram } from "../../embedded-aws/terraform";
+import { terraformEnvironment } from "../../embedded-aws/terraform-environment";
+import { pythonNamed } from "../../test/support/pythons";
+
+interface SetUpOptions {
+  /** Whether all suites of the level run. */
+  readonly isWhole: boolean;
+  /** Whether the user has allowed changes outside of the clone. */
+  readonly installsPackages: boolean;
+}
+
+const run = (script: string) => promisify(execFile)("bash", ["-c", script], { cwd: PROJECT, maxBuffer: 2 ** 28 });
+
+let hasPackages = false;
+
+/** Installs what most tests of a level need, so that one line reports a failure instead of every test. Tests install the rest on first use. */
+export async function setUpLevel(level: string, { isWhole, installsPackages }: SetUpOptions): Promise<void> {
+  if (spawnSync("openssl", ["version"]).status !== 0) {
+    throw new SetupError("openssl is not installed; install it with your package manager");
+  }
+  // Synthesis asks this program for its version.
+  process.env.TERRAFORM_BINARY_NAME = terraformProgram().command;
+  if (level === "quick" || !installsPackages || hasPackages) {
+    return;
+  }
+  hasPackages = true;
+  console.log(`Installing Debian packages${isWhole ? ", and building the library and the machines' file system" : ""}`);
+  // Each of these uses one core. Otherwise, the first tests would all wait for them.
+  const machines = `scripts/setup/debian-packages.sh${isWhole ? " && node_modules/.bin/jest --runInBand test/machines/base.test" : ""}`;
+  const inBackground = Promise.all([run(machines), ...(isWhole ? [run("node scripts/packaging/prepare.js")] : [])]);
+  terraformEnvironment();
+  pythonWithMoto();
+  // The Python of CentOS 7.
+  if (pythonNamed("python2.7") === undefined) {
+    process.env.PATH += `${delimiter}${join(condaPackage("python", "2.7"), "bin")}`;
+  }
+  await inBackground.catch(({ message, stdout }) => {
+    throw new SetupError(`${message}${stdout}`);
+  });
+}

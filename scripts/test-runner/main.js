@@ -1,0 +1,59 @@
+/** Runs the levels of `scripts/test` as jest's projects, and ends with their times, what was left out, the failures, and the counts. */
+require("tsx/cjs");
+const { availableParallelism } = require("node:os");
+const { join } = require("node:path");
+const { parseArgs } = require("node:util");
+const { pathOf } = require("../../test/levels");
+const { setUpLevel } = require("../setup/test-tools");
+const { clearCpuLog, CPU_LOG } = require("./cpu-log");
+const { select } = require("./selection");
+const { minutes, TestRun } = require("./test-run");
+
+const OPTIONS = { ci: { type: "boolean" }, all: { type: "boolean" }, shard: { type: "string" } };
+
+/** The budgets on two idle cores, from the start of `scripts/test`. */
+const MOST_MINUTES = { quick: 5, ci: 45, full: Infinity };
+
+/** Quick tests only compute. The others wait half of the time for Terraform or for machines. */
+const WORKERS_PER_CORE = { quick: 1, ci: 2, full: 2 };
+
+async function main() {
+  const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });
+  const { stages, omissions } = select(values.all ? "full" : values.ci ? "ci" : undefined, positionals);
+  if (stages.length === 0) {
+    throw new Error(omissions.at(-1));
+  }
+  const begun = Number(process.env.TESTS_BEGUN) * 1000;
+  const run = new TestRun(join(__dirname, "../.."));
+  const ends = [];
+  clearCpuLog();
+  for (const { level, files } of stages) {
+    await setUpLevel(level, { isWhole: positionals.length === 0, installsPackages: values.all === true || values.ci === true });
+    const args = [
+      `--selectProjects=${level}`,
+      `--maxWorkers=${availableParallelism() * WORKERS_PER_CORE[level]}`,
+      ...(level === "quick" ? ["--reporters=./scripts/test-runner/quick-reporter.js"] : []),
+      ...(values.shard === undefined ? [] : [`--shard=${values.shard}`]),
+      ...(positionals.length === 0 ? [] : ["--runTestsByPath", ...files.map(pathOf)]),
+    ];
+    run.run(`level ${level}`, args, level === "quick" ? { QUICK_RUN: "1" } : {});
+    const isSlow = Date.now() - begun > MOST_MINUTES[level] * 60_000;
+    ends.push(`${level} after ${minutes(Date.now() - begun)}${isSlow ? ` (SLOW: the budget is ${MOST_MINUTES[level]}:00)` : ""}`);
+  }
+  const { passed, failed, skipped, lines } = run.summary;
+  const shards = values.shard === undefined ? [] : [`Left out: all shards but ${values.shard}. To run them, change --shard`];
+  const times = [
+    ...run.times,
+    `With the installation, these levels ended: ${ends.join(", ")}`,
+    `${CPU_LOG} has the CPU time of each file.`,
+  ];
+  // A skipped test lacks something that it needs, so it counts as failed.
+  const counts = `${passed} passed, ${failed + skipped} failed${skipped > 0 ? `, ${skipped} skipped` : ""}`;
+  console.log(["", ...times, "", ...omissions, ...shards, ...lines, counts].join("\n"));
+  process.exitCode = failed + skipped > 0 ? 1 : 0;
+}
+
+main().catch(({ message }) => {
+  console.error(message);
+  process.exitCode = 2;
+});

@@ -1,0 +1,50 @@
+/** What a command line of `scripts/test` runs, and what it leaves out. */
+const { FILES, filesOf, isIn, LEVELS, unavailableSuites } = require("../../test/levels");
+
+/** The command that runs a level and those below it. */
+const COMMANDS = { quick: "scripts/test", ci: "scripts/test --ci", full: "scripts/test --all" };
+
+/**
+ * @typedef {import("../../test/levels").Level} Level
+ * @typedef {{ level: Level, files: string[] }} Stage
+ */
+
+/**
+ * @param {Level | undefined} highest the last level to run. By default, it is the lowest one that has files of the suites
+ * @param {string[]} names suites, also as paths such as `test/golden.test.ts`, or none for all
+ * @returns {{ stages: Stage[], omissions: string[] }}
+ */
+function select(highest, names) {
+  const suites = names.map((name) => name.replace(/^(\.\/)?test\/|\.test\.ts$|\/$/g, ""));
+  const unknown = suites.find((suite) => !FILES.some((file) => isIn(file, suite)));
+  if (unknown !== undefined) {
+    throw new Error(`There is no suite ${unknown}; name a folder or a file below test, such as zookeeper or machines/closed`);
+  }
+  const isChosen = (file) => suites.length === 0 || suites.some((suite) => isIn(file, suite) || isIn(suite, file));
+  const all = LEVELS.map((level) => ({ level, files: filesOf(level).filter(isChosen) })).filter(({ files }) => files.length > 0);
+  const stages = all.filter(({ level }) => LEVELS.indexOf(level) <= LEVELS.indexOf(highest ?? all[0].level));
+  const omissions = [
+    ...(suites.length === 0 ? [] : [`Left out: all other suites. To run them: ${COMMANDS[highest ?? "quick"]}`]),
+    ...all
+      .slice(stages.length)
+      .map(
+        ({ level, files }) =>
+          `Left out: level ${level}, with ${listOf(files)}. To run it: ${[COMMANDS[level], ...suites].join(" ")}`,
+      ),
+    ...unavailableSuites()
+      .filter(([suite]) => isChosen(suite))
+      .map(
+        ([suite, variables]) => `Left out: ${suite}. To run it, set ${variables.join(" and ")}; see docs/development/tests.md`,
+      ),
+  ];
+  return { stages, omissions };
+}
+
+/** @type {(files: string[]) => string} A few files by name, and more as a count for each folder. */
+function listOf(files) {
+  const folders = files.map((file) => (files.length > 8 ? file.split("/")[0] : file));
+  const count = (folder) => folders.filter((each) => each === folder).length;
+  return [...new Set(folders)].map((folder) => (count(folder) > 1 ? `${folder} (${count(folder)} files)` : folder)).join(", ");
+}
+
+module.exports = { select };

@@ -1,0 +1,7 @@
+import { built } from "../support/build";
+import { expectToPass } from "./run-check";
+
+test("every benchmark runs one round, whose times are not judged", () => {
+  built("build/index.js");
+  expectToPass("node bench/bench.js --once");
+});
