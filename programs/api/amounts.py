@@ -1,19 +1,20 @@
 """Arithmetic on Mesos resources.
 
-Amounts are compared by name, type, and disk source. Scalars count in thousandths, as in Mesos.
+Amounts are compared by name, type, and disk source. They have the form of shared/mesos_values.py: scalars count in thousandths,
+and sets and ranges are sorted lists.
 """
 
 import json
-from typing import Any, Iterable, List, Optional, Tuple
+from typing import Any, Iterable, Optional, Tuple
 
 from programs.api.aliases import Json
-from programs.api.mesos_client import format_number
+from programs.shared.mesos_values import add_values, display_value
 
 # The name, the type, and the disk source as JSON.
 ResourceKey = Tuple[str, str, str]
 
 
-ZERO = {"SCALAR": 0, "SET": frozenset(), "RANGES": ()}
+ZERO = {"SCALAR": 0, "SET": [], "RANGES": []}
 DISK = ("disk", "SCALAR", "")
 
 
@@ -35,8 +36,8 @@ def amount_of(resource):
     if kind == "SCALAR":
         return thousandths(field.get("value", 0))
     if kind == "SET":
-        return frozenset(field.get("item", []))
-    return tuple(sorted((int(each["begin"]), int(each["end"])) for each in field.get("range", [])))
+        return sorted(set(field.get("item", [])))
+    return sorted([int(each["begin"]), int(each["end"])] for each in field.get("range", []))
 
 
 def subtract_amount(kind, one, other):
@@ -45,36 +46,17 @@ def subtract_amount(kind, one, other):
     if kind == "SCALAR":
         return max(0, one - other)
     if kind == "SET":
-        return one - other
+        return [item for item in one if item not in other]
     for begin, end in other:
         one = [
-            part for low, high in one for part in ((low, min(high, begin - 1)), (max(low, end + 1), high)) if part[0] <= part[1]
+            part for low, high in one for part in ([low, min(high, begin - 1)], [max(low, end + 1), high]) if part[0] <= part[1]
         ]
-    return tuple(one)
-
-
-def combine_amounts(kind, one, other):
-    # type: (str, Any, Any) -> Any
-    if kind == "SCALAR":
-        return one + other
-    if kind == "SET":
-        return one | other
-    merged = []  # type: List[Tuple[int, int]]
-    for begin, end in sorted(one + other):
-        if merged and begin <= merged[-1][1] + 1:
-            merged[-1] = (merged[-1][0], max(end, merged[-1][1]))
-        else:
-            merged.append((begin, end))
-    return tuple(merged)
+    return one
 
 
 def format_amount(amount, kind="SCALAR"):
     # type: (Any, str) -> str
-    if kind == "SCALAR":
-        return format_number(amount / 1000.0)
-    if kind == "SET":
-        return "{%s}" % ",".join(sorted(amount))
-    return "[%s]" % ",".join("%s-%s" % part for part in amount)
+    return display_value((kind.lower(), amount))
 
 
 class Amounts(dict):
@@ -82,7 +64,8 @@ class Amounts(dict):
 
     def add(self, key, amount):
         # type: (ResourceKey, Any) -> None
-        self[key] = combine_amounts(key[1], self.get(key, ZERO[key[1]]), amount)
+        kind = key[1].lower()
+        self[key] = add_values((kind, self.get(key, ZERO[key[1]])), (kind, amount))[1]
 
     def without(self, other):
         # type: (Amounts) -> Amounts
@@ -113,7 +96,7 @@ def build_resource(key, amount, owner, disk=None):
     if kind == "SCALAR":
         resource["scalar"] = {"value": amount / 1000.0}
     elif kind == "SET":
-        resource["set"] = {"item": sorted(amount)}
+        resource["set"] = {"item": amount}
     else:
         resource["ranges"] = {"range": [{"begin": begin, "end": end} for begin, end in amount]}
     if source:

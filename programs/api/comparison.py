@@ -9,6 +9,10 @@ from programs.api.aliases import Hide, Json
 ENVIRONMENTS = ("env", "environment")
 
 
+class NotCompared(Exception):
+    """One definition cannot be compared. The others still are."""
+
+
 def without_empty(value):
     # type: (Any) -> Any
     """Frameworks treat empty lists and objects as absent."""

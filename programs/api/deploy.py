@@ -1,13 +1,125 @@
-"""Deploys an application, a group, or a pod."""
+"""Creates or updates an application, a group, or a pod, and waits until all instances are healthy.
 
-from programs.api.deployment import deploy
-from programs.api.step import Step, read_input
+An unchanged definition is a no-op.
+"""
+
+import functools
+from typing import Optional
+
+from programs.api.aliases import Json
+from programs.api.comparison import format_value, normalize, without_empty
+from programs.api.deployment_status import Progress, log_addresses, statuses
+from programs.api.marathon_client import MarathonResource
+from programs.api.marathon_comparison import (
+    UNORDERED_LISTS,
+    autoscaled_counts,
+    comparable,
+    definition_changes,
+    rules_of,
+    wanted_definition,
+)
+from programs.api.marathon_counts import restarts_pod
+from programs.api.rollback import roll_back, working_version
+from programs.api.step import Step, log, read_input
 
 
-def main():
-    # type: () -> None
-    deploy(Step(read_input()))
+def with_resets(step, definition, current):
+    # type: (Step, Json, Json) -> Json
+    """Before Marathon 1.4, an omitted field keeps its value, so the request must contain the default."""
+    body, app_id = dict(definition), step.config["id"]
+    for field, rule in rules_of(step.config, app_id).items():
+        if field in body or normalize(current.get(field), rule, UNORDERED_LISTS) == normalize(None, rule, UNORDERED_LISTS):
+            continue
+        body[field] = rule.get("=", [] if "*" in rule else None) if isinstance(rule, dict) else rule
+        if body[field] is None:
+            shown = format_value(without_empty(current[field]), step.hide)
+            step.fail(
+                "Marathon before 1.4 cannot unset %s of %s, which is %s; set a value, or use a new ID" % (field, app_id, shown)
+            )
+    return body
+
+
+def must_finish(config, current, deployment):
+    # type: (Json, Optional[Json], Json) -> bool
+    """Whether a running deployment does work that the new one would not take over."""
+    # The deployment still stops the instances of a removed definition.
+    if current is None:
+        return True
+    definition = wanted_definition(config, current)
+    if not restarts_pod(deployment, config["id"]) or definition.get("scaling", {}).get("instances") == 0:
+        return False
+    # A pod that is only scaled keeps its old instances, and Marathon has no request to restart it.
+    return comparable(config, dict(current, scaling={})) == comparable(config, dict(definition, scaling={}))
+
+
+def start_deployment(resource):
+    # type: (MarathonResource) -> bool
+    """Returns whether the definition differed."""
+    step = resource.step
+    config, differed = step.config, False
+    while True:
+        current = resource.read()
+        if current and resource.kind == "pods":
+            current = current["spec"]
+        for name, count in sorted(autoscaled_counts(config, current).items()):
+            step.log_once("%s is autoscaled, and keeps instances: %d" % (name, count))
+        lines = definition_changes(config, current, step.hide)
+        if not lines:
+            log("%s is up to date" % resource.id)
+            return differed
+        differed = True
+        for line in lines:
+            step.log_once(line)
+        body, query = wanted_definition(config, current), ""
+        if resource.kind == "apps" and not config["merges"]:
+            query = "&partialUpdate=false"
+        elif resource.kind == "apps" and current:
+            body = with_resets(step, body, current)
+        answer = resource.change("PUT", query, body, functools.partial(must_finish, config, current))
+        if answer:
+            status, response = answer
+            if status not in (200, 201):
+                step.fail("Marathon rejected %s: %s" % (resource.id, resource.error_text(status, response)))
+            log("started deployment %s" % response.get("deploymentId"))
+            return True
+
+
+def wait_for_one_off_tasks(resource):
+    # type: (MarathonResource) -> None
+    """A deployment of their group would end them, and its rollback would run their commands again."""
+    while resource.kind == "groups":
+        apps = statuses(resource, resource.read())
+        names = [app["id"] for app in apps if "mesos-constructs.run" in (app.get("labels") or {})]
+        if not names:
+            return
+        reason = "a one-off task runs in %s; wait for it, or delete that application" % " and ".join(names)
+        resource.step.log_and_wait(reason)
+
+
+def deploy(step):
+    # type: (Step) -> None
+    resource = MarathonResource(step)
+    wait_for_one_off_tasks(resource)
+    rolls_back = step.config.get("rollback")
+    previous = working_version(resource) if rolls_back else None
+    differed = start_deployment(resource)
+    progress = Progress(resource)
+    lines = progress.wait()
+    if lines and previous and differed:
+        step.time_out("\n  ".join(lines + roll_back(resource, previous)))
+    if lines and rolls_back:
+        lines.append(
+            "no rollback, because " + ("this apply changed nothing" if previous else "no healthy version ran before this apply")
+        )
+    if lines and progress.is_deploying:
+        lines.append(
+            "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and " + step.again
+        )
+    if lines:
+        step.time_out("\n  ".join(lines))
+    log("%s is deployed and healthy" % resource.id)
+    log_addresses(resource)
 
 
 if __name__ == "__main__":
-    main()
+    deploy(Step(read_input()))

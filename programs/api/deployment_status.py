@@ -3,7 +3,7 @@
 The optional input `addresses` has more URLs, by application ID.
 """
 
-from typing import List, Set
+from typing import List, Optional, Set
 
 from programs.api.aliases import Json
 from programs.api.framework_client import Unavailable
@@ -28,7 +28,10 @@ DECLINE_REASONS = {
 
 
 def statuses(resource, current):
-    # type: (MarathonResource, Json) -> List[Json]
+    # type: (MarathonResource, Optional[Json]) -> List[Json]
+    """The status of each application or pod in the result of `resource.read()`."""
+    if not current:
+        return []
     if resource.kind == "groups":
         return [app for _, app in sorted(applications_of(current).items())]
     return [pod_as_application(current, resource.deployments()) if resource.kind == "pods" else current]
@@ -103,7 +106,7 @@ class Progress(object):
         # type: () -> List[str]
         resource = self.resource
         current = resource.read()
-        pending = [app for app in statuses(resource, current) if not is_ready(app)] if current else []
+        pending = [app for app in statuses(resource, current) if not is_ready(app)]
         self.is_deploying = any(app.get("deployments") for app in pending)
         if current is None:
             return ["%s no longer exists in Marathon" % resource.id]
@@ -131,8 +134,7 @@ class Progress(object):
 
 def log_addresses(resource):
     # type: (MarathonResource) -> None
-    current = resource.read(["tasks"])
-    for app in statuses(resource, current) if current else []:
+    for app in statuses(resource, resource.read(["tasks"])):
         tasks = [task for task in app.get("tasks") or [] if task.get("state", "TASK_RUNNING") == "TASK_RUNNING"]
         addresses = sorted(
             ", ".join("%s:%d" % (task["host"], port) for port in task.get("ports") or []) or task["host"] for task in tasks

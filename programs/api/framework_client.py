@@ -7,7 +7,6 @@ It reads these fields of the step's input:
 - `credentials` (optional): `file` and `variable` that contain the user and the password
 """
 
-import base64
 import io
 import json
 import re
@@ -15,7 +14,7 @@ from typing import Any, Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.step import Step
-from programs.shared.http_client import Unreachable, send, trusting
+from programs.shared.http_client import Unreachable, basic_authorization, send, trusting
 
 
 class Unavailable(Exception):
@@ -86,8 +85,8 @@ class FrameworkClient(object):
                 found = re.search('^%s="(.*)"$' % credentials["variable"], lines.read(), re.M)
             if found is None:
                 self.step.fail("%(file)s does not set %(variable)s" % credentials)
-            login = re.sub(r"\\(.)", r"\1", found.group(1)).encode("utf-8")
-            headers["Authorization"] = "Basic " + base64.b64encode(login).decode("ascii")
+            user, _, password = re.sub(r"\\(.)", r"\1", found.group(1)).partition(":")
+            headers["Authorization"] = basic_authorization(user, password)
         return headers
 
     def _request(self, endpoint, method, path, body):

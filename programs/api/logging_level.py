@@ -58,10 +58,5 @@ def set_logging_level(mesos):
         mesos.fail("%s; %s to retry all daemons: %s" % (summary, mesos.again, "; ".join(errors)))
 
 
-def main():
-    # type: () -> None
-    set_logging_level(MesosClient(read_input()))
-
-
 if __name__ == "__main__":
-    main()
+    set_logging_level(MesosClient(read_input()))

@@ -78,7 +78,7 @@ class MarathonResource(FrameworkClient):
                 locks = [running.get(item["id"], item) for item in response["deployments"]]
                 if any(item["id"] not in running or self.affects_others(item) or must_finish(item) for item in locks):
                     fix = "cancel it with DELETE /v2/deployments/<id>" if method == "DELETE" else "set force: true to cancel it"
-                    self._wait("%s is locked by the deployment %s; wait for it, or %s" % (self.id, lock_text(locks), fix))
+                    step.log_and_wait("%s is locked by the deployment %s; wait for it, or %s" % (self.id, lock_text(locks), fix))
                     return None
                 step.log_once("replacing the unfinished deployment " + " and ".join(item["id"] for item in locks))
                 self.interrupted.update(name for item in locks for name in affected(item))
@@ -87,14 +87,11 @@ class MarathonResource(FrameworkClient):
             step.wait_or_fail(str(reason))
             return None
         if status == 403 and "deployments" in response.get("message", ""):
-            self._wait("Marathon has too many deployments to start one for %s: %s" % (self.id, step.hide(response["message"])))
+            step.log_and_wait(
+                "Marathon has too many deployments to start one for %s: %s" % (self.id, step.hide(response["message"]))
+            )
             return None
         return status, response
-
-    def _wait(self, reason):
-        # type: (str) -> None
-        self.step.log_once(reason)
-        self.step.wait_or_fail(reason)
 
 
 def wait_until_done(step, pending):

@@ -8,7 +8,6 @@ It reads these fields of the input:
 - `again` (optional): advice for repeating the program, if Terraform does not run it
 """
 
-import base64
 import io
 import json
 import re
@@ -20,7 +19,7 @@ from typing import Any, Dict, Iterable, List, NoReturn, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.step import APPLY_AGAIN
-from programs.shared.http_client import Response, Unreachable, send
+from programs.shared.http_client import Response, Unreachable, basic_authorization, send
 
 if sys.version_info[0] >= 3:
     from urllib.parse import urlencode
@@ -193,8 +192,7 @@ class MesosClient(object):
         if self.credential:
             # Agents of a closed cluster have their own login, and must not learn the operator's secret.
             login = self.credential if host.lower() in self.masters["hosts"] else self.credential.get("agents", self.credential)
-            encoded = base64.b64encode(("%(principal)s:%(secret)s" % login).encode("utf-8"))
-            headers["Authorization"] = "Basic " + str(encoded.decode("ascii"))
+            headers["Authorization"] = basic_authorization(login["principal"], login["secret"])
         return headers
 
     def _tls_context(self):

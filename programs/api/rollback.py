@@ -21,7 +21,7 @@ def working_version(resource):
     # type: (MarathonResource) -> Optional[Json]
     """Returns the current definition, if each application that wants instances has a healthy one."""
     current = resource.read()
-    apps = statuses(resource, current) if current else []
+    apps = statuses(resource, current)
     if not current or not apps or any(app["instances"] and not instance_counts(app)[1] for app in apps):
         return None
     return current["spec"] if resource.kind == "pods" else current

@@ -8,10 +8,10 @@ import shlex
 import sys
 import time
 import traceback
-from typing import Any, Dict, List, Optional, Set, Tuple
+from typing import Any, Dict, List, NoReturn, Optional, Set, Tuple
 
 from programs.api.aliases import Json
-from programs.api.comparison import ENVIRONMENTS
+from programs.api.comparison import ENVIRONMENTS, NotCompared
 from programs.api.framework_client import FrameworkClient
 from programs.api.kept_values import KEEP_VALUE, counterpart, depends_on_position, is_in_place
 from programs.api.marathon_client import MarathonResource
@@ -184,6 +184,18 @@ class SecretStep(Step):
                 self.log_once("waiting for access to " + name)
                 time.sleep(PAUSE)
         return self.fetched[name]
+
+
+class ComparingStep(SecretStep):
+    """A silent step for programs that only compare. A secret that cannot be read affects only its definition."""
+
+    def fail(self, text):
+        # type: (str) -> NoReturn
+        raise NotCompared(text.split("\n")[0])
+
+    def log_once(self, text):
+        # type: (str) -> None
+        pass
 
 
 def complete_definition(step):

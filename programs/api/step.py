@@ -80,3 +80,8 @@ class Step(object):
         if self.is_overdue():
             self.time_out(reason)
         time.sleep(PAUSE)
+
+    def log_and_wait(self, reason):
+        # type: (str) -> None
+        self.log_once(reason)
+        self.wait_or_fail(reason)

@@ -7,17 +7,14 @@ Their input has the fields of the service's client, and these:
 - `unfinished`: what is in a stack without a definition, with `kind`, and `id` or `role`
 """
 
-from typing import Callable, Dict, Iterable, List, Optional, Tuple
+from typing import Callable, Iterable, List, Optional, Tuple
 
 from programs.api.aliases import Json
+from programs.api.comparison import NotCompared
 from programs.cli.drift.redaction import redacted
 from programs.cli.report import report
 
 MISSING = "missing"
-
-
-class NotCompared(Exception):
-    """One definition cannot be compared. The others still are."""
 
 
 def without_prefix(line, prefix):

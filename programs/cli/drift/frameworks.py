@@ -1,25 +1,13 @@
 """Compares one definition of Marathon or Metronome as its deployment does."""
 
 import json
-from typing import Any, Callable, List, NoReturn
+from typing import Any, Callable, List
 
 from programs.api.aliases import Hide, Json
 from programs.api.comparison import redact
-from programs.api.secret_env import SecretStep, is_text
-from programs.cli.drift.comparing import NotCompared, without_prefix
+from programs.api.secret_env import ComparingStep, is_text
+from programs.cli.drift.comparing import without_prefix
 from programs.cli.drift.redaction import known_words, redacted, with_known_words
-
-
-class DefinitionStep(SecretStep):
-    """A secret that cannot be read affects only its definition."""
-
-    def fail(self, text):
-        # type: (str) -> NoReturn
-        raise NotCompared(text.split("\n")[0])
-
-    def log_once(self, text):
-        # type: (str) -> None
-        pass
 
 
 def with_texts(value, change):
@@ -33,7 +21,7 @@ def with_texts(value, change):
 
 
 def changes_of(step, config, field, rules, current, compare):
-    # type: (DefinitionStep, Json, str, Json, Json, Callable[[Json, Hide], List[str]]) -> List[str]
+    # type: (ComparingStep, Json, str, Json, Json, Callable[[Json, Hide], List[str]]) -> List[str]
     """`compare` gets the input of a deployment, whose `field` has the definition."""
     deployed = []  # type: List[str]
     with_texts(redact([config[field], config.get("schedule"), rules]), deployed.append)

@@ -5,9 +5,10 @@ from typing import Dict, Iterator, List, Tuple
 from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient
 from programs.api.marathon_comparison import changes_by_id, definition_changes, group_dependencies, groups_of
+from programs.api.secret_env import ComparingStep
 from programs.api.step import Step, read_input
 from programs.cli.drift.comparing import MISSING, report_comparison
-from programs.cli.drift.frameworks import DefinitionStep, changes_of
+from programs.cli.drift.frameworks import changes_of
 
 NOUNS = {"apps": "application", "pods": "pod", "groups": "group"}
 
@@ -52,7 +53,7 @@ def main():
     # type: () -> None
     config = read_input()
     running = read_marathon(FrameworkClient(Step(config)), any(each["kind"] == "groups" for each in config["definitions"]))
-    step = DefinitionStep(config)
+    step = ComparingStep(config)
 
     def compare(deployed):
         # type: (Json) -> List[str]

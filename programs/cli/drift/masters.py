@@ -4,12 +4,13 @@ import re
 from typing import Any, Callable, Dict, Iterator, List, NoReturn, Optional, Tuple
 
 from programs.api.aliases import Json
+from programs.api.comparison import NotCompared
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError
 from programs.api.quota import plan_quota
 from programs.api.reservation import Reservation, reserved_by
 from programs.api.role_weight import plan_weight
 from programs.api.step import read_input
-from programs.cli.drift.comparing import NotCompared, report_comparison, without_prefix
+from programs.cli.drift.comparing import report_comparison, without_prefix
 
 PLANS = {
     "weight": plan_weight,

@@ -5,9 +5,10 @@ from typing import Dict, Iterator, List, Tuple
 from programs.api.aliases import Hide, Json
 from programs.api.framework_client import FrameworkClient
 from programs.api.job_comparison import job_requests, schedules_of
+from programs.api.secret_env import ComparingStep
 from programs.api.step import Step, read_input
 from programs.cli.drift.comparing import MISSING, report_comparison
-from programs.cli.drift.frameworks import DefinitionStep, changes_of
+from programs.cli.drift.frameworks import changes_of
 
 
 def unmanaged_jobs(jobs, config):
@@ -26,7 +27,7 @@ def main():
     # type: () -> None
     config = read_input()
     jobs = {job["id"]: job for job in FrameworkClient(Step(config)).get("/v1/jobs?embed=schedules")}
-    step = DefinitionStep(config)
+    step = ComparingStep(config)
 
     def compare(deployed):
         # type: (Json) -> List[str]

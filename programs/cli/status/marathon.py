@@ -48,10 +48,5 @@ def marathon_status(client):
     }
 
 
-def main():
-    # type: () -> None
-    report(marathon_status(FrameworkClient(Step(read_input()))))
-
-
 if __name__ == "__main__":
-    main()
+    report(marathon_status(FrameworkClient(Step(read_input()))))

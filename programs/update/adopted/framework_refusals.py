@@ -1,11 +1,12 @@
 """Why Marathon or Metronome cannot restart with the stack's options, and which definitions the apply would deploy again."""
 
 import re
-from typing import Dict, Iterator, List, NoReturn, Tuple
+from typing import Dict, Iterator, List, Tuple
 
+from programs.api.comparison import NotCompared
 from programs.api.job_comparison import job_requests
 from programs.api.marathon_comparison import definition_changes
-from programs.api.secret_env import SecretStep, complete_definition
+from programs.api.secret_env import ComparingStep, complete_definition
 from programs.update.adopted.processes import Process, options_in, zk_url_refusals
 from programs.update.adopted.staged import Staged, assignments_in, text_in
 from programs.update.probes import Check, port_of
@@ -68,30 +69,16 @@ def framework_refusals(staged, process, check):
     return refusals
 
 
-class NotDeployable(Exception):
-    """The deployment of a definition would fail."""
-
-
-class InspectingStep(SecretStep):
-    def fail(self, text):
-        # type: (str) -> NoReturn
-        raise NotDeployable(text.split("\n")[0])
-
-    def log_once(self, text):
-        # type: (str) -> None
-        pass
-
-
 def definition_refusals(staged, ports):
     # type: (Staged, List[int]) -> Iterator[str]
     """Compares the definitions of the frameworks on these ports. Names only fields, because running values can contain passwords."""
     expected = staged.document("definitions.json")
     for config in [each for each in expected["definitions"] if port_of(each["endpoints"][0]) in ports]:
         files = staged.with_staged_files({key: config[key] for key in ("credentials", "certificate") if key in config})
-        step = InspectingStep(dict(config, seconds=60, comparison=expected["rules"][config["comparison"]], **files))
+        step = ComparingStep(dict(config, seconds=60, comparison=expected["rules"][config["comparison"]], **files))
         try:
             running = complete_definition(step)
-        except NotDeployable as error:
+        except NotCompared as error:
             yield "%s: %s" % (config["id"], error)
             # The others would wait just as long.
             if step.is_overdue():
