@@ -181,6 +181,11 @@ export class DefinitionWriter {
     return this.error(what, `requires ${name} ${versions}`, `remove it, or upgrade ${name}`, version);
   }
 
+  /** Returns the error for two properties that exclude each other, such as `cmd and args`. */
+  public conflict(properties: string): Error {
+    return this.error(properties, "exclude each other", "remove one of them");
+  }
+
   /** Returns an error about properties of the application or job: `<properties> of <subject> <problem>, got <value>; <fix>`. */
   public error(properties: string, problem: string, fix: string, got?: unknown): Error {
     return new ConfigurationError(this.path, { what: `${properties} of ${this.subject} ${problem}`, got, fix });

@@ -34,8 +34,6 @@ export interface MarathonCapabilities {
 export interface ApplicationModel {
   readonly id: string;
   readonly definition: JsonObject;
-  /** Fields that Marathon decides. Deployments do not compare them. */
-  readonly decided: readonly string[];
   readonly dependencies: readonly string[];
   readonly workload: Workload;
   /** The values of `secretEnv`. */
@@ -134,7 +132,6 @@ export function resolveApplication(
   return {
     id,
     definition: withUnknownFields({ id, ...definition }, options),
-    decided: CATALOGUE.decided(definition),
     dependencies,
     workload,
     secrets: Object.values(options.secretEnv ?? {}),
@@ -143,7 +140,7 @@ export function resolveApplication(
 
 function checkCommand(writer: DefinitionWriter, { cmd, args, container, gpus = 0 }: MarathonApplicationOptions): void {
   if (cmd !== undefined && args !== undefined) {
-    throw writer.error("cmd and args", "exclude each other", "remove one of them");
+    throw writer.conflict("cmd and args");
   }
   if (cmd === undefined && args === undefined && container?.docker === undefined) {
     throw writer.error("cmd", "is required without an image", "set cmd, args, or container.docker");

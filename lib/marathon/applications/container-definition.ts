@@ -196,10 +196,10 @@ function linuxFields(writer: DefinitionWriter, type: MarathonContainerType, linu
   }
   const { seccompProfileName, seccompUnconfined, ipcMode, shmSize } = linux;
   if (seccompProfileName !== undefined && seccompUnconfined === true) {
-    throw writer.error("seccompProfileName and seccompUnconfined", "exclude each other", "remove one of them");
+    throw writer.conflict("seccompProfileName and seccompUnconfined");
   }
   if (shmSize !== undefined && ipcMode === "SHARE_PARENT") {
-    throw writer.error("shmSize and the ipcMode SHARE_PARENT", "exclude each other", "remove one of them");
+    throw writer.conflict("shmSize and the ipcMode SHARE_PARENT");
   }
   const place = "container.linuxInfo";
   return writer.write(place, linux, {

@@ -69,7 +69,7 @@ export function healthCheckDefinition(writer: DefinitionWriter, ports: number, c
     throw writer.error("healthChecks.command", "is required for the protocol COMMAND", "set it to a command");
   }
   if (protocol !== COMMAND && port !== undefined && portIndex !== undefined) {
-    throw writer.error("port and portIndex in healthChecks", "exclude each other", "remove one of them");
+    throw writer.conflict("port and portIndex in healthChecks");
   }
   return writer.write("healthChecks[]", check, {
     protocol,

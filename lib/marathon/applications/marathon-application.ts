@@ -8,7 +8,6 @@ import { filePartsOf } from "../../workloads/file-properties";
 import { requireApi } from "../../workloads/framework-api";
 import { checkKind, readApplication } from "../files/application-file";
 import type { IMarathonService } from "../marathon-service";
-import { comparison } from "./application-catalogue";
 import { ADDRESS, resolveApplication } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
 import { firstUrl } from "./application-urls";
@@ -129,13 +128,7 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     this.findUrl = () => firstUrl(this, api, application.workload);
     api.contents.addApplication(path, application.id);
     api.contents.addDependencies(path, [application]);
-    const deployed = {
-      ...application,
-      kind: "apps" as const,
-      parts: [application],
-      comparison: comparison(api.version, api.servicePorts),
-      values: application.definition,
-    };
+    const deployed = { ...application, kind: "apps" as const, parts: [application], values: application.definition };
     this._deployed = deploy(
       this,
       api,

@@ -9,6 +9,8 @@ import { JsonObject } from "../../workloads/definition-catalogue";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import { MarathonApi } from "../marathon-api";
 import { IMarathonService } from "../marathon-service";
+import { POD_CATALOGUE } from "../pods/pod-catalogue";
+import { comparison } from "./application-catalogue";
 import { ApplicationModel } from "./application-model";
 import { addUrlsToOutput, urlsOf } from "./application-urls";
 import { definitionInput, DefinitionKind, NOUNS } from "./definition-input";
@@ -95,8 +97,6 @@ export interface DeploymentDefinition {
   readonly definition: JsonObject;
   /** The applications or the pod in it. */
   readonly parts: ReadonlyArray<Omit<ApplicationModel, "dependencies">>;
-  /** The rules that they are compared by. */
-  readonly comparison: JsonObject;
   /** IDs of applications and groups that are deployed first. */
   readonly dependencies: readonly string[];
   /** What a plan shows. */
@@ -111,7 +111,7 @@ export interface DeploymentDefinition {
 export function deploy(
   scope: Construct,
   api: MarathonApi,
-  { kind, id, definition, parts, comparison, values, dependencies }: DeploymentDefinition,
+  { kind, id, definition, parts, values, dependencies }: DeploymentDefinition,
   { marathon, timeout, rollback, autoscaled, force = false, dependsOn, removalPolicy }: MarathonFileOptions,
   after: readonly TerraformResource[] = [],
 ): TerraformResource {
@@ -119,6 +119,7 @@ export function deploy(
   const { path } = scope.node;
   const seconds = wholeSeconds(path, "timeout", timeout) ?? DEFAULT_SECONDS;
   const common = { kind, id, force };
+  const rules = kind === "pods" ? POD_CATALOGUE.comparison(version) : comparison(version, api.servicePorts);
   const scaled = parts.filter((part) => part.autoscaled ?? autoscaled).map((part) => part.id);
   // Traefik does not read pods.
   const addresses = () => Object.fromEntries(parts.map((part) => [part.id, kind === "pods" ? [] : urlsOf(api, part.workload)]));
@@ -143,7 +144,7 @@ export function deploy(
     input: () => ({
       ...common,
       path,
-      ...definitionInput(kind, definition, comparison, version),
+      ...definitionInput(kind, definition, rules, version),
       addresses: addresses(),
       ...(scaled.length > 0 && { autoscaled: scaled }),
       ...(rollback === true && { rollback }),

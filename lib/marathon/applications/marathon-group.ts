@@ -8,7 +8,6 @@ import { requireApi } from "../../workloads/framework-api";
 import { checkKind, readGroup } from "../files/application-file";
 import { checkApplicationsOfGroup } from "../files/group-file";
 import type { IMarathonService } from "../marathon-service";
-import { comparison } from "./application-catalogue";
 import { resolveGroup } from "./group-model";
 import { MarathonGroupedApplication, MarathonInnerGroup } from "./group-options";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "./marathon-deployment";
@@ -138,7 +137,6 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
       ...group,
       kind: "groups" as const,
       parts: applications,
-      comparison: comparison(api.version, api.servicePorts),
       values,
       dependencies: [...Object.values(group.dependencies), ...applications.map((each) => each.dependencies)].flat(),
     };

@@ -9,7 +9,6 @@ import { requireApi } from "../../workloads/framework-api";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "../applications/marathon-deployment";
 import { checkKind } from "../files/application-file";
 import { IMarathonService } from "../marathon-service";
-import { POD_CATALOGUE } from "./pod-catalogue";
 import { resolvePod } from "./pod-model";
 
 /** Properties of a pod. */
@@ -82,18 +81,6 @@ export class MarathonPod extends Construct {
     property.reportTo(this);
     this.podId = pod.id;
     api.contents.addApplication(path, pod.id);
-    deploy(
-      this,
-      api,
-      {
-        ...pod,
-        kind: "pods",
-        parts: [pod],
-        comparison: POD_CATALOGUE.comparison(api.version),
-        values: pod.definition,
-        dependencies: [],
-      },
-      props,
-    );
+    deploy(this, api, { ...pod, kind: "pods", parts: [pod], values: pod.definition }, props);
   }
 }

@@ -64,7 +64,7 @@ export function resolvePod(
     pod.environment = { ...pod.environment, ...writer.secretVariables(secretEnv, { environment }) };
   }
   const definition = withUnknownFields({ id, ...pod }, { [FROM_FILE]: { unknown } });
-  return { id, definition, decided: POD_CATALOGUE.decided(pod), dependencies: [], workload, secrets };
+  return { id, definition, dependencies: [], workload, secrets };
 }
 
 function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options, bridgeName, version }: MarathonApi): Workload {

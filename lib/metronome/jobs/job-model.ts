@@ -45,7 +45,7 @@ export function resolveJob(
   const { schedule } = options;
   const writer = new DefinitionWriter(path, `the job ${id}`, { name: "Metronome", version, catalogue: CATALOGUE });
   if (dependencies.length > 0 && schedule !== undefined) {
-    throw writer.error("dependencies and schedule", "exclude each other", "remove one of them");
+    throw writer.conflict("dependencies and schedule");
   }
   const fields = writer.write("", options, {
     dependencies: dependencies.length === 0 ? undefined : dependencies.map((one) => ({ id: one })),
@@ -84,10 +84,10 @@ function run(writer: DefinitionWriter, options: MetronomeJobOptions): JsonObject
 
 function checkCommand(writer: DefinitionWriter, { cmd, args, docker, ucr, gpus = 0 }: MetronomeJobOptions): void {
   if (docker !== undefined && ucr !== undefined) {
-    throw writer.error("docker and ucr", "exclude each other", "remove one of them");
+    throw writer.conflict("docker and ucr");
   }
   if (cmd !== undefined && args !== undefined) {
-    throw writer.error("cmd and args", "exclude each other", "remove one of them");
+    throw writer.conflict("cmd and args");
   }
   if (cmd === undefined && docker === undefined && ucr === undefined) {
     throw writer.error("cmd", "is required without an image", "set cmd, docker, or ucr");

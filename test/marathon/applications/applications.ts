@@ -1,4 +1,5 @@
 import { MachineAccess, MarathonApplication, MarathonApplicationProps } from "../../../lib";
+import { CATALOGUE } from "../../../lib/marathon/applications/application-catalogue";
 import { resolveApplication } from "../../../lib/marathon/applications/application-model";
 import { Ran, removalsOf, runScript, scriptOf } from "../../support/run-step";
 import { archive, withMarathon } from "../marathons";
@@ -63,7 +64,8 @@ export function stepOf(options: Options, version?: string, props?: object): stri
 
 /** The same step for other options, without a new stack. */
 export function stepFor(step: string, options: Options, version: string): string {
-  const { definition, decided } = resolveApplication("test", options, { version, features: FEATURES });
+  const { definition } = resolveApplication("test", options, { version, features: FEATURES });
+  const decided = CATALOGUE.decided(definition);
   const lines = step.trimEnd().split("\n");
   const input = { ...JSON.parse(lines[lines.length - 2]), id: options.id, definition, decided: { [options.id]: decided } };
   return [...lines.slice(0, -2), JSON.stringify(input), lines[lines.length - 1], ""].join("\n");
