@@ -4,7 +4,6 @@ import {
   libprocessVariables,
   masterUrlFor,
   mesosSecretFile,
-  secretFile,
   secretVariable,
   secretVariablesFile,
 } from "../frameworks/framework-role";
@@ -12,6 +11,7 @@ import { environmentAssignments } from "../machine/formats";
 import { MachineFragment } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { Secret } from "../machine/secret";
+import { secretFile } from "../machine/secret-files";
 import { isUnresolved } from "../machine/unresolved";
 import { certificateFiles } from "../mesos/security/certificate-fragments";
 import { checkUnique } from "../settings/check-value";

@@ -1,11 +1,10 @@
 import { frameworkUnit } from "../frameworks/framework-role";
 import { registrationOf } from "../frameworks/registration";
-import { systemdUnit } from "../machine/formats";
 import { HealthCheck, httpHealthCheck } from "../machine/health-check";
 import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { setupUnit } from "../machine/setup-unit";
+import { serviceDropIn, setupUnit } from "../machine/setup-unit";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { FORK_PROCESSES } from "../packages/java-launch";
 import { schedulerEnvironment, STATE_DIRECTORY } from "./scheduler-environment";
@@ -78,9 +77,9 @@ function configure(
 
 /** For a scheduler with the distribution's Java. Java 8 ignores the variable, and the user's `environment` overrides it. */
 function javaOptions({ service, packages = [] }: SchedulerModel): MachineFragment {
-  const content = systemdUnit({ Service: { Environment: `JDK_JAVA_OPTIONS=${FORK_PROCESSES}` } });
+  const dropIn = serviceDropIn(service, "java", { Service: { Environment: `JDK_JAVA_OPTIONS=${FORK_PROCESSES}` } });
   const hasJava = packages.some((name) => /openjdk|^default-(jre|jdk)/.test(name));
-  return hasJava ? { dropIns: [{ unit: `${service}.service`, name: "java.conf", content }] } : {};
+  return hasJava ? { dropIns: [dropIn] } : {};
 }
 
 /** Existing hosts have no mount unit that passes the state of a renamed framework to its new user. */

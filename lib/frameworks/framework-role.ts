@@ -4,6 +4,7 @@ import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/sandbox";
 import { Secret } from "../machine/secret";
+import { secretFile } from "../machine/secret-files";
 import { LibprocessTls, libprocessTlsVariables } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { masterUrlOrFile, splitAtPassword, ZkAuthentication, ZkConnection } from "../mesos/security/zk-authentication";
@@ -34,12 +35,6 @@ export function libprocessVariables(
     SASL_PATH: library?.saslPath,
   });
   return [...variables, ...libprocessTlsVariables(service, libprocessTls)];
-}
-
-/** Returns a file that only its owner can read, and that exists before a service starts. */
-export function secretFile(service: string, owner: string, path: string, content: Content | Secret): SecretFile {
-  const parts = "_reference" in content ? [{ secret: content._reference }] : content;
-  return { path, mode: "0400", owner, content: parts, before: [service] };
 }
 
 /** Returns the URL of the masters, or the file that holds it. */

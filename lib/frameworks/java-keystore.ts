@@ -1,8 +1,8 @@
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
+import { secretFile } from "../machine/secret-files";
 import { setupUnit } from "../machine/setup-unit";
 import { KeyAndCertificate } from "./framework-props";
-import { secretFile } from "./framework-role";
 
 export interface JavaKeystoreProps {
   readonly service: string;

@@ -1,3 +1,4 @@
+import { LONG_TEXT } from "../core/long-text";
 import { program } from "../core/program";
 import { dataVolumeUnit, mountCommand, volumeDevice } from "../machine/data-volume";
 import { shellQuote } from "../machine/formats";
@@ -17,9 +18,6 @@ import { ScriptMachine, ScriptOptions, scriptVariables, updateLibrary, upstartCo
 import { inputLines, inRestartOrder } from "./records";
 
 const PINNED_KEYS = program("installed/check-signer.sh", "installed/export-key.sh", "update/pinned-keys.sh");
-
-/** Shorter files save too little as a local of their own. */
-const LONG_FILE = 1000;
 
 /**
  * Renders a machine as a POSIX shell script that updates it while it runs, with the same files, packages, and services as the cloud-config.
@@ -45,7 +43,7 @@ export function renderScript(machine: MachineConfig, options: ScriptOptions = {}
 /** The parts of a machine's script that other machines can have too: the library's programs, and long files such as installed programs. */
 export function commonParts(machine: MachineConfig, { definitions = "" }: ScriptOptions): string[] {
   const programs = [...libraries(machine), ...upstartCommands(machine.operatingSystem), healthProgram()];
-  const files = machineFiles(machine).flatMap(({ content }) => (content.length < LONG_FILE ? [] : content));
+  const files = machineFiles(machine).flatMap(({ content }) => (content.length < LONG_TEXT ? [] : content));
   return [definitions, ...programs, ...files].map((text) => text.trimEnd());
 }
 

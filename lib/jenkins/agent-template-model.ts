@@ -56,11 +56,7 @@ export function resolveTemplates(
     });
   }
   // Jenkins would never use the second template of a label.
-  checkUnique(
-    path,
-    "labels of agentTemplates",
-    templates.map(({ label }) => label),
-  );
+  checkUnique(path, "labels of agentTemplates", templates, ({ label }) => label);
   return templates.map((template, index) => {
     const name = `agentTemplates[${index}]`;
     const resolved = resolveTemplate(path, name, plugin, template);

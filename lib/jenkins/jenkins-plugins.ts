@@ -59,11 +59,7 @@ export function isAtLeast(version: string, first: string): boolean {
 }
 
 export function resolvePlugins(path: string, plugins: readonly JenkinsPlugin[]): ResolvedPlugin[] {
-  checkUnique(
-    path,
-    "names of plugins",
-    plugins.map(({ name }) => name),
-  );
+  checkUnique(path, "names of plugins", plugins, ({ name }) => name);
   return plugins.map(({ name = "", version = "", sha256, url }, index) => {
     checkValue(path, { [`plugins[${index}].name`]: name }, NAME);
     checkValue(path, { [`plugins[${index}].version`]: version }, VERSION);

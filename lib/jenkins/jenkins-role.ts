@@ -1,8 +1,9 @@
-import { masterUrlFor, secretFile } from "../frameworks/framework-role";
+import { masterUrlFor } from "../frameworks/framework-role";
 import { httpHealthCheck } from "../machine/health-check";
 import { combineFragments, MachineFile, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { Secret } from "../machine/secret";
+import { secretFile } from "../machine/secret-files";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { launchOptions } from "../packages/java-launch";
 import { InstalledLibrary } from "../packages/native-java-library";

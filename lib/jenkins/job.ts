@@ -41,11 +41,7 @@ export function checkJobs(path: string, jobs: readonly JenkinsJob[], labels: rea
       });
     }
   }
-  checkUnique(
-    path,
-    "lower-case names of jobs",
-    jobs.map(({ name }) => name.toLowerCase()),
-  );
+  checkUnique(path, "lower-case names of jobs", jobs, ({ name }) => name.toLowerCase());
 }
 
 /** Returns a job in the form that Jenkins stores. */

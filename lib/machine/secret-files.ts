@@ -5,7 +5,7 @@ import { MachineConfig } from "./merge";
 import { pythonFile } from "./python-file";
 import { escapeReferences } from "./reference-escapes";
 import { sandbox } from "./sandbox";
-import { SecretReference } from "./secret";
+import { Secret, SecretReference } from "./secret";
 import { requiresDropIn } from "./setup-unit";
 
 export const SECRETS_UNIT = "secrets.service";
@@ -21,6 +21,17 @@ export const SECRETS_ERROR_PATTERN = "^write-secrets: ";
 
 type MachineWithSecrets = Pick<MachineConfig, "operatingSystem" | "secretFiles" | "volumes">;
 type RenderedSecrets = Required<Pick<MachineFragment, "files" | "units" | "dropIns">>;
+
+/** Returns a file that only its owner can read, and that exists before the services start. */
+export function secretFile(
+  services: string | readonly string[],
+  owner: string,
+  path: string,
+  content: SecretFile["content"] | Secret,
+): SecretFile {
+  const parts = "_reference" in content ? [{ secret: content._reference }] : content;
+  return { path, mode: "0400", owner, content: parts, before: [services].flat() };
+}
 
 /**
  * A unit that writes all secret files at every boot, and drop-ins that make services require it. The description is in a file, because all

@@ -2,7 +2,6 @@ import {
   libprocessVariables,
   masterUrlFor,
   mesosSecretFile,
-  secretFile,
   secretVariable,
   stateUrl,
   stateUrlVariable,
@@ -13,6 +12,7 @@ import { FrameworkSoftware, statefulFragment } from "../frameworks/stateful-role
 import { environmentAssignments } from "../machine/formats";
 import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
+import { secretFile } from "../machine/secret-files";
 import { InstalledMarathon } from "../packages/marathon-packages";
 import { marathonLog } from "./marathon-log";
 import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";

@@ -1,12 +1,10 @@
+import { LONG_TEXT } from "../core/long-text";
 import { hasToken } from "../core/tokens";
 import { asciiJson } from "../machine/formats";
 import { OperatingSystem } from "../machine/operating-system";
 import { referencesInJson } from "../terraform/template";
 import { ProgramCall, scriptFor } from "./program-call";
 import { RemoteScript } from "./remote-script";
-
-/** Length of the JSON from which a field of the input is worth sharing, such as the rules that all applications are compared by. */
-const LONG_FIELD = 1000;
 
 /** The script of a step that runs a program. References in its input stay text. */
 export function stepScriptFor(call: ProgramCall, operatingSystem: OperatingSystem): RemoteScript {
@@ -15,7 +13,7 @@ export function stepScriptFor(call: ProgramCall, operatingSystem: OperatingSyste
   const text = referencesInJson(scriptFor({ ...call, input: () => input }, operatingSystem));
   return {
     text,
-    shared: [call.program.trimEnd(), ...fieldsText(call.common), ...fields.filter(({ length }) => length >= LONG_FIELD)],
+    shared: [call.program.trimEnd(), ...fieldsText(call.common), ...fields.filter(({ length }) => length >= LONG_TEXT)],
     canGrow: call.canGrow === true && hasToken(text),
   };
 }

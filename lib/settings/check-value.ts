@@ -34,8 +34,9 @@ export function checkValue(path: string, properties: Readonly<Record<string, unk
   }
 }
 
-/** Throws an error if a value occurs twice in a list. */
-export function checkUnique(path: string, property: string, values: readonly unknown[]): void {
+/** Throws an error if an item occurs twice in a list, or with `keyOf`, if two items have the same key. */
+export function checkUnique<Item>(path: string, property: string, items: readonly Item[], keyOf?: (item: Item) => unknown): void {
+  const values: readonly unknown[] = keyOf === undefined ? items : items.map(keyOf);
   const duplicate = values.find((value, index) => values.indexOf(value) < index);
   if (duplicate !== undefined) {
     throw new ConfigurationError(path, {

@@ -1,7 +1,8 @@
 import { ConfigurationError, unresolvedMap } from "../core/errors";
 import { isMapToken } from "../core/tokens";
-import { environmentAssignments, systemdUnit } from "../machine/formats";
+import { environmentAssignments } from "../machine/formats";
 import { MachineFragment } from "../machine/machine-fragment";
+import { serviceDropIn } from "../machine/setup-unit";
 import { checkValue, ValueType } from "./check-value";
 import { FlagNames, isNamed } from "./find-flag";
 import { NamedFlag } from "./flag-entry";
@@ -111,9 +112,8 @@ export function processFragment(service: string, { environment, limits }: Proces
     ...(environment === undefined ? [] : [["EnvironmentFile", file]]),
     ...Object.entries(limits).map(([name, value]) => [`Limit${name.toUpperCase()}`, value === -1 ? "infinity" : value]),
   ];
-  const content = systemdUnit({ Service: Object.fromEntries(settings) });
   return {
     files: environment === undefined ? [] : [{ path: file, content: environment }],
-    dropIns: settings.length === 0 ? [] : [{ unit: `${service}.service`, name: "process.conf", content }],
+    dropIns: settings.length === 0 ? [] : [serviceDropIn(service, "process", { Service: Object.fromEntries(settings) })],
   };
 }

@@ -11,8 +11,7 @@ interface Local {
   readonly reference: string;
 }
 
-/** Shorter texts save too little as a local of their own. */
-export const LONG_TEXT = 1000;
+export { LONG_TEXT } from "../core/long-text";
 
 /** The locals of each stack, by their text. */
 const locals = new WeakMap<TerraformStack, Map<string, Local>>();

@@ -3,11 +3,12 @@ import { JsonMap, stringify } from "@iarna/toml";
 import { GENERATED, systemdArgument, systemdUnit } from "../machine/formats";
 import { HealthCheck, httpHealthCheck } from "../machine/health-check";
 import { documentWithSecrets } from "../machine/json-secrets";
-import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
+import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/sandbox";
 import { Secret } from "../machine/secret";
+import { secretFile } from "../machine/secret-files";
 import { processFragment } from "../settings/pass-through";
 import { CA_FILE, TEMPLATE_FILE } from "./marathon-options";
 import { PublicModel } from "./public-model";
@@ -102,29 +103,22 @@ function daemon(
 function tomlFile(service: string, path: string, document: Section): MachineFragment {
   const toml = documentWithSecrets(document, (plain) => `# ${GENERATED}\n${stringify(plain as JsonMap)}`);
   return toml.some((piece) => typeof piece !== "string")
-    ? { secretFiles: [secretFile(path, toml, [service])] }
+    ? { secretFiles: [secretFile(service, USER, path, toml)] }
     : { files: [{ path, content: toml.join("") }] };
 }
 
 function authorityFile(ca: string | Secret, services: readonly string[]): MachineFragment {
   return typeof ca === "string"
     ? { files: [{ path: CA_FILE, content: ca }] }
-    : { secretFiles: [secretFile(CA_FILE, [{ secret: ca._reference }], services)] };
+    : { secretFiles: [secretFile(services, USER, CA_FILE, ca)] };
 }
 
 function httpsFragment({ certificate, port, privateKey }: NonNullable<TraefikModel["https"]>): MachineFragment {
   return {
     directories: [{ path: `${DIRECTORY}/tls`, mode: "0750", owner: USER }],
-    secretFiles: [
-      secretFile(CERTIFICATE, [{ secret: certificate._reference }]),
-      secretFile(PRIVATE_KEY, [{ secret: privateKey._reference }]),
-    ],
+    secretFiles: [secretFile(SERVICE, USER, CERTIFICATE, certificate), secretFile(SERVICE, USER, PRIVATE_KEY, privateKey)],
     ports: [{ port, what: "Traefik https" }],
   };
-}
-
-function secretFile(path: string, content: SecretFile["content"], before: readonly string[] = [SERVICE]): SecretFile {
-  return { path, mode: "0400", owner: USER, content, before };
 }
 
 function unit(

@@ -2,6 +2,7 @@ import lt from "semver/functions/lt";
 import { ConfigurationError } from "../core/errors";
 import { SecretFile } from "../machine/machine-fragment";
 import { checkSecret, Secret } from "../machine/secret";
+import { secretFile } from "../machine/secret-files";
 import { CONFIGURATION_DIRECTORY } from "../packages/zookeeper-packages";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
@@ -91,17 +92,11 @@ export function quorumAuthenticationSettings(
 export function jaasFile({ username, password }: Required<QuorumAuthentication>, owner: string): SecretFile {
   const module = "org.apache.zookeeper.server.auth.DigestLoginModule required";
   const secret = { secret: password._reference, escape: "jaas" as const };
-  return {
-    path: JAAS_FILE,
-    mode: "0400",
-    owner,
-    content: [
-      `QuorumServer {\n  ${module}\n  user_${username}="`,
-      secret,
-      `";\n};\nQuorumLearner {\n  ${module}\n  username="${username}"\n  password="`,
-      secret,
-      '";\n};\n',
-    ],
-    before: ["zookeeper"],
-  };
+  return secretFile("zookeeper", owner, JAAS_FILE, [
+    `QuorumServer {\n  ${module}\n  user_${username}="`,
+    secret,
+    `";\n};\nQuorumLearner {\n  ${module}\n  username="${username}"\n  password="`,
+    secret,
+    '";\n};\n',
+  ]);
 }

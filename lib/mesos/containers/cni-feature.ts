@@ -68,11 +68,7 @@ const RESERVED: Readonly<Record<string, string>> = {
 
 /** @param taken who uses each CIDR block */
 function checkNetworks(path: string, networks: readonly CniNetwork[], taken: Readonly<Record<string, string>>): void {
-  checkUnique(
-    path,
-    "names of cniNetworks",
-    networks.map(({ name }) => name),
-  );
+  checkUnique(path, "names of cniNetworks", networks, ({ name }) => name);
   checkUnique(
     path,
     "bridges of cniNetworks",

@@ -2,6 +2,7 @@ import { ConfigurationError, flagOfProperty } from "../../core/errors";
 import { Base64Text, MachineFragment, SecretFile } from "../../machine/machine-fragment";
 import { jsonText } from "../../machine/reference-escapes";
 import { Secret } from "../../machine/secret";
+import { secretFile } from "../../machine/secret-files";
 import { serviceDropIn } from "../../machine/setup-unit";
 import { checkUnique, checkValue, conflicts } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
@@ -48,7 +49,7 @@ export function dockerRegistriesFeature(
   const file: MachineFragment =
     dockerRegistries === undefined
       ? { files: withDocker ? [{ path: FILE, content: content.join("") }] : [] }
-      : { secretFiles: [{ path: FILE, mode: "0400", owner: "root", content, before: [service] }] };
+      : { secretFiles: [secretFile(service, "root", FILE, content)] };
   const dropIn = serviceDropIn(service, "docker-registries", { Service: { Environment: `DOCKER_CONFIG=${DIRECTORY}` } });
   const hasFlag = withMesos && dockerRegistries !== undefined;
   return {
@@ -85,11 +86,7 @@ function checkRegistries(path: string, registries: readonly DockerRegistryCreden
       throw conflicts(path, `${registry} in dockerRegistries`, "ecrRepositories");
     }
   });
-  checkUnique(
-    path,
-    "registries in dockerRegistries",
-    registries.map(({ registry }) => registry),
-  );
+  checkUnique(path, "registries in dockerRegistries", registries, ({ registry }) => registry);
 }
 
 /** Docker ignores credentials under the other names of Docker Hub. */

@@ -71,11 +71,7 @@ function parametersOf(source: FileSource, name: string, json: unknown): Record<s
     }
     return [key, String(value)];
   });
-  checkUnique(
-    source.path,
-    `the keys of ${name}`,
-    pairs.map(([key]) => key),
-  );
+  checkUnique(source.path, `the keys of ${name}`, pairs, ([key]) => key);
   return Object.fromEntries(pairs);
 }
 

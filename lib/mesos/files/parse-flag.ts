@@ -67,10 +67,6 @@ function parseAmount(path: string, name: string, text: string, units: Readonly<R
 
 function parseAttributes(path: string, text: string): Record<string, string> {
   const pairs = splitList(text, /[;\n]/).map((item) => item.split(/\s*:\s*(.*)/));
-  checkUnique(
-    path,
-    "names of attributes",
-    pairs.map(([name]) => name),
-  );
+  checkUnique(path, "names of attributes", pairs, ([name]) => name);
   return Object.fromEntries(pairs.map(([name, value = ""]) => [name, value]));
 }

@@ -38,11 +38,7 @@ export function checkMasterFlags(given: FlagSet): void {
   }
   checkRoles(path, flags, mesosVersion(build));
   const limits: { principal: string }[] = flags.rateLimits?.limits ?? [];
-  checkUnique(
-    path,
-    "each principal of flags.rateLimits",
-    limits.map(({ principal }) => principal),
-  );
+  checkUnique(path, "each principal of flags.rateLimits", limits, ({ principal }) => principal);
 }
 
 function checkRoles(path: string, { roles, weights = [] }: MesosMasterFlags, version: string): void {

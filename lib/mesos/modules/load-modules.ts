@@ -22,11 +22,7 @@ export function addModulesFlag<Flags>(
     return features;
   }
   // Mesos supports only one set of parameters for each module.
-  checkUnique(
-    path,
-    "names of loaded modules",
-    modules.map(({ name }) => name),
-  );
+  checkUnique(path, "names of loaded modules", modules, ({ name }) => name);
   return [
     ...features,
     {

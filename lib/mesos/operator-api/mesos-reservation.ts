@@ -133,11 +133,7 @@ export class MesosReservation extends Construct {
       checkValue(path, { [`volumes[${i}].containerPath`]: containerPath ?? null }, DIRECTORY_NAME);
       checkValue(path, { [`volumes[${i}].size`]: size }, VOLUME_SIZE);
     });
-    checkUnique(
-      path,
-      "IDs of volumes",
-      volumes.map((volume) => volume.id),
-    );
+    checkUnique(path, "IDs of volumes", volumes, (volume) => volume.id);
     const disks = volumes.map(({ size }) => MesosResource.disk(size)._resource);
     this.warnAboutResources(masters, agent, [...resources, ...disks]);
     masters._pools.reservations.push({ agent, role, resources, volumes: disks });

@@ -65,11 +65,7 @@ export function checkResources(path: string, resources: readonly Resource[], mes
   }
   // Mesos would silently add up amounts. A resource without a role usually has the role *.
   const plain = resources.filter(({ source }) => source === undefined);
-  checkUnique(
-    path,
-    "the resources of each role",
-    plain.map((resource) => label({ ...resource, role: resource.role ?? "*" })),
-  );
+  checkUnique(path, "the resources of each role", plain, (resource) => label({ ...resource, role: resource.role ?? "*" }));
   checkUnique(
     path,
     "the root of each disk",

@@ -1,6 +1,7 @@
 import { jsonWithSecrets } from "../../machine/json-secrets";
 import { MachineFragment, SecretFile } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
+import { secretFile } from "../../machine/secret-files";
 import { setupUnit } from "../../machine/setup-unit";
 import { AgentFeature, FeatureContext, MasterFeature } from "../daemon/daemon-feature";
 import { MesosMasterFlags } from "../flags/master-flags";
@@ -28,7 +29,8 @@ export function masterAuthenticationFeature(
 ): MasterFeature | undefined {
   const { frameworks, agents, http, isOn, operator, agentLogin } = authentication;
   const forAgents = agentLogin === undefined ? {} : { agents: agentLogin };
-  const operatorFile = operator === undefined ? [] : [secretFile(OPERATOR_FILE, { ...operator, ...forAgents }, service, "0600")];
+  const operatorFile =
+    operator === undefined ? [] : [{ ...credentialFile(OPERATOR_FILE, { ...operator, ...forAgents }, service), mode: "0600" }];
   if (!isOn && given.credentials !== undefined) {
     return operator === undefined
       ? undefined
@@ -50,7 +52,7 @@ export function masterAuthenticationFeature(
       const flag = { path: `/etc/${service}/credentials`, content: `${CREDENTIALS}\n` };
       return credentials.length === 0
         ? {}
-        : { files: isOn ? [] : [flag], secretFiles: [secretFile(CREDENTIALS, { credentials }, service), ...operatorFile] };
+        : { files: isOn ? [] : [flag], secretFiles: [credentialFile(CREDENTIALS, { credentials }, service), ...operatorFile] };
     },
   };
 }
@@ -76,15 +78,15 @@ export function agentAuthenticationFeature(
     configure: () => ({
       ...(tokens ? executorKey(os, service) : {}),
       secretFiles: [
-        ...(agents === undefined ? [] : [secretFile(CREDENTIAL, agents, service)]),
-        ...(http === undefined ? [] : [secretFile(HTTP_CREDENTIALS, { credentials: http }, service)]),
+        ...(agents === undefined ? [] : [credentialFile(CREDENTIAL, agents, service)]),
+        ...(http === undefined ? [] : [credentialFile(HTTP_CREDENTIALS, { credentials: http }, service)]),
       ],
     }),
   };
 }
 
-function secretFile(path: string, document: object, service: string, mode = "0400"): SecretFile {
-  return { path, mode, owner: "root", content: jsonWithSecrets(document), before: [service] };
+function credentialFile(path: string, document: object, service: string): SecretFile {
+  return secretFile(service, "root", path, jsonWithSecrets(document));
 }
 
 /** Creates the key for executor tokens once. After an agent restarts, it must accept the tokens of running executors. */
