@@ -1,3 +1,13 @@
+import {
+  MachineAccess,
+  MachineImage,
+  MarathonService,
+  MesosAgentPool,
+  MesosMasters,
+  NodeGroup,
+  ZooKeeperEnsemble,
+} from "../../lib";
+import { newNetwork } from "../support/cluster";
 import { Command } from "commander";
 import { Cluster } from "../../lib/cli/cluster/cluster";
 import { ClusterHealth } from "../../lib/cli/health/cluster-health";
@@ -60,12 +70,23 @@ describe("an application", () => {
   test("holds back the next run too, until it has recovered", async () => {
     const counts = shrinking({ healthy: 29, wanted: 30 });
     await replace(...WORKERS);
-    expect(await replace(...WORKERS)).toMatch(/^exit 1\n[^]*19 of 30 instances are healthy, and 29 were before/);
+    expect(await replace(...WORKERS)).toMatch(
+      /^exit 1\n[^]*19 of 30 instances are healthy, and 29 were before; .* delete \S+unfinished-replacements.json/,
+    );
     expect(cluster.events).toEqual(ALL_ENDED.slice(0, 1));
     counts.healthy = 29;
     cluster.onEvent = () => undefined;
     expect(await replace(...WORKERS)).toMatch(/^exit 0/);
     expect(cluster.events).toEqual(ALL_ENDED);
+  });
+
+  test("does not hold back the replacement of the new machine on which its tasks fail", async () => {
+    const counts = shrinking({ healthy: 30, wanted: 30 });
+    expect(await replace(WORKERS[0])).toMatch(/^exit 1/);
+    const [{ hostname }] = cluster.group.members.slice(-1);
+    cluster.onEvent = () => void (counts.healthy = 30);
+    expect(await replace(hostname)).toMatch(/^exit 0/);
+    expect(cluster.events).toContain(`terminate ${hostname}`);
   });
 
   test.each([
@@ -126,19 +147,58 @@ test("a machine with an old problem must not get a new one", async () => {
   expect(cluster.events).not.toContain("drain agents-0002");
 });
 
-test("an action can leave its agent drained", async () => {
-  const action = {
-    state: "drained",
-    impactOn: () => ({ endsTasks: "maintenance", staysDrained: true }),
-    run: async () => undefined,
-  };
-  const drainLast = async (summary: FailureSummary) => {
-    const health = await ClusterHealth.of(await Cluster.find({ output: DEFAULT_OUTPUT }, []));
-    const guard = await Guard.start(health, summary);
-    await guard.step(health.cluster.machines.slice(-1), action);
-    await guard.finish();
-  };
-  COMMANDS.push(() => new Command("drain-last").action(() => FailureSummary.keep(drainLast)));
-  expect(await cluster.run("drain-last")).toMatchObject({ status: 0 });
-  expect(cluster.events).toEqual(["drain agents-0004"]);
+test("while Marathon is down, only an agent that is not registered can be replaced", async () => {
+  cluster.machines.forEach(({ broken }) => broken.add("marathon"));
+  expect(await replace("agents-0001")).toMatch(
+    /^exit 1\n[^]*marathon does not answer.*, or lose the tasks with .* apply -replace/,
+  );
+  cluster.machine("agents-0001").broken.add("mesos-agent");
+  await replace("agents-0001");
+  expect(cluster.events).toContain("replace agents-0001");
+});
+
+describe("on machines that voters share with agents", () => {
+  beforeAll(() =>
+    cluster.deploy((stack) => {
+      const options = { size: 3, access: MachineAccess.ssh(), image: MachineImage.ami("ami-1") };
+      const nodes = new NodeGroup(stack, "Node", { network: newNetwork(stack), ...options });
+      const masters = new MesosMasters(stack, "Masters", {
+        nodes,
+        zooKeeper: new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes }),
+      });
+      new MarathonService(stack, "Marathon", { masters });
+      new MesosAgentPool(stack, "Agents", { masters, nodes });
+    }),
+  );
+  beforeEach(() => void (cluster.onPause = () => undefined));
+
+  test("a voter that fails during the drain ends the step, which reactivates its agent", async () => {
+    cluster.onEvent = (event) => void (event.startsWith("drain") && cluster.machine("node-3").broken.add("zookeeper"));
+    expect(await replace("node-2")).toMatch(/^exit 1\n[^]*would cost the quorum/);
+    expect(cluster.events).toEqual(["drain node-2", "undrain node-2"]);
+  });
+
+  test("one lost answer after the repair of an unhealthy machine only delays the reactivation", async () => {
+    const { broken } = cluster.machine("node-2");
+    let answersToLose = 0;
+    broken.add("marathon");
+    cluster.losesAnswer = (of) => of === "masters" && answersToLose-- > 0;
+    const action = {
+      state: "repaired",
+      impactOn: () => ({ restarts: ["docker", "marathon"], endsTasks: "Docker restarts" }),
+      run: async () => {
+        broken.clear();
+        answersToLose = 1;
+      },
+    };
+    const repair = async (summary: FailureSummary) => {
+      const health = await ClusterHealth.of(await Cluster.find({ output: DEFAULT_OUTPUT }, []), { checkpoints: true });
+      const guard = await Guard.start(health, summary);
+      await guard.step([health.cluster.machines[1]], action);
+      await guard.finish();
+    };
+    COMMANDS.push(() => new Command("repair").action(() => FailureSummary.keep(repair)));
+    expect(await cluster.run("repair")).toMatchObject({ status: 0 });
+    expect(cluster.events).toContain("undrain node-2");
+  });
 });

@@ -37,13 +37,12 @@ export class Drains {
     batch: Batch,
     impactOn: (machine: ClusterMachine) => Impact,
   ): Promise<void> {
-    const returning = agents.filter((agent) => impactOn(agent).staysDrained !== true);
     // The mark would end with the instance.
     await this.mark(
-      returning.filter((agent) => impactOn(agent).replaced === undefined),
+      agents.filter((agent) => impactOn(agent).replaced === undefined),
       true,
     );
-    returning.forEach((agent) => this.summary.drained.add(agent));
+    agents.forEach((agent) => this.summary.drained.add(agent));
     for (const reason of new Set(agents.map((agent) => impactOn(agent).endsTasks))) {
       await changeAgents(
         "drain",

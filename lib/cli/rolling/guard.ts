@@ -29,7 +29,10 @@ export interface Action extends Outcome {
   readonly run: (before: ClusterHealth, drained: Batch) => Promise<void>;
 }
 
-/** Every command that stops a service or a machine does so through `step()`. */
+/**
+ * Commands stop services and machines through `step()`. The exceptions are outages that the user confirms, which are `interrupt()` and `restore`,
+ * and the renewal of a whole pool, which Terraform's step guards.
+ */
 export class Guard {
   /** @param confirmed the cluster as the user's plan showed it. The drains of that plan happen, whatever the masters say later */
   public static async start(confirmed: ClusterHealth, summary: FailureSummary): Promise<Guard> {
@@ -50,7 +53,9 @@ export class Guard {
   /** Takes over the agents that an earlier run can have drained. It has left a mark on their machines, or in its own records. */
   public takeOver(machines: Batch, { areMarked }: { areMarked: boolean }): void {
     this.drains.note(this.health, machines);
-    machines.filter(() => areMarked).forEach((machine) => this.drains.marked.add(machine));
+    if (areMarked) {
+      machines.forEach((machine) => this.drains.marked.add(machine));
+    }
   }
 
   /** The batches, with the progress in words. Each is chosen after the previous step, because leaders change and machines fail. */
@@ -74,20 +79,16 @@ export class Guard {
     const agents = batch.filter((machine) => this.mustDrain(before, machine, impactOn(machine)));
     await this.drains.drain(before, agents, batch, impactOn);
     const drained = batch.filter((machine) => agents.includes(machine) || this.drains.marked.has(machine));
-    // A voter can have failed during the drain.
-    await action.run(agents.length > 0 ? await this.waitUntilSafe(batch, action) : before, drained);
+    await action.run(agents.length > 0 ? await this.checkAfterDrain(batch, agents, action) : before, drained);
 
-    const staying = batch.filter((machine) => impactOn(machine).staysDrained === true);
     const replaced = batch.filter((machine) => impactOn(machine).replaced !== undefined && !(machine instanceof PoolMember));
-    const returning = batch.filter(
-      (machine) =>
-        replaced.includes(machine) || (drained.includes(machine) && !staying.includes(machine) && before.mayRun(machine)),
-    );
+    const changed = batch.filter((machine) => impactOn(machine).replaced !== undefined || before.mayRun(machine));
+    const returning = changed.filter((machine) => replaced.includes(machine) || drained.includes(machine));
     // A restart need not cure the problems that a machine had before.
     const starting = returning.filter((machine) => replaced.includes(machine) || isUp(before, machine));
     await this.bringBack(returning, starting, action);
-    this.summary.note(batch, action.state);
-    this.health = await waitForCluster(before, batch, staying);
+    this.summary.note(changed, action.state);
+    this.health = await waitForCluster(before, batch);
   }
 
   /** Runs an action without checks and drains, for an outage that the user has confirmed. Then it waits like `step()`. */
@@ -144,6 +145,16 @@ export class Guard {
     return this.health;
   }
 
+  /** A voter can have failed during the drain. If the step then gives up, its agents return to work. */
+  private async checkAfterDrain(batch: Batch, agents: Batch, action: Action): Promise<ClusterHealth> {
+    try {
+      return await this.waitUntilSafe(batch, action);
+    } catch (error) {
+      await this.revert(agents, []).catch(({ message }: Error) => printError(message));
+      throw error;
+    }
+  }
+
   /** The confirmed drains, and those that have become necessary since. */
   private mustDrain(before: ClusterHealth, machine: ClusterMachine, impact: Impact): boolean {
     const isMarked = this.drains.marked.has(machine);
@@ -161,7 +172,7 @@ export class Guard {
       return;
     }
     this.summary.note(starting, `${state}, but not healthy yet`);
-    const health = await waitForMachines(this.health, starting).catch((error) => {
+    const health = await waitForMachines(this.health, starting, agents).catch((error) => {
       onUnhealthy?.();
       throw error;
     });

@@ -12,8 +12,6 @@ export interface Impact {
   readonly endsTasks?: string;
   /** Set if the machine gets a new instance. It has the names of the data volumes that are replaced too. */
   readonly replaced?: { readonly volumes: readonly string[] };
-  /** Whether its agent stays drained afterwards. */
-  readonly staysDrained?: boolean;
 }
 
 export function replacement(volumes: readonly string[] = []): Impact {

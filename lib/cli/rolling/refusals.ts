@@ -30,13 +30,16 @@ export function refusalOf(
   const agents = batch.filter(
     (machine) => health.mayRun(machine) && disturbsAgent(machine, impactOn(machine)) && !repairsMasters(machine),
   );
-  const ending = agents.filter((machine) => [confirmed, health].some((each) => canEndTasks(each, machine, impactOn(machine))));
+  // The masters have given up the tasks of an agent that is not registered.
+  const ending = agents
+    .filter((machine) => health.agentState(machine) !== "not registered")
+    .filter((machine) => [confirmed, health].some((each) => canEndTasks(each, machine, impactOn(machine))));
   // Voters change one at a time.
   const [first] = batch;
   return (
     forQuorums(health, first, impactOn(first), earlier) ??
     forMasters(health, agents, impactOn(first), earlier) ??
-    forMarathons(health, ending, earlier) ??
+    forMarathons(health, ending, impactOn(first), earlier) ??
     forGroup(health, first)
   );
 }
@@ -98,17 +101,25 @@ function forMasters(health: ClusterHealth, agents: Batch, { replaced }: Impact, 
 }
 
 /** Without Marathon's answer, the step could not tell when its applications have recovered. */
-function forMarathons(health: ClusterHealth, agents: Batch, earlier: Batch): Failure | undefined {
+function forMarathons(health: ClusterHealth, agents: Batch, { replaced }: Impact, earlier: Batch): Failure | undefined {
   const masters = agents.length === 0 ? undefined : health.mastersOf(agents[0].nodes);
   for (const { nodes, from, report, marathon } of masters === undefined ? [] : health.marathons) {
-    const isBeingRepaired = from === undefined && [...earlier, ...agents].some((machine) => machine.nodes === nodes);
+    // A machine that does not answer may run a healthy Marathon, so only its replacement counts as a repair.
+    const repairs = (machine: ClusterMachine) =>
+      machine.nodes === nodes &&
+      machine.checks.some(({ service }) => service === marathon.service) &&
+      (replaced !== undefined || !(health.reportOf(machine) instanceof NoAnswer));
+    const isBeingRepaired =
+      from === undefined &&
+      ([...earlier, ...agents].some(repairs) || earlier.some((machine) => machine.nodes === masters?.nodes));
     if (
       report instanceof NoAnswer &&
       marathon.masters === masters?.nodes.path &&
       nodes.access !== undefined &&
       !isBeingRepaired
     ) {
-      return unprotected(health, agents, `${marathon.service} does not answer: ${report.error.message}`);
+      const isFixed = replaced !== undefined && !(agents[0] instanceof PoolMember);
+      return unprotected(health, agents, `${marathon.service} does not answer: ${report.error.message}`, isFixed);
     }
   }
   return undefined;
@@ -121,10 +132,11 @@ function forGroup(health: ClusterHealth, machine: ClusterMachine): Failure | und
     : undefined;
 }
 
-function unprotected({ cluster }: ClusterHealth, agents: Batch, reason: string): Failure {
+function unprotected({ cluster }: ClusterHealth, agents: Batch, reason: string, offersTerraform = false): Failure {
+  const alternative = offersTerraform ? `, or lose the tasks with ${byTerraform(agents[0])}` : "";
   return new Failure(
     `cannot protect the tasks on ${namesOf(agents)}, because ${reason}`,
-    `repair the cluster with the help of ${cluster.command("status")}, and run this command again`,
+    `repair the cluster with the help of ${cluster.command("status")}, and run this command again${alternative}`,
   );
 }
 

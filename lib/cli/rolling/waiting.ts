@@ -1,3 +1,4 @@
+import { Batch } from "./order";
 import { setTimeout } from "node:timers/promises";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { Failure } from "../failure";
@@ -24,11 +25,16 @@ export function lacksMembers({ quorums }: ClusterHealth): boolean {
   return quorums.some(({ members, needed }) => [...members.values()].filter((state) => state !== "down").length < needed);
 }
 
-/** Waits until the services of new machines are healthy, and their agents have registered. */
-export function waitForMachines(before: ClusterHealth, batch: readonly ClusterMachine[]): Promise<ClusterHealth> {
+/**
+ * Waits until the services of new machines are healthy, and their agents have registered.
+ *
+ * @param agents further machines whose agents the masters must report on, so that they can be reactivated
+ */
+export function waitForMachines(before: ClusterHealth, starting: Batch, agents: Batch = []): Promise<ClusterHealth> {
   const status = () => before.cluster.command("status");
-  return waitFor(before, batch, (health) =>
-    batch.flatMap((machine) => {
+  const all = [...new Set([...starting, ...agents])];
+  return waitFor(before, all, (health) =>
+    all.flatMap((machine) => {
       const own = health.quorums.filter(({ members }) => members.has(machine));
       if (
         lacksMembers(health) &&
@@ -40,23 +46,15 @@ export function waitForMachines(before: ClusterHealth, batch: readonly ClusterMa
       }
       const isHidden = before.agentState(machine) !== "unknown" && health.agentState(machine) === "unknown";
       return [
-        ...machineProblems(health, machine, { allowsDrained: true }),
+        ...(starting.includes(machine) ? machineProblems(health, machine, { allowsDrained: true }) : []),
         ...(isHidden ? [failed(machine, "the masters do not answer", status)] : []),
       ];
     }),
   );
 }
 
-/**
- * Waits until everything that was healthy before a step is healthy again: other machines, agents, and the instances of applications.
- *
- * @param drained agents that are meant to stay drained
- */
-export function waitForCluster(
-  before: ClusterHealth,
-  batch: readonly ClusterMachine[],
-  drained: readonly ClusterMachine[] = [],
-): Promise<ClusterHealth> {
+/** Waits until everything that was healthy before a step is healthy again: other machines, agents, and the instances of applications. */
+export function waitForCluster(before: ClusterHealth, batch: Batch): Promise<ClusterHealth> {
   const known = new Set(healthProblems(before).map(({ subject }) => subject));
   const counts = instanceCounts(before);
   const isNew = (health: ClusterHealth, subject: Problem["subject"]) => {
@@ -64,7 +62,7 @@ export function waitForCluster(
       return !known.has(subject);
     }
     // Masters that answer again also report the agents that were drained all along.
-    const mayBeDrained = drained.includes(subject) || before.agentState(subject) === "unknown";
+    const mayBeDrained = before.agentState(subject) === "unknown";
     return !(mayBeDrained && isUp(health, subject)) && (!known.has(subject) || hasWorsened(before, health, subject));
   };
   return waitFor(before, batch, (health) => [
@@ -97,16 +95,21 @@ function silentGroups(before: ClusterHealth, { cluster, groups }: ClusterHealth)
 /** Reads the cluster's health until it has none of some problems, and returns it. The default limit is the time for a boot of the batch. */
 export function waitFor(
   last: ClusterHealth,
-  batch: readonly ClusterMachine[],
+  batch: Batch,
   problemsIn: (health: ClusterHealth) => Problem[] | Promise<Problem[]>,
   seconds = Math.max(0, ...batch.map(bootSeconds)),
 ): Promise<ClusterHealth> {
   const replaced = batch.filter(({ nodes }) => nodes.kind !== "scaling");
   const obstacleIn = async (health: ClusterHealth) => {
     const [first] = listProblems(await problemsIn(health));
-    return first && { what: `${first.subject}: ${first.what}`, fix: `run ${first.next}. Then run this command again` };
+    return first && { what: `${first.subject}: ${first.what}`, fix: `${asAdvice(first.next)}. Then run this command again` };
   };
   return poll(() => last.again(replaced), obstacleIn, seconds);
+}
+
+/** The next step of a problem is a command, or a sentence. */
+function asAdvice(next: string): string {
+  return /^(if|first) /.test(next) ? next : `run ${next}`;
 }
 
 type Obstacle = Pick<Failure, "what" | "fix"> | undefined;

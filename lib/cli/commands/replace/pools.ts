@@ -1,3 +1,4 @@
+import { ResumeFile, resumeFileOf } from "./resume-file";
 import { describeGroup, launchFailure, membersIn, resumeCommand, terminate } from "../../cluster/auto-scaling";
 import { Cluster } from "../../cluster/cluster";
 import { namesOf, shortList } from "../../cluster/names";
@@ -84,11 +85,7 @@ export async function replacePoolMachines(guard: Guard, { poolMachines, refillin
     await waitForReplacements(guard.health, pool, []);
   }
   for (const pool of new Set([...refilling, ...poolMachines.map((member) => member.pool)])) {
-    const entries = Object.values(resumeFile.entriesOf(pool.nodes.stack)).filter(({ nodes }) => nodes === pool.nodes.path);
-    await guard.resumeWaiting(
-      entries.map(({ instances = {} }) => instances),
-      bootSeconds(pool),
-    );
+    await waitForEarlierRuns(guard, pool, poolMachines, resumeFile);
   }
   for (const { batch, progress } of guard.batches(poolMachines)) {
     const members = batch as readonly PoolMember[];
@@ -99,7 +96,10 @@ export async function replacePoolMachines(guard: Guard, { poolMachines, refillin
       onBegin: (before) => {
         checkCanReplace(before, pool);
         resumeFile.begin(batch);
-        resumeFile.amend(batch.slice(0, 1), { instances: instanceCounts(before) });
+        resumeFile.amend(batch.slice(0, 1), {
+          instances: instanceCounts(before),
+          members: before.runningIn(pool).map(({ instanceId }) => String(instanceId)),
+        });
       },
       run: async (before) => {
         printError(`terminating ${namesOf(batch)}`);
@@ -110,9 +110,31 @@ export async function replacePoolMachines(guard: Guard, { poolMachines, refillin
         await waitForReplacements(before, pool, members);
       },
     });
-    resumeFile.amend(batch, { instances: undefined });
+    resumeFile.amend(batch, { instances: undefined, members: undefined });
     printError(`replaced ${namesOf(batch)} (${progress})`);
   }
+}
+
+/** Waits for the applications that an earlier run has left short, unless the user replaces only that run's new machines, which can be the cause. */
+async function waitForEarlierRuns(
+  guard: Guard,
+  pool: ScalingPool,
+  named: readonly PoolMember[],
+  resumeFile: ResumeFile,
+): Promise<void> {
+  const { stack, path } = pool.nodes;
+  const ids = named.filter((member) => member.pool === pool).map(({ instanceId }) => String(instanceId));
+  const counts = Object.values(resumeFile.entriesOf(stack))
+    .filter(({ nodes, members = [] }) => nodes === path && (ids.length === 0 || ids.some((id) => members.includes(id))))
+    .map(({ instances = {} }) => instances);
+  await guard.resumeWaiting(counts, bootSeconds(pool)).catch((error) => {
+    throw error instanceof Failure
+      ? new Failure(
+          error.what,
+          `repair the application, or delete ${resumeFileOf(stack)} to accept it as it is. Then run this command again`,
+        )
+      : error;
+  });
 }
 
 /** A machine is in service only after its agent has registered, so this needs no `access`. */

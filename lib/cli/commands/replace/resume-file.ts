@@ -20,6 +20,8 @@ export interface Entry {
   readonly stage?: "failed" | "updating";
   /** The healthy instances before a batch of a pool with `scaling`, until they are back. For drained agents, a master records them. */
   readonly instances?: InstanceCounts;
+  /** The instance IDs of that pool before the batch. */
+  readonly members?: readonly string[];
 }
 
 /** By host name with the domain. */
@@ -38,7 +40,7 @@ export class ResumeFile {
   }
 
   public entriesOf(stack: DeployedStack): Entries {
-    const entries = this.known.get(stack) ?? read(fileOf(stack));
+    const entries = this.known.get(stack) ?? read(resumeFileOf(stack));
     this.known.set(stack, entries);
     return entries;
   }
@@ -57,7 +59,10 @@ export class ResumeFile {
   }
 
   /** Changes the entries that exist. */
-  public amend(machines: readonly ClusterMachine[], change: Pick<Entry, "stopped" | "wasHealthy" | "stage" | "instances">): void {
+  public amend(
+    machines: readonly ClusterMachine[],
+    change: Pick<Entry, "stopped" | "wasHealthy" | "stage" | "instances" | "members">,
+  ): void {
     this.update(machines, (machine) => {
       const entry = this.entryOf(machine);
       return entry && { ...entry, ...change };
@@ -82,7 +87,7 @@ export class ResumeFile {
   }
 
   private write(stack: DeployedStack, entries: Entries): void {
-    const file = fileOf(stack);
+    const file = resumeFileOf(stack);
     if (Object.keys(entries).length === 0) {
       rmSync(file, { force: true });
     } else {
@@ -93,7 +98,7 @@ export class ResumeFile {
   }
 }
 
-function fileOf({ terraform }: DeployedStack): string {
+export function resumeFileOf({ terraform }: DeployedStack): string {
   return join(terraform.directory, "unfinished-replacements.json");
 }
 

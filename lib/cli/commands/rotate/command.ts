@@ -203,7 +203,9 @@ function taskLosses(health: ClusterHealth, planned: Reports): string[] {
       ? [`TASKS END when their agent restarts, because these frameworks use no checkpoints: ${names.join(", ")}.`]
       : []),
     ...(reports.includes(undefined)
-      ? ["No master lists the frameworks. Those without checkpoints lose their tasks when an agent restarts."]
+      ? [
+          "No master lists the frameworks. Those without checkpoints lose their tasks when an agent restarts. With `access`, agents wait for the masters.",
+        ]
       : []),
   ];
 }
