@@ -80,6 +80,7 @@ export function scriptVariables(machine: ScriptMachine, options: ScriptOptions):
   ].join("\n");
 }
 
+/** Systems Manager limits the size of a command, so these functions lose their comments, except for the directives of shellcheck. */
 const SHELL_FUNCTIONS = program(
   "update/steps.sh",
   "update/begin.sh",
@@ -95,7 +96,7 @@ const SHELL_FUNCTIONS = program(
   "installed/trust-in-system.sh",
   "installed/trust-in-java.sh",
   "update/outbound.sh",
-);
+).replace(/^ *# (?!shellcheck ).*\n/gm, "");
 const APT = program("update/apt.sh");
 const YUM = program("update/yum.sh");
 const UPSTART =
