@@ -51,5 +51,6 @@ export function keyCommands({ path, url, command, dearmor, pin }: KeyDownload): 
 
 /** The downloads of signing keys for snapshots, without quotes. */
 export function keyCommandLines(keys: readonly KeyDownload[]): string[] {
-  return keys.map((key) => keyCommands(key)[0].replace(shellQuote(key.url), () => key.url));
+  const pinnedLast = [...keys].sort((a, b) => Number(a.pin?.by === "gpg") - Number(b.pin?.by === "gpg"));
+  return pinnedLast.map((key) => keyCommands(key)[0].replace(shellQuote(key.url), () => key.url));
 }

@@ -1,3 +1,4 @@
+import { digestIfLargeBinary } from "./file-triggers";
 import { volumeDevice } from "./data-volume";
 import { allPackages, keyDownloads, machineFiles } from "./machine-contents";
 import { DataVolume, Directory, MachineDownload, MachineFile, Package, Service, SystemUser } from "./machine-fragment";
@@ -12,7 +13,8 @@ export interface MachineDescription {
   readonly version: 1;
   readonly hostname: string;
   readonly fqdn: string;
-  readonly files: ReadonlyArray<Omit<MachineFile, "encoded">>;
+  /** A large binary file has its SHA-256, and an empty content. */
+  readonly files: ReadonlyArray<Omit<MachineFile, "encoded"> & { readonly sha256?: string }>;
   readonly packages: ReadonlyArray<Pick<Package, "name" | "version">>;
   readonly services: ReadonlyArray<Pick<Service, "name" | "state">>;
   readonly users: ReadonlyArray<SystemUser & { readonly shell: string }>;
@@ -29,7 +31,10 @@ export function describeMachine(machine: MachineConfig): MachineDescription {
     version: 1,
     hostname,
     fqdn,
-    files: machineFiles(machine).map(({ encoded: _, ...file }) => file),
+    files: machineFiles(machine).map(({ encoded: _, ...file }) => {
+      const sha256 = digestIfLargeBinary(file);
+      return sha256 === undefined ? file : { ...file, content: "", sha256 };
+    }),
     packages: allPackages(machine).map(({ name, version }) => ({ name, version })),
     services: machine.services.map(({ name, state }) => ({ name, state })),
     users: machine.users.map((user) => ({ ...user, shell: operatingSystem._facts.nologinShell })),

@@ -17,16 +17,22 @@ export function fileTriggers(files: readonly MachineFile[]): Record<string, stri
   ]) as Record<string, string>;
 }
 
+/** The state has only the SHA-256 of a large binary file. Undefined for other files. */
+export function digestIfLargeBinary({ content, encoding }: MachineFile): string | undefined {
+  return encoding === "b64" && content.length > MAX_LENGTH
+    ? createHash("sha256").update(content, "base64").digest("hex")
+    : undefined;
+}
+
 /**
  * Terraform prints every line of a changed value, and compares each line with all others. Long text therefore has several values. Their ends and
  * names depend on the lines, not on their numbers, so an inserted line changes only one part.
  */
-function contentTriggers({ path, content, encoding }: MachineFile): string[][] {
-  if (content.length <= MAX_LENGTH) {
-    return [[path, content]];
-  }
-  if (encoding === "b64") {
-    return [[path, `SHA-256 ${createHash("sha256").update(content, "base64").digest("hex")}`]];
+function contentTriggers(file: MachineFile): string[][] {
+  const { path, content } = file;
+  const sha256 = digestIfLargeBinary(file);
+  if (sha256 !== undefined || content.length <= MAX_LENGTH) {
+    return [[path, sha256 === undefined ? content : `SHA-256 ${sha256}`]];
   }
   const parts = new Map<string, string>();
   const counts = new Map<string, number>();

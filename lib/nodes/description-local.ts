@@ -1,3 +1,4 @@
+import { LONG_TEXT } from "../core/long-text";
 import { Construct } from "constructs";
 import { bootCommandLines } from "../cloud-init/render";
 import { DESCRIPTION_KEY } from "../core/description-key";
@@ -8,7 +9,7 @@ import { keyCommandLines } from "../in-place-update/commands";
 import { describeMachine, MachineDescription } from "../machine/description";
 import { keyDownloads } from "../machine/machine-contents";
 import { terraformAddress } from "../terraform/dependencies";
-import { LONG_TEXT, shareParts } from "../terraform/shared-texts";
+import { shareParts } from "../terraform/shared-texts";
 import { lazyValue, renderTemplate, resolveTemplate } from "../terraform/template";
 import { MachineBuilder } from "./machine-builder";
 
@@ -17,6 +18,8 @@ export interface DescribedMachine {
   readonly description: MachineDescription;
   /** Terraform address of the instance, the launch template, or the step that sets up a host. Undefined if the user has replaced the user data. */
   readonly resource?: string;
+  /** The base64 of the files that have only a digest in the description. */
+  readonly largeFiles: ReadonlyArray<{ readonly path: string; readonly content: string }>;
   /** The commands that run before the installation of packages. */
   readonly commands: readonly string[];
   /** The units that the first boot starts before the services. */
@@ -40,15 +43,19 @@ type BootedResource = TerraformResource & { readonly userDataInput?: string; rea
 export function addDescription(scope: Construct, builder: MachineBuilder, resource: BootedResource): Record<string, string> {
   const type = resource.terraformResourceType;
   const ownUserData = userDataOf(resource);
+  const hasOwnUserData = () => userDataOf(resource) === ownUserData && !isOverriddenByStack(resource);
   const produce = (context: IResolveContext): DescriptionLocal => {
     const { config } = builder;
     const template = (text: string) => resolveTemplate(context, renderTemplate(text)) as string;
     // Machines learn their zone, and with a launch template everything, only when they exist.
     const known = type === "aws_launch_template" ? [] : builder.references.filter(([name]) => name !== "zone");
     const isHost = type === "null_resource";
+    const description = describeMachine(config);
+    const large = new Set(description.files.flatMap(({ path, sha256 }) => (sha256 === undefined ? [] : path)));
     const machine = {
-      description: describeMachine(config),
-      resource: userDataOf(resource) === ownUserData ? terraformAddress(resource) : undefined,
+      description,
+      resource: hasOwnUserData() ? terraformAddress(resource) : undefined,
+      largeFiles: config.files.filter(({ path }) => large.has(path)).map(({ path, content }) => ({ path, content })),
       commands: isHost ? keyCommandLines(keyDownloads(config)) : bootCommandLines(config),
       firstUnits: config.units.flatMap(({ name, startsFirst }) => (startsFirst === true && !isHost ? name : [])),
     };
@@ -59,8 +66,8 @@ export function addDescription(scope: Construct, builder: MachineBuilder, resour
       },
     };
   };
-  // cdktf prepares a stack to find its references to other stacks. The user data or the script has the same ones.
-  const value = lazyValue((context) => (context.preparing ? undefined : produce(context)));
+  // cdktf prepares a stack to find its references to other stacks. The library's user data or script has the same ones.
+  const value = lazyValue((context) => (context.preparing && hasOwnUserData() ? undefined : produce(context)));
   // Members of a group have their host name as ID, which contains no space.
   const { friendlyUniqueId: local } = new TerraformLocal(scope, "machine description", value);
   return { [DESCRIPTION_KEY]: `\${sensitive(jsonencode(local.${local}.mesosConstructsMachine.description))}` };
@@ -75,4 +82,9 @@ function withSharedText(scope: Construct, text: string): string {
 function userDataOf(resource: BootedResource): string {
   const { user_data: plain, user_data_base64: compressed } = resource["rawOverrides"];
   return JSON.stringify([resource.userDataInput, resource.userDataBase64Input, plain, compressed]);
+}
+
+function isOverriddenByStack({ cdktfStack, terraformResourceType, friendlyUniqueId }: BootedResource): boolean {
+  const overrides = cdktfStack["rawOverrides"].resource?.[terraformResourceType]?.[friendlyUniqueId] ?? {};
+  return "user_data" in overrides || "user_data_base64" in overrides;
 }

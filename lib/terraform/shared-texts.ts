@@ -11,8 +11,6 @@ interface Local {
   readonly reference: string;
 }
 
-export { LONG_TEXT } from "../core/long-text";
-
 /** The locals of each stack, by their text. */
 const locals = new WeakMap<TerraformStack, Map<string, Local>>();
 

@@ -45,7 +45,7 @@ export interface MachineContents {
   readonly commands: string[];
 }
 
-export function describedContents({ description, commands, firstUnits }: DescribedMachine): MachineContents {
+export function describedContents({ description, largeFiles, commands, firstUnits }: DescribedMachine): MachineContents {
   const { hostname, fqdn, files, packages, users, directories, volumes, downloads } = description;
   const services = [
     ...firstUnits.map((unit) => [unit.replace(/\.service$/, ""), "started"]),
@@ -54,7 +54,9 @@ export function describedContents({ description, commands, firstUnits }: Describ
   return {
     hostname,
     fqdn,
-    files: files.map(shownFile).sort((a, b) => naturalCompare(a.path, b.path)),
+    files: files
+      .map((file) => shownFile({ ...file, ...largeFiles.find(({ path }) => path === file.path) }))
+      .sort((a, b) => naturalCompare(a.path, b.path)),
     packages: packages.map(({ name, version }) => (version === undefined ? name : `${name}=${version}`)).sort(naturalCompare),
     services: Object.fromEntries(services.sort(([a], [b]) => naturalCompare(a, b))),
     users: users.map(userLine).sort(naturalCompare),

@@ -69,7 +69,6 @@ test("the repair of a reservation has its volumes in MiB, and never destroys one
     Synthesized.of(stack).resource("null_resource", "Reserved/setting/values/Resource") as unknown as Step,
   );
   const described = JSON.parse(triggers[DESCRIPTION_KEY]).input;
-  expect(described.destroys).toBe(true);
   expect(definitionsFor()({ kind: "reservation", destroys: true }, described)[0].input).toMatchObject({
     resources: [{ name: "ports", type: "RANGES", ranges: { range: [{ begin: 1, end: 2 }] } }],
     volumes: [

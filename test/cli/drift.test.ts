@@ -1,3 +1,4 @@
+import { DESCRIPTION_KEY } from "../../lib/core/description-key";
 import { readFileSync } from "fs";
 import { TerraformStack } from "cdktf";
 import {
@@ -65,8 +66,6 @@ function markWeb(history: object): void {
 
 async function start(): Promise<void> {
   world = await new DriftingCluster(cluster).start(state);
-  const { configuration } = cluster.group.addresses;
-  cluster.terraform.state.set(configuration, { triggers_replace: { value: { machine: { "/etc/flag": "<hostname>\n" } } } });
 }
 
 beforeAll(async () => {
@@ -266,16 +265,16 @@ describe("a repair", () => {
 
   test("shrinks no volume that somebody has grown", async () => {
     const [address, step] = [...state].find(([, { triggers }]) => "resources" in Object(triggers)) ?? ["", {}];
-    const deploy = (size: string) =>
-      cluster.terraform.state.set(address, {
-        ...step,
-        triggers: { ...(step.triggers as object), "volume db": `${size} at data` },
-      });
+    const description = JSON.parse((step.triggers as Record<string, string>)[DESCRIPTION_KEY]);
+    const deploy = (size: number) => {
+      description.input.volumes = [{ id: "db", containerPath: "data", size }];
+      cluster.terraform.state.set(address, { ...step, triggers: { [DESCRIPTION_KEY]: JSON.stringify(description) } });
+    };
     world.mesos.agent.resources.push({ name: "disk", type: "SCALAR", scalar: { value: 100 }, role: "*" });
-    deploy("20MB");
+    deploy(20);
     expect(await run("--repair", "--yes")).toMatchObject({ status: 0 });
     const before = writes();
-    deploy("10MB");
+    deploy(10);
     const { status, stdout } = await run("--repair", "--yes");
     expect([status, writes(), stdout]).toEqual([2, before, expect.stringContaining("put that size into your code")]);
   });

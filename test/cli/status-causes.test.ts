@@ -1,6 +1,5 @@
 import type { MachineReport } from "../../lib/cli/health/reports";
 import { FakeCluster } from "../support/operations/fake-cluster";
-import { FakeMachine } from "../support/operations/fake-machine";
 import { deployed } from "./deployed-stack";
 
 const NODES = ["node-1", "node-2", "node-3"];
@@ -11,9 +10,7 @@ let amend: (report: MachineReport, hostname: string) => Partial<MachineReport>;
 
 beforeAll(async () => {
   cluster = await FakeCluster.start();
-  const reporter = cluster as unknown as { machineReport: (machine: FakeMachine) => MachineReport };
-  const original = reporter.machineReport.bind(cluster);
-  reporter.machineReport = (machine) => ({ ...original(machine), ...amend(original(machine), machine.hostname) });
+  cluster.amendReport = (report, hostname) => amend(report, hostname);
 });
 beforeEach(() => {
   cluster.deploy(deployed({ agents: { size: 1 } }));

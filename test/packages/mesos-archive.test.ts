@@ -91,7 +91,9 @@ test.each<[string, Partial<MesosAgentPoolProps>]>([
   ["xfsDiskIsolator", { isolators: ["disk/xfs"] }],
 ])("%s allows its settings, and machines check it", (property, pool) => {
   expect(() => cluster(archive(), pool)).toThrow(new RegExp(`unlike this archive.* ${property}: true`));
-  expect(firstBootScripts(cluster(archive({ [property]: true }), pool).stack)).toContain(`/usr/local 1.11.0 ${property}=`);
+  expect(firstBootScripts(cluster(archive({ [property]: true }), pool).stack).at(-1)?.text).toContain(
+    `/usr/local 1.11.0 ${property}=`,
+  );
 });
 
 test("port mapping separates the ephemeral ports of the machine and its containers", () => {

@@ -3,7 +3,6 @@ import { ExistingHosts, NodeGroup, NodePool } from "../../lib";
 import { TOKEN } from "../../lib/core/tokens";
 import { MachineConfig } from "../../lib/machine/merge";
 import { fillPlaceholders } from "../../lib/machine/placeholders";
-import { AutoScalingNodes } from "../../lib/nodes/auto-scaling/auto-scaling-nodes";
 
 /** The configuration of each machine in a stack, keyed by construct path. Sample values replace those known only after apply. */
 export function machineConfigs(stack: TerraformStack): Map<string, MachineConfig> {
@@ -19,15 +18,7 @@ export function machineConfigs(stack: TerraformStack): Map<string, MachineConfig
   return new Map(found);
 }
 
-/** The same for the machines that boot in AWS, also in pools with `scaling`. */
-export function bootedConfigs(stack: TerraformStack): MachineConfig[] {
-  return stack.node
-    .findAll()
-    .filter((each) => each instanceof NodeGroup || each instanceof NodePool || each instanceof AutoScalingNodes)
-    .flatMap(({ _machines }) => _machines.builders.map(({ config }) => filledIn(config)));
-}
-
-function filledIn(machine: MachineConfig): MachineConfig {
+export function filledIn(machine: MachineConfig): MachineConfig {
   const { operatingSystem, ...rest } = machine;
   const text = fillPlaceholders(JSON.stringify(rest), (name) => FACTS[name] ?? "vol00000000000000000").replace(
     TOKEN,

@@ -1,3 +1,5 @@
+import { DESCRIPTION_KEY } from "../../lib/core/description-key";
+
 /** A synthesized stack as Terraform reads it. */
 export interface StackJson {
   readonly resource: Readonly<Record<string, Readonly<Record<string, Arguments>>>>;
@@ -63,6 +65,8 @@ function identityOf(args: Arguments, inPlace: readonly string[]): Identity {
     ...Object.fromEntries(
       Object.entries([disk].flat()[0] as Arguments).map(([key, value]) => [`root_block_device[0].${key}`, value]),
     ),
+    // A pool's record of its description has no history to lose.
+    triggers_replace: Object.keys(args.triggers_replace ?? {}).join() === DESCRIPTION_KEY ? undefined : args.triggers_replace,
     // Only the keys matter, because the values are used in other arguments.
     for_each: typeof instances === "object" ? Object.keys(instances as object) : instances,
     replace_triggered_by: otherTriggers?.length === 0 ? undefined : otherTriggers,

@@ -1,8 +1,9 @@
+import { TerraformStack, TerraformVariable } from "cdktf";
 import { readFileSync } from "fs";
 import { join } from "path";
 import { gunzipSync } from "zlib";
 import { Instance } from "@cdktf/provider-aws/lib/instance";
-import { ZooKeeperEnsemble } from "../../lib";
+import { MachineContent, ZooKeeperEnsemble } from "../../lib";
 import { keyCommandLines, keyCommands, putFile } from "../../lib/in-place-update/commands";
 import { keyDownloads, machineFiles } from "../../lib/machine/machine-contents";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
@@ -26,6 +27,11 @@ test("reads a stack of ae4495f3 as that version did", () => {
 
 test.each([
   ["an override", (instance: Instance, text: string) => instance.addOverride("user_data", text)],
+  [
+    "an override of the stack",
+    (instance: Instance, text: string) =>
+      instance.cdktfStack.addOverride(`resource.aws_instance.${instance.friendlyUniqueId}.user_data`, text),
+  ],
   ["its property", (instance: Instance, text: string) => (instance.userData = text)],
 ])("shows user data that %s has replaced, instead of the description", (_, replace) => {
   const stack = newStack();
@@ -33,6 +39,18 @@ test.each([
   const [instance] = stack.node.findAll().filter((each) => each instanceof Instance);
   replace(instance, "#cloud-config\nhostname: own\nfqdn: own.example\nruncmd: [echo mesos-constructs]\n");
   expect(SynthesizedCluster.fromStack(stack).machines.map(({ name, files }) => [name, files])).toEqual([["own", []]]);
+});
+
+test("the description of a machine with replaced user data can refer to a different stack", () => {
+  const stack = newStack();
+  const other = new TerraformStack(stack.node.root, "other");
+  const { nodes } = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
+  const content = new TerraformVariable(other, "team", {}).stringValue;
+  new MachineContent(stack, "Own", { nodes, files: [{ path: "/etc/team", content }] });
+  const [instance] = stack.node.findAll().filter((each) => each instanceof Instance);
+  instance.userData = instance.userDataBase64 = "";
+  stack.prepareStack();
+  expect(JSON.stringify(stack.toTerraform().locals)).not.toContain("${var.team}");
 });
 
 /** Reads the commands that older scripts of existing hosts have after `first_boot`. */

@@ -1,5 +1,5 @@
 import satisfies from "semver/functions/satisfies";
-import { JsonObject } from "../../workloads/definition-catalogue";
+import { Json, JsonObject } from "../../workloads/definition-catalogue";
 import { comparingAllFields } from "../../workloads/file-properties";
 import { POD_CATALOGUE } from "../pods/pod-catalogue";
 import { CATALOGUE } from "./application-catalogue";
@@ -29,4 +29,10 @@ export function definitionInput(kind: DefinitionKind, definition: JsonObject, ru
 /** The applications of a group and its inner groups. */
 export function applicationsIn({ apps, groups }: JsonObject): JsonObject[] {
   return [...(apps as JsonObject[]), ...(groups as JsonObject[]).flatMap(applicationsIn)];
+}
+
+/** A group with sorted applications and inner groups. Their order means nothing, so a new one must not run the group's step again. */
+export function inOrderOfIds(group: JsonObject): JsonObject {
+  const sorted = (parts: Json) => [...(parts as JsonObject[])].sort((a, b) => (String(a.id) < String(b.id) ? -1 : 1));
+  return { ...group, apps: sorted(group.apps), groups: sorted(group.groups).map(inOrderOfIds) };
 }

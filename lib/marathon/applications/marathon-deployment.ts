@@ -13,7 +13,7 @@ import { POD_CATALOGUE } from "../pods/pod-catalogue";
 import { comparison } from "./application-catalogue";
 import { ApplicationModel } from "./application-model";
 import { addUrlsToOutput, urlsOf } from "./application-urls";
-import { definitionInput, DefinitionKind, NOUNS } from "./definition-input";
+import { definitionInput, DefinitionKind, inOrderOfIds, NOUNS } from "./definition-input";
 import { addToRouting } from "./proxies";
 import { checkWorkload } from "./workload-checks";
 
@@ -149,7 +149,7 @@ export function deploy(
       ...(scaled.length > 0 && { autoscaled: scaled }),
       ...(rollback === true && { rollback }),
     }),
-    described: () => ({ definition, autoscaled: scaled }),
+    described: () => ({ definition: kind === "groups" ? inOrderOfIds(definition) : definition, autoscaled: scaled }),
     seconds,
     removal: { input: common, path: `/v2/${kind}${id}?force=true` },
   }).step;

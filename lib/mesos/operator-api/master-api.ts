@@ -32,6 +32,8 @@ export interface MesosSetting {
   readonly values: Record<string, string>;
   /** Further input of the program, evaluated during synthesis. */
   readonly input: () => object;
+  /** The rest of the input, which follows from `values`. `drift` compares only settings that have it. */
+  readonly described?: object;
   /** How to remove the setting, unless it expires. */
   readonly removal?: {
     /** Further input of the program. */
@@ -140,16 +142,15 @@ export class MasterApi {
   }
 
   /** Applies a setting after the masters have started, and again when one of its values changes. */
-  public apply({ kind, what, values, input, removal, needs }: MesosSetting): void {
+  public apply({ kind, what, values, input, described, removal, needs }: MesosSetting): void {
     const common = { masters: this.endpoint, what, acls: this.checkAcls(needs) };
     const { settings } = this;
     new ClusterSetting(this.scope, "setting", {
       host: this.host,
       values,
       program: settingProgram(kind),
-      input: () => ({ ...common, ...input() }),
-      // Windows of maintenance pass by themselves.
-      described: kind === "maintenance" ? undefined : input,
+      input: () => ({ ...common, ...input(), ...described }),
+      described: described && (() => described),
       seconds: SECONDS_TO_APPLY,
       removal: removal && {
         settings,

@@ -138,7 +138,8 @@ export class MesosQuota extends Construct {
       kind: "quota",
       what: `quota of role ${role}`,
       values: { role, ...shown("limit", limits), ...shown("guarantee", guarantees), ...(force ? { force: "true" } : {}) },
-      input: () => ({ role, v1, limits, guarantees, force }),
+      input: () => ({ role, v1 }),
+      described: { limits, guarantees, force },
       removal: {
         input: { role, v1 },
         manualCommand: v1

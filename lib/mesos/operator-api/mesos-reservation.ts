@@ -150,12 +150,11 @@ export class MesosReservation extends Construct {
         ...Object.fromEntries(volumes.map((volume) => [`volume ${volume.id}`, `${volume.size} at ${volume.containerPath}`])),
         ...(volumes.length === 0 ? {} : { volumesOnRemoval }),
       },
-      input: () => ({
-        ...common,
-        resizes: isAtLeast(api.build, "1.6.0"),
+      input: () => ({ ...common, resizes: isAtLeast(api.build, "1.6.0") }),
+      described: {
         resources: resources.map(resourceJson),
         volumes: volumes.map(({ id: volume, containerPath, size }) => ({ id: volume, containerPath, size: size.toMebibytes() })),
-      }),
+      },
       removal: {
         input: common,
         manualCommand: `POST /unreserve with the resources of ${agent} that GET /slaves shows with the label mesos-constructs=${common.label}`,

@@ -39,7 +39,8 @@ export class MesosRoleWeight extends Construct {
       kind: "weight",
       what: `weight of role ${role}`,
       values: { role, weight: String(weight) },
-      input: () => ({ role, weight: String(weight) }),
+      input: () => ({ role }),
+      described: { weight: String(weight) },
       removal: { input: { role }, manualCommand: `PUT /weights ${asciiJson([{ role, weight: 1 }])}` },
       needs: [
         { action: "update_weights", name: role },

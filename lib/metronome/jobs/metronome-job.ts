@@ -19,7 +19,7 @@ import { validatePlacement } from "../../workloads/placement-checks";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import type { IMetronomeService } from "../metronome-service";
 import { JobDependencies } from "./dependents";
-import { jobComparison } from "./job-catalogue";
+import { CATALOGUE } from "./job-catalogue";
 import { readJob } from "./job-file";
 import { jobRequirements, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
@@ -213,7 +213,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
         job: definition,
         schedule,
         keepsSchedule,
-        comparison: comparingAllFields(jobComparison(version), definition),
+        comparison: comparingAllFields(CATALOGUE.comparison(version), definition),
       }),
       described: () => ({ job: definition, schedule, keepsSchedule }),
       seconds,

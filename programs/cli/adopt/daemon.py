@@ -2,7 +2,7 @@
 
 import os
 import re
-from typing import Any, Callable, Dict, List, Optional, Tuple
+from typing import Any, Callable, Dict, List, Optional
 
 from programs.cli.adopt.hiding import Hider  # noqa: F401
 from programs.cli.adopt.host import Host  # noqa: F401

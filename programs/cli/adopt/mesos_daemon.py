@@ -2,7 +2,7 @@
 
 import os
 import re
-from typing import Any, Dict, List, Tuple
+from typing import Dict, List, Tuple
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
 from programs.cli.adopt.hiding import has_marker

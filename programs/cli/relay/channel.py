@@ -8,7 +8,7 @@ import socket
 import sys
 import threading
 import time
-from typing import Any, Dict, List, Optional
+from typing import Any, Dict, Optional
 
 SECONDS_TO_CONNECT = 120
 

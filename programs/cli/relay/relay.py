@@ -11,7 +11,7 @@ import signal
 import subprocess
 import sys
 import threading
-from typing import Any, Callable, Dict, List, Optional
+from typing import Any, Callable, Dict, List
 
 from programs.cli.relay.channel import Channel, session_channel
 from programs.cli.relay.logins import open_as

@@ -176,3 +176,11 @@ describe("a group in a stack", () => {
     expect(() => Synthesized.of(made.stack)).not.toThrow();
   });
 });
+
+test("a new order of a group's applications runs no step again", () => {
+  const triggersWith = (...ids: string[]) => {
+    const { stack } = group({ id: "/shop", applications: ids.map((id) => ({ id, cmd: "true" })) });
+    return Synthesized.of(stack).resource("null_resource", "Group/Deployment/values/Resource").triggers;
+  };
+  expect(triggersWith("/shop/a", "/shop/b")).toEqual(triggersWith("/shop/b", "/shop/a"));
+});

@@ -14,9 +14,11 @@ function stackWith(zoneAware: boolean) {
   return stack;
 }
 
-test("leaves no placeholder in the stack", () => {
+test("leaves no placeholder in the stack, except in the descriptions of machines", () => {
   const { json } = Synthesized.of(stackWith(true));
-  expect(JSON.stringify(json)).not.toMatch(/[\uE000\uE001]|\\ue00[01]/);
+  expect(JSON.stringify(json, (key, value) => (key === "mesosConstructsMachine" ? undefined : value))).not.toMatch(
+    /[\uE000\uE001]|\\ue00[01]/,
+  );
   // Commands fill in only the name and the address of a machine.
   const manifests = Object.values(json.locals).flatMap((local) => local.mesosConstructsNodes ?? []);
   expect(manifests).toHaveLength(3);

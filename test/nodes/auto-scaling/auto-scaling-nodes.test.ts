@@ -1,3 +1,4 @@
+import { printed } from "../../support/descriptions";
 import { TerraformVariable } from "cdktf";
 import {
   AgentScaling,
@@ -56,7 +57,7 @@ describe("the group", () => {
     expect([group().min_size, group().lifecycle]).toEqual([3, undefined]);
     const triggers = resource("terraform_data", "replacement").triggers_replace as object;
     expect(
-      Object.keys(triggers)
+      Object.keys(printed(triggers))
         .filter((name) => !name.startsWith("IMPACT"))
         .sort(),
     ).toEqual(["GROUP", "MIN", "TEMPLATE", "TYPES", "VERSION"]);

@@ -82,7 +82,7 @@ test.each(Object.keys(KINDS))("shows every addition in the snapshot of %s", (kin
   expect(machine.file("/etc/mesos-constructs/secrets.json").content).toContain('"path":"/etc/web/password","mode":"0400"');
   expect(machine.file("/etc/apt/sources.list.d/mirror-example-com-web.list").content).toContain("mirror.example.com/web noble");
   expect(machine.file("/etc/sysctl.d/zz-mesos-constructs.conf").content).toContain("\nvm.swappiness = 1\n");
-  expect(firstBootScripts(stack)).toContain("\nsysctl -q -p /etc/sysctl.d/zz-mesos-constructs.conf\n");
+  expect(firstBootScripts(stack)[0].text).toContain("\nsysctl -q -p /etc/sysctl.d/zz-mesos-constructs.conf\n");
   expect(machine.file("/etc/systemd/system/web.service.d/limits.conf").content).toContain("LimitNOFILE=9");
   expect(machine.packages).toContain("web=1.*");
   expect(machine.services).toEqual({ web: "started" });

@@ -1,3 +1,4 @@
+import type { MachineReport } from "../../../lib/cli/health/reports";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { deflateSync, gunzipSync, gzipSync } from "zlib";
@@ -45,6 +46,8 @@ export class FakeCluster {
   /** Further applications by ID. `old` counts the healthy instances of an earlier version. */
   public applications: Record<string, { healthy: number; wanted: number; old?: number }> = {};
   /** Whether a question gets no answer. */
+  /** Returns changes to what a machine reports. */
+  public amendReport: (report: MachineReport, hostname: string) => Partial<MachineReport> = () => ({});
   public losesAnswer: (of: "machine" | "masters" | "marathon") => boolean = () => false;
   public frameworks = [{ name: "marathon", id: "1", connected: true }];
   /** Frameworks that have tasks, and no checkpoints. */
@@ -340,7 +343,7 @@ export class FakeCluster {
         : asked === "masters"
           ? mesosReport(this, input)
           : marathonReport(this, machine);
-    return encoded(report);
+    return encoded({ ...report, ...(asked === "machine" && this.amendReport(report as MachineReport, machine.hostname)) });
   }
 
   /** The successor of a leader is the machine that has run for the longest time, as among masters. */

@@ -1,3 +1,4 @@
+import { inOrderOfIds } from "../../../lib/marathon/applications/definition-input";
 import { isDeepStrictEqual } from "util";
 import { TerraformStack } from "cdktf";
 import { definitionsFor, rulesOf } from "../../../lib/cli/commands/drift/definitions";
@@ -45,8 +46,9 @@ export async function falseDrift(stack: TerraformStack): Promise<{ compared: num
       return [];
     }
     const sent = JSON.parse(JSON.stringify(rebuilt[0].input));
+    const deployed = kind === "groups" ? { ...input, definition: JSON.parse(JSON.stringify(inOrderOfIds(definition))) } : input;
     const fields = ["definition", "decided", "comparison", "merges", "job", "schedule"];
-    wrong.push(...fields.flatMap((field) => (isDeepStrictEqual(sent[field], input[field]) ? [] : `${id}: ${field}`)));
+    wrong.push(...fields.flatMap((field) => (isDeepStrictEqual(sent[field], deployed[field]) ? [] : `${id}: ${field}`)));
     return rebuilt;
   });
   const urls = { marathon: `http://127.0.0.1:${await marathon.listen()}`, metronome: await metronome.listen() };

@@ -1,6 +1,5 @@
 import { SynthesizedMachine } from "../../../lib/testing";
-import { runcmdScript } from "../cloud-config";
-import { bootedConfigs } from "../machine-configs";
+import { firstBootScripts } from "../first-boot";
 import { SCENARIOS } from "../scenarios";
 import { output } from "../tools";
 import { readUnit } from "../unit-file";
@@ -44,10 +43,7 @@ export function shellScripts(name: string, machine: SynthesizedMachine): Script[
 /** The scripts that complete the first boot of all machines in the golden scenarios. */
 export function runcmdScripts(): Script[] {
   return Object.entries(SCENARIOS).flatMap(([scenario, stack]) =>
-    bootedConfigs(stack()).map((machine) => ({
-      place: `${scenario}/${machine.hostname}: runcmd`,
-      text: runcmdScript(machine),
-    })),
+    firstBootScripts(stack()).map(({ hostname, text }) => ({ place: `${scenario}/${hostname}: runcmd`, text })),
   );
 }
 

@@ -3,7 +3,7 @@ import { comparison } from "../../../marathon/applications/application-catalogue
 import { applicationsIn, definitionInput, DefinitionKind, NOUNS } from "../../../marathon/applications/definition-input";
 import { POD_CATALOGUE } from "../../../marathon/pods/pod-catalogue";
 import { SECONDS_TO_APPLY, SettingKind, settingProgram } from "../../../mesos/operator-api/programs";
-import { jobComparison } from "../../../metronome/jobs/job-catalogue";
+import { CATALOGUE as JOB_CATALOGUE } from "../../../metronome/jobs/job-catalogue";
 import type { FrameworkManifest } from "../../../nodes/updates/operations-manifest";
 import type { JsonObject } from "../../../workloads/definition-catalogue";
 import { comparingAllFields } from "../../../workloads/file-properties";
@@ -24,7 +24,7 @@ export interface Definition extends Subject {
 export function rulesOf(framework: FrameworkManifest): Record<string, JsonObject> {
   const { version } = framework;
   if (framework.kind === "metronome") {
-    return { job: jobComparison(version) };
+    return { job: JOB_CATALOGUE.comparison(version) };
   }
   const [first, last] = framework.servicePorts.map(Number);
   return { application: comparison(version, [first, last]), pod: POD_CATALOGUE.comparison(version) };
@@ -94,13 +94,15 @@ function jobDefinition(rules: Record<string, JsonObject>, { id = "", seconds }: 
 }
 
 /** A weight, a quota, or a reservation. */
-function mesosDefinition({ kind = "", what, acls, role, agent }: Removal, described: JsonObject): Definition {
+function mesosDefinition(removal: Removal, described: JsonObject): Definition {
+  const { kind = "", what, acls, role = "", v1 = false, agent = "", principal = null, label = "" } = removal;
+  // A repair destroys no volume. Only a Mesos that can resize volumes can have one with a different size.
+  const options = { v1, agent, principal, label, destroys: false, resizes: true };
   return {
     kind,
     name: kind === "reservation" ? `for role ${role} at ${agent}` : `of role ${role}`,
     program: settingProgram(kind as SettingKind),
     dependencies: [],
-    // A repair destroys no volume.
-    input: { kind, what, acls, seconds: SECONDS_TO_APPLY, ...described, destroys: false },
+    input: { kind, what, acls, role, seconds: SECONDS_TO_APPLY, ...options, ...described },
   };
 }

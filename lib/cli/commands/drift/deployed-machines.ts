@@ -13,7 +13,7 @@ export interface DeployedFile {
   readonly path: string;
   readonly mode: string;
   readonly owner?: string;
-  /** Undefined for a large binary file. */
+  /** The state has only the digest of a large binary file. */
   readonly content?: Buffer;
   readonly sha256: string;
 }
@@ -33,9 +33,6 @@ export interface DeployedMachine {
   readonly isSensitive: boolean;
 }
 
-/** Binary files do not compress, so more base64 might not fit into one command of Systems Manager. */
-const MAX_BASE64_LENGTH = 32_768;
-
 /** The machines in the state of one stack. */
 export class DeployedMachines {
   /** The finished steps of rolling updates, by instance ID, or by the name of an existing host. */
@@ -47,8 +44,9 @@ export class DeployedMachines {
     for (const attributes of [...stack.state.values()].filter((each) => !historyOf(each).isTainted)) {
       const { instance, fqdn, configuration } = triggersOf(attributes);
       const hasDescription = descriptionIn(attributes) !== undefined;
-      if (hasDescription && attributes.input !== undefined) {
-        this.configurations.set(valueOf(attributes.input), attributes);
+      const poolDigest = valueOf<unknown>(attributes.input);
+      if (hasDescription && typeof poolDigest === "string") {
+        this.configurations.set(poolDigest, attributes);
       } else if ((instance ?? fqdn) !== undefined && (hasDescription || configuration !== undefined)) {
         this.steps.set(instance ?? fqdn, attributes);
       }
@@ -100,11 +98,12 @@ export class DeployedMachines {
 }
 
 function deployedFile(file: MachineDescription["files"][number], withOwnValues: (text: string) => string): DeployedFile {
-  const { path, content: text, mode = "0644", owner, encoding } = file;
-  const isBinary = encoding === "b64";
-  const content = isBinary ? Buffer.from(text, "base64") : Buffer.from(withOwnValues(text));
-  const sha256 = createHash("sha256").update(content).digest("hex");
-  return { path, mode, owner, sha256, content: isBinary && text.length > MAX_BASE64_LENGTH ? undefined : content };
+  const { path, content: text, mode = "0644", owner, encoding, sha256 } = file;
+  if (sha256 !== undefined) {
+    return { path, mode, owner, sha256 };
+  }
+  const content = encoding === "b64" ? Buffer.from(text, "base64") : Buffer.from(withOwnValues(text));
+  return { path, mode, owner, content, sha256: createHash("sha256").update(content).digest("hex") };
 }
 
 /** @param address the deployed address of an existing host */
