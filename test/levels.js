@@ -8,6 +8,9 @@
 const { readdirSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
 
+/** @type {(folder: string, names: string[]) => string[]} */
+const inFolder = (folder, names) => names.map((name) => `${folder}/${name}`);
+
 const CI = [
   // An adoption, a rolling update, a closed cluster, and a first boot.
   "machines/adoption",
@@ -31,6 +34,85 @@ const CI = [
   "tokens",
   "testing/completeness",
   // These take more than about 3 CPU seconds each.
+  "in-place-update/agreement",
+  "cli/faults",
+  "cli/quotas",
+  "cli/with-aws",
+  "providers",
+  "recipes",
+  "test-run",
+  ...inFolder("cli", [
+    "create-secrets",
+    "drift",
+    "drift-definitions",
+    "logs",
+    "next-steps",
+    "replace",
+    "replace-progress",
+    "restore",
+    "rotate-script",
+    "run",
+    "scaling-replace",
+    "scaling-rotate",
+    "scaling-status",
+    "sessions",
+    "shell",
+    "status",
+    "status-causes",
+    "status-programs",
+  ]),
+  ...inFolder("cli/adopt/project", ["services", "text", "workloads"]),
+  ...inFolder("cloud-init", ["retry", "runcmd", "text-arrives"]),
+  ...inFolder("core", ["error-output", "old-pythons", "tags"]),
+  ...inFolder("custom-framework", ["health", "roles"]),
+  ...inFolder("iam", ["backup", "machines", "operator"]),
+  ...inFolder("in-place-update", ["adoption", "health-members", "health-mesos", "health-zookeeper"]),
+  ...inFolder("machine", ["s3-copy", "secret-files", "secrets-at-later-boots"]),
+  ...inFolder("marathon/applications", [
+    "applied",
+    "applied-stacks",
+    "deploy",
+    "going-back",
+    "group",
+    "order",
+    "other-stacks",
+    "scale",
+    "secret-env",
+    "secret-grants",
+    "trouble",
+  ]),
+  "marathon/files/round-trip",
+  "mesos/agent-info",
+  "mesos/acls/acls-properties",
+  ...inFolder("mesos/agents", ["lifecycle-program", "task-output-limit"]),
+  "mesos/closed/closed-cluster",
+  "mesos/cni/networks",
+  ...inFolder("mesos/containers", ["docker", "docker-disks"]),
+  "mesos/files/files",
+  ...inFolder("mesos/operator-api", [
+    "command-executor",
+    "leaving-agents",
+    "mesos-maintenance",
+    "mesos-quota",
+    "mesos-reservation",
+  ]),
+  ...inFolder("mesos/operator-api/programs", ["client", "drain", "ended-tasks", "leaving", "recovery"]),
+  "mesos/scaling/other-constructs",
+  ...inFolder("mesos/security", ["authentication", "tls"]),
+  "metronome/jobs/tell",
+  "monitoring/mesos-metrics",
+  ...inFolder("nodes", ["adopted-hosts", "outbound", "shared-nodes", "software-mirror"]),
+  ...inFolder("nodes/auto-scaling", ["auto-scaling-nodes", "replace-machines", "replacement-batches"]),
+  "nodes/aws/stored-boot",
+  "nodes/content/large-content",
+  ...inFolder("nodes/updates", ["quorum-guard", "rollout"]),
+  "packages/mesos-archive",
+  ...inFolder("remote", ["cluster-setting", "private-key", "systems-manager-command", "terraform-template"]),
+  "scheduler/scheduler",
+  "settings/pass-through",
+  ...inFolder("testing", ["cluster-text", "descriptions", "settings", "synthesized-cluster"]),
+  ...inFolder("traefik", ["application-routes", "silent-labels", "task-filter", "traefik-role"]),
+  "zookeeper/quorum-authentication",
 ];
 
 const FULL = [
@@ -54,7 +136,7 @@ const NEEDS_VARIABLES = {
 };
 
 /** A quick file with one of these words runs again in `ci`, with its blocks that need root or a Debian package, and with Python 2.7. */
-const HAS_CI_PARTS = /\b(describeUnless|PYTHONS)\b/;
+const HAS_CI_PARTS = /\b(describeUnless|describeMachines|PYTHONS)\b/;
 
 /** @typedef {"quick" | "ci" | "full"} Level */
 

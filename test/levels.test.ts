@@ -15,7 +15,7 @@ test("every listed suite exists", () => {
 
 test("the quick level creates each construct", () => {
   const constructs = Object.entries(library).filter(
-    ([, value]) => (value as { prototype?: object }).prototype instanceof Construct,
+    ([, value]) => (value as { prototype?: object } | undefined)?.prototype instanceof Construct,
   );
   expect(constructs.length).toBeGreaterThan(20);
   expect(
@@ -25,7 +25,7 @@ test("the quick level creates each construct", () => {
 
 test("the quick level runs each command", () => {
   const commands = readdirSync(join(__dirname, "../lib/cli/commands"));
-  expect(commands.filter((name) => !new RegExp(`\\b(run|start)\\w*\\(\\[?"${name}"`).test(quickTests))).toEqual([]);
+  expect(commands.filter((name) => !new RegExp(`\\b(run|start)\\("${name}"|project\\.${name}\\(`).test(quickTests))).toEqual([]);
 });
 
 test("the longest suites run first", () => {
@@ -57,6 +57,10 @@ describe("scripts/test", () => {
     const { stages, omissions } = select(undefined, ["zookeeper/"]);
     expect(stages.flatMap(({ files }) => files).filter((file) => !file.startsWith("zookeeper/"))).toEqual([]);
     expect(omissions.at(-1)).toMatch(/^Left out: level ci, with .*zookeeper\/health.* To run it: scripts\/test --ci zookeeper$/);
+  });
+
+  test("runs files of each named suite", () => {
+    expect(levelsOf(undefined, ["zookeeper", "machines/closed"])).toEqual(["quick", "ci"]);
   });
 
   test("rejects an unknown suite", () => {

@@ -1,3 +1,4 @@
+import { announce } from "../../embedded-aws/activity";
 import { execFile, spawnSync } from "child_process";
 import { delimiter, join } from "path";
 import { promisify } from "util";
@@ -31,7 +32,7 @@ export async function setUpLevel(level: string, { isWhole, installsPackages }: S
     return;
   }
   hasPackages = true;
-  console.log(`Installing Debian packages${isWhole ? ", and building the library and the machines' file system" : ""}`);
+  announce(`Installing Debian packages${isWhole ? ", and building the library and the machines' file system" : ""}`);
   // Each of these uses one core. Otherwise, the first tests would all wait for them.
   const machines = `scripts/setup/debian-packages.sh${isWhole ? " && node_modules/.bin/jest --runInBand test/machines/base.test" : ""}`;
   const inBackground = Promise.all([run(machines), ...(isWhole ? [run("node scripts/packaging/prepare.js")] : [])]);

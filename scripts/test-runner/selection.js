@@ -10,7 +10,7 @@ const COMMANDS = { quick: "scripts/test", ci: "scripts/test --ci", full: "script
  */
 
 /**
- * @param {Level | undefined} highest the last level to run. By default, it is the lowest one that has files of the suites
+ * @param {Level | undefined} highest the last level to run. By default, it is the lowest one in which each suite has run files
  * @param {string[]} names suites, also as paths such as `test/golden.test.ts`, or none for all
  * @returns {{ stages: Stage[], omissions: string[] }}
  */
@@ -22,7 +22,9 @@ function select(highest, names) {
   }
   const isChosen = (file) => suites.length === 0 || suites.some((suite) => isIn(file, suite) || isIn(suite, file));
   const all = LEVELS.map((level) => ({ level, files: filesOf(level).filter(isChosen) })).filter(({ files }) => files.length > 0);
-  const stages = all.filter(({ level }) => LEVELS.indexOf(level) <= LEVELS.indexOf(highest ?? all[0].level));
+  const lowestOf = (suite) => LEVELS.findIndex((level) => filesOf(level).some((file) => isIn(file, suite)));
+  const last = highest === undefined ? Math.max(0, ...suites.map(lowestOf)) : LEVELS.indexOf(highest);
+  const stages = all.filter(({ level }) => LEVELS.indexOf(level) <= last);
   const omissions = [
     ...(suites.length === 0 ? [] : [`Left out: all other suites. To run them: ${COMMANDS[highest ?? "quick"]}`]),
     ...all
@@ -31,6 +33,9 @@ function select(highest, names) {
         ({ level, files }) =>
           `Left out: level ${level}, with ${listOf(files)}. To run it: ${[COMMANDS[level], ...suites].join(" ")}`,
       ),
+    ...(highest === "full" && process.env.LONG_RUN !== "1"
+      ? ["Left out: the other cases of the tests that take a sample. To run them, set LONG_RUN=1"]
+      : []),
     ...unavailableSuites()
       .filter(([suite]) => isChosen(suite))
       .map(
