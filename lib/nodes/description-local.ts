@@ -61,7 +61,7 @@ export function addDescription(scope: Construct, builder: MachineBuilder, resour
     };
     return {
       mesosConstructsMachine: {
-        ...mapTexts<typeof machine>(machine, (text) => template(withSharedText(scope, text))),
+        ...mapTexts<typeof machine>(machine, (text) => (isPlain(text) ? text : template(withSharedText(scope, text)))),
         placeholders: Object.fromEntries(known.map(([name, reference]) => [name, escapeTemplate(template(reference))])),
       },
     };
@@ -71,6 +71,11 @@ export function addDescription(scope: Construct, builder: MachineBuilder, resour
   // Members of a group have their host name as ID, which contains no space.
   const { friendlyUniqueId: local } = new TerraformLocal(scope, "machine description", value);
   return { [DESCRIPTION_KEY]: `\${sensitive(jsonencode(local.${local}.mesosConstructsMachine.description))}` };
+}
+
+/** Most texts are short, and have nothing to escape or resolve. */
+function isPlain(text: string): boolean {
+  return text.length < LONG_TEXT && !/[$%]\{/.test(text);
 }
 
 /** Update scripts share the same long texts. */
