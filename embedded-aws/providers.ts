@@ -1,7 +1,7 @@
 import { spawnSync } from "child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "fs";
 import { homedir } from "os";
-import { dirname, join } from "path";
+import { dirname, join, resolve } from "path";
 import { announce } from "./activity";
 import { condaPackage } from "./conda";
 import { makeOnce, PROJECT, WORK } from "./folders";
@@ -15,9 +15,9 @@ export interface Provider {
   readonly version: string;
 }
 
-/** The provider that an npm package of bindings requires. */
+/** The provider that an npm package of bindings requires. It takes the name of the package, or its folder. */
 export function providerOf(bindings: string): Provider {
-  const manifest = readFileSync(join(PROJECT, "node_modules", bindings, "package.json"), "utf8");
+  const manifest = readFileSync(resolve(PROJECT, "node_modules", bindings, "package.json"), "utf8");
   const { name, version } = (JSON.parse(manifest) as { cdktf: { provider: { name: string; version: string } } }).cdktf.provider;
   return { type: name.replace(/.*\//, ""), version };
 }

@@ -1,5 +1,5 @@
-import { digestIfLargeBinary } from "./file-triggers";
 import { volumeDevice } from "./data-volume";
+import { digestIfLargeBinary } from "./file-triggers";
 import { allPackages, keyDownloads, machineFiles } from "./machine-contents";
 import { DataVolume, Directory, MachineDownload, MachineFile, Package, Service, SystemUser } from "./machine-fragment";
 import { MachineConfig } from "./merge";

@@ -1,7 +1,7 @@
-import { LONG_TEXT } from "../core/long-text";
 import { Construct } from "constructs";
 import { bootCommandLines } from "../cloud-init/render";
 import { DESCRIPTION_KEY } from "../core/description-key";
+import { LONG_TEXT } from "../core/long-text";
 import { mapTexts } from "../core/plain-object";
 import { escapeTemplate } from "../core/template-text";
 import { IResolveContext, TerraformLocal, TerraformResource } from "../core/terraform";

@@ -1,4 +1,4 @@
-import { SynthesizedStacks, SynthesizedResource } from "./stacks";
+import type { SynthesizedStacks, SynthesizedResource } from "./stacks";
 
 /** Created on first use, because it would slow down the import of the package. */
 let natural: Intl.Collator | undefined;

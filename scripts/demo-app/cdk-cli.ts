@@ -85,9 +85,8 @@ class Progress {
   public constructor(private readonly command: string) {}
 
   public follow(line: string): void {
-    const [, added = 0, destroyed = 0] = /Plan: (\d+) to add, \d+ to change, (\d+) to destroy/.exec(line) ?? [];
-    this.total += Number(added) + Number(destroyed);
-    this.completed += Number(/: (Creation|Destruction) complete/.test(line));
+    this.total += Number(/Plan: (\d+) to add/.exec(line)?.[1] ?? 0);
+    this.completed += Number(line.includes(": Creation complete"));
     if (this.total > 0) {
       setActivity(`${this.command}: ${this.completed} of ${this.total} resources are done`);
     }

@@ -32,6 +32,7 @@ async function main(): Promise<void> {
   const [reason] = missingFor(() => setUp(stacks));
   if (reason === undefined) {
     await deploy(stacks);
+    say("The emulated AWS has stopped, and its cluster is gone.\n");
   } else {
     cluster.writeTo(MACHINES);
     say(`The cluster, as it would be deployed:\n\n${cluster.table}`);
@@ -101,12 +102,10 @@ async function deploy(stacks: readonly Stack[]): Promise<void> {
     say(`The outputs (their commands need real machines):\n\n${outputs(environment)}`);
     say(`The cluster, read back from the emulated AWS:\n\n${clusterTable(machines)}`);
     if (KEEP) {
-      return await keepRunning(cli, environment, EXAMPLE);
+      await keepRunning(cli, environment, EXAMPLE);
     }
-    announce(`Destroying the cluster: ${cli.name} destroy`, process.stdout);
-    await cli.run(environment, "destroy", ...options);
-    say(`Machines left: ${running().length}\n`);
   } finally {
+    // The cluster exists only in the emulator's memory, so it needs no destroy.
     await aws.stop();
   }
 }

@@ -1,7 +1,7 @@
-import { announce } from "../../embedded-aws/activity";
 import { execFile, spawnSync } from "child_process";
 import { delimiter, join } from "path";
 import { promisify } from "util";
+import { announce } from "../../embedded-aws/activity";
 import { condaPackage } from "../../embedded-aws/conda";
 import { PROJECT } from "../../embedded-aws/folders";
 import { pythonWithMoto } from "../../embedded-aws/python";

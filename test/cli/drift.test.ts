@@ -1,4 +1,3 @@
-import { DESCRIPTION_KEY } from "../../lib/core/description-key";
 import { readFileSync } from "fs";
 import { TerraformStack } from "cdktf";
 import {
@@ -15,6 +14,7 @@ import {
   Secret,
 } from "../../lib";
 import { COMMAND } from "../../lib/core/command";
+import { DESCRIPTION_KEY } from "../../lib/core/description-key";
 import { DriftingCluster, settingsState } from "../support/operations/drifting";
 import { FakeCluster } from "../support/operations/fake-cluster";
 import { HISTORY } from "../support/operations/fake-terraform";

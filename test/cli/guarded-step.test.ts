@@ -1,3 +1,4 @@
+import { Command } from "commander";
 import {
   MachineAccess,
   MachineImage,
@@ -7,13 +8,12 @@ import {
   NodeGroup,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { newNetwork } from "../support/cluster";
-import { Command } from "commander";
 import { Cluster } from "../../lib/cli/cluster/cluster";
 import { ClusterHealth } from "../../lib/cli/health/cluster-health";
 import { FailureSummary } from "../../lib/cli/rolling/failure-summary";
 import { Guard } from "../../lib/cli/rolling/guard";
 import { DEFAULT_OUTPUT } from "../../lib/cli/stacks/stacks";
+import { newNetwork } from "../support/cluster";
 import { FakeCluster } from "../support/operations/fake-cluster";
 import { COMMANDS } from "../support/operations/in-process";
 import { withWorkers } from "./deployed-stack";

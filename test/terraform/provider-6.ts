@@ -5,9 +5,10 @@ import { promisify } from "util";
 import { EmbeddedAws } from "../../embedded-aws/embedded-aws";
 import { PROJECT } from "../../embedded-aws/folders";
 import { providerOf } from "../../embedded-aws/providers";
+import { provider21 } from "../../scripts/setup/provider-21";
 import { Terraform } from "../support/terraform";
 
-export const WITH_PROVIDER_6 = ["provider-aws-21", "@cdktf/provider-null"].map(providerOf);
+export const WITH_PROVIDER_6 = [provider21(), "@cdktf/provider-null"].map(providerOf);
 
 /** Terraform with AWS provider 6, for an example that this synthesizes into the folder. */
 export async function withProvider6(name: string, aws: Pick<EmbeddedAws, "environment">, folder: string): Promise<Terraform> {

@@ -1,8 +1,8 @@
-import { TerraformStack, TerraformVariable } from "cdktf";
 import { readFileSync } from "fs";
 import { join } from "path";
 import { gunzipSync } from "zlib";
 import { Instance } from "@cdktf/provider-aws/lib/instance";
+import { TerraformStack, TerraformVariable } from "cdktf";
 import { MachineContent, ZooKeeperEnsemble } from "../../lib";
 import { keyCommandLines, keyCommands, putFile } from "../../lib/in-place-update/commands";
 import { keyDownloads, machineFiles } from "../../lib/machine/machine-contents";

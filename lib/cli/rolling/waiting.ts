@@ -1,4 +1,3 @@
-import { Batch } from "./order";
 import { setTimeout } from "node:timers/promises";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { Failure } from "../failure";
@@ -7,6 +6,7 @@ import { failed, healthProblems, listProblems, machineProblems, Problem } from "
 import { ifAnswered, NoAnswer } from "../health/reading";
 import { printError } from "../terminal/output";
 import { instanceCounts, missingInstances } from "./applications";
+import { Batch } from "./order";
 
 const PAUSE_MILLISECONDS = 5000;
 

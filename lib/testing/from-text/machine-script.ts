@@ -1,6 +1,6 @@
 import { directoryLine, MachineContents, SynthesizedFile, userLine } from "../machine-contents";
 import { naturalCompare } from "../names";
-import { SynthesizedResource } from "../stacks";
+import type { SynthesizedResource } from "../stacks";
 import { readDcosDownloads, readFile, splitShellWords, withOwners } from "./cloud-config";
 
 /** A shell command with its here-document. */

@@ -4,7 +4,7 @@ import { fillPlaceholders, placeholder } from "../../machine/placeholders";
 import { BOOT_VALUES } from "../../nodes/auto-scaling/machine-names";
 import { MachineContents } from "../machine-contents";
 import { naturalCompare } from "../names";
-import { SynthesizedResource } from "../stacks";
+import type { SynthesizedResource } from "../stacks";
 import { argumentParts, joinParts, TemplatePart, templateParts } from "../terraform-template";
 import { CloudConfigContents, readCloudConfig } from "./cloud-config";
 import { readStoredFiles } from "./machine-script";

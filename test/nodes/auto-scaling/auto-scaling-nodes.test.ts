@@ -1,4 +1,3 @@
-import { printed } from "../../support/descriptions";
 import { TerraformVariable } from "cdktf";
 import {
   AgentScaling,
@@ -16,6 +15,7 @@ import {
 } from "../../../lib";
 import { withMasters } from "../../mesos/clusters";
 import { Synthesized, warnings } from "../../support/cluster";
+import { printed } from "../../support/descriptions";
 
 const scaling = AgentScaling.between(3, 500);
 const spot = (...instanceTypes: string[]) => Capacity.spot({ instanceTypes });

@@ -1,9 +1,9 @@
-import type { MachineReport } from "../../../lib/cli/health/reports";
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { deflateSync, gunzipSync, gzipSync } from "zlib";
 import { TerraformStack } from "cdktf";
 import type { Status } from "../../../lib/cli/commands/status/status";
+import type { MachineReport } from "../../../lib/cli/health/reports";
 import { agentsProgram } from "../../../lib/mesos/operator-api/programs";
 import type { ManifestLocal, NodesManifest } from "../../../lib/nodes/manifest";
 import { FakeProgram, installFake, Invocation } from "../fake-programs";

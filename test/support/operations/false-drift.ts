@@ -1,4 +1,3 @@
-import { inOrderOfIds } from "../../../lib/marathon/applications/definition-input";
 import { isDeepStrictEqual } from "util";
 import { TerraformStack } from "cdktf";
 import { definitionsFor, rulesOf } from "../../../lib/cli/commands/drift/definitions";
@@ -7,6 +6,7 @@ import { parseReport } from "../../../lib/cli/health/reports";
 import { withoutEscapes } from "../../../lib/cli/stacks/manifests";
 import { DESCRIPTION_KEY } from "../../../lib/core/description-key";
 import { pythonProgram } from "../../../lib/core/program";
+import { inOrderOfIds } from "../../../lib/marathon/applications/definition-input";
 import type { ManifestLocal } from "../../../lib/nodes/manifest";
 import type { FrameworkManifest } from "../../../lib/nodes/updates/operations-manifest";
 import { Synthesized } from "../cluster";

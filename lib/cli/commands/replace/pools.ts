@@ -1,4 +1,3 @@
-import { ResumeFile, resumeFileOf } from "./resume-file";
 import { describeGroup, launchFailure, membersIn, resumeCommand, terminate } from "../../cluster/auto-scaling";
 import { Cluster } from "../../cluster/cluster";
 import { namesOf, shortList } from "../../cluster/names";
@@ -15,6 +14,7 @@ import { replacement } from "../../rolling/impact";
 import { bootSeconds, waitFor } from "../../rolling/waiting";
 import { printError } from "../../terminal/output";
 import { withReminders } from "../../terminal/progress";
+import { ResumeFile, resumeFileOf } from "./resume-file";
 import type { Selection } from "./selection";
 
 const REPLACING_PROCESSES = ["Launch", "Terminate", "InstanceRefresh"];
