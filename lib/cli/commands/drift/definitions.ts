@@ -97,7 +97,7 @@ function jobDefinition(rules: Record<string, JsonObject>, { id = "", seconds }: 
 function mesosDefinition(removal: Removal, described: JsonObject): Definition {
   const { kind = "", what, acls, role = "", v1 = false, agent = "", principal = null, label = "" } = removal;
   // A repair destroys no volume. Only a Mesos that can resize volumes can have one with a different size.
-  const options = { v1, agent, principal, label, destroys: false, resizes: true };
+  const options: JsonObject = kind === "reservation" ? { agent, principal, label, destroys: false, resizes: true } : { v1 };
   return {
     kind,
     name: kind === "reservation" ? `for role ${role} at ${agent}` : `of role ${role}`,
