@@ -147,6 +147,8 @@ function templatesWith({ stack, subject }: Fixtures, pattern: RegExp): string[] 
         text
           .replace(IN_PARTS, "${$1}")
           .replace(SENSITIVE, "${$1}")
+          // Terraform would not print the description of a setting.
+          .replace('${sensitive("")}', "")
           .replace(/^\$\{(base64gzip|file)/, "${"),
         pattern,
       ),
