@@ -172,7 +172,8 @@ describeMachines("a running cluster that Terraform changes", () => {
       expect(await master.run("findmnt -n -o SOURCE /data/zookeeper")).toBe(
         await master.run("findmnt -n -o SOURCE /var/lib/zookeeper"),
       );
-      expect(await master.run("ls /data/zookeeper/version-2")).toContain("log.100000001");
+      // A log of the first epoch. A member that has joined late began with a snapshot, and so with a later transaction.
+      expect(await master.run("ls /data/zookeeper/version-2")).toMatch(/^log\.1[\da-f]{8}$/m);
       for (const service of ["zookeeper", "mesos-master"]) {
         const process = `/proc/$(systemctl show -p MainPID --value ${service})`;
         expect(await master.run(`cat ${process}/environ`)).toContain(`GREETING=${CUSTOM_PROCESS.environment.GREETING}\0`);
