@@ -39,6 +39,7 @@ export class JenkinsPlugins {
 
 export interface ResolvedPlugin extends CheckedDownload {
   readonly name: string;
+  readonly version: string;
 }
 
 /** The plugin `mesos`. */
@@ -50,6 +51,9 @@ export interface MesosPlugin {
 
 const MESOS_PLUGINS = ["0.14.0", "0.14.1", "0.15.0", "0.15.1", "0.16", "0.17", "0.17.1", "0.18", "0.18.1", "1.0.0", "2.0"];
 
+/** Agents cannot connect without these plugins. Before 2.577, Jenkins unpacks them from its own archive. */
+const FOR_INBOUND_AGENTS = ["bouncycastle-api", "instance-identity"];
+
 const NAME = literal(text(/^[a-zA-Z0-9][\w.-]*$/, "the short name of a plugin, as on plugins.jenkins.io", "mesos"));
 const VERSION = literal(text(/^[\w.+-]+$/, "the version of a plugin, as on plugins.jenkins.io", "2.0"));
 
@@ -59,13 +63,23 @@ export function isAtLeast(version: string, first: string): boolean {
 }
 
 export function resolvePlugins(path: string, plugins: readonly JenkinsPlugin[]): ResolvedPlugin[] {
-  checkUnique(path, "names of plugins", plugins, ({ name }) => name);
-  return plugins.map(({ name = "", version = "", sha256, url }, index) => {
+  const all = plugins.map(({ name = "", version = "", sha256, url }, index) => {
     checkValue(path, { [`plugins[${index}].name`]: name }, NAME);
     checkValue(path, { [`plugins[${index}].version`]: version }, VERSION);
     const hpi = url ?? `${DOWNLOADS.jenkinsPlugins}/${name}/${version}/${name}.hpi`;
-    return { name, ...checkDownload(path, `the plugin ${name}`, { url: hpi, sha256 }) };
+    return { name, version, ...checkDownload(path, `the plugin ${name}`, { url: hpi, sha256 }) };
   });
+  const resolved = withoutReplacedDefaults(all);
+  checkUnique(path, "names of plugins", resolved, ({ name }) => name);
+  return resolved;
+}
+
+/** Released programs add these plugins to `MESOS_2_0`, which did not have them. */
+function withoutReplacedDefaults(plugins: readonly ResolvedPlugin[]): ResolvedPlugin[] {
+  const replaced = FOR_INBOUND_AGENTS.map((name) => plugins.filter((plugin) => plugin.name === name))
+    .filter((namesakes) => namesakes.length > 1)
+    .map((namesakes) => namesakes.find(({ sha256 }) => pluginsForMesos.some((each) => each.sha256 === sha256)));
+  return plugins.filter((plugin) => !replaced.includes(plugin));
 }
 
 export function mesosPlugin(path: string, plugins: readonly JenkinsPlugin[], jenkins: string): MesosPlugin {
@@ -88,7 +102,7 @@ export function mesosPlugin(path: string, plugins: readonly JenkinsPlugin[], jen
         : "use Jenkins 2.164 or later, or plugin 0.14.0 to 1.0.0",
     });
   }
-  const missing = dependenciesOf(version).filter((name) => !plugins.some((plugin) => plugin.name === name));
+  const missing = dependenciesOf(version, jenkins).filter((name) => !plugins.some((plugin) => plugin.name === name));
   if (missing.length > 0) {
     throw new ConfigurationError(path, {
       what: `the plugin mesos ${version} requires plugins that are missing from \`plugins\`: ${missing.join(", ")}`,
@@ -99,9 +113,10 @@ export function mesosPlugin(path: string, plugins: readonly JenkinsPlugin[], jen
 }
 
 /** Returns direct dependencies. Version 0.17 and later use metrics without declaring it. */
-function dependenciesOf(version: string): readonly string[] {
-  if (version === "2.0") {
-    return ["configuration-as-code", "metrics"];
-  }
-  return isAtLeast(version, "0.17") ? ["credentials", "metrics"] : ["credentials"];
+function dependenciesOf(version: string, jenkins: string): readonly string[] {
+  return [
+    version === "2.0" ? "configuration-as-code" : "credentials",
+    ...(isAtLeast(version, "0.17") ? ["metrics"] : []),
+    ...(isAtLeast(jenkins, "2.577") ? FOR_INBOUND_AGENTS : []),
+  ];
 }

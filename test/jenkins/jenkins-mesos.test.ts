@@ -100,7 +100,13 @@ describe("a Jenkins", () => {
   });
 
   test("uses nativeJavaLibrary if the masters have clusterd's packages", () => {
-    const plugins = [plugin("mesos", "1.0.0"), plugin("credentials", "2.1.18"), plugin("metrics", "4.0.2.6")];
+    const plugins = [
+      plugin("mesos", "1.0.0"),
+      plugin("credentials", "2.1.18"),
+      plugin("metrics", "4.0.2.6"),
+      plugin("bouncycastle-api", "2.26"),
+      plugin("instance-identity", "3.1"),
+    ];
     const nativeJavaLibrary = NativeJavaLibrary.file("/opt/mesos/libmesos.so");
     const machine = machineOf(withJenkins({ plugins, nativeJavaLibrary }));
     expect(machine.file("/etc/jenkins/mesos-cloud.xml").content).toContain(
@@ -240,7 +246,15 @@ describe("rejects", () => {
     ],
     [
       "old plugins without Mesos' library",
-      { plugins: [plugin("mesos", "0.18.1"), plugin("credentials", "1"), plugin("metrics", "1")] },
+      {
+        plugins: [
+          plugin("mesos", "0.18.1"),
+          plugin("credentials", "1"),
+          plugin("metrics", "1"),
+          plugin("bouncycastle-api", "2.26"),
+          plugin("instance-identity", "3.1"),
+        ],
+      },
       /\[test\/Jenkins\] the library of clusterd's packages.*NativeJavaLibrary/,
     ],
     ["a privileged port of the web UI", { httpPort: 80 }, /\[test\/Jenkins\] httpPort must be from 1024 to 65535.*got 80/],

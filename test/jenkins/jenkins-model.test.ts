@@ -67,19 +67,11 @@ test("downloads plugins from the update center or from their URL", () => {
     { ...plugin("git", "5.2"), sha256: SHA256.toUpperCase(), url: "http://mirror.example/git.hpi" },
   ];
   expect(model({ plugins }).plugins).toEqual([
-    { name: "mesos", url: "https://updates.jenkins.io/download/plugins/mesos/2.0/mesos.hpi", sha256: SHA256 },
-    {
-      name: "credentials",
-      url: "https://updates.jenkins.io/download/plugins/credentials/2.1.18/credentials.hpi",
-      sha256: SHA256,
-    },
-    { name: "metrics", url: "https://updates.jenkins.io/download/plugins/metrics/3.1.2.6/metrics.hpi", sha256: SHA256 },
-    {
-      name: "configuration-as-code",
-      url: "https://updates.jenkins.io/download/plugins/configuration-as-code/1.36/configuration-as-code.hpi",
-      sha256: SHA256,
-    },
-    { name: "git", url: "http://mirror.example/git.hpi", sha256: SHA256 },
+    ...pluginsFor("2.0").map((each) => ({
+      ...each,
+      url: `https://updates.jenkins.io/download/plugins/${each.name}/${each.version}/${each.name}.hpi`,
+    })),
+    { name: "git", version: "5.2", url: "http://mirror.example/git.hpi", sha256: SHA256 },
   ]);
 });
 
@@ -214,15 +206,15 @@ const BAD: Array<[Partial<JenkinsMesosProps>, string]> = [
     { plugins: [plugin("mesos", "2.0")] },
     "the plugin mesos 2.0 requires plugins that are missing from `plugins`: configuration-as-code, metrics",
   ],
-  [{ plugins: [plugin("mesos", "0.17")] }, "credentials, metrics; add them"],
-  [{ plugins: [plugin("mesos", "0.16")] }, ": credentials; add them"],
+  [{ plugins: [plugin("mesos", "0.17")] }, "credentials, metrics, bouncycastle-api, instance-identity; add them"],
+  [{ plugins: [plugin("mesos", "0.16")] }, ": credentials, bouncycastle-api, instance-identity; add them"],
   [
     { plugins: pluginsFor("0.15.0") },
     "the plugin mesos 0.15.0 does not support Jenkins 2.580.2; use plugin 0.15.1 or later, or a Jenkins version before 2.102",
   ],
   [withPlugin("metrics", "1"), 'names of plugins must be unique, got "metrics"'],
-  [withPlugin("a/b", "1"), 'plugins[4].name must be the short name of a plugin, as on plugins.jenkins.io, got "a/b"'],
-  [withPlugin("git", "1/2"), 'plugins[4].version must be the version of a plugin, as on plugins.jenkins.io, got "1/2"'],
+  [withPlugin("a/b", "1"), 'plugins[6].name must be the short name of a plugin, as on plugins.jenkins.io, got "a/b"'],
+  [withPlugin("git", "1/2"), 'plugins[6].version must be the version of a plugin, as on plugins.jenkins.io, got "1/2"'],
   [{ plugins: [...pluginsFor("2.0"), { ...plugin("git", "1"), sha256: "abc" }] }, "the SHA-256 of the plugin git must be"],
   [{ plugins: [...pluginsFor("2.0"), { ...plugin("git", "1"), url: "git.hpi" }] }, "the URL of the plugin git must be"],
   [

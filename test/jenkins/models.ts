@@ -15,6 +15,8 @@ export const pluginsFor = (mesos: string) =>
     ["credentials", "2.1.18"],
     ["metrics", "3.1.2.6"],
     ["configuration-as-code", "1.36"],
+    ["bouncycastle-api", "2.26"],
+    ["instance-identity", "3.1"],
   ].map(([name, version]) => plugin(name, version));
 
 /** The model of a Jenkins with some properties. */

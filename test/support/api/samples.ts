@@ -178,7 +178,7 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
 
 /** Additional items that a list requires, keyed by the label of its slot. */
 export const SIBLINGS: Readonly<Record<string, readonly object[] | undefined>> = {
-  "JenkinsMesos.plugins": ["mesos", "configuration-as-code", "metrics"].map((name) => ({
+  "JenkinsMesos.plugins": ["mesos", "configuration-as-code", "metrics", "bouncycastle-api", "instance-identity"].map((name) => ({
     name,
     version: "2.0",
     sha256: download.sha256,

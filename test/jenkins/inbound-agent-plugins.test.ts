@@ -1,0 +1,24 @@
+import { JenkinsPlugins } from "../../lib";
+import { plugin } from "./jenkinses";
+import { model, pluginsFor } from "./models";
+
+const NAMES = ["bouncycastle-api", "instance-identity"];
+
+test("the defaults have the plugins that let agents connect", () => {
+  expect(model().plugins.map(({ name }) => name)).toEqual(expect.arrayContaining(NAMES));
+});
+
+test.each(["1.0.0", "2.0"])("a list with the plugin mesos %s needs them from Jenkins 2.577 on", (mesos) => {
+  const plugins = pluginsFor(mesos).filter(({ name }) => !NAMES.includes(name));
+  expect(() => model({ plugins }, "2.576")).not.toThrow();
+  expect(() => model({ plugins }, "2.577")).toThrow("missing from `plugins`: bouncycastle-api, instance-identity");
+});
+
+test("a program that adds them to the defaults keeps its own versions", () => {
+  const own = [
+    plugin("bouncycastle-api", "2.26"),
+    ...JenkinsPlugins.MESOS_2_0.filter(({ name }) => name === "instance-identity"),
+  ];
+  const { plugins } = model({ plugins: [...JenkinsPlugins.MESOS_2_0, ...own] });
+  expect(plugins.filter(({ name }) => NAMES.includes(name))).toMatchObject(own);
+});
