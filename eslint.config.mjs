@@ -43,7 +43,7 @@ const MAY_IMPORT = {
   frameworks: ["core", "machine", "packages", "terraform", "remote", "network", "nodes", "zookeeper", "settings", "mesos"],
   marathon: ON_MESOS,
   metronome: ON_MESOS,
-  jenkins: ON_MESOS,
+  jenkins: [...ON_MESOS, "mirror"],
   "custom-framework": ON_MESOS,
   traefik: [...ON_MESOS, "marathon"],
   monitoring: [...ON_MESOS, "marathon", "metronome", "traefik"],

@@ -48,6 +48,7 @@ const CI = [
     "create-secrets",
     "drift",
     "drift-definitions",
+    "lock-plugins",
     "logs",
     "next-steps",
     "patch-day",

@@ -109,6 +109,7 @@ export const WARNING_IDS = [
   "unknown-task-user",
   "unmanaged-schedules",
   "unreachable-cni-bridge",
+  "unreachable-git-port",
   "unread-traefik-labels",
   "untested-jenkins",
   "unused-file-setting",

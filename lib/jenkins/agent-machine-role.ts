@@ -2,10 +2,17 @@ import { GENERATED } from "../machine/formats";
 import { MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { launchOptions } from "../packages/java-launch";
 import { InstalledJava } from "../packages/java-runtime";
+import { Job } from "./job";
+import { gitPackages } from "./pipeline";
 
-/** Returns what Jenkins agents need on a pool's machines: their user if it is new, and `java` if they run outside of containers. */
-export function agentMachineRole(name: string, user: string | undefined, java: InstalledJava | undefined): MachineRole {
-  return { name, configure: () => ({ ...agentUser(user), ...(java === undefined ? {} : javaInPath(java)) }) };
+/** Returns what Jenkins agents need on a pool's machines: their user if it is new, and `java` and `git` if they run outside of containers. */
+export function agentMachineRole(
+  name: string,
+  user: string | undefined,
+  java: InstalledJava | undefined,
+  jobs: readonly Job[],
+): MachineRole {
+  return { name, configure: () => ({ ...agentUser(user), ...(java === undefined ? {} : tools(java, jobs)) }) };
 }
 
 function agentUser(user: string | undefined): MachineFragment {
@@ -21,7 +28,11 @@ function agentUser(user: string | undefined): MachineFragment {
 }
 
 /** The plugins start the first `java` in the PATH of a task. */
-function javaInPath({ packages, downloads, javaHome, version }: InstalledJava): MachineFragment {
+function tools({ packages, downloads, javaHome, version }: InstalledJava, jobs: readonly Job[]): MachineFragment {
   const content = `#!/bin/sh\n# ${GENERATED}\nexec ${[`${javaHome}/bin/java`, ...launchOptions(version)].join(" ")} "$@"\n`;
-  return { packages, downloads, files: [{ path: "/usr/local/bin/java", content, mode: "0755" }] };
+  return {
+    packages: [...packages, ...gitPackages(jobs)],
+    downloads,
+    files: [{ path: "/usr/local/bin/java", content, mode: "0755" }],
+  };
 }

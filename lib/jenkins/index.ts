@@ -4,3 +4,4 @@ export * from "./jenkins-mesos-props";
 export * from "./jenkins-packages";
 export { JenkinsPlugin, JenkinsPlugins } from "./jenkins-plugins";
 export { JenkinsJob } from "./job";
+export { JenkinsPipeline } from "./pipeline";

@@ -13,6 +13,7 @@ import { JenkinsAgentTemplate } from "./agent-template";
 import { JenkinsPackages } from "./jenkins-packages";
 import { JenkinsPlugin } from "./jenkins-plugins";
 import { JenkinsJob } from "./job";
+import { JenkinsPipeline } from "./pipeline";
 
 /** The administrator of Jenkins. */
 export interface JenkinsAdministrator {
@@ -79,12 +80,30 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
   readonly administrator: JenkinsAdministrator;
 
   /**
-   * Plugins with all of their dependencies, because Jenkins does not load a plugin without them. The list must contain `mesos`, whose version
-   * determines how the cluster is configured.
+   * Plugins from Jenkins' update center, in addition to `plugins`. Each is a short name such as `git`, or has a version, as in `git:5.7.0`. The
+   * plugin `mesos` is always installed, by default in version 2.0.
+   *
+   * `mesos-constructs lock-plugins` writes their versions, dependencies, and checksums to the lock file. Synthesis fails until you run it. It
+   * raises a default plugin if a different plugin needs that.
+   *
+   * @default - only `plugins`, which need no lock file
+   */
+  readonly pluginNames?: string[];
+
+  /**
+   * Path of the lock file for `pluginNames`, absolute or relative to the working directory. A `SoftwareMirror` can use the same file.
+   *
+   * @default "mesos-constructs.lock.json"
+   */
+  readonly lockFile?: string;
+
+  /**
+   * Files of plugins with their checksums, such as your own builds. Without `pluginNames`, the list must contain all dependencies and `mesos`,
+   * whose version determines how the cluster is configured.
    *
    * A new machine installs these versions. Later versions that you install in Jenkins persist until the machine is replaced.
    *
-   * @default - `JenkinsPlugins.MESOS_2_0` for Jenkins 2.555.3 and later; older versions require a value
+   * @default - `JenkinsPlugins.MESOS_2_0` for Jenkins 2.555.3 and later; older versions require a value or `pluginNames`
    */
   readonly plugins?: JenkinsPlugin[];
 
@@ -98,6 +117,17 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
    * @default - none
    */
   readonly jobs?: JenkinsJob[];
+
+  /**
+   * Jobs that run a Jenkinsfile from a Git repository. They need plugins: `pluginNames: ["git", "workflow-aggregator"]`. The library installs
+   * `git` for Jenkins and for agents without a `dockerImage`.
+   *
+   * Each start of Jenkins creates missing jobs, and sets the source of their Jenkinsfile again. Their other settings and their builds persist,
+   * even if you remove them from this list.
+   *
+   * @default - none
+   */
+  readonly pipelines?: JenkinsPipeline[];
 
   /**
    * Pools whose machines can run agents. They get the agents' user and Java, and can connect to Jenkins. Templates need `attributes` that only

@@ -21,12 +21,14 @@ import { NativeJavaLibrary } from "../packages/native-java-library";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { refusedUser } from "../workloads/placement-checks";
 import { agentMachineRole } from "./agent-machine-role";
+import { gitPortWarnings } from "./git-ports";
 import { javaForJenkins } from "./java-for-jenkins";
 import { JenkinsMesosProps } from "./jenkins-mesos-props";
 import { JenkinsModel, resolveJenkins } from "./jenkins-model";
 import { JenkinsPackages } from "./jenkins-packages";
 import { isAtLeast } from "./jenkins-plugins";
 import { jenkinsRole } from "./jenkins-role";
+import { lockedPlugins } from "./locked-plugins";
 import { ecrWarnings, firewallWarnings, roleWarnings, templateErrors, templateWarnings } from "./template-placement";
 
 /** A Jenkins that this library defines or imports. */
@@ -105,6 +107,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     const java = javaForJenkins(path, "java", packages.version, operatingSystem, props.java);
     const model = resolveJenkins(path, props, {
       jenkinsVersion: packages.version,
+      lockedPlugins: lockedPlugins(this, props, packages.version),
       fqdn: fqdns[0],
       masters: clientConnection(masters.zkUrl, masters._security),
       requiresAuthentication: masters._security.authentication.frameworks || masters._security.hasFrameworkFlag,
@@ -166,6 +169,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     checkLater(this, () => ({
       errors: templateErrors(templates, this.pools),
       warnings: [
+        ...gitPortWarnings(this, props.pipelines ?? [], [this, ...this.pools]),
         ...ecrWarnings(templates, this.pools),
         ...firewallWarnings(templates, masters),
         ...roleWarnings(templates, this.pools, masters, model.cloud.role),
@@ -215,7 +219,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     const { taskUser, closed } = props.masters._security;
     const newUser = ["root", closed?.taskUser ?? taskUser].includes(agentUser) ? undefined : agentUser;
     pool._nodes._machines.add({
-      role: agentMachineRole(path, newUser, java?._installOn(path, operatingSystem, _machines.architecture)),
+      role: agentMachineRole(path, newUser, java?._installOn(path, operatingSystem, _machines.architecture), model.jobs),
     });
   }
 }

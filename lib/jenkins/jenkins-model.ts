@@ -8,16 +8,19 @@ import { checkValue, checkVersion } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { resolveTemplates } from "./agent-template-model";
 import type { JenkinsAdministrator, JenkinsMesosProps } from "./jenkins-mesos-props";
-import { isAtLeast, JenkinsPlugin, JenkinsPlugins, mesosPlugin, ResolvedPlugin, resolvePlugins } from "./jenkins-plugins";
-import { checkJobs, JenkinsJob } from "./job";
+import { listedPlugins, PluginSet, ResolvedPlugin } from "./jenkins-plugins";
+import { checkJobs, Job } from "./job";
 import { ENDLESS_RETRIES } from "./leader-relay";
 import { MesosCloud } from "./mesos-cloud";
 import { JENKINS_VARIABLES, jenkinsArguments } from "./pass-through";
+import { checkPipelines } from "./pipeline";
 
 export const HOME = "/var/lib/jenkins";
 
 export interface JenkinsContext {
   readonly jenkinsVersion: string;
+  /** The result of `pluginNames`. */
+  readonly lockedPlugins?: PluginSet;
   /** Fully qualified host name of the machine. */
   readonly fqdn: string;
   readonly masters: ZkConnection;
@@ -41,7 +44,7 @@ export interface JenkinsModel extends Pick<
   readonly administrator: Required<JenkinsAdministrator>;
   readonly plugins: readonly ResolvedPlugin[];
   readonly cloud: MesosCloud;
-  readonly jobs: readonly JenkinsJob[];
+  readonly jobs: readonly Job[];
 }
 
 const USER = literal(
@@ -53,7 +56,7 @@ const ROLE = literal(text(/^(\*|(?!\.\.?$)[\w.][\w.-]*)$/, "* or a role of lette
 export function resolveJenkins(
   path: string,
   props: Omit<JenkinsMesosProps, "masters">,
-  { jenkinsVersion, fqdn, masters, agentJavaVersion, requiresAuthentication, isClosed }: JenkinsContext,
+  { jenkinsVersion, lockedPlugins, fqdn, masters, agentJavaVersion, requiresAuthentication, isClosed }: JenkinsContext,
 ): JenkinsModel {
   const { administrator, agentUser = "jenkins", role = "*", heapSize = Size.gibibytes(1), jobs = [] } = props;
   const { user = "admin" } = administrator;
@@ -62,8 +65,7 @@ export function resolveJenkins(
     { ...props, heapSize },
     { frameworkName: "jenkins", product: "Jenkins", libprocessPort: 9092, variables: [JENKINS_VARIABLES] },
   );
-  const plugins = props.plugins ?? defaultPlugins(path, jenkinsVersion);
-  const plugin = mesosPlugin(path, plugins, jenkinsVersion);
+  const { mesos: plugin, installed } = lockedPlugins ?? listedPlugins(path, jenkinsVersion, props.plugins);
   const { authentication, libprocessPort, nativeJavaLibrary, onDemandRegistration } = props;
   if (plugin.isHttp && isClosed === true) {
     throw new ConfigurationError(path, {
@@ -109,7 +111,7 @@ export function resolveJenkins(
       ...framework.javaOpts,
     ],
     administrator: { user, password: checkSecret(path, "administrator.password", administrator.password) },
-    plugins: resolvePlugins(path, plugins),
+    plugins: installed ?? [],
     cloud: {
       plugin,
       frameworkName: framework.frameworkName,
@@ -120,22 +122,8 @@ export function resolveJenkins(
       onDemandRegistration: onDemandRegistration ?? true,
       templates,
     },
-    jobs,
+    jobs: [...jobs, ...checkPipelines(path, props, installed)],
     libprocessPort: framework.libprocessPort,
     authentication: framework.authentication,
   };
-}
-
-/** The minimum version that the default plugins declare. */
-const DEFAULT_PLUGINS_SINCE = "2.555.3";
-
-function defaultPlugins(path: string, jenkinsVersion: string): readonly JenkinsPlugin[] {
-  if (!isAtLeast(jenkinsVersion, DEFAULT_PLUGINS_SINCE)) {
-    throw new ConfigurationError(path, {
-      what: `the default plugins require Jenkins ${DEFAULT_PLUGINS_SINCE} or later`,
-      got: jenkinsVersion,
-      fix: "set `plugins` to versions that support this Jenkins, including mesos",
-    });
-  }
-  return JenkinsPlugins.MESOS_2_0;
 }

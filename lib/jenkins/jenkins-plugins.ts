@@ -2,6 +2,7 @@ import coerce from "semver/functions/coerce";
 import gte from "semver/functions/gte";
 import { ConfigurationError } from "../core/errors";
 import { DOWNLOADS } from "../core/vendors";
+import { LOCK_PLUGINS, PLUGIN_NAME, PLUGIN_VERSION } from "../mirror/plugin-lock";
 import { checkDownload, CheckedDownload } from "../packages/software";
 import { checkUnique, checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
@@ -29,8 +30,8 @@ export interface JenkinsPlugin {
 /** Sets of compatible plugins with all of their dependencies. */
 export class JenkinsPlugins {
   /**
-   * The plugin `mesos` 2.0 with `configuration-as-code`, for Jenkins 2.555.3 and later, in the versions of August 2026. You can add other plugins:
-   * `[...JenkinsPlugins.MESOS_2_0, { name: "git", ... }]`.
+   * The plugin `mesos` 2.0 with `configuration-as-code`, for Jenkins 2.555.3 and later, in the versions of August 2026. Add other plugins with
+   * `pluginNames`, or your own files with `[...JenkinsPlugins.MESOS_2_0, { name: "ours", ... }]`.
    */
   public static readonly MESOS_2_0: JenkinsPlugin[] = pluginsForMesos;
 
@@ -49,13 +50,20 @@ export interface MesosPlugin {
   readonly isHttp: boolean;
 }
 
+/** All plugins of a Jenkins. */
+export interface PluginSet {
+  readonly mesos: MesosPlugin;
+  /** Undefined if the lock file lacks them. Synthesis then fails at its end. */
+  readonly installed?: readonly ResolvedPlugin[];
+}
+
 const MESOS_PLUGINS = ["0.14.0", "0.14.1", "0.15.0", "0.15.1", "0.16", "0.17", "0.17.1", "0.18", "0.18.1", "1.0.0", "2.0"];
 
 /** Agents cannot connect without these plugins. Before 2.577, Jenkins unpacks them from its own archive. */
 const FOR_INBOUND_AGENTS = ["bouncycastle-api", "instance-identity"];
 
-const NAME = literal(text(/^[a-zA-Z0-9][\w.-]*$/, "the short name of a plugin, as on plugins.jenkins.io", "mesos"));
-const VERSION = literal(text(/^[\w.+-]+$/, "the version of a plugin, as on plugins.jenkins.io", "2.0"));
+const NAME = literal(text(PLUGIN_NAME, "the short name of a plugin, as on plugins.jenkins.io", "mesos"));
+const VERSION = literal(text(PLUGIN_VERSION, "the version of a plugin, as on plugins.jenkins.io", "2.0"));
 
 /** Returns whether a version of Jenkins or of a plugin is at least `first`. Both can have fewer than three parts. */
 export function isAtLeast(version: string, first: string): boolean {
@@ -82,11 +90,23 @@ function withoutReplacedDefaults(plugins: readonly ResolvedPlugin[]): ResolvedPl
   return plugins.filter((plugin) => !replaced.includes(plugin));
 }
 
-export function mesosPlugin(path: string, plugins: readonly JenkinsPlugin[], jenkins: string): MesosPlugin {
-  const version = plugins.find(({ name }) => name === "mesos")?.version;
+/** Returns the plugins of a Jenkins without `pluginNames`, whose list must be complete. */
+export function listedPlugins(path: string, jenkins: string, plugins = defaultPlugins(path, jenkins)): PluginSet {
+  const mesos = mesosPlugin(path, "plugins", plugins.find(({ name }) => name === "mesos")?.version, jenkins);
+  const missing = dependenciesOf(mesos.version, jenkins).filter((name) => !plugins.some((plugin) => plugin.name === name));
+  if (missing.length > 0) {
+    throw new ConfigurationError(path, {
+      what: `the plugin mesos ${mesos.version} requires plugins that are missing from \`plugins\`: ${missing.join(", ")}`,
+      fix: `add them to \`pluginNames\`, synthesize, and run ${LOCK_PLUGINS}`,
+    });
+  }
+  return { mesos, installed: resolvePlugins(path, plugins) };
+}
+
+export function mesosPlugin(path: string, property: string, version: string | undefined, jenkins: string): MesosPlugin {
   if (version === undefined || !MESOS_PLUGINS.includes(version)) {
     throw new ConfigurationError(path, {
-      what: "plugins must contain a supported version of the plugin mesos",
+      what: `${property} must contain a supported version of the plugin mesos`,
       got: version,
       fix: "use a version from 0.14.0 to 0.18.1, 1.0.0, or 2.0",
     });
@@ -102,21 +122,28 @@ export function mesosPlugin(path: string, plugins: readonly JenkinsPlugin[], jen
         : "use Jenkins 2.164 or later, or plugin 0.14.0 to 1.0.0",
     });
   }
-  const missing = dependenciesOf(version, jenkins).filter((name) => !plugins.some((plugin) => plugin.name === name));
-  if (missing.length > 0) {
-    throw new ConfigurationError(path, {
-      what: `the plugin mesos ${version} requires plugins that are missing from \`plugins\`: ${missing.join(", ")}`,
-      fix: "add them and their own dependencies, as listed by `jenkins-plugin-cli --list`",
-    });
-  }
   return { version, isHttp };
 }
 
 /** Returns direct dependencies. Version 0.17 and later use metrics without declaring it. */
-function dependenciesOf(version: string, jenkins: string): readonly string[] {
+export function dependenciesOf(version: string, jenkins: string): readonly string[] {
   return [
     version === "2.0" ? "configuration-as-code" : "credentials",
     ...(isAtLeast(version, "0.17") ? ["metrics"] : []),
     ...(isAtLeast(jenkins, "2.577") ? FOR_INBOUND_AGENTS : []),
   ];
+}
+
+/** The minimum version that the default plugins declare. */
+export const DEFAULT_PLUGINS_SINCE = "2.555.3";
+
+function defaultPlugins(path: string, jenkinsVersion: string): readonly JenkinsPlugin[] {
+  if (!isAtLeast(jenkinsVersion, DEFAULT_PLUGINS_SINCE)) {
+    throw new ConfigurationError(path, {
+      what: `the default plugins require Jenkins ${DEFAULT_PLUGINS_SINCE} or later`,
+      got: jenkinsVersion,
+      fix: `set \`pluginNames\` to ["mesos"], synthesize, and run ${LOCK_PLUGINS} to select versions for this Jenkins`,
+    });
+  }
+  return JenkinsPlugins.MESOS_2_0;
 }

@@ -10,9 +10,11 @@ import { InstalledLibrary } from "../packages/native-java-library";
 import { processFragment } from "../settings/pass-through";
 import { HOME, JenkinsModel } from "./jenkins-model";
 import { CONFIGURATION, InstalledJenkins, jenkinsService, SCRIPTS } from "./jenkins-service";
-import { jobXml } from "./job";
+import { isPipeline, jobXml } from "./job";
 import { MASTERS_FILE, RELAY_PORT, RELAY_SCRIPT } from "./leader-relay";
 import { cloudXml, cloudYaml } from "./mesos-cloud";
+import { gitPackages } from "./pipeline";
+import { pipelinesScript } from "./pipeline-files";
 import { repairScript } from "./plugin-repairs";
 import {
   CLOUD_FILE,
@@ -41,7 +43,7 @@ function configure(installed: InstalledJenkins, model: JenkinsModel, machine: Ma
   return combineFragments(library?.fragment ?? {}, certificate, processFragment("jenkins", model.process), {
     repositories: jenkins.repositories,
     // Jenkins draws charts, but headless Java packages have no fonts.
-    packages: [...jenkins.packages, { name: "fontconfig" }, ...java.packages],
+    packages: [...jenkins.packages, { name: "fontconfig" }, ...java.packages, ...gitPackages(model.jobs)],
     directories: [
       { path: CONFIGURATION, mode: "0755", owner: "root" },
       { path: `${HOME}/plugins`, mode: "0755", owner: "jenkins" },
@@ -100,7 +102,8 @@ function cloudFiles(model: JenkinsModel, library: InstalledLibrary | undefined, 
 
 function jobFiles({ jobs }: JenkinsModel): MachineFile[] {
   const files = jobs.map((job) => ({ path: `${JOBS}/${job.name}.xml`, content: jobXml(job) }));
-  return jobs.length === 0 ? [] : [...files, { path: `${CONFIGURATION}/jobs.groovy`, content: jobsScript(jobs) }];
+  const content = jobsScript(jobs) + pipelinesScript(JOBS, jobs.filter(isPipeline));
+  return jobs.length === 0 ? [] : [...files, { path: `${CONFIGURATION}/jobs.groovy`, content }];
 }
 
 function secretFiles({ administrator, authentication }: JenkinsModel): SecretFile[] {

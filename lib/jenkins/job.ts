@@ -2,6 +2,8 @@ import { ConfigurationError } from "../core/errors";
 import { element, xmlDocument } from "../machine/xml";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
+import type { JenkinsPipeline } from "./pipeline";
+import { pipelineXml } from "./pipeline-files";
 
 /** A freestyle project that runs a shell command on an agent. */
 export interface JenkinsJob {
@@ -15,7 +17,13 @@ export interface JenkinsJob {
   readonly command: string;
 }
 
-const NAME = literal(
+export type Job = JenkinsJob | JenkinsPipeline;
+
+export function isPipeline(job: Job): job is JenkinsPipeline {
+  return "repositoryUrl" in job;
+}
+
+export const JOB_NAME = literal(
   text(
     /^[a-z0-9][\w .-]*(?<![ .])$/i,
     "letters, digits, inner spaces, and . _ -, starting with a letter or digit",
@@ -31,7 +39,7 @@ const COMMAND: ValueType = {
 
 export function checkJobs(path: string, jobs: readonly JenkinsJob[], labels: readonly string[]): void {
   for (const [index, { name = "", label, command = "" }] of jobs.entries()) {
-    checkValue(path, { [`jobs[${index}].name`]: name }, NAME);
+    checkValue(path, { [`jobs[${index}].name`]: name }, JOB_NAME);
     checkValue(path, { [`jobs[${index}].command`]: command }, COMMAND);
     if (!labels.includes(label)) {
       throw new ConfigurationError(path, {
@@ -45,7 +53,11 @@ export function checkJobs(path: string, jobs: readonly JenkinsJob[], labels: rea
 }
 
 /** Returns a job in the form that Jenkins stores. */
-export function jobXml({ label, command }: JenkinsJob): string {
+export function jobXml(job: Job): string {
+  return isPipeline(job) ? pipelineXml(job) : freestyleXml(job);
+}
+
+function freestyleXml({ label, command }: JenkinsJob): string {
   return xmlDocument({
     name: "project",
     content: [

@@ -3,7 +3,7 @@ import { xmlDocument } from "../machine/xml";
 import { JenkinsModel } from "./jenkins-model";
 import { isAtLeast } from "./jenkins-plugins";
 import { CONFIGURATION } from "./jenkins-service";
-import { JenkinsJob } from "./job";
+import { Job } from "./job";
 
 export const PASSWORD_FILE = `${CONFIGURATION}/administrator-password`;
 export const MESOS_SECRET_FILE = `${CONFIGURATION}/mesos-secret`;
@@ -120,7 +120,7 @@ if (!cloud.onDemandRegistration) {
 }
 
 /** Returns the script that creates missing jobs. */
-export function jobsScript(jobs: readonly JenkinsJob[]): string {
+export function jobsScript(jobs: readonly Job[]): string {
   return `// ${GENERATED}
 import jenkins.model.Jenkins
 

@@ -119,22 +119,40 @@ export function objectUrl(location: string, { sha256, file }: Pick<LockedFile, "
   return `${location}/${sha256}/${file}`;
 }
 
+/** The whole file. `mirror` and `lock-plugins` each write their own part, and can run without the other. */
+export type LockParts = Partial<Lock> & { readonly jenkinsPlugins?: unknown };
+
 /**
- * Returns undefined if the file does not exist. Its values become part of scripts and policies, so this checks them.
+ * Returns the unchecked parts, or undefined if the file does not exist.
  *
  * @param path construct path or command, for errors
  */
+export function readLockParts(path: string, file: string): LockParts | undefined {
+  const parts = existsSync(file) ? ((readJsonFile(path, file) ?? {}) as LockParts) : undefined;
+  if (typeof parts?.version === "number" && parts.version > 1) {
+    throw new ConfigurationError(path, {
+      what: `the lock file ${file} has version ${parts.version}`,
+      fix: "upgrade mesos-constructs",
+    });
+  }
+  return parts;
+}
+
+export function damagedLock(path: string, file: string, what: string, command: string): ConfigurationError {
+  return new ConfigurationError(path, {
+    what: `the lock file ${file} ${what}`,
+    fix: `restore the file from version control, or delete it and run \`mesos-constructs ${command}\``,
+  });
+}
+
+/** Returns undefined if `mirror` has not written the file. Its values become part of scripts and policies, so this checks them. */
 export function readLock(path: string, file: string): Lock | undefined {
-  if (!existsSync(file)) {
+  const lock = readLockParts(path, file);
+  if (lock === undefined || (lock.jenkinsPlugins !== undefined && lock.location === undefined && lock.entries === undefined)) {
     return undefined;
   }
-  const lock = readJsonFile(path, file) as Partial<Lock> | null;
-  const reject = (what: string, fix = "restore the file from version control, or delete it and run `mesos-constructs mirror`") =>
-    new ConfigurationError(path, { what: `the lock file ${file} ${what}`, fix });
-  if (typeof lock?.version === "number" && lock.version > 1) {
-    throw reject(`has version ${lock.version}`, "upgrade mesos-constructs");
-  }
-  if (lock?.version !== 1 || !matches(lock.location, LOCATION) || typeof lock.entries !== "object" || lock.entries === null) {
+  const reject = (what: string) => damagedLock(path, file, what, "mirror");
+  if (lock.version !== 1 || !matches(lock.location, LOCATION) || typeof lock.entries !== "object" || lock.entries === null) {
     throw reject("must have a version, an s3 URL as location, and entries");
   }
   const wrong = Object.entries(lock.entries).find(
@@ -158,6 +176,6 @@ function isFile(file: Partial<LockedFile> | null): boolean {
   );
 }
 
-function matches(value: unknown, pattern: RegExp): boolean {
+export function matches(value: unknown, pattern: RegExp): boolean {
   return typeof value === "string" && pattern.test(value);
 }

@@ -247,7 +247,7 @@ test("rejects plugin 2.0 for an old Jenkins", () => {
 
 test("requires plugins for an old Jenkins", () => {
   expect(() => model({}, "2.541.3")).toThrow(
-    '[Stack/Jenkins] the default plugins require Jenkins 2.555.3 or later, got "2.541.3"; set `plugins`',
+    '[Stack/Jenkins] the default plugins require Jenkins 2.555.3 or later, got "2.541.3"; set `pluginNames`',
   );
   expect(() => model({}, "2.555.3")).not.toThrow();
 });

@@ -1,3 +1,4 @@
+import type { PluginNeeds, PluginsLocal } from "../../mirror/plugin-lock";
 import type { MirrorLocal } from "../../nodes/defaults/software-mirror";
 import type { BuildLocal, ManifestLocal, NodesManifest } from "../../nodes/manifest";
 import type { StepsLocal } from "../../terraform/repeated-steps";
@@ -39,6 +40,12 @@ export function buildsOf(stack: Stack): Array<BuildLocal["mesosConstructsBuild"]
 export function lockFileOf(stack: Stack): string | undefined {
   const [mirror] = localsOf<MirrorLocal>(stack).flatMap(({ mesosConstructsMirror }) => mesosConstructsMirror ?? []);
   return mirror && withoutEscapes(mirror).lockFile;
+}
+
+/** One item for each Jenkins with `pluginNames`. All parts of a stack with several providers have the same local. */
+export function pluginNeedsOf(stacks: readonly Stack[]): PluginNeeds[] {
+  const all = stacks.flatMap(localsOf<PluginsLocal>).flatMap(({ mesosConstructsPlugins }) => mesosConstructsPlugins ?? []);
+  return withoutEscapes([...new Map(all.map((needs) => [needs.path, needs])).values()]);
 }
 
 function localsOf<Local>({ json }: Stack): Array<Partial<Local>> {

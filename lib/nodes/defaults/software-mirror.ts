@@ -1,5 +1,4 @@
-import { mkdirSync, writeFileSync } from "node:fs";
-import { dirname, join } from "node:path";
+import { existsSync } from "node:fs";
 import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
@@ -9,11 +8,10 @@ import { App, TerraformLocal, TerraformStack } from "../../core/terraform";
 import { hasToken } from "../../core/tokens";
 import { WarningDetails } from "../../core/warning-ids";
 import { DEFAULT_LOCK_FILE, Lock, readLock, requirementsOf } from "../../mirror/lock-file";
-import { REJECTED_STACKS } from "../../mirror/rejected-stacks";
 import { checkValue } from "../../settings/check-value";
-import { literal, text } from "../../settings/value-types";
 import { renderTemplate } from "../../terraform/template";
 import type { INodes } from "../nodes";
+import { LOCK_FILE_PATH, saveRejectedStacks } from "./locking";
 
 /** Properties of a software mirror. */
 export interface SoftwareMirrorProps {
@@ -30,8 +28,6 @@ export interface SoftwareMirrorProps {
 export interface MirrorLocal {
   readonly mesosConstructsMirror: { readonly lockFile: string };
 }
-
-const PATH = literal(text(/^[^\n]+$/, "the path of a file", DEFAULT_LOCK_FILE));
 
 /** A new stack lacks dozens of entries. */
 const TITLES_SHOWN = 5;
@@ -58,7 +54,7 @@ export class SoftwareMirror extends Construct {
     super(scope, id);
     const { lockFile = DEFAULT_LOCK_FILE } = checkProperties(this, "SoftwareMirrorProps", props);
     const { path } = this.node;
-    checkValue(path, { lockFile }, PATH);
+    checkValue(path, { lockFile }, LOCK_FILE_PATH);
     const stack = TerraformStack.of(this);
     const first = MIRRORS.get(stack);
     if (first !== undefined) {
@@ -96,7 +92,7 @@ function missingEntries(nodes: readonly INodes[], lockFile: string, lock: Lock |
   const titles = [...new Set(missing.map(({ title }) => title))];
   const more = titles.length > TITLES_SHOWN ? `, and ${titles.length - TITLES_SHOWN} more` : "";
   const lacking = {
-    what: `the lock file ${lockFile} ${lock === undefined ? "does not exist" : `lacks ${titles.slice(0, TITLES_SHOWN).join(", ")}${more}`}`,
+    what: `the lock file ${lockFile} ${!existsSync(lockFile) ? "does not exist" : `lacks ${titles.slice(0, TITLES_SHOWN).join(", ")}${more}`}`,
     fix: `run \`${COMMAND} mirror ${lock?.location ?? "s3://BUCKET/PREFIX"}\` now, and synthesize again`,
   };
   return [
@@ -116,12 +112,4 @@ function unmirroredHosts({ node, _machines }: INodes): WarningDetails | undefine
         what: `the existing hosts ${node.path} get no role to read the bucket, so they still install from the original addresses`,
         fix: "set `repository` and the URLs of their software to your own server",
       };
-}
-
-/** Saves all stacks, because synthesis stops at the first invalid one. */
-function saveRejectedStacks(app: App): void {
-  const stacks = app.node.findAll().filter(TerraformStack.isStack);
-  const file = join(app.outdir, REJECTED_STACKS);
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(file, JSON.stringify(Object.fromEntries(stacks.map((stack) => [stack.node.id, stack.toTerraform()]))));
 }

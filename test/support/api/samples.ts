@@ -43,6 +43,7 @@ export const SAMPLES: Readonly<Record<string, string | number | undefined>> = {
   plugin: "mesosphere.marathon.plugin.auth.Authenticator",
   port: 9000,
   secretArn: "arn:aws:secretsmanager:eu-west-1:123456789012:secret:sample-AbCdEf",
+  repositoryUrl: "https://git.example.com/sample.git",
   start: "2030-01-01T00:00:00Z",
   subnet: "192.168.0.0/24",
   subnetId: "subnet-0123456789abcdef0",
@@ -125,6 +126,12 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   "MachineContentProps.securityGroupId": () => ({ ports: [9100] }),
   ExistingHostsProps: () => ({ access: access() }),
   JenkinsMesosProps: (fixtures) => ({ network: fixtures.of("IClusterNetwork") }),
+  "JenkinsMesosProps.pipelines": () => ({
+    plugins: [
+      ...mesos.JenkinsPlugins.MESOS_2_0,
+      ...["git", "workflow-cps", "workflow-job"].map((name) => ({ name, version: "1", ...download })),
+    ],
+  }),
   "NodeGroupProps.sshCidrs": () => ({ keyName: "admin" }),
   "MesosAgentPoolProps.batchSize": () => ({ access: access() }),
   "MesosAgentPoolProps.capacity": () => ({ scaling: mesos.AgentScaling.between(1, 100) }),

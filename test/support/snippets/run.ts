@@ -15,8 +15,10 @@ import {
   NativeJavaLibrary,
   ZooKeeperEnsemble,
 } from "../../../lib";
+import { DEFAULT_LOCK_FILE } from "../../../lib/mirror/lock-file";
 import { newNetwork, newStack, Synthesized, warnings } from "../cluster";
 import { savedDirectory } from "../user-files";
+import { pluginLockFor } from "../vendors/update-center";
 import { GIVEN, runnable } from "./compile";
 import { Snippet, takes } from "./snippets";
 
@@ -96,6 +98,14 @@ export function run(snippet: Snippet): string[] {
 
 /** The stack of a snippet. Without its `code`, it has only the constructs that the snippet refers to. */
 export function stackOf(snippet: Snippet, code = snippet.code): cdktf.TerraformStack {
+  const stack = construct(snippet, code);
+  // As for a user, the first synthesis is the input of `lock-plugins`.
+  return code.includes("pluginNames")
+    ? construct({ ...snippet, files: { ...snippet.files, [DEFAULT_LOCK_FILE]: pluginLockFor(stack) } }, code)
+    : stack;
+}
+
+function construct(snippet: Snippet, code: string): cdktf.TerraformStack {
   const given = new Given();
   const names = (Object.keys(GIVEN) as Array<keyof typeof GIVEN>).filter((name) => takes(snippet, name));
   const values = names.map((name) => given[name]);

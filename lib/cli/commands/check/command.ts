@@ -2,13 +2,14 @@ import { Command } from "commander";
 import { readLock } from "../../../mirror/lock-file";
 import { awsOf } from "../../aws/account";
 import { Failure } from "../../failure";
+import { unlockedPlugins } from "../../software/unlocked-plugins";
 import { buildsOf, lockFileOf, manifestsOf } from "../../stacks/manifests";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { visibleJson } from "../../terminal/escape";
 import { print } from "../../terminal/output";
 import { checkAccountAndSecrets } from "./account-checks";
 import { checkAwsCli } from "./aws-cli-check";
-import { arrange, Finding, notTried, table } from "./findings";
+import { arrange, failed, Finding, notTried, table } from "./findings";
 import { checkMirror, unmirrored } from "./mirror-checks";
 import { checkNetworkQuotas } from "./network-checks";
 import { checkQuotas, PlannedInstances } from "./quota-checks";
@@ -48,6 +49,9 @@ async function check(all: readonly Stack[], provider?: string): Promise<Finding[
   const onAws = stacks.filter(({ provider }) => provider !== undefined);
   if (onAws.length > 0) {
     findings.push({ kind: "tool", name: "AWS CLI", ...(await checkAwsCli()), neededBy: onAws.map(({ name }) => name) });
+  }
+  for (const { path, what, fix } of unlockedPlugins("check", stacks)) {
+    findings.push({ kind: "download", name: `plugins of ${path}`, ...failed(what, fix), neededBy: [path] });
   }
   for (const stack of stacks) {
     const aws = awsOf(stack);

@@ -6,6 +6,7 @@ import { WORK_FOLDER } from "../../../mirror/rejected-stacks";
 import { awsOf, checkedAccount } from "../../aws/account";
 import { Failure } from "../../failure";
 import { Bucket } from "../../software/mirror-bucket";
+import { unlockedPlugins } from "../../software/unlocked-plugins";
 import { lockFileOf, manifestsOf } from "../../stacks/manifests";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { print, printError } from "../../terminal/output";
@@ -37,6 +38,10 @@ async function mirrorStacks(location: string, names: readonly string[], options:
     );
   }
   const stacks = readStacks(options, names);
+  const [unlocked] = unlockedPlugins("mirror", stacks);
+  if (unlocked !== undefined) {
+    throw new Failure(`cannot copy the plugins of ${unlocked.path}, because ${unlocked.what}`, unlocked.fix);
+  }
   const file = commonLockFile(stacks);
   const lock = lockFor(file, location);
   const manifests = stacks.flatMap(manifestsOf);

@@ -1,12 +1,12 @@
-import { renameSync, writeFileSync } from "node:fs";
 import { Lock, LockedFile, Requirement, requirementsOf } from "../../../mirror/lock-file";
 import { describeRepository, SoftwareList } from "../../../mirror/software-list";
 import { Failure } from "../../failure";
+import { changeOf } from "../../software/changes";
 import { formerSigner } from "../../software/pins";
 import { Repositories } from "../../software/repositories";
 import { compareDebian, compareRpm, matchesPattern, matchesRpmPattern } from "../../software/versions";
+import { sortedByKey, writeLock } from "../../software/write-lock";
 import { print, printError } from "../../terminal/output";
-import { changeOf } from "./changes";
 import { Copier } from "./copier";
 import { confirmDistribution } from "./distribution";
 import { Staging } from "./staging";
@@ -67,7 +67,7 @@ export async function mirror(
   const { fromDistribution, problems: undeclared } = await confirmDistribution(machines, repositories, lock);
   problems.push(...undeclared);
   await staging.upload();
-  writeLock(file, { ...lock, entries, fromDistribution });
+  writeLock("mirror", file, { location: lock.location, entries: sortedByKey(entries), fromDistribution });
   if (problems.length === 0) {
     staging.remove();
   }
@@ -86,11 +86,4 @@ function lockedAlready(requirement: Requirement, entries: Lock["entries"]): read
     return name === wanted.name && key.endsWith(` ${describeRepository(source)}`) && matches(wanted.version ?? "", version);
   });
   return matching.map(([, files = []]) => files).sort(([a], [b]) => compare(b.version ?? "", a.version ?? ""))[0];
-}
-
-/** Sorts the entries for readable differences. An interruption leaves the previous file. */
-function writeLock(file: string, lock: Lock): void {
-  const entries = Object.fromEntries(Object.entries(lock.entries).sort(([a], [b]) => (a < b ? -1 : 1)));
-  writeFileSync(`${file}.new`, `${JSON.stringify({ ...lock, entries }, undefined, 2)}\n`);
-  renameSync(`${file}.new`, file);
 }

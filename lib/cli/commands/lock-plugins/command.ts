@@ -1,0 +1,84 @@
+import { mkdirSync } from "node:fs";
+import { dirname } from "node:path";
+import { isDeepStrictEqual } from "node:util";
+import { Command } from "commander";
+import { DOWNLOADS } from "../../../core/vendors";
+import { currentPlugins, LockedPlugin, PluginNeeds, readPluginLock, splitPlugin } from "../../../mirror/plugin-lock";
+import { Failure } from "../../failure";
+import { changesBetween } from "../../software/changes";
+import { sortedByKey, writeLock } from "../../software/write-lock";
+import { pluginNeedsOf } from "../../stacks/manifests";
+import { readStacks, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
+import { print, printError } from "../../terminal/output";
+import { Catalogue } from "./catalogue";
+import { Selection } from "./selection";
+import { UpdateCenter } from "./update-center";
+
+const NAME = "lock-plugins";
+
+interface Options extends StackOptions {
+  readonly update?: boolean;
+  readonly updateCenter: string;
+}
+
+export function lockPluginsCommand(): Command {
+  return new Command(NAME)
+    .summary("write the versions and checksums of Jenkins' plugins to the lock file")
+    .description(
+      "Looks up the pluginNames of each JenkinsMesos and their dependencies in Jenkins' update center, and writes them to the lock file. " +
+        "Keeps locked versions that still fit, and prints security warnings. Needs curl.",
+    )
+    .argument(...STACKS_ARGUMENT)
+    .option("--update", "select the newest releases of all plugins without a pinned version")
+    .option(
+      "--update-center <url>",
+      "the folder with update-center.actual.json and plugin-versions.json",
+      new URL(DOWNLOADS.jenkinsPlugins).origin,
+    )
+    .action((names: string[], _, command: Command) => lockPlugins(names, command.optsWithGlobals()));
+}
+
+async function lockPlugins(names: readonly string[], options: Options): Promise<void> {
+  const center = new UpdateCenter(options.updateCenter);
+  const stacks = readStacks(options, names);
+  const all = pluginNeedsOf(stacks);
+  if (all.length === 0) {
+    throw new Failure(
+      `found no JenkinsMesos with pluginNames in ${stacks.map(({ name }) => name).join(", ")}`,
+      "set pluginNames, and run cdktn synth again",
+    );
+  }
+  for (const needs of all) {
+    const catalogue = await center.catalogueFor(needs.request.jenkins);
+    const plugins = lock(needs, catalogue, options.update === true);
+    const warnings = [
+      ...plugins.flatMap(({ name, version }) => catalogue.warningsAbout(name, version)),
+      ...needs.request.own.map(splitPlugin).flatMap(([name, version = ""]) => catalogue.warningsAbout(name, version)),
+    ];
+    warnings.forEach((warning) => printError(`warning: ${warning}`));
+  }
+}
+
+/** Brings the entry of one Jenkins up to date, and returns its plugins. */
+function lock(needs: PluginNeeds, catalogue: Catalogue, update: boolean): readonly LockedPlugin[] {
+  const { path, lockFile, request, defaults } = needs;
+  const entries = readPluginLock(NAME, lockFile);
+  const current = currentPlugins(entries, path, request);
+  const before = current ?? entries[path]?.plugins ?? defaults;
+  const { plugins, problems } =
+    current === undefined || update
+      ? new Selection(catalogue, needs, update ? [] : [...before, ...defaults]).resolve()
+      : { plugins: current, problems: [] };
+  if (problems.length > 0) {
+    throw new Error([`cannot lock the plugins of ${path}, so its entry in ${lockFile} is unchanged:`, ...problems].join("\n  "));
+  }
+  if (isDeepStrictEqual(entries[path], { request, plugins })) {
+    print(`${path}: unchanged`);
+    return plugins;
+  }
+  mkdirSync(dirname(lockFile), { recursive: true });
+  writeLock(NAME, lockFile, { jenkinsPlugins: sortedByKey({ ...entries, [path]: { request, plugins } }) });
+  print([`${path}: locked for Jenkins ${request.jenkins}`, ...changesBetween(before, plugins)].join("\n  "));
+  print(`Keep ${lockFile} in version control, and run cdktn synth again.`);
+  return plugins;
+}

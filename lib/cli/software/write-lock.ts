@@ -1,0 +1,13 @@
+import { renameSync, writeFileSync } from "node:fs";
+import { LockParts, readLockParts } from "../../mirror/lock-file";
+
+/** Replaces a command's parts of the lock file, and keeps the other parts. An interruption leaves the previous file. */
+export function writeLock(command: string, file: string, parts: LockParts): void {
+  writeFileSync(`${file}.new`, `${JSON.stringify({ version: 1, ...readLockParts(command, file), ...parts }, undefined, 2)}\n`);
+  renameSync(`${file}.new`, file);
+}
+
+/** Sorted entries have readable differences. */
+export function sortedByKey<Value>(entries: Readonly<Record<string, Value>>): Record<string, Value> {
+  return Object.fromEntries(Object.entries(entries).sort(([a], [b]) => (a < b ? -1 : 1)));
+}

@@ -1,0 +1,16 @@
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { App, TerraformStack } from "../../core/terraform";
+import { DEFAULT_LOCK_FILE } from "../../mirror/lock-file";
+import { REJECTED_STACKS } from "../../mirror/rejected-stacks";
+import { literal, text } from "../../settings/value-types";
+
+export const LOCK_FILE_PATH = literal(text(/^[^\n]+$/, "the path of a file", DEFAULT_LOCK_FILE));
+
+/** Saves all stacks, because synthesis stops at the first invalid one. */
+export function saveRejectedStacks(app: App): void {
+  const stacks = app.node.findAll().filter(TerraformStack.isStack);
+  const file = join(app.outdir, REJECTED_STACKS);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, JSON.stringify(Object.fromEntries(stacks.map((stack) => [stack.node.id, stack.toTerraform()]))));
+}
