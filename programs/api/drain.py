@@ -13,9 +13,10 @@ from programs.api.agents import Registration, agents_named, drain_state, has_tas
 from programs.api.aliases import Change, Json
 from programs.api.ended_tasks import can_differ, last_updates, record_update, restart_reasons
 from programs.api.held_agents import begin_update
-from programs.api.job_runs import JobGrace, job_runs, wait_for_jobs
+from programs.api.job_runs import JobGrace, JobsRunning, job_runs, wait_for_jobs
 from programs.api.mesos_client import MesosClient, RetryableError, agent_address, listing, used_resources
 from programs.api.new_ids import new_id_reason
+from programs.api.paused_agents import PausedAgents
 from programs.api.reconcile import one_request, reconcile
 from programs.api.recovery import Recovering, admit, check_recovery, wait_for_applications
 from programs.api.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_start, write_windows
@@ -43,6 +44,7 @@ class Drain(object):
         self.updates = last_updates(self.params, hostnames)
         self.registration = Registration()
         self.jobs = JobGrace(self.params["grace"])
+        self.paused = PausedAgents(mesos, hostnames)
         # These three are by agent ID.
         self.reasons = {}  # type: Dict[str, Optional[str]]
         self.admitted = set()  # type: Set[str]
@@ -54,7 +56,8 @@ class Drain(object):
             # type: () -> None
             reconcile(self.mesos, self._plan, lock_file=None if self.params["drains"] else schedule_lock())
 
-        wait_for_jobs(lambda: wait_for_applications(self.mesos, attempt, lambda: len(self.admitted)))
+        with self.paused.resumed_after_failure():
+            wait_for_jobs(lambda: wait_for_applications(self.mesos, attempt, lambda: len(self.admitted)))
         record_update(self.restarts, self.hostnames, False)
         if self.holds:
             wait_for_applications(self.mesos, lambda: check_recovery(self.mesos, self.hostnames, []))
@@ -66,7 +69,7 @@ class Drain(object):
     def _plan(self):
         # type: () -> List[Change]
         listed = self.mesos.call_leader("GET", "/slaves")
-        known, missing = agents_named(self.hostnames, listed["slaves"]), listed.get("recovered_slaves", [])
+        known, missing = self.paused.recognize(agents_named(self.hostnames, listed["slaves"])), listed.get("recovered_slaves", [])
         if not self.holds:
             begin_update(self.hostnames, known)
         if not missing:
@@ -83,10 +86,16 @@ class Drain(object):
             # The master knows only the tasks of registered agents.
             self.registration.wait_for(missing)
             frameworks = frameworks or self.mesos.call_leader("GET", "/frameworks")
-            self.jobs.check(job_runs(candidates, frameworks))
+            try:
+                self.jobs.check(job_runs(candidates, frameworks))
+            except JobsRunning:
+                self.paused.pause(changing)
+                raise
             free, holding = admit(self.mesos, candidates, frameworks)
             self.admitted.update(free)
         ready = [agent for agent in changing if agent["id"] in self.admitted]
+        # The agents that are held back can be the only ones with room for new instances.
+        self.paused.resume([agent for agent in known if agent["id"] not in self.admitted])
         changes = self._plan_drains(ready) if self.params["drains"] else self._plan_windows(ready)
         if holding and not changes:
             held = listing(agent["hostname"] for agent in candidates if agent["id"] not in self.admitted)

@@ -1,28 +1,39 @@
-"""Lets Metronome's jobs finish before a drain.
+"""Lets Metronome's jobs and Jenkins' builds finish before a drain.
 
-A run that a drain kills counts as failed, and Metronome does not repeat it by default.
+A run that a drain kills counts as failed, and neither framework repeats it by default.
 """
 
 import re
 import time
-from typing import Any, Callable, List, Set
+from typing import Any, Callable, List, Optional, Set
 
 from programs.api.aliases import Json
 from programs.api.marathon_tasks import MARATHON_TASK, METRONOME_RUN, running_tasks
 from programs.api.mesos_client import announce, listing
+
+# The task of a build agent: with plugin 2.0, and with earlier versions.
+BUILD_AGENT = r"(jenkins-agent-[\w-]+-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|mesos-jenkins-[0-9a-f]{32}[\w-]*)$"
 
 
 class JobsRunning(Exception):
     """Runs of jobs are active on agents that must be drained. The argument lists them."""
 
 
+def job_of(task_id):
+    # type: (str) -> Optional[str]
+    """A name for the task, if it ends by itself."""
+    match = re.match(MARATHON_TASK, task_id)
+    if match and re.search(METRONOME_RUN, match.group(1)):
+        return re.sub(METRONOME_RUN, "", match.group(1)).replace("_", ".")
+    return task_id if re.match(BUILD_AGENT, task_id) else None
+
+
 def job_runs(agents, frameworks):
     # type: (List[Json], Json) -> List[str]
     hostnames, runs = {agent["id"]: agent["hostname"] for agent in agents}, []
     for framework, task in running_tasks(frameworks):
-        match = re.match(MARATHON_TASK, task["id"])
-        if match and re.search(METRONOME_RUN, match.group(1)) and task["slave_id"] in hostnames:
-            job = re.sub(METRONOME_RUN, "", match.group(1)).replace("_", ".")
+        job = job_of(task["id"])
+        if job and task["slave_id"] in hostnames:
             runs.append("%s of %s on %s" % (job, framework["name"], hostnames[task["slave_id"]]))
     return runs
 

@@ -6,17 +6,19 @@ import { Refusal } from "./fake-agent";
  */
 const MESSAGES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   Call: {
-    type: "GET_HEALTH|GET_QUOTA|UPDATE_QUOTA|GROW_VOLUME|SHRINK_VOLUME|DRAIN_AGENT|REACTIVATE_AGENT!",
+    type: "GET_HEALTH|GET_QUOTA|UPDATE_QUOTA|GROW_VOLUME|SHRINK_VOLUME|DRAIN_AGENT|DEACTIVATE_AGENT|REACTIVATE_AGENT!",
     update_quota: "UpdateQuota",
     grow_volume: "GrowVolume",
     shrink_volume: "ShrinkVolume",
     drain_agent: "DrainAgent",
+    deactivate_agent: "DeactivateAgent",
     reactivate_agent: "ReactivateAgent",
   },
   UpdateQuota: { force: "boolean", quota_configs: "QuotaConfig[]" },
   GrowVolume: { agent_id: "AgentID!", volume: "Resource!", addition: "Resource!" },
   ShrinkVolume: { agent_id: "AgentID!", volume: "Resource!", subtract: "Scalar!" },
   DrainAgent: { agent_id: "AgentID!", max_grace_period: "Duration", mark_gone: "boolean" },
+  DeactivateAgent: { agent_id: "AgentID!" },
   ReactivateAgent: { agent_id: "AgentID!" },
   AgentID: { value: "string!" },
   Duration: { seconds: "integer", nanos: "integer" },

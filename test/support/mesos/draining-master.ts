@@ -82,6 +82,8 @@ export class DrainingMaster {
   public framework: "running" | "stopped" | "removed" = "running";
   /** Whether the master still counts resources after the tasks have ended: those of an idle executor, or because an update is late. */
   public keepsResources = false;
+  /** Whether the ACLs deny `DEACTIVATE_AGENT`. */
+  public deniesDeactivation = false;
   /** How many schedule changes the master accepts and then loses. */
   public lost = 0;
   /** How many polls it takes until the agents have registered again after a change of leader. */
@@ -176,6 +178,12 @@ export class DrainingMaster {
         };
         Object.assign(agent, { active: false, deactivated: true });
         this.askToLeave(agent.hostname);
+        break;
+      case "DEACTIVATE_AGENT":
+        if (this.deniesDeactivation) {
+          return [403, ""];
+        }
+        Object.assign(agent, { active: false, deactivated: true });
         break;
       case "REACTIVATE_AGENT":
         if (agent.drain_info?.state === "DRAINING") {

@@ -1,4 +1,4 @@
-import { mkdtempSync, rmSync } from "fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { TerraformVariable } from "cdktf";
@@ -199,5 +199,55 @@ describe("a running job", () => {
       `warning: the drain has waited 30 seconds, and now ends these jobs: db.backup of metronome on ${SECOND}. To let them finish, raise maxGracePeriod`,
       ...both("port 5051 -> 5052"),
     ]);
+  });
+});
+
+describe("a running build", () => {
+  const { drain, undrain } = stepsOf(OTHER_PORT);
+  const BUILD = "jenkins-agent-java-21-3b241101-e2bb-4255-8caf-4136c566a962";
+  const waitingFor = (id: string) => `waiting for jobs to finish: ${id} of jenkins on ${SECOND}`;
+  const active = () => master.agents.map((agent) => agent.active);
+  const building = (id: string, isRunning: () => boolean) => () => ({
+    frameworks: [framework(isRunning() ? [task(SECOND, { id })] : [task(FIRST), task(SECOND)], { name: "jenkins" })],
+  });
+
+  test.each([BUILD, `mesos-jenkins-${"3b".repeat(16)}-java`])("%s finishes, and no new one starts in the batch", async (id) => {
+    master.listFrameworks = building(id, () => active().includes(true));
+    expect(await run(drain)).toEqual([waitingFor(id), ...both("port 5051 -> 5052")]);
+    await run(undrain);
+    expect(active()).toEqual([true, true]);
+  });
+
+  test("finishes even if the ACLs deny the pause", async () => {
+    let looks = 0;
+    master.deniesDeactivation = true;
+    master.listFrameworks = building(BUILD, () => ++looks < 5);
+    expect(await run(drain)).toEqual([
+      expect.stringMatching(/^warning: new jobs can start while the drain waits: .* must allow deactivateAgents$/),
+      waitingFor(BUILD),
+      ...both("port 5051 -> 5052"),
+    ]);
+  });
+
+  test.each(PYTHONS)("a failed drain reactivates only the agents that it has paused, with %s", async (python) => {
+    Object.assign(master.agents[0], { active: false, deactivated: true });
+    master.listFrameworks = () => (master.agents[1].active ? building(BUILD, () => true)() : undefined);
+    const { status } = await runHere(drain, master.port, { python, files, told: { agents: `${FIRST} ${SECOND}`, seconds: 10 } });
+    expect([status, active()]).toEqual([1, [false, true]]);
+  });
+
+  test("the next attempt does not take the pause of a killed drain for an operator's", async () => {
+    const record = join(files, "paused-agents.json");
+    let whilePaused = "";
+    master.listFrameworks = building(BUILD, () => (whilePaused ||= existsSync(record) ? readFileSync(record, "utf8") : "") === "");
+    await run(drain);
+    await run(undrain);
+    expect(existsSync(record)).toBe(false);
+
+    writeFileSync(record, whilePaused);
+    master.agents.forEach((agent) => Object.assign(agent, { active: false, deactivated: true }));
+    await run(drain);
+    await run(undrain);
+    expect(active()).toEqual([true, true]);
   });
 });

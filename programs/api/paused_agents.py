@@ -1,0 +1,91 @@
+"""Keeps new tasks off agents while a drain waits for their jobs. Otherwise, a busy Jenkins would start one build after the other there.
+
+To the masters, a paused agent looks like one that an operator has deactivated. So a record on this master has the paused agents by
+their IDs, for the next attempt after this program was killed.
+"""
+
+import contextlib
+import signal
+import sys
+from typing import Iterator, List, NoReturn
+
+from programs.api.agents import agents_named, drain_state, reactivation
+from programs.api.aliases import Json
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
+from programs.api.records import locked_record
+
+PAUSE_RECORD = "/var/lib/mesos-constructs/paused-agents.json"
+
+
+class CallRefused(Exception):
+    """The masters' ACLs deny a call."""
+
+
+class OptionalCalls(MesosClient):
+    def fail(self, text):
+        # type: (str) -> NoReturn
+        raise CallRefused(text)
+
+
+class PausedAgents(object):
+    def __init__(self, mesos, hostnames):
+        # type: (MesosClient, List[str]) -> None
+        self.mesos = mesos
+        self.hostnames = hostnames
+        self.can_pause = mesos.params["drains"]
+
+    def recognize(self, agents):
+        # type: (List[Json]) -> List[Json]
+        """Returns the agents as they would be without the pause. The paused ones have the field `paused`."""
+        ids = {agent["id"] for agent in agents if agent.get("deactivated") and not drain_state(agent)}
+        with locked_record(PAUSE_RECORD) as record:
+            for agent in agents:
+                if agent["id"] not in ids:
+                    record.pop(agent["id"], None)
+            return [dict(each, active=True, deactivated=False, paused=True) if each["id"] in record else each for each in agents]
+
+    def pause(self, agents):
+        # type: (List[Json]) -> None
+        for agent in agents:
+            if not self.can_pause or not agent["active"] or "paused" in agent:
+                continue
+            with locked_record(PAUSE_RECORD) as record:
+                record[agent["id"]] = agent["hostname"]
+            call = {"type": "DEACTIVATE_AGENT", "deactivate_agent": {"agent_id": {"value": agent["id"]}}}
+            try:
+                OptionalCalls(dict(self.mesos.params, acls=["deactivateAgents"])).call_leader("POST", "/api/v1", call)
+            except CallRefused as error:
+                announce("warning: new jobs can start while the drain waits: %s" % error.args[0])
+                self.can_pause = False
+
+    def resume(self, agents):
+        # type: (List[Json]) -> None
+        for agent in agents:
+            if "paused" in agent:
+                _, send_call = reactivation(self.mesos, agent)
+                send_call()
+                with locked_record(PAUSE_RECORD) as record:
+                    record.pop(agent["id"], None)
+
+    @contextlib.contextmanager
+    def resumed_after_failure(self):
+        # type: () -> Iterator[None]
+        for number in (signal.SIGHUP, signal.SIGTERM):
+            if signal.getsignal(number) == signal.SIG_DFL:
+                signal.signal(number, lambda received, _: sys.exit(128 + received))
+        try:
+            yield
+        finally:
+            self._resume_all()
+
+    def _resume_all(self):
+        # type: () -> None
+        with locked_record(PAUSE_RECORD) as record:
+            names = [name for name in record.values() if name in self.hostnames]
+        if not names:
+            return
+        try:
+            self.resume(self.recognize(agents_named(names, self.mesos.call_leader("GET", "/slaves")["slaves"])))
+        except (RetryableError, ApiError) as error:
+            text = "these agents get no new tasks until you repeat the drain, or run `drain --undo`: %s (%s)"
+            announce(text % (listing(names), error), sys.stderr)
