@@ -143,6 +143,7 @@ const FULL = [
 /** Suites that need files which are not part of the project. They run only if these variables name the files. */
 const NEEDS_VARIABLES = {
   samples: ["SAMPLES"],
+  "machines/jenkins": ["MESOS_DEBS", "JENKINS_FILES"],
   "machines/real-platform": ["MESOS_DEBS", "DCOS_INSTALLER"],
   "virtual-machine": ["MESOS_DEBS", "VIRTUAL_MACHINE"],
 };

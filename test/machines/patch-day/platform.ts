@@ -1,12 +1,12 @@
 import { mkdirSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
-import { vendorRepository } from "../../support/machine";
+import { VendorRepository, vendorRepository } from "../../support/machine";
 import { appliedRoles } from "../../support/plan/planned-roles";
 import { connect, trust } from "../../support/secrets/aws-on-bench";
 import { FakeAws } from "../../support/secrets/fake-aws";
 import { generateSecrets } from "../../support/secrets/generated";
 import { awsCertificate } from "../closed-cluster";
-import { BeforeBoot, RunningCluster } from "../running-cluster";
+import { BeforeBoot, RunningCluster, RunningClusterProps } from "../running-cluster";
 import { downloads, Settings } from "../shipping-stacks";
 import { StubServices } from "../stub-services";
 import { AGENTS, platformStack, VOTERS } from "./stack";
@@ -25,13 +25,25 @@ export interface Platform {
  */
 export async function startPlatform(folder: string, stackOf = platformStack): Promise<Platform> {
   const stubs = new StubServices();
-  const secrets = await FakeAws.start();
   try {
     const files = downloads(stubs);
     const vendor = await vendorRepository({ more: stubs.folder });
-    const stack = stackOf(vendor, files);
+    return await startWithSecrets(folder, vendor, stackOf(vendor, files));
+  } finally {
+    stubs.remove();
+  }
+}
+
+/** Boots a stack whose machines fetch these parameters, and those that `create-secrets` would add. */
+export async function startWithSecrets(
+  folder: string,
+  vendor: VendorRepository,
+  stack: RunningClusterProps<Settings>["stack"],
+  parameters: Record<string, string> = {},
+): Promise<Platform> {
+  const secrets = await FakeAws.start();
+  try {
     const settings = { rack: "a" };
-    const parameters: Record<string, string> = {};
     await generateSecrets(stack(settings, { publicKey: "unused" }), parameters);
     const certificate = awsCertificate(folder);
     const image = join(folder, "image");
@@ -47,8 +59,6 @@ export async function startPlatform(folder: string, stackOf = platformStack): Pr
   } catch (error) {
     await secrets.stop();
     throw error;
-  } finally {
-    stubs.remove();
   }
 }
 
