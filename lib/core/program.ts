@@ -18,6 +18,11 @@ export function program(...files: string[]): string {
   return files.map((file) => readFileSync(join(PROGRAMS, file), "utf8").replace(DESCRIPTION, "")).join("\n");
 }
 
+/** Like `program`, for a Groovy script. Machines get it without comments. */
+export function groovyProgram(...files: string[]): string {
+  return program(...files).replace(/^ *\/\/.*\n+/gm, "");
+}
+
 const loadModule = cached((name) => parseModule(name, readFileSync(`${join(PROGRAMS, ...name.split("."))}.py`, "utf8")));
 
 /** The script of an entry point of the Python package `programs/`, such as `api.deploy`. Call it on first use, to keep the library's import fast. */

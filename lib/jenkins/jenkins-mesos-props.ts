@@ -138,9 +138,10 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
   readonly pools?: IMesosAgentPool[];
 
   /**
-   * User that runs the agents. The library creates it on the pools' machines. `root` has no restrictions.
+   * User that runs the agents. The library creates it on the pools' machines. `root` has no restrictions. With plugin 2.0, a new user
+   * needs a new `frameworkName`.
    *
-   * @default "jenkins"
+   * @default - `jenkins`, or the tasks' user in a closed cluster
    */
   readonly agentUser?: string;
 
@@ -180,9 +181,9 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
   readonly libprocessPort?: number;
 
   /**
-   * Credential for the masters. Requires plugin 0.14.0 to 1.0.0.
+   * Credential for the masters. With plugin 2.0, a new principal needs a new `frameworkName`.
    *
-   * @default - none; masters that require authentication reject the framework
+   * @default - a generated credential in a closed cluster. Otherwise none, and masters that require authentication reject the framework
    */
   readonly authentication?: MesosCredential;
 

@@ -7,6 +7,7 @@ import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { closedFramework } from "../frameworks/closed-framework";
 import { libprocessTls, registerFramework } from "../frameworks/framework-connections";
+import { registrationOf, withRegistration } from "../frameworks/registration";
 import { IMesosAgentPool } from "../mesos/cluster";
 import { clientConnection } from "../mesos/security/security-model";
 import { ConnectionRule } from "../network/connection-rule";
@@ -29,7 +30,14 @@ import { JenkinsPackages } from "./jenkins-packages";
 import { isAtLeast } from "./jenkins-plugins";
 import { jenkinsRole } from "./jenkins-role";
 import { lockedPlugins } from "./locked-plugins";
-import { ecrWarnings, firewallWarnings, roleWarnings, templateErrors, templateWarnings } from "./template-placement";
+import {
+  ecrWarnings,
+  firewallWarnings,
+  roleWarnings,
+  sharedSecretsWarnings,
+  templateErrors,
+  templateWarnings,
+} from "./template-placement";
 
 /** A Jenkins that this library defines or imports. */
 export interface IJenkinsMesos extends IConstruct, IConnectable {
@@ -110,19 +118,12 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
       lockedPlugins: lockedPlugins(this, props, packages.version),
       fqdn: fqdns[0],
       masters: clientConnection(masters.zkUrl, masters._security),
-      requiresAuthentication: masters._security.authentication.frameworks || masters._security.hasFrameworkFlag,
-      isClosed: masters._security.closed !== undefined,
+      mesosVersion: masters._packages?.mesosVersion,
       agentJavaVersion: (props.agentJava ?? java).version,
     });
     const library = model.cloud.plugin.isHttp
       ? undefined
       : (props.nativeJavaLibrary ?? NativeJavaLibrary._fromMasters(path, masters._packages));
-    if (library === undefined && masters._security.tls !== undefined) {
-      throw new ConfigurationError(path, {
-        what: `the masters require TLS, which the plugin mesos ${model.cloud.plugin.version} does not support`,
-        fix: "use plugin 0.14.0 to 1.0.0",
-      });
-    }
     this.url = model.url;
     this.connections = componentConnections(this, this.nodes, "Jenkins", props.securityGroupId);
     registerFramework(this, {
@@ -146,12 +147,17 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     };
     const role = jenkinsRole(path, installed, model);
     this.readiness = new ReadinessProbe(this, { nodes: this.nodes, role, service: "jenkins" });
-    this.nodes._machines.add({
-      role,
+    const isOnMasters = _machines.whole === masters._nodes?._machines.whole;
+    _machines.add({
+      role: isOnMasters ? withRegistration(role, registrationOf(model.cloud.role, authentication, masters._scheme)) : role,
       connections: this.connections,
       volumes: [{ name: "jenkins", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(50) }],
       connectsTo: [masters._nodes, masters.zooKeeper._nodes],
     });
+    if (_machines.access !== undefined) {
+      // A first boot has no health check, and an update skips that of a new registration. No apply may succeed without one.
+      void this.ready;
+    }
     this.commands = addOutput(this, { nodes: this.nodes, endpoints: [this.url], port: model.httpPort });
     const configure = (scope: Construct, pool: IMesosAgentPool) => this.configurePool(scope, pool, props, model);
     if (props.pools === undefined) {
@@ -170,6 +176,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
       errors: templateErrors(templates, this.pools),
       warnings: [
         ...gitPortWarnings(this, props.pipelines ?? [], [this, ...this.pools]),
+        ...sharedSecretsWarnings(this.nodes, this.pools),
         ...ecrWarnings(templates, this.pools),
         ...firewallWarnings(templates, masters),
         ...roleWarnings(templates, this.pools, masters, model.cloud.role),
@@ -192,8 +199,8 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
   /**
    * A dependency for resources that need Jenkins to be running. Use it in their `dependsOn`.
    *
-   * It is created on first use. During the apply, it waits until Jenkins responds, for at most 15 minutes or the `healthTimeout` of `access`. It
-   * runs again after each change to the machine. The machine must have `access`.
+   * During the apply, it waits until Jenkins has loaded its configuration and plugins, and has registered with Mesos, for at most 15 minutes or the
+   * `healthTimeout` of `access`. It runs again after each change to the machine. The machine must have `access`.
    */
   public get ready(): ITerraformDependable {
     return this.readiness.dependable;

@@ -8,14 +8,12 @@ import { checkValue, checkVersion } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { resolveTemplates } from "./agent-template-model";
 import type { JenkinsAdministrator, JenkinsMesosProps } from "./jenkins-mesos-props";
-import { listedPlugins, PluginSet, ResolvedPlugin } from "./jenkins-plugins";
+import { isAtLeast, listedPlugins, PluginSet, ResolvedPlugin } from "./jenkins-plugins";
 import { checkJobs, Job } from "./job";
-import { ENDLESS_RETRIES } from "./leader-relay";
 import { MesosCloud } from "./mesos-cloud";
 import { JENKINS_VARIABLES, jenkinsArguments } from "./pass-through";
 import { checkPipelines } from "./pipeline";
-
-export const HOME = "/var/lib/jenkins";
+import { ENDLESS_RETRIES } from "./relay";
 
 export interface JenkinsContext {
   readonly jenkinsVersion: string;
@@ -25,10 +23,8 @@ export interface JenkinsContext {
   readonly fqdn: string;
   readonly masters: ZkConnection;
   readonly agentJavaVersion: number;
-  /** Whether the masters reject frameworks without credentials. */
-  readonly requiresAuthentication?: boolean;
-  /** Whether the masters have `security`. */
-  readonly isClosed?: boolean;
+  /** Version of the masters, unless they are imported. */
+  readonly mesosVersion?: string;
 }
 
 /** A Jenkins with all defaults. */
@@ -56,7 +52,7 @@ const ROLE = literal(text(/^(\*|(?!\.\.?$)[\w.][\w.-]*)$/, "* or a role of lette
 export function resolveJenkins(
   path: string,
   props: Omit<JenkinsMesosProps, "masters">,
-  { jenkinsVersion, lockedPlugins, fqdn, masters, agentJavaVersion, requiresAuthentication, isClosed }: JenkinsContext,
+  { jenkinsVersion, lockedPlugins, fqdn, masters, agentJavaVersion, mesosVersion }: JenkinsContext,
 ): JenkinsModel {
   const { administrator, agentUser = "jenkins", role = "*", heapSize = Size.gibibytes(1), jobs = [] } = props;
   const { user = "admin" } = administrator;
@@ -66,19 +62,12 @@ export function resolveJenkins(
     { frameworkName: "jenkins", product: "Jenkins", libprocessPort: 9092, variables: [JENKINS_VARIABLES] },
   );
   const { mesos: plugin, installed } = lockedPlugins ?? listedPlugins(path, jenkinsVersion, props.plugins);
-  const { authentication, libprocessPort, nativeJavaLibrary, onDemandRegistration } = props;
-  if (plugin.isHttp && isClosed === true) {
+  const { libprocessPort, nativeJavaLibrary, onDemandRegistration } = props;
+  if (plugin.isHttp && mesosVersion !== undefined && !isAtLeast(mesosVersion, "1.9.0")) {
     throw new ConfigurationError(path, {
-      what: "a closed cluster requires the plugin mesos 0.14.0 to 1.0.0, because later versions support neither authentication nor TLS",
-      got: plugin.version,
-      fix: "set `plugins` and `packages` for such a version, or run Jenkins on a separate cluster",
-    });
-  }
-  if (plugin.isHttp && (requiresAuthentication === true || authentication !== undefined)) {
-    throw new ConfigurationError(path, {
-      what: "authentication at the masters requires the plugin mesos 0.14.0 to 1.0.0",
-      got: plugin.version,
-      fix: "set `plugins` and `packages` for such a version, or omit `authentication` here and set authentication.frameworks of the masters to false",
+      what: `masters must run Mesos 1.9.0 or later for the plugin mesos ${plugin.version}`,
+      got: mesosVersion,
+      fix: "upgrade them, or use plugin 0.14.0 to 1.0.0",
     });
   }
   const forLibprocess = { libprocessPort, nativeJavaLibrary, onDemandRegistration };

@@ -1,32 +1,20 @@
 import { masterUrlFor } from "../frameworks/framework-role";
-import { httpHealthCheck } from "../machine/health-check";
-import { combineFragments, MachineFile, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
+import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { Secret } from "../machine/secret";
 import { secretFile } from "../machine/secret-files";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { launchOptions } from "../packages/java-launch";
-import { InstalledLibrary } from "../packages/native-java-library";
 import { processFragment } from "../settings/pass-through";
-import { HOME, JenkinsModel } from "./jenkins-model";
-import { CONFIGURATION, InstalledJenkins, jenkinsService, SCRIPTS } from "./jenkins-service";
-import { isPipeline, jobXml } from "./job";
-import { MASTERS_FILE, RELAY_PORT, RELAY_SCRIPT } from "./leader-relay";
+import { jenkinsHealth } from "./health";
+import { JenkinsModel } from "./jenkins-model";
+import { InstalledJenkins, jenkinsService } from "./jenkins-service";
+import { jobXml } from "./job";
 import { cloudXml, cloudYaml } from "./mesos-cloud";
+import { CLOUD_FILE, CONFIGURATION, HOME, JOBS, MESOS_SECRET_FILE, PASSWORD_FILE, SCRIPTS } from "./paths";
 import { gitPackages } from "./pipeline";
-import { pipelinesScript } from "./pipeline-files";
-import { repairScript } from "./plugin-repairs";
-import {
-  CLOUD_FILE,
-  cloudScript,
-  CREDENTIALS_ID,
-  FIRST_CONFIGURATION,
-  JOBS,
-  jobsScript,
-  MESOS_SECRET_FILE,
-  PASSWORD_FILE,
-  securityScript,
-} from "./start-scripts";
+import { RELAY_PORT, relaySettings } from "./relay";
+import { CREDENTIALS_ID, FIRST_CONFIGURATION, startScripts } from "./start-scripts";
 
 /** Returns what the Jenkins controller adds to its machine. */
 export function jenkinsRole(name: string, installed: InstalledJenkins, model: JenkinsModel): MachineRole {
@@ -36,11 +24,11 @@ export function jenkinsRole(name: string, installed: InstalledJenkins, model: Je
 function configure(installed: InstalledJenkins, model: JenkinsModel, machine: MachineFacts): MachineFragment {
   const { jenkins, java, library } = installed;
   const certificate = libprocessCertificate(installed, "jenkins", "jenkins", machine);
-  const service = jenkinsService(installed, { ...model, javaOpts: [...launchOptions(java.version), ...model.javaOpts] }, machine);
-  const repairs = repairScript(model);
-  // Plugins that use Mesos' library read a URL with a password from a file.
-  const masters = masterUrlFor("jenkins", "jenkins", model.cloud.masters);
-  return combineFragments(library?.fragment ?? {}, certificate, processFragment("jenkins", model.process), {
+  const scripts = startScripts(model);
+  const javaOpts = [...launchOptions(java.version), ...model.javaOpts];
+  const service = jenkinsService(installed, { ...model, javaOpts }, Object.keys(scripts), machine);
+  const health = jenkinsHealth(model, Object.keys(scripts), machine);
+  return combineFragments(mesosConnection(installed, model), certificate, health, processFragment("jenkins", model.process), {
     repositories: jenkins.repositories,
     // Jenkins draws charts, but headless Java packages have no fonts.
     packages: [...jenkins.packages, { name: "fontconfig" }, ...java.packages, ...gitPackages(model.jobs)],
@@ -52,12 +40,10 @@ function configure(installed: InstalledJenkins, model: JenkinsModel, machine: Ma
     files: [
       ...service.files,
       { path: `${CONFIGURATION}/config.xml`, content: FIRST_CONFIGURATION },
-      { path: `${CONFIGURATION}/security.groovy`, content: securityScript(model) },
-      ...cloudFiles(model, library, masters.url),
-      ...jobFiles(model),
-      ...(repairs === undefined ? [] : [{ path: `${CONFIGURATION}/repairs.groovy`, content: repairs }]),
+      ...Object.entries(scripts).map(([script, content]) => ({ path: `${CONFIGURATION}/${script}.groovy`, content })),
+      ...model.jobs.map((job) => ({ path: `${JOBS}/${job.name}.xml`, content: jobXml(job) })),
     ],
-    secretFiles: [...secretFiles(model), ...(library === undefined ? [] : masters.secretFiles)],
+    secretFiles: secretFiles(model),
     downloads: [
       ...java.downloads,
       ...model.plugins.map(({ name: plugin, url, sha256 }) => ({
@@ -79,31 +65,26 @@ function configure(installed: InstalledJenkins, model: JenkinsModel, machine: Ma
         : { port: model.libprocessPort, what: "Jenkins' libprocess" },
     ],
     heaps: [{ what: "Jenkins", size: model.heapSize }],
-    // Jenkins returns 503 until it has started.
-    health: [httpHealthCheck("jenkins", machine, { scheme: "http", port: model.httpPort, path: "/login" })],
   });
 }
 
-function cloudFiles(model: JenkinsModel, library: InstalledLibrary | undefined, masterUrl: string): MachineFile[] {
+/** Returns the settings with which the plugin reaches the masters. */
+function mesosConnection({ library, libprocessTls }: InstalledJenkins, model: JenkinsModel): MachineFragment {
   const { cloud, authentication } = model;
   if (library === undefined) {
-    return [
-      { path: `${CONFIGURATION}/jenkins.yaml`, content: cloudYaml(cloud) },
-      { path: MASTERS_FILE, content: `${cloud.masters.zkUrl}\n` },
-      { path: `${CONFIGURATION}/relay.groovy`, content: RELAY_SCRIPT },
-    ];
+    const hasTls = libprocessTls !== undefined;
+    return {
+      packages: hasTls ? [{ name: "openssl" }] : [],
+      files: [{ path: `${CONFIGURATION}/jenkins.yaml`, content: cloudYaml(cloud) }, relaySettings(model, hasTls)],
+    };
   }
+  // Mesos' library reads a URL with a password from a file.
+  const masters = masterUrlFor("jenkins", "jenkins", cloud.masters);
   const credentialsId = authentication === undefined ? undefined : CREDENTIALS_ID;
-  return [
-    { path: CLOUD_FILE, content: cloudXml(cloud, masterUrl, library.path, credentialsId) },
-    { path: `${CONFIGURATION}/cloud.groovy`, content: cloudScript(model) },
-  ];
-}
-
-function jobFiles({ jobs }: JenkinsModel): MachineFile[] {
-  const files = jobs.map((job) => ({ path: `${JOBS}/${job.name}.xml`, content: jobXml(job) }));
-  const content = jobsScript(jobs) + pipelinesScript(JOBS, jobs.filter(isPipeline));
-  return jobs.length === 0 ? [] : [...files, { path: `${CONFIGURATION}/jobs.groovy`, content }];
+  return combineFragments(library.fragment, {
+    files: [{ path: CLOUD_FILE, content: cloudXml(cloud, masters.url, library.path, credentialsId) }],
+    secretFiles: masters.secretFiles,
+  });
 }
 
 function secretFiles({ administrator, authentication }: JenkinsModel): SecretFile[] {

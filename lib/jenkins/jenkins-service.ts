@@ -7,14 +7,10 @@ import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { InstalledJava } from "../packages/java-runtime";
 import { InstalledLibrary } from "../packages/native-java-library";
 import { Software } from "../packages/software";
-import { HOME, JenkinsModel } from "./jenkins-model";
+import { JenkinsModel } from "./jenkins-model";
 import { isAtLeast } from "./jenkins-plugins";
-import { RELAY_URL, RELAY_VARIABLE } from "./leader-relay";
 import { SYSTEMD_SINCE } from "./pass-through";
-import { repairScript } from "./plugin-repairs";
-
-export const CONFIGURATION = "/etc/jenkins";
-export const SCRIPTS = `${HOME}/init.groovy.d`;
+import { CONFIGURATION, HEALTH_REPORT, HOME, SCRIPTS } from "./paths";
 
 /** Users can have other scripts in the same directory. */
 const SCRIPT_PREFIX = `${SCRIPTS}/mesos-constructs`;
@@ -33,6 +29,7 @@ export interface InstalledJenkins {
 export function jenkinsService(
   installed: InstalledJenkins,
   model: JenkinsModel,
+  scripts: readonly string[],
   machine: MachineFacts,
 ): Required<Pick<MachineFragment, "files" | "dropIns">> {
   const { operatingSystem, java, library } = installed;
@@ -45,56 +42,28 @@ export function jenkinsService(
       JENKINS_OPTS: model.args.length === 0 ? undefined : model.args.join(" "),
       CASC_JENKINS_CONFIG: model.cloud.plugin.isHttp ? `${CONFIGURATION}/jenkins.yaml` : undefined,
     });
-    return { files: [], dropIns: [dropIn(prepare(model, false), [...variables, ...libprocess]), ...workarounds(model)] };
+    return { files: [], dropIns: [dropIn(prepare(scripts, false), [...variables, ...libprocess])] };
   }
   // The init script starts Jenkins in a login shell, which does not inherit variables.
   const profile = libprocess.map(([name, value]) => `export ${name}=${shellQuote(value)}`);
-  const casc = model.cloud.plugin.isHttp
-    ? [
-        `export CASC_JENKINS_CONFIG=${CONFIGURATION}/jenkins.yaml`,
-        `[ ! -e ${CONFIGURATION}/relay.groovy ] || export ${RELAY_VARIABLE}=${RELAY_URL}`,
-      ]
-    : [];
+  const casc = model.cloud.plugin.isHttp ? [`export CASC_JENKINS_CONFIG=${CONFIGURATION}/jenkins.yaml`] : [];
   return {
     files: [
       initVariables(operatingSystem, model, java.javaHome),
       { path: `${CONFIGURATION}/profile`, content: [`# ${GENERATED}`, ...profile, ...casc, ""].join("\n") },
     ],
-    dropIns: [dropIn(prepare(model, true), []), ...workarounds(model)],
+    dropIns: [dropIn(prepare(scripts, true), [])],
   };
 }
 
 /** Returns commands that set up Jenkins' home before each start, because its volume can be new. */
-function prepare(model: JenkinsModel, hasProfile: boolean): string[] {
-  const scripts = { security: true, cloud: !model.cloud.plugin.isHttp, jobs: model.jobs.length > 0 };
+function prepare(scripts: readonly string[], hasProfile: boolean): string[] {
   return [
     `/bin/sh -c '[ -e ${HOME}/config.xml ] || ${install("config.xml", `${HOME}/config.xml`)}'`,
-    `/bin/rm -f ${Object.keys({ ...scripts, ...workaroundScripts(model) })
-      .map(scriptPath)
-      .join(" ")}`,
-    ...installScripts(scripts),
+    `/bin/sh -c 'rm -f ${HEALTH_REPORT} ${SCRIPT_PREFIX}-*.groovy'`,
+    ...scripts.map((name) => install(`${name}.groovy`, `${SCRIPT_PREFIX}-${name}.groovy`)),
     ...(hasProfile ? [install("profile", `${HOME}/.profile`)] : []),
   ];
-}
-
-function workaroundScripts(model: JenkinsModel): Record<string, boolean> {
-  return { relay: model.cloud.plugin.isHttp, repairs: repairScript(model) !== undefined };
-}
-
-/** systemd reads this file after the one that deletes old scripts. */
-function workarounds(model: JenkinsModel): DropIn[] {
-  const commands = installScripts(workaroundScripts(model));
-  const variables = model.cloud.plugin.isHttp ? [`${RELAY_VARIABLE}=${RELAY_URL}`] : [];
-  const content = systemdUnit({ Service: { Environment: variables, ExecStartPre: commands } });
-  return commands.length === 0 ? [] : [{ unit: "jenkins.service", name: "workarounds.conf", content }];
-}
-
-function installScripts(scripts: Readonly<Record<string, boolean>>): string[] {
-  return Object.entries(scripts).flatMap(([name, isUsed]) => (isUsed ? install(`${name}.groovy`, scriptPath(name)) : []));
-}
-
-function scriptPath(name: string): string {
-  return `${SCRIPT_PREFIX}-${name}.groovy`;
 }
 
 function install(from: string, to: string): string {

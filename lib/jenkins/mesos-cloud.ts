@@ -6,7 +6,7 @@ import { element, XmlElement, xmlDocument } from "../machine/xml";
 import { ZkConnection } from "../mesos/security/zk-authentication";
 import { AgentTemplate } from "./agent-template-model";
 import { isAtLeast, MesosPlugin } from "./jenkins-plugins";
-import { RELAY_VARIABLE } from "./leader-relay";
+import { RELAY_URL } from "./relay";
 
 /** The cloud that Jenkins starts its agents in: the Mesos cluster. */
 export interface MesosCloud {
@@ -23,7 +23,7 @@ export interface MesosCloud {
 /** Returns the cloud for plugin 2.0, which the plugin configuration-as-code configures. */
 export function cloudYaml(cloud: MesosCloud): string {
   const mesos = {
-    mesosMasterUrl: `\${${RELAY_VARIABLE}:-${cloud.masters.zkUrl}}`,
+    mesosMasterUrl: RELAY_URL,
     frameworkName: cloud.frameworkName,
     // Without an ID, the plugin registers a new framework at each start, and Mesos keeps the old one for a week.
     frameworkId: cloud.frameworkName,
@@ -39,7 +39,7 @@ export function cloudYaml(cloud: MesosCloud): string {
       minExecutors: template.minExecutors,
       maxExecutors: template.maxExecutors,
       idleTerminationMinutes: template.idleTermination,
-      jnlpArgs: jnlpArgsWithHeap(template),
+      jnlpArgs: template.jnlpArgs.join(" "),
       agentAttributes: Object.entries(template.attributes)
         .map((attribute) => attribute.join(":"))
         .join(","),
@@ -70,21 +70,6 @@ export function cloudYaml(cloud: MesosCloud): string {
     },
   });
   return escapeReferences(document.toString({ lineWidth: 0 }), "json");
-}
-
-/** The heap in MiB that plugin 2.0 sets for every agent. */
-const FIXED_HEAP = 32;
-
-/**
- * Plugin 2.0 has no setting for the heap, but it inserts `jnlpArgs` unquoted into a shell command. So its own JVM only prints a version, and a
- * second JVM gets the remaining arguments. Builds keep three quarters of the memory.
- */
-function jnlpArgsWithHeap({ dockerImage, mem, jnlpArgs }: AgentTemplate): string {
-  const heap = Math.floor(mem / 4);
-  // No braces around the variable, because configuration-as-code would replace it.
-  const relaunch = `-version; exec java -DHUDSON_HOME=jenkins -server -Xms16m -Xmx${heap}m -jar $MESOS_SANDBOX/agent.jar`;
-  // The entry point of an image gets the command, and need not be a shell.
-  return [...(heap > FIXED_HEAP && dockerImage === undefined ? [relaunch] : []), ...jnlpArgs].join(" ");
 }
 
 const PACKAGE = "org.jenkinsci.plugins.mesos";

@@ -1,4 +1,3 @@
-import { GENERATED } from "../machine/formats";
 import { JenkinsAgentMode } from "./agent-template";
 import type { JenkinsModel } from "./jenkins-model";
 import { isAtLeast } from "./jenkins-plugins";
@@ -10,7 +9,7 @@ export function repairScript({ version, cloud: { plugin, templates } }: JenkinsM
     ...(label === undefined ? [] : [agentsForUnlabeledJobs(label)]),
     ...(plugin.isHttp && isAtLeast(version, "2.509") ? [LOG_VIEW] : []),
   ];
-  return repairs.length === 0 ? undefined : [`// ${GENERATED}\nimport jenkins.model.Jenkins\n`, ...repairs].join("\n");
+  return repairs.length === 0 ? undefined : ["import jenkins.model.Jenkins\n", ...repairs].join("\n");
 }
 
 /** The plugin starts agents only for labels, and the controller has no executors. The label needs no escaping, because it is a DNS label. */

@@ -1,14 +1,14 @@
+import { groovyProgram } from "../core/program";
 import { GENERATED } from "../machine/formats";
 import { xmlDocument } from "../machine/xml";
 import { JenkinsModel } from "./jenkins-model";
 import { isAtLeast } from "./jenkins-plugins";
-import { CONFIGURATION } from "./jenkins-service";
-import { Job } from "./job";
+import { isPipeline, Job } from "./job";
+import { CLOUD_FILE, JOBS, MESOS_SECRET_FILE, PASSWORD_FILE } from "./paths";
+import { pipelinesScript } from "./pipeline-files";
+import { repairScript } from "./plugin-repairs";
+import { relayScript } from "./relay";
 
-export const PASSWORD_FILE = `${CONFIGURATION}/administrator-password`;
-export const MESOS_SECRET_FILE = `${CONFIGURATION}/mesos-secret`;
-export const CLOUD_FILE = `${CONFIGURATION}/mesos-cloud.xml`;
-export const JOBS = `${CONFIGURATION}/jobs`;
 /** ID of the masters' credential in Jenkins. */
 export const CREDENTIALS_ID = "mesos-masters";
 
@@ -42,15 +42,30 @@ export const FIRST_CONFIGURATION = xmlDocument({
   ],
 });
 
+/** Returns the scripts that Jenkins runs at each start, by name. The last line of each tells health.groovy that it has succeeded. */
+export function startScripts(model: JenkinsModel): Record<string, string> {
+  const scripts = {
+    security: securityScript(model),
+    ...(model.cloud.plugin.isHttp ? { relay: relayScript() } : { cloud: cloudScript(model) }),
+    jobs: model.jobs.length === 0 ? undefined : jobsScript(model.jobs) + pipelinesScript(JOBS, model.jobs.filter(isPipeline)),
+    repairs: repairScript(model),
+    health: groovyProgram("installed/jenkins/health.groovy"),
+  };
+  return Object.fromEntries(
+    Object.entries(scripts)
+      .filter(([, script]) => script !== undefined)
+      .map(([name, script]) => [name, `// ${GENERATED}\n${script}System.setProperty('mesos-constructs.ran.${name}', 'true')\n`]),
+  );
+}
+
 /** Returns the script that runs at each start before Jenkins accepts requests. It secures an open Jenkins, and keeps what users have set up. */
-export function securityScript({ version, administrator: { user }, url }: JenkinsModel): string {
+function securityScript({ version, administrator: { user }, url }: JenkinsModel): string {
   // Otherwise, only the disabled setup wizard does this. Jenkins 2.326 and later have no such switch.
   const closeAgents = isAtLeast(version, "2.326")
     ? ""
     : `
 controller.injector.getInstance(jenkins.security.s2m.AdminWhitelistRule).masterKillSwitch = false`;
-  return `// ${GENERATED}
-import hudson.security.AuthorizationStrategy
+  return `import hudson.security.AuthorizationStrategy
 import hudson.security.FullControlOnceLoggedInAuthorizationStrategy
 import hudson.security.HudsonPrivateSecurityRealm
 import hudson.security.SecurityRealm
@@ -84,7 +99,7 @@ schedulerLog.filter = { record -> !record.message?.startsWith('Launching TaskInf
 `;
 
 /** Returns the script that replaces the cloud of the previous start. It keeps other clouds. */
-export function cloudScript({ authentication, cloud }: JenkinsModel): string {
+function cloudScript({ authentication, cloud }: JenkinsModel): string {
   const credentials =
     authentication === undefined
       ? ""
@@ -104,8 +119,7 @@ import com.cloudbees.plugins.credentials.SystemCredentialsProvider
 import com.cloudbees.plugins.credentials.common.IdCredentials
 import com.cloudbees.plugins.credentials.impl.UsernamePasswordCredentialsImpl
 `;
-  return `// ${GENERATED}
-${imports}import jenkins.model.Jenkins
+  return `${imports}import jenkins.model.Jenkins
 import org.jenkinsci.plugins.mesos.MesosCloud
 
 def controller = Jenkins.getInstance()
@@ -120,9 +134,8 @@ if (!cloud.onDemandRegistration) {
 }
 
 /** Returns the script that creates missing jobs. */
-export function jobsScript(jobs: readonly Job[]): string {
-  return `// ${GENERATED}
-import jenkins.model.Jenkins
+function jobsScript(jobs: readonly Job[]): string {
+  return `import jenkins.model.Jenkins
 
 def controller = Jenkins.getInstance()
 [${jobs.map(({ name }) => groovy(name)).join(", ")}].findAll { controller.getItem(it) == null }.each { name ->

@@ -2,6 +2,8 @@ import { ErrorDetails } from "../core/errors";
 import { Warning, WarningDetails, withId } from "../core/warning-ids";
 import { IMesosAgentPool, IMesosMasters, canHaveAttribute, lacksDocker } from "../mesos/cluster";
 import { dockerRootWarning } from "../mesos/security/docker-root";
+import { INodes } from "../nodes/nodes";
+import { shareRole } from "../workloads/framework-secrets";
 import { matchAgents } from "../workloads/matching-agents";
 import { missingEcrAccess } from "../workloads/placement-checks";
 import { matchRoles } from "../workloads/role-checks";
@@ -20,6 +22,21 @@ export function ecrWarnings(templates: readonly AgentTemplate[], pools: readonly
     const imageNames = template.dockerImage === undefined ? [] : [template.dockerImage];
     return missingEcrAccess(agents, { subject: `the template ${template.label}`, resources: {}, imageNames }) ?? [];
   });
+}
+
+/** Returns warnings about pools whose builds run beside Jenkins, or can fetch its secrets from AWS. */
+export function sharedSecretsWarnings(jenkins: INodes, pools: readonly IMesosAgentPool[]): WarningDetails[] {
+  return pools
+    .filter(
+      ({ _nodes }) =>
+        shareRole(jenkins, _nodes) ||
+        (_nodes?._machines.whole === jenkins._machines.whole && _nodes.fqdns.includes(jenkins.fqdns[0])),
+    )
+    .map(({ node }) => ({
+      id: "agents-can-read-secrets",
+      what: `builds on ${node.path} can read the secrets of Jenkins, because these agents share its machine or role`,
+      fix: "give Jenkins a dedicated machine with a separate role",
+    }));
 }
 
 /** Returns warnings about templates whose containers pass the firewall of a closed cluster. */

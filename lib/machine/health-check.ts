@@ -88,6 +88,8 @@ export interface HttpHealth {
   readonly service: string;
   readonly url: string;
   readonly path: string;
+  /** A JSON file that the service rewrites every few seconds. Its list `problems` must be empty. */
+  readonly report?: string;
   readonly tls?: HealthTls;
 }
 

@@ -1,12 +1,33 @@
 """The class for each kind of health check, and the two simple kinds."""
 
+import json
+import os
+import re
 import socket
+import time
 
 from programs.update.check_errors import TIMEOUT_SECONDS, CheckError, describe_error
 from programs.update.mesos_health import AgentService, MasterService
 from programs.update.probes import Check, probe_url
 from programs.update.service import Service
 from programs.update.zookeeper_health import ZooKeeperService
+
+# Services write their report every few seconds.
+MAX_REPORT_SECONDS = 60
+
+
+def check_report(path):
+    # type: (str) -> None
+    try:
+        age = time.time() - os.path.getmtime(path)
+        with open(path) as file:
+            problems = "; ".join(json.load(file)["problems"])
+    except (EnvironmentError, ValueError, KeyError, TypeError):
+        raise CheckError("it has not reported its health in " + path)
+    if age > MAX_REPORT_SECONDS:
+        raise CheckError("it has not reported its health for %d seconds" % age)
+    if problems:
+        raise CheckError(re.sub("[^ -~]", "?", problems)[:1000])
 
 
 class HttpService(Service):
@@ -20,11 +41,13 @@ class HttpService(Service):
         # type: () -> None
         self.active()
         self.check_url(self.check["url"])
+        if "report" in self.check:
+            check_report(self.check["report"])
 
     def ready(self):
         # type: () -> None
-        self.active()
-        for url in [self.check["url"]] + self.others:
+        self.healthy()
+        for url in self.others:
             self.check_url(url)
 
 

@@ -1,7 +1,10 @@
+import { rmSync, utimesSync, writeFileSync } from "fs";
+import { join } from "path";
 import { HttpHealth, PortHealth } from "../../lib/machine/health-check";
 import { FakeServer, PORT } from "../support/health/fake-server";
 import { health } from "../support/health/run-health";
 import { PYTHONS } from "../support/pythons";
+import { temporaryFolder } from "../support/tools";
 
 // Other suites run at the same time, so each uses its own addresses.
 const HOST = "127.78.2.1";
@@ -75,5 +78,29 @@ describe.each(PYTHONS)("with %s, any other service", (python) => {
       "telegraf on machine-1 is not healthy after 0 seconds: its unit is failed (failed)",
     );
     expect(await health("can-restart", [], "telegraf", { python })).toBe("");
+  });
+});
+
+describe.each(PYTHONS)("with %s, a service that reports its health", (python) => {
+  const report = join(temporaryFolder(), "health.json");
+  const check = (command: "wait" | "ready") => health(command, [{ ...API, report }], "marathon", { python });
+
+  test.each(["wait", "ready"] as const)("passes %s only if the report has no problems", async (command) => {
+    await answer(200);
+    writeFileSync(report, '{"problems": []}');
+    expect(await check(command)).toBe("");
+    writeFileSync(report, JSON.stringify({ problems: ["first", "second\x1b"] }));
+    expect(await check(command)).toContain(": first; second?");
+  });
+
+  test("is unhealthy if the report is old, incomplete, or missing", async () => {
+    await answer(200);
+    writeFileSync(report, '{"problems": []}');
+    utimesSync(report, 0, Date.now() / 1000 - 100);
+    expect(await check("wait")).toMatch(/it has not reported its health for \d+ seconds/);
+    writeFileSync(report, "{}");
+    expect(await check("wait")).toContain(`it has not reported its health in ${report}`);
+    rmSync(report);
+    expect(await check("wait")).toContain(`it has not reported its health in ${report}`);
   });
 });

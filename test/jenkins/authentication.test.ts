@@ -1,22 +1,22 @@
 import { JenkinsMesos, MesosMasters, Secret, ZooKeeperEnsemble } from "../../lib";
 import { newNetwork, newStack } from "../support/cluster";
+import { LEAST, machineOf } from "./jenkinses";
 
-function jenkins(frameworks: boolean, hasCredential: boolean): void {
+function relaySettings(frameworks: boolean, hasCredential: boolean): object {
   const stack = newStack();
   const secret = Secret.fromParameter("/secret");
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
   const authentication = { frameworks, operator: { principal: "operator", secret } };
   new JenkinsMesos(stack, "Jenkins", {
     masters: new MesosMasters(stack, "Masters", { zooKeeper, authentication }),
-    administrator: { password: secret },
-    agentTemplates: [{ label: "mesos" }],
-    authentication: hasCredential ? { principal: "jenkins", secret } : undefined,
+    ...LEAST,
+    authentication: hasCredential ? { principal: "ci", secret } : undefined,
   });
+  return JSON.parse(machineOf({ stack }).file("/etc/jenkins/relay.json").content);
 }
 
-test("gives advice that works if the masters require authentication of the default plugin", () => {
-  const advice = "omit `authentication` here and set authentication.frameworks of the masters to false";
-  expect(() => jenkins(true, false)).toThrow(advice);
-  expect(() => jenkins(true, true)).toThrow(advice);
-  expect(() => jenkins(false, false)).not.toThrow();
+test("the default plugin logs in with `authentication`, which it needs only if the masters require it", () => {
+  expect(relaySettings(true, true)).toMatchObject({ principal: "ci", secretFile: "/etc/jenkins/mesos-secret" });
+  expect(relaySettings(false, false)).not.toHaveProperty("principal");
+  expect(() => relaySettings(true, false)).toThrow("authentication is required by the masters");
 });

@@ -217,10 +217,6 @@ const BAD: Array<[Partial<JenkinsMesosProps>, string]> = [
   [withPlugin("git", "1/2"), 'plugins[6].version must be the version of a plugin, as on plugins.jenkins.io, got "1/2"'],
   [{ plugins: [...pluginsFor("2.0"), { ...plugin("git", "1"), sha256: "abc" }] }, "the SHA-256 of the plugin git must be"],
   [{ plugins: [...pluginsFor("2.0"), { ...plugin("git", "1"), url: "git.hpi" }] }, "the URL of the plugin git must be"],
-  [
-    { authentication: { principal: "jenkins", secret: Secret.fromParameter("/x") } },
-    'authentication at the masters requires the plugin mesos 0.14.0 to 1.0.0, got "2.0"',
-  ],
   [{ libprocessPort: 9092 }, "libprocessPort requires the plugin mesos <2.0.0"],
   [{ onDemandRegistration: true }, "onDemandRegistration requires the plugin mesos <2.0.0"],
   [{ administrator: { user: "a'b", password: Secret.fromParameter("/x") } }, "administrator.user must be a user name"],

@@ -184,7 +184,9 @@ describe("before every start", () => {
     });
   }
 
-  const OURS = ["cloud", "repairs", "security"].map((name) => `./init.groovy.d/mesos-constructs-${name}.groovy\n`).join("");
+  const OURS = ["cloud", "health", "repairs", "security"]
+    .map((name) => `./init.groovy.d/mesos-constructs-${name}.groovy\n`)
+    .join("");
 
   test("installs the configuration and scripts in Jenkins' home", () => {
     const found = prepared(() => undefined);

@@ -1,13 +1,9 @@
-import { writeFileSync } from "fs";
 import fc from "fast-check";
-import { parse } from "yaml";
 import { Duration, JenkinsAgentMode, JenkinsAgentNetworking, OperatingSystem, Size } from "../../lib";
-import { cloudYaml } from "../../lib/jenkins/mesos-cloud";
 import { FIRST_CONFIGURATION } from "../../lib/jenkins/start-scripts";
 import { xmlDocument } from "../../lib/machine/xml";
 import { readXml, XmlNode } from "../support/py-xml";
 import { readByPyYaml } from "../support/py-yaml";
-import { inFolder, output } from "../support/tools";
 import { fileOf, fragment, model, pluginsFor } from "./models";
 
 /** Contains a character that XML escapes. */
@@ -45,7 +41,7 @@ describe("the configuration as code", () => {
         clouds: [
           {
             mesos: {
-              mesosMasterUrl: expect.stringMatching(/^\$\{MESOS_RELAY:-zk:\/\/\S+\}$/),
+              mesosMasterUrl: "http://127.0.0.1:5049",
               frameworkName: "on",
               frameworkId: "on",
               role: "ci",
@@ -61,7 +57,7 @@ describe("the configuration as code", () => {
                   minExecutors: 1,
                   maxExecutors: 1,
                   idleTerminationMinutes: 3,
-                  jnlpArgs: expect.stringMatching(/ -noReconnect$/),
+                  jnlpArgs: "-noReconnect",
                   agentAttributes: "",
                   additionalURIs: [],
                 },
@@ -207,18 +203,4 @@ describe("XML for Jenkins", () => {
     expect(readXml(documents).map((node) => node.text)).toEqual(texts);
     expect(readXml(documents).map(({ attributes }) => attributes.class)).toEqual(texts);
   });
-});
-
-test.each([
-  [64, 32],
-  [2048, 512],
-])("an agent of plugin 2.0 with %d MiB connects with a heap of %d MiB", (mem, heap) => {
-  const { cloud } = model({ agentTemplates: [{ label: "java", mem: Size.mebibytes(mem) }] });
-  const { jnlpArgs } = parse(cloudYaml(cloud)).jenkins.clouds[0].mesos.mesosAgentSpecTemplates[0];
-  const starts = inFolder((folder) => {
-    writeFileSync(`${folder}/java`, '#!/bin/sh\necho "$@"\n', { mode: 0o755 });
-    const command = `java -Xmx32m -jar /sandbox/agent.jar ${jnlpArgs} -secret S -jnlpUrl U`;
-    return output("env", [`PATH=${folder}`, "MESOS_SANDBOX=/sandbox", "/bin/sh", "-c", command]);
-  });
-  expect(starts.match(/-Xmx.*-jnlpUrl.*/g)).toEqual([`-Xmx${heap}m -jar /sandbox/agent.jar -noReconnect -secret S -jnlpUrl U`]);
 });

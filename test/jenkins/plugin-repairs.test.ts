@@ -35,7 +35,7 @@ describeUnless(missingGroovy, "the start script that repairs the plugin", () => 
 });
 
 test("Jenkins gets the script before each start", () => {
-  expect(machineOf(withJenkins()).file("/etc/systemd/system/jenkins.service.d/workarounds.conf").content).toContain(
+  expect(machineOf(withJenkins()).file("/etc/systemd/system/jenkins.service.d/mesos-constructs.conf").content).toContain(
     `${SCRIPT} /var/lib/jenkins/init.groovy.d/mesos-constructs-repairs.groovy\n`,
   );
 });

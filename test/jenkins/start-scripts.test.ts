@@ -41,6 +41,26 @@ describeUnless(missingGroovy, "the start scripts", () => {
     });
   });
 
+  test("report a stopped driver, unless the plugin registers on demand", () => {
+    const machine = machineOf(withOldJenkins("1.0.0", {}));
+    const check = `
+def cloud = new org.jenkinsci.plugins.mesos.MesosCloud()
+def look = { registrationProblem(cloud, expected) }
+Jenkins.instance.items.stopped = look()
+cloud.onDemandRegistration = true
+Jenkins.instance.items.onDemand = look()
+cloud.onDemandRegistration = false
+cloud.restartMesos()
+Jenkins.instance.items.running = look()`;
+    const files = { "/etc/jenkins/health.json": machine.file("/etc/jenkins/health.json").content };
+    const { items } = run({
+      mesosVersion: "1.0.0",
+      files,
+      scripts: [machine.file("/etc/jenkins/health.groovy").content + check],
+    });
+    expect(items).toEqual({ stopped: "its driver has stopped", onDemand: "", running: "" });
+  });
+
   test("keep the commands of agents, which contain their secrets, out of the log", () => {
     const messages = ["Launching TaskInfo: java -jar agent.jar -secret 123", "Received offers"];
     expect(start("1.0.0", {}, { messages })).toMatchObject({ logged: ["Received offers"] });

@@ -344,10 +344,6 @@ test.each<[string, (made: ReturnType<typeof cluster>) => unknown]>([
         packages: MesosPackages.mesosphere({ version: "1.9.0" }),
       }),
   ],
-  [
-    "a closed cluster requires the plugin mesos 0.14.0 to 1.0.0",
-    ({ stack, masters }) => new JenkinsMesos(stack, "J", { masters, ...jenkins }),
-  ],
   ["httpPort is not allowed", ({ marathon }) => marathon({ httpPort: 8081 })],
   [
     "backupLocation in S3 requires dedicated machines",

@@ -3,7 +3,6 @@ import { join } from "path";
 import {
   CniNetwork,
   Duration,
-  JenkinsMesos,
   MachineCertificates,
   MarathonService,
   MesosAgentPool,
@@ -16,7 +15,6 @@ import {
   ZooKeeperEnsemble,
 } from "../../../lib";
 import { SynthesizedCluster, SynthesizedMachine } from "../../../lib/testing";
-import { LEAST } from "../../jenkins/jenkinses";
 import { archive, LIBRARY } from "../../marathon/marathons";
 import { archive as metronome } from "../../metronome/metronomes";
 import { newNetwork, newStack, Synthesized, warnings } from "../../support/cluster";
@@ -184,14 +182,6 @@ test.each<[string, () => unknown, RegExp]>([
     "a libprocess setting for the same option",
     () => cluster({ masters: { libprocess: { sslSupportDowngrade: true } } }),
     /libprocess.sslSupportDowngrade.*tls/,
-  ],
-  [
-    "a Jenkins plugin without TLS support",
-    () => {
-      const { stack, masters } = cluster();
-      new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST });
-    },
-    /Jenkins\] .*TLS.*0\.14\.0 to 1\.0\.0/,
   ],
   [
     "a private key in plain text",

@@ -164,7 +164,7 @@ test("checks services through their API or port", () => {
     dependsOn: ["null_resource.EdgeHosts_host-7_rollout"],
   });
   expect(step(stack, "Jenkins").input.checks).toMatchObject([
-    { service: "jenkins", url: "http://10.10.0.8:8080", path: "/login" },
+    { service: "jenkins", url: "http://10.10.0.8:8080", path: "/login", report: "/var/lib/jenkins/mesos-constructs-health.json" },
   ]);
 });
 

@@ -1,5 +1,5 @@
 import { createHash } from "crypto";
-import { existsSync, mkdirSync, writeFileSync } from "fs";
+import { existsSync, mkdirSync, readdirSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
 import { makeOnce, WORK } from "../../../embedded-aws/folders";
 import { inFolder, missingTools, output } from "../tools";
@@ -8,7 +8,7 @@ import { stubs } from "./stubs";
 const JARS = ["groovy-all", "xstream", "xpp3"].map((name) => `/usr/share/java/${name}.jar`);
 
 export const missingGroovy = [
-  ...missingTools("java", "javac"),
+  ...missingTools("java", "javac", "mvn"),
   ...JARS.filter((jar) => !existsSync(jar)).map((jar) => `${jar} (the packages groovy and libxstream-java)`),
 ];
 
@@ -54,7 +54,6 @@ export function run({
       writeFileSync(join(root, path), content);
       return join(root, path);
     };
-    const classPath = [compiledStubs(mesosVersion), ...JARS].join(":");
     Object.entries(files).forEach(([path, content]) => write(`root${path}`, content));
     // Redirect the machine's paths to the temporary folder.
     const moved = scripts.map((script, index) =>
@@ -67,10 +66,33 @@ export function run({
       "main.groovy",
       mainScript(moved, before, starts, configuration === undefined ? undefined : join(root, "config.xml"), messages, after),
     );
-    return JSON.parse(
-      output("java", [SHORT_RUN, ...OPEN, "-Dfile.encoding=UTF-8", "-cp", classPath, "groovy.ui.GroovyMain", main]),
-    ) as Record<string, unknown>;
+    return JSON.parse(output("java", [...OPEN, ...groovyArguments(mesosVersion), main])) as Record<string, unknown>;
   });
+}
+
+/** The arguments of `java` that run a Groovy script with the stubs. */
+export function groovyArguments(mesosVersion: string, moreJars: readonly string[] = []): string[] {
+  const classPath = [compiledStubs(mesosVersion), ...JARS, ...mesosJars(), ...moreJars].join(":");
+  return [SHORT_RUN, "-Dfile.encoding=UTF-8", "-cp", classPath, "groovy.ui.GroovyMain"];
+}
+
+/** Mesos' own classes for its messages, in the version of plugin 2.0. Maven fetches them once. */
+function mesosJars(): string[] {
+  const artifacts = ["org.apache.mesos:mesos:1.9.0", "com.google.protobuf:protobuf-java:3.5.0"];
+  const folder = join(WORK, "jenkins-stubs", "mesos-1.9.0");
+  makeOnce(folder, (draft) =>
+    inFolder((repository) => {
+      const copy = [
+        "--batch-mode",
+        `-Dmaven.repo.local=${repository}`,
+        "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy",
+      ];
+      artifacts.forEach((artifact) =>
+        output("mvn", [...copy, `-Dartifact=${artifact}`, `-DoutputDirectory=${draft}`], { cwd: repository }),
+      );
+    }),
+  );
+  return readdirSync(folder).map((name) => join(folder, name));
 }
 
 /** The folder with the classes of Jenkins and of this version of its Mesos plugin. */
@@ -85,7 +107,7 @@ function compiledStubs(mesosVersion: string): string {
       writeFileSync(file, source);
       return file;
     });
-    output("javac", [`-J${SHORT_RUN}`, "-nowarn", "-cp", JARS.join(":"), "-d", draft, ...sources]);
+    output("javac", [`-J${SHORT_RUN}`, "-nowarn", "-cp", [...JARS, ...mesosJars()].join(":"), "-d", draft, ...sources]);
   });
   return folder;
 }

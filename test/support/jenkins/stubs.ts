@@ -1,3 +1,6 @@
+import { HTTP_PLUGIN } from "./http-plugin";
+import { SCHEDULER_API } from "./scheduler-api";
+
 /**
  * Stubs for the parts of Jenkins and its plugins that the start scripts and the stored cloud use. They record changes. Their class, field,
  * and method names match the releases of jenkinsci/jenkins, jenkinsci/mesos-plugin, and jenkinsci/credentials-plugin.
@@ -90,7 +93,22 @@ public class PersistedList<T> {
   public java.util.List<T> toList() { return java.util.Collections.unmodifiableList(data); }
   public void replaceBy(java.util.Collection<? extends T> items) throws java.io.IOException { data = new java.util.ArrayList<>(items); }
 }`,
-  "hudson.model.Node": "public abstract class Node { public enum Mode { NORMAL, EXCLUSIVE } }",
+  "hudson.model.Node": "public abstract class Node { public enum Mode { NORMAL, EXCLUSIVE } public String nodeName; }",
+  "hudson.PluginManager": `
+public class PluginManager {
+  public static class PluginWrapper { public boolean active = true; }
+  public final java.util.Map<String, PluginWrapper> plugins = new java.util.HashMap<>();
+  public final java.util.List<Object> failedPlugins = new java.util.ArrayList<>();
+  public void load(String name) { plugins.put(name, new PluginWrapper()); }
+  public PluginWrapper getPlugin(String name) { return plugins.get(name); }
+}`,
+  "jenkins.util.Timer": `
+public class Timer {
+  private static final Timer ONLY = new Timer();
+  public final java.util.List<Runnable> tasks = new java.util.ArrayList<>();
+  public static Timer get() { return ONLY; }
+  public void scheduleWithFixedDelay(Runnable task, long first, long delay, java.util.concurrent.TimeUnit unit) { tasks.add(task); }
+}`,
   "jenkins.model.JenkinsLocationConfiguration": `
 public class JenkinsLocationConfiguration {
   public static final JenkinsLocationConfiguration ONLY = new JenkinsLocationConfiguration();
@@ -112,6 +130,12 @@ public class Jenkins {
   public java.util.Map<Class<?>, Object> injected;
   public int saves;
   public static Jenkins getInstance() { return instance; }
+  public enum InitMilestone { JOB_LOADED, COMPLETED }
+  public transient InitMilestone initLevel = InitMilestone.COMPLETED;
+  public transient Object tcpSlaveAgentListener = new Object();
+  public final transient hudson.PluginManager pluginManager = new hudson.PluginManager();
+  public final transient java.util.List<hudson.model.Node> nodes = new java.util.ArrayList<>();
+  public hudson.model.Node getNode(String name) { return nodes.stream().filter(each -> each.nodeName.equals(name)).findAny().orElse(null); }
   public hudson.security.SecurityRealm getSecurityRealm() { return securityRealm; }
   public void setSecurityRealm(hudson.security.SecurityRealm realm) { securityRealm = realm; }
   public hudson.security.AuthorizationStrategy getAuthorizationStrategy() { return authorizationStrategy; }
@@ -157,7 +181,7 @@ public class SystemCredentialsProvider {
 }`,
 };
 
-/** Stubs for the Mesos plugin, with the fields that the given version stores. */
+/** Stubs for the Mesos plugin before 2.0, with the fields that the given version stores. */
 const mesosPlugin = (version: string): Readonly<Record<string, string>> => {
   const since = (first: number) => Number(version.split(".").slice(0, 2).join(".")) >= first;
   return {
@@ -174,6 +198,12 @@ public class MesosCloud extends hudson.slaves.Cloud {
   public String getCloudID() { return cloudID; }
   public boolean isOnDemandRegistration() { return onDemandRegistration; }
   public void restartMesos() { restarts++; }
+}`,
+    "org.jenkinsci.plugins.mesos.Mesos": `
+public class Mesos {
+  private MesosCloud cloud;
+  public static Mesos getInstance(MesosCloud key) { Mesos mesos = new Mesos(); mesos.cloud = key; return mesos; }
+  public boolean isSchedulerRunning() { return cloud.restarts > 0; }
 }`,
     "org.jenkinsci.plugins.mesos.JenkinsScheduler": `
 public class JenkinsScheduler {
@@ -213,7 +243,8 @@ public class MesosSlaveInfo {
 
 /** Java sources by their path. */
 export function stubs(mesosVersion: string): ReadonlyArray<readonly [string, string]> {
-  const classes = { ...CORE, ...CREDENTIALS_PLUGIN, ...mesosPlugin(mesosVersion) };
+  const plugin = mesosVersion === "2.0" ? { ...HTTP_PLUGIN, ...SCHEDULER_API } : mesosPlugin(mesosVersion);
+  const classes = { ...CORE, ...CREDENTIALS_PLUGIN, ...plugin };
   return Object.entries(classes).map(([name, body]) => {
     const at = name.lastIndexOf(".");
     return [`${name.replace(/\./g, "/")}.java`, `package ${name.slice(0, at)};\n${body}\n`] as const;

@@ -1,0 +1,10 @@
+export const HOME = "/var/lib/jenkins";
+/** Jenkins runs the scripts in this directory at each start, in the order of their names. */
+export const SCRIPTS = `${HOME}/init.groovy.d`;
+export const HEALTH_REPORT = `${HOME}/mesos-constructs-health.json`;
+
+export const CONFIGURATION = "/etc/jenkins";
+export const PASSWORD_FILE = `${CONFIGURATION}/administrator-password`;
+export const MESOS_SECRET_FILE = `${CONFIGURATION}/mesos-secret`;
+export const CLOUD_FILE = `${CONFIGURATION}/mesos-cloud.xml`;
+export const JOBS = `${CONFIGURATION}/jobs`;

@@ -1,0 +1,32 @@
+import { groovyProgram } from "../core/program";
+import { MachineFile } from "../machine/machine-fragment";
+import { jsonText } from "../machine/reference-escapes";
+import { certificateFiles } from "../mesos/security/certificate-fragments";
+import type { JenkinsModel } from "./jenkins-model";
+import { CONFIGURATION, MESOS_SECRET_FILE } from "./paths";
+
+/** Port of the relay on the controller's loopback interface. */
+export const RELAY_PORT = 5049;
+
+export const RELAY_URL = `http://127.0.0.1:${RELAY_PORT}`;
+
+/** By default, the plugin gives up for good after five attempts, which is shorter than some elections. */
+export const ENDLESS_RETRIES = "-Dusi.jenkins.connection-retries=2147483647";
+
+/** Returns the start script that stands between plugin 2.0 and the masters. It follows the leader, and adds TLS and the login. */
+export function relayScript(): string {
+  const parts = ["masters", "http", "calls", "relay", "build-agents", "register"];
+  return groovyProgram(...parts.map((part) => `installed/jenkins/${part}.groovy`));
+}
+
+/** Returns the file that the relay reads. */
+export function relaySettings({ cloud, authentication }: JenkinsModel, hasTls: boolean): MachineFile {
+  const { authority, certificate, key } = certificateFiles("jenkins");
+  const settings = {
+    port: RELAY_PORT,
+    zkUrl: cloud.masters.zkUrl,
+    ...(authentication === undefined ? {} : { principal: authentication.principal, secretFile: MESOS_SECRET_FILE }),
+    ...(hasTls ? { tls: { authority, certificate, key } } : {}),
+  };
+  return { path: `${CONFIGURATION}/relay.json`, content: `${jsonText(settings, 2)}\n` };
+}

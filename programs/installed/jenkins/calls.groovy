@@ -1,0 +1,42 @@
+// Corrects the plugin's calls on their way to the masters.
+
+import org.apache.mesos.v1.scheduler.Protos.Call
+
+class Calls {
+  // The plugin gives each agent this heap, and adds it to the memory of the template.
+  static final int FIXED_HEAP = 32
+
+  static Call correct(Call original, String principal) {
+    Call.Builder call = original.toBuilder()
+    // Masters take the principal of a subscription from its login, but refuse an update that lacks it.
+    if (principal && call.hasSubscribe()) call.subscribeBuilder.frameworkInfoBuilder.setPrincipal(principal)
+    if (principal && call.hasUpdateFramework()) call.updateFrameworkBuilder.frameworkInfoBuilder.setPrincipal(principal)
+    if (call.hasAccept()) {
+      call.acceptBuilder.operationsBuilderList.collectMany { it.launchBuilder.taskInfosBuilderList }.each { task ->
+        int memory = task.resourcesList.findAll { it.name == 'mem' }.sum(0) { it.scalar.value }
+        def command = task.commandBuilder
+        // With an image, its entry point gets the command.
+        if (command.shell) command.setValue(withHiddenSecret(withHeap(command.value, memory)))
+        else command.setArguments(0, withHeap(command.getArguments(0), memory))
+      }
+    }
+    call.build()
+  }
+
+  // Builds keep three quarters of the template's memory.
+  static String withHeap(String command, int memory) {
+    int heap = Math.max(FIXED_HEAP, (memory - FIXED_HEAP).intdiv(4))
+    command.replace(" -Xmx${FIXED_HEAP}m ", " -Xms16m -Xmx${heap}m ")
+  }
+
+  // Mesos logs the arguments of each process that it kills. So Java replaces the shell, and reads the secret from its input.
+  static String withHiddenSecret(String command) {
+    command.replaceFirst(/^(.* -secret )(\w+)(.*)$/, 'exec $1@/dev/stdin$3 <<END\n$2\nEND\n')
+  }
+
+  // Asks for the state of all tasks.
+  static Call reconciliation(Call subscription) {
+    Call.Builder call = Call.newBuilder().setType(Call.Type.RECONCILE).setFrameworkId(subscription.frameworkId)
+    call.setReconcile(Call.Reconcile.defaultInstance).build()
+  }
+}

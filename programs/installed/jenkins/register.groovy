@@ -1,0 +1,38 @@
+// Starts the relay, and registers the framework. The plugin alone would wait for the first build.
+
+import java.util.concurrent.TimeUnit
+import org.jenkinsci.plugins.mesos.MesosCloud
+
+// The plugin reads its settings from system properties when it connects.
+MesosApi connectPlugin(MesosCloud cloud, String userAgent) {
+  Class config = MesosApi.classLoader.loadClass('com.typesafe.config.ConfigFactory')
+  String property = 'akka.http.client.user-agent-header'
+  synchronized (MesosApi) {
+    // A job from the queue of the last run can have connected the plugin already.
+    MesosApi.sessions.remove(cloud.frameworkId)?.system?.terminate()
+    System.setProperty(property, userAgent)
+    config.invalidateCaches()
+    try {
+      MesosApi.getInstance(cloud)
+    } finally {
+      System.clearProperty(property)
+      config.invalidateCaches()
+    }
+  }
+}
+
+Map settings = new JsonSlurperClassic().parseText(new File('/etc/jenkins/relay.json').getText('UTF-8'))
+Masters masters = new Masters(settings)
+Thread.startDaemon('Mesos leader') { masters.followLeader() }
+Relay relay = new Relay(masters)
+relay.listen(settings.port)
+
+MesosCloud cloud = Jenkins.getInstance().clouds.toList().find { it instanceof MesosCloud }
+BuildAgents agents = new BuildAgents(api: connectPlugin(cloud, relay.userAgent))
+jenkins.util.Timer.get().scheduleWithFixedDelay({
+  try {
+    agents.cleanUp(relay.streamId)
+  } catch (Exception error) {
+    Relay.log(Level.WARNING, 'Cannot clean up the build agents: ' + error)
+  }
+}, 5, 5, TimeUnit.SECONDS)
