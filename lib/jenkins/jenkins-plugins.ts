@@ -93,14 +93,19 @@ function withoutReplacedDefaults(plugins: readonly ResolvedPlugin[]): ResolvedPl
 /** Returns the plugins of a Jenkins without `pluginNames`, whose list must be complete. */
 export function listedPlugins(path: string, jenkins: string, plugins = defaultPlugins(path, jenkins)): PluginSet {
   const mesos = mesosPlugin(path, "plugins", plugins.find(({ name }) => name === "mesos")?.version, jenkins);
-  const missing = dependenciesOf(mesos.version, jenkins).filter((name) => !plugins.some((plugin) => plugin.name === name));
+  const unlisted = dependenciesOf(mesos.version, jenkins).filter((name) => !plugins.some((plugin) => plugin.name === name));
+  // The lists of released programs lack the plugins for agents, so the library adds those.
+  const missing = unlisted.filter((name) => !FOR_INBOUND_AGENTS.includes(name));
   if (missing.length > 0) {
     throw new ConfigurationError(path, {
       what: `the plugin mesos ${mesos.version} requires plugins that are missing from \`plugins\`: ${missing.join(", ")}`,
       fix: `add them to \`pluginNames\`, synthesize, and run ${LOCK_PLUGINS}`,
     });
   }
-  return { mesos, installed: resolvePlugins(path, plugins) };
+  return {
+    mesos,
+    installed: resolvePlugins(path, [...plugins, ...pluginsForMesos.filter(({ name }) => unlisted.includes(name))]),
+  };
 }
 
 export function mesosPlugin(path: string, property: string, version: string | undefined, jenkins: string): MesosPlugin {

@@ -8,10 +8,13 @@ test("the defaults have the plugins that let agents connect", () => {
   expect(model().plugins.map(({ name }) => name)).toEqual(expect.arrayContaining(NAMES));
 });
 
-test.each(["1.0.0", "2.0"])("a list with the plugin mesos %s needs them from Jenkins 2.577 on", (mesos) => {
+test.each(["1.0.0", "2.0"])("a list with the plugin mesos %s gets them from Jenkins 2.577 on", (mesos) => {
   const plugins = pluginsFor(mesos).filter(({ name }) => !NAMES.includes(name));
-  expect(() => model({ plugins }, "2.576")).not.toThrow();
-  expect(() => model({ plugins }, "2.577")).toThrow("missing from `plugins`: bouncycastle-api, instance-identity");
+  const added = (jenkins: string) =>
+    model({ plugins }, jenkins)
+      .plugins.slice(plugins.length)
+      .map(({ name }) => name);
+  expect([added("2.576"), added("2.577")]).toEqual([[], NAMES]);
 });
 
 test("a program that adds them to the defaults keeps its own versions", () => {

@@ -59,6 +59,13 @@ describeUnless(missingGroovy, "plugin 2.0 in an open cluster", () => {
     await register();
   });
 
+  test("uses checkpoints, unless the framework has registered without them", async () => {
+    expect(await jenkins.evaluate("master.framework.checkpoint")).toBe(true);
+    await jenkins.evaluate("master.framework = master.framework.toBuilder().setCheckpoint(false).build(); null");
+    await register();
+    expect(await jenkins.problems()).toEqual([]);
+  });
+
   const launch = (mem: number, hasImage: boolean) =>
     jenkins.evaluate<string>(`plugin().launch(${mem}, ${hasImage}, '5ec4e7')
       def command = master.calls.findAll { it.hasAccept() }.last().accept.getOperations(0).launch.getTaskInfos(0).command
@@ -103,6 +110,9 @@ describeUnless(missingGroovy, "plugin 2.0 in an open cluster", () => {
     expect(await names()).toEqual(Array(2).fill(["building", "idle", "starting"]));
     expect(await jenkins.evaluate("plugin().killed")).toEqual(["deleted", "lost", "spent", "waiting"]);
     expect(await jenkins.evaluate("agents.waiting.waitUntilOnlineKillSwitch.aborted")).toBe(true);
+    const asked =
+      "master.calls.findAll { it.hasReconcile() }.takeRight(2).collect { it.reconcile.tasksList*.taskId*.value.sort() }";
+    await eventually(60, async () => expect(await jenkins.evaluate(asked)).toEqual([[], ["building", "idle", "starting"]]));
   });
 
   test("reports plugins, start scripts, and configuration that have not loaded", async () => {

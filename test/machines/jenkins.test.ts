@@ -139,6 +139,14 @@ function describeJenkins(isClosed: boolean): void {
     }
   });
 
+  observe("continues a build when its Mesos agent restarts", async (session) => {
+    const { agent, finish } = await startLongBuild();
+    await agent.run("systemctl restart mesos-agent");
+    await eventually(120, async () => expect(await session.agent(agent.hostname)).toMatchObject({ active: true }));
+    expect(await jenkins.result(await jenkins.start("hello"))).toBe("SUCCESS");
+    expect(await finish()).toBe("SUCCESS");
+  });
+
   observe("finishes a build before a drain, and starts new builds elsewhere", async (session) => {
     const { agent, finish } = await startLongBuild();
     const draining = session.succeed("drain", agent.hostname, "--yes");

@@ -82,13 +82,7 @@ describe("ports of tasks", () => {
 });
 
 describe("attributes of Jenkins templates", () => {
-  const PLUGINS = [
-    plugin("mesos", "1.0.0"),
-    plugin("credentials", "1"),
-    plugin("metrics", "1"),
-    plugin("bouncycastle-api", "2.26"),
-    plugin("instance-identity", "3.1"),
-  ];
+  const PLUGINS = [plugin("mesos", "1.0.0"), plugin("credentials", "1"), plugin("metrics", "1")];
   const errors = (pools: object[], templates: object[]): string => {
     const { stack, masters } = withMasters();
     const template = { agentTemplates: templates.map((attributes, index) => ({ label: `t${index}`, attributes })) };

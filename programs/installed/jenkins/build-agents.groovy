@@ -5,9 +5,15 @@ import org.jenkinsci.plugins.mesos.MesosApi
 import org.jenkinsci.plugins.mesos.MesosJenkinsAgent
 
 class BuildAgents {
-  MesosApi api
+  // Null until the plugin has connected.
+  volatile MesosApi api
   // The subscription in which the previous round saw each agent, by its name.
   Map<String, String> seenIn = [:]
+
+  // The IDs of the tasks that a master has confirmed.
+  List<String> launched() {
+    api == null ? [] : api.state.values().findAll { it.currentStatus.present }*.nodeName
+  }
 
   void cleanUp(String streamId) {
     Jenkins controller = Jenkins.getInstance()

@@ -1,16 +1,20 @@
 // Corrects the plugin's calls on their way to the masters.
 
+import org.apache.mesos.v1.Protos.FrameworkInfo
 import org.apache.mesos.v1.scheduler.Protos.Call
 
 class Calls {
   // The plugin gives each agent this heap, and adds it to the memory of the template.
   static final int FIXED_HEAP = 32
 
-  static Call correct(Call original, String principal) {
+  static Call correct(Call original, String principal, boolean checkpoint) {
     Call.Builder call = original.toBuilder()
-    // Masters take the principal of a subscription from its login, but refuse an update that lacks it.
-    if (principal && call.hasSubscribe()) call.subscribeBuilder.frameworkInfoBuilder.setPrincipal(principal)
-    if (principal && call.hasUpdateFramework()) call.updateFrameworkBuilder.frameworkInfoBuilder.setPrincipal(principal)
+    if (call.hasSubscribe() || call.hasUpdateFramework()) {
+      FrameworkInfo.Builder framework = (call.hasSubscribe() ? call.subscribeBuilder : call.updateFrameworkBuilder).frameworkInfoBuilder
+      framework.setCheckpoint(checkpoint)
+      // Masters take the principal of a subscription from its login, but refuse an update that lacks it.
+      if (principal) framework.setPrincipal(principal)
+    }
     if (call.hasAccept()) {
       call.acceptBuilder.operationsBuilderList.collectMany { it.launchBuilder.taskInfosBuilderList }.each { task ->
         int memory = task.resourcesList.findAll { it.name == 'mem' }.sum(0) { it.scalar.value }
@@ -34,9 +38,10 @@ class Calls {
     command.replaceFirst(/^(.* -secret )(\w+)(.*)$/, 'exec $1@/dev/stdin$3 <<END\n$2\nEND\n')
   }
 
-  // Asks for the state of all tasks.
-  static Call reconciliation(Call subscription) {
-    Call.Builder call = Call.newBuilder().setType(Call.Type.RECONCILE).setFrameworkId(subscription.frameworkId)
-    call.setReconcile(Call.Reconcile.defaultInstance).build()
+  // Asks for the state of these tasks. An empty list means all that the master knows.
+  static Call reconciliation(Call subscription, List<String> taskIds) {
+    Call.Reconcile.Builder question = Call.Reconcile.newBuilder()
+    taskIds.each { question.addTasksBuilder().taskIdBuilder.setValue(it) }
+    Call.newBuilder().setType(Call.Type.RECONCILE).setFrameworkId(subscription.frameworkId).setReconcile(question).build()
   }
 }

@@ -15,7 +15,9 @@ List<String> problemsOf(Jenkins controller, Map expected) {
   List<String> scripts = expected.scripts.findAll { !System.getProperty('mesos-constructs.ran.' + it) }
   if (scripts) problems << 'these start scripts have failed: ' + scripts.join(', ')
   if (controller.tcpSlaveAgentListener == null) problems << 'its port for build agents is closed'
-  String registration = registrationProblem(controller.clouds.toList().find { it.getClass().simpleName == 'MesosCloud' }, expected)
+  // cloud.groovy puts the stack's cloud after those of users.
+  Object cloud = controller.clouds.toList().reverse().find { it.getClass().simpleName == 'MesosCloud' }
+  String registration = registrationProblem(cloud, expected)
   if (registration) problems << 'it is not registered with Mesos: ' + registration
   problems
 }

@@ -24,11 +24,12 @@ MesosApi connectPlugin(MesosCloud cloud, String userAgent) {
 Map settings = new JsonSlurperClassic().parseText(new File('/etc/jenkins/relay.json').getText('UTF-8'))
 Masters masters = new Masters(settings)
 Thread.startDaemon('Mesos leader') { masters.followLeader() }
-Relay relay = new Relay(masters)
+BuildAgents agents = new BuildAgents()
+Relay relay = new Relay(masters, agents)
 relay.listen(settings.port)
 
 MesosCloud cloud = Jenkins.getInstance().clouds.toList().find { it instanceof MesosCloud }
-BuildAgents agents = new BuildAgents(api: connectPlugin(cloud, relay.userAgent))
+agents.api = connectPlugin(cloud, relay.userAgent)
 jenkins.util.Timer.get().scheduleWithFixedDelay({
   try {
     agents.cleanUp(relay.streamId)

@@ -10,13 +10,17 @@ class Relay {
   static final long RECONCILE_MILLIS = 60000
 
   final Masters masters
+  final BuildAgents agents
   // Only the plugin knows this value, so no other client can use the login. It can set no other header.
   final String userAgent = 'relay/' + UUID.randomUUID()
   // The ID of the current subscription.
   volatile String streamId
+  // With checkpoints, builds survive a restart of their Mesos agent.
+  volatile boolean checkpoint = true
 
-  Relay(Masters masters) {
+  Relay(Masters masters, BuildAgents agents) {
     this.masters = masters
+    this.agents = agents
     report('the plugin has not connected yet')
   }
 
@@ -69,7 +73,8 @@ class Relay {
       plugin.send(['HTTP/1.1 403 Forbidden', 'Content-Length: 0', ''])
       throw new IOException('refused a client other than the plugin')
     }
-    [call: Calls.correct(Call.parseFrom(plugin.readBody(head)), masters.settings.principal), streamId: head['mesos-stream-id']]
+    Call call = Call.parseFrom(plugin.readBody(head))
+    [call: Calls.correct(call, masters.settings.principal, checkpoint), streamId: head['mesos-stream-id']]
   }
 
   // Returns the first call of the next subscription. The plugin can send it on the same connection, but it can be for a new leader.
@@ -104,15 +109,22 @@ class Relay {
         long reconciled = 0
         while (id == streamId) {
           plugin.sendChunk(readEvent(master))
-          // The plugin forgets its tasks with each connection, and never asks for them. It kills those that it does not expect.
           if (System.currentTimeMillis() - reconciled > RECONCILE_MILLIS) {
-            masters.connect { post(new HttpConnection(it), Calls.reconciliation(call), id) }
+            reconcile(call, id)
             reconciled = System.currentTimeMillis()
           }
         }
       }
     } catch (Exception error) {
       end(id, error)
+    }
+  }
+
+  // The plugin never asks for its tasks, but kills those that it does not expect. A new leader reports a lost task only if asked by ID.
+  void reconcile(Call subscription, String id) {
+    masters.connect { Socket socket ->
+      HttpConnection master = new HttpConnection(socket)
+      [[], agents.launched()].unique().each { post(master, Calls.reconciliation(subscription, it), id) }
     }
   }
 
@@ -151,6 +163,8 @@ class Relay {
     if (id != streamId) return
     streamId = null
     String reason = (masters.leader ? masters.leader.hostname + ': ' : '') + (error.message ?: error)
+    // A registered framework cannot change this setting, and older versions of the library registered without it.
+    if (reason.contains('FrameworkInfo.checkpoint')) checkpoint = !checkpoint
     boolean needsNewId = reason =~ /has been removed|framework's principal|FrameworkInfo\.user/
     report(needsNewId ? reason + '; set a new frameworkName' : reason)
   }

@@ -209,11 +209,7 @@ describe("the port of a scheduler's driver", () => {
 
 test("Jenkins follows with a plugin that can authenticate", () => {
   const { stack, masters } = cluster();
-  const plugins = ["mesos", "credentials", "metrics", "bouncycastle-api", "instance-identity"].map((name) => ({
-    name,
-    version: "1.0.0",
-    ...download,
-  }));
+  const plugins = ["mesos", "credentials", "metrics"].map((name) => ({ name, version: "1.0.0", ...download }));
   new JenkinsMesos(stack, "Jenkins", {
     masters,
     ...jenkins,

@@ -130,13 +130,7 @@ describeUnless(missingSystemdReader, "the ZooKeeper password", () => {
 
   test("is on Jenkins machines only if the plugin uses libmesos", () => {
     const old = cluster(({ stack, masters }) => {
-      const plugins = [
-        plugin("mesos", "1.0.0"),
-        plugin("credentials", "2.1.18"),
-        plugin("metrics", "4.0.2.6"),
-        plugin("bouncycastle-api", "2.26"),
-        plugin("instance-identity", "3.1"),
-      ];
+      const plugins = [plugin("mesos", "1.0.0"), plugin("credentials", "2.1.18"), plugin("metrics", "4.0.2.6")];
       const nativeJavaLibrary = NativeJavaLibrary.file("/opt/mesos/libmesos.so");
       new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST, plugins, nativeJavaLibrary });
     })("jenkins");

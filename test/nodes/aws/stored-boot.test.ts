@@ -70,11 +70,7 @@ function largestStack(isClosed: boolean) {
     httpPort: 8180,
     ...(isClosed && {
       nativeJavaLibrary,
-      plugins: ["mesos", "credentials", "metrics", "bouncycastle-api", "instance-identity"].map((name) => ({
-        name,
-        version: "1.0.0",
-        sha256: sha256(name),
-      })),
+      plugins: ["mesos", "credentials", "metrics"].map((name) => ({ name, version: "1.0.0", sha256: sha256(name) })),
     }),
     administrator: { password: Secret.fromParameter("/jenkins") },
     agentTemplates: [{ label: "java", cpus: 1, mem: Size.gibibytes(1) }],

@@ -58,6 +58,7 @@ public class Master {
     else if (!streamId.equals(headers.getFirst("Mesos-Stream-Id"))) answer(exchange, 400, "wrong stream ID");
     else if (!update.getPrincipal().equals(framework.getPrincipal())) answer(exchange, 400, "Changing framework's principal is not allowed.");
     else if (!update.getUser().equals(framework.getUser())) answer(exchange, 400, "Updating 'FrameworkInfo.user' is unsupported");
+    else if (update.getCheckpoint() != framework.getCheckpoint()) answer(exchange, 400, "Updating 'FrameworkInfo.checkpoint' is unsupported");
     else answer(exchange, 202, "");
   }
 
