@@ -40,8 +40,8 @@ export interface JenkinsPipeline {
   readonly credentialsId?: string;
 }
 
-/** The plugins with the classes in a pipeline's XML. */
-const PLUGINS = ["git", "workflow-cps", "workflow-job"];
+/** The plugins with the classes in a pipeline's XML, and with `node` and `scm`, without which a Jenkinsfile cannot check out its repository. */
+const PLUGINS = ["git", "workflow-cps", "workflow-durable-task-step", "workflow-job", "workflow-multibranch"];
 
 // Jenkins would expand $ in both, and read * in a branch as a pattern.
 const BRANCH = text(

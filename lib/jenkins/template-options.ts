@@ -57,7 +57,8 @@ export interface TemplateOptions {
   readonly forcePullImage?: boolean;
 
   /**
-   * Idle time after which Jenkins stops an agent, in whole minutes.
+   * Idle time after which Jenkins stops an agent, in whole minutes. With plugin 2.0, an agent takes one build and ends with it,
+   * so this is the time that it has to start and to get that build.
    *
    * @default - 3 minutes
    */
@@ -94,8 +95,8 @@ export interface TemplateOptions {
   readonly maxExecutors?: number;
 
   /**
-   * Memory of an agent, in whole MiB. With plugin 2.0 and no image, builds share it with the agent's JVM, whose heap is a
-   * quarter of it and at least 32 MiB.
+   * Memory of an agent, in whole MiB. With plugin 2.0, builds share it with the agent's JVM, whose heap is a quarter of it and
+   * at least 32 MiB.
    *
    * A size of at least 1 MiB.
    *

@@ -10,7 +10,12 @@ import { plugin, withJenkins } from "./jenkinses";
 import { fileOf, fragment, model } from "./models";
 
 const SHOP = { name: "shop", repositoryUrl: "https://git.example.com/shop.git" };
-const plugins = [...JenkinsPlugins.MESOS_2_0, ...["git", "workflow-cps", "workflow-job"].map((name) => plugin(name, "1"))];
+const plugins = [
+  ...JenkinsPlugins.MESOS_2_0,
+  ...["git", "workflow-cps", "workflow-durable-task-step", "workflow-job", "workflow-multibranch"].map((name) =>
+    plugin(name, "1"),
+  ),
+];
 const propsOf = (pipeline: Partial<JenkinsPipeline> = {}) => ({ plugins, pipelines: [{ ...SHOP, ...pipeline }] });
 const file = (name: string, pipeline?: Partial<JenkinsPipeline>) =>
   fileOf(fragment(OperatingSystem.UBUNTU_24_04, model(propsOf(pipeline))), `/etc/jenkins/${name}`);
@@ -73,7 +78,10 @@ test.each([
 });
 
 test.each([
-  ['not installed: git, workflow-cps, workflow-job; add "git" and "workflow-aggregator"', { pipelines: [SHOP] }],
+  [
+    'not installed: git, workflow-cps, workflow-durable-task-step, workflow-job, workflow-multibranch; add "git" and "workflow-aggregator"',
+    { pipelines: [SHOP] },
+  ],
   ["jobs and pipelines must be unique", { ...propsOf(), jobs: [{ name: "Shop", label: "mesos", command: "make" }] }],
   ["whose protocol has logins", propsOf({ repositoryUrl: "git://example.com/a", credentialsId: "key" })],
 ])("rejects: %s", (message, props) => {

@@ -1,4 +1,5 @@
 import { chmodSync } from "fs";
+import { userInfo } from "os";
 import { dirname } from "path";
 import { ClusterSecurity, JenkinsMesos, MesosMasters, ZooKeeperEnsemble } from "../../lib";
 import { Certificate, certificateOf, newAuthority } from "../support/certificate";
@@ -66,17 +67,24 @@ describeUnless(missingGroovy, "plugin 2.0 in an open cluster", () => {
     expect(await jenkins.problems()).toEqual([]);
   });
 
+  test("logs no warning for a heartbeat", async () => {
+    const logged = `System.gc()
+      def filter = java.util.logging.Logger.getLogger('com.mesosphere.usi.core.logic.MesosEventsLogic').filter
+      ['HEARTBEAT', 'ERROR'].findAll { filter.isLoggable(new java.util.logging.LogRecord(java.util.logging.Level.WARNING, 'No handler defined for event ' + it)) }`;
+    expect(await jenkins.evaluate(logged)).toEqual(["ERROR"]);
+  });
+
   const launch = (mem: number, hasImage: boolean) =>
     jenkins.evaluate<string>(`plugin().launch(${mem}, ${hasImage}, '5ec4e7')
       def command = master.calls.findAll { it.hasAccept() }.last().accept.getOperations(0).launch.getTaskInfos(0).command
       command.value + command.argumentsList.join()`);
 
-  test("starts a build agent without its secret in the arguments of any process", async () => {
-    const java = jenkins.write("/bin/java", '#!/bin/sh\necho "$PPID $*"; cat /dev/stdin');
+  test("starts a build agent with a home, and without its secret in the arguments of any process", async () => {
+    const java = jenkins.write("/bin/java", '#!/bin/sh\necho "$PPID $HOME $*"; cat /dev/stdin');
     chmodSync(java, 0o755);
     const env = { PATH: `${dirname(java)}:${process.env.PATH}`, MESOS_SANDBOX: "/sandbox" };
     expect(output("sh", ["-c", await launch(1024, false)], { env })).toBe(
-      `${process.pid} -DHUDSON_HOME=jenkins -server -Xms16m -Xmx256m -jar /sandbox/agent.jar -noReconnect -secret @/dev/stdin -jnlpUrl http://ci/a\n5ec4e7\n`,
+      `${process.pid} ${userInfo().homedir} -DHUDSON_HOME=jenkins -server -Xms16m -Xmx256m -jar /sandbox/agent.jar -noReconnect -secret @/dev/stdin -jnlpUrl http://ci/a\n5ec4e7\n`,
     );
   });
 

@@ -34,6 +34,8 @@ function describeJenkins(isClosed: boolean): void {
     operator = new Operator(platform.running);
     jenkins = new JenkinsClient(platform.running.machine("jenkins-1"));
     await platform.running.bench.keepingLogs("first update", () => platform.running.deploy({ rack: "a" }));
+    // Jenkins takes nodes with less than 1 GiB offline, and the bench's volumes are smaller.
+    await jenkins.script("ComputerSet.monitors.replaceBy(ComputerSet.monitors.toList().collect { it.ignored = true; it })");
   }, TEST_TIMEOUT);
   afterAll(async () => {
     operator?.remove();
@@ -51,7 +53,7 @@ function describeJenkins(isClosed: boolean): void {
   /** The state of the leading master. */
   async function state() {
     const login = isClosed ? `-u 'admin:${platform.parameters["/c/principals/admin"]}' https` : "http";
-    const ask = (name: string) => `curl -fsSkL -m 10 --location-trusted ${login}://${name}.${DOMAIN}:5050/state`;
+    const ask = (name: string) => `curl -fskL -m 10 --location-trusted ${login}://${name}.${DOMAIN}:5050/state`;
     return JSON.parse(await jenkins.machine.run(`${ask("node-1")} || ${ask("node-2")}`));
   }
 
@@ -78,6 +80,7 @@ function describeJenkins(isClosed: boolean): void {
     const build = await jenkins.start("hello");
     expect(await jenkins.result(build)).toBe("SUCCESS");
     expect(await jenkins.log(build)).toContain(`\nHello from ${isClosed ? "tasks" : "jenkins"}\n`);
+    expect(await jenkins.log(build)).toContain("\nHOME=/var/lib/");
     await expectNoBuildAgents();
   });
 
@@ -118,7 +121,7 @@ function describeJenkins(isClosed: boolean): void {
       `runuser -u ${user} -- curl -s -m 5 -o /dev/null -w '%{http_code} ' ${url} || :`;
     expect(await jenkins.machine.run(status("nobody", "-d x http://127.0.0.1:5049/api/v1/scheduler"))).toBe("403 ");
     const secrets = "/etc/jenkins/mesos-secret /etc/jenkins/*-password /etc/mesos/tls/jenkins/key.pem /var/lib/jenkins/secrets/*";
-    expect(await jenkins.machine.run(`ls ${secrets} > /dev/null && ! runuser -u nobody -- cat ${secrets}`)).toBe("");
+    expect(await jenkins.machine.run(`ls ${secrets} > /dev/null && ! runuser -u nobody -- cat ${secrets} 2> /dev/null`)).toBe("");
     const attempts = ["5049/", "8080/script", "8080/api/json"].map((path) =>
       status("tasks", `http://jenkins-1.${DOMAIN}:${path}`),
     );

@@ -6,6 +6,8 @@ import org.apache.mesos.v1.scheduler.Protos.Call
 class Calls {
   // The plugin gives each agent this heap, and adds it to the memory of the template.
   static final int FIXED_HEAP = 32
+  // Mesos does not set this variable, and tools such as Git and Go need it.
+  static final String SET_HOME = 'export HOME="${HOME:-$(getent passwd "$(id -u)" | cut -d : -f 6)}"; '
 
   static Call correct(Call original, String principal, boolean checkpoint) {
     Call.Builder call = original.toBuilder()
@@ -20,7 +22,7 @@ class Calls {
         int memory = task.resourcesList.findAll { it.name == 'mem' }.sum(0) { it.scalar.value }
         def command = task.commandBuilder
         // With an image, its entry point gets the command.
-        if (command.shell) command.setValue(withHiddenSecret(withHeap(command.value, memory)))
+        if (command.shell) command.setValue(SET_HOME + withHiddenSecret(withHeap(command.value, memory)))
         else command.setArguments(0, withHeap(command.getArguments(0), memory))
       }
     }

@@ -31,13 +31,15 @@ export const PASSWORD = { parameter: "/jenkins/password", value: "7administrator
 /** A build of the job `long` runs until this file exists on its machine. */
 export const RELEASE = "/var/tmp/release-build";
 
-/** Serves the package, Java, and the default plugins from the folder that JENKINS_FILES names. */
+/** Serves the packages, Java, and the default plugins from the folder that JENKINS_FILES names. */
 export function realJenkins(stubs: StubServices, folder = process.env.JENKINS_FILES ?? "") {
-  const deb = readdirSync(folder).find((name) => /^jenkins_.*\.deb$/.test(name));
-  if (deb === undefined) {
-    throw new Error(`JENKINS_FILES must name a folder with jenkins_*.deb, java.tar.gz, and plugins, got "${folder}"`);
+  const debs = readdirSync(folder).filter((name) => name.endsWith(".deb"));
+  if (!["jenkins_", "net-tools_"].every((start) => debs.some((name) => name.startsWith(start)))) {
+    throw new Error(
+      `JENKINS_FILES must name a folder with jenkins_*.deb, net-tools_*.deb, java.tar.gz, and plugins, got "${folder}"`,
+    );
   }
-  copyFileSync(join(folder, deb), join(stubs.folder, deb));
+  debs.forEach((deb) => copyFileSync(join(folder, deb), join(stubs.folder, deb)));
   const serve = (subfolder: string, name: string) => stubs.file(name, readFileSync(join(folder, subfolder, name)));
   return {
     java: JavaRuntime.archive({ version: 21, ...serve("", "java.tar.gz") }),

@@ -129,7 +129,11 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   "JenkinsMesosProps.pipelines": () => ({
     plugins: [
       ...mesos.JenkinsPlugins.MESOS_2_0,
-      ...["git", "workflow-cps", "workflow-job"].map((name) => ({ name, version: "1", ...download })),
+      ...["git", "workflow-cps", "workflow-durable-task-step", "workflow-job", "workflow-multibranch"].map((name) => ({
+        name,
+        version: "1",
+        ...download,
+      })),
     ],
   }),
   "NodeGroupProps.sshCidrs": () => ({ keyName: "admin" }),

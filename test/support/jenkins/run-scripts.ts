@@ -57,7 +57,7 @@ export function run({
     Object.entries(files).forEach(([path, content]) => write(`root${path}`, content));
     // Redirect the machine's paths to the temporary folder.
     const moved = scripts.map((script, index) =>
-      write(`${index}.groovy`, script.replace(/new File\('/g, `new File('${root}/root`)),
+      write(`mesos-constructs-${index}.groovy`, script.replace(/new File\('/g, `new File('${root}/root`)),
     );
     if (configuration !== undefined) {
       write("config.xml", configuration);

@@ -22,10 +22,10 @@ controller = Jenkins.instance = new Jenkins(clouds: new hudson.util.PersistedLis
 controller.clouds.data << new MesosCloud()
 // The plugin's connection, if something has created it.
 plugin = { -> MesosApi.sessions.jenkins }
-// Like Jenkins, this goes on after a script has failed.
+// Like Jenkins, this names the class after the installed file, and goes on after a script has failed.
 runScript = { name ->
   try {
-    new GroovyShell(this.class.classLoader).evaluate(new File(root, "etc/jenkins/${name}.groovy"))
+    new GroovyShell(this.class.classLoader).evaluate(new File(root, "etc/jenkins/${name}.groovy").text, "mesos-constructs-${name}.groovy")
   } catch (Throwable error) {
     error.printStackTrace()
   }

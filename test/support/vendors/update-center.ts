@@ -48,7 +48,14 @@ export const RELEASES: Releases = [
   release("git:5.7.0", ["credentials:1300.v1", "scm-api:800.v1", "structs:1.20", "promoted-builds:3.0?"]),
   release("workflow-cps:4000.v1"),
   release("workflow-job:1500.v1"),
-  release("workflow-aggregator:608.v1", ["workflow-cps:3000.v1", "workflow-job:1400.v1"]),
+  release("workflow-durable-task-step:1400.v1"),
+  release("workflow-multibranch:800.v1"),
+  release("workflow-aggregator:608.v1", [
+    "workflow-durable-task-step:1400.v1",
+    "workflow-multibranch:800.v1",
+    "workflow-cps:3000.v1",
+    "workflow-job:1400.v1",
+  ]),
 ];
 
 /** The update center offers the last release of each plugin in the list. */
