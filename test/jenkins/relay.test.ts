@@ -63,7 +63,9 @@ describeUnless(missingGroovy, "plugin 2.0 in an open cluster", () => {
   test("uses checkpoints, unless the framework has registered without them", async () => {
     expect(await jenkins.evaluate("master.framework.checkpoint")).toBe(true);
     await jenkins.evaluate("master.framework = master.framework.toBuilder().setCheckpoint(false).build(); null");
-    await register();
+    // Java's client repeats the refused call, which must not succeed in a subscription that has ended.
+    expect(await subscribe()).toBe(false);
+    expect(await subscribe()).toBe(true);
     expect(await jenkins.problems()).toEqual([]);
   });
 

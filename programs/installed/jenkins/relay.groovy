@@ -83,6 +83,8 @@ class Relay {
     masters.connect { Socket socket ->
       HttpConnection master = new HttpConnection(socket)
       while (request.streamId == id) {
+        // A client can repeat a failed call. If that succeeded, the plugin would keep a subscription that the relay has ended.
+        if (id != streamId) throw new IOException('refused a call of an ended subscription')
         try {
           post(master, request.call, id)
         } catch (IOException error) {

@@ -1,3 +1,4 @@
+import { basename } from "path";
 import { JenkinsPlugins } from "../../../lib";
 import { publishPlugins, release, RELEASES } from "../../support/vendors/update-center";
 import { PluginProject, UNLOCKED } from "../plugin-project";
@@ -18,5 +19,16 @@ test("lock-plugins adds Git and Pipeline to the defaults, and raises only what t
   expect(project.lockText).toContain(sha256("git:5.7.0"));
   const urls = project.plugins(props);
   expect(urls).toContain(release("workflow-job:1500.v1").url);
-  expect(urls).toHaveLength(JenkinsPlugins.MESOS_2_0.length + 5);
+  const defaults = JenkinsPlugins.MESOS_2_0.map(({ name }) => name);
+  const added = urls.map((url) => basename(url, ".hpi")).filter((name) => !defaults.includes(name));
+  expect(added.sort()).toEqual([
+    "credentials",
+    "git",
+    "workflow-aggregator",
+    "workflow-cps",
+    "workflow-durable-task-step",
+    "workflow-job",
+    "workflow-multibranch",
+  ]);
+  expect(urls).toHaveLength(defaults.length + added.length);
 });

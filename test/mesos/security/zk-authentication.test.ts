@@ -138,7 +138,7 @@ describeUnless(missingSystemdReader, "the ZooKeeper password", () => {
     expect(old.file("/etc/jenkins/mesos-cloud.xml").content).toContain("<master>file:///etc/jenkins/mesos-zk</master>");
     const current = cluster(({ stack, masters }) => new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST }))("jenkins");
     expect(urls(current)).toEqual({});
-    expect(current.file("/etc/jenkins/masters").content).toBe(`zk://${SERVERS}/mesos\n`);
+    expect(JSON.parse(current.file("/etc/jenkins/relay.json").content).zkUrl).toBe(`zk://${SERVERS}/mesos`);
   });
 
   test("can contain special characters", () => {

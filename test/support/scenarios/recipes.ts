@@ -54,12 +54,17 @@ class Cluster {
   }
 
   public jenkins(props: Partial<JenkinsMesosProps> = {}) {
+    const plugins = Object.entries({ mesos: "0.15.1", credentials: "2.1.18" }).map(([name, version]) => ({
+      name,
+      version,
+      ...download(name),
+    }));
     return new JenkinsMesos(this.stack, "Jenkins", {
       ...this.common,
       nodes: this.host(4),
       administrator: { password: Secret.fromParameter("/jenkins/password") },
       agentTemplates: [{ label: "java" }],
-      ...(this.trusty ? { java: JavaRuntime.archive({ version: 21, ...download("java") }) } : props),
+      ...(this.trusty ? { plugins, java: JavaRuntime.archive({ version: 21, ...download("java") }) } : props),
     });
   }
 
