@@ -56,7 +56,7 @@ class Drain(object):
             # type: () -> None
             reconcile(self.mesos, self._plan, lock_file=None if self.params["drains"] else schedule_lock())
 
-        with self.paused.resumed_after_failure():
+        with self.paused.resumed_at_the_end():
             wait_for_jobs(lambda: wait_for_applications(self.mesos, attempt, lambda: len(self.admitted)))
         record_update(self.restarts, self.hostnames, False)
         if self.holds:

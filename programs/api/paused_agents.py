@@ -1,7 +1,7 @@
 """Keeps new tasks off agents while a drain waits for their jobs. Otherwise, a busy Jenkins would start one build after the other there.
 
 To the masters, a paused agent looks like one that an operator has deactivated. So a record on this master has the paused agents by
-their IDs, for the next attempt after this program was killed.
+their IDs. With it, the next attempt or the step that reactivates agents can end a pause that a drain has left behind.
 """
 
 import contextlib
@@ -38,10 +38,11 @@ class PausedAgents(object):
         # type: (List[Json]) -> List[Json]
         """Returns the agents as they would be without the pause. The paused ones have the field `paused`."""
         ids = {agent["id"] for agent in agents if agent.get("deactivated") and not drain_state(agent)}
+        listed = {agent["hostname"] for agent in agents}
         with locked_record(PAUSE_RECORD) as record:
-            for agent in agents:
-                if agent["id"] not in ids:
-                    record.pop(agent["id"], None)
+            for agent_id, hostname in list(record.items()):
+                if hostname in listed and agent_id not in ids:
+                    del record[agent_id]
             return [dict(each, active=True, deactivated=False, paused=True) if each["id"] in record else each for each in agents]
 
     def pause(self, agents):
@@ -68,7 +69,7 @@ class PausedAgents(object):
                     record.pop(agent["id"], None)
 
     @contextlib.contextmanager
-    def resumed_after_failure(self):
+    def resumed_at_the_end(self):
         # type: () -> Iterator[None]
         for number in (signal.SIGHUP, signal.SIGTERM):
             if signal.getsignal(number) == signal.SIG_DFL:
@@ -80,12 +81,18 @@ class PausedAgents(object):
 
     def _resume_all(self):
         # type: () -> None
-        with locked_record(PAUSE_RECORD) as record:
-            names = [name for name in record.values() if name in self.hostnames]
-        if not names:
-            return
+        names, reason = self._recorded(), "the leading master does not list them"
         try:
-            self.resume(self.recognize(agents_named(names, self.mesos.call_leader("GET", "/slaves")["slaves"])))
+            if names:
+                self.resume(self.recognize(agents_named(names, self.mesos.call_leader("GET", "/slaves")["slaves"])))
         except (RetryableError, ApiError) as error:
-            text = "these agents get no new tasks until you repeat the drain, or run `drain --undo`: %s (%s)"
-            announce(text % (listing(names), error), sys.stderr)
+            reason = str(error)
+        left = self._recorded()
+        if left:
+            text = "warning: these agents are still deactivated: %s (%s); if `status` lists them later, run `drain --undo`"
+            announce(text % (listing(left), reason), sys.stderr)
+
+    def _recorded(self):
+        # type: () -> List[str]
+        with locked_record(PAUSE_RECORD) as record:
+            return [name for name in record.values() if name in self.hostnames]

@@ -12,6 +12,7 @@ from programs.api.aliases import Change, Json
 from programs.api.ended_tasks import record_update
 from programs.api.held_agents import end_update, lost_their_drain
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
+from programs.api.paused_agents import PausedAgents
 from programs.api.reconcile import reconcile
 from programs.api.recovery import check_recovery, wait_for_applications
 from programs.api.schedule import UPDATE_MARK, read_windows, schedule_lock, window_mark, write_windows
@@ -92,6 +93,9 @@ class Undrain(object):
         # type: () -> List[Change]
         mesos = self.mesos
         self.known = agents_named(self.hostnames, mesos.call_leader("GET", "/slaves")["slaves"])
+        paused = [agent for agent in PausedAgents(mesos, self.hostnames).recognize(self.known) if "paused" in agent]
+        if paused:
+            return [reactivation(mesos, agent) for agent in paused]
         changes, missing, draining = self._plan_new_ids(), [], []
         for name in self.hostnames:
             own = agents_named([name], self.known)

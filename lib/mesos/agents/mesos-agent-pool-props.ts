@@ -87,7 +87,7 @@ export interface MesosAgentPoolProps extends MachineOptions, MesosDaemonProps, M
 
   /**
    * Time that tasks have to end before a change that they would not survive, such as new attributes or resources, or a restart of Docker. Before
-   * that, running jobs of Metronome get the same time to finish. Whole seconds, at least one.
+   * that, running jobs of Metronome and builds of Jenkins get the same time to finish. Whole seconds, at least one.
    *
    * Masters with Mesos 1.9 or later drain the agents (`max_grace_period` of `DRAIN_AGENT`). Tasks get SIGTERM at once, and SIGKILL after this
    * time or after their own kill policy, whichever is shorter. Start shell commands with `exec`, or they end with their shell at once.

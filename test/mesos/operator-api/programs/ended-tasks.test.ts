@@ -236,10 +236,27 @@ describe("a running build", () => {
     expect([status, active()]).toEqual([1, [false, true]]);
   });
 
+  test("an agent that is unreachable at the end of its pause is reactivated when it returns", async () => {
+    const second = master.agents[1];
+    master.listFrameworks = building(BUILD, () => {
+      const isListed = master.agents.includes(second);
+      master.agents.splice(second.active ? 2 : 1);
+      return isListed;
+    });
+    expect((await run(drain)).at(-1)).toContain(`still deactivated: ${SECOND} (the leading master does not list them)`);
+
+    master.agents.push(second);
+    await run(undrain);
+    expect([active(), existsSync(join(files, "paused-agents.json"))]).toEqual([[true, true], false]);
+  });
+
   test("the next attempt does not take the pause of a killed drain for an operator's", async () => {
     const record = join(files, "paused-agents.json");
     let whilePaused = "";
-    master.listFrameworks = building(BUILD, () => (whilePaused ||= existsSync(record) ? readFileSync(record, "utf8") : "") === "");
+    master.listFrameworks = building(
+      BUILD,
+      () => (whilePaused ||= existsSync(record) ? readFileSync(record, "utf8") : "") === "",
+    );
     await run(drain);
     await run(undrain);
     expect(existsSync(record)).toBe(false);
