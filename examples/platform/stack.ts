@@ -30,7 +30,7 @@ const secret = (name: string) => Secret.fromParameter(`/platform/${name}`);
 
 /**
  * All services. Three machines of a closed cluster run ZooKeeper, a master, Marathon, and Metronome. Agents and Traefik have dedicated
- * machines. Prometheus reads the metrics, and CloudWatch has the alarms. Jenkins has a separate cluster, because its plugin cannot authenticate.
+ * machines. Prometheus reads the metrics, and CloudWatch has the alarms. Jenkins has a separate cluster, so that no build runs beside an application.
  *
  * Before you deploy:
  * - Run `npx cdktn synth` and `npx --no-install mesos-constructs create-secrets` in this folder. The second one first builds the library.

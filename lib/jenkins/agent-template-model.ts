@@ -65,6 +65,15 @@ export function resolveTemplates(
   });
 }
 
+/** Minutes after which plugin 2.0 kills an agent that has not connected, by default. */
+const AGENT_TIMEOUT = 5;
+
+/** Returns the JVM options that give each agent of plugin 2.0 its whole `idleTermination` to start. */
+export function agentTimeout(templates: readonly AgentTemplate[]): string[] {
+  const minutes = Math.max(...templates.map(({ idleTermination }) => idleTermination));
+  return minutes > AGENT_TIMEOUT ? [`-Dusi.jenkins.agent-timeout=${minutes}m`] : [];
+}
+
 function resolveTemplate(path: string, name: string, plugin: MesosPlugin, template: JenkinsAgentTemplate): AgentTemplate {
   const { label = "", attributes = {}, dockerImage, volumes = [], additionalUris = [] } = template;
   checkValue(path, { [`${name}.label`]: label }, DNS_LABEL);

@@ -6,7 +6,7 @@ import { checkSecret } from "../machine/secret";
 import { ZkConnection } from "../mesos/security/zk-authentication";
 import { checkValue, checkVersion } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
-import { resolveTemplates } from "./agent-template-model";
+import { agentTimeout, resolveTemplates } from "./agent-template-model";
 import type { JenkinsAdministrator, JenkinsMesosProps } from "./jenkins-mesos-props";
 import { isAtLeast, listedPlugins, PluginSet, ResolvedPlugin } from "./jenkins-plugins";
 import { checkJobs, Job } from "./job";
@@ -96,7 +96,7 @@ export function resolveJenkins(
       "-Djenkins.install.runSetupWizard=false",
       `-Djenkins.model.Jenkins.slaveAgentPort=${slaveAgentPort}`,
       "-Djenkins.model.Jenkins.slaveAgentPortEnforce=true",
-      ...(plugin.isHttp ? [ENDLESS_RETRIES] : []),
+      ...(plugin.isHttp ? [ENDLESS_RETRIES, ...agentTimeout(templates)] : []),
       ...framework.javaOpts,
     ],
     administrator: { user, password: checkSecret(path, "administrator.password", administrator.password) },

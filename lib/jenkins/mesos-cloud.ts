@@ -36,9 +36,11 @@ export function cloudYaml(cloud: MesosCloud): string {
       cpus: String(template.cpus),
       mem: String(template.mem),
       disk: String(template.disk),
-      minExecutors: template.minExecutors,
-      maxExecutors: template.maxExecutors,
-      idleTerminationMinutes: template.idleTermination,
+      // Each agent has one executor. With more, the plugin would start too few agents for the queue.
+      minExecutors: 1,
+      maxExecutors: 1,
+      // An agent counts as idle while it starts.
+      idleTerminationMinutes: Math.max(1, template.idleTermination),
       jnlpArgs: template.jnlpArgs.join(" "),
       agentAttributes: Object.entries(template.attributes)
         .map((attribute) => attribute.join(":"))

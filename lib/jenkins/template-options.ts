@@ -58,7 +58,7 @@ export interface TemplateOptions {
 
   /**
    * Idle time after which Jenkins stops an agent, in whole minutes. With plugin 2.0, an agent takes one build and ends with it,
-   * so this is the time that it has to start and to get that build.
+   * so this is the time that it has to start and to get that build. Raise it if a `dockerImage` takes long to pull.
    *
    * @default - 3 minutes
    */
@@ -86,7 +86,7 @@ export interface TemplateOptions {
   readonly jvmArgs?: string[];
 
   /**
-   * Maximum number of jobs that an agent can run at the same time. Must be at least `minExecutors`.
+   * Maximum number of jobs that an agent can run at the same time. Must be at least `minExecutors`. Plugin 2.0 ignores it.
    *
    * A whole number of at least 1.
    *

@@ -68,7 +68,7 @@ describe("the configuration as code", () => {
                   mem: "2048",
                   disk: "1024",
                   minExecutors: 1,
-                  maxExecutors: 3,
+                  maxExecutors: 1,
                   idleTerminationMinutes: 10,
                   jnlpArgs: "-noReconnect",
                   agentAttributes: "rack:r1,disk:ssd",

@@ -1,7 +1,7 @@
 import { chmodSync } from "fs";
 import { userInfo } from "os";
 import { dirname } from "path";
-import { ClusterSecurity, JenkinsMesos, MesosMasters, ZooKeeperEnsemble } from "../../lib";
+import { ClusterSecurity, Duration, JenkinsMesos, MesosMasters, ZooKeeperEnsemble } from "../../lib";
 import { Certificate, certificateOf, newAuthority } from "../support/certificate";
 import { newNetwork, newStack } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
@@ -125,6 +125,14 @@ describeUnless(missingGroovy, "plugin 2.0 in an open cluster", () => {
     await eventually(60, async () => expect(await jenkins.evaluate(asked)).toEqual([[], ["building", "idle", "starting"]]));
   });
 
+  test("also removes a build agent that it first sees between two subscriptions", async () => {
+    await jenkins.evaluate("elect(new simulation.Master(null)); plugin().awaitDisconnection()");
+    await jenkins.evaluate("controller.nodes << (plugin().stateMap.late = new MesosJenkinsAgent(plugin(), 'late')); tick()");
+    await register();
+    await jenkins.evaluate("tick()");
+    expect(await jenkins.evaluate("plugin().killed")).toContain("late");
+  });
+
   test("reports plugins, start scripts, and configuration that have not loaded", async () => {
     await jenkins.evaluate(`controller.pluginManager.with { getPlugin('metrics').active = false; plugins.remove('mesos'); failedPlugins << [name: 'git'] }
       System.clearProperty('mesos-constructs.ran.security')
@@ -202,6 +210,17 @@ test("Jenkins starts the relay, and its plugin never gives up", () => {
   const { content } = machineOf(withJenkins()).file("/etc/systemd/system/jenkins.service.d/mesos-constructs.conf");
   expect(content).toContain("/etc/jenkins/relay.groovy /var/lib/jenkins/init.groovy.d/mesos-constructs-relay.groovy\n");
   expect(content).toContain(" -Dusi.jenkins.connection-retries=2147483647");
+});
+
+test.each([
+  [0, 1, undefined],
+  [5, 5, undefined],
+  [15, 15, "15m"],
+])("with an idleTermination of %i minutes, a build agent has %i to start", (minutes, expected, timeout) => {
+  const agentTemplates = [{ label: "quick" }, { label: "slow", idleTermination: Duration.minutes(minutes) }];
+  const { text } = machineOf(withJenkins({ agentTemplates }));
+  expect([...text.matchAll(/idleTerminationMinutes: (\d+)/g)].map(([, value]) => Number(value))).toEqual([3, expected]);
+  expect(/-Dusi\.jenkins\.agent-timeout=(\w+)/.exec(text)?.[1]).toBe(timeout);
 });
 
 test("old plugins get no relay, because Mesos' library follows the leader", () => {

@@ -9,6 +9,8 @@ class BuildAgents {
   volatile MesosApi api
   // The subscription in which the previous round saw each agent, by its name.
   Map<String, String> seenIn = [:]
+  // The current subscription, or the previous one while there is none.
+  String lastStreamId
 
   // The IDs of the tasks that a master has confirmed.
   List<String> launched() {
@@ -31,7 +33,8 @@ class BuildAgents {
         agent.waitUntilOnlineKillSwitch.abort(new IllegalStateException(agent.nodeName + ' was removed'))
       }
     }
-    seenIn = tasks.collectEntries { name, agent -> [name, streamId ?: seenIn[name]] }
+    lastStreamId = streamId ?: lastStreamId
+    seenIn = tasks.collectEntries { name, agent -> [name, lastStreamId] }
   }
 
   // An agent takes only one build, but would keep its resources for the idle time, and hold back drains.

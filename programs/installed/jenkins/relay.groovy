@@ -11,7 +11,7 @@ class Relay {
 
   final Masters masters
   final BuildAgents agents
-  // Only the plugin knows this value, so no other client can use the login. It can set no other header.
+  // Only the plugin knows this value, so no other client can use the login. User-Agent is the only header that its settings can change.
   final String userAgent = 'relay/' + UUID.randomUUID()
   // The ID of the current subscription.
   volatile String streamId
