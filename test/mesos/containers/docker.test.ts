@@ -133,7 +133,6 @@ test("errors, guides, and examples recommend the vendor's engine", () => {
   const found = output("grep", [
     "-rlF",
     "--exclude-dir=reference",
-    "--exclude=upgrading.md",
     "DockerEngine.distribution()",
     "README.md",
     "docs",
