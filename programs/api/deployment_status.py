@@ -69,6 +69,8 @@ def status_lines(step, app, queued):
     if failure and (timed_out or delay > 0):
         cause = " ".join(step.hide(failure[name]) for name in ("state", "message") if failure.get(name))
         lines.append("last failure%s: %s" % (" on " + failure["host"] if failure.get("host") else "", cause))
+    if timed_out and healthy < running:
+        lines.append("%d started, but did not pass the health checks" % (running - healthy))
     if delay > 0:
         lines.append("instances failed, so Marathon delays the next start" + (" by %d s" % delay if timed_out else ""))
     elif queued.get("count"):

@@ -87,6 +87,17 @@ test("shows the crash before a later deployment, and the last run of a job", asy
   expect(await tasks.run("logs", "db.nightly")).toMatchObject({ status: 0, stdout: `${last.name} | today\n` });
 });
 
+test.each([
+  ["Mesos", { health_check: { type: "HTTP" } }, "TASK_KILLED: it was not healthy\n"],
+  ["Marathon", {}, "TASK_KILLED\n"],
+])("shows the release that a rollback has ended, if %s checks the health", async (_, fields, ending) => {
+  const good = tasks.services.addTask("/web").write("good\n").update("TASK_RUNNING", { healthy: true });
+  const broken = tasks.services.addTask("/web").write("broken\n").update("TASK_KILLED");
+  good.update("TASK_KILLED").fields = broken.fields = fields;
+  const { stdout, stderr } = await tasks.run("logs", "/web", "--previous");
+  expect([stdout, stderr]).toEqual([`${broken.name} | broken\n`, expect.stringContaining(ending)]);
+});
+
 test("reads the containers of a pod, and fails for a task whose agent has left", async () => {
   const { services } = tasks;
   const id = firstTaskId("/pod").replace("_app", "proxy");
@@ -151,6 +162,8 @@ test("prints the log of a service from each machine that answers, and from one m
 
 test.each([
   [["/typo"], "the leading master knows no task of /typo"],
+  [["web"], "web is no service, and the leading master knows no job with this ID; write /web for an application"],
+  [["mesos-agent", "--machine", "agents-3"], "use one of agents-0001"],
   [["/web|.*"], '"/web|.*" is not the ID of an application or a job'],
   [["marathon", "--previous"], "--previous needs an application or a job"],
   [["marathon", "--raw"], "--raw needs an application or a job"],

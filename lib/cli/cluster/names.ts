@@ -3,8 +3,8 @@ import { ClusterMachine } from "./cluster-machine";
 
 const MAX_LISTED = 5;
 
-/** Host names. Three or more neighbors in a pool become a range, such as `agents-0001..agents-0100`. */
-export function rangesOf(machines: readonly ClusterMachine[]): string[] {
+/** Three or more neighbors in a pool form a group. Each other machine is alone. */
+function groupsOf(machines: readonly ClusterMachine[]): ClusterMachine[][] {
   const runs: ClusterMachine[][] = [];
   const numberOf = ({ hostname }: ClusterMachine) => Number(hostname.slice(-4));
   for (const machine of machines) {
@@ -15,19 +15,25 @@ export function rangesOf(machines: readonly ClusterMachine[]): string[] {
       runs.push([machine]);
     }
   }
-  return runs.flatMap((run) =>
-    run.length < 3 ? run.map(({ hostname }) => hostname) : `${run[0].hostname}..${run.at(-1)?.hostname}`,
-  );
+  return runs.flatMap((run) => (run.length < 3 ? run.map((machine) => [machine]) : [run]));
 }
 
-/** A list that fits on a line. */
-export function shortList(items: readonly string[]): string {
-  const rest = items.length - MAX_LISTED;
+/** Host names. Three or more neighbors in a pool become a range, such as `agents-0001..agents-0100`. */
+export function rangesOf(machines: readonly ClusterMachine[]): string[] {
+  return groupsOf(machines).map((run) => (run.length === 1 ? run[0].hostname : `${run[0].hostname}..${run.at(-1)?.hostname}`));
+}
+
+/**
+ * A list that fits on a line.
+ *
+ * @param rest how many things the omitted items stand for
+ */
+export function shortList(items: readonly string[], rest = items.length - MAX_LISTED): string {
   return rest > 0 ? `${items.slice(0, MAX_LISTED).join(", ")}, and ${rest} more` : items.join(", ");
 }
 
 export function namesOf(machines: readonly ClusterMachine[]): string {
-  return shortList(rangesOf(machines));
+  return shortList(rangesOf(machines), groupsOf(machines).slice(MAX_LISTED).flat().length);
 }
 
 /**
@@ -43,8 +49,9 @@ export function machinesNamed(
   const indexOf = (name: string) => {
     const found = all.filter(({ hostname, fqdn }) => name === hostname || name === fqdn);
     if (found.length === 0) {
+      const isSimilar = ({ hostname }: ClusterMachine) => Number(hostname.startsWith(name.slice(0, 3)));
       const choices = [
-        ...(all.length > 0 ? [`one of ${namesOf(all)}`] : []),
+        ...(all.length > 0 ? [`one of ${namesOf([...all].sort((a, b) => isSimilar(b) - isSimilar(a)))}`] : []),
         ...(pools.length > 0 ? [`the host name or the instance ID of a machine in ${pools.join(" or ")}`] : []),
       ];
       throw new Failure(`no deployed machine is named ${name}`, `use ${choices.join(", or ")}`);

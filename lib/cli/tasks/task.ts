@@ -24,6 +24,7 @@ export interface TaskJson {
   readonly state: string;
   readonly statuses?: readonly TaskStatus[];
   readonly container?: { readonly type: string };
+  readonly health_check?: object;
 }
 
 const LIVE = ["TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING"];
@@ -110,7 +111,18 @@ export class Task {
 
   /** Whether it ended or was lost although nobody asked for it, or was killed for its health. */
   public get hasCrashed(): boolean {
-    return !this.isRunning && this.state !== "TASK_FINISHED" && (this.state !== "TASK_KILLED" || this.status.healthy === false);
+    return !this.isRunning && this.state !== "TASK_FINISHED" && (this.state !== "TASK_KILLED" || this.isUnhealthy);
+  }
+
+  /** Mesos reports no failed check during the grace period, so a task that a rollback kills can have no result at all. */
+  private get isUnhealthy(): boolean {
+    const { health_check: check, statuses = [] } = this.json;
+    return this.status.healthy === false || (check !== undefined && !statuses.some(({ healthy }) => healthy === true));
+  }
+
+  /** The time of the oldest update that the master has, in seconds since 1970. */
+  public get started(): number {
+    return this.json.statuses?.[0]?.timestamp ?? 0;
   }
 
   /** The time of the last update, in seconds since 1970. */
@@ -128,7 +140,8 @@ export class Task {
   public get ending(): string {
     const { state, reason, message, healthy } = this.status;
     const time = new Date(this.updated * 1000).toISOString().replace(/\.\d+/, "");
-    const causes = [message?.trim().slice(0, 1000), reason, healthy === false && "its health check failed"].filter(Boolean);
+    const health = healthy === false ? "its health check failed" : "it was not healthy";
+    const causes = [message?.trim().slice(0, 1000), reason, this.isUnhealthy && health].filter(Boolean);
     const event = this.isLost ? "can still run, but is out of contact since" : "ended at";
     return printable(`${this.name} ${event} ${time} with ${state}${causes.length > 0 ? `: ${causes.join("; ")}` : ""}`);
   }

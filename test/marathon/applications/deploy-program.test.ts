@@ -98,6 +98,7 @@ describe("a deployment", () => {
       "mesos-constructs: timed out after 4 s: /web: 1 of 2 instances started, 0 healthy",
       "/web: deployment deployment-1 is still running",
       "/web: last failure: no such image",
+      "/web: 1 started, but did not pass the health checks",
       "/web: offers declined: constraints not met (3 of 4 agents), host ports in use or not offered (1 of 4 agents)",
       "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and apply again\n",
     ]);

@@ -167,6 +167,7 @@ test("fails with the reason if instances do not start", async () => {
       "timed out after 1 s: /web/server: 1 of 2 instances started, 0 healthy",
       "/web/server: deployment deployment-1 is still running",
       "/web/server: last failure on agent-0001: TASK_FAILED Command exited with status 127",
+      "/web/server: 1 started, but did not pass the health checks",
       "/web/server: offers declined: not enough CPUs (3 of 5 agents)\n",
     ].join("\n  "),
   );

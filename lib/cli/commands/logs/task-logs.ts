@@ -3,7 +3,7 @@ import { Failure } from "../../failure";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { Mesos } from "../../tasks/mesos";
 import { ErrorLog, pause, TaskList } from "../../tasks/polling";
-import { Task, taskPattern } from "../../tasks/task";
+import { isApplication, Task, taskPattern } from "../../tasks/task";
 import { TaskOutput } from "../../tasks/task-output";
 import { printError, Stream } from "../../terminal/output";
 import { labeledSink, Sink, sinkFor } from "../../terminal/streams";
@@ -21,10 +21,12 @@ export interface TaskLogOptions {
 }
 
 function unknown(id: string): Failure {
-  return new Failure(
-    `the leading master knows no task of ${id}`,
-    "check the ID with the command status; that of an application starts with a slash",
-  );
+  return isApplication(id)
+    ? new Failure(`the leading master knows no task of ${id}`, "check the ID with the command status")
+    : new Failure(
+        `${id} is no service, and the leading master knows no job with this ID`,
+        `write /${id} for an application, or look up the services with the command status`,
+      );
 }
 
 function isChosen({ name }: Task, { task = "" }: TaskLogOptions): boolean {
@@ -51,10 +53,10 @@ export async function printLogs(mesos: Mesos, id: string, options: TaskLogOption
   await printTasks(mesos, chosen, options);
 }
 
-/** The task that crashed last. If none has crashed, the one that ended last. */
+/** The task that crashed last. If none has crashed, the newest that has ended, because a rollback ends the old instances last. */
 function previousOf(id: string, tasks: readonly Task[]): Task {
   const ended = tasks.filter(({ isRunning }) => !isRunning);
-  const previous = ended.filter(({ hasCrashed }) => hasCrashed).at(-1) ?? ended.at(-1);
+  const previous = ended.filter(({ hasCrashed }) => hasCrashed).at(-1) ?? ended.sort((a, b) => a.started - b.started).at(-1);
   if (previous === undefined) {
     throw new Failure(`the leading master knows no ended task of ${id}`, "omit --previous");
   }
