@@ -124,10 +124,14 @@ const FIXES: Readonly<Record<string, string>> = {
 /** Fields with only text below them. A number there keeps its digits: 1.10 is not 1.1. */
 const TEXT_FIELDS = /^(env|environment|labels|argv|parameters|constraints)$/i;
 
-/** Like `readJsonFile()`, for text that is already read. */
-export function parseJson(path: string, file: string, text: string): unknown {
+/**
+ * Like `readJsonFile()`, for text that is already read.
+ *
+ * @param generatedFix replaces the advice on editing, for a file that a command writes
+ */
+export function parseJson(path: string, file: string, text: string, generatedFix?: string): unknown {
   const errorAt = (offset: number, cause: string, fix: string) =>
-    new ConfigurationError(path, { what: `${file}, line ${lineAt(text, offset)}: ${cause}`, fix });
+    new ConfigurationError(path, { what: `${file}, line ${lineAt(text, offset)}: ${cause}`, fix: generatedFix ?? fix });
   const tooDeep = firstTooDeep(text);
   if (tooDeep !== undefined) {
     throw errorAt(tooDeep, `JSON must nest at most ${MAX_DEPTH} lists and objects`, "check that it is the right file");

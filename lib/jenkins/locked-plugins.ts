@@ -1,3 +1,4 @@
+import { existsSync } from "node:fs";
 import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { App, TerraformLocal } from "../core/terraform";
@@ -37,7 +38,7 @@ export function lockedPlugins(scope: Construct, props: JenkinsMesosProps, jenkin
     // The command reads the complete stacks, so the constructor must not throw.
     checkLater(scope, () => {
       saveRejectedStacks(App.of(scope));
-      const what = `pluginNames must be locked for Jenkins ${jenkins} in ${lockFile}`;
+      const what = `pluginNames must be locked for Jenkins ${jenkins} in ${lockFile}${existsSync(lockFile) ? "" : ", which does not exist"}`;
       return { errors: [{ what, got: pluginNames, fix: `run ${LOCK_PLUGINS} now, and synthesize again` }] };
     });
   }

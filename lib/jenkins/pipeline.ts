@@ -45,8 +45,8 @@ const PLUGINS = ["git", "workflow-cps", "workflow-durable-task-step", "workflow-
 
 // Jenkins would expand $ in both, and read * in a branch as a pattern.
 const BRANCH = text(
-  /^(?!refs\/|[-./])(?!.*(\.\.|\/[/.]))[^\p{C}\s$*?:~^[\\]+(?<![/.])$/u,
-  "the name of one Git branch, without refs/heads/, wildcards, and $",
+  /^(?!(refs|origin)\/|[-./])(?!.*(\.\.|\/[/.]))[^\p{C}\s$*?:~^[\\]+(?<![/.])$/u,
+  "the name of one Git branch, without origin/, refs/heads/, wildcards, and $",
   "release/2.x",
 );
 const SCRIPT_PATH = text(
@@ -82,7 +82,7 @@ export function checkPipelines(
   if (pipelines.length > 0 && missing.length > 0) {
     throw new ConfigurationError(path, {
       what: `pipelines require plugins that are not installed: ${missing.join(", ")}`,
-      fix: `add "git" and "workflow-aggregator" to \`pluginNames\`, synthesize, and run ${LOCK_PLUGINS}`,
+      fix: `add them, or "git" and "workflow-aggregator" for all of Pipeline, to \`pluginNames\`, synthesize, and run ${LOCK_PLUGINS}`,
     });
   }
   return pipelines;

@@ -1,6 +1,6 @@
 import { existsSync } from "node:fs";
 import { ConfigurationError } from "../core/errors";
-import { readJsonFile } from "../core/user-file";
+import { parseJson, readTextFile } from "../core/user-file";
 import { Package } from "../machine/machine-fragment";
 import { isInS3 } from "../machine/s3-downloads";
 import {
@@ -128,7 +128,8 @@ export type LockParts = Partial<Lock> & { readonly jenkinsPlugins?: unknown };
  * @param path construct path or command, for errors
  */
 export function readLockParts(path: string, file: string): LockParts | undefined {
-  const parts = existsSync(file) ? ((readJsonFile(path, file) ?? {}) as LockParts) : undefined;
+  const fix = "restore the file from version control or from one side of a merge, and run lock-plugins or mirror again";
+  const parts = existsSync(file) ? ((parseJson(path, file, readTextFile(path, file), fix) ?? {}) as LockParts) : undefined;
   if (typeof parts?.version === "number" && parts.version > 1) {
     throw new ConfigurationError(path, {
       what: `the lock file ${file} has version ${parts.version}`,

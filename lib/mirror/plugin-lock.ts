@@ -58,7 +58,13 @@ export function currentPlugins(lock: PluginLock, path: string, request: PluginRe
   const entries = lock[path] === undefined ? Object.values(lock) : [lock[path]];
   // isDeepStrictEqual() also compares prototypes, which can differ under Jest.
   const textOf = (each?: PluginRequest) => JSON.stringify([each?.jenkins, each?.wanted, each?.own]);
-  return entries.find((entry) => textOf(entry?.request) === textOf(request))?.plugins;
+  return entries.find((entry) => textOf(entry?.request) === textOf(request) && hasAll(entry?.plugins, request.wanted))?.plugins;
+}
+
+/** A merge can combine one branch's request with the plugins of a different branch. */
+function hasAll(plugins: readonly LockedPlugin[] = [], wanted: readonly string[]): boolean {
+  const texts = new Set(plugins.flatMap(({ name, version }) => [name, `${name}:${version}`]));
+  return wanted.every((text) => texts.has(text));
 }
 
 /** @param path construct path or command, for errors */

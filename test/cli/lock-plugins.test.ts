@@ -31,11 +31,16 @@ async function changes(...args: string[]): Promise<string[]> {
 test("a second run changes nothing, but warns about insecure and withdrawn plugins", async () => {
   await changes();
   const before = project.lockText;
-  publishPlugins(project.servers, JENKINS, LATER.slice(1), [advisory("git", "[1-5]")]);
+  publishPlugins(project.servers, JENKINS, LATER.slice(1), [
+    advisory("git", "[1-5]"),
+    { ...advisory("core", "2[.]504.*"), type: "core" },
+  ]);
   expect(await project.run("lock-plugins")).toEqual({
     status: 0,
-    stdout: "mesos/Jenkins: unchanged\n",
-    stderr: expect.stringMatching(/git 5 has a security warning: Stored XSS.*\n.*the update center lacks mesos 2.0/),
+    stdout: expect.stringMatching(/^mesos.Jenkins: unchanged for the synthesis of .*\n$/),
+    stderr: expect.stringMatching(
+      /Jenkins 2.504.3 has a security warning.*\n.*git 5 has a security warning: Stored XSS.*\n.*the update center lacks mesos 2.0/,
+    ),
   });
   expect(project.lockText).toBe(before);
 });
@@ -48,6 +53,25 @@ test("only --update changes versions that still fit", async () => {
   expect(await changes("--update")).toEqual(["changed git from 5 to 6"]);
   expect(() => project.plugins(named("git"))).toThrow(UNLOCKED);
   expect(await changes()).toEqual(["removed junit 1"]);
+});
+
+test("a second run finds a lost dependency and an edited version", async () => {
+  publishPlugins(project.servers, JENKINS, [...FIRST, release("git:6", ["junit:1"])]);
+  await changes();
+  const before = project.lockText;
+  writeFileSync(
+    project.lockFile,
+    JSON.stringify(
+      JSON.parse(before),
+      (_, value) => value?.filter?.((each: { name?: string }) => each.name !== "junit") ?? value,
+    ),
+  );
+  expect(await changes()).toEqual(["added junit 1"]);
+  writeFileSync(project.lockFile, before.replace('"version": "6"', '"version": "5"'));
+  expect(await project.run("lock-plugins")).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining("the checksum of git 5"),
+  });
 });
 
 test("a failure names every problem, and keeps the file", async () => {

@@ -45,11 +45,12 @@ test.each<[string, Parameters<typeof select>, string]>([
 
 test.each<[string, Parameters<typeof select>]>([
   ["has no plugin constructor; look up", [["constructor"], B]],
+  ["has no plugin Junti; did you mean junit?", [["Junti"], [release("junit:1")]]],
   ["has no plugin b, which a 1 requires", [["a"], [NEEDS_B[0]]]],
   ["has no version 3 of b; use a version that it has, such as 10", [["b:3"], B]],
   ["Jenkins 2.400.1 can load no stable version of a", [["a"], [release("a:1", [], "2.400.2")]]],
   [
-    "b 11 requires Jenkins 2.401 or later, got 2.400.1; upgrade Jenkins, or use version 10",
+    "b 11 requires Jenkins 2.401 or later, got 2.400.1; use version 10, or set a later Jenkins",
     [["b:11"], [...B, release("b:11", [], "2.401")]],
   ],
   ["a 1 requires b 2 or later, but `pluginNames` has 1", [["a", "b:1"], NEEDS_B]],

@@ -70,6 +70,7 @@ test.each([
   ["repositoryUrl", "https://example.com/$JOB_NAME"],
   ["branch", "*/main"],
   ["branch", "refs/tags/1"],
+  ["branch", "origin/main"],
   ["scriptPath", "../Jenkinsfile"],
   ["scriptPath", "/Jenkinsfile"],
   ["credentialsId", ""],
@@ -79,7 +80,7 @@ test.each([
 
 test.each([
   [
-    'not installed: git, workflow-cps, workflow-durable-task-step, workflow-job, workflow-multibranch; add "git" and "workflow-aggregator"',
+    'not installed: git, workflow-cps, workflow-durable-task-step, workflow-job, workflow-multibranch; add them, or "git" and "workflow-aggregator"',
     { pipelines: [SHOP] },
   ],
   ["jobs and pipelines must be unique", { ...propsOf(), jobs: [{ name: "Shop", label: "mesos", command: "make" }] }],

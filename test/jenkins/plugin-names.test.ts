@@ -60,4 +60,12 @@ test.each<[string, Partial<JenkinsMesosProps>]>([
 test("rejects a damaged lock, and a different kind of file", () => {
   expect(() => downloads(GIT, LOCK.replace('"name":"git"', '"name":"../git"'))).toThrow("a SHA-256 for each plugin; restore");
   expect(() => downloads(GIT, '{"name": "shop"}')).toThrow("must have version 1");
+  expect(() => downloads(GIT, `<<<<<<< HEAD\n${LOCK}`)).toThrow("invalid JSON (invalid symbol); restore the file");
+});
+
+test("rejects a lock whose plugins contradict its request", () => {
+  const pinned = { pluginNames: ["git:5.7.0"] };
+  const lock = pluginLockFor(withJenkins(pinned).stack);
+  expect(() => downloads(pinned, lock.replace('"version":"5.7.0"', '"version":"5.8.0"'))).toThrow("must be locked");
+  expect(() => downloads(GIT, LOCK.replace('"name":"git"', '"name":"svn"'))).toThrow("must be locked");
 });

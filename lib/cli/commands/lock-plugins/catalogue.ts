@@ -46,6 +46,10 @@ export class Catalogue {
     private readonly history: HistoryJson,
   ) {}
 
+  public get names(): string[] {
+    return Object.keys(this.offers.plugins);
+  }
+
   /** The offered release, followed by all releases from the newest to the oldest. An old Jenkins gets offers that it cannot load. */
   public releasesOf(name: string): Release[] {
     const offered = Object.hasOwn(this.offers.plugins, name) ? [this.offers.plugins[name]] : [];
@@ -64,11 +68,19 @@ export class Catalogue {
 
   public warningsAbout(name: string, version: string): string[] {
     const unknown = `the update center lacks ${name} ${version}, so its dependencies are unknown; add missing ones to pluginNames`;
-    const advisories = (this.offers.warnings ?? [])
-      .filter((warning) => warning.type === "plugin" && warning.name === name)
-      .filter(({ versions = [] }) => versions.length === 0 || versions.some(({ pattern }) => mayMatch(pattern, version)))
-      .map(({ message, url }) => `${name} ${version} has a security warning: ${message}; see ${url}`);
+    const advisories = this.advisories(name, version, (warning) => warning.type === "plugin" && warning.name === name);
     return [...(this.release(name, version) === undefined ? [unknown] : []), ...advisories];
+  }
+
+  public warningsAboutJenkins(version: string): string[] {
+    return this.advisories("Jenkins", version, ({ type }) => type === "core");
+  }
+
+  private advisories(subject: string, version: string, isAboutSubject: (warning: SecurityWarning) => boolean): string[] {
+    return (this.offers.warnings ?? [])
+      .filter(isAboutSubject)
+      .filter(({ versions = [] }) => versions.length === 0 || versions.some(({ pattern }) => mayMatch(pattern, version)))
+      .map(({ message, url }) => `${subject} ${version} has a security warning: ${message}; see ${url}`);
   }
 }
 

@@ -50,8 +50,9 @@ async function lockPlugins(names: readonly string[], options: Options): Promise<
   }
   for (const needs of all) {
     const catalogue = await center.catalogueFor(needs.request.jenkins);
-    const plugins = lock(needs, catalogue, options.update === true);
+    const plugins = lock(needs, catalogue, options.update === true, stacks[0].synthesized);
     const warnings = [
+      ...catalogue.warningsAboutJenkins(needs.request.jenkins),
       ...plugins.flatMap(({ name, version }) => catalogue.warningsAbout(name, version)),
       ...needs.request.own.map(splitPlugin).flatMap(([name, version = ""]) => catalogue.warningsAbout(name, version)),
     ];
@@ -60,20 +61,23 @@ async function lockPlugins(names: readonly string[], options: Options): Promise<
 }
 
 /** Brings the entry of one Jenkins up to date, and returns its plugins. */
-function lock(needs: PluginNeeds, catalogue: Catalogue, update: boolean): readonly LockedPlugin[] {
+function lock(needs: PluginNeeds, catalogue: Catalogue, update: boolean, synthesized: Date): readonly LockedPlugin[] {
   const { path, lockFile, request, defaults } = needs;
   const entries = readPluginLock(NAME, lockFile);
   const current = currentPlugins(entries, path, request);
   const before = current ?? entries[path]?.plugins ?? defaults;
+  // Selecting again finds the damage of a merge or an edit. But it would drop the dependencies of a withdrawn plugin, which are unknown.
+  const isWithdrawn = ({ name, version }: LockedPlugin) =>
+    catalogue.release(name, version) === undefined && !defaults.some((each) => each.name === name && each.version === version);
   const { plugins, problems } =
-    current === undefined || update
-      ? new Selection(catalogue, needs, update ? [] : [...before, ...defaults]).resolve()
-      : { plugins: current, problems: [] };
+    !update && current?.some(isWithdrawn) === true
+      ? { plugins: current, problems: [] }
+      : new Selection(catalogue, needs, update ? [] : [...before, ...defaults]).resolve();
   if (problems.length > 0) {
     throw new Error([`cannot lock the plugins of ${path}, so its entry in ${lockFile} is unchanged:`, ...problems].join("\n  "));
   }
   if (isDeepStrictEqual(entries[path], { request, plugins })) {
-    print(`${path}: unchanged`);
+    print(`${path}: unchanged for the synthesis of ${synthesized.toLocaleString()}`);
     return plugins;
   }
   mkdirSync(dirname(lockFile), { recursive: true });

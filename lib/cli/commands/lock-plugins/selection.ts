@@ -1,7 +1,11 @@
+import { suggest } from "../../../core/suggest";
 import { isLockedPlugin, LockedPlugin, PluginNeeds, splitPlugin } from "../../../mirror/plugin-lock";
 import { getOrCreate } from "../../collections";
 import { Catalogue, Dependency, Release } from "./catalogue";
 import { compareVersions } from "./version-order";
+
+/** The last resort, because the plugin mesos can fail to load in a later Jenkins. */
+const UPGRADE = "set a later Jenkins in `packages` after you have tested it with the plugin mesos";
 
 /** A dependency that is installed in a version below its minimum. */
 interface Unmet {
@@ -98,18 +102,21 @@ export class Selection {
     const user = releases.find((each) => requiredBy(each).includes(name));
     const reason = user === undefined ? "" : `, which ${user.name} ${user.version} requires`;
     if (this.catalogue.releasesOf(name).length === 0) {
-      return `the update center has no plugin ${name}${reason}; look up its ID on plugins.jenkins.io, or add its file to \`plugins\``;
+      const similar = user === undefined ? suggest(name.toLowerCase(), this.catalogue.names) : undefined;
+      const fix =
+        similar === undefined ? "look up its ID on plugins.jenkins.io, or add its file to `plugins`" : `did you mean ${similar}?`;
+      return `the update center has no plugin ${name}${reason}; ${fix}`;
     }
     const usable = this.usable(name).at(0);
     return usable === undefined
-      ? `Jenkins ${this.jenkins} can load no stable version of ${name}${reason}; upgrade Jenkins, or remove the plugin`
+      ? `Jenkins ${this.jenkins} can load no stable version of ${name}${reason}; remove the plugin, or ${UPGRADE}`
       : `the update center has no version ${this.roots.get(name)} of ${name}; use a version that it has, such as ${usable.version}`;
   }
 
   private whyTooNew({ name, version, requiredCore }: Release): string {
     const usable = this.usable(name).at(0);
     const alternative = usable === undefined ? "remove the plugin" : `use version ${usable.version}`;
-    return `${name} ${version} requires Jenkins ${requiredCore} or later, got ${this.jenkins}; upgrade Jenkins, or ${alternative}`;
+    return `${name} ${version} requires Jenkins ${requiredCore} or later, got ${this.jenkins}; ${alternative}, or ${UPGRADE}`;
   }
 
   private whyUnmet({ user, needed, found: { name, version } }: Unmet): string {
