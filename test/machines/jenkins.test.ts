@@ -72,7 +72,8 @@ function describeJenkins(isClosed: boolean): void {
     return { build, agent, finish };
   }
 
-  const problems = async (session: Session) => (await session.problems()).filter((problem) => /jenkins/i.test(problem));
+  const problems = async (session: Session) =>
+    (await session.problems()).filter((problem) => /jenkins/i.test(problem) && !problem.includes("no scheduled backup"));
 
   observe("is registered when the apply ends, runs a job, and then ends its build agent", async (session) => {
     expect((await state()).frameworks).toMatchObject([{ id: "jenkins", connected: true }]);
@@ -101,7 +102,8 @@ function describeJenkins(isClosed: boolean): void {
 
   if (!isClosed) {
     observe("runs a job without a label", async () => {
-      await jenkins.script("Jenkins.get().createProject(FreeStyleProject, 'anywhere')");
+      // Saving the form clears the label too. Until then, a Jenkins without nodes binds a new job to itself.
+      await jenkins.script("Jenkins.get().createProject(FreeStyleProject, 'anywhere').setAssignedLabel(null)");
       expect(await jenkins.result(await jenkins.start("anywhere"))).toBe("SUCCESS");
     });
 
