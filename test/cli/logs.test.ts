@@ -109,7 +109,7 @@ test("reads the containers of a pod, and fails for a task whose agent has left",
   expect(await tasks.run("logs", "/pod")).toEqual({
     status: 1,
     stdout: expect.stringMatching(/^\w{8}\.proxy\.1 \| hello\n$/),
-    stderr: `cannot read the output of ${lost.name}: its agent has left the cluster\n`,
+    stderr: expect.stringContaining(`cannot read the output of ${lost.name}: its agent has left the cluster, or has a new ID`),
   });
 });
 

@@ -2,6 +2,7 @@ import { once } from "events";
 import { readFileSync } from "fs";
 import { createServer } from "http";
 import { AddressInfo } from "net";
+import { UiServer } from "../../lib/cli/commands/ui/server";
 import { Chromium, MISSING_CHROMIUM } from "../support/chromium";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
@@ -122,6 +123,21 @@ test.each(PYTHONS)("breaks the connection if a download is cut (%s)", async (pyt
   const cut: Reply = [200, "0123456789", { "Content-Length": "1000000" }];
   const { browse } = await open("mesos", { "agent /files/download": cut });
   await expect(browse(`${AGENT}/files/download?path=a`)).rejects.toMatchObject({ code: "ECONNRESET" });
+});
+
+test.each([
+  ["jenkins", { authorization: "Basic YTpi" }],
+  ["marathon", {}],
+])("passes a script's own login on only to Jenkins: %s", async (name, headers) => {
+  const send = jest.fn().mockRejectedValue(new Error("no answer"));
+  const server = await UiServer.start({ name, endpoints: [], send }, 0);
+  try {
+    const browse = await logIn(server.gate.loginUrl);
+    await browse("/api/json", { authorization: "Basic YTpi" });
+    expect(send.mock.calls).toEqual([["/api/json", { method: "GET", headers }]]);
+  } finally {
+    server.close();
+  }
 });
 
 test("refuses a service that the cluster lacks, and a port in use", async () => {

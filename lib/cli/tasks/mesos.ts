@@ -109,7 +109,9 @@ export class Mesos {
     }
     const agent = this.agents.get(agentId);
     if (agent === undefined) {
-      throw new Unavailable("its agent has left the cluster");
+      throw new Unavailable(
+        "its agent has left the cluster, or has a new ID; a machine that still exists has the sandbox below its work directory",
+      );
     }
     return agent;
   }

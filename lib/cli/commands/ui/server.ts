@@ -46,7 +46,7 @@ export class UiServer {
   }
 
   private async forward(request: IncomingMessage, response: ServerResponse): Promise<void> {
-    const answer = await this.site.send(String(request.url), await callOf(request));
+    const answer = await this.site.send(String(request.url), await callOf(request, this.site));
     this.copyHeaders(answer, response);
     response.writeHead(answer.status, PROTECTIVE_HEADERS).flushHeaders();
     await pipeline(answer.body, response);
@@ -66,7 +66,7 @@ export class UiServer {
   }
 }
 
-async function callOf(request: IncomingMessage): Promise<HttpCall> {
+async function callOf(request: IncomingMessage, site: Site): Promise<HttpCall> {
   const parts: Buffer[] = [];
   let size = 0;
   for await (const part of request) {
@@ -75,7 +75,9 @@ async function callOf(request: IncomingMessage): Promise<HttpCall> {
     }
     parts.push(part);
   }
-  const copied = Object.entries(request.headers).filter(([name]) => REQUEST_HEADERS.test(name));
+  // Only Jenkins takes the user's own login. The relay adds those of the other services.
+  const isCopied = (name: string) => REQUEST_HEADERS.test(name) || (name === "authorization" && site.name === "jenkins");
+  const copied = Object.entries(request.headers).filter(([name]) => isCopied(name));
   const cookie = withoutOwnCookie(request.headers.cookie);
   return {
     method: String(request.method),
