@@ -160,12 +160,21 @@ test("prints the log of a service from each machine that answers, and from one m
   ["journalctl", "systemctl"].forEach((name) => rmSync(join(tasks.folder, name)));
 });
 
+test("prints why a service that runs again has crashed", async () => {
+  tasks.install("journalctl", '#!/bin/sh\necho "$*"; echo "Recovery failed"\n');
+  tasks.install("systemctl", '#!/bin/sh\n[ "$1" != show ] || echo "ExecMainStartTimestamp=Tue 2026-12-29 00:50:30 UTC"\n');
+  expect(await tasks.run("logs", "mesos-master", "--machine", "node-3", "--previous")).toMatchObject({
+    status: 0,
+    stdout: expect.stringMatching(/^node-3 \| Recovery failed\nnode-3 \| .* -n 100 -r --until 2026-12-29 00:50:30\n$/),
+  });
+  ["journalctl", "systemctl"].forEach((name) => rmSync(join(tasks.folder, name)));
+});
+
 test.each([
   [["/typo"], "the leading master knows no task of /typo"],
   [["web"], "web is no service, and the leading master knows no job with this ID; write /web for an application"],
   [["mesos-agent", "--machine", "agents-3"], "use one of agents-0001"],
   [["/web|.*"], '"/web|.*" is not the ID of an application or a job'],
-  [["marathon", "--previous"], "--previous needs an application or a job"],
   [["marathon", "--raw"], "--raw needs an application or a job"],
   [["/web", "--tail", "-1"], 'Use a number, such as 20, or "all".'],
 ])("refuses %j", async (args, message) => {

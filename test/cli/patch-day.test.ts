@@ -14,7 +14,10 @@ beforeAll(async () => {
     new MetronomeService(stack, "Metronome", { masters: stack.node.findChild("Masters") as MesosMasters });
   });
 });
-beforeEach(() => cluster.reset());
+beforeEach(() => {
+  cluster.reset();
+  cluster.amendReport = () => ({});
+});
 afterAll(() => cluster.stop());
 
 async function run(words: string): Promise<string> {
@@ -209,6 +212,16 @@ describe("reboot", () => {
     cluster.onEvent = () => void cluster.machine("node-3").broken.add("zookeeper");
     expect(await run("reboot node-2")).toMatch(/^exit 1/);
     expect(cluster.events.map((event) => event.split(" ")[0])).toEqual(["stop", "start"]);
+  });
+
+  test("keeps ZooKeeper running until the elected master has recovered", async () => {
+    cluster.leaders = { "mesos-master": "node-2" };
+    cluster.amendReport = ({ services }) =>
+      cluster.machine("node-2").runs("mesos-master")
+        ? {}
+        : { services: services.map((each) => (each.name === "mesos-master" ? { ...each, problem: "HTTP 503" } : each)) };
+    expect(await run("reboot node-2")).toMatch(/^exit 1\n[^]*Masters: no leader without node-2/);
+    expect(cluster.events.join()).not.toMatch(/zookeeper|reboot/);
   });
 
   test("stops at a machine that does not come back", async () => {

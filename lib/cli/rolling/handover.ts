@@ -104,7 +104,11 @@ function missingLeaders(
   const quorums = before.quorums.flatMap((old, index) => {
     const { name, service, needed, voting, leader } = health.quorums[index];
     const isLeaving = (member?: ClusterMachine) => member === machine && stopped.includes(service);
-    const leads = leader !== undefined && !isLeaving(leader) && voting.filter((member) => !isLeaving(member)).length >= needed;
+    // A master that has won the election still has to read the registry, and aborts after a minute if it cannot.
+    const serves = (member: ClusterMachine) =>
+      name === "ZooKeeper" || health.runs(member, service) || !before.runs(member, service);
+    const hasLeader = leader !== undefined && !isLeaving(leader) && serves(leader);
+    const leads = hasLeader && voting.filter((member) => !isLeaving(member)).length >= needed;
     return canSpare(old, machine) && !leads ? name : [];
   });
   const marathons = before.marathons.flatMap(({ nodes, marathon, report }, index) => {

@@ -22,7 +22,12 @@ export function logsCommand(): Command {
     .argument("<name>", "an application or a pod such as /web, a job such as nightly, or a service such as mesos-master")
     .option("-f, --follow", "print new lines until Ctrl-C, also those of new tasks")
     .option("-n, --tail <lines>", 'the number of existing lines from each file, or "all"', lineCount, 100)
-    .addOption(new Option("--previous", "show the task that crashed last, and why it ended").conflicts("follow"))
+    .addOption(
+      new Option(
+        "--previous",
+        "show the task that crashed last, and why it ended; for a service, its journal before its last start",
+      ).conflicts("follow"),
+    )
     .option("--task <name>", "only this task, as the prefix of its lines names it")
     .addOption(
       new Option("--raw", "pass on the two streams of one task without prefixes; implies --tail all")
@@ -45,10 +50,9 @@ async function logs(name: string, options: LogsOptions): Promise<void> {
   const { follow, machine } = options;
   const cluster = await chosenCluster(options);
   const ofService = isService(cluster, name);
-  const forTasks = (["previous", "raw", "task"] as const).find((option) => options[option] !== undefined);
+  const forTasks = (["raw", "task"] as const).find((option) => options[option] !== undefined);
   if (ofService && forTasks !== undefined) {
-    const fix = forTasks === "previous" ? "raise --tail instead" : "omit it";
-    throw new Failure(`--${forTasks} needs an application or a job, got the service ${name}`, fix);
+    throw new Failure(`--${forTasks} needs an application or a job, got the service ${name}`, "omit it");
   }
   if (!ofService && machine !== undefined) {
     throw new Failure(`--machine needs a service of the cluster, got ${name}`, "omit it for an application or a job");

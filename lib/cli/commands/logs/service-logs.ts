@@ -23,6 +23,7 @@ const LOG_FILES: Readonly<Record<string, readonly string[]>> = {
 export interface ServiceLogOptions {
   readonly tail: number;
   readonly follow?: boolean;
+  readonly previous?: boolean;
   readonly machine?: string;
 }
 
@@ -95,14 +96,24 @@ async function machinesWith(cluster: Cluster, name: string, chosen?: string): Pr
 }
 
 /** The reason why a service does not start is only in the journal. */
-function scriptFor(machine: ClusterMachine, name: string, { tail, follow }: ServiceLogOptions): string {
+function scriptFor(machine: ClusterMachine, name: string, { tail, follow, previous }: ServiceLogOptions): string {
   const { kind, service } = checkOf(machine, name) as Checked["checks"][number];
   const unit = shellQuote(service);
   const last = `tail -n ${tail === Infinity ? "+1" : tail}${follow ? " -F" : ""}`;
+  const journal = `journalctl --no-pager -q -o short-iso -u ${unit} -n ${tail === Infinity ? "all" : tail}`;
+  // Mesos begins a new file at each start. journalctl counts back from --until only in reverse order.
+  const beforeStart = [
+    `if systemctl -q is-active ${unit}; then`,
+    `  started=$(systemctl show -p ExecMainStartTimestamp ${unit} | cut -d ' ' -f 2,3)`,
+    `  lines=$(${journal} -r --until "$started") || exit`,
+    `  [ -z "$lines" ] || printf '%s\\n' "$lines" | tac; exit`,
+    "fi",
+  ];
   return [
     "command -v journalctl > /dev/null && active='systemctl -q is-active' || active=true",
-    ...(LOG_FILES[kind] ?? []).map((file) => `[ -s ${file} ] && $active ${unit} && exec ${last} ${file}`),
+    ...(previous ? [] : (LOG_FILES[kind] ?? []).map((file) => `[ -s ${file} ] && $active ${unit} && exec ${last} ${file}`)),
     `command -v journalctl > /dev/null || exec ${last} /var/log/upstart/${unit}.log`,
-    `exec journalctl --no-pager -q -o short-iso -u ${unit} -n ${tail === Infinity ? "all" : tail}${follow ? " -f" : ""}`,
+    ...(previous ? beforeStart : []),
+    `exec ${journal}${follow ? " -f" : ""}`,
   ].join("\n");
 }
