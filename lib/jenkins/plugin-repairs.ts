@@ -2,15 +2,26 @@ import { JenkinsAgentMode } from "./agent-template";
 import type { JenkinsModel } from "./jenkins-model";
 import { isAtLeast } from "./jenkins-plugins";
 
-/** Returns the start script that works around faults of the plugin `mesos`, if any applies. */
-export function repairScript({ version, cloud: { plugin, templates } }: JenkinsModel): string | undefined {
+/** Returns the start script that works around faults of Jenkins and its plugin `mesos`. */
+export function repairScript({ version, cloud: { plugin, templates } }: JenkinsModel): string {
   const label = templates.find(({ mode }) => mode === JenkinsAgentMode.NORMAL)?.label;
   const repairs = [
+    INTERRUPTED_BUILDS,
     ...(label === undefined ? [] : [agentsForUnlabeledJobs(label)]),
     ...(plugin.isHttp && isAtLeast(version, "2.509") ? [LOG_VIEW] : []),
   ];
-  return repairs.length === 0 ? undefined : ["import jenkins.model.Jenkins\n", ...repairs].join("\n");
+  return ["import jenkins.model.Jenkins\n", ...repairs].join("\n");
 }
+
+/** Jenkins saves a freestyle build only at its end, so a restart can remove it from the history. It loads a saved one without a result as aborted. */
+const INTERRUPTED_BUILDS = `import hudson.model.listeners.RunListener
+
+class StartedBuilds extends RunListener {
+  StartedBuilds() { super(hudson.model.AbstractBuild) }
+  void onStarted(hudson.model.Run build, hudson.model.TaskListener listener) { build.save() }
+}
+Jenkins.getInstance().getExtensionList(RunListener).add(new StartedBuilds())
+`;
 
 /** The plugin starts agents only for labels, and the controller has no executors. The label needs no escaping, because it is a DNS label. */
 const agentsForUnlabeledJobs = (label: string) => `import hudson.slaves.NodeProvisioner

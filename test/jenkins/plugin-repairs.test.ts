@@ -28,6 +28,14 @@ describeUnless(missingGroovy, "the start script that repairs the plugin", () => 
     expect(start(launches)).toEqual([["MesosCloud java", "MesosCloud java"], ["MesosCloud java"], [], []]);
   });
 
+  test("saves a build at its start, so that a restart cannot remove it from the history", () => {
+    const saves = `[new hudson.model.AbstractBuild(), new hudson.model.Run()].collect { build ->
+      controller.getExtensionList(hudson.model.listeners.RunListener).each { if (it.targetType.isInstance(build)) it.onStarted(build, null) }
+      build.saves
+    }`;
+    expect(start(saves)).toEqual([1, 0]);
+  });
+
   test("creates the plugin's log view once", () => {
     const loggers = [{ name: "org.jenkinsci.plugins.mesos" }, { name: "com.mesosphere" }, { name: "akka" }];
     expect(start("controller.log.recorders", 2)).toMatchObject([{ name: "Mesos Cloud", loggers, saves: 1 }]);
@@ -40,8 +48,8 @@ test("Jenkins gets the script before each start", () => {
   );
 });
 
-test("old plugins get only the repair for jobs without a label", () => {
+test("old plugins get no log view, and exclusive templates no jobs without a label", () => {
   const { content } = machineOf(withOldJenkins("1.0.0", {})).file(SCRIPT);
   expect([content.includes("UnlabeledJobs"), content.includes("LogRecorder")]).toEqual([true, false]);
-  expect(machineOf(withOldJenkins("1.0.0", { agentTemplates: [EXCLUSIVE] })).text).not.toContain(SCRIPT);
+  expect(machineOf(withOldJenkins("1.0.0", { agentTemplates: [EXCLUSIVE] })).text).not.toContain("UnlabeledJobs");
 });

@@ -166,9 +166,10 @@ function describeJenkins(isClosed: boolean): void {
   });
 
   observe("keeps its history on a new machine, and ends the orphaned build agent", async (session) => {
-    await startLongBuild();
+    const { build } = await startLongBuild();
     await session.succeed("replace", "jenkins-1", "--yes");
     await expectNoBuildAgents(60);
+    expect(await jenkins.result(build)).toMatch(/^(FAILURE|ABORTED)$/);
     expect(await jenkins.log("/job/hello/1")).toContain("Finished: SUCCESS");
     expect(await jenkins.result(await jenkins.start("hello"))).toBe("SUCCESS");
   });

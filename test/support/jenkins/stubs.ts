@@ -53,6 +53,15 @@ public abstract class Cloud {
     return java.util.Collections.nCopies(excessWorkload, name + " " + label.name);
   }
 }`,
+  "hudson.model.Run": "public class Run { public int saves; public void save() { saves++; } }",
+  "hudson.model.AbstractBuild": "public class AbstractBuild extends Run {}",
+  "hudson.model.TaskListener": "public interface TaskListener {}",
+  "hudson.model.listeners.RunListener": `
+public abstract class RunListener<R extends hudson.model.Run> {
+  public final Class<R> targetType;
+  protected RunListener(Class<R> targetType) { this.targetType = targetType; }
+  public void onStarted(R run, hudson.model.TaskListener listener) {}
+}`,
   "hudson.model.Label": "public class Label { public final String name; public Label(String name) { this.name = name; } }",
   "hudson.slaves.NodeProvisioner": `
 public class NodeProvisioner {
