@@ -9,7 +9,7 @@ from programs.api.aliases import Json
 from programs.api.framework_client import Unavailable
 from programs.api.marathon_client import MarathonResource, wait_until_done
 from programs.api.marathon_comparison import applications_of
-from programs.api.marathon_counts import instance_counts, pod_as_application
+from programs.api.marathon_counts import instance_counts, pod_as_application, version_digits
 from programs.api.step import Step, log
 
 MAX_LISTED = 10
@@ -55,6 +55,12 @@ def offer_status(summary):
     return "offers declined: " + ", ".join(reasons) if reasons else "waiting for offers"
 
 
+def is_of_earlier_release(failure, app):
+    # type: (Json, Json) -> bool
+    changed = app.get("versionInfo", {}).get("lastConfigChangeAt")
+    return bool(changed and failure.get("version")) and version_digits(failure["version"]) < version_digits(changed)
+
+
 def status_lines(step, app, queued):
     # type: (Step, Json, Json) -> List[str]
     running, healthy, outdated = instance_counts(app)
@@ -66,7 +72,7 @@ def status_lines(step, app, queued):
     delay = queued.get("delay", {}).get("timeLeftSeconds", 0)
     failure = app.get("lastTaskFailure")
     # Without a delay, the failure can be from an earlier deployment.
-    if failure and (timed_out or delay > 0):
+    if failure and (timed_out or delay > 0) and not is_of_earlier_release(failure, app):
         cause = " ".join(step.hide(failure[name]) for name in ("state", "message") if failure.get(name))
         lines.append("last failure%s: %s" % (" on " + failure["host"] if failure.get("host") else "", cause))
     if timed_out and healthy < running:

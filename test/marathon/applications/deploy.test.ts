@@ -179,6 +179,17 @@ test("fails with the reason if instances do not start", async () => {
   ]);
 });
 
+test.each([
+  ["2019-12-31T23:59:59.900Z", false],
+  ["2020-01-01T00:00:00Z", true],
+])("a timeout names the last failure only if it is of this release: %s", async (version, isNamed) => {
+  await start();
+  marathon.progress = () => ({ running: 2, healthy: 0, done: false });
+  marathon.lastTaskFailure = { state: "TASK_FAILED", version };
+  const { stderr } = await deploy({ ...HEALTHY, timeout: Duration.seconds(1) });
+  expect([stderr.includes("did not pass the health checks"), stderr.includes("last failure")]).toEqual([true, isNamed]);
+});
+
 test("waits for the unfinished deployment of an earlier apply", async () => {
   await start();
   marathon.progress = () => ({ running: 0, healthy: 0, done: false });
