@@ -93,7 +93,7 @@ export interface SshAccessOptions extends MachineAccessOptions {
   /**
    * Public host keys by host name, one on each line, as printed by `cat /etc/ssh/ssh_host_*_key.pub` on the machine. Connections fail if the key
    * differs. List all keys of a machine, because Terraform asks for ECDSA first, then RSA, and then Ed25519. If a machine has a signed host key,
-   * set `hostCertificateAuthority` instead. The machines of pools need that too, because their entries here have no effect.
+   * set `hostCertificateAuthority` instead. Pools ignore `hostKeys`, so set `hostCertificateAuthority` for them too.
    *
    * @default - keys signed by `hostCertificateAuthority`; without either, keys are not verified, and synthesis warns about man-in-the-middle attacks
    */

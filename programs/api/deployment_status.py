@@ -58,7 +58,9 @@ def offer_status(summary):
 def is_of_earlier_release(failure, app):
     # type: (Json, Json) -> bool
     changed = app.get("versionInfo", {}).get("lastConfigChangeAt")
-    return bool(changed and failure.get("version")) and version_digits(failure["version"]) < version_digits(changed)
+    # The failure of a pod has no version.
+    started = failure.get("version") or failure.get("startedAt")
+    return bool(changed and started and version_digits(started) < version_digits(changed))
 
 
 def status_lines(step, app, queued):

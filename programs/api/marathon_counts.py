@@ -55,6 +55,7 @@ def pod_as_application(pod, deployments):
         "tasksStats": {"withOutdatedConfig": {"stats": {"counts": {"running": len(old), "healthy": count_stable(old)}}}},
         "tasks": [{"host": item.get("agentHostname"), "ports": host_ports(item)} for item in running],
         "deployments": own,
+        "versionInfo": {"lastConfigChangeAt": pod["spec"].get("version")},
         "lastTaskFailure": history and max(history, key=lambda item: item["terminatedAt"]),
     }
 

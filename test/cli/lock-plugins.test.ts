@@ -37,7 +37,7 @@ test("a second run changes nothing, but warns about insecure and withdrawn plugi
   ]);
   expect(await project.run("lock-plugins")).toEqual({
     status: 0,
-    stdout: expect.stringMatching(/^mesos.Jenkins: unchanged for the synthesis of .*\n$/),
+    stdout: expect.stringMatching(/^mesos.Jenkins: unchanged .stack synthesized at .*\n$/),
     stderr: expect.stringMatching(
       /Jenkins 2.504.3 has a security warning.*\n.*git 5 has a security warning: Stored XSS.*\n.*the update center lacks mesos 2.0/,
     ),
@@ -74,6 +74,15 @@ test("a second run finds a lost dependency and an edited version", async () => {
   });
 });
 
+test("a second run keeps the dependencies of your own file after the update center has withdrawn it", async () => {
+  const props = { ...named("git"), plugins: [{ name: "x", version: "1", sha256: sha256("x:1") }] };
+  publishPlugins(project.servers, JENKINS, [...FIRST, release("x:1", ["junit:1"])]);
+  expect(() => project.plugins(props)).toThrow(UNLOCKED);
+  expect(await changes()).toContain("added junit 1");
+  publishPlugins(project.servers, JENKINS, FIRST);
+  expect((await project.run("lock-plugins")).stdout).toContain("unchanged");
+});
+
 test("a failure names every problem, and keeps the file", async () => {
   await changes();
   const before = project.lockText;
@@ -100,6 +109,8 @@ test("a different update center needs HTTPS and JSON, and its password stays pri
     `${UPDATE_CENTER}/ours`,
   );
   await changes("--update-center", url);
+  publishPlugins(project.servers, JENKINS, LATER);
+  await changes();
   expect(project.plugins(named("git"))).toContain(`${UPDATE_CENTER}/ours/git.hpi`);
 });
 

@@ -98,6 +98,16 @@ test.each([
   expect([stdout, stderr]).toEqual([`${broken.name} | broken\n`, expect.stringContaining(ending)]);
 });
 
+test.each([
+  [false, "crash"],
+  [true, "never healthy"],
+])("prefers a crash to a killed attempt, unless a healthy release came between them (%s)", async (isRepaired, expected) => {
+  tasks.services.addTask("/web").write("crash\n").update("TASK_FAILED");
+  tasks.services.addTask("/web").update("TASK_RUNNING", { healthy: isRepaired || undefined });
+  tasks.services.addTask("/web").write("never healthy\n").update("TASK_KILLED").fields = { health_check: {} };
+  expect((await tasks.run("logs", "/web", "--previous", "--raw")).stdout).toBe(`${expected}\n`);
+});
+
 test("reads the containers of a pod, and fails for a task whose agent has left", async () => {
   const { services } = tasks;
   const id = firstTaskId("/pod").replace("_app", "proxy");
@@ -172,7 +182,7 @@ test("prints why a service that runs again has crashed", async () => {
 
 test.each([
   [["/typo"], "the leading master knows no task of /typo"],
-  [["web"], "web is no service, and the leading master knows no job with this ID; write /web for an application"],
+  [["web"], "knows no run of a job with this ID; for an application, write /web"],
   [["mesos-agent", "--machine", "agents-3"], "use one of agents-0001"],
   [["/web|.*"], '"/web|.*" is not the ID of an application or a job'],
   [["marathon", "--raw"], "--raw needs an application or a job"],

@@ -110,7 +110,7 @@ export class Mesos {
     const agent = this.agents.get(agentId);
     if (agent === undefined) {
       throw new Unavailable(
-        "its agent has left the cluster, or has a new ID; a machine that still exists has the sandbox below its work directory",
+        "its agent has left the cluster, or has a new ID; if the machine still exists, look below its work directory with the command shell",
       );
     }
     return agent;

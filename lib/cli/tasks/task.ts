@@ -111,13 +111,16 @@ export class Task {
 
   /** Whether it ended or was lost although nobody asked for it, or was killed for its health. */
   public get hasCrashed(): boolean {
-    return !this.isRunning && this.state !== "TASK_FINISHED" && (this.state !== "TASK_KILLED" || this.isUnhealthy);
+    return !this.isRunning && this.state !== "TASK_FINISHED" && (this.state !== "TASK_KILLED" || this.status.healthy === false);
+  }
+
+  public get wasHealthy(): boolean {
+    return this.json.statuses?.some(({ healthy }) => healthy === true) === true;
   }
 
   /** Mesos reports no failed check during the grace period, so a task that a rollback kills can have no result at all. */
-  private get isUnhealthy(): boolean {
-    const { health_check: check, statuses = [] } = this.json;
-    return this.status.healthy === false || (check !== undefined && !statuses.some(({ healthy }) => healthy === true));
+  public get wasKilledBeforeHealthy(): boolean {
+    return this.state === "TASK_KILLED" && this.json.health_check !== undefined && !this.wasHealthy;
   }
 
   /** The time of the oldest update that the master has, in seconds since 1970. */
@@ -140,8 +143,8 @@ export class Task {
   public get ending(): string {
     const { state, reason, message, healthy } = this.status;
     const time = new Date(this.updated * 1000).toISOString().replace(/\.\d+/, "");
-    const health = healthy === false ? "its health check failed" : "it was not healthy";
-    const causes = [message?.trim().slice(0, 1000), reason, this.isUnhealthy && health].filter(Boolean);
+    const health = healthy === false ? "its health check failed" : this.wasKilledBeforeHealthy && "it was not healthy";
+    const causes = [message?.trim().slice(0, 1000), reason, health].filter(Boolean);
     const event = this.isLost ? "can still run, but is out of contact since" : "ended at";
     return printable(`${this.name} ${event} ${time} with ${state}${causes.length > 0 ? `: ${causes.join("; ")}` : ""}`);
   }

@@ -66,18 +66,15 @@ function lock(needs: PluginNeeds, catalogue: Catalogue, update: boolean, synthes
   const entries = readPluginLock(NAME, lockFile);
   const current = currentPlugins(entries, path, request);
   const before = current ?? entries[path]?.plugins ?? defaults;
-  // Selecting again finds the damage of a merge or an edit. But it would drop the dependencies of a withdrawn plugin, which are unknown.
-  const isWithdrawn = ({ name, version }: LockedPlugin) =>
-    catalogue.release(name, version) === undefined && !defaults.some((each) => each.name === name && each.version === version);
   const { plugins, problems } =
-    !update && current?.some(isWithdrawn) === true
-      ? { plugins: current, problems: [] }
-      : new Selection(catalogue, needs, update ? [] : [...before, ...defaults]).resolve();
+    current === undefined || update
+      ? new Selection(catalogue, needs, update ? [] : [...before, ...defaults]).resolve()
+      : repaired(current, needs, catalogue);
   if (problems.length > 0) {
     throw new Error([`cannot lock the plugins of ${path}, so its entry in ${lockFile} is unchanged:`, ...problems].join("\n  "));
   }
   if (isDeepStrictEqual(entries[path], { request, plugins })) {
-    print(`${path}: unchanged for the synthesis of ${synthesized.toLocaleString()}`);
+    print(`${path}: unchanged (stack synthesized at ${synthesized.toLocaleString()})`);
     return plugins;
   }
   mkdirSync(dirname(lockFile), { recursive: true });
@@ -85,4 +82,19 @@ function lock(needs: PluginNeeds, catalogue: Catalogue, update: boolean, synthes
   print([`${path}: locked for Jenkins ${request.jenkins}`, ...changesBetween(before, plugins)].join("\n  "));
   print(`Keep ${lockFile} in version control, and run cdktn synth again.`);
   return plugins;
+}
+
+/** Selecting again finds the damage of a merge or an edit. Intact entries keep their URLs, which can be those of a different update center. */
+function repaired(current: readonly LockedPlugin[], needs: PluginNeeds, catalogue: Catalogue): ReturnType<Selection["resolve"]> {
+  const among = (plugins: readonly LockedPlugin[], name: string, version?: string) =>
+    plugins.find((each) => each.name === name && each.version === version);
+  const installed = [...current.map(({ name, version }) => [name, version] as const), ...needs.request.own.map(splitPlugin)];
+  // The dependencies of a withdrawn plugin are unknown, so a new selection would drop them.
+  if (
+    installed.some(([name, version]) => (catalogue.release(name, version) ?? among(needs.defaults, name, version)) === undefined)
+  ) {
+    return { plugins: [...current], problems: [] };
+  }
+  const { plugins, problems } = new Selection(catalogue, needs, [...current, ...needs.defaults]).resolve();
+  return { plugins: plugins.map((plugin) => among(current, plugin.name, plugin.version) ?? plugin), problems };
 }

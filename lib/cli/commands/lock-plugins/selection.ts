@@ -120,11 +120,12 @@ export class Selection {
   }
 
   private whyUnmet({ user, needed, found: { name, version } }: Unmet): string {
+    const older = `pin an older ${user.name}`;
     const obstacle =
       this.roots.get(name) === undefined
-        ? `the update center has none for Jenkins ${this.jenkins}; upgrade Jenkins`
-        : `\`${this.own.has(name) ? "plugins" : "pluginNames"}\` has ${version}; raise that version`;
-    return `${user.name} ${user.version} requires ${name} ${needed.version} or later, but ${obstacle}, or pin an older ${user.name}`;
+        ? `the update center has none for Jenkins ${this.jenkins}; ${older}, or ${UPGRADE}`
+        : `\`${this.own.has(name) ? "plugins" : "pluginNames"}\` has ${version}; raise that version, or ${older}`;
+    return `${user.name} ${user.version} requires ${name} ${needed.version} or later, but ${obstacle}`;
   }
 
   private whyUntrusted(plugin: LockedPlugin): string | undefined {

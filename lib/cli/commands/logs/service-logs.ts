@@ -106,12 +106,15 @@ function scriptFor(machine: ClusterMachine, name: string, { tail, follow, previo
     `if systemctl -q is-active ${unit}; then`,
     `  started=$(systemctl show -p ExecMainStartTimestamp ${unit} | cut -d ' ' -f 2,3)`,
     `  lines=$(${journal} -r --until "$started") || exit`,
-    `  [ -z "$lines" ] || printf '%s\\n' "$lines" | tac; exit`,
+    `  printf '%s\\n' "\${lines:-The journal has no lines before the last start.}" | tac; exit`,
     "fi",
   ];
   return [
     "command -v journalctl > /dev/null && active='systemctl -q is-active' || active=true",
     ...(previous ? [] : (LOG_FILES[kind] ?? []).map((file) => `[ -s ${file} ] && $active ${unit} && exec ${last} ${file}`)),
+    ...(previous
+      ? ["command -v journalctl > /dev/null || echo 'This machine has no journal, so these lines include the current run.'"]
+      : []),
     `command -v journalctl > /dev/null || exec ${last} /var/log/upstart/${unit}.log`,
     ...(previous ? beforeStart : []),
     `exec ${journal}${follow ? " -f" : ""}`,

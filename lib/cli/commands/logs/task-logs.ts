@@ -24,8 +24,8 @@ function unknown(id: string): Failure {
   return isApplication(id)
     ? new Failure(`the leading master knows no task of ${id}`, "check the ID with the command status")
     : new Failure(
-        `${id} is no service, and the leading master knows no job with this ID`,
-        `write /${id} for an application, or look up the services with the command status`,
+        `${id} is not a service, and the leading master knows no run of a job with this ID`,
+        `for an application, write /${id}; the command status lists the services`,
       );
 }
 
@@ -53,10 +53,16 @@ export async function printLogs(mesos: Mesos, id: string, options: TaskLogOption
   await printTasks(mesos, chosen, options);
 }
 
-/** The task that crashed last. If none has crashed, the newest that has ended, because a rollback ends the old instances last. */
+/** The task that crashed last, or never became healthy. Without one, the newest that has ended, because a rollback ends the old instances last. */
 function previousOf(id: string, tasks: readonly Task[]): Task {
   const ended = tasks.filter(({ isRunning }) => !isRunning);
-  const previous = ended.filter(({ hasCrashed }) => hasCrashed).at(-1) ?? ended.sort((a, b) => a.started - b.started).at(-1);
+  const crashed = ended.filter(({ hasCrashed }) => hasCrashed).at(-1);
+  const killed = ended.filter(({ wasKilledBeforeHealthy }) => wasKilledBeforeHealthy).at(-1);
+  // A healthy task between the two shows that the crash belongs to an earlier release.
+  const isRepaired = ({ started: crash }: Task) =>
+    tasks.some(({ wasHealthy, started }) => wasHealthy && crash < started && started < (killed?.started ?? 0));
+  const failed = crashed === undefined || isRepaired(crashed) ? killed : crashed;
+  const previous = failed ?? ended.sort((a, b) => a.started - b.started).at(-1);
   if (previous === undefined) {
     throw new Failure(`the leading master knows no ended task of ${id}`, "omit --previous");
   }
