@@ -27,7 +27,9 @@ def zookeeper(variable: str) -> tuple[KazooClient, str]:
     if url.startswith("file://"):
         url = pathlib.Path(url.removeprefix("file://")).read_text().strip()
     login, hosts, path = re.fullmatch(r"zk://(?:(.*)@)?([^/]+)(/.*)", url).groups()
-    return KazooClient(hosts, auth_data=[("digest", login)] if login else None), path
+    # ZooKeeper's Java client tries again within seconds. kazoo doubles its pause, so it would notice an expired session minutes late.
+    retry = {"max_tries": -1, "delay": 0.1, "max_delay": 1}
+    return KazooClient(hosts, auth_data=[("digest", login)] if login else None, connection_retry=retry), path
 
 
 def leading_master() -> tuple[str, int]:
