@@ -225,6 +225,10 @@ function spellings(texts: readonly unknown[]): string[] {
     }
     const item: unknown = parseYaml(text);
     const [{ path = "", content = "" }] = (Array.isArray(item) ? item : [{}]) as Array<{ path?: string; content?: string }>;
+    // A machine that boots from S3 gets its values as fragments of YAML inside JSON. nodes/aws/stored-boot decodes them.
+    if (/"value:\d+":/.test(content)) {
+      return [];
+    }
     const isToml = /\.toml$|^\/etc\/.*telegraf.*\.conf$/.test(path) && !path.includes("systemd");
     return JSON.stringify(path.endsWith(".yaml") ? parseYaml(content) : isToml ? parseToml(content) : item);
   });
