@@ -119,7 +119,7 @@ test("reads the containers of a pod, and fails for a task whose agent has left",
   expect(await tasks.run("logs", "/pod")).toEqual({
     status: 1,
     stdout: expect.stringMatching(/^\w{8}\.proxy\.1 \| hello\n$/),
-    stderr: expect.stringContaining(`cannot read the output of ${lost.name}: its agent has left the cluster, or has a new ID`),
+    stderr: `cannot read the output of ${lost.name}: its agent has left the cluster, or has a new ID; if the machine still exists, look below its work directory with the command shell\n`,
   });
 });
 

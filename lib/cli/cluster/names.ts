@@ -20,7 +20,11 @@ function groupsOf(machines: readonly ClusterMachine[]): ClusterMachine[][] {
 
 /** Host names. Three or more neighbors in a pool become a range, such as `agents-0001..agents-0100`. */
 export function rangesOf(machines: readonly ClusterMachine[]): string[] {
-  return groupsOf(machines).map((run) => (run.length === 1 ? run[0].hostname : `${run[0].hostname}..${run.at(-1)?.hostname}`));
+  return groupsOf(machines).map(nameOf);
+}
+
+function nameOf(group: readonly ClusterMachine[]): string {
+  return group.length === 1 ? group[0].hostname : `${group[0].hostname}..${group.at(-1)?.hostname}`;
 }
 
 /**
@@ -33,7 +37,8 @@ export function shortList(items: readonly string[], rest = items.length - MAX_LI
 }
 
 export function namesOf(machines: readonly ClusterMachine[]): string {
-  return shortList(rangesOf(machines), groupsOf(machines).slice(MAX_LISTED).flat().length);
+  const groups = groupsOf(machines);
+  return shortList(groups.map(nameOf), groups.slice(MAX_LISTED).flat().length);
 }
 
 /**

@@ -101,22 +101,22 @@ function scriptFor(machine: ClusterMachine, name: string, { tail, follow, previo
   const unit = shellQuote(service);
   const last = `tail -n ${tail === Infinity ? "+1" : tail}${follow ? " -F" : ""}`;
   const journal = `journalctl --no-pager -q -o short-iso -u ${unit} -n ${tail === Infinity ? "all" : tail}`;
-  // Mesos begins a new file at each start. journalctl counts back from --until only in reverse order.
-  const beforeStart = [
-    `if systemctl -q is-active ${unit}; then`,
-    `  started=$(systemctl show -p ExecMainStartTimestamp ${unit} | cut -d ' ' -f 2,3)`,
-    `  lines=$(${journal} -r --until "$started") || exit`,
-    `  printf '%s\\n' "\${lines:-The journal has no lines before the last start.}" | tac; exit`,
-    "fi",
-  ];
+  const withoutJournal = `command -v journalctl > /dev/null || exec ${last} /var/log/upstart/${unit}.log`;
+  if (previous) {
+    // Mesos begins a new file at each start. journalctl counts back from --until only in reverse order.
+    return [
+      "command -v journalctl > /dev/null || echo 'This machine has no journal, so these lines include the current run.'",
+      withoutJournal,
+      `systemctl -q is-active ${unit} || exec ${journal}`,
+      `started=$(systemctl show -p ExecMainStartTimestamp ${unit} | cut -d ' ' -f 2,3)`,
+      `lines=$(${journal} -r --until "$started") || exit`,
+      `printf '%s\\n' "\${lines:-The journal has no lines before the last start.}" | tac`,
+    ].join("\n");
+  }
   return [
     "command -v journalctl > /dev/null && active='systemctl -q is-active' || active=true",
-    ...(previous ? [] : (LOG_FILES[kind] ?? []).map((file) => `[ -s ${file} ] && $active ${unit} && exec ${last} ${file}`)),
-    ...(previous
-      ? ["command -v journalctl > /dev/null || echo 'This machine has no journal, so these lines include the current run.'"]
-      : []),
-    `command -v journalctl > /dev/null || exec ${last} /var/log/upstart/${unit}.log`,
-    ...(previous ? beforeStart : []),
+    ...(LOG_FILES[kind] ?? []).map((file) => `[ -s ${file} ] && $active ${unit} && exec ${last} ${file}`),
+    withoutJournal,
     `exec ${journal}${follow ? " -f" : ""}`,
   ].join("\n");
 }
