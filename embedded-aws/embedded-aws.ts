@@ -3,6 +3,7 @@ import { once } from "events";
 import { delimiter, join } from "path";
 import { createInterface } from "readline";
 import { gunzipSync } from "zlib";
+import { EMULATED_AWS } from "./folders";
 import { pythonWithMoto } from "./python";
 
 /** The region of stacks that set none. */
@@ -29,7 +30,7 @@ export class EmbeddedAws {
   public static async start(): Promise<EmbeddedAws> {
     const python = pythonWithMoto();
     // The server exits when its standard input closes, so it also exits if this process is killed.
-    const server = spawn(python, [join(__dirname, "server.py")], { stdio: ["pipe", "pipe", "inherit"] });
+    const server = spawn(python, [join(EMULATED_AWS, "server.py")], { stdio: ["pipe", "pipe", "inherit"] });
     const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
     const { value: port, done } = await lines.next();
     if (done === true) {

@@ -3,6 +3,9 @@ import { dirname, join } from "path";
 
 export const PROJECT = join(__dirname, "..");
 
+/** The emulated AWS, which is part of the package. Here it runs without a container, so its instances do not boot. */
+export const EMULATED_AWS = join(PROJECT, "emulator/aws");
+
 /** The folder for everything that this project's commands generate or download. You can delete it at any time. */
 export const WORK = join(PROJECT, ".work");
 

@@ -3,7 +3,7 @@ import { createHash } from "crypto";
 import { readdirSync, readFileSync, writeFileSync } from "fs";
 import { join, relative } from "path";
 import { announce } from "./activity";
-import { makeOnce, PROJECT, WORK } from "./folders";
+import { EMULATED_AWS, makeOnce, PROJECT, WORK } from "./folders";
 import { lastLine, SetupError } from "./setup-error";
 
 /** The command of a Python that can run moto. */
@@ -18,7 +18,7 @@ function findPython(): string {
 
 /** A Python with moto. */
 export function pythonWithMoto(): string {
-  return pythonWith(join(__dirname, "requirements.txt"));
+  return pythonWith(join(EMULATED_AWS, "requirements.txt"));
 }
 
 /** A Python with the packages of a requirements file. Its virtual environment is created on first use. */

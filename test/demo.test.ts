@@ -45,6 +45,10 @@ test("rejects a folder without an app", async () => {
   expect(await demo(["examples"])).toEqual({
     status: 2,
     output: "",
-    errors: [expect.stringMatching(/^Usage: .*cdktf\.json/), expect.stringContaining("--keep")],
+    errors: [
+      expect.stringMatching(/^Usage: .*cdktf\.json/),
+      expect.stringContaining("--keep"),
+      expect.stringContaining("--boot"),
+    ],
   });
 });

@@ -12,8 +12,9 @@ const { join } = require("node:path");
 const inFolder = (folder, names) => names.map((name) => `${folder}/${name}`);
 
 const CI = [
-  // An adoption, a rolling update, a closed cluster, and a first boot.
+  // An adoption, the command `local`, a rolling update, a closed cluster, and a first boot.
   "machines/adoption",
+  "machines/demo",
   "machines/framework-changes",
   "machines/closed",
   "machines/shared",
@@ -127,6 +128,7 @@ const CI = [
 ];
 
 const FULL = [
+  "machines/local",
   "machines/patch-day",
   "machines/day-two",
   "machines/closing",

@@ -19,7 +19,7 @@ describe("links", () => {
   });
 
   test("every page that the code names exists", () => {
-    const named = ["lib", "programs", "examples", "scripts", "embedded-aws", "bench"]
+    const named = ["lib", "programs", "examples", "scripts", "embedded-aws", "emulator", "bench"]
       .flatMap(filesIn)
       .filter((path) => !path.endsWith(".md"))
       .flatMap((path) => [...read(path).matchAll(/(?<![\w/])docs\/[\w/-]+\.md(#[\w-]+)?/g)].map(([page]) => ({ path, page })));

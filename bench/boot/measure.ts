@@ -98,7 +98,7 @@ async function times(machine: Machine): Promise<Boot> {
   const show = (property: string, units: readonly string[]) =>
     units.map((unit) => `systemctl show -p ${property}TimestampMonotonic --value ${unit}`);
   const commands = [
-    "cat /sys/fs/cgroup/cpuacct/cpuacct.usage",
+    "cat /sys/fs/cgroup/cpuacct/cpuacct.usage 2> /dev/null || sed -n 's/^usage_usec \\(.*\\)/\\1000/p' /sys/fs/cgroup/cpu.stat",
     ...show("InactiveExit", ["cloud-init-local"]),
     ...show("ActiveEnter", ["cloud-final", ...SERVICES]),
   ];

@@ -1,13 +1,23 @@
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
-import { ClusterNetwork, MesosAgentPool, MesosMasters, MesosResources, NodeGroup, ZooKeeperEnsemble } from "../../lib";
+import {
+  ClusterNetwork,
+  MachineAccess,
+  MachineDefaults,
+  MesosAgentPool,
+  MesosMasters,
+  MesosResources,
+  NodeGroup,
+  ZooKeeperEnsemble,
+} from "../../lib";
 
 /** A small cluster on Ubuntu 24.04: three machines, each with a ZooKeeper server, a master, and an agent. */
 export class SmallCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
+    new MachineDefaults(this, "Defaults", { access: MachineAccess.systemsManager() });
 
     // Each zone adds a NAT gateway. Use three zones if the cluster must survive the loss of one.
     const network = new ClusterNetwork(this, "Network", {

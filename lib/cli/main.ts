@@ -7,6 +7,7 @@ import { createSecretsCommand } from "./commands/create-secrets/command";
 import { drainCommand } from "./commands/drain/command";
 import { driftCommand } from "./commands/drift/command";
 import { listSecretsCommand } from "./commands/list-secrets/command";
+import { localCommand } from "./commands/local/command";
 import { lockPluginsCommand } from "./commands/lock-plugins/command";
 import { logsCommand } from "./commands/logs/command";
 import { mirrorCommand } from "./commands/mirror/command";
@@ -39,6 +40,7 @@ for (const command of [
   adoptCommand,
   checkCommand,
   costCommand,
+  localCommand,
   lockPluginsCommand,
   mirrorCommand,
   listSecretsCommand,

@@ -18,6 +18,7 @@ import { checkStackOf } from "../terraform/stack-checks";
 import { hasRulesForEach24, splitCidr } from "./addresses";
 import { ClusterNetworkAttributes, ClusterNetworkProps } from "./cluster-network-props";
 import { createReverseZone, createZone, furtherReverseZones } from "./dns-zones";
+import { describeImport } from "./import-local";
 import { checkNetwork, checkNewBlocks, checkNewZones, checkRegion, chooseSubnets, MAX_ZONES } from "./network-checks";
 import { addS3Endpoint } from "./s3-endpoint";
 import { ZoneSubnets } from "./zone-subnets";
@@ -225,5 +226,6 @@ class ImportedNetwork extends Construct implements IClusterNetwork {
     const { of24, of16 } = furtherReverseZones(this, attributes, subnets, others);
     this._reverseZoneIds = of24;
     this._reverseZoneIdsOf16 = of16;
+    describeImport(this, attributes);
   }
 }

@@ -32,7 +32,7 @@ async function main(): Promise<void> {
   const [reason] = missingFor(() => setUp(stacks));
   if (reason === undefined) {
     await deploy(stacks);
-    say("The emulated AWS has stopped, and its cluster is gone.\n");
+    say("The emulated AWS has stopped, and its cluster is gone. To see the machines run: scripts/demo --boot\n");
   } else {
     cluster.writeTo(MACHINES);
     say(`The cluster, as it would be deployed:\n\n${cluster.table}`);

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync, realpathSync } from "fs";
 import { dirname, join } from "path";
 import { SetupError } from "../../embedded-aws/setup-error";
+import { PROVIDERS } from "../../lib/cli/commands/local/redirect";
 
 /** The parts of `cdk.tf.json` that the demo reads. */
 export interface Stack {
@@ -10,9 +11,6 @@ export interface Stack {
   };
   readonly provider?: { readonly aws?: ReadonlyArray<{ readonly region?: string }> };
 }
-
-/** AWS, and providers that manage nothing outside of Terraform's state. */
-const PROVIDERS = ["aws", "null", "archive", "cloudinit", "random", "time", "tls"];
 
 /** Settings of the AWS provider that take precedence over the emulator's address. */
 const OWN_ENDPOINTS = ["endpoints", "shared_config_files"];

@@ -26,7 +26,7 @@ export async function keepRunning(cli: CdkCli, environment: NodeJS.ProcessEnv, p
 
 It runs a command with a separate state, and with AWS_ENDPOINT_URL=${environment.AWS_ENDPOINT_URL} and dummy credentials instead of yours.
 To list all variables: "$emulated" env
-Only machines with \`access\` get rolling updates. For others, such as those of the small cluster, a plan lists changed settings as pending.
+Machines do not boot here, so each step on them succeeds without running. scripts/demo --boot runs them.
 
 To stop the emulated AWS and delete its cluster, press Ctrl-C here, or run: kill ${process.pid}
 `);

@@ -11,4 +11,4 @@ if (status !== 0) {
 }
 setActivity("Loading the library");
 require("tsx/cjs");
-require("./demo");
+require(process.argv[2] === "--boot" ? "./boot" : "./demo");

@@ -1,7 +1,10 @@
 #!/usr/bin/env bash
-# Installs the packages of debian-packages.txt on this system.
+# Installs the packages of debian-packages.txt on this system, and Podman unless Docker runs.
 set -euo pipefail
+# Elsewhere, each test names the programs that it lacks.
+[ -e /etc/debian_version ] || exit 0
 export DEBIAN_FRONTEND=noninteractive
-# The machines' file system is built from these lists too.
+# Podman's runtime would remove the one of Docker's own packages.
+if docker info > /dev/null 2>&1; then engine=(); else engine=(podman runc netavark); fi
 apt-get update -qq
-grep -v '^#' "$(dirname "$0")/debian-packages.txt" | xargs apt-get install -qq -y --no-install-recommends -o DPkg::Lock::Timeout=300 > /dev/null
+grep -v '^#' "$(dirname "$0")/debian-packages.txt" | xargs apt-get install -qq -y --no-install-recommends -o DPkg::Lock::Timeout=300 "${engine[@]}" > /dev/null

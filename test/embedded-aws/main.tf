@@ -1,4 +1,4 @@
-# What moto does differently from AWS, in one stack: each resource is here for one repair of embedded-aws/server.py.
+# What moto does differently from AWS, in one stack: each resource is here for one repair of emulator/aws/server.py.
 
 terraform {
   required_providers {

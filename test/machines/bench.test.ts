@@ -1,11 +1,12 @@
 import { execFileSync, spawn } from "child_process";
 import { once } from "events";
-import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { createInterface } from "readline";
 import { eventually } from "../support/eventually";
 import { Bench, describeMachines, Machine, openVpc, SecurityGroupRule, Vpc } from "../support/machine";
+import { engine } from "../support/machine/container";
 import { connections, listen } from "./ports";
 
 /** A cloud-config by hand; JSON is YAML. */
@@ -35,7 +36,7 @@ function traces(names: readonly string[]): string[] {
   // Other benches may be there too, whose control groups come and go meanwhile, and whose commands name wires of their own.
   const everything =
     "ps -eo args; losetup --list --noheadings; findmnt --list; find /sys/fs/cgroup -type d 2> /dev/null; ip netns";
-  return [...found(everything, [...names, "vol0trace", "trace-1"].join("|")), ...found("ip -brief link", "wire\\d")];
+  return [...found(everything, [...names, "vol-?0trace", "trace-1"].join("|")), ...found("ip -brief link", "wire\\d")];
 }
 
 describeMachines("a bench machine", () => {
@@ -88,9 +89,10 @@ describeMachines("a bench machine", () => {
     expect(Number(await compressed("head -c 4M"))).toBeGreaterThan(4 * 2 ** 20);
     expect(Number(await compressed("tail -c 1M"))).toBeGreaterThan(2 ** 20);
     expect(await one.run(`blockdev --getsize64 ${disks}0b`)).toBe(`${32 * 1024 * 1024}\n`);
-    await one.run(`mkdir /sys/fs/cgroup/memory/mesos /sys/fs/cgroup/cpu/mesos
-      echo 33554432 > /sys/fs/cgroup/memory/mesos/memory.limit_in_bytes`);
-    const hungry = `echo $$ > /sys/fs/cgroup/memory/mesos/cgroup.procs; exec head -c 200M /dev/zero | tail`;
+    const isVersion1 = existsSync("/sys/fs/cgroup/memory");
+    const [group, limit] = isVersion1 ? ["memory/mesos", "memory.limit_in_bytes"] : ["mesos", "memory.max"];
+    await one.run(`cd /sys/fs/cgroup && mkdir ${group} ${isVersion1 ? "cpu/mesos" : ""} && echo 33554432 > ${group}/${limit}`);
+    const hungry = `echo $$ > /sys/fs/cgroup/${group}/cgroup.procs; exec head -c 200M /dev/zero | tail`;
     expect((await one.try(`bash -c '${hungry}'`)).status).toBe(137);
   });
 
@@ -110,7 +112,7 @@ describeMachines("a bench machine", () => {
     const folder = mkdtempSync(join(tmpdir(), "copy-"));
     try {
       await one.cutPower();
-      await bench().copyVolume("one", join(folder, "volume"));
+      await one.copyVolume(join(folder, "volume"));
       const copied = execFileSync("sh", ["-c", "e2fsck -fn volume >&2 && debugfs -R 'cat large' volume | sha256sum"], {
         cwd: folder,
         stdio: "pipe",
@@ -148,7 +150,6 @@ describeMachines("a bench machine", () => {
     for (const name of ["console", "journal", "var/log/cloud-init.log", "var/log/cloud-init-output.log"]) {
       expect(readFileSync(join(folder, "one", name)).length).toBeGreaterThan(100);
     }
-    expect(existsSync(join(folder, "router"))).toBe(true);
   });
 
   test("reports cloud-init's errors", async () => {
@@ -270,28 +271,22 @@ describeMachines("the bench", () => {
       const machine = { hostname: "trace-1", volumes: [{ id: "vol-0trace", sizeMiB: 8 }] };
       const bench = await Bench.start(openVpc([machine]));
       await bench.powerOn();
-      console.log("on");
+      console.log(bench.name);
       await bench.machines[0].run("sleep 600", { timeoutSeconds: 600 });
     })();`;
-  const folder = mkdtempSync(join(tmpdir(), "benches-"));
-  afterAll(() => rmSync(folder, { recursive: true }));
-  const jobs = () => readdirSync(folder).filter((name) => name.startsWith("bench-"));
 
   test.each(["SIGINT", "SIGTERM", "SIGKILL"] as const)("cleans up if its process ends with %s", async (signal) => {
     const before = traces([]);
     const child = spawn("npx", ["--no-install", "tsx", "--eval", script], {
       stdio: ["ignore", "pipe", "inherit"],
-      env: { ...process.env, TMPDIR: folder },
       detached: true,
     });
-    for await (const line of createInterface(child.stdout)) {
-      expect(line).toBe("on");
-      break;
-    }
-    const [job] = jobs();
+    const [job] = await once(createInterface(child.stdout), "line");
+    const containers = async () => (await engine()).run("ps", "--all", "--quiet", `--filter=name=${job}`);
+    expect(await containers()).not.toBe("");
     expect(traces([job]).length).toBeGreaterThan(before.length);
     process.kill(-Number(child.pid), signal);
     await once(child, "exit");
-    await eventually(120, async () => expect([jobs(), traces([job])]).toEqual([[], before]));
+    await eventually(120, async () => expect([await containers(), traces([job])]).toEqual(["", before]));
   });
 });

@@ -230,12 +230,12 @@ describeMachines("a running cluster that Terraform changes", () => {
   });
 
   observe("recovers from full volumes on all ZooKeeper members as the manual says, and keeps its data", async () => {
-    const { cluster, bench } = running;
+    const { cluster } = running;
     const { ensemble } = cluster;
     const before = await volumeBytes(ensemble[0], "/data/zookeeper");
     await Promise.all(ensemble.map((member) => fillVolume(member, "/data/zookeeper", "zookeeper")));
     expect(await cluster.memberThatIs("leader")).toBeUndefined();
-    await Promise.all(ensemble.map((member) => enlargeVolume(bench, member, "/data/zookeeper")));
+    await Promise.all(ensemble.map((member) => enlargeVolume(member, "/data/zookeeper")));
     const { status, output } = await running.tryDeploy({ ...OVER_SYSTEMS_MANAGER, volumeSize: LARGER.volumeSize });
     // Containers without CAP_SYS_RESOURCE cannot grow a mounted file system.
     if (status !== 0) {

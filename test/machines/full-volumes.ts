@@ -1,7 +1,4 @@
-import { readlinkSync, statSync, truncateSync } from "fs";
-import { join } from "path";
-import { Bench, Machine } from "../support/machine";
-import { output } from "../support/tools";
+import { Machine } from "../support/machine";
 
 /** The size of the file system on a mount point. */
 export async function volumeBytes(machine: Machine, mountPoint: string): Promise<number> {
@@ -17,9 +14,6 @@ export async function fillVolume(machine: Machine, mountPoint: string, service: 
 }
 
 /** Doubles the disk behind a mount point. The emulated AWS changes only its record of the volume. */
-export async function enlargeVolume(bench: Bench, machine: Machine, mountPoint: string): Promise<void> {
-  const id = (await machine.run(`findmnt -no SOURCE ${mountPoint}`)).trim().split("_").at(-1) as string;
-  const file = join(bench.namespaces.internet, "../../bench", id);
-  truncateSync(file, statSync(file).size * 2);
-  output("losetup", ["--set-capacity", readlinkSync(`${file}.device`)]);
+export async function enlargeVolume(machine: Machine, mountPoint: string): Promise<void> {
+  machine.enlargeVolume((await machine.run(`findmnt -no SOURCE ${mountPoint}`)).trim());
 }

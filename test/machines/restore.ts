@@ -71,7 +71,7 @@ export function provesRestore(_: Topology, observe: Observe): void {
           ["b", cluster.masters[index]],
         ] as const) {
           await machine.cutPower();
-          await cluster.bench.copyVolume(machine.hostname, join(folder, snapshotOf(kind, index)));
+          await machine.copyVolume(join(folder, snapshotOf(kind, index)));
         }
       };
       let bench: Bench | undefined;

@@ -47,7 +47,7 @@ export class Project {
 
   public constructor() {
     mkdirSync(this.environment.TMPDIR);
-    symlinkSync(join(ROOT, "programs"), join(this.folder, "programs"));
+    ["programs", "emulator"].forEach((name) => symlinkSync(join(ROOT, name), join(this.folder, name)));
     // The command finds `programs` relative to its own file, so a link to the bundle would not do.
     cpSync(bundledCommand(), this.program);
     // The real AWS CLI takes a second to start, so software tests use a fake.

@@ -116,7 +116,9 @@ export class Cluster {
       ...(stack !== undefined && this.hasSeveralStacks ? ["--stack", stack.name] : []),
       ...(this.output === DEFAULT_OUTPUT ? [] : ["--output", this.output]),
     ];
-    return [COMMAND, words, ...options].join(" ");
+    // Without this, advice about a local cluster would change the real one.
+    const local = process.env.EMULATOR_NAME === undefined ? [] : ["local run -- mesos-constructs"];
+    return [COMMAND, ...local, words, ...options].join(" ");
   }
 
   public get machines(): ClusterMachine[] {

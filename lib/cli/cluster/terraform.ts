@@ -17,7 +17,7 @@ const LOCK_MINUTES = 20;
 let chosen: string | undefined;
 
 /** As in cdktf, `TERRAFORM_BINARY_NAME` selects the program. */
-function terraformProgram(): string {
+export function terraformProgram(): string {
   const isInstalled = (name: string) =>
     spawnSync(name, ["-help"], { stdio: "ignore", timeout: 60_000, killSignal: "SIGKILL" }).error === undefined;
   return (chosen ??= process.env.TERRAFORM_BINARY_NAME ?? ["terraform", "tofu"].find(isInstalled) ?? "terraform");

@@ -66,6 +66,9 @@ function escapedLines(stream: Stream, prefix = ""): Sink {
   return new LineSplitter((line) => writeText(stream, `${prefix}${printable(line.replace(/\r?\n$/, ""))}\n`), MAX_LINE);
 }
 
+/** For a program that the user has named, and that would get the terminal from their shell too. */
+export const OWN_STREAMS: StdioOptions = "inherit";
+
 /** The streams of a shell. Only an interactive one controls the terminal. Otherwise, pass its pipes to `sinkFor()`. */
 export function shellStreams(): StdioOptions {
   return ["inherit", ...STREAMS.map((stream) => (process[stream].isTTY && !process.stdin.isTTY ? "pipe" : "inherit"))];

@@ -2,7 +2,7 @@ import { cpSync, readFileSync } from "fs";
 import { join } from "path";
 import { eventually } from "../../support/eventually";
 import { Bench, buildPackagesLayer, Machine, openVpc, VendorRepository, vendorRepository, Vpc } from "../../support/machine";
-import { once } from "../../support/machine/base";
+import { debianImage, once } from "../../support/machine/base";
 import { INTERNET } from "../../support/machine/internet";
 import { Cluster } from "../cluster";
 import { stub, StubServices } from "../stub-services";
@@ -62,7 +62,13 @@ export async function bookRepository(): Promise<VendorRepository> {
   const stubs = new StubServices();
   try {
     const script = "../../machines/adoption/zookeeper-packages.sh";
-    const zooKeeper = await once("zookeeper-packages", script, {}, [readFileSync(join(__dirname, "zookeeper-packages.sh"))]);
+    const zooKeeper = await once(
+      "zookeeper-packages",
+      script,
+      {},
+      [readFileSync(join(__dirname, "zookeeper-packages.sh"))],
+      await debianImage(),
+    );
     cpSync(zooKeeper, stubs.folder, { recursive: true });
     stubs.package("openjdk-8-jre-headless", "8u402-ga", {}, `install -D /usr/bin/python3 ${JAVA}`);
     const user = "id marathon || useradd --system --user-group marathon";

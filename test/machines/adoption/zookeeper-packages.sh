@@ -6,6 +6,7 @@ mkdir "$1"
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
 cd "$work"
+apt-get -qq update
 for name in zookeeper zookeeperd; do
   apt-get -qq --option APT::Sandbox::User=root download "$name"
   dpkg-deb --raw-extract "$name"_*.deb "$name"

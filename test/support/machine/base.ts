@@ -1,6 +1,7 @@
-import { createHash } from "crypto";
 import { mkdirSync, readFileSync } from "fs";
 import { join, resolve } from "path";
+import { DEBIAN, digestOf, machineImage } from "../../../lib/cli/commands/local/images";
+import { engine, inContainer } from "./container";
 import { dependenciesOf, mesosDebFiles } from "./mesos-debs";
 import { runScript } from "./process";
 
@@ -12,17 +13,6 @@ export type PackageFormat = "apt" | "yum";
 
 const ZOOKEEPER = ["default-jre-headless", "libzookeeper-java", "liblog4j1.2-java", "libslf4j-java"];
 const MESOS = ["libsasl2-modules", "libunwind8", "libsvn1", "libcurl3-nss"];
-const MACHINE = [
-  "cloud-init",
-  "systemd-sysv",
-  "dbus",
-  "iproute2",
-  "curl",
-  "ca-certificates",
-  "e2fsprogs",
-  "openssh-server",
-  "sudo",
-];
 
 /** Packages that a cluster's services need. */
 const SERVICES = ["dnsmasq", "fontconfig", "nftables", "nginx", "openjdk-17-jre-headless", "openssl", "python3-kazoo"];
@@ -43,13 +33,17 @@ export async function buildBase(format: PackageFormat = "apt"): Promise<string> 
   return format === "apt" ? buildDebian() : buildCentos();
 }
 
-/** The first call builds Debian from this host's apt sources, along with the archive that machines install from. */
-function buildDebian(): Promise<string> {
-  const env = {
-    PACKAGES: MACHINE.join(" "),
-    ARCHIVE: [...ZOOKEEPER, ...mesosDependencies(), ...SERVICES, ...UNPACKERS, ...YUM, "nodejs"].join(" "),
-  };
-  return once("debian", "base.sh", env, [JSON.stringify(env), ...["base.sh", "customize.sh", "cloud-init.py"].map(scriptText)]);
+let image: Promise<string> | undefined;
+
+/** The image of Debian 12 that `mesos-constructs local` boots. */
+export function debianImage(): Promise<string> {
+  return (image ??= engine().then((found) => machineImage(found, DEBIAN)));
+}
+
+/** Adds the archive that machines install from. */
+async function buildDebian(): Promise<string> {
+  const env = { ARCHIVE: [...ZOOKEEPER, ...mesosDependencies(), ...SERVICES, ...UNPACKERS, ...YUM, "nodejs"].join(" ") };
+  return once("debian", "base.sh", env, [env.ARCHIVE, ...["base.sh", "cloud-init.py"].map(scriptText)], await debianImage());
 }
 
 async function buildCentos(): Promise<string> {
@@ -77,18 +71,24 @@ async function buildLayer(name: string, base: string, packages: string[], finish
 /** The timeout of a build in seconds. It is long because a build also waits for those that other processes run at the same time. */
 const TO_BUILD = 1800;
 
-/** Runs a script that creates a folder, unless the folder exists. The folder's name includes a hash of all inputs. */
+/**
+ * Runs a script that creates a folder, unless the folder exists. The folder's name includes a hash of all inputs.
+ *
+ * @param inImage the image in which it runs, if it needs Debian
+ */
 export async function once(
   name: string,
   script: string,
   env: Record<string, string>,
   madeOf: readonly (string | Buffer)[],
+  inImage?: string,
 ): Promise<string> {
-  const hash = createHash("sha256");
-  madeOf.forEach((part) => hash.update(part).update("\0"));
-  const folder = join(CACHE, `${name}-${hash.digest("hex").slice(0, 12)}`);
+  const folder = join(CACHE, `${name}-${digestOf(inImage ?? "", ...madeOf)}`);
   mkdirSync(CACHE, { recursive: true });
-  await runScript("once.sh", [folder, `${__dirname}/${script}`], { env, timeoutSeconds: TO_BUILD });
+  await runScript("once.sh", [folder, ...(inImage ? await inContainer(inImage, env) : []), `${__dirname}/${script}`], {
+    env,
+    timeoutSeconds: TO_BUILD,
+  });
   return folder;
 }
 

@@ -1,27 +1,29 @@
-import { ChildProcess } from "child_process";
+import { ChildProcess, spawn } from "child_process";
+import { randomBytes } from "crypto";
 import { once } from "events";
-import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
-import { tmpdir } from "os";
+import { existsSync, mkdirSync, readFileSync, rmSync } from "fs";
 import { join, relative } from "path";
 import { createInterface } from "readline";
 import { text } from "stream/consumers";
-import { Address4 } from "ip-address";
 import { WORK } from "../../../embedded-aws/folders";
+import { emulatorArguments } from "../../../lib/cli/commands/local/images";
+import { output } from "../tools";
 import { buildBase, PackageFormat } from "./base";
-import { nftables } from "./firewall";
-import { INTERNET, LINK_LOCAL } from "./internet";
-import { Machine } from "./machine";
-import { run, scriptPath, spawnTied } from "./process";
-import { unbound } from "./resolver";
+import { engine, sharedFolders } from "./container";
+import { INTERNET } from "./internet";
+import { Container, Machine } from "./machine";
+import { run, scriptPath } from "./process";
 import { VendorRepository } from "./vendor";
-import { Vpc, VpcMachine } from "./vpc";
+import { EC2_DOMAIN, ec2Hostname, Vpc } from "./vpc";
+
+const STATE = "/var/lib/emulator";
 
 export interface BenchOptions {
   /** @default "apt": Debian 12 */
   readonly format?: PackageFormat;
   /** Repository at http://packages.example.com/vendor. */
   readonly vendor?: VendorRepository;
-  /** The cgroup version that machines see. Version 2 has no controllers if the host's are bound to version 1. @default 1 */
+  /** The cgroup version that machines see. Version 2 has no controllers if the host's are bound to version 1. @default - the host's */
   readonly cgroupVersion?: 1 | 2;
   /** Size of the machines' root disks. @default - half of the memory */
   readonly rootSizeMiB?: number;
@@ -32,30 +34,36 @@ export interface BenchOptions {
 }
 
 /**
- * Machines that boot on this host with the real cloud-init and systemd. A router simulates their VPC: it enforces security groups,
- * serves DNS records, and routes to a package repository. Everything disappears with this process.
+ * Machines that boot in the container of `mesos-constructs local`, with its router, resolver, and volumes. Here, a test describes the VPC instead
+ * of the emulated AWS, and the internet has only the test's servers. Everything disappears with this process.
  */
 export class Bench {
   public static async start(vpc: Vpc, options: BenchOptions = {}): Promise<Bench> {
-    const base = await buildBase(options.format);
-    const job = mkdtempSync(join(tmpdir(), "bench-"));
-    try {
-      writeJob(job, vpc, base, options);
-    } catch (error) {
-      rmSync(job, { recursive: true, force: true });
-      throw error;
-    }
-    const child = spawnTied([scriptPath("bench.sh"), job]);
-    child.stdin?.end();
-    // The bench exits with this process, even if no test stops it.
+    const [found, base] = [await engine(), await buildBase(options.format)];
+    const name = `bench-${randomBytes(6).toString("hex")}`;
+    const snapshots = options.snapshots === undefined ? [] : [`--volume=${options.snapshots}:${STATE}/snapshots`];
+    const settings = [
+      "--rm",
+      "--interactive",
+      "--network=none",
+      `--name=${name}`,
+      `--tmpfs=${STATE}`,
+      ...snapshots,
+      ...sharedFolders(),
+    ];
+    const server = [scriptPath("web-server.sh"), INTERNET.webServer, base, options.vendor?.folder ?? ""];
+    const [program, ...args] = [...found.words, ...(await emulatorArguments(found, settings, server))];
+    // The container ends with its input, so with this process, even if no test stops it.
+    const child = spawn(program, args, { detached: true });
+    child.stdin.write(`${JSON.stringify({ ...networkOf(vpc), machines: [] })}\n`);
     child.unref();
-    const errors = child.stderr ? text(child.stderr) : Promise.resolve("");
-    if (child.stdout) {
-      for await (const line of createInterface(child.stdout)) {
-        return new Bench(job, child, line.trim(), vpc);
-      }
+    const errors = text(child.stderr);
+    if ((await createInterface(child.stdout)[Symbol.asyncIterator]().next()).done === true) {
+      throw new Error(`the bench does not start: ${await errors}`);
     }
-    throw new Error(`the bench does not start: ${await errors}`);
+    const pid = await found.run("inspect", "--format={{.State.Pid}}", name);
+    const image = [options.image, base].filter(Boolean).join(":");
+    return new Bench(name, child, pid, found.words, vpc, { ...options, image });
   }
 
   /** The machines that Terraform creates. */
@@ -65,17 +73,29 @@ export class Bench {
   public readonly launched: readonly Machine[];
 
   private constructor(
-    private readonly job: string,
+    /** The name of its container. */
+    public readonly name: string,
     private readonly process: ChildProcess,
-    private readonly router: string,
-    private readonly vpc: Vpc,
+    private readonly pid: string,
+    engineWords: readonly string[],
+    vpc: Vpc,
+    { image, rootSizeMiB, cgroupVersion }: BenchOptions,
   ) {
-    const all = vpc.machines.map((machine) => {
-      const { hostname } = machine;
-      return new Machine(machine, join(job, "machines", hostname), (script, args, runOptions) =>
-        run([...this.enter(), scriptPath(script), job, hostname, ...args], runOptions),
-      );
-    });
+    // This is much faster than the engine, but leaves the process in the test's own cgroups.
+    const enter = [`--target=${pid}`, "--mount", "--uts", "--ipc", "--net", "--pid", "env", "-i", "PATH=/usr/sbin:/usr/bin"];
+    const rootSize = rootSizeMiB === undefined ? "50%" : `${rootSizeMiB}m`;
+    const common = { image, rootSize, cgroupVersion, login: "admin", vpcBlock: vpc.cidrBlock, domainName: vpc.domainName };
+    const container: Container = {
+      state: this.path(STATE),
+      run: (words, options) => run(["nsenter", ...enter, ...words], options),
+      runInCgroups: (words, options) => run([...engineWords, "exec", name, ...words], options),
+      update: () => {
+        const input = JSON.stringify({ ...networkOf(vpc), machines: all.map((each) => ({ ...common, ...each.description })) });
+        output("nsenter", [...enter, "python3", "/emulator/machines/vpc.py"], { input });
+      },
+    };
+    const all = vpc.machines.map((machine) => new Machine(machine, container));
+    container.update();
     this.machines = all.filter(({ launchedIn }) => launchedIn === undefined);
     this.launched = all.filter(({ launchedIn }) => launchedIn !== undefined);
   }
@@ -90,23 +110,12 @@ export class Bench {
 
   /** The paths of the network namespaces outside the machines, where tests can start servers. */
   public get namespaces(): { readonly router: string; readonly internet: string } {
-    const process = `/proc/${this.router}`;
-    return { router: `${process}/ns/net`, internet: `${process}/root/run/netns/internet` };
+    return { router: this.path("/run/netns/router"), internet: this.path("/run/netns/internet") };
   }
 
   /** Paths that machines requested from the web server, in order. */
   public get requests(): string[] {
-    return readFileSync(join(this.job, "web-server.log"), "utf8").match(/(?<="GET )\S+/g) ?? [];
-  }
-
-  /** Copies the only volume of a powered-off machine to a file. */
-  public async copyVolume(hostname: string, file: string): Promise<void> {
-    const [{ id }] = this.vpc.machines.flatMap((machine) => (machine.hostname === hostname ? machine.volumes : []));
-    const copy = [scriptPath("copy-volume.sh"), `/run/bench/${diskId(id)}.device`, file];
-    const { status, output } = await run([...this.enter(), ...copy], { timeoutSeconds: 300 });
-    if (status !== 0) {
-      throw new Error(`cannot copy the volume of ${hostname}: ${output}`);
-    }
+    return readFileSync(this.path("/run/web-server.log"), "utf8").match(/(?<="GET )\S+/g) ?? [];
   }
 
   /** Powers on all machines at once. */
@@ -126,9 +135,6 @@ export class Bench {
       await Promise.allSettled(
         [...this.machines, ...this.launched].map((machine) => machine.keepLogs(join(folder, machine.hostname))),
       );
-      if (existsSync(join(this.job, "log"))) {
-        copyFileSync(join(this.job, "log"), join(folder, "router"));
-      }
       const failure = error instanceof Error ? error : new Error(String(error));
       failure.message += `\nlogs of the machines: ${relative(process.cwd(), folder)}`;
       failure.stack = `${failure.message}\n${failure.stack ?? ""}`;
@@ -139,86 +145,29 @@ export class Bench {
   public async stop(): Promise<void> {
     this.process.ref();
     (globalThis as { countCpuOfMachines?: (seconds: number) => void }).countCpuOfMachines?.(this.cpuSeconds());
-    if (this.process.exitCode === null && this.process.kill()) {
+    if (this.process.exitCode === null && this.process.signalCode === null) {
+      this.process.stdin?.end();
       await once(this.process, "exit");
     }
   }
 
   /** Nobody waits for the processes of machines, so only their control group knows their CPU time. It is 0 after `stop()`. */
   private cpuSeconds(): number {
-    const read = (file: string) => (existsSync(file) ? readFileSync(file, "utf8") : "");
-    const groups = read(join(this.job, "groups")).match(/.+/g) ?? [];
-    return groups.reduce((sum, group) => sum + Number(read(join(group, "cpuacct.usage"))), 0) / 1e9;
+    const read = (file: string) => (existsSync(this.path(file)) ? readFileSync(this.path(file), "utf8") : "");
+    const [, microseconds = 0] = /^usage_usec (\d+)/.exec(read("/sys/fs/cgroup/cpu.stat")) ?? [];
+    return Number(read("/sys/fs/cgroup/cpuacct/cpuacct.usage")) / 1e9 + Number(microseconds) / 1e6;
   }
 
-  private enter(): string[] {
-    return ["nsenter", `--target=${this.router}`, "--mount", "--uts", "--ipc", "--net", "--pid"];
+  /** A file of the container. */
+  private path(inside: string): string {
+    return `/proc/${this.pid}/root${inside}`;
   }
 }
 
-function writeJob(
-  job: string,
-  vpc: Vpc,
-  base: string,
-  { vendor, cgroupVersion = 1, rootSizeMiB, image, snapshots }: BenchOptions,
-): void {
-  const block = new Address4(vpc.cidrBlock);
-  const resolvers = [address(block, 2), LINK_LOCAL.resolver];
-  const gateways = vpc.machines.map(({ subnet }) => address(new Address4(subnet), 1));
-  const search = vpc.domainName === undefined ? "" : `search ${vpc.domainName}\n`;
-  const write = (name: string, content: string) => writeFileSync(join(job, name), content);
-  write("nftables", nftables(vpc));
-  write("unbound", unbound(vpc, resolvers));
-  write(
-    "volumes",
-    vpc.machines
-      .flatMap(({ volumes }) => volumes.map(({ id, sizeMiB, snapshotId = "" }) => `${diskId(id)} ${sizeMiB} ${snapshotId}\n`))
-      .join(""),
-  );
-  write(
-    "settings",
-    shellVariables({
-      BASE: base,
-      SNAPSHOTS: snapshots ?? "",
-      VENDOR: vendor?.folder ?? "",
-      ROUTER_ADDRESSES: [...new Set([...resolvers, LINK_LOCAL.metadata, ...gateways])].join(" "),
-      INTERNET: INTERNET.cidrBlock,
-      WEB_SERVER: INTERNET.webServer,
-      AWS: INTERNET.aws,
-      OPERATOR: INTERNET.operator,
-      LOAD_BALANCER: INTERNET.loadBalancer,
-    }),
-  );
-  vpc.machines.forEach((machine, index) => {
-    mkdirSync(join(job, "machines", machine.hostname), { recursive: true });
-    const settings = {
-      IMAGE: image === undefined ? base : `${image}:${base}`,
-      WIRE: `wire${index}`,
-      ...wiring(machine, gateways[index]),
-      VOLUMES: machine.volumes.map(({ id }) => diskId(id)).join(" "),
-      CGROUP_VERSION: String(cgroupVersion),
-      ROOT_SIZE: rootSizeMiB === undefined ? "" : `${rootSizeMiB}m`,
-      RESOLV_CONF: `nameserver ${resolvers[0]}\n${search}`,
-    };
-    write(join("machines", machine.hostname, "settings"), shellVariables(settings));
-  });
-}
-
-function wiring({ privateIp, subnet }: VpcMachine, gateway: string): Record<string, string> {
-  return { ADDRESS: privateIp, PREFIX: subnet.split("/")[1], GATEWAY: gateway };
-}
-
-/** The address at an offset in a network. EC2 has its router at 1 and its resolver at 2. */
-function address(block: Address4, offset: number): string {
-  return Address4.fromBigInt(block.startAddress().bigInt() + BigInt(offset)).address;
-}
-
-function diskId(volume: string): string {
-  return volume.replace("-", "");
-}
-
-function shellVariables(values: Record<string, string>): string {
-  return Object.entries(values)
-    .map(([name, value]) => `${name}='${value}'\n`)
-    .join("");
+/** `Vpc` of emulator/machines/model.py, without its machines. */
+function networkOf({ zones, records, rules, machines }: Vpc): object {
+  const ofEc2 = machines.map(({ privateIp }) => [`${ec2Hostname(privateIp)}.${EC2_DOMAIN}`, privateIp]);
+  const others = [...Object.entries(INTERNET.names), ...ofEc2].map(([name, address]) => ({ name, type: "A", values: [address] }));
+  const internet = [INTERNET.operator, INTERNET.webServer, INTERNET.aws, INTERNET.loadBalancer];
+  return { zones, records: [...records, ...others], rules, internet };
 }

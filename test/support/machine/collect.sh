@@ -1,8 +1,8 @@
 #!/bin/bash
-# collect.sh JOB NAME FOLDER PATH...: copies files of the machine, which may be down, into FOLDER.
-. "${BASH_SOURCE[0]%/*}/machine.sh" "$@"
-folder=$3
-shift 3
+# collect.sh NAME FOLDER PATH...: copies files of the machine, which may be down, into FOLDER.
+. /emulator/machines/machine.sh "$@"
+folder=$2
+shift 2
 tree=$root
 # If the machine runs, use its own view of the files, which includes mounted volumes.
 if first=$(first_process); then tree=/proc/$first/root; fi

@@ -1,6 +1,5 @@
 /** The simulated internet outside the VPC. */
 export const INTERNET = {
-  cidrBlock: "198.51.100.0/24",
   webServer: "198.51.100.10",
   /** Nothing listens here until a test starts a server. */
   aws: "198.51.100.20",
@@ -23,4 +22,4 @@ export const INTERNET = {
 } as const;
 
 /** Addresses that are the same in every VPC. */
-export const LINK_LOCAL = { resolver: "169.254.169.253", metadata: "169.254.169.254" } as const;
+export const LINK_LOCAL = { metadata: "169.254.169.254" } as const;

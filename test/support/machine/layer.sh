@@ -11,7 +11,8 @@ unshare --mount bash -euo pipefail -c '
   root=$layer/root
   mount -t overlay overlay -o "lowerdir=$BASE,upperdir=$layer/files,workdir=$layer/work" "$root"
   mount -t proc proc "$root/proc"
-  for folder in tmp run var/log; do mount -t tmpfs tmpfs "$root/$folder"; done
+  for folder in dev tmp run var/log; do mount -t tmpfs tmpfs "$root/$folder"; done
+  cp -a /dev/{null,random,urandom} "$root/dev"
   mkdir -p "$root"/tmp/{lists,cache/archives}/partial
   echo "deb [trusted=yes] file:/srv/debian ./" > "$root/tmp/archive.list"
   apt() {

@@ -1,12 +1,12 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { copyFileSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { setTimeout } from "timers/promises";
 import { gzipSync } from "zlib";
 import { FileTree } from "./file-tree";
-import { Ran, RunOptions } from "./process";
+import { Ran, RunOptions, scriptPath } from "./process";
 import { ServiceState, serviceStates } from "./service-states";
-import { ec2Hostname, Volume, VpcMachine } from "./vpc";
+import { Volume, VpcMachine } from "./vpc";
 
 /** The results of cloud-init after a boot. */
 export interface CloudInit {
@@ -18,8 +18,19 @@ export interface CloudInit {
   readonly output: string;
 }
 
-/** Runs a script in the bench's namespaces. `args` follow the job and the machine's name. */
-export type OnBench = (script: string, args: readonly string[], options: RunOptions) => Promise<Ran>;
+type Runner = (words: readonly string[], options: RunOptions) => Promise<Ran>;
+
+/** The container of a bench. */
+export interface Container {
+  /** The path of the emulator's files on this host. */
+  readonly state: string;
+  readonly run: Runner;
+  readonly runInCgroups: Runner;
+  /** Applies the current descriptions of all machines. */
+  update(): void;
+}
+
+const SCRIPTS = "/emulator/machines";
 
 /** The boot timeout in seconds. It is far longer than a boot takes, even if several machines boot on a busy host. */
 const WHOLE_BOOT = 800;
@@ -33,41 +44,42 @@ export class Machine {
   public readonly privateIp: string;
   /** See `VpcMachine.launchedIn`. */
   public readonly launchedIn?: string;
-  private readonly publicKey?: string;
-  private currentUserData: string;
-  private incarnation = 0;
+  private incarnation = 1;
 
   public constructor(
-    { hostname, privateIp, userData, publicKey, launchedIn }: VpcMachine,
-    private readonly folder: string,
-    private readonly onBench: OnBench,
+    private current: VpcMachine,
+    private readonly container: Container,
   ) {
-    this.hostname = hostname;
-    this.privateIp = privateIp;
-    this.publicKey = publicKey;
-    this.launchedIn = launchedIn;
-    this.currentUserData = userData;
-    this.seed();
+    this.hostname = current.hostname;
+    this.privateIp = current.privateIp;
+    this.launchedIn = current.launchedIn;
+  }
+
+  /** Its own fields of `Machine` in emulator/machines/model.py. */
+  public get description(): object {
+    const { hostname: name, launchedIn: zone, userData } = this;
+    const bytes = zone === undefined ? Buffer.from(userData) : gzipSync(userData);
+    return { ...this.current, name, zone, instanceId: `i-${name}-${this.incarnation}`, userData: bytes.toString("base64") };
   }
 
   /** The user data that the current instance booted with. */
   public get userData(): string {
-    return this.currentUserData;
+    return this.current.userData;
   }
 
   /** What the current instance has printed on its console. */
   public get console(): string {
-    const file = join(this.folder, "console");
+    const file = join(this.container.state, "machines", this.hostname, "console");
     return existsSync(file) ? readFileSync(file, "utf8") : "";
   }
 
   public async powerOn(): Promise<void> {
-    await this.must("power-on.sh", []);
+    await this.must([`${SCRIPTS}/power-on.sh`, this.hostname], this.container.runInCgroups);
   }
 
   /** Kills every process at once. Peers are not notified that connections have closed. */
   public async cutPower(): Promise<void> {
-    await this.must("power-off.sh", []);
+    await this.must([`${SCRIPTS}/power-off.sh`, this.hostname]);
   }
 
   /** Reboots from inside the machine. Resolves when the next boot has begun. */
@@ -97,23 +109,36 @@ export class Machine {
     newVolumes: Readonly<Record<string, Omit<Volume, "sizeMiB">>> = {},
   ): Promise<void> {
     await this.cutPower();
-    await this.must("discard.sh", []);
-    for (const [old, { id, snapshotId = "" }] of Object.entries(newVolumes)) {
-      await this.must("new-volume.sh", [old, id, snapshotId]);
-    }
-    this.currentUserData = userData;
-    this.seed();
+    await this.must([`${SCRIPTS}/discard.sh`, this.hostname]);
+    const volumes = this.current.volumes.map((old) => ({ sizeMiB: old.sizeMiB, ...(newVolumes[old.id] ?? old) }));
+    this.incarnation++;
+    this.change({ userData, volumes });
     await this.powerOn();
   }
 
   /** Keeps the current content of a volume, with which `replace()` can fill a new one. */
   public async snapshot(volumeId: string, snapshotId: string): Promise<void> {
-    await this.must("snapshot.sh", [volumeId, snapshotId]);
+    await this.must(["python3", `${SCRIPTS}/volumes.py`, volumeId, snapshotId]);
+  }
+
+  /** Copies the first volume of a powered-off machine to a file. */
+  public async copyVolume(file: string): Promise<void> {
+    await this.snapshot(this.current.volumes[0].id, this.hostname);
+    copyFileSync(join(this.container.state, "snapshots", this.hostname), file);
+  }
+
+  /** Doubles the size of the volume behind a device of the machine. */
+  public enlargeVolume(device: string): void {
+    const factor = ({ id }: Volume) => (device.endsWith(`_${id.replace("-", "")}`) ? 2 : 1);
+    this.change({ volumes: this.current.volumes.map((each) => ({ ...each, sizeMiB: each.sizeMiB * factor(each) })) });
   }
 
   /** Runs a shell script on the machine as root. The exit status is 124 on a timeout. */
   public async try(script: string, { timeoutSeconds = 300 } = {}): Promise<Ran> {
-    return this.onBench("run.sh", [String(timeoutSeconds)], { input: script, timeoutSeconds: timeoutSeconds + 10 });
+    return this.container.run([`${SCRIPTS}/run.sh`, this.hostname, String(timeoutSeconds)], {
+      input: script,
+      timeoutSeconds: timeoutSeconds + 10,
+    });
   }
 
   /** The output of a shell script that must succeed. */
@@ -175,7 +200,14 @@ export class Machine {
   public async files(...paths: string[]): Promise<FileTree> {
     const folder = mkdtempSync(join(tmpdir(), "files-"));
     try {
-      await this.must("collect.sh", [folder, "etc/passwd", "etc/group", ...paths.map((path) => path.slice(1))]);
+      await this.must([
+        scriptPath("collect.sh"),
+        this.hostname,
+        folder,
+        "etc/passwd",
+        "etc/group",
+        ...paths.map((path) => path.slice(1)),
+      ]);
       return FileTree.read(folder);
     } finally {
       rmSync(folder, { recursive: true, force: true });
@@ -185,30 +217,22 @@ export class Machine {
   /** Writes the console, the journal and /var/log into a folder. */
   public async keepLogs(folder: string): Promise<void> {
     mkdirSync(folder, { recursive: true });
-    await this.onBench("collect.sh", [folder, "var/log", "var/lib/cloud/data"], { timeoutSeconds: 300 });
+    await this.container.run([scriptPath("collect.sh"), this.hostname, folder, "var/log", "var/lib/cloud/data"], {
+      timeoutSeconds: 300,
+    });
     writeFileSync(join(folder, "journal"), (await this.try("journalctl --no-pager --output=short-precise")).output);
     writeFileSync(join(folder, "console"), this.console);
   }
 
-  private seed(): void {
-    this.incarnation++;
-    writeFileSync(join(this.folder, "user-data"), this.launchedIn === undefined ? this.userData : gzipSync(this.userData));
-    writeFileSync(
-      join(this.folder, "meta-data"),
-      JSON.stringify({
-        "instance-id": `i-${this.hostname}-${this.incarnation}`,
-        "local-hostname": ec2Hostname(this.privateIp),
-        "local-ipv4": this.privateIp,
-        placement: { "availability-zone": this.launchedIn },
-        "public-keys": this.publicKey === undefined ? [] : [this.publicKey],
-      }),
-    );
+  private change(fields: Partial<VpcMachine>): void {
+    this.current = { ...this.current, ...fields };
+    this.container.update();
   }
 
-  private async must(script: string, args: readonly string[]): Promise<void> {
-    const { status, output } = await this.onBench(script, args, { timeoutSeconds: 600 });
+  private async must(words: readonly string[], run = this.container.run): Promise<void> {
+    const { status, output } = await run(words, { timeoutSeconds: 600 });
     if (status !== 0) {
-      throw new Error(`${script} of ${this.hostname} ended with ${status}: ${output}`);
+      throw new Error(`${words.join(" ")} ended with ${status}: ${output}`);
     }
   }
 }

@@ -1,10 +1,7 @@
 import { spawnSync } from "child_process";
 import { describeUnless } from "../describe-unless";
 
-const TOOLS =
-  "mmdebstrap systemd-nspawn apt-ftparchive dpkg-deb gpg losetup ip ss nft unbound unshare nsenter setpriv flock findmnt pgrep ssh-keygen mvn tinyproxy".split(
-    " ",
-  );
+const TOOLS = "apt-ftparchive dpkg-deb gpg ip ss unshare nsenter setpriv flock ssh-keygen mvn tinyproxy".split(" ");
 
 /** `describe` for tests that boot machines. See `describeUnless` for what happens if they cannot run. */
 export function describeMachines(name: string, body: () => void): void {
@@ -20,13 +17,10 @@ export function missingForMachines(): string[] {
   return [
     ...(process.getuid?.() === 0 ? [] : ["not root"]),
     ...(tools.length === 0 ? [] : [`not installed: ${tools.join(" ")}`]),
-    ...(succeeds("sh", "-c", DEBIAN_12) ? [] : ["no Debian 12 among the apt sources (or no apt-get update yet)"]),
-    ...(succeeds("findmnt", "-t", "cgroup", "-O", "memory") ? [] : ["no control groups of version 1"]),
+    ...(succeeds("sh", "-c", "command -v podman || docker info") ? [] : ["neither Docker nor Podman"]),
     ...(succeeds("unshare", "--mount", "--net", "--pid", "--fork", "true") ? [] : ["no namespaces"]),
   ];
 }
-
-const DEBIAN_12 = "apt-get indextargets --format '$(ORIGIN) $(RELEASE)' 'Created-By: Packages' | grep -qx 'Debian bookworm'";
 
 function succeeds(command: string, ...args: string[]): boolean {
   return spawnSync(command, args, { stdio: "ignore" }).status === 0;

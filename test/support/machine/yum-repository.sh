@@ -28,8 +28,10 @@ gpg --batch --quiet --import secret.asc
 rpmsign --define '__gpg /usr/bin/gpg' --define '_gpg_name Test repository' --addsign repository/*/*.rpm > /dev/null
 createrepo_c --quiet repository
 E2
-mkdir "$work/root"
-unshare --mount sh -c 'mount -t tmpfs tmpfs /run; mount -t overlay overlay -o "lowerdir=$BASE" "$0"; exec "$@"' "$work/root" \
-  systemd-nspawn --quiet --register=no --keep-unit --private-network --link-journal=no --resolv-conf=off --timezone=off \
-  --machine="$(basename "$work" | tr . -)" --volatile=overlay --directory="$work/root" --bind="$work:/mnt" bash /mnt/build.sh < /dev/null
+mkdir "$work/scratch"
+# shellcheck disable=SC2016 # The inner shell expands them.
+unshare --mount --net --pid --fork bash -euc 'mount -t tmpfs tmpfs "$0/scratch"; cd "$0/scratch"; mkdir upper work root
+  mount -t overlay overlay -o "lowerdir=$BASE,upperdir=upper,workdir=work" root
+  mount -t proc proc root/proc; mount --bind "$0" root/mnt; cp -a /dev/{null,random,urandom} root/dev
+  exec chroot root env -i HOME=/root PATH=/usr/sbin:/usr/bin bash /mnt/build.sh' "$work" < /dev/null
 mv "$work/repository" "$1"

@@ -2,10 +2,8 @@ import { ChildProcess, spawn } from "child_process";
 import { once } from "events";
 import { join } from "path";
 import { createInterface } from "readline";
+import { EMULATED_AWS } from "../../../embedded-aws/folders";
 import { pythonWithMoto } from "../../../embedded-aws/python";
-
-/** The folder with the Python modules that this server shares with the embedded AWS. */
-const EMBEDDED_AWS = join(__dirname, "../../../embedded-aws");
 
 /** An instance role, with its inline policies and the names of its AWS managed policies. */
 export interface Role {
@@ -72,7 +70,7 @@ export interface Place {
 /** A fake instance metadata service, and a fake AWS that accepts the credentials of its roles. */
 export class FakeAws {
   public static async start(): Promise<FakeAws> {
-    const env = { ...process.env, PYTHONPATH: EMBEDDED_AWS };
+    const env = { ...process.env, PYTHONPATH: EMULATED_AWS };
     const server = spawn(pythonWithMoto(), [join(__dirname, "server.py")], { env, stdio: ["pipe", "pipe", "inherit"] });
     for await (const port of createInterface(server.stdout)) {
       return new FakeAws(server, `http://127.0.0.1:${port}`);

@@ -1,5 +1,5 @@
 #!/bin/bash
-# run.sh JOB NAME SECONDS: runs the shell script from stdin on the machine, as root. Exits with 124 on a timeout, and with 69 if the
+# run.sh NAME SECONDS: runs the shell script from stdin on the machine, as root. Exits with 124 on a timeout, and with 69 if the
 # machine is down.
 . "${BASH_SOURCE[0]%/*}/machine.sh" "$@"
 script=$(cat)
@@ -12,4 +12,4 @@ else
   exec <<< "$script"
   script='eval "$(cat)"'
 fi
-exec timeout --kill-after=1 "$3" bash -c 'inside bash -c "$0"' "$script"
+exec timeout --kill-after=1 "$2" bash -c 'inside bash -c "$0"' "$script"

@@ -1,11 +1,9 @@
-# machine.sh: shared code for the scripts that act on one machine, inside the bench's namespaces. $1 is JOB, and $2 the machine's
-# name.
+# machine.sh NAME: shared code for the scripts that act on one machine. vpc.py writes its settings.
 set -euo pipefail
-job=$1
-name=$2
-here=/run/bench/$name
+name=$1
+here=/var/lib/emulator/machines/$name
 root=$here/files/root
-. "$job/machines/$name/settings"
+. "$here/settings"
 
 # Prints the PID of the machine's init process. Fails if the machine is down.
 first_process() {

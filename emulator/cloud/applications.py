@@ -1,0 +1,63 @@
+"""Finds the servers behind addresses such as http://web.localhost."""
+
+import contextlib
+import os
+import random
+import re
+import socket
+import ssl
+from pathlib import Path
+
+import fleet
+from instance import text_of
+from namespaces import opened_in
+from project import Refusal, needs
+
+Server = tuple[str, int]
+
+
+def connect(server: Server, seconds: int) -> socket.socket:
+    """Connects to a machine through the router."""
+    return opened_in("/run/netns/internet", lambda: socket.create_connection(server, seconds))
+
+
+def task_ports() -> dict[str, set[Server]]:
+    """The first port of each running task, by its application's ID. Unlike Marathon's API, their variables need no login and no leader."""
+    found: dict[str, set[Server]] = {}
+    for process in filter(str.isdigit, os.listdir("/proc")):
+        variables = dict(each.partition("=")[::2] for each in text_of(Path("/proc", process, "environ")).split("\0"))
+        with contextlib.suppress(KeyError, ValueError, Refusal):
+            application, port, machine = variables["MARATHON_APP_ID"], int(variables["PORT0"]), fleet.find(variables["HOST"])
+            if fleet.is_reachable(machine):
+                found.setdefault(application, set()).add((machine.address, port))
+    return found
+
+
+def host_of(application: str) -> str:
+    return ".".join(reversed(application.strip("/").split("/")))
+
+
+def listening() -> dict[str, str]:
+    """The host names of the applications whose tasks accept connections, by ID."""
+    found = {}
+    for application, servers in task_ports().items():
+        with contextlib.suppress(Refusal), connect_to_any(list(servers)):
+            found[application] = host_of(application)
+    return found
+
+
+def connect_to_host(host: str) -> socket.socket:
+    """Traefik serves the hosts of routes. Other applications get their requests directly."""
+    route = next((each for each in needs["routes"] if each["host"] == host), None)
+    if route is None:
+        return connect_to_any([server for name, servers in task_ports().items() if host_of(name) == host for server in servers])
+    proxies = [each for each in fleet.existing() if fleet.is_reachable(each) and re.fullmatch(route["pattern"], each.fqdn)]
+    connection = connect_to_any([(each.address, route["port"]) for each in proxies])
+    return ssl._create_unverified_context().wrap_socket(connection, server_hostname=host) if route["hasTls"] else connection
+
+
+def connect_to_any(servers: list[Server]) -> socket.socket:
+    for server in random.sample(servers, len(servers)):
+        with contextlib.suppress(OSError):
+            return connect(server, 3)
+    raise Refusal("nothing serves this address now; see mesos-constructs local list")

@@ -1,0 +1,144 @@
+"""The container's only port. It has the API of AWS, the command's own calls, tunnels to the machines, and the applications.
+
+Whoever controls a machine is close to root on the computer, so everything but the applications needs the token.
+"""
+
+import base64
+import contextlib
+import hmac
+import json
+import os
+import select
+import socket
+import ssl
+import subprocess
+from collections.abc import Callable
+from pathlib import Path
+
+import account
+import applications
+import downloads
+import fleet
+import stand_ins
+from moto.moto_server.werkzeug_app import MotoRequestHandler
+from namespaces import opened_in
+from project import ACCESS_KEY, Json, Refusal, needs
+from server import turn
+from throwaway import SSH_KEY
+from werkzeug.wrappers import Request, Response
+
+PORT = 4566
+TOKEN = os.environ["EMULATOR_TOKEN"]
+
+
+class Handler(MotoRequestHandler):
+    # A tunnel must not leave bytes in a buffer.
+    rbufsize = 0
+
+    def run_wsgi(self) -> None:
+        host, _, domain = self.headers.get("Host", "").split(":")[0].rpartition(".")
+        if self.command != "CONNECT" and domain != "localhost":
+            self.rfile = self.connection.makefile("rb")
+            return super().run_wsgi()
+        self.close_connection = True
+        try:
+            return self.tunnel() if self.command == "CONNECT" else self.forward(host)
+        except (OSError, Refusal) as error:
+            return self.send_error(502, str(error))
+
+    def tunnel(self) -> None:
+        """An instance ID leads to the machine's loopback, as in a session of Systems Manager."""
+        if not is_same(
+            self.headers.get("Proxy-Authorization", ""), "Basic " + base64.b64encode(f"local:{TOKEN}".encode()).decode()
+        ):
+            return self.send_error(403, "Terraform reaches only the emulated AWS")
+        name, _, port = self.path.rpartition(":")
+        machine = fleet.find(name)
+        if not fleet.is_reachable(machine):
+            raise Refusal(f"{name} is not connected")
+        if name == machine.id:
+            other = opened_in(f"/run/netns/{name}", lambda: socket.create_connection(("127.0.0.1", int(port)), 10))
+        else:
+            other = applications.connect((machine.address, int(port)), 10)
+        self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
+        machine.sessions.add(other)
+        copy_both_ways(self.connection, other)
+        machine.sessions.discard(other)
+
+    def forward(self, host: str) -> None:
+        other = applications.connect_to_host(host)
+        # Each request needs the new host name, so a connection has only one, unless it becomes a WebSocket.
+        own = {"host": host, "connection": "upgrade" if "Upgrade" in self.headers else "close"}
+        headers = [*own.items(), *((name, value) for name, value in self.headers.items() if name.lower() not in own)]
+        other.sendall("\r\n".join([self.requestline, *(f"{name}: {value}" for name, value in headers), "", ""]).encode("latin-1"))
+        copy_both_ways(self.connection, other)
+
+
+def copy_both_ways(client: socket.socket, server: socket.socket) -> None:
+    """Ends when the server has sent everything."""
+    server.settimeout(None)
+    peers = {client: server, server: client}
+    with server, contextlib.suppress(OSError):
+        while server in peers:
+            for source in select.select(list(peers), [], [])[0]:
+                source.setblocking(False)
+                with contextlib.suppress(ssl.SSLWantReadError):
+                    if data := source.recv(2**16):
+                        peers[source].setblocking(True)
+                        peers[source].sendall(data)
+                    else:
+                        peers.pop(source).shutdown(socket.SHUT_WR)
+
+
+def is_same(given: str, expected: str) -> bool:
+    return hmac.compare_digest(given.encode(), expected.encode())
+
+
+def configure(**new: Json) -> None:
+    with turn:
+        needs.update(new)
+        stand_ins.create(needs["standIns"])
+    downloads.fetch_listed()
+
+
+def aws_cli(words: list[str], region: str) -> Json:
+    """Runs the real AWS CLI, so that the user's computer needs none."""
+    variables = {
+        "AWS_ENDPOINT_URL": f"http://127.0.0.1:{PORT}",
+        "AWS_ACCESS_KEY_ID": ACCESS_KEY,
+        "AWS_SECRET_ACCESS_KEY": "-",
+        "AWS_SESSION_TOKEN": TOKEN,
+        "AWS_DEFAULT_REGION": region,
+        "AWS_EC2_METADATA_DISABLED": "true",
+        "AWS_MAX_ATTEMPTS": "2",
+    }
+    program = ["/opt/aws/bin/python", "-IS", str(Path(__file__).parent.parent / "aws/aws-cli.py"), "/run", str(os.getpid())]
+    done = subprocess.run([*program, *words], env=variables, input="", capture_output=True, text=True, errors="replace")
+    return {"status": done.returncode, "stdout": done.stdout, "stderr": done.stderr}
+
+
+CALLS: dict[str, Callable[..., Json]] = {
+    "/_local/ssh-key": SSH_KEY.read_text,
+    "/_local/index-packages": downloads.index_packages,
+    "/_local/configure": configure,
+    "/_local/aws": aws_cli,
+    "/_local/machines": fleet.report,
+    "/_local/power": fleet.set_power,
+    "/_local/zones": fleet.set_connected,
+    "/_local/applications": applications.listening,
+    "/_local/failed-downloads": downloads.failures.copy,
+}
+
+
+@Request.application
+def application(request: Request) -> Response:
+    if not is_same(request.headers.get("X-Amz-Security-Token", ""), TOKEN):
+        return Response("This is an emulated AWS; use it with mesos-constructs local run.\n", 403)
+    if request.path not in CALLS:
+        return account.answer(request)
+    try:
+        return Response(json.dumps(CALLS[request.path](**json.loads(request.get_data()))))
+    except Refusal as error:
+        return Response(str(error), 400)
+    except Exception as error:
+        return Response(f"the emulator failed: {error!r} {getattr(error, 'stderr', '')}", 500)

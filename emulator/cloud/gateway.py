@@ -1,0 +1,59 @@
+"""Gets every TCP connection that leaves the VPC, and plays AWS, the stack's proxy, and all other servers.
+
+Only downloads go further. Machines and their tasks therefore cannot join a real cluster, or write to a real database.
+"""
+
+import socket
+import ssl
+from typing import Any
+
+import account
+import downloads
+import fleet
+import vpc
+from moto.moto_server.werkzeug_app import MotoRequestHandler
+from project import ACCESS_KEY, GATEWAY
+from throwaway import tls_context
+from werkzeug.wrappers import Request, Response
+
+PORT = 80
+TLS_HANDSHAKE = b"\x16"
+
+
+def take_all_connections() -> None:
+    rule = f"type nat hook prerouting priority dstnat; meta l4proto tcp dnat to {GATEWAY}:{PORT};"
+    vpc.run_in("internet", ["nft", "-f", "-"], "table ip gateway {\nchain outside { %s }\n}\n" % rule)
+
+
+class Handler(MotoRequestHandler):
+    request: socket.socket
+
+    def setup(self) -> None:
+        # Clients of other protocols can wait for a greeting.
+        self.request.settimeout(120)
+        if self.request.recv(1, socket.MSG_PEEK) == TLS_HANDSHAKE:
+            self.request = tls_context("localhost").wrap_socket(self.request, server_side=True)
+        super().setup()
+
+    def do_CONNECT(self) -> None:
+        self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
+        self.setup()
+        self.close_connection = False
+
+    def make_environ(self) -> dict[str, Any]:
+        return {**super().make_environ(), "wsgi.url_scheme": "https" if isinstance(self.request, ssl.SSLSocket) else "http"}
+
+    def finish(self) -> None:
+        super().finish()
+        self.request.close()
+
+
+@Request.application
+def application(request: Request) -> Response:
+    if ACCESS_KEY in request.headers.get("Authorization", ""):
+        return account.answer(request, fleet.find(str(request.remote_addr)))
+    # Some operations of AWS change things with GET, and a task can have real credentials.
+    if request.method not in ("GET", "HEAD") or request.headers.get("Authorization", "").startswith("AWS"):
+        return Response("Only downloads can leave the emulated AWS.\n", 403)
+    target = request.environ["RAW_URI"]
+    return downloads.answer(request, f"{request.scheme}://{request.host}{target}" if target.startswith("/") else target)

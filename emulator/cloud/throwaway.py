@@ -1,0 +1,74 @@
+"""Keys, certificates, and secrets that exist only as long as the container."""
+
+import functools
+import json
+import secrets
+import ssl
+import subprocess
+import tempfile
+from pathlib import Path
+
+from model import STATE
+from project import needs
+
+KEY = STATE / "key.pem"
+AUTHORITY = STATE / "authority.pem"
+SSH_KEY = STATE / "ssh-key"
+# The files that all machines get on top of their image.
+OVERLAY = STATE / "overlay"
+
+
+def create() -> None:
+    """Machines trust the authority, because the gateway answers in the name of AWS and of all vendors."""
+    subprocess.run(["ssh-keygen", "-q", "-t", "ed25519", "-N", "", "-f", SSH_KEY], check=True)
+    openssl("genrsa", "-out", KEY, "2048")
+    usage = "keyUsage=critical,keyCertSign,digitalSignature"
+    AUTHORITY.write_text(openssl("req", "-x509", "-days", "3650", "-key", KEY, "-subj", "/CN=Emulated AWS", "-addext", usage))
+    for path in ("usr/local/share/ca-certificates/emulated-aws.crt", "etc/ssl/certs/ca-certificates.crt"):
+        add_to_machines(path, AUTHORITY.read_text())
+
+
+def add_to_machines(path: str, text: str) -> None:
+    (OVERLAY / path).parent.mkdir(parents=True, exist_ok=True)
+    (OVERLAY / path).write_text(text)
+
+
+def openssl(*arguments: str | Path) -> str:
+    return subprocess.run(["openssl", *arguments], check=True, capture_output=True, text=True).stdout
+
+
+@functools.cache
+def certificate(*names: str) -> str:
+    """Takes names such as DNS:example.com. All certificates have the same key, so each fits every secret that stands for a key."""
+    extensions = ["-addext", f"subjectAltName={','.join(names)}", "-addext", "basicConstraints=CA:FALSE"]
+    return openssl(
+        "req", "-x509", "-days", "365", "-key", KEY, "-CA", AUTHORITY, "-CAkey", KEY, "-subj", "/CN=server", *extensions
+    )
+
+
+@functools.cache
+def tls_context(host: str) -> ssl.SSLContext:
+    """A server's context, which switches to the name that the client asks for."""
+    context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
+    with tempfile.NamedTemporaryFile("w", buffering=1) as file:
+        file.write(certificate(f"DNS:{host}"))
+        context.load_cert_chain(file.name, KEY)
+    context.sni_callback = lambda connection, name, _: setattr(connection, "context", tls_context(name or host))
+    return context
+
+
+passwords: dict[str, str] = {}
+
+
+def secret(name: str, path: str = "", *names: str) -> str:
+    """The value of a secret that only the real account has. A machine with these names writes it to the path."""
+    if path.endswith(("key.pem", ".key")):
+        value = KEY.read_text()
+    elif path.endswith(("authority.pem", "ca.pem")):
+        value = AUTHORITY.read_text()
+    elif path.endswith((".pem", ".crt")):
+        value = certificate(*names)
+    else:
+        value = passwords.setdefault(name, secrets.token_hex(24))
+    fields = needs["secrets"].get("fields", {}).get(name)
+    return json.dumps(dict.fromkeys(fields, value)) if fields else value

@@ -1,0 +1,100 @@
+import { Command } from "commander";
+import { Failure } from "../../failure";
+import { YES_OPTION } from "../../terminal/confirm";
+import { print, printError } from "../../terminal/output";
+import { runAttached } from "./attached";
+import { CACHE, Emulator } from "./emulator";
+import { Engine, ENGINE_VARIABLE } from "./engine";
+import { IMAGES, REGISTRY_VARIABLE } from "./images";
+import { printOverview } from "./overview";
+import { synthesize } from "./synthesize";
+import { up } from "./up";
+import { LOCAL, Workspace } from "./workspace";
+
+export function localCommand(): Command {
+  const local = new Command("local")
+    .summary("run this project's machines on this computer, in an emulated AWS")
+    .description(
+      "Boots the machines of this project in one privileged container of Docker or Podman. Your AWS account and your state stay untouched. " +
+        `${ENGINE_VARIABLE} selects the engine, and ${REGISTRY_VARIABLE} the source of the images of Ubuntu and Debian.`,
+    );
+  local
+    .command("up")
+    .description("deploy all stacks into the emulated AWS, boot their machines, and print their addresses")
+    .option("--packages <folder>", "take .deb packages and other downloads from this folder instead of their servers")
+    .option("--image <name>", "boot this container image instead of the stack's system, such as debian:12")
+    .option("--no-deploy", "only start the emulated AWS, so that you can create what your stacks look up")
+    .option("--ignore-memory", "start even if the machines need more memory than is free")
+    .option(...YES_OPTION)
+    .action(up);
+  local
+    .command("run")
+    .description("run a command against the local cluster, such as: -- cdktn deploy")
+    .usage("-- <command...>")
+    .argument("<command...>", "a program and its arguments")
+    .showHelpAfterError("Put -- before your command.")
+    .action(run);
+  local
+    .command("list")
+    .description("print the machines, and the addresses of web UIs and applications")
+    .action(() => printOverview(new Workspace()));
+  const switches = [
+    ["power-off", "<machines...>", "cut the power of machines, without a shutdown", "power", false, "Powered off"],
+    ["power-on", "<machines...>", "boot stopped machines", "power", true, "Powered on"],
+    ["cut-off", "<zones...>", "drop all packets into and out of availability zones", "zones", false, "Cut off"],
+    ["reconnect", "<zones...>", "undo cut-off", "zones", true, "Reconnected"],
+  ] as const;
+  for (const [name, argument, description, call, on, done] of switches) {
+    local
+      .command(`${name} ${argument}`)
+      .description(description)
+      .action(async (names: string[]) => {
+        await new Emulator(new Workspace()).call(call, { names, on });
+        print(`${done}: ${names.join(", ")}`);
+      });
+  }
+  local
+    .command("down")
+    .description("remove the local cluster with its data and its state")
+    .option("--purge", "also remove the images and the cache of downloads, which all projects share")
+    .action(down);
+  local.command("synthesize", { hidden: true }).action(() => synthesize(new Workspace()));
+  return local;
+}
+
+async function run(words: string[]): Promise<void> {
+  const workspace = new Workspace();
+  const emulator = new Emulator(workspace);
+  const before = await emulator.failedDownloads();
+  process.exitCode = await runAttached(words, workspace.prepare());
+  if (process.exitCode !== 0) {
+    const failure = await emulator.failedDownloads();
+    if (failure !== undefined && failure.message !== before?.message) {
+      printError(`mesos-constructs: ${failure.message}`);
+    }
+    printError(`This was the local cluster. A command that the output suggests must start with: ${LOCAL} run --`);
+  }
+}
+
+async function down({ purge }: { readonly purge?: boolean }): Promise<void> {
+  const workspace = new Workspace();
+  const engine = await Engine.find(workspace.savedSettings?.engine);
+  print(
+    (await new Emulator(workspace).remove(engine)) ? "Removed the local cluster." : `${workspace.project} has no local cluster.`,
+  );
+  if (purge) {
+    const others = await engine.run("ps", "--all", `--filter=volume=${CACHE}`, "--format={{.Names}}");
+    if (others !== "") {
+      throw new Failure(
+        `the cache stays, because ${others.replace(/\n/g, " and ")} uses it`,
+        "run local down in your other projects first",
+      );
+    }
+    await engine.run("volume", "rm", "--force", CACHE);
+    const names = (await engine.run("images", "--format={{.Repository}}:{{.Tag}}")).split("\n");
+    for (const image of new Set(names.filter((name) => name.startsWith(`${IMAGES}:`)))) {
+      await engine.run("rmi", image);
+    }
+    print("Removed the images and the cache.");
+  }
+}

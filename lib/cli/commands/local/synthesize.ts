@@ -1,0 +1,75 @@
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
+import { basename, join } from "node:path";
+import { Failure } from "../../failure";
+import { parseJson } from "../../parse-json";
+import { readStacks } from "../../stacks/stacks";
+import { print } from "../../terminal/output";
+import { runAttached } from "./attached";
+import { differencesOf, sizeOf } from "./differences";
+import { Emulator } from "./emulator";
+import { Engine } from "./engine";
+import { Needs, needsOf } from "./needs";
+import { Configuration, redirected } from "./redirect";
+import { softwareOf } from "./software";
+import { withoutLookups } from "./stand-ins";
+import { Workspace } from "./workspace";
+
+/** What the last synthesis has found out about the stacks. */
+export interface Synthesis {
+  readonly needs: Needs;
+  readonly differences: readonly string[];
+  readonly size: ReturnType<typeof sizeOf>;
+}
+
+export function lastSynthesis(workspace: Workspace): Synthesis | undefined {
+  return parseJson(workspace.read("synthesis.json"));
+}
+
+/** A sentence if the machines need more memory than is free. */
+export function memoryShortage(bytes: number, { freeMemory }: Engine): string | undefined {
+  return bytes > freeMemory
+    ? `the machines need about ${inGibibytes(bytes)} of memory, and only ${inGibibytes(freeMemory)} are free`
+    : undefined;
+}
+
+export const inGibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
+
+/** The app in the workspace's `cdktf.json`. It runs the project's app, and redirects its stacks to the emulated AWS. */
+export async function synthesize(workspace: Workspace): Promise<void> {
+  const { project, output, settings } = workspace;
+  rmSync(join(output, "manifest.json"), { force: true });
+  const env = { CDKTF_OUTDIR: output, PWD: project };
+  if ((await runAttached(["sh", "-c", workspace.configuration.app], { cwd: project, env })) !== 0) {
+    throw new Failure("the app has failed", "correct the error above");
+  }
+  const files = [...new Set(readStacks({ output }, []).map(({ directory }) => join(String(directory), "cdk.tf.json")))];
+  const edit = (change: (text: string, stack: string) => Configuration) =>
+    files.forEach((file) => writeFileSync(file, JSON.stringify(change(readFileSync(file, "utf8"), basename(join(file, ".."))))));
+  edit((text) => withoutLookups(JSON.parse(text)));
+
+  const stacks = readStacks({ output }, []);
+  const engine = await Engine.find(settings.engine);
+  const needs = needsOf(stacks, await softwareOf(stacks, project, settings.packages), settings.image);
+  const differences = differencesOf(stacks, needs, { image: settings.image, architecture: engine.architecture });
+  const size = sizeOf(stacks);
+  const before = lastSynthesis(workspace);
+  if (before !== undefined) {
+    const shortage = memoryShortage(size.bytes - before.size.bytes, engine);
+    if (shortage !== undefined) {
+      throw new Failure(shortage.replace("the", "the new"), "use fewer machines");
+    }
+    differences.filter((each) => !before.differences.includes(each)).forEach(print);
+    await new Emulator(workspace).configure(engine, needs);
+  }
+  // Terraform refuses the stacks until this last step.
+  const destination = { ...settings, name: workspace.name, directory: workspace.directory, sshKey: workspace.path("ssh-key") };
+  edit((text, stack) => redirected(stack, JSON.parse(withOwnChecksums(text, needs)), destination));
+  workspace.write("synthesis.json", JSON.stringify({ needs, differences, size } satisfies Synthesis));
+}
+
+function withOwnChecksums(text: string, { downloads }: Needs): string {
+  return downloads.reduce(
+    (all, { checksum, ownChecksum }) => (checksum && ownChecksum ? all.replaceAll(checksum, ownChecksum) : all),
+    text,
+  );
+}
