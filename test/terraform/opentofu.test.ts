@@ -3,6 +3,7 @@ import { cpSync, writeFileSync } from "fs";
 import { join } from "path";
 import { promisify } from "util";
 import { condaPackage } from "../../embedded-aws/conda";
+import { withoutMachines } from "../../embedded-aws/embedded-aws";
 import { terraformEnvironment } from "../../embedded-aws/terraform-environment";
 import { Synthesized } from "../support/cluster";
 import { describeWithAws } from "../support/embedded-aws";
@@ -15,7 +16,7 @@ describeWithAws("OpenTofu", (aws) => {
   test("validates all services, and applies the small cluster", async () => {
     const program = missingTools("tofu").length === 0 ? "tofu" : join(condaPackage("opentofu", "1.11.5"), "bin/tofu");
     const folder = savedDirectory({});
-    const env = aws().environment(terraformEnvironment());
+    const env = withoutMachines(aws().environment(terraformEnvironment()));
     const tofu = async (...args: string[]) =>
       (await promisify(execFile)(program, [...args, "-no-color"], { cwd: folder, env, maxBuffer: 2 ** 26 })).stdout;
     const write = (example: string) => {

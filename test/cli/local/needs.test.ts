@@ -1,0 +1,125 @@
+import { createHash } from "crypto";
+import { join } from "path";
+import { App, TerraformStack } from "cdktf";
+import * as mesos from "../../../lib";
+import { differencesOf, sizeOf } from "../../../lib/cli/commands/local/differences";
+import { needsOf } from "../../../lib/cli/commands/local/needs";
+import { softwareOf } from "../../../lib/cli/commands/local/software";
+import { manifestsOf } from "../../../lib/cli/stacks/manifests";
+import { readStacks, Stack } from "../../../lib/cli/stacks/stacks";
+import { requirementsOf } from "../../../lib/mirror/lock-file";
+import { newNetwork, newStack } from "../../support/cluster";
+import { newHosts } from "../../support/hosts";
+import { savedDirectory } from "../../support/user-files";
+
+const NO_SOFTWARE = { downloads: [], replaced: [] };
+const DATABASE = "arn:aws:secretsmanager:eu-west-1:999999999999:secret:database-AbCdEf";
+const digest = (kind: string, text: string) => createHash(kind).update(text).digest("hex");
+
+function synthesized(fill: (stack: TerraformStack) => unknown): Stack[] {
+  const app = new App({ outdir: savedDirectory({}) });
+  fill(newStack("mesos", app));
+  app.synth();
+  return readStacks({ output: app.outdir }, []);
+}
+
+const platform = synthesized((stack) => {
+  new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager() });
+  const nodes = new mesos.NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1 });
+  const masters = new mesos.MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper: new mesos.ZooKeeperEnsemble(stack, "ZK", { nodes }),
+  });
+  new mesos.MesosAgentPool(stack, "Agents", { masters, size: 100, operatingSystem: mesos.OperatingSystem.DEBIAN_12 });
+  const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
+  const publicHttps = { domainName: "apps.example.com", hostedZoneId: "Z0123456789ABCDEFGHIJ" };
+  new mesos.TraefikDiscovery(stack, "Traefik", { marathon, size: 1, publicHttps });
+  const secretEnv = { PASSWORD: mesos.Secret.fromSecretsManager(DATABASE, { jsonField: "password" }) };
+  const routes = [{ internetFacing: true }, { path: "/admin" }];
+  new mesos.MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "exec ./web $PORT0", secretEnv, routes });
+});
+const needs = needsOf(platform, NO_SOFTWARE);
+
+test("boots each machine on its own system", () => {
+  const { domainName } = manifestsOf(platform[0])[0].operations;
+  const of = (name: string) => needs.machines.filter(({ pattern }) => new RegExp(`^${pattern}$`).test(`${name}.${domainName}`));
+  expect(of("nodes-1")).toMatchObject([{ image: "ubuntu:24.04", login: "ubuntu" }]);
+  expect(of("agents-0100")).toMatchObject([{ image: "debian:12", login: "admin" }]);
+  expect(of("bastion")).toEqual([]);
+});
+
+test("knows the routes, zones, and fields of secrets", () => {
+  expect(needs.routes).toMatchObject([
+    { host: "web.apps.example.com", path: "/", port: 8089, hasTls: false },
+    { host: "web.marathon", path: "/admin", port: 80, hasTls: false },
+  ]);
+  expect(needs.standIns.zones).toEqual({ Z0123456789ABCDEFGHIJ: "com" });
+  expect(needs.secrets.fields).toEqual({ [DATABASE]: ["password"] });
+});
+
+test("names only the differences of this stack, and counts each machine of a pool", () => {
+  const text = differencesOf(platform, needs, { architecture: "amd64" }).join("\n");
+  expect(text).toContain("Load balancers forward nothing");
+  expect(text).toContain("Systems Manager reaches mesos/Agents");
+  expect(text).not.toMatch(/scaling|Alarms|SSH|architecture|Nothing runs/);
+  expect(differencesOf(platform, needs, { architecture: "arm64" }).join()).toContain("this computer's architecture, arm64");
+  expect(sizeOf(platform).count).toBe(102);
+  expect(sizeOf(platform).bytes).toBeGreaterThan(16 * 2 ** 30);
+});
+
+test("refuses existing hosts, and systems that cannot boot", () => {
+  const hosts = synthesized((stack) => new mesos.ZooKeeperEnsemble(stack, "ZK", { nodes: newHosts(stack, [1]) }));
+  expect(() => needsOf(hosts, NO_SOFTWARE)).toThrow("are existing hosts");
+  const old = synthesized(
+    (stack) =>
+      new mesos.ZooKeeperEnsemble(stack, "ZK", {
+        network: newNetwork(stack),
+        operatingSystem: mesos.OperatingSystem.UBUNTU_16_04,
+      }),
+  );
+  expect(() => needsOf(old, NO_SOFTWARE)).toThrow("to boot locally, got Ubuntu 16.04");
+});
+
+describe("software", () => {
+  test("comes from the vendors without a folder", async () => {
+    const { downloads, replaced } = await softwareOf(platform, ".");
+    expect(downloads).toContainEqual({ url: "https://rpm.aventer.biz/Ubuntu/noble/dists/noble/InRelease" });
+    expect(replaced).toEqual([]);
+  });
+
+  test("comes from the folder, which can have a different build", async () => {
+    const folder = savedDirectory({ "new/aventer-mesos_1_amd64.deb": "", "dcos_generate_config.sh": "own" });
+    const software = await softwareOf(platform, ".", folder);
+    expect(JSON.stringify(software.downloads)).not.toContain("aventer");
+    expect(software.downloads.filter(({ file }) => file)).toMatchObject([{ ownChecksum: digest("sha1", "own") }]);
+    expect(differencesOf(platform, needsOf(platform, software), { architecture: "amd64" }).join()).toContain(
+      "get them anyway: dcos_generate_config.sh",
+    );
+  });
+
+  test("of a mirror comes from a copy with the right checksum, or else from its origin", async () => {
+    const sha256 = digest("sha256", "right");
+    const entries = manifestsOf(platform[0])
+      .flatMap(({ software }) => requirementsOf(software))
+      .map(({ key, kind }) => [key, [{ name: kind, file: kind, origin: `https://vendor.example/${kind}`, sha256 }]]);
+    const lock = JSON.stringify({ version: 1, location: "s3://bucket", entries: Object.fromEntries(entries) });
+    const project = savedDirectory({
+      "lock.json": lock,
+      "copy/a/dcos": "wrong",
+      "copy/b/dcos": "right",
+      "copy/package": "wrong",
+    });
+    const [{ json, ...stack }] = platform;
+    const mirrored = {
+      ...stack,
+      json: { ...json, locals: { ...json.locals, mirror: { mesosConstructsMirror: { lockFile: "lock.json" } } } },
+    };
+    const { downloads } = await softwareOf([mirrored], project, join(project, "copy"));
+    expect(downloads).toContainEqual({ url: `s3://bucket/${sha256}/dcos`, checksum: sha256, file: "b/dcos" });
+    expect(downloads).toContainEqual({
+      url: `s3://bucket/${sha256}/package`,
+      checksum: sha256,
+      origin: "https://vendor.example/package",
+    });
+  });
+});
