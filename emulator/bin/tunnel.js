@@ -9,7 +9,7 @@ function fail(message) {
 
 /** @type {(host: string, port: string) => void} */
 function tunnel(host, port) {
-  const headers = { "Proxy-Authorization": `Basic ${btoa(`local:${process.env.EMULATOR_TOKEN}`)}` };
+  const headers = { "X-Amz-Security-Token": process.env.EMULATOR_TOKEN };
   request(String(process.env.AWS_ENDPOINT_URL), { method: "CONNECT", path: `${host}:${port}`, headers })
     .on("connect", ({ statusCode, statusMessage }, socket, head) => {
       if (statusCode !== 200) {

@@ -3,7 +3,6 @@
 Whoever controls a machine is close to root on the computer, so everything but the applications needs the token.
 """
 
-import base64
 import contextlib
 import hmac
 import json
@@ -29,38 +28,57 @@ from werkzeug.wrappers import Request, Response
 
 PORT = 4566
 TOKEN = os.environ["EMULATOR_TOKEN"]
+# Clients of AWS send their session token in this header.
+TOKEN_HEADER = "X-Amz-Security-Token"
 
 
 class Handler(MotoRequestHandler):
     # A tunnel must not leave bytes in a buffer.
     rbufsize = 0
 
+    def handle(self) -> None:
+        with contextlib.suppress(OSError, Refusal, IndexError):
+            return self.handle_socks() if self.connection.recv(1, socket.MSG_PEEK) == b"\x05" else super().handle()
+
+    def handle_socks(self) -> None:
+        """SOCKS 5 (RFC 1928 and 1929) is for Terraform, whose connections through an HTTP proxy end after 15 seconds."""
+
+        def read(count: int) -> bytes:
+            return self.connection.recv(count, socket.MSG_WAITALL)
+
+        _methods = read(read(2)[1])
+        self.wfile.write(b"\x05\x02")
+        _user, password = read(read(2)[1]), read(read(1)[0])
+        if is_token(password.decode("latin-1")):
+            self.wfile.write(b"\x01\x00")
+            name = socket.inet_ntoa(read(4)) if read(4)[3] == 1 else read(read(1)[0]).decode()
+            self.tunnel(name, int.from_bytes(read(2)), b"\x05\x00\x00\x01" + bytes(6))
+
     def run_wsgi(self) -> None:
         host, _, domain = self.headers.get("Host", "").split(":")[0].rpartition(".")
-        if self.command != "CONNECT" and domain != "localhost":
-            self.rfile = self.connection.makefile("rb")
-            return super().run_wsgi()
         self.close_connection = True
         try:
-            return self.tunnel() if self.command == "CONNECT" else self.forward(host)
+            if self.command == "CONNECT" and is_token(self.headers.get(TOKEN_HEADER, "")):
+                name, _, port = self.path.rpartition(":")
+                self.tunnel(name, int(port), b"HTTP/1.1 200 OK\r\n\r\n")
+            elif domain == "localhost":
+                self.forward(host)
+            else:
+                self.rfile = self.connection.makefile("rb")
+                super().run_wsgi()
         except (OSError, Refusal) as error:
-            return self.send_error(502, str(error))
+            self.send_error(502, str(error))
 
-    def tunnel(self) -> None:
+    def tunnel(self, name: str, port: int, success: bytes) -> None:
         """An instance ID leads to the machine's loopback, as in a session of Systems Manager."""
-        if not is_same(
-            self.headers.get("Proxy-Authorization", ""), "Basic " + base64.b64encode(f"local:{TOKEN}".encode()).decode()
-        ):
-            return self.send_error(403, "Terraform reaches only the emulated AWS")
-        name, _, port = self.path.rpartition(":")
         machine = fleet.find(name)
         if not fleet.is_reachable(machine):
             raise Refusal(f"{name} is not connected")
         if name == machine.id:
-            other = opened_in(f"/run/netns/{name}", lambda: socket.create_connection(("127.0.0.1", int(port)), 10))
+            other = opened_in(f"/run/netns/{name}", lambda: socket.create_connection(("127.0.0.1", port), 10))
         else:
-            other = applications.connect((machine.address, int(port)), 10)
-        self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
+            other = applications.connect((machine.address, port), 10)
+        self.wfile.write(success)
         machine.sessions.add(other)
         copy_both_ways(self.connection, other)
         machine.sessions.discard(other)
@@ -90,8 +108,8 @@ def copy_both_ways(client: socket.socket, server: socket.socket) -> None:
                         peers.pop(source).shutdown(socket.SHUT_WR)
 
 
-def is_same(given: str, expected: str) -> bool:
-    return hmac.compare_digest(given.encode(), expected.encode())
+def is_token(given: str) -> bool:
+    return hmac.compare_digest(given.encode(), TOKEN.encode())
 
 
 def configure(**new: Json) -> None:
@@ -132,7 +150,7 @@ CALLS: dict[str, Callable[..., Json]] = {
 
 @Request.application
 def application(request: Request) -> Response:
-    if not is_same(request.headers.get("X-Amz-Security-Token", ""), TOKEN):
+    if not is_token(request.headers.get(TOKEN_HEADER, "")):
         return Response("This is an emulated AWS; use it with mesos-constructs local run.\n", 403)
     if request.path not in CALLS:
         return account.answer(request)

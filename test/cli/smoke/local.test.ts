@@ -49,7 +49,7 @@ test.each([
   ["real", "-no-color apply", false],
   ["real", "version -json", true],
 ])("in the %s stack, terraform %s runs: %s", (folder, words, runs) => {
-  const stacks = savedDirectory({ "local/cdk.tf.json": '{"//":{"emulator":"name"}}', "real/cdk.tf.json": "{}" });
+  const stacks = savedDirectory({ "local/cdk.tf.json": '{"//":{"emulator": "name"}}', "real/cdk.tf.json": "{}" });
   const env = { PATH: process.env.PATH, EMULATOR_NAME: "name", EMULATOR_TERRAFORM: "echo" };
   const { status, stdout } = spawnSync("sh", [join(EMULATOR, "bin/terraform"), ...words.split(" ")], {
     cwd: join(stacks, folder),

@@ -41,7 +41,8 @@ const network = mesos.ClusterNetwork.fromAttributes(stack, "Network", {
 
 const nodes = new mesos.NodeGroup(stack, "Nodes", { network, hostnamePrefix: "mesos", keyName: "operators" });
 const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
-const security = mesos.ClusterSecurity.closed({ parameters: "/company" });
+const kmsKeyArn = "arn:aws:kms:eu-central-1:999999999999:key/11111111-2222-3333-4444-555555555555";
+const security = mesos.ClusterSecurity.closed({ parameters: "/company", kmsKeyArn });
 const repository = mesos.PackageRepository.apt({
   uri: "https://packages.corp.invalid/mesos",
   key: mesos.RepositoryKey.fromUrl("https://packages.corp.invalid/key.asc"),

@@ -125,6 +125,12 @@ function connectionThrough({ port, token, sshKey }: Destination, connection: Blo
   return {
     ...only(connection, SSH_SETTINGS),
     ...{ type: "ssh", agent: false, private_key: `\${file(${JSON.stringify(sshKey)})}` },
-    ...{ proxy_scheme: "http", proxy_host: "127.0.0.1", proxy_port: port, proxy_user_name: "local", proxy_user_password: token },
+    ...{
+      proxy_scheme: "socks5",
+      proxy_host: "127.0.0.1",
+      proxy_port: port,
+      proxy_user_name: "local",
+      proxy_user_password: token,
+    },
   };
 }

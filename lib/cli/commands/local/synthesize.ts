@@ -43,8 +43,11 @@ export async function synthesize(workspace: Workspace): Promise<void> {
     throw new Failure("the app has failed", "correct the error above");
   }
   const files = [...new Set(readStacks({ output }, []).map(({ directory }) => join(String(directory), "cdk.tf.json")))];
+  // Terraform's errors quote a whole line, so the JSON needs its line breaks.
   const edit = (change: (text: string, stack: string) => Configuration) =>
-    files.forEach((file) => writeFileSync(file, JSON.stringify(change(readFileSync(file, "utf8"), basename(join(file, ".."))))));
+    files.forEach((file) =>
+      writeFileSync(file, JSON.stringify(change(readFileSync(file, "utf8"), basename(join(file, ".."))), undefined, 2)),
+    );
   edit((text) => withoutLookups(JSON.parse(text)));
 
   const stacks = readStacks({ output }, []);

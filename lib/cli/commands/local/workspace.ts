@@ -111,6 +111,8 @@ export class Workspace {
       AWS_MAX_ATTEMPTS: "3",
       PATH: [this.path("bin"), this.userPath].join(delimiter),
       PWD: this.directory,
+      // A new folder has no lock file, without which Terraform would download its providers again.
+      TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE: "true",
       TERRAFORM_BINARY_NAME: "terraform",
       EMULATOR_ENGINE: engine,
       EMULATOR_FOLDER: this.folder,
