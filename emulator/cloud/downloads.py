@@ -6,7 +6,6 @@ import os
 import re
 import socket
 import subprocess
-import tempfile
 import threading
 from collections import defaultdict
 from collections.abc import Iterator
@@ -62,10 +61,17 @@ def fetch_listed() -> None:
     """Fills the cache before machines boot, because they would retry for five minutes."""
     failures.clear()
     for url in (each["url"] for each in needs["downloads"]):
-        if local_file(url) is None:
-            with contextlib.suppress(OSError, Refusal), answer(Request.from_values(), url) as response:
-                for _ in response.iter_encoded():
-                    pass
+        if local_file(url) is None and (status := fetch(url)) in (403, 404) and url.endswith("/InRelease"):
+            # A repository can have its signature in a separate file.
+            if fetch(url.replace("/InRelease", "/Release")) != 200:
+                failures[url] = f"HTTP {status}"
+
+
+def fetch(url: str) -> int:
+    with answer(Request.from_values(), url) as response, contextlib.suppress(Refusal):
+        for _ in response.iter_encoded():
+            pass
+    return response.status_code
 
 
 def without_login(url: str) -> str:
@@ -108,11 +114,12 @@ def answer(request: Request, url: str) -> Response:
         failures.pop(url, None)
         try:
             upstream = held.enter_context(ask_server(request, listed(url).get("origin", url), is_software))
+            status = upstream.status_code
+            if is_software and (status >= 500 or (status in (403, 429) and cache_file(url).exists())):
+                raise Refusal(f"HTTP {status}")
             # apt also asks for indexes that a repository need not have.
-            if is_software and upstream.status_code >= 400 and not (upstream.status_code == 404 and INDEXES.search(url)):
-                if upstream.status_code >= 500:
-                    raise Refusal(f"HTTP {upstream.status_code}")
-                failures[url] = f"HTTP {upstream.status_code}"
+            if is_software and status >= 400 and not (status in (403, 404) and INDEXES.search(url)):
+                failures[url] = f"HTTP {status}"
         except (OSError, Refusal) as error:
             if cache_file(url).exists():
                 return send(cache_file(url), request)
@@ -137,7 +144,8 @@ def keeping(url: str, body: Iterator[bytes]) -> Iterator[bytes]:
     """Passes a download on, and keeps it if it is complete and has its checksum."""
     checksum = listed(url).get("checksum", "")
     digest = hashlib.sha1() if len(checksum) == 40 else hashlib.sha256()
-    with tempfile.NamedTemporaryFile(dir=CACHE, buffering=0) as draft:
+    # A file without a name leaves nothing behind if the container is killed.
+    with open(os.open(CACHE, os.O_TMPFILE | os.O_WRONLY), "wb", buffering=0) as draft:
         try:
             for data in body:
                 draft.write(data)
@@ -149,8 +157,7 @@ def keeping(url: str, body: Iterator[bytes]) -> Iterator[bytes]:
         if checksum not in ("", digest.hexdigest()):
             failures[url] = "the file differs from its checksum"
             return
-        os.link(draft.name, f"{draft.name}.complete")
-        os.replace(f"{draft.name}.complete", cache_file(url))
+        subprocess.run(["ln", "--logical", "--force", "/dev/stdin", cache_file(url)], stdin=draft, check=True)
 
 
 class OutsideOnly(requests.Session):

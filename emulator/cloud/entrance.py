@@ -38,7 +38,10 @@ class Handler(MotoRequestHandler):
 
     def handle(self) -> None:
         with contextlib.suppress(OSError, Refusal, IndexError):
-            return self.handle_socks() if self.connection.recv(1, socket.MSG_PEEK) == b"\x05" else super().handle()
+            if self.connection.recv(1, socket.MSG_PEEK) == b"\x05":
+                self.handle_socks()
+            else:
+                super().handle()
 
     def handle_socks(self) -> None:
         """SOCKS 5 (RFC 1928 and 1929) is for Terraform, whose connections through an HTTP proxy end after 15 seconds."""

@@ -90,7 +90,7 @@ def report() -> list[Json]:
                 for each in existing()
             ):
                 raise Refusal(
-                    f"two machines have the address {instance.private_ip}, and all VPCs are one here; deploy one cluster at a time"
+                    f"two machines have the address {instance.private_ip}, and all VPCs are one here; use up --no-deploy, and deploy one cluster"
                 )
     return [{**each.report(), "isCutOff": each.machine["zone"] in cut_off} for each in existing()]
 

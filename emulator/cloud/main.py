@@ -29,6 +29,8 @@ def serve(listening: socket.socket, application: Any, handler: Any = None) -> No
 def main() -> None:
     logging.getLogger("werkzeug").setLevel(logging.ERROR)
     throwaway.create()
+    # The computer's kernel parameters are read-only, which must not stop a boot that loads a file of them.
+    throwaway.add_to_machines("usr/local/sbin/sysctl", '#!/bin/sh\n/sbin/sysctl "$@" || [ "$2" = -p ]\n', 0o755)
     downloads.prepare_machines()
     fleet.update()
     gateway.take_all_connections()

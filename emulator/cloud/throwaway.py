@@ -24,13 +24,19 @@ def create() -> None:
     openssl("genrsa", "-out", KEY, "2048")
     usage = "keyUsage=critical,keyCertSign,digitalSignature"
     AUTHORITY.write_text(openssl("req", "-x509", "-days", "3650", "-key", KEY, "-subj", "/CN=Emulated AWS", "-addext", usage))
-    for path in ("usr/local/share/ca-certificates/emulated-aws.crt", "etc/ssl/certs/ca-certificates.crt"):
+    source = "usr/local/share/ca-certificates/emulated-aws.crt"
+    # update-ca-certificates would write the other files and Java's, but takes seconds.
+    name = openssl("x509", "-noout", "-subject_hash", "-in", AUTHORITY).strip()
+    for path in (source, "etc/ssl/certs/ca-certificates.crt", f"etc/ssl/certs/{name}.0"):
         add_to_machines(path, AUTHORITY.read_text())
+    java = f"keytool -importcert -noprompt -cacerts -storepass changeit -file /{source}"
+    add_to_machines("etc/systemd/system/cloud-config.service.d/java.conf", f"[Service]\nExecStartPre=-{java}\n")
 
 
-def add_to_machines(path: str, text: str) -> None:
+def add_to_machines(path: str, text: str, mode: int = 0o644) -> None:
     (OVERLAY / path).parent.mkdir(parents=True, exist_ok=True)
     (OVERLAY / path).write_text(text)
+    (OVERLAY / path).chmod(mode)
 
 
 def openssl(*arguments: str | Path) -> str:

@@ -32,7 +32,9 @@ async function main(): Promise<void> {
   try {
     const software = await boot();
     await show();
-    say(`That was ${software}. To run your own stack like this, see docs/testing.md.`);
+    say(
+      `That was ${software}. To run your own stack like this, see docs/testing.md.\nThe images and the cache stay for the next boot. To remove them: node ${COMMAND} local down --purge`,
+    );
   } finally {
     await local(["down"], { shows: true });
   }
@@ -45,7 +47,15 @@ function copyExample(): void {
     cpSync(join(PROJECT, path), join(FOLDER, path), { recursive: true }),
   );
   ["lib", "programs", "emulator", "node_modules"].forEach((name) => symlinkSync(join(PROJECT, name), join(FOLDER, name)));
+  if (process.arch === "arm64") {
+    editStack("size: 3,", 'size: 3, instanceType: "t4g.medium",');
+  }
   buildSync({ entryPoints: [join(PROJECT, "lib/cli/main.ts")], outfile: COMMAND, bundle: true, platform: "node" });
+}
+
+function editStack(old: string, changed: string): void {
+  const file = join(FOLDER, "examples/small-cluster/stack.ts");
+  writeFileSync(file, readFileSync(file, "utf8").replace(old, changed));
 }
 
 /** Returns which Mesos runs. */
@@ -80,9 +90,8 @@ async function show(): Promise<void> {
   const { task } = await observe();
 
   say(`4. Set the agents' flag gc_delay in a rolling update: ${cli.name} deploy`);
-  const file = join(FOLDER, "examples/small-cluster/stack.ts");
-  const changed = readFileSync(file, "utf8").replace("resources:", "flags: { gcDelay: Duration.days(2) }, resources:");
-  writeFileSync(file, `import { Duration } from "../../lib";\n${changed}`);
+  editStack("ClusterNetwork,", "ClusterNetwork, Duration,");
+  editStack("resources:", "flags: { gcDelay: Duration.days(2) }, resources:");
   setActivity("Updating one machine after the other");
   await local(["run", "--", cli.name, "deploy", "--auto-approve"]);
   setActivity(undefined);

@@ -38,7 +38,7 @@ const platform = synthesized((stack) => {
   const routes = [{ internetFacing: true }, { path: "/admin" }];
   new mesos.MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "exec ./web $PORT0", secretEnv, routes });
 });
-const needs = needsOf(platform, NO_SOFTWARE);
+const needs = needsOf(platform, NO_SOFTWARE, "amd64");
 
 test("boots each machine on its own system", () => {
   const { domainName } = manifestsOf(platform[0])[0].operations;
@@ -58,18 +58,20 @@ test("knows the routes, zones, and fields of secrets", () => {
 });
 
 test("names only the differences of this stack, and counts each machine of a pool", () => {
-  const text = differencesOf(platform, needs, { architecture: "amd64" }).join("\n");
+  const text = differencesOf(platform, needs).join("\n");
   expect(text).toContain("Load balancers forward nothing");
   expect(text).toContain("Systems Manager reaches mesos/Agents");
-  expect(text).not.toMatch(/scaling|Alarms|SSH|architecture|Nothing runs/);
-  expect(differencesOf(platform, needs, { architecture: "arm64" }).join()).toContain("this computer's architecture, arm64");
+  expect(text).not.toMatch(/scaling|Alarms|SSH|only in the emulated API/);
   expect(sizeOf(platform).count).toBe(102);
   expect(sizeOf(platform).bytes).toBeGreaterThan(16 * 2 ** 30);
 });
 
 test("refuses existing hosts, and systems that cannot boot", () => {
+  expect(() => needsOf(platform, NO_SOFTWARE, "arm64")).toThrow(
+    "this computer's architecture, arm64; use one such as t4g.medium",
+  );
   const hosts = synthesized((stack) => new mesos.ZooKeeperEnsemble(stack, "ZK", { nodes: newHosts(stack, [1]) }));
-  expect(() => needsOf(hosts, NO_SOFTWARE)).toThrow("are existing hosts");
+  expect(() => needsOf(hosts, NO_SOFTWARE, "amd64")).toThrow("are existing hosts");
   const old = synthesized(
     (stack) =>
       new mesos.ZooKeeperEnsemble(stack, "ZK", {
@@ -77,7 +79,7 @@ test("refuses existing hosts, and systems that cannot boot", () => {
         operatingSystem: mesos.OperatingSystem.UBUNTU_16_04,
       }),
   );
-  expect(() => needsOf(old, NO_SOFTWARE)).toThrow("to boot locally, got Ubuntu 16.04");
+  expect(() => needsOf(old, NO_SOFTWARE, "amd64")).toThrow("to boot locally, got Ubuntu 16.04");
 });
 
 describe("software", () => {
@@ -92,7 +94,7 @@ describe("software", () => {
     const software = await softwareOf(platform, ".", folder);
     expect(JSON.stringify(software.downloads)).not.toContain("aventer");
     expect(software.downloads.filter(({ file }) => file)).toMatchObject([{ ownChecksum: digest("sha1", "own") }]);
-    expect(differencesOf(platform, needsOf(platform, software), { architecture: "amd64" }).join()).toContain(
+    expect(differencesOf(platform, needsOf(platform, software, "amd64")).join()).toContain(
       "get them anyway: dcos_generate_config.sh",
     );
   });

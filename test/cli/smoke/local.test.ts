@@ -21,7 +21,7 @@ beforeAll(() => {
 afterAll(() => project.remove());
 
 test.each([
-  [2 ** 30, [], /the machines need about \S+ GiB of memory, and only \S+ GiB are free; .*--ignore-memory\n$/],
+  [2 ** 30, [], /the new machines need about \S+ GiB of memory, and only \S+ GiB are free; .*--ignore-memory\n$/],
   [2 ** 30, ["--ignore-memory"], /privileged container[^]*no terminal for a confirmation; add --yes\n$/],
   [0, [], /docker does not answer .* podman is rootless.*"sudo podman"\n$/],
 ])("local up starts nothing with %d bytes of memory and the options %j", async (MemTotal, options, message) => {
@@ -30,6 +30,11 @@ test.each([
   expect([status, stdout + stderr]).toEqual([1, expect.stringMatching(message)]);
   expect(readFileSync(join(project.folder, "calls"), "utf8")).not.toMatch(/run|build|pull/);
   expect(readdirSync(join(project.folder, ".cache/mesos-constructs"))).toEqual([]);
+});
+
+test("local up refuses an engine on a different computer", async () => {
+  write("docker", `#!/bin/sh\ncase $1 in info) echo '{"MemTotal": 1}' ;; context) echo ssh://me@server.invalid ;; esac`);
+  expect((await project.run("local", "up")).stderr).toContain("docker runs its containers on a different computer");
 });
 
 test("local run runs nothing without a local cluster", async () => {

@@ -53,6 +53,7 @@ new mesos.MesosAgentPool(stack, "Workers", { masters, scaling: mesos.AgentScalin
 const database = "arn:aws:secretsmanager:eu-central-1:999999999999:secret:database-AbCdEf";
 new mesos.MachineContent(stack, "Content", {
   nodes,
+  sysctls: { "vm.swappiness": "1", "net.core.somaxconn": "1234" },
   files: [
     { path: "/etc/team/token", secret: mesos.Secret.fromParameter("/team/token") },
     { path: "/etc/team/password", secret: mesos.Secret.fromSecretsManager(database, { jsonField: "password" }) },

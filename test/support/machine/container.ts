@@ -2,7 +2,7 @@ import { realpathSync } from "fs";
 import { tmpdir } from "os";
 import { PROJECT, WORK } from "../../../embedded-aws/folders";
 import { Engine } from "../../../lib/cli/commands/local/engine";
-import { proxyOptions } from "../../../lib/cli/commands/local/images";
+import { PROXY_VARIABLES } from "../../../lib/cli/commands/local/images";
 import { mesosDebs } from "./mesos-debs";
 
 let found: Promise<Engine> | undefined;
@@ -25,8 +25,7 @@ export async function inContainer(image: string, env: object): Promise<string[]>
     "--rm",
     ...limits,
     ...sharedFolders(),
-    ...proxyOptions("--env"),
-    ...Object.keys(env).map((name) => `--env=${name}`),
+    ...[...PROXY_VARIABLES, ...Object.keys(env)].map((name) => `--env=${name}`),
     image,
   ];
 }

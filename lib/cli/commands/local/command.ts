@@ -9,7 +9,7 @@ import { IMAGES, REGISTRY_VARIABLE } from "./images";
 import { printOverview } from "./overview";
 import { synthesize } from "./synthesize";
 import { up } from "./up";
-import { LOCAL, Workspace } from "./workspace";
+import { Workspace } from "./workspace";
 
 export function localCommand(): Command {
   const local = new Command("local")
@@ -67,13 +67,12 @@ async function run(words: string[]): Promise<void> {
   const emulator = new Emulator(workspace);
   const before = await emulator.failedDownloads();
   process.exitCode = await runAttached(words, workspace.prepare());
-  if (process.exitCode !== 0) {
-    const failure = await emulator.failedDownloads();
-    if (failure !== undefined && failure.message !== before?.message) {
-      printError(`mesos-constructs: ${failure.message}`);
-    }
-    printError(`This was the local cluster. A command that the output suggests must start with: ${LOCAL} run --`);
+  const failure = process.exitCode === 0 ? undefined : await emulator.failedDownloads();
+  if (failure !== undefined && failure.message !== before?.message) {
+    printError(`mesos-constructs: ${failure.message}`);
   }
+  // Plans and errors can suggest commands.
+  printError('(This was the local cluster. Without "local run --", a command reaches the real one.)');
 }
 
 async function down({ purge }: { readonly purge?: boolean }): Promise<void> {
@@ -87,7 +86,7 @@ async function down({ purge }: { readonly purge?: boolean }): Promise<void> {
     if (others !== "") {
       throw new Failure(
         `the cache stays, because ${others.replace(/\n/g, " and ")} uses it`,
-        "run local down in your other projects first",
+        `run local down in that project, or ${engine.words.join(" ")} rm --force --volumes NAME if its folder is gone`,
       );
     }
     await engine.run("volume", "rm", "--force", CACHE);

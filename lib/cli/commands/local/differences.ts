@@ -1,8 +1,7 @@
-import type { NodesManifest } from "../../../nodes/manifest";
+import type { OperationsManifest } from "../../../nodes/updates/operations-manifest";
 import { shortList } from "../../cluster/names";
 import { manifestsOf } from "../../stacks/manifests";
-import { resourcesOf } from "../../stacks/resources";
-import { Stack } from "../../stacks/stacks";
+import { Stack, StackJson } from "../../stacks/stacks";
 import { Needs } from "./needs";
 import { PROVIDERS } from "./redirect";
 
@@ -20,71 +19,36 @@ const IMITATED =
   /^aws_(acm|autoscaling|cloudwatch|default|dlm|ebs|eip|iam|instance|internet|key|kms|launch|lb|nat|network|placement|route|route53|s3|secretsmanager|security|sns|sqs|ssm|subnet|volume|vpc)(_|$)/;
 
 /** How the local cluster of these stacks differs from the real one. */
-export function differencesOf(
-  stacks: readonly Stack[],
-  needs: Needs,
-  computer: { image?: string; architecture: string },
-): string[] {
+export function differencesOf(stacks: readonly Stack[], needs: Needs, image?: string): string[] {
   const manifests = stacks.flatMap(manifestsOf);
-  const types = stacks.flatMap(({ json }) => Object.keys(json.resource ?? {}));
-  const about = (items: readonly string[], sentence: (list: string) => string) =>
-    items.length === 0 ? [] : [sentence(shortList([...new Set(items)]))];
-  const paths = (test: (manifest: NodesManifest) => unknown) => manifests.filter(test).map(({ path }) => path);
-  const owned = new Set(manifests.flatMap(({ resources }) => resources));
-  const instances = stacks.flatMap(({ json }) =>
-    Object.keys(json.resource?.aws_instance ?? {}).map((name) => `aws_instance.${name}`),
-  );
-  const providers = stacks.flatMap(({ json }) => Object.keys(json.provider ?? {}));
+  const keys = (of: (json: StackJson) => object | undefined) => stacks.flatMap(({ json }) => Object.keys(of(json) ?? {}));
+  const types = keys((json) => json.resource);
+  const instances = keys((json) => json.resource?.aws_instance).map((name) => `aws_instance.${name}`);
+  const inert = [
+    ...types.filter((type) => type.startsWith("aws_") && !IMITATED.test(type)),
+    ...instances.filter((each) => !manifests.some(({ resources }) => resources.includes(each))),
+  ];
+  const paths = (test: (operations: OperationsManifest) => unknown) =>
+    manifests.flatMap(({ path, operations }) => (test(operations) ? path : []));
+  const withoutAgent = paths(({ access, operatingSystem }) => access && !access.ssh && operatingSystem.startsWith("Debian"));
+  const otherBuilds = needs.downloads.flatMap(({ file, ownChecksum }) => (ownChecksum && file) || []);
+  const lists: Record<string, readonly string[]> = {
+    [`Machines boot the image ${image} in place of`]: image ? manifests.map(({ software }) => software.operatingSystem) : [],
+    "SSH has a throwaway key, and ignores bastions, host keys, and security groups, for": paths(({ access }) => access?.ssh),
+    "Although Debian's image on AWS lacks its agent, Systems Manager reaches": withoutAgent,
+    "Secrets have throwaway values:": manifests.flatMap(({ secrets }) => secrets.map(({ name }) => name)),
+    "Only these machines are in the imported network": needs.standIns.networks.map(({ blocks }) => blocks[0]),
+    "These come from --packages, without a check of their signature:": needs.replaced.flatMap(({ packages }) => packages),
+    "These files in --packages differ from the stack's checksums, and machines get them anyway:": otherBuilds,
+    "These exist only in the emulated API:": inert,
+    "Resources of these providers are left out:": keys((json) => json.provider).filter((name) => !PROVIDERS.includes(name)),
+    "The connections and providers of these modules are not redirected:": keys((json) => json.module),
+  };
   return [
-    "Machines share this computer's kernel, processors, and memory, whatever their instance type and image.",
-    "IAM policies and routes are not enforced. Only downloads leave the network.",
-    ...Object.entries(BY_RESOURCE).flatMap(([type, text]) =>
-      stacks.some((stack) => resourcesOf(stack, type).length > 0) ? text : [],
-    ),
-    ...about(
-      computer.image === undefined ? [] : manifests.map(({ software }) => software.operatingSystem),
-      (list) => `Machines boot the image ${computer.image} in place of ${list}.`,
-    ),
-    ...about(
-      paths(({ software }) => software.sources.some(({ architecture }) => architecture !== computer.architecture)),
-      (list) =>
-        `${list} get this computer's architecture, ${computer.architecture}, so programs that they download for their own do not start.`,
-    ),
-    ...about(
-      paths(({ operations }) => operations.access?.ssh),
-      (list) => `SSH to ${list} uses a throwaway key, and ignores bastions, host keys, and security groups.`,
-    ),
-    ...about(
-      paths(({ operations: { access, operatingSystem } }) => access && !access.ssh && operatingSystem.startsWith("Debian")),
-      (list) => `Systems Manager reaches ${list}, although Debian's image on AWS lacks its agent.`,
-    ),
-    ...about(
-      manifests.flatMap(({ secrets }) => secrets.map(({ name }) => name)),
-      (list) => `Secrets have throwaway values: ${list}.`,
-    ),
-    ...about(
-      needs.standIns.networks.map(({ blocks }) => blocks[0]),
-      (list) => `The imported network ${list} is empty, apart from these machines.`,
-    ),
-    ...about(
-      needs.replaced.flatMap(({ packages }) => packages),
-      (list) => `These packages come from --packages, without a check of their signature: ${list}.`,
-    ),
-    ...about(
-      needs.downloads.flatMap(({ file, ownChecksum }) => (ownChecksum && file) || []),
-      (list) => `These files in --packages differ from the stack's checksums, and machines get them anyway: ${list}.`,
-    ),
-    ...about(
-      [
-        ...types.filter((type) => type.startsWith("aws_") && !IMITATED.test(type)),
-        ...instances.filter((each) => !owned.has(each)),
-      ],
-      (list) => `Nothing runs behind ${list}.`,
-    ),
-    ...about(
-      providers.filter((name) => !PROVIDERS.includes(name)),
-      (list) => `The resources of these providers are left out: ${list}.`,
-    ),
+    "Machines share this computer's processors, memory, and kernel, with its parameters.",
+    "IAM policies and routes are not enforced. Only HTTP's GET and HEAD leave the network.",
+    ...Object.entries(BY_RESOURCE).flatMap(([type, text]) => (types.includes(type) ? text : [])),
+    ...Object.entries(lists).flatMap(([text, items]) => (items.length === 0 ? [] : `${text} ${shortList([...new Set(items)])}.`)),
   ];
 }
 

@@ -7,7 +7,7 @@ import { shortList } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { namedIfSlow } from "../../terminal/progress";
 import { Engine, lastLines } from "./engine";
-import { emulatorArguments, machineImage, proxyOptions } from "./images";
+import { emulatorArguments, machineImage, PROXY_VARIABLES } from "./images";
 import { Needs, PREINSTALLED, System } from "./needs";
 import { LOCAL, Workspace } from "./workspace";
 
@@ -35,7 +35,7 @@ export class Emulator {
       JSON.stringify(values),
     );
     const [response]: IncomingMessage[] = await namedIfSlow("the emulated AWS", () => once(sent, "response")).catch(() => {
-      throw new Failure("the local cluster does not run", `start a new one with ${LOCAL} up`);
+      throw new Failure("the local cluster is not running", `start a new one with ${LOCAL} up`);
     });
     const body = await text(response);
     if (response.statusCode !== 200) {
@@ -55,7 +55,10 @@ export class Emulator {
   public async start(engine: Engine): Promise<void> {
     const { workspace } = this;
     const { port, token, packages } = workspace.settings;
-    workspace.write("variables", `EMULATOR_TOKEN=${token}\n`);
+    workspace.write(
+      "variables",
+      [`EMULATOR_TOKEN=${token}\n`, ...PROXY_VARIABLES.map((name) => `${name}=${process.env[name]}\n`)].join(""),
+    );
     const options = [
       ...[
         "--detach",
@@ -64,7 +67,6 @@ export class Emulator {
         `--env-file=${workspace.path("variables")}`,
       ],
       ...["--volume=/var/lib/emulator", `--volume=${CACHE}:/cache`, ...(packages ? [`--volume=${packages}:/packages:ro`] : [])],
-      ...proxyOptions("--env"),
     ];
     await engine.run(...(await emulatorArguments(engine, options, ["/opt/moto/bin/python", "/emulator/cloud/main.py"])));
     for (const end = Date.now() + 600_000; Date.now() < end && (await this.isRunning(engine)); await setTimeout(1000)) {

@@ -29,6 +29,8 @@ export class Engine {
         reasons.push(`${command} does not answer (${lastLines(answer.stderr, 1) || `see ${command} info`})`);
       } else if (info.host?.security.rootless ?? info.SecurityOptions?.includes("name=rootless")) {
         reasons.push(`${command} is rootless, so it cannot create the machines' volumes`);
+      } else if (await isRemote(words)) {
+        reasons.push(`${command} runs its containers on a different computer`);
       } else {
         return new Engine(words, info);
       }
@@ -78,6 +80,11 @@ export class Engine {
     }
     return stdout.toString().trim();
   }
+}
+
+async function isRemote([program, ...options]: readonly string[]): Promise<boolean> {
+  const { stdout } = await tryProcess(program, () => [...options, "context", "inspect", "--format={{.Endpoints.docker.Host}}"]);
+  return /(ssh|tcp):\/\/(?!(\S*@)?(127\.|localhost\b))/.test(`${stdout} ${process.env.CONTAINER_HOST}`);
 }
 
 export function lastLines(text: string, count: number): string {

@@ -17,10 +17,8 @@ export const REGISTRY_VARIABLE = "MESOS_CONSTRUCTS_REGISTRY";
 
 export const DEBIAN = "debian:12";
 
-/** The user's proxy, as options with this name. Without a value, the engine reads the variable, so no password is among its arguments. */
-export function proxyOptions(option: "--env" | "--build-arg"): string[] {
-  return Object.keys(process.env).flatMap((name) => (/^(https?|no)_proxy$/i.test(name) ? [option, name] : []));
-}
+/** The names of the variables with the user's proxy. Their values can have a password, so they must not become arguments. */
+export const PROXY_VARIABLES = Object.keys(process.env).filter((name) => /^(https?|no)_proxy$/i.test(name));
 
 export function digestOf(...parts: ReadonlyArray<string | Buffer>): string {
   const hash = parts.reduce((all, part) => all.update(part).update("\0"), createHash("sha256"));
@@ -61,7 +59,11 @@ async function build(engine: Engine, kind: string, base: string, files: string[]
   if (!(await exists(engine, image))) {
     await withReminders(`building the ${kind} image from ${base}, which takes a few minutes once`, () =>
       withFolder(async (folder) => {
-        const from = ["--build-arg", `BASE=${await baseImage(engine, base)}`, ...proxyOptions("--build-arg")];
+        const from = [
+          "--build-arg",
+          `BASE=${await baseImage(engine, base)}`,
+          ...PROXY_VARIABLES.map((name) => `--build-arg=${name}`),
+        ];
         files.forEach((path) => cpSync(join(EMULATOR, path), join(folder, path)));
         writeFileSync(join(folder, "authorities.pem"), authorities);
         const recipe = join(folder, `images/${kind}.Dockerfile`);

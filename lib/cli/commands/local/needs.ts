@@ -1,3 +1,4 @@
+import { basename } from "node:path";
 import { OperatingSystem } from "../../../machine/operating-system";
 import type { NodesManifest } from "../../../nodes/manifest";
 import { groupsOf } from "../../collections";
@@ -7,11 +8,11 @@ import { buildsOf, manifestsOf } from "../../stacks/manifests";
 import { resourcesOf } from "../../stacks/resources";
 import { literal, Stack } from "../../stacks/stacks";
 import { DEBIAN } from "./images";
-import { Block, Configuration, escapeRegExp } from "./redirect";
+import { Block, Configuration, CROSS_STACK, escapeRegExp, IF_LOCAL } from "./redirect";
 import { Software } from "./software";
 import { StandIns, standInsOf } from "./stand-ins";
 
-const IMAGES = new Map([
+const BASE_IMAGES = new Map([
   [OperatingSystem.UBUNTU_24_04, "ubuntu:24.04"],
   [OperatingSystem.UBUNTU_22_04, "ubuntu:22.04"],
   [OperatingSystem.DEBIAN_12, DEBIAN],
@@ -54,7 +55,7 @@ export interface Needs extends Software {
 }
 
 /** @param image the value of `--image` */
-export function needsOf(stacks: readonly Stack[], software: Software, image?: string): Needs {
+export function needsOf(stacks: readonly Stack[], software: Software, architecture: string, image?: string): Needs {
   const [build] = stacks.flatMap(buildsOf);
   if (build !== undefined) {
     throw new Failure(
@@ -63,7 +64,7 @@ export function needsOf(stacks: readonly Stack[], software: Software, image?: st
     );
   }
   const machines = stacks.flatMap(manifestsOf).map((manifest) => {
-    const [system, own] = systemOf(manifest);
+    const [system, own] = systemOf(manifest, architecture);
     const login = literal(manifest.operations.access?.ssh?.user) ?? system._facts.imageUser;
     const packages = manifest.software.distributionPackages.filter((name) => PREINSTALLED.test(name));
     return { pattern: patternOf(manifest), image: image ?? own, login, packages };
@@ -73,20 +74,36 @@ export function needsOf(stacks: readonly Stack[], software: Software, image?: st
     packages: group.flatMap(({ packages }) => packages),
   }));
   const standIns = standInsOf(stacks.map(({ json }) => json as Configuration));
-  return { ...software, systems, machines, routes: routesOf(stacks), standIns, secrets: secretNamesOf(stacks) };
+  return {
+    ...software,
+    systems,
+    machines,
+    routes: stacks.flatMap((stack) => routesOf(stack, stacks)),
+    standIns,
+    secrets: secretNamesOf(stacks),
+  };
 }
 
-function systemOf({ path, kind, operations: { operatingSystem } }: NodesManifest): [OperatingSystem, string] {
+function systemOf(
+  { path, kind, software, operations: { operatingSystem } }: NodesManifest,
+  architecture: string,
+): [OperatingSystem, string] {
   if (kind === "hosts") {
     throw new Failure(
       `${path} are existing hosts, whose content the stack does not describe`,
       "rehearse with a NodeGroup in their place",
     );
   }
-  const found = [...IMAGES].find(([system]) => String(system) === operatingSystem);
+  if (software.sources.some((each) => each.architecture !== architecture)) {
+    throw new Failure(
+      `instanceType of ${path} must have this computer's architecture, ${architecture}`,
+      `use one such as ${architecture === "arm64" ? "t4g" : "t3"}.medium ${IF_LOCAL}`,
+    );
+  }
+  const found = [...BASE_IMAGES].find(([system]) => String(system) === operatingSystem);
   if (found === undefined) {
     throw new Failure(
-      `operatingSystem of ${path} must be one of ${[...IMAGES.keys()].join(", ")} to boot locally, got ${operatingSystem}`,
+      `operatingSystem of ${path} must be one of ${[...BASE_IMAGES.keys()].join(", ")} to boot locally, got ${operatingSystem}`,
       "rehearse on one of these",
     );
   }
@@ -103,7 +120,10 @@ function patternOf({ pool, scaling, operations: { machines, domainName } }: Node
   return scaling === undefined ? `(${hostnames.join("|")})\\.${pattern(domainName)}` : pattern(scaling.name);
 }
 
-function routesOf(stacks: readonly Stack[]): Route[] {
+function routesOf(stack: Stack, all: readonly Stack[]): Route[] {
+  // Staging and production can each have a Traefik. A stack with applications reads the state of its cluster.
+  const states = stack.json.data?.terraform_remote_state ?? {};
+  const stacks = [stack, ...all.filter(({ directory = "" }) => CROSS_STACK + basename(directory) in states), ...all];
   const [traefik] = stacks
     .flatMap(manifestsOf)
     .flatMap((manifest) =>
@@ -113,7 +133,7 @@ function routesOf(stacks: readonly Stack[]): Route[] {
   const publicDomains = outputs.flatMap((value) =>
     typeof value?.public_url === "string" ? value.public_url.replace("https://", ".") : [],
   );
-  const urls = Object.assign({}, ...stacks.map(({ json }) => json.output?.application_urls?.value)) as Record<string, string[]>;
+  const urls = (stack.json.output?.application_urls?.value ?? {}) as Record<string, string[]>;
   return Object.entries(traefik === undefined ? {} : urls).flatMap(([application, list]) =>
     [list]
       .flat()

@@ -18,8 +18,9 @@ const SITES: Readonly<Record<string, string>> = {
   traefik: "traefik",
 };
 
-/** Runs a command until it ends, or the container does. */
-const WHILE_EMULATOR_RUNS = '{ $EMULATOR_ENGINE wait "$EMULATOR_NAME" > /dev/null 2>&1; kill 0; } & "$@"; kill 0';
+/** Runs a command until it ends, or the emulator closes an idle connection to its port. `$0` is Node.js. */
+const IDLE = 'net.connect(new URL(process.env.AWS_ENDPOINT_URL).port, "127.0.0.1").setKeepAlive(true, 2000).resume()';
+const WHILE_EMULATOR_RUNS = `{ "$0" -e '${IDLE}'; kill 0; } & "$@"; kill 0`;
 
 /** Prints the machines, and the addresses on localhost. */
 export async function printOverview(workspace: Workspace): Promise<void> {
@@ -58,7 +59,10 @@ function webUis(workspace: Workspace): Promise<string[][]> {
   return Promise.all(
     [...new Set(sites)].map(async (each) => {
       const [site, stack] = each.split(" ");
-      return [`UI of ${site}`, await addressOfUi(workspace, site, stack)];
+      return [
+        `UI of ${site}${sites.some((other) => other !== each && other.startsWith(site)) ? ` in ${stack}` : ""}`,
+        await addressOfUi(workspace, site, stack),
+      ];
     }),
   );
 }
@@ -73,7 +77,7 @@ async function addressOfUi(workspace: Workspace, site: string, stack: string): P
   }
   const { cwd, env } = workspace.prepare();
   const output = openSync(workspace.path(log), "w", 0o600);
-  const words = ["-c", WHILE_EMULATOR_RUNS, "-", "mesos-constructs", "ui", site, "--no-open", "--stack", stack];
+  const words = ["-c", WHILE_EMULATOR_RUNS, process.execPath, "mesos-constructs", "ui", site, "--no-open", "--stack", stack];
   const child = spawn("sh", words, { cwd, env: { ...process.env, ...env }, detached: true, stdio: ["ignore", output, output] });
   closeSync(output);
   child.unref();

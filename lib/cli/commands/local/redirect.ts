@@ -34,7 +34,9 @@ const AWS_SETTINGS = ["alias", "region", "default_tags", "ignore_tags"];
 /** All other settings of a connection lead to a real machine, or need its keys. */
 const SSH_SETTINGS = ["host", "user", "timeout", "script_path"];
 
-const CROSS_STACK = "cross-stack-reference-input-";
+export const IF_LOCAL = `if node.tryGetContext("${LOCAL_CONTEXT}") is true`;
+
+export const CROSS_STACK = "cross-stack-reference-input-";
 
 const only = (block: Block, names: readonly string[]) =>
   Object.fromEntries(Object.entries(block).filter(([name]) => names.includes(name)));
@@ -73,10 +75,7 @@ export function redirected(stack: string, original: Configuration, to: Destinati
   const result = { "//": { emulator: to.name, ...comment }, ...json, terraform, import: undefined };
   const needed = outside.find((address) => refersTo(result, address));
   if (needed !== undefined) {
-    throw new Failure(
-      `${stack} needs ${needed}, which is outside the emulated AWS`,
-      `use a literal value if node.tryGetContext("${LOCAL_CONTEXT}") is true`,
-    );
+    throw new Failure(`${stack} needs ${needed}, which is outside the emulated AWS`, `use a literal value ${IF_LOCAL}`);
   }
   return result;
 }

@@ -9,7 +9,7 @@ import { differencesOf, sizeOf } from "./differences";
 import { Emulator } from "./emulator";
 import { Engine } from "./engine";
 import { Needs, needsOf } from "./needs";
-import { Configuration, redirected } from "./redirect";
+import { Configuration, IF_LOCAL, redirected } from "./redirect";
 import { softwareOf } from "./software";
 import { withoutLookups } from "./stand-ins";
 import { Workspace } from "./workspace";
@@ -23,13 +23,6 @@ export interface Synthesis {
 
 export function lastSynthesis(workspace: Workspace): Synthesis | undefined {
   return parseJson(workspace.read("synthesis.json"));
-}
-
-/** A sentence if the machines need more memory than is free. */
-export function memoryShortage(bytes: number, { freeMemory }: Engine): string | undefined {
-  return bytes > freeMemory
-    ? `the machines need about ${inGibibytes(bytes)} of memory, and only ${inGibibytes(freeMemory)} are free`
-    : undefined;
 }
 
 export const inGibibytes = (bytes: number): string => `${(bytes / 2 ** 30).toFixed(1)} GiB`;
@@ -52,15 +45,18 @@ export async function synthesize(workspace: Workspace): Promise<void> {
 
   const stacks = readStacks({ output }, []);
   const engine = await Engine.find(settings.engine);
-  const needs = needsOf(stacks, await softwareOf(stacks, project, settings.packages), settings.image);
-  const differences = differencesOf(stacks, needs, { image: settings.image, architecture: engine.architecture });
+  const needs = needsOf(stacks, await softwareOf(stacks, project, settings.packages), engine.architecture, settings.image);
+  const differences = differencesOf(stacks, needs, settings.image);
   const size = sizeOf(stacks);
   const before = lastSynthesis(workspace);
+  const more = size.bytes - (before?.size.bytes ?? 0);
+  if (more > engine.freeMemory && !settings.ignoreMemory) {
+    throw new Failure(
+      `the new machines need about ${inGibibytes(more)} of memory, and only ${inGibibytes(engine.freeMemory)} are free`,
+      `use fewer machines ${IF_LOCAL}, or start the cluster with --ignore-memory`,
+    );
+  }
   if (before !== undefined) {
-    const shortage = memoryShortage(size.bytes - before.size.bytes, engine);
-    if (shortage !== undefined) {
-      throw new Failure(shortage.replace("the", "the new"), "use fewer machines");
-    }
     differences.filter((each) => !before.differences.includes(each)).forEach(print);
     await new Emulator(workspace).configure(engine, needs);
   }

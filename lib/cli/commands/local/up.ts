@@ -12,7 +12,7 @@ import { withProgress, withReminders, withStateOnFailure } from "../../terminal/
 import { CACHE, Emulator } from "./emulator";
 import { Engine, lastLines } from "./engine";
 import { printOverview } from "./overview";
-import { inGibibytes, lastSynthesis, memoryShortage, Synthesis } from "./synthesize";
+import { inGibibytes, lastSynthesis, Synthesis } from "./synthesize";
 import { LOCAL, Workspace } from "./workspace";
 
 export interface UpOptions {
@@ -39,14 +39,13 @@ export async function up(options: UpOptions): Promise<void> {
     if (changed !== undefined) {
       throw new Failure(`the local cluster already runs without --${changed} ${options[changed]}`, `run ${LOCAL} down first`);
     }
-    await step(workspace, [cli, "synth"]);
+    await synthesize(workspace, cli);
   } else {
     await emulator.remove(engine);
-    await workspace.create({ ...chosen, engine: engine.words.join(" ") });
+    await workspace.create({ ...chosen, ignoreMemory: options.ignoreMemory, engine: engine.words.join(" ") });
     workspace.write(UNFINISHED, String(process.pid));
     try {
-      await step(workspace, [cli, "synth"]);
-      await start(workspace, engine, options);
+      await start(workspace, engine, await synthesize(workspace, cli), options.yes);
     } catch (error) {
       await emulator.remove(engine);
       throw error;
@@ -85,24 +84,28 @@ function folderOf(path: string): string {
 
 /** `cdktn` does not support older versions of Node.js. */
 function cdkOf(workspace: Workspace): string {
-  const { app } = workspace.configuration;
   const found = (satisfies(process.version, ">=22.19") ? ["cdktn", "cdktf"] : ["cdktf", "cdktn"]).find((name) =>
     workspace.find(name),
   );
   if (found === undefined) {
-    throw new Failure(`cdktn is not installed, which must run "${app}"`, "run npm install cdktn-cli in your project");
+    throw new Failure(
+      `cdktn is not installed in ${workspace.project}`,
+      "go to your project's folder, and run npm install cdktn-cli",
+    );
   }
   return found;
 }
 
-async function start(workspace: Workspace, engine: Engine, { ignoreMemory, yes }: UpOptions): Promise<void> {
-  const { needs, differences, size } = lastSynthesis(workspace) as Synthesis;
-  const shortage = memoryShortage(size.bytes, engine);
-  if (shortage !== undefined && !ignoreMemory) {
-    throw new Failure(shortage, "use fewer machines, give the engine more memory, or add --ignore-memory");
-  }
+async function synthesize(workspace: Workspace, cli: string): Promise<Synthesis> {
+  await step(workspace, [cli, "synth"]);
+  const synthesis = lastSynthesis(workspace) as Synthesis;
+  const { size, differences } = synthesis;
   print(`Machines: ${size.count}, with about ${inGibibytes(size.bytes)} of memory before any tasks. Unlike on AWS:`);
   differences.forEach((each) => print(`- ${each}`));
+  return synthesis;
+}
+
+async function start(workspace: Workspace, engine: Engine, { needs }: Synthesis, yes?: boolean): Promise<void> {
   const isKnown = (await engine.try("volume", "inspect", CACHE)).status === 0;
   const notice =
     "The machines run in a privileged container, so their software can become root on this computer. Run only stacks that you trust.";
@@ -120,7 +123,7 @@ async function deploy(workspace: Workspace, cli: string): Promise<void> {
   try {
     // Terraform mostly waits for AWS.
     await step(workspace, [cli, "deploy", "*", "--auto-approve", "--skip-synth", "--terraform-parallelism=30"]);
-    await withReminders("checking the boot of each machine", () => waitForBoots(emulator));
+    await withReminders("checking the boot of each machine", () => waitForBoots(emulator, lastSynthesis(workspace) as Synthesis));
   } catch (error) {
     const failedBoots = (await emulator.machines()).flatMap(({ hostname, problem }) =>
       problem === null ? [] : `${hostname}:\n${problem}`,
@@ -131,12 +134,15 @@ async function deploy(workspace: Workspace, cli: string): Promise<void> {
 }
 
 /** Terraform waits only for machines with `access`. */
-async function waitForBoots(emulator: Emulator): Promise<void> {
+async function waitForBoots(emulator: Emulator, { size }: Synthesis): Promise<void> {
   for (const end = Date.now() + BOOT_MINUTES * 60_000; ; await setTimeout(1000)) {
     const machines = await emulator.machines();
     const [failed, booting] = ["failed", "booting"].map((state) => machines.find((each) => each.state === state));
     if (failed !== undefined) {
       throw new Error(`the boot of ${failed.hostname} has failed`);
+    }
+    if (machines.length < size.count) {
+      throw new Failure(`only ${machines.length} of ${size.count} machines exist`, "remove overrides of the instances' tag Name");
     }
     if (booting === undefined) {
       return;

@@ -23,8 +23,10 @@ export interface Settings {
   readonly engine: string;
   readonly port: number;
   readonly token: string;
+  readonly region: string;
   readonly packages?: string;
   readonly image?: string;
+  readonly ignoreMemory?: boolean;
 }
 
 /** Variables that could select a real account, a real state, or a different app. */
@@ -79,22 +81,22 @@ export class Workspace {
     return json;
   }
 
-  public async create(chosen: Omit<Settings, "port" | "token">): Promise<void> {
+  public async create(chosen: Omit<Settings, "port" | "token" | "region">): Promise<void> {
     const server = createServer().listen(0, "127.0.0.1");
     await once(server, "listening");
     const { port } = server.address() as AddressInfo;
     server.close();
     [this.directory, this.path("bin")].forEach((each) => fs.mkdirSync(each, { recursive: true, mode: 0o700 }));
-    this.write("settings.json", JSON.stringify({ ...chosen, port, token: randomBytes(24).toString("hex") }));
+    this.write("settings.json", JSON.stringify({ ...chosen, port, region: REGION, token: randomBytes(24).toString("hex") }));
   }
 
   public remove(): void {
     fs.rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  /** Updates the links and the programs. Returns the options with which a command reaches only the emulated AWS. */
+  /** Updates the links and the programs. Returns the options with which Terraform, aws, and ssh reach only the emulated AWS. */
   public prepare(): { readonly cwd: string; readonly env: NodeJS.ProcessEnv } {
-    const { engine, port, token } = this.settings;
+    const { engine, port, token, region } = this.settings;
     this.linkProject();
     this.writePrograms();
     const env = {
@@ -103,7 +105,7 @@ export class Workspace {
       AWS_ACCESS_KEY_ID: "AKIA0000123456789012",
       AWS_SECRET_ACCESS_KEY: "emulated",
       AWS_SESSION_TOKEN: token,
-      AWS_REGION: REGION,
+      AWS_REGION: region,
       AWS_CONFIG_FILE: "/dev/null",
       AWS_SHARED_CREDENTIALS_FILE: "/dev/null",
       AWS_EC2_METADATA_DISABLED: "true",
@@ -156,6 +158,8 @@ export class Workspace {
       aws: script(process.execPath, join(EMULATOR, "bin/aws.js")),
       tunnel: script(process.execPath, join(EMULATOR, "bin/tunnel.js")),
       ssh: script("sh", join(EMULATOR, "bin/ssh")),
+      scp: script(this.find("scp") ?? "/usr/bin/scp", "-S", this.path("bin/ssh")),
+      sftp: script(this.find("sftp") ?? "/usr/bin/sftp", "-S", this.path("bin/ssh")),
       terraform: script("sh", join(EMULATOR, "bin/terraform")),
       tofu: script("sh", join(EMULATOR, "bin/terraform")),
       // The commands only check that it exists.
