@@ -23,8 +23,7 @@ class LocalInstance:
         self.instance, self.kind = instance, kind
         self.id: str = instance.id
         self.address: str = instance.private_ip
-        self.group = resources.group_of(instance)
-        self.fqdn = resources.ec2_name(instance) if self.group else resources.tags_of(instance)["Name"]
+        self.fqdn = resources.fqdn_of(instance)
         self.hostname = self.fqdn.split(".")[0]
         self.machine = resources.machine_of(instance, kind)
         self.folder = STATE / "machines" / self.id

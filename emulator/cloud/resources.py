@@ -44,6 +44,10 @@ def ec2_name(instance: Instance) -> str:
     return f"{ec2_hostname(instance.private_ip)}.{'ec2' if region == 'us-east-1' else region + '.compute'}.internal"
 
 
+def fqdn_of(instance: Instance) -> str:
+    return ec2_name(instance) if group_of(instance) else tags_of(instance)["Name"]
+
+
 def machine_of(instance: Instance, kind: Json) -> Machine:
     interface = instance.nics[0]
     vpc = instance.ec2_backend.get_vpc(interface.subnet.vpc_id)
@@ -82,11 +86,13 @@ def vpc_with(machines: list[Machine], cut_off: list[str]) -> Vpc:
     zones = [zone for partition in dict.values(route53_backends[ACCOUNT]) for zone in partition.zones.values()]
     operator: Rule = {"direction": "ingress", "securityGroup": EVERY_MACHINE, "peer": f"{OPERATOR}/32", "protocol": "-1"}
     of_zones = [record for zone in zones for record in records_of(zone)]
+    # The gateway must not answer for the short name of a machine.
+    short = [fqdn_of(instance).split(".")[0] for instance, _ in instances()]
     taken = {record["name"] for record in of_zones}
     return {
         "machines": machines,
         "rules": [operator, *rules()],
-        "zones": [zone.name.rstrip(".") for zone in zones if zone.private_zone],
+        "zones": [*(zone.name.rstrip(".") for zone in zones if zone.private_zone), "compute.internal", "ec2.internal", *short],
         "records": [*of_zones, *(record for record in ec2_records() if record["name"] not in taken)],
         "internet": [OPERATOR, GATEWAY],
         "defaultAddress": GATEWAY,

@@ -35,6 +35,7 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
     Object.assign(project.environment, terraformEnvironment(), cli.variables, {
       XDG_CACHE_HOME: cache,
       AWS_PROFILE: "production",
+      CI: "true",
     });
     symlinkSync(join(PROJECT, "node_modules"), join(project.folder, "node_modules"));
     write("cdktf.json", { language: "typescript", app: `tsx ${join(__dirname, "company-app.ts")}` });
@@ -76,7 +77,9 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
     );
     expect(first).toMatch(/^[0-9a-f]{96}$/);
     expect(second).toBe(first);
-    expect(await on("mesos-2", "sudo openssl verify -verify_hostname $(hostname -f) /etc/team/certificate.pem")).toContain("OK");
+    expect(
+      await on("mesos-2", "sudo openssl verify -verify_hostname mesos-2.mesos.corp.example.com /etc/team/certificate.pem"),
+    ).toContain("OK");
   });
 
   test("listens only on localhost, where AWS and the machines need the token", async () => {
@@ -93,7 +96,8 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
   test("serves the web UI of a closed cluster, and an application", async () => {
     const [, login] = /^UI of mesos +(http\S+)/m.exec(overview) ?? [];
     expect(curl("-b", "", login, `${new URL(login).origin}/master/state`)).toContain("activated_slaves");
-    const task = "-E MARATHON_APP_ID=/shop/web -E HOST=$(hostname -f) -E PORT0=31000 python3 -m http.server -d /etc 31000";
+    const task =
+      "-E MARATHON_APP_ID=/shop/web -E HOST=mesos-2.mesos.corp.example.com -E PORT0=31000 python3 -m http.server -d /etc 31000";
     await on("mesos-2", `sudo systemd-run ${task}`);
     await eventually(60, async () => {
       const [, url] = /^\/shop\/web +(http:\/\/web\.shop\.localhost\S+)/m.exec(await local("list")) ?? [];

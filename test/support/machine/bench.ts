@@ -48,6 +48,8 @@ export class Bench {
       "--network=none",
       `--name=${name}`,
       `--tmpfs=${STATE}`,
+      // Without systemd's slices, all containers together would get as much CPU time as one busy test.
+      ...(existsSync("/run/systemd/system") ? [] : ["--cgroup-parent=/"]),
       ...snapshots,
       ...sharedFolders(),
     ];
