@@ -35,7 +35,8 @@ export async function emulatorArguments(
     .filter((path) => !/^bin|__pycache__/.test(path) && statSync(join(EMULATOR, path)).isFile())
     .sort();
   const image = await build(engine, "emulator", DEBIAN, files);
-  const isolation = ["--privileged", "--init=false", "--cgroupns=private", "--pids-limit=-1", ...engine.limits];
+  // This is the highest limit of Linux. Docker ignores -1, and all machines would share systemd's limit for one service.
+  const isolation = ["--privileged", "--init=false", "--cgroupns=private", "--pids-limit=4194304", ...engine.limits];
   return ["run", ...isolation, ...options, image, "bash", "/emulator/machines/start.sh", ...command];
 }
 
