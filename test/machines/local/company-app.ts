@@ -24,7 +24,7 @@ new mesos.MachineDefaults(stack, "Defaults", {
     hostKeys: { "mesos-1": hostKey, "mesos-2": hostKey, "mesos-3": hostKey },
   }),
   kmsKeyArn: new DataAwsKmsAlias(stack, "key", { name: "alias/mesos" }).targetKeyArn,
-  proxy: { url: "http://proxy.corp.invalid:3128" },
+  proxy: { url: "http://proxy.corp.example:3128" },
 });
 const vpcId = new DataAwsVpc(stack, "vpc", { tags: { Name: "corp" } }).id;
 const network = mesos.ClusterNetwork.fromAttributes(stack, "Network", {

@@ -108,8 +108,8 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
   test("enforces the security groups, and lets only downloads out", async () => {
     const ask = (words: string) => on("mesos-1", `curl -s -m 10 -w %{http_code} ${words} || true`);
     expect(await ask("--noproxy '*' mesos-2.mesos.corp.example.com:31000")).toBe("000");
-    expect(await ask("-x proxy.corp.invalid:3128 -d x https://shop.corp.invalid/orders")).toMatch(/^Only downloads.*\n403$/);
-    expect(await ask("-x proxy.corp.invalid:3128 --noproxy '' http://127.0.0.1:4566/")).toMatch(/belongs to this computer\n502$/);
+    expect(await ask("-x proxy.corp.example:3128 -d x https://shop.corp.invalid/orders")).toMatch(/^Only downloads.*\n403$/);
+    expect(await ask("-x proxy.corp.example:3128 --noproxy '' http://127.0.0.1:4566/")).toMatch(/belongs to this computer\n502$/);
   });
 
   test("cuts off a zone, and the power of a machine", async () => {
@@ -119,6 +119,7 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
     expect([await reaches("mesos-2"), await reaches("mesos-3")]).toEqual(["124\n", "0\n"]);
     await local("reconnect", "eu-central-1b");
     await eventually(120, async () => expect(await reaches("mesos-2")).toBe("0\n"));
+    await eventually(300, () => command("status"));
     await local("power-off", "mesos-3");
     expect(await reaches("mesos-3")).toBe("124\n");
     const { status, stdout } = await project.run("local", "run", "--", "mesos-constructs", "status");
