@@ -35,10 +35,11 @@ export function differencesOf(stacks: readonly Stack[], needs: Needs, image?: st
   const lists: Record<string, readonly string[]> = {
     [`Machines boot the image ${image} in place of`]: image ? manifests.map(({ software }) => software.operatingSystem) : [],
     "SSH has a throwaway key, and ignores bastions, host keys, and security groups, for": paths(({ access }) => access?.ssh),
-    "Although Debian's image on AWS lacks its agent, Systems Manager reaches": withoutAgent,
+    "Systems Manager works here, but on AWS you must add its agent to Debian's image, for": withoutAgent,
     "Secrets have throwaway values:": manifests.flatMap(({ secrets }) => secrets.map(({ name }) => name)),
     "Only these machines are in the imported network": needs.standIns.networks.map(({ blocks }) => blocks[0]),
     "These come from --packages, without a check of their signature:": needs.replaced.flatMap(({ packages }) => packages),
+    "These downloads come from --packages:": needs.downloads.flatMap(({ file }) => file ?? []),
     "These files in --packages differ from the stack's checksums, and machines get them anyway:": otherBuilds,
     "These exist only in the emulated API:": inert,
     "Resources of these providers are left out:": keys((json) => json.provider).filter((name) => !PROVIDERS.includes(name)),

@@ -34,7 +34,10 @@ export async function printOverview(workspace: Workspace): Promise<void> {
     isCutOff ? `${state}, cut off` : state,
   ]);
   print(columns([["Machine", "Instance", "Address", "Zone", "State"], ...rows]).join("\n"));
-  const sites = machines.length === 0 ? [] : await webUis(workspace);
+  if (machines.every(({ state }) => state !== "running")) {
+    return print("\nThe addresses appear when a machine has booted.");
+  }
+  const sites = await webUis(workspace);
   const routes = lastSynthesis(workspace)?.needs.routes ?? [];
   const direct = Object.entries(await emulator.call<Record<string, string>>("applications"))
     .filter(([id]) => !routes.some(({ application }) => application === id))

@@ -75,7 +75,7 @@ async function wasInterrupted(workspace: Workspace): Promise<boolean> {
 function folderOf(path: string): string {
   if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true || realpathSync(path).includes(":")) {
     throw new Failure(
-      `--packages must be a folder without a colon in its path, got ${path}`,
+      `--packages must be an existing folder, without a colon in its path, got ${path}`,
       "name the one with your .deb files",
     );
   }
@@ -90,7 +90,7 @@ function cdkOf(workspace: Workspace): string {
   if (found === undefined) {
     throw new Failure(
       `cdktn is not installed in ${workspace.project}`,
-      "go to your project's folder, and run npm install cdktn-cli",
+      "run the command in your project's folder, or install cdktn-cli there",
     );
   }
   return found;
@@ -121,6 +121,7 @@ async function deploy(workspace: Workspace, cli: string): Promise<void> {
     await step(workspace, ["mesos-constructs", "create-secrets"]);
   }
   try {
+    print(`The log of the deployment: ${workspace.path("deploy.log")}`);
     // Terraform mostly waits for AWS.
     await step(workspace, [cli, "deploy", "*", "--auto-approve", "--skip-synth", "--terraform-parallelism=30"]);
     await withReminders("checking the boot of each machine", () => waitForBoots(emulator, lastSynthesis(workspace) as Synthesis));
@@ -158,8 +159,10 @@ async function step(workspace: Workspace, words: readonly string[]): Promise<voi
   const { cwd, env } = workspace.prepare();
   const [name, log] = [`${words[0]} ${words[1]}`, `${words[1]}.log`];
   const progress = (seconds: number) => {
-    const done = workspace.read(log).match(/: (Creation|Modifications) complete/g)?.length;
-    return done === undefined ? ` (${seconds} s)` : `: ${done} resources are done (${seconds} s)`;
+    const text = workspace.read(log);
+    const done = text.match(/: (Creation|Modifications) complete/g)?.length;
+    const [, awaited] = [...text.slice(-2000).matchAll(/\((\S+)\): Still creating/g)].at(-1) ?? [];
+    return `${done ? `: ${done} resources are done` : ""}${awaited ? `, waiting for ${awaited}` : ""} (${seconds} s)`;
   };
   // With CI, the CLI prints lines instead of repainting the screen.
   const options = { cwd, env: { ...env, CI: "true", FORCE_COLOR: "0", DISABLE_VERSION_CHECK: "1" }, seconds: Infinity };

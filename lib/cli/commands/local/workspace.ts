@@ -66,7 +66,7 @@ export class Workspace {
   public get settings(): Settings {
     const saved = this.savedSettings;
     if (saved === undefined) {
-      throw new Failure(`${this.project} has no local cluster`, `run ${LOCAL} up in the folder of your project`);
+      throw new Failure(`${this.project} has no local cluster`, `run the command in your project's folder, after ${LOCAL} up`);
     }
     return saved;
   }
