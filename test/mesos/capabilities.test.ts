@@ -44,8 +44,8 @@ describeUnless(missing, "a systemd unit of agents", () => {
     const machine = agent({ cniNetworks: [network], flags: { containerizers: ["docker", "mesos"] } });
     const unit = machine.file("/usr/local/lib/systemd/system/cni-forwarding.service").content;
     const [forward] = settingsOf(unit, "Service", "ExecStart");
-    expect(withCapabilitiesOf(unit, forward, 'cat /proc/sys/net/ipv4/ip_forward; "$@"; cat /proc/sys/net/ipv4/ip_forward')).toBe(
-      "0\nnet.ipv4.ip_forward = 1\n1\n",
-    );
+    // A new namespace inherits the setting from the computer, where Docker and Podman turn it on.
+    const script = 'sysctl net.ipv4.ip_forward=0; "$@"; cat /proc/sys/net/ipv4/ip_forward';
+    expect(withCapabilitiesOf(unit, forward, script)).toBe("net.ipv4.ip_forward = 0\nnet.ipv4.ip_forward = 1\n1\n");
   });
 });

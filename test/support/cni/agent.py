@@ -53,6 +53,8 @@ def ask(space, address, port):
 def machine():
     for folder in ("/run", "/var/lib", "/opt", "/usr/libexec"):
         run("mount", "-t", "tmpfs", "tmpfs", folder)
+    # A new namespace inherits this setting from the computer, where Docker and Podman turn it on.
+    run("sysctl", "-q", "net.ipv4.ip_forward=0")
     run("ip", "link", "set", "lo", "up")
     run("ip", "netns", "add", "outside")
     run("ip", "link", "add", "ens5", "type", "veth", "peer", "name", "eth0", "netns", "outside")

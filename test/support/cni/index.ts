@@ -36,7 +36,7 @@ export interface CniFindings {
 
 /** Missing prerequisites of these tests: root, namespaces, and the packages containernetworking-plugins, iptables, and iproute2. */
 export const missingForCni = [
-  ...missingTools("ip", "iptables", "unshare", "python3"),
+  ...missingTools("ip", "iptables", "sysctl", "unshare", "python3"),
   ...(existsSync("/usr/lib/cni/bridge") ? [] : ["the package containernetworking-plugins"]),
   ...(process.getuid?.() === 0 ? [] : ["root"]),
 ];
