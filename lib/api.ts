@@ -13,6 +13,7 @@ export * from "./network";
 export * from "./nodes";
 export * from "./remote";
 export * from "./packages";
+export * from "./settings/adopted-settings";
 export * from "./settings/process-props";
 export * from "./testing";
 export * from "./traefik";

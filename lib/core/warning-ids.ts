@@ -5,6 +5,7 @@ export const WARNING_IDS = [
   "acls-allow-containers",
   "acls-deny-nested-containers",
   "acls-deny-reading",
+  "adopted-zookeeper-url",
   "agents-can-read-secrets",
   "agents-not-drained",
   "all-four-letter-words",

@@ -29,6 +29,8 @@ export interface FrameworkRegistration {
   readonly isExclusive?: boolean;
   /** Credential for the masters. */
   readonly authentication?: MesosCredential;
+  /** Whether `adoptedSettings` have its principal, which the library does not check. */
+  readonly hasKeptLogin?: boolean;
   /** Ensembles that the framework connects to, for the leading master and for its own state. */
   readonly zooKeepers: readonly IZooKeeperEnsemble[];
   /** Port that masters and agents connect to. Frameworks that use only HTTP have none. */
@@ -51,7 +53,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   }
   checkFrameworkRole(scope.node.path, masters, role);
   const { acls, authentication: ofMasters } = masters._security;
-  if (masters._security.hasFrameworkFlag === true && authentication === undefined) {
+  if (masters._security.hasFrameworkFlag === true && authentication === undefined && framework.hasKeptLogin !== true) {
     throw new ConfigurationError(scope.node.path, {
       what: `authentication is required by flags.authenticateFrameworks of the masters ${masters.node.path}`,
       fix: "set it to a principal and a secret from their credentials",
@@ -60,7 +62,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   ofMasters.addFramework(scope.node.path, authentication);
   const principal = authentication?.principal;
   masters._security.frameworkRoles.add({ path: scope.node.path, role, principal, isExclusive: framework.isExclusive }, acls);
-  if (acls !== undefined) {
+  if (acls !== undefined && framework.hasKeptLogin !== true) {
     checkFrameworkRegistration(scope.node.path, acls, { principal, role });
   }
   const allow = (from: Connections, to: Connections, port: number, description: string, ruleScope = scope) =>

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { MachineRole } from "../machine/machine-fragment";
-import { registerZkPath } from "../mesos/cluster-checks";
+import { registerZkPath, warnAboutKeptUrls } from "../mesos/cluster-checks";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections } from "../network/connections";
 import { checkSameVpc } from "../network/network-context";
@@ -13,6 +13,8 @@ import { DcosInstaller } from "../packages/dcos-installer";
 import { InstalledJava, JavaRuntime } from "../packages/java-runtime";
 import { hasJavaBindings, InstalledLibrary, NativeJavaLibrary } from "../packages/native-java-library";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
+import { AdoptedSettings } from "../settings/adopted-settings";
+import { namesIn, resolveKept } from "../settings/kept-settings";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { ClosedFramework, closedFramework } from "./closed-framework";
 import { frameworkCluster, libprocessTls, registerFramework } from "./framework-connections";
@@ -43,6 +45,7 @@ export class FrameworkDeployment {
     private readonly scope: Construct,
     private readonly props: StatefulFrameworkProps,
     frameworkName: string,
+    lacking?: ReadonlyArray<keyof AdoptedSettings>,
   ) {
     const { path } = scope.node;
     const { masters, zooKeeper = masters.zooKeeper } = props;
@@ -50,7 +53,9 @@ export class FrameworkDeployment {
     this.nodes = frameworkNodes(scope, props);
     checkSameVpc(path, "instances", this.nodes._machines.networkContext.network, "ensemble", zooKeeper.network);
     this.installer = new DcosInstaller(path, props.dcosInstallerUrl);
-    this.cluster = frameworkCluster(masters, zooKeeper);
+    const kept = resolveKept(path, this.nodes, props, lacking);
+    warnAboutKeptUrls(scope, kept);
+    this.cluster = { ...frameworkCluster(masters, zooKeeper), kept: this.nodes.operatingSystem._isAdopted ? kept : undefined };
     this.closed = closedFramework(scope, masters, this.nodes, frameworkName);
   }
 
@@ -64,7 +69,9 @@ export class FrameworkDeployment {
     const { masters } = props;
     const what = model.product;
     const connections = componentConnections(scope, nodes, what, props.securityGroupId);
-    registerFramework(scope, { ...model, what, connections, masters, role, zooKeepers: [masters.zooKeeper, this.zooKeeper] });
+    const zooKeepers = [masters.zooKeeper, this.zooKeeper];
+    const hasKeptLogin = model.kept.entries.flatMap(namesIn).some((name) => /mesos_authentication_principal$/i.test(name));
+    registerFramework(scope, { ...model, what, connections, masters, role, zooKeepers, hasKeptLogin });
     if (
       masters._security.closed?.isEnforced === true &&
       nodes._machines.whole === masters._nodes?._machines.whole &&

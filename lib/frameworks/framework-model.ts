@@ -1,5 +1,5 @@
 import { Duration } from "../core/duration";
-import { checkUnprivilegedPort } from "../core/ports";
+import { checkPort, checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
 import { checkSecret } from "../machine/secret";
 import { checkZkPath } from "../mesos/checks";
@@ -9,6 +9,7 @@ import { checkZkAuthentication, ZkAuthentication, ZkConnection } from "../mesos/
 import { checkValue } from "../settings/check-value";
 import { HEAP_SIZE } from "../settings/heap-size";
 import { checkJavaOpts, JAVA_VARIABLES } from "../settings/java-options";
+import { KeptSettings } from "../settings/kept-settings";
 import { ProcessSettings, PROXY_VARIABLES, reserve, Reserved, resolveProcess } from "../settings/pass-through";
 import { integer, literal, text } from "../settings/value-types";
 import type { FrameworkProps, KeyAndCertificate } from "./framework-props";
@@ -16,7 +17,7 @@ import type { FrameworkProps, KeyAndCertificate } from "./framework-props";
 /** Properties that all frameworks have. */
 export interface FrameworkSettings extends Pick<
   FrameworkProps,
-  "libprocessPort" | "heapSize" | "javaOpts" | "environment" | "limits" | "authentication"
+  "libprocessPort" | "heapSize" | "javaOpts" | "environment" | "limits" | "authentication" | "serviceName"
 > {
   readonly frameworkName?: string;
   readonly zkAuthentication?: ZkAuthentication;
@@ -31,6 +32,8 @@ export interface FrameworkModel {
   readonly what: string;
   /** Name of the systemd unit and of the framework's files. */
   readonly serviceName: string;
+  /** The path of its state in ZooKeeper, unless the user sets one. */
+  readonly defaultZkPath: string;
   readonly libprocessPort: number;
   readonly heapSize: Size;
   readonly javaOpts: readonly string[];
@@ -55,6 +58,7 @@ export interface StatefulModel extends FrameworkModel {
   readonly masters: ZkConnection;
   readonly zkPath: string;
   readonly zkUrl: string;
+  readonly kept: KeptSettings;
   /** The open ports of the API. Clients use the first. */
   readonly apiPorts: readonly ApiPort[];
   readonly tls?: KeyAndCertificate;
@@ -67,6 +71,8 @@ export interface FrameworkCluster {
   /** Version of the masters, if known. */
   readonly mesosVersion?: string;
   readonly taskUser?: string;
+  /** Set if the framework runs on adopted hosts. */
+  readonly kept?: KeptSettings;
 }
 
 /** Default port of StatsD. */
@@ -94,7 +100,8 @@ const VARIABLES: readonly Reserved[] = [
 export function resolveFramework(path: string, settings: FrameworkSettings, defaults: FrameworkDefaults): FrameworkModel {
   const { frameworkName: defaultName, product } = defaults;
   const frameworkName = settings.frameworkName ?? defaultName;
-  checkValue(path, { frameworkName }, FRAMEWORK_NAME);
+  checkValue(path, { frameworkName, serviceName: settings.serviceName }, FRAMEWORK_NAME);
+  const usualName = frameworkName.startsWith(defaultName) ? frameworkName : `${defaultName}-${frameworkName}`;
   const heapSize = settings.heapSize ?? Size.mebibytes(512);
   checkValue(path, { heapSize }, HEAP_SIZE);
   const heap = heapSize.toJvm();
@@ -102,7 +109,8 @@ export function resolveFramework(path: string, settings: FrameworkSettings, defa
     frameworkName,
     product,
     what: frameworkName === defaultName ? product : `${product} ${frameworkName}`,
-    serviceName: frameworkName.startsWith(defaultName) ? frameworkName : `${defaultName}-${frameworkName}`,
+    serviceName: settings.serviceName ?? usualName,
+    defaultZkPath: `/${usualName}`,
     libprocessPort: checkUnprivilegedPort(path, "libprocessPort", settings.libprocessPort ?? defaults.libprocessPort, product),
     heapSize,
     javaOpts: [`-Xms${heap}`, `-Xmx${heap}`, ...checkJavaOpts(path, settings.javaOpts ?? [])],
@@ -110,6 +118,11 @@ export function resolveFramework(path: string, settings: FrameworkSettings, defa
     authentication: settings.authentication && checkCredential(path, "authentication", settings.authentication),
     zkAuthentication: checkZkAuthentication(path, settings.zkAuthentication),
   };
+}
+
+/** Checks a port of the API. An adopted framework can run as root. */
+export function checkApiPort(path: string, name: string, port: number, product: string, { kept }: FrameworkCluster): number {
+  return kept?.shared.user === "root" ? checkPort(path, name, port) : checkUnprivilegedPort(path, name, port, product);
 }
 
 /** Returns where a framework finds the masters and its own state. */

@@ -9,6 +9,7 @@ import { INodes } from "../nodes/nodes";
 import { JavaRuntime } from "../packages/java-runtime";
 import { NativeJavaLibrary } from "../packages/native-java-library";
 import { MachineAccess } from "../remote/machine-access";
+import { AdoptedDaemonProps } from "../settings/adopted-settings";
 import { DaemonProcessProps } from "../settings/process-props";
 
 /** The certificate of a service. Machines create a keystore from it at each boot. Its password never leaves the machine. */
@@ -21,7 +22,7 @@ export interface KeyAndCertificate {
 }
 
 /** Properties that all frameworks have. */
-export interface FrameworkProps extends MachineOptions, DaemonProcessProps {
+export interface FrameworkProps extends MachineOptions, DaemonProcessProps, AdoptedDaemonProps {
   /** Masters that the framework registers with. */
   readonly masters: IMesosMasters;
 
@@ -52,6 +53,14 @@ export interface FrameworkProps extends MachineOptions, DaemonProcessProps {
    * @default - the construct ID in lowercase
    */
   readonly hostnamePrefix?: string;
+
+  /**
+   * Name of the systemd service and of its files, such as `marathon-batch`. An adopted service keeps its name with this. If you change it, the
+   * next update stops the old service, and starts the new one.
+   *
+   * @default - `frameworkName`, after the prefix `marathon-` or `metronome-` unless it starts with that word
+   */
+  readonly serviceName?: string;
 
   /**
    * The native Mesos library with Java bindings, through which the framework connects to the masters (`MESOS_NATIVE_JAVA_LIBRARY`).

@@ -72,6 +72,8 @@ export interface FrameworkUnit {
   /** Commands that must succeed before each start. */
   readonly execStartPre?: readonly string[];
   readonly execStart: string;
+  /** Whether the user is that of `adoptedSettings`. It exists already, and the service has no sandbox. */
+  readonly isKeptUser?: boolean;
 }
 
 /** Returns the unit of a framework. It always restarts, because frameworks exit when they lose their leadership or ZooKeeper. */
@@ -95,7 +97,7 @@ export function frameworkUnit(os: OperatingSystem, unit: FrameworkUnit): string 
       // Stays below five starts in ten seconds, after which systemd gives up.
       RestartSec: 5,
       LimitNOFILE: 16_384,
-      ...sandbox(os),
+      ...(unit.isKeptUser === true ? {} : sandbox(os)),
     },
     Install: { WantedBy: "multi-user.target" },
   });

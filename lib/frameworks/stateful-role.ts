@@ -50,7 +50,7 @@ export function statefulFragment(
   return combineFragments(library.fragment, keystore?.fragment ?? {}, certificate, processFragment(service, model.process), {
     packages: java.packages,
     downloads: java.downloads,
-    users: [{ name: user, home: "/nonexistent" }],
+    users: unit.isKeptUser === true ? [] : [{ name: user, home: "/nonexistent" }],
     secretFiles: [
       ...masterUrlFor(service, user, model.masters).secretFiles,
       ...(authentication === undefined ? [] : [mesosSecretFile(service, user, authentication)]),

@@ -24,6 +24,8 @@ export interface HealthTls {
   readonly verify: boolean;
   /** Certificates of trusted authorities. Without it, the system's. */
   readonly authority?: string;
+  /** Adopted masters can run without an `authority`. All clients then follow `verify`, as the cluster's own daemons do. */
+  readonly needsNoAuthority?: boolean;
   /** Certificate for servers that require one. */
   readonly certificate?: string;
   readonly key?: string;
@@ -110,4 +112,14 @@ export function httpHealthCheck(
   return scheme === "https"
     ? { kind: "http", service, url: `https://${fqdn}:${port}`, path, tls: { verify: false } }
     : { kind: "http", service, url: `http://${privateIp}:${port}`, path };
+}
+
+/** Whether the library's clients would send the operator's login to masters that they cannot verify. */
+export function lacksAuthority(tls: HealthTls | undefined): boolean {
+  return tls !== undefined && tls.authority === undefined && tls.needsNoAuthority !== true;
+}
+
+/** The field `tls` in the input of programs that call the masters. They verify certificates unless `verify` is false. */
+export function clientTls({ authority, certificate, key, verify }: HealthTls): Partial<HealthTls> {
+  return { authority, certificate, key, ...(authority === undefined && !verify ? { verify } : {}) };
 }

@@ -1,8 +1,9 @@
 import gte from "semver/functions/gte";
 import lt from "semver/functions/lt";
 import { ConfigurationError } from "../core/errors";
-import { checkPort, checkUnprivilegedPort } from "../core/ports";
+import { checkPort } from "../core/ports";
 import {
+  checkApiPort,
   checkHost,
   checkTls,
   checkWhole,
@@ -18,6 +19,7 @@ import { checkSecret, Secret } from "../machine/secret";
 import { roleName } from "../mesos/role-name";
 import { MarathonPackages } from "../packages/marathon-packages";
 import { checkValue, checkVersion } from "../settings/check-value";
+import { NOTHING_KEPT } from "../settings/kept-settings";
 import { text } from "../settings/value-types";
 import { MarathonPluginFiles, resolvePlugins } from "./marathon-plugin-files";
 import { LogstashProtocol, MarathonGraphite, MarathonServiceProps, MarathonStatsd } from "./marathon-props";
@@ -58,7 +60,7 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
   const { packages, options = {}, tls } = props;
   const { version } = packages;
   const mesos = MESOS_VERSIONS.find(({ marathon }) => gte(version, marathon))?.mesos ?? "1.0.0";
-  if (cluster.mesosVersion !== undefined && lt(cluster.mesosVersion, mesos)) {
+  if (cluster.kept === undefined && cluster.mesosVersion !== undefined && lt(cluster.mesosVersion, mesos)) {
     throw new ConfigurationError(path, {
       what: `Marathon ${version} requires Mesos ${mesos} or later`,
       got: cluster.mesosVersion,
@@ -79,16 +81,18 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
     libprocessPort: 9090,
     variables: MARATHON_VARIABLES,
   });
-  if (framework.zkAuthentication !== undefined) {
+  // On adopted hosts, Marathon already shows the password.
+  if (framework.zkAuthentication !== undefined && cluster.kept === undefined) {
     checkKeepsSecret(path, "zkAuthentication.password", packages, "1.3.0");
   }
-  const zooKeeper = resolveZooKeeper(path, cluster, props.zkPath ?? `/${framework.serviceName}`);
-  const httpPort = checkUnprivilegedPort(path, "httpPort", props.httpPort ?? 8080, "Marathon");
-  const httpsPort = checkUnprivilegedPort(path, "httpsPort", props.httpsPort ?? 8443, "Marathon");
+  const zooKeeper = resolveZooKeeper(path, cluster, props.zkPath ?? framework.defaultZkPath);
+  const httpPort = checkApiPort(path, "httpPort", props.httpPort ?? 8080, "Marathon", cluster);
+  const httpsPort = checkApiPort(path, "httpsPort", props.httpsPort ?? 8443, "Marathon", cluster);
   const plugins = props.plugins && resolvePlugins(path, framework.serviceName, props.plugins);
   return {
     ...framework,
     ...zooKeeper,
+    kept: cluster.kept ?? NOTHING_KEPT,
     packages,
     apiPorts: [
       ...(options.disableHttp === true ? [] : [{ scheme: "http", port: httpPort } as const]),

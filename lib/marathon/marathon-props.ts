@@ -159,8 +159,8 @@ export interface MarathonServiceProps extends FrameworkProps {
   readonly packages?: MarathonPackages;
 
   /**
-   * Name of the framework in Mesos (`framework_name`). It must be unique in the cluster. It determines the name of the service on the machines and
-   * the default `zkPath`.
+   * Name of the framework in Mesos (`framework_name`). It must be unique in the cluster. It determines the defaults of `serviceName` and
+   * `zkPath`.
    *
    * @default "marathon"
    */

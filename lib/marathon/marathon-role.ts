@@ -8,12 +8,14 @@ import {
   Variable,
 } from "../frameworks/framework-role";
 import { keystoreFile } from "../frameworks/java-keystore";
+import { frameworkVariables, withoutReplacedLogins } from "../frameworks/kept-variables";
 import { FrameworkSoftware, statefulFragment } from "../frameworks/stateful-role";
 import { environmentAssignments } from "../machine/formats";
 import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { secretFile } from "../machine/secret-files";
 import { InstalledMarathon } from "../packages/marathon-packages";
+import { keptOn, withKept, withKeptFlags } from "../settings/kept-settings";
 import { marathonLog } from "./marathon-log";
 import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
 import { confDirectory, confFile, environmentFile } from "./options/option-files";
@@ -42,35 +44,44 @@ export function marathonRole(name: string, software: MarathonSoftware, model: Ma
   return { name, configure: (machine) => configure(name, software, model, machine) };
 }
 
-function configure(name: string, software: MarathonSoftware, model: MarathonModel, machine: MachineFacts): MachineFragment {
+function configure(name: string, software: MarathonSoftware, given: MarathonModel, machine: MachineFacts): MachineFragment {
+  const host = keptOn(given.kept, machine.hostname);
+  const model = withoutReplacedLogins(given, host, { master: "master", zk: "zk" });
+  const { user = USER } = host;
   const { serviceName, tls, plugins, authentication } = model;
   const { java, marathon } = software;
   const log = marathonLog(model, software.secrets.isUsed);
-  const options: MarathonOption[] = [
+  const own: MarathonOption[] = [
     ...log.options,
     { name: "hostname", value: machine.fqdn },
-    { name: "master", value: masterUrlFor(serviceName, USER, model.masters).url },
+    { name: "master", value: masterUrlFor(serviceName, user, model.masters).url },
     ...(authentication === undefined
       ? []
       : [
           { name: "mesos_authentication" },
           { name: "mesos_authentication_principal", value: authentication.principal },
-          { name: "mesos_authentication_secret_file", value: mesosSecretFile(serviceName, USER, authentication).path },
+          { name: "mesos_authentication_secret_file", value: mesosSecretFile(serviceName, user, authentication).path },
         ]),
     ...(tls === undefined ? [] : [{ name: "ssl_keystore_path", value: keystoreFile(serviceName) }]),
-  ].sort((a, b) => (a.name < b.name ? -1 : 1));
-  const state = stateCredentials(model);
-  const written = optionFiles(name, model, options, [
-    ...libprocessVariables(machine, serviceName, model.libprocessPort, software),
-    ["JAVA_HOME", java.javaHome],
+  ];
+  const options = withKeptFlags(host, own)
+    .map((option) => (host.flags[option.name] === "" ? { name: option.name } : option))
+    .sort((a, b) => (a.name < b.name ? -1 : 1));
+  const state = stateCredentials(model, user);
+  const variables = frameworkVariables(
+    name,
+    host,
+    [...libprocessVariables(machine, serviceName, model.libprocessPort, software), ["JAVA_HOME", java.javaHome]],
     // The last value of a property wins, so the user's options come last.
-    ["JAVA_OPTS", [...THREADS, ...log.javaOpts, ...model.javaOpts].join(" ")],
-  ]);
+    [...THREADS, ...log.javaOpts, ...model.javaOpts],
+  );
+  const written = optionFiles(name, model, options, variables.plain);
   // Secrets are variables, because the list of processes shows options.
   const secrets = model.secretVariables.flatMap((variable) => secretVariable(variable.name, variable.secret, variable.prefix));
   const service = statefulFragment(software, model, machine, {
     documentation: "https://mesosphere.github.io/marathon/",
-    user: USER,
+    user,
+    isKeptUser: host.user !== undefined,
     environmentFiles: written.environmentFiles,
     secretVariables: [...secrets, ...state.variables],
     passwordVariable: "MESOSPHERE_KEYSTORE_PASS",
@@ -80,7 +91,7 @@ function configure(name: string, software: MarathonSoftware, model: MarathonMode
     // Without a leader, Marathon returns 404 or another error.
     healthPath: "/v2/leader",
   });
-  return combineFragments(service, pluginConfiguration(model), {
+  const role = combineFragments(service, pluginConfiguration(model, user), {
     repositories: marathon.repositories,
     packages: marathon.packages,
     directories: written.directories,
@@ -90,6 +101,11 @@ function configure(name: string, software: MarathonSoftware, model: MarathonMode
     // If this service has a different name, the package's service must not start.
     services: marathon.packages.length > 0 ? [{ name: "marathon", state: "masked" }] : [],
   });
+  const secretOptions = Object.entries(host.secretFlags).map(([option, secret]) => [
+    `MARATHON_${option.toUpperCase()}`,
+    [secret],
+  ]);
+  return withKept(name, serviceName, host, role, { ...variables.secrets, ...Object.fromEntries(secretOptions) });
 }
 
 interface OptionFiles extends Required<Pick<MachineFragment, "files" | "directories">> {
@@ -124,7 +140,10 @@ function optionFiles(
 }
 
 /** Returns the URL of the state with its password: as a variable, or as a file for packages before 1.5. */
-function stateCredentials({ serviceName, packages, zkUrl, zkAuthentication }: MarathonModel): {
+function stateCredentials(
+  { serviceName, packages, zkUrl, zkAuthentication }: MarathonModel,
+  user: string,
+): {
   readonly variables: SecretFile["content"];
   readonly secretFiles: readonly SecretFile[];
 } {
@@ -134,10 +153,10 @@ function stateCredentials({ serviceName, packages, zkUrl, zkAuthentication }: Ma
   if (packages._optionForm !== "confDirectory") {
     return { variables: stateUrlVariable("MARATHON_ZK", zkUrl, zkAuthentication), secretFiles: [] };
   }
-  return { variables: [], secretFiles: [secretFile(serviceName, USER, confFile("zk"), stateUrl(zkUrl, zkAuthentication))] };
+  return { variables: [], secretFiles: [secretFile(serviceName, user, confFile("zk"), stateUrl(zkUrl, zkAuthentication))] };
 }
 
-function pluginConfiguration({ serviceName, plugins }: MarathonModel): MachineFragment {
+function pluginConfiguration({ serviceName, plugins }: MarathonModel, user: string): MachineFragment {
   if (plugins === undefined) {
     return {};
   }
@@ -145,5 +164,5 @@ function pluginConfiguration({ serviceName, plugins }: MarathonModel): MachineFr
   const text = content.filter((piece): piece is string => typeof piece === "string");
   return text.length === content.length
     ? { files: [{ path, content: text.join("") }] }
-    : { secretFiles: [secretFile(serviceName, USER, path, content)] };
+    : { secretFiles: [secretFile(serviceName, user, path, content)] };
 }

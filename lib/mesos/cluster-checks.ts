@@ -5,6 +5,7 @@ import { warn } from "../core/warnings";
 import { isUnresolved } from "../machine/unresolved";
 import { registerUnique } from "../network/unique-names";
 import { MesosPackages } from "../packages/mesos-packages";
+import { KeptSettings, namesIn } from "../settings/kept-settings";
 import type { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 import { aclPrincipals, canRegister } from "./acls/registration";
 import type { IMesosMasters } from "./cluster";
@@ -129,5 +130,17 @@ export function registerZkPath(scope: Construct, { network }: IZooKeeperEnsemble
       got: zkPath,
       fix: "set a different zkPath for one of them",
     });
+  }
+}
+
+/** A URL in `adoptedSettings` would keep its old list of servers. */
+export function warnAboutKeptUrls(scope: Construct, { entries }: KeptSettings): void {
+  const name = entries.flatMap(namesIn).find((each) => /^(zk|master|METRONOME_(ZK|MESOS_MASTER)_URL)$/.test(each));
+  if (name !== undefined) {
+    warn(
+      scope,
+      "adopted-zookeeper-url",
+      `${name} in adoptedSettings does not follow changes of the ensemble; remove it before you add or remove a member of ZooKeeper`,
+    );
   }
 }

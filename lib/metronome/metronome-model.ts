@@ -1,8 +1,9 @@
 import satisfies from "semver/functions/satisfies";
 import valid from "semver/functions/valid";
 import { ConfigurationError } from "../core/errors";
-import { checkPort, checkUnprivilegedPort } from "../core/ports";
+import { checkPort } from "../core/ports";
 import {
+  checkApiPort,
   checkHost,
   checkTls,
   FrameworkCluster,
@@ -17,6 +18,7 @@ import { definedVariables, Variable } from "../frameworks/framework-role";
 import { DCOS_INSTALLER } from "../packages/dcos-installer";
 import { checkArchive, CheckedDownload } from "../packages/software";
 import { checkValue, checkVersion, ValueType } from "../settings/check-value";
+import { NOTHING_KEPT } from "../settings/kept-settings";
 import { literal, text } from "../settings/value-types";
 import { MetronomeLogback, MetronomeLogLevel, MetronomeServiceProps, MetronomeStatsd } from "./metronome-props";
 import { METRONOME_VARIABLES, resolveMetronomeOptions } from "./options/resolve-options";
@@ -68,14 +70,15 @@ export function resolveMetronome(
     libprocessPort: 9091,
     variables: METRONOME_VARIABLES,
   });
-  const zooKeeper = resolveZooKeeper(path, cluster, props.zkPath ?? `/${framework.serviceName}`);
-  const port = resolvePort(path, version, props);
+  const zooKeeper = resolveZooKeeper(path, cluster, props.zkPath ?? framework.defaultZkPath);
+  const port = resolvePort(path, version, props, cluster);
   const { level = MetronomeLogLevel.INFO, pattern = "%level %logger{15} - %message%n%xException{20}" } = logback;
   checkValue(path, { "logback.level": level }, LEVEL);
   checkValue(path, { "logback.pattern": pattern }, PATTERN);
   return {
     ...framework,
     ...zooKeeper,
+    kept: cluster.kept ?? NOTHING_KEPT,
     version,
     archive: archive && checkArchive(path, "the archive of Metronome", archive),
     directory: `/opt/mesosphere/${framework.serviceName}`,
@@ -96,20 +99,25 @@ export function resolveMetronome(
 }
 
 /** With both ports open, instances would forward HTTPS requests to the leader's port without TLS. */
-function resolvePort(path: string, version: string, props: Omit<MetronomeServiceProps, "masters">): number {
+function resolvePort(
+  path: string,
+  version: string,
+  props: Omit<MetronomeServiceProps, "masters">,
+  cluster: FrameworkCluster,
+): number {
   const { httpPort, httpsPort, tls } = props;
   if (tls === undefined) {
     if (httpsPort !== undefined) {
       throw new ConfigurationError(path, { what: "httpsPort requires tls", got: httpsPort, fix: "set it too, or use httpPort" });
     }
-    return checkUnprivilegedPort(path, "httpPort", httpPort ?? 9000, "Metronome");
+    return checkApiPort(path, "httpPort", httpPort ?? 9000, "Metronome", cluster);
   }
   if (httpPort !== undefined) {
     throw new ConfigurationError(path, { what: "httpPort cannot be combined with tls", got: httpPort, fix: "use httpsPort" });
   }
   // This version does not start if the port without TLS is disabled.
   checkVersion(path, { tls }, "Metronome", version, "<0.5.1 || >0.5.1");
-  return checkUnprivilegedPort(path, "httpsPort", httpsPort ?? 9942, "Metronome");
+  return checkApiPort(path, "httpsPort", httpsPort ?? 9942, "Metronome", cluster);
 }
 
 function authenticationVariables(path: string, version: string, { authentication }: FrameworkModel): readonly Variable[] {

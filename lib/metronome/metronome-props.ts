@@ -95,7 +95,7 @@ export interface MetronomeServiceProps extends FrameworkProps {
   readonly archive?: MetronomeArchive;
 
   /**
-   * Name of the framework in Mesos. It must be unique in the cluster. It determines the name of the service on the machines and the default `zkPath`.
+   * Name of the framework in Mesos. It must be unique in the cluster. It determines the defaults of `serviceName` and `zkPath`.
    *
    * @default "metronome"
    */

@@ -124,7 +124,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
   public constructor(scope: Construct, id: string, props: MetronomeServiceProps) {
     super(scope, id);
     props = checkProperties(this, "MetronomeServiceProps", props);
-    const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "metronome");
+    const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "metronome", ["flags", "secretFlags"]);
     this.masters = props.masters;
     this.nodes = deployment.nodes;
     this.network = deployment.nodes._machines.networkContext.network;

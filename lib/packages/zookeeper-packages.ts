@@ -1,6 +1,6 @@
 import gte from "semver/functions/gte";
 import { ConfigurationError } from "../core/errors";
-import { ANY_JAVA } from "../machine/adoption";
+import { ANY_JAVA, isInstalled } from "../machine/adoption";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
@@ -149,7 +149,8 @@ function installArchive(
     downloads: [{ ...download, path: home, kind: "archive", check }],
     version,
     unwantedPackages: ["zookeeper", "zookeeperd"],
-    classPath: [CONFIGURATION_DIRECTORY, `${home}/${jar}`, `${home}/lib/*`],
+    // Vendors such as Cloudera add their own version to the name of the jar.
+    classPath: [CONFIGURATION_DIRECTORY, `${home}/${isInstalled(download) ? "*" : jar}`, `${home}/lib/*`],
     hasLogback: gte(version, "3.8.0"),
   };
 }

@@ -28,3 +28,8 @@ export function checkJavaOpts(path: string, javaOpts: readonly string[]): readon
   checkValue(path, { javaOpts }, JAVA_OPTION);
   return javaOpts;
 }
+
+/** The part of an option that a later one repeats to replace it, such as `-Xmx`, `-Dname`, or `-XX:Name`. */
+export function javaOptionName(option: string): string {
+  return /^-X(m[snx]|ss)|^-(D|XX:)[^=]*/.exec(option)?.[0].replace(/^-XX:[+-]/, "-XX:") ?? option;
+}

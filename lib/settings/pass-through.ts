@@ -67,7 +67,12 @@ export function passThrough(
   });
 }
 
-function entriesOf<Value>(path: string, property: string, map: Readonly<Record<string, Value>> = {}): Array<[string, Value]> {
+/** The entries of a map with literal keys, sorted by name. */
+export function entriesOf<Value>(
+  path: string,
+  property: string,
+  map: Readonly<Record<string, Value>> = {},
+): Array<[string, Value]> {
   if (typeof map !== "object" || isMapToken(map) || typeof map.resolve === "function") {
     throw unresolvedMap(path, property);
   }
@@ -76,7 +81,7 @@ function entriesOf<Value>(path: string, property: string, map: Readonly<Record<s
     .sort(([a], [b]) => (a < b ? -1 : 1));
 }
 
-const VARIABLE = text(/^[A-Za-z_]\w*$/, "letters, digits, and _, not starting with a digit", "MALLOC_ARENA_MAX");
+export const VARIABLE = text(/^[A-Za-z_]\w*$/, "letters, digits, and _, not starting with a digit", "MALLOC_ARENA_MAX");
 
 const LIMITS = "as core cpu data fsize locks memlock msgqueue nice nofile nproc rss rtprio rttime sigpending stack".split(" ");
 const LIMIT_NAME = literal(text(new RegExp(`^(${LIMITS.join("|")})$`), `one of ${LIMITS.join(", ")}`, "nofile"));

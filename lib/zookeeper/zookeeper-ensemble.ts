@@ -17,6 +17,7 @@ import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { DataVolumeProps } from "../nodes/volumes/data-volume-props";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { ZooKeeperPackages } from "../packages/zookeeper-packages";
+import { AdoptedDaemonProps } from "../settings/adopted-settings";
 import { checkValue } from "../settings/check-value";
 import { DaemonProcessProps } from "../settings/process-props";
 import { text } from "../settings/value-types";
@@ -73,7 +74,7 @@ export interface ZooKeeperEnsembleAttributes extends ConnectionsAttributes {
 }
 
 /** Properties of a ZooKeeper ensemble. */
-export interface ZooKeeperEnsembleProps extends OwnMachinesProps, DaemonProcessProps, ServerSettings {
+export interface ZooKeeperEnsembleProps extends OwnMachinesProps, DaemonProcessProps, AdoptedDaemonProps, ServerSettings {
   /**
    * Network for dedicated machines. Required without `nodes`.
    *
@@ -95,6 +96,13 @@ export interface ZooKeeperEnsembleProps extends OwnMachinesProps, DaemonProcessP
    * @default - 1, 2, 3, and so on
    */
   readonly myIds?: number[];
+
+  /**
+   * For adopted hosts: the address or the name at which members and clients reach each member, by its host name.
+   *
+   * @default - the `fqdn` of each host
+   */
+  readonly memberAddresses?: Record<string, string>;
 
   /**
    * Whether to allow an even number of voters while you resize the ensemble. An even number tolerates no more failures than the next

@@ -11,7 +11,8 @@ import { checkUnique, checkValue, ValueType } from "../settings/check-value";
 import { MOUNT_POINT } from "../settings/directories";
 import { PublicSetting, SettingDefinition } from "../settings/flag-entry";
 import { HEAP_SIZE } from "../settings/heap-size";
-import { Entry } from "../settings/pass-through";
+import { KeptSettings, namesIn, resolveKept } from "../settings/kept-settings";
+import { entriesOf, Entry } from "../settings/pass-through";
 import { renderValue } from "../settings/render-value";
 import { integer, literal, text } from "../settings/value-types";
 import catalogue from "./catalogue.json";
@@ -57,6 +58,7 @@ export interface ZooKeeperModel extends ZooKeeperPassThrough {
   readonly quorumAuthentication?: Required<QuorumAuthentication>;
   readonly installed: InstalledZooKeeper;
   readonly connectString: string;
+  readonly kept: KeptSettings;
 }
 
 /** Health checks send these commands. */
@@ -91,7 +93,12 @@ export function resolveZooKeeper(
   }
   const isLeaving = ({ hostname }: ZooKeeperMember) => leaving.includes(hostname);
   const { myIds = hostnames.map((_, index) => index + 1) } = props;
-  const members = hostnames.map((hostname, index) => ({ hostname, fqdn: fqdns[index], myId: myIds[index] }));
+  const addresses = memberAddresses(path, hostnames, props, operatingSystem);
+  const members = hostnames.map((hostname, index) => ({
+    hostname,
+    fqdn: addresses.get(hostname) ?? fqdns[index],
+    myId: myIds[index],
+  }));
   const voters = members.filter((member) => !isLeaving(member));
   checkVoters(path, "ZooKeeper members", voters.length, {
     isEvenAllowed: props.allowEvenSize === true,
@@ -103,9 +110,12 @@ export function resolveZooKeeper(
   checkValue(path, { heapSize }, HEAP_SIZE);
   const { dataDir = DEFAULT_DATA_DIR } = props;
   checkValue(path, { dataDir }, DATA_DIR);
+  const kept = resolveKept(path, { hostnames, operatingSystem }, props);
+  checkKeptServers(path, kept, myIds);
   const allowsAll = fourLetterWordWhitelist.includes("*");
   return {
     ...resolvePassThrough(path, props, operatingSystem?._isAdopted),
+    kept,
     dataDir,
     members,
     voters,
@@ -145,6 +155,42 @@ export function checkSrvrEnabled(path: string, { fourLetterWords, installed }: Z
       what: "fourLetterWordWhitelist must contain srvr if the machines have `access`, because rolling updates check the quorum",
       got: fourLetterWords,
       fix: "add srvr",
+    });
+  }
+}
+
+const ADDRESS = literal(text(/^\w([\w.-]*\w)?$/, "a host name or an IPv4 address", "10.0.0.11"));
+
+function memberAddresses(
+  path: string,
+  hostnames: readonly string[],
+  props: ZooKeeperEnsembleProps,
+  os?: OperatingSystem,
+): Map<string, string> {
+  const entries = entriesOf(path, "memberAddresses", props.memberAddresses);
+  for (const [hostname, address] of entries) {
+    if (os?._isAdopted !== true || !hostnames.includes(hostname)) {
+      throw new ConfigurationError(path, {
+        what: "memberAddresses must name members on ExistingHosts with `adopted: true`",
+        got: hostname,
+        fix: "remove that entry",
+      });
+    }
+    checkValue(path, { [`memberAddresses.${hostname}`]: address }, ADDRESS);
+  }
+  return new Map(entries);
+}
+
+/** The line of a removed member would keep its vote in the quorum. */
+function checkKeptServers(path: string, { entries }: KeptSettings, myIds: readonly number[]): void {
+  const stale = entries
+    .flatMap(namesIn)
+    .find((name) => name.startsWith("server.") && !myIds.some((id) => name === `server.${id}`));
+  if (stale !== undefined) {
+    throw new ConfigurationError(path, {
+      what: `adoptedSettings must have lines only for the members ${myIds.join(", ")}`,
+      got: stale,
+      fix: "remove that line",
     });
   }
 }

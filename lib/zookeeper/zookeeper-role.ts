@@ -4,7 +4,9 @@ import { combineFragments, MachineFragment, MachineRole } from "../machine/machi
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/sandbox";
+import { secretFile } from "../machine/secret-files";
 import { CONFIGURATION_DIRECTORY } from "../packages/zookeeper-packages";
+import { HostSettings, keptDirectory, keptOn, withKept, withKeptFlags, withKeptOptions } from "../settings/kept-settings";
 import { processFragment } from "../settings/pass-through";
 import { electionKeepAlive } from "./idle-elections";
 import { quorumOf } from "./quorum";
@@ -18,42 +20,67 @@ const USER = "zookeeper";
 export function zooKeeperRole(name: string, os: OperatingSystem, model: ZooKeeperModel, hasVolume = true): MachineRole {
   return {
     name,
-    configure: (machine) =>
-      combineFragments(
-        configure(os, model, machine, hasVolume),
+    configure: (machine) => {
+      const host = keptOn(model.kept, machine.hostname);
+      const role = combineFragments(
+        configure(os, { ...model, dataDir: keptDirectory(host, "dataDir") ?? model.dataDir }, machine, host, hasVolume),
         electionKeepAlive(os, model).fragment,
         processFragment("zookeeper", model.process),
-      ),
+      );
+      const secrets = host.secretJavaOpts.map((secret, index) => [optionVariable(index), [secret]]);
+      return withKept(name, "zookeeper", host, role, Object.fromEntries(secrets));
+    },
   };
 }
 
-function configure(os: OperatingSystem, model: ZooKeeperModel, machine: MachineFacts, hasVolume: boolean): MachineFragment {
+/** The variable with a secret option of Java, because all users can read the unit. */
+function optionVariable(index: number): string {
+  return `SECRET_JAVA_OPTION_${index}`;
+}
+
+function configure(
+  os: OperatingSystem,
+  model: ZooKeeperModel,
+  machine: MachineFacts,
+  host: HostSettings,
+  hasVolume: boolean,
+): MachineFragment {
+  const { user = USER } = host;
+  const config = { path: `${CONFIGURATION_DIRECTORY}/zoo.cfg`, content: zooCfg(os, model, host) };
+  const secretLines = Object.entries(host.secretFlags).flatMap(([key, secret]) => [
+    `${key}=`,
+    { secret: secret._reference },
+    "\n",
+  ]);
   const member = model.members.find(({ hostname }) => hostname === machine.hostname) as ZooKeeperMember;
   const { voters, leaving, dataDir } = model;
   const { hasLogback = false, ...software } = model.installed;
   return {
     ...software,
-    users: [{ name: USER, home: DEFAULT_DATA_DIR }],
+    users: host.user === undefined ? [{ name: USER, home: DEFAULT_DATA_DIR }] : [],
     directories: [
       { path: CONFIGURATION_DIRECTORY, mode: "0755", owner: "root", purge: true },
-      { path: LOG_DIRECTORY, mode: "0750", owner: USER },
+      { path: LOG_DIRECTORY, mode: "0750", owner: user },
     ],
     files: [
-      { path: `${CONFIGURATION_DIRECTORY}/zoo.cfg`, content: zooCfg(os, model) },
+      ...(secretLines.length === 0 ? [config] : []),
       { path: `${CONFIGURATION_DIRECTORY}/myid`, content: `${member.myId}\n` },
       hasLogback
         ? { path: `${CONFIGURATION_DIRECTORY}/logback.xml`, content: LOGBACK }
         : { path: `${CONFIGURATION_DIRECTORY}/log4j.properties`, content: LOG4J },
     ],
-    secretFiles: model.quorumAuthentication === undefined ? [] : [jaasFile(model.quorumAuthentication, USER)],
-    units: [{ name: "zookeeper.service", content: unit(os, model) }],
+    secretFiles: [
+      ...(model.quorumAuthentication === undefined ? [] : [jaasFile(model.quorumAuthentication, user)]),
+      ...(secretLines.length === 0 ? [] : [secretFile("zookeeper", user, config.path, [config.content, ...secretLines])]),
+    ],
+    units: [{ name: "zookeeper.service", content: unit(os, model, host) }],
     services: [{ name: "zookeeper", state: "started" }],
     volumes: [
       {
         name: "zookeeper",
         mountPoint: dataDir,
         mode: "0750",
-        owner: USER,
+        owner: user,
         before: "zookeeper",
         // Deployed machines can have a workDir inside the default directory.
         ...(dataDir === DEFAULT_DATA_DIR ? {} : { refusesNesting: true }),
@@ -89,10 +116,10 @@ export function memberIds(members: readonly ZooKeeperMember[]): string[] {
 }
 
 /** Returns the configuration file, which is the same on all members. */
-function zooCfg(os: OperatingSystem, model: ZooKeeperModel): string {
+function zooCfg(os: OperatingSystem, model: ZooKeeperModel, host: HostSettings): string {
   // A different order would restart running members.
   const [tickTime, initLimit, syncLimit, ...others] = model.settings;
-  return javaProperties([
+  const lines: ReadonlyArray<readonly [string, string | number | boolean]> = [
     tickTime,
     initLimit,
     syncLimit,
@@ -108,7 +135,12 @@ function zooCfg(os: OperatingSystem, model: ZooKeeperModel): string {
     ...model.members.map(({ fqdn, myId }) => [`server.${myId}`, `${fqdn}:${QUORUM_PORT}:${ELECTION_PORT}`] as const),
     ...weights(model),
     ...model.extraConfig,
-  ]);
+  ];
+  const all = withKeptFlags(
+    host,
+    lines.map(([name, value]) => ({ name, value })),
+  );
+  return javaProperties(all.map(({ name, value }) => [name, value]));
 }
 
 /** Leaving members get no weight. They follow and are never elected, and still acknowledge writes to members that count them. */
@@ -118,20 +150,24 @@ function weights({ members, leaving }: ZooKeeperModel): Array<readonly [string, 
     : [["group.1", members.map(({ myId }) => myId).join(":")], ...leaving.map(({ myId }) => [`weight.${myId}`, 0] as const)];
 }
 
-function unit(os: OperatingSystem, model: ZooKeeperModel): string {
+function unit(os: OperatingSystem, model: ZooKeeperModel, host: HostSettings): string {
   const { dataDir, heapSize, installed, javaOpts, quorumAuthentication } = model;
   const heap = heapSize.toJvm();
-  const java = [
-    "/usr/bin/java",
+  const options = [
     `-Xms${heap}`,
     `-Xmx${heap}`,
     // Exit when out of memory so that systemd restarts the server. A hung server would keep its vote.
     // Java 7 lacks the direct option.
-    os._facts.javaVersions.includes(7) ? '"-XX:OnOutOfMemoryError=kill -9 %%p"' : "-XX:+ExitOnOutOfMemoryError",
+    os._facts.javaVersions.includes(7) ? "-XX:OnOutOfMemoryError=kill -9 %p" : "-XX:+ExitOnOutOfMemoryError",
     ...(quorumAuthentication === undefined ? [] : [`-Djava.security.auth.login.config=${JAAS_FILE}`]),
     // ZooKeeper 3.9 turns FIPS mode on, and since 3.9.4 that mode refuses DIGEST-MD5. Distributions can backport the check.
     ...(quorumAuthentication !== undefined && gte(installed.version, "3.9.0") ? ["-Dzookeeper.fips-mode=false"] : []),
-    ...javaOpts.map(systemdArgument),
+    ...javaOpts,
+  ];
+  const java = [
+    "/usr/bin/java",
+    ...withKeptOptions(host, options).map(systemdArgument),
+    ...host.secretJavaOpts.map((_, index) => `\${${optionVariable(index)}}`),
     `-cp ${installed.classPath.join(":")}`,
     "org.apache.zookeeper.server.quorum.QuorumPeerMain",
     `${CONFIGURATION_DIRECTORY}/zoo.cfg`,
@@ -144,8 +180,7 @@ function unit(os: OperatingSystem, model: ZooKeeperModel): string {
       Wants: "network-online.target",
     },
     Service: {
-      User: USER,
-      Group: USER,
+      ...(host.user === undefined ? { User: USER, Group: USER } : { User: host.user }),
       WorkingDirectory: dataDir,
       // ZooKeeper reads its ID from the data directory, and the volume can be new.
       ExecStartPre: [
@@ -158,7 +193,7 @@ function unit(os: OperatingSystem, model: ZooKeeperModel): string {
       Restart: "always",
       RestartSec: 5,
       LimitNOFILE: 16_384,
-      ...sandbox(os),
+      ...(host.user === undefined ? sandbox(os) : {}),
     },
     Install: { WantedBy: "multi-user.target" },
   });

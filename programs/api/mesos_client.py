@@ -19,6 +19,7 @@ from typing import Any, Dict, Iterable, List, NoReturn, Optional, Tuple
 
 from programs.api.aliases import Json
 from programs.api.step import APPLY_AGAIN
+from programs.shared.daemon_tls import context_for_masters
 from programs.shared.http_client import Response, Unreachable, basic_authorization, send
 
 if sys.version_info[0] >= 3:
@@ -103,9 +104,8 @@ class MesosClient(object):
         except Unreachable as error:
             reason = "%s %s: %s" % (method, url, str(error.cause) or error)
             if self.context and error.is_about_certificate():
-                reason += (
-                    "; its certificate must match that host name and be signed by the CA in " + self.masters["tls"]["authority"]
-                )
+                authority = self.masters["tls"].get("authority", "the system's store")
+                reason += "; its certificate must match that host name and be signed by the CA in " + authority
                 if tls_error:
                     raise tls_error(reason)
                 self.fail(reason)
@@ -168,7 +168,7 @@ class MesosClient(object):
                 continue
             location = response.headers.get("Location", "")
             match = re.match(r"(?:%s:)?//([^/:]+):(\d+)/?$" % self.masters["scheme"], location)
-            if not match or match.group(1).lower() not in hosts:
+            if not match or match.group(1).lower() not in [each.lower() for each in hosts]:
                 self.fail(
                     "%s redirects to %s, which is not a configured master; expected one of %s"
                     % (host, location, ", ".join(hosts))
@@ -204,12 +204,10 @@ class MesosClient(object):
         if not tls:
             return None
         try:
-            # Verify the server's name, and offer this machine's certificate to masters that require one.
-            context = ssl.create_default_context(cafile=tls["authority"])
-            context.load_cert_chain(tls["certificate"], tls["key"])
+            return context_for_masters(tls)
         except EnvironmentError as error:
-            self.fail("cannot use the certificates of this machine, %s: %s" % (", ".join(sorted(tls.values())), error))
-        return context
+            paths = sorted(tls[name] for name in tls if name != "verify")
+            self.fail("cannot use the certificates of this machine, %s: %s" % (", ".join(paths), error))
 
     def _read_credential(self):
         # type: () -> Optional[Json]

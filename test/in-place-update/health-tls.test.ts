@@ -22,7 +22,7 @@ function files(
   name: string,
   { certificate, privateKey }: Certificate,
   authority = certificate,
-): Required<Omit<HealthTls, "downgrade">> {
+): Required<Omit<HealthTls, "downgrade" | "needsNoAuthority">> {
   const path = (file: string) => join(folder, `${name}-${file}.pem`);
   const tls = { verify: true, authority: path("authority"), certificate: path("certificate"), key: path("key") };
   writeFileSync(tls.authority, authority);

@@ -4,7 +4,7 @@ import { ZooKeeperEnsembleProps } from "../../lib/zookeeper/zookeeper-ensemble";
 import { ensemble } from "../support/ensemble";
 
 test("has defaults for all settings", () => {
-  const { heapSize, installed, ...model } = ensemble();
+  const { heapSize, installed, kept, ...model } = ensemble();
   const members = [1, 2, 3].map((n) => ({ hostname: `zk-${n}`, fqdn: `zk-${n}.mesos.example.internal`, myId: n }));
   expect(model).toEqual({
     dataDir: "/var/lib/zookeeper",
@@ -26,6 +26,7 @@ test("has defaults for all settings", () => {
     fourLetterWords: ["mntr", "ruok", "srvr"],
     connectString: "zk-1.mesos.example.internal:2181,zk-2.mesos.example.internal:2181,zk-3.mesos.example.internal:2181",
   });
+  expect(kept.entries).toEqual([]);
   expect(heapSize.toMebibytes()).toBe(512);
   expect(installed.packages.length).toBeGreaterThan(0);
 });

@@ -1,7 +1,7 @@
 import { inflateSync } from "node:zlib";
 import { pythonProgram } from "../../core/program";
 import { HEALTH_RECORD } from "../../in-place-update/health";
-import type { HealthCheck, MesosMasterHealth } from "../../machine/health-check";
+import { clientTls, HealthCheck, lacksAuthority, MesosMasterHealth } from "../../machine/health-check";
 import type { MarathonManifest } from "../../nodes/updates/operations-manifest";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { clientOn } from "../cluster/frameworks";
@@ -159,14 +159,14 @@ export function askMarathon(machine: ClusterMachine, { client }: MarathonManifes
 /** The field `masters` in the input of `programs/api/mesos_client.py`, on one of the masters' machines. */
 export function mastersInput({ fqdn }: ClusterMachine, checks: readonly HealthCheck[]): object {
   const { url, names, tls, credential } = checks.find(({ kind }) => kind === "mesos-master") as MesosMasterHealth;
-  if (tls !== undefined && tls.authority === undefined) {
+  if (lacksAuthority(tls)) {
     throw new Error("cannot verify the masters' certificates without `tls` or libprocess.sslCaFile");
   }
   return {
     hosts: [...names.filter((name) => name === fqdn), ...names.filter((name) => name !== fqdn)],
     port: Number(url.replace(/.*:/, "")),
     scheme: url.replace(/:.*/, ""),
-    tls: tls && { authority: tls.authority, certificate: tls.certificate, key: tls.key },
+    tls: tls && clientTls(tls),
     downgrade: tls?.downgrade,
     operator: credential,
   };

@@ -1,4 +1,4 @@
-import type { MesosMasterHealth } from "../../machine/health-check";
+import { clientTls, lacksAuthority, MesosMasterHealth } from "../../machine/health-check";
 import { Cluster, Nodes } from "../cluster/cluster";
 import { Failure } from "../failure";
 import { Client, HttpCall, RelayResponse } from "./relay-messages";
@@ -42,10 +42,10 @@ export class Mesos {
   public constructor(cluster: Cluster, relays: Relays) {
     const nodes = onlyOne("Mesos", cluster.nodes.filter(masterCheck), (each) => each);
     const { url, names, tls, credential: file } = masterCheck(nodes) as MesosMasterHealth;
-    if (tls !== undefined && tls.authority === undefined) {
+    if (lacksAuthority(tls)) {
       throw new Failure("cannot verify the masters' certificates", "set `tls` or libprocess.sslCaFile");
     }
-    const client = { tls, login: file === undefined ? undefined : { file } };
+    const client = { tls: tls && clientTls(tls), login: file === undefined ? undefined : { file } };
     this.scheme = url.replace(/:.*/, "");
     const endpoints = names.map((name) => `${this.scheme}://${name}:${url.replace(/.*:/, "")}`);
     this.masters = new Service(

@@ -1,10 +1,11 @@
 import { Readable } from "node:stream";
+import { HealthTls } from "../../machine/health-check";
 
 /** The files with which the relay logs in to a service and verifies it. */
 export interface Client {
   readonly login?: { readonly file: string; readonly variable?: string; readonly field?: string };
   /** Frameworks have a `trusted` certificate, and Mesos has an `authority`. */
-  readonly tls?: { readonly authority?: string; readonly trusted?: string; readonly certificate?: string; readonly key?: string };
+  readonly tls?: Partial<HealthTls> & { readonly trusted?: string };
 }
 
 /**

@@ -1,6 +1,7 @@
 import { HealthCheck } from "../../machine/health-check";
 import { MachineFacts } from "../../machine/placeholders";
 import { daemonTls, urlOf } from "../daemon/daemon-health";
+import { workDirOn } from "../daemon/daemon-role";
 import { flagValue } from "../flags/resolve-flags";
 import { MesosAgentModel } from "./mesos-agent-model";
 
@@ -13,7 +14,7 @@ export function agentHealth(service: string, model: MesosAgentModel, machine: Ma
     url: urlOf(tls, tls === undefined ? machine.privateIp : machine.fqdn, model.port),
     hostname: machine.fqdn,
     masters: model.masterUrls,
-    detectedDisk: needsIdForLargerDisk(model) ? model.workDir : undefined,
+    detectedDisk: needsIdForLargerDisk(model) ? workDirOn(model, machine) : undefined,
     tls,
   };
 }

@@ -1,9 +1,11 @@
+import { ConfigurationError } from "../../core/errors";
 import { checkPort } from "../../core/ports";
 import { Warning } from "../../core/warning-ids";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MesosPackages } from "../../packages/mesos-packages";
 import { checkValue } from "../../settings/check-value";
 import { DIRECTORY, MOUNT_POINT } from "../../settings/directories";
+import { KeptSettings, NOTHING_KEPT } from "../../settings/kept-settings";
 import { checkAgentRegistration } from "../acls/registration";
 import { WORK_DIR } from "../checks";
 import { ContainerSettings } from "../containers/container-features";
@@ -13,7 +15,8 @@ import { cgroupWarnings, checkCgroups, killsSharedCgroups, neededControllers } f
 import { AgentFeature, DaemonModel, mergeFeatureFlags, resolveDaemon } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { Launcher } from "../flags/flag-enums";
-import { AgentAttribute, resolveAttributes } from "../resources/agent-attributes";
+import { POOL_FLAGS } from "../flags/pool-flags";
+import { AgentAttribute, parseAttributes, resolveAttributes } from "../resources/agent-attributes";
 import { MesosResources } from "../resources/mesos-resources";
 import { GuardedPort } from "../security/local-firewall";
 import { clientConnection, SecurityModel } from "../security/security-model";
@@ -37,6 +40,7 @@ export interface AgentContext {
   readonly mastersDrain?: boolean;
   /** `undefined` for existing hosts. */
   readonly hardware?: AgentHardware;
+  readonly kept?: KeptSettings;
 }
 
 /** Properties of agents with all defaults. */
@@ -60,7 +64,7 @@ export interface MesosAgentModel extends DaemonModel<MesosAgentFlags> {
 
 export function resolveAgents(
   path: string,
-  { os, zkUrl, masterUrls, security, servers, mastersDrain = false, hardware }: AgentContext,
+  { os, zkUrl, masterUrls, security, servers, mastersDrain = false, hardware, kept = NOTHING_KEPT }: AgentContext,
   props: Partial<MesosAgentPoolProps> & Pick<ContainerSettings, "ecrRegistries">,
 ): MesosAgentModel {
   const { packages = MesosPackages.clusterd(), port = 5051, logDir = "/var/log/mesos", workDir = WORK_DIR } = props;
@@ -73,11 +77,13 @@ export function resolveAgents(
   const features = firewall === undefined ? flagFeatures : [...flagFeatures, firewall];
   checkCgroups(path, os, flags, packages._build);
   const masters = clientConnection(zkUrl, security);
-  checkPasswordNotLogged(path, masters, packages);
+  checkPasswordNotLogged(path, masters, packages, os);
+  checkKeptForPool(path, kept);
+  const keptFlags: Partial<Record<string, string>> = kept.shared.flags;
   const resources = reconcileGpus(path, props.resources ?? MesosResources.of([]), flags);
   const roles = resources._roles(path, flags.defaultRole ?? "*");
   // The principal of a custom credential is unknown.
-  if (security.acls !== undefined && props.flags?.credential === undefined) {
+  if (security.acls !== undefined && (props.flags?.credential ?? keptFlags.credential) === undefined) {
     checkAgentRegistration(path, security.acls, { principal: security.authentication.agents?.principal, roles });
   }
   const hasCgroupsV2 = os.cgroupVersion === 2 && flags.launcher !== Launcher.POSIX;
@@ -88,12 +94,15 @@ export function resolveAgents(
     port: checkPort(path, "port", port),
     logDir,
     workDir,
-    attributes: resolveAttributes(path, props.attributes),
+    attributes:
+      keptFlags.attributes === undefined
+        ? resolveAttributes(path, props.attributes)
+        : parseAttributes(path, keptFlags.attributes),
     roles,
-    resources: resources._resolve(path, packages.mesosVersion),
+    resources: keptFlags.resources ?? resources._resolve(path, packages.mesosVersion),
     taskPorts: resources._portRanges(path),
-    containerizers: flags.containerizers ?? ["mesos"],
-    ...resolveDaemon(path, "agent", { ...props, flags }, features, packages._build),
+    containerizers: keptFlags.containerizers?.split(",") ?? flags.containerizers ?? ["mesos"],
+    ...resolveDaemon(path, "agent", { ...props, flags }, features, packages._build, kept),
     offer: {
       ...agentOffer(path, hardware ?? {}, resources, flags, props),
       killsSharedCgroups: killsSharedCgroups(os, flags, packages, hardware?.hasDefaultImage),
@@ -115,6 +124,18 @@ export function resolveAgents(
       ? { root: flags.cgroupsRoot ?? "mesos", needed: neededControllers(flags.isolation ?? []) }
       : undefined,
   };
+}
+
+function checkKeptForPool(path: string, { entries }: KeptSettings): void {
+  const names = entries.flatMap(({ hostnames, flags, secretFlags }) => Object.keys({ ...(hostnames && flags), ...secretFlags }));
+  const name = names.find((each) => POOL_FLAGS.test(each));
+  if (name !== undefined) {
+    throw new ConfigurationError(path, {
+      what: "adoptedSettings must have this flag in `flags` for all agents of a pool, because drains depend on it",
+      got: name,
+      fix: "put these agents into a separate pool",
+    });
+  }
 }
 
 /** The flags of the user and of features, with defaults. */

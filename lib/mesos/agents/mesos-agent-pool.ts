@@ -16,10 +16,12 @@ import { MachineContent } from "../../nodes/content/machine-content";
 import { INodes } from "../../nodes/nodes";
 import { ReadinessProbe } from "../../nodes/updates/readiness-probe";
 import { warnAboutDiscontinuedRepository } from "../../packages/package-repository";
+import { resolveKept } from "../../settings/kept-settings";
 import { checkAgentMachines } from "../closed/closed-machines";
 import { IMesosAgentPool, IMesosMasters } from "../cluster";
-import { checkAgentVersion, checkFaultDomain, roleErrors, warnAboutOneSidedTls } from "../cluster-checks";
+import { checkAgentVersion, checkFaultDomain, roleErrors, warnAboutKeptUrls, warnAboutOneSidedTls } from "../cluster-checks";
 import { checkClusterSubnets } from "../containers/cni-feature";
+import { daemonTls } from "../daemon/daemon-health";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
 import { drainDuringRollout, graceSeconds, mastersCanDrain } from "../operator-api/agent-draining";
@@ -139,10 +141,11 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
       {
         os: this.nodes.operatingSystem,
         zkUrl: masters.zkUrl,
-        masterUrls: (masters._nodes?.fqdns ?? []).map((fqdn) => `${masters._scheme}://${fqdn}:${masters.port}`),
+        masterUrls: (masters._api?.hosts ?? []).map((fqdn) => `${masters._scheme}://${fqdn}:${masters.port}`),
         security: masters._security,
         servers: this._guardedPorts,
         mastersDrain: mastersCanDrain(this, masters, this.nodes),
+        kept: resolveKept(path, this.nodes, props, ["javaOpts", "secretJavaOpts"]),
         hardware: spec && {
           cpus: spec.cpus,
           memory: spec.memory,
@@ -158,9 +161,12 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
         workDir: chooseWorkDir(this, this.nodes, "/var/lib/mesos-agent", props.workDir),
       },
     );
-    checkAgentVersion(path, model.packages, masters._packages);
+    if (!this.nodes.operatingSystem._isAdopted) {
+      checkAgentVersion(path, model.packages, masters._packages);
+    }
+    warnAboutKeptUrls(this, model.kept);
     this.port = model.port;
-    this._scheme = masters._security.tls !== undefined || props.libprocess?.sslEnabled === true ? "https" : "http";
+    this._scheme = daemonTls(model.libprocess) === undefined ? "http" : "https";
     this._containerizers = model.containerizers;
     this._hasSecretResolver = model.flags.some(({ name }) => name === "secret_resolver");
     this._attributes = model.attributes;

@@ -6,7 +6,7 @@ import { MachineFacts } from "../../machine/placeholders";
 import { sandbox } from "../../machine/sandbox";
 import { requiresDropIn } from "../../machine/setup-unit";
 import { USEFUL_CONTROLLERS } from "../daemon/cgroups";
-import { daemonFragment } from "../daemon/daemon-role";
+import { daemonFragment, workDirOn } from "../daemon/daemon-role";
 import { isAtLeast } from "../flags/mesos-build";
 import { agentHealth } from "./agent-health";
 import { agentIdentity } from "./agent-identity";
@@ -41,15 +41,16 @@ function configure(name: string, os: OperatingSystem, model: MesosAgentModel, ma
   });
   return combineFragments(
     daemon,
-    agentIdentity(os, service, model.workDir),
-    taskOutputLimit(os, service, model.workDir),
+    agentIdentity(os, service, workDirOn(model, machine)),
+    taskOutputLimit(os, service, workDirOn(model, machine)),
     model.cgroupsV2 === undefined ? {} : cgroupControllers(os, service, model.cgroupsV2),
     {
       // HTTP health checks of tasks run curl. Systems with rpm always have it.
       packages: os.packageFormat === PackageFormat.APT ? [{ name: "curl" }] : [],
       ports: [{ port: model.port, what: "Mesos agent" }],
       health: [agentHealth(service, model, machine)],
-      portRanges: model.taskPorts.map((range) => ({ ...range, what: "tasks of the Mesos agent" })),
+      // Adopted agents would get new IDs with a different range.
+      portRanges: (os._isAdopted ? [] : model.taskPorts).map((range) => ({ ...range, what: "tasks of the Mesos agent" })),
     },
   );
 }

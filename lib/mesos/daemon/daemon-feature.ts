@@ -4,6 +4,7 @@ import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
 import { MesosPackages } from "../../packages/mesos-packages";
+import { KeptSettings, withKeptFlags } from "../../settings/kept-settings";
 import { ProcessSettings } from "../../settings/pass-through";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { LibprocessFlags } from "../flags/libprocess-flags";
@@ -84,6 +85,7 @@ export interface DaemonModel<Flags> {
   readonly libprocess: readonly ResolvedFlag[];
   readonly features: ReadonlyArray<DaemonFeature<Flags>>;
   readonly process: ProcessSettings;
+  readonly kept: KeptSettings;
 }
 
 /**
@@ -97,15 +99,18 @@ export function resolveDaemon<Flags extends object>(
   given: MesosDaemonProps & { readonly flags: Flags },
   features: ReadonlyArray<DaemonFeature<Flags>>,
   build: MesosBuild,
-): Pick<DaemonModel<Flags>, "flags" | "libprocess" | "features" | "process"> {
+  kept: KeptSettings,
+): Pick<DaemonModel<Flags>, "flags" | "libprocess" | "features" | "process" | "kept"> {
   const modules = features.flatMap((feature) => feature.modules ?? []).map(({ name }) => name);
   const ownFlags = features.flatMap((feature) => feature.ownFlags ?? []);
   const libprocess = mergeFeatureFlags(path, "libprocess", given.libprocess ?? {}, features);
   const { extraFlags, process } = resolvePassThrough(path, scope, given, features);
+  const { shared } = kept;
   return {
     process,
-    flags: [...resolveFlags(path, scope, given.flags, build, modules), ...ownFlags, ...extraFlags],
-    libprocess: resolveFlags(path, "libprocess", libprocess, build),
+    kept,
+    flags: withKeptFlags(shared, [...resolveFlags(path, scope, given.flags, build, modules), ...ownFlags, ...extraFlags]),
+    libprocess: withKeptFlags({ ...shared, flags: shared.environment }, resolveFlags(path, "libprocess", libprocess, build)),
     features,
   };
 }

@@ -7,10 +7,10 @@ export function urlOf(tls: HealthTls | undefined, host: string, port: number): s
 }
 
 /** TLS settings for clients of a daemon. They are the same as those of the daemon. */
-export function daemonTls(libprocess: readonly ResolvedFlag[]): HealthTls | undefined {
+export function daemonTls(libprocess: readonly ResolvedFlag[], isAdopted = false): HealthTls | undefined {
   const value = (...names: readonly string[]) =>
-    libprocess.find(({ name }) => names.some((suffix) => name === `LIBPROCESS_SSL_${suffix}`))?.value;
-  const isOn = (...names: readonly string[]) => value(...names) === "true";
+    libprocess.find(({ name }) => names.some((suffix) => name.replace(/^LIBPROCESS_/, "") === `SSL_${suffix}`))?.value;
+  const isOn = (...names: readonly string[]) => names.some((name) => ["true", "1"].includes(value(name) ?? ""));
   if (!isOn("ENABLED")) {
     return undefined;
   }
@@ -19,6 +19,7 @@ export function daemonTls(libprocess: readonly ResolvedFlag[]): HealthTls | unde
     authority: value("CA_FILE"),
     certificate: value("CERT_FILE"),
     key: value("KEY_FILE"),
+    ...(isAdopted && value("CA_FILE") === undefined ? { needsNoAuthority: true } : {}),
     ...(isOn("SUPPORT_DOWNGRADE") ? { downgrade: true } : {}),
   };
 }

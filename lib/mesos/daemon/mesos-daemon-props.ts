@@ -1,12 +1,13 @@
 import { DataVolumeProps } from "../../nodes/volumes/data-volume-props";
 import { MesosPackages } from "../../packages/mesos-packages";
+import { AdoptedDaemonProps } from "../../settings/adopted-settings";
 import { DaemonProcessProps } from "../../settings/process-props";
 import { MesosAcls } from "../acls/mesos-acls";
 import { LibprocessFlags } from "../flags/libprocess-flags";
 import { MesosModule } from "../modules/mesos-module";
 
 /** Properties that masters and agents share. */
-export interface MesosDaemonProps extends DaemonProcessProps {
+export interface MesosDaemonProps extends DaemonProcessProps, AdoptedDaemonProps {
   /**
    * Mesos packages. They must be available for the operating system of the machines.
    *

@@ -16,7 +16,8 @@ export function chooseWorkDir(scope: Construct, nodes: INodes, alternative: stri
     return holderOf(WORK_DIR) === undefined ? WORK_DIR : alternative;
   }
   const holder = holderOf(given);
-  if (holder !== undefined) {
+  // Adopted hosts have no volumes.
+  if (holder !== undefined && !nodes.operatingSystem._isAdopted) {
     throw new ConfigurationError(scope.node.path, {
       what: `workDir is already used by ${holder} on the same machines`,
       got: given,

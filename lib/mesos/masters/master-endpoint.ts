@@ -1,20 +1,22 @@
 import { MasterEndpoint } from "../cluster";
-import { daemonTls } from "../daemon/daemon-health";
 import { MesosMasterFlags } from "../flags/master-flags";
 import { SecurityModel } from "../security/security-model";
 import { MesosMasterModel } from "./mesos-master-model";
 
 export function mastersApi(
-  { fqdns, port, libprocess }: MesosMasterModel,
+  { fqdns, port, tls, kept }: MesosMasterModel,
   { authentication }: SecurityModel,
   flags: MesosMasterFlags = {},
 ): MasterEndpoint {
   return {
     hosts: fqdns,
     port,
-    tls: daemonTls(libprocess),
+    tls,
     requiresLogin:
-      authentication.http !== undefined || flags.authenticateHttpReadonly === true || flags.authenticateHttpReadwrite === true,
+      authentication.http !== undefined ||
+      flags.authenticateHttpReadonly === true ||
+      flags.authenticateHttpReadwrite === true ||
+      ["readonly", "readwrite"].some((realm) => kept.shared.flags[`authenticate_http_${realm}`] === "true"),
     roles: flags.roles,
   };
 }

@@ -1,9 +1,11 @@
 import { ConfigurationError } from "../../core/errors";
 import { checkPort } from "../../core/ports";
+import { HealthTls } from "../../machine/health-check";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MesosPackages } from "../../packages/mesos-packages";
 import { checkValue } from "../../settings/check-value";
 import { DIRECTORY, MOUNT_POINT } from "../../settings/directories";
+import { keptOn, KeptSettings, NOTHING_KEPT } from "../../settings/kept-settings";
 import { integer, literal, text } from "../../settings/value-types";
 import { checkVoters, quorumOf } from "../../zookeeper/quorum";
 import { masterAclsFeature, withMasterAcls } from "../acls/acls-feature";
@@ -11,6 +13,7 @@ import { MesosAcls } from "../acls/mesos-acls";
 import { checkZkPath, WORK_DIR } from "../checks";
 import { checkAuthorizer, closedMasterAcls } from "../closed/closed-acls";
 import { DaemonModel, mergeFeatureFlags, resolveDaemon } from "../daemon/daemon-feature";
+import { daemonTls } from "../daemon/daemon-health";
 import { MesosMasterFlags } from "../flags/master-flags";
 import { addModulesFlag, modulesFeature } from "../modules/load-modules";
 import { masterAuthenticationFeature } from "../security/authentication-features";
@@ -32,12 +35,14 @@ export interface MasterContext {
   /** Addresses of the ZooKeeper members. */
   readonly connectString: string;
   readonly security: SecurityModel;
+  readonly kept?: KeptSettings;
 }
 
 /** Properties of masters with all defaults. */
 export interface MesosMasterModel extends ZkConnection, DaemonModel<MesosMasterFlags> {
   readonly hostnames: readonly string[];
   readonly fqdns: readonly string[];
+  readonly tls?: HealthTls;
   readonly quorum: number;
   readonly cluster?: string;
   readonly zkPath: string;
@@ -48,7 +53,7 @@ export interface MesosMasterModel extends ZkConnection, DaemonModel<MesosMasterF
 
 export function resolveMasters(
   path: string,
-  { os, hostnames, fqdns, connectString, security }: MasterContext,
+  { os, hostnames, fqdns, connectString, security, kept = NOTHING_KEPT }: MasterContext,
   props: Partial<MesosMastersProps>,
 ): MesosMasterModel {
   const { cluster, port = 5050, packages = MesosPackages.clusterd(), logDir = "/var/log/mesos", workDir = WORK_DIR } = props;
@@ -70,7 +75,7 @@ export function resolveMasters(
   checkValue(path, { workDir }, MOUNT_POINT);
   const zkPath = checkZkPath(path, props.zkPath ?? "/mesos");
   const location = { zkUrl: `zk://${connectString}${zkPath}`, zkAuthentication: security.zkAuthentication };
-  checkPasswordNotLogged(path, location, packages);
+  checkPasswordNotLogged(path, location, packages, os);
   const context = { path, os, packages, service: MASTER_SERVICE };
   // The user's ACLs are checked alone first, because the added entries would hide mistakes in them.
   const givenAcls = masterAclsFeature(context, props.acls, props.flags);
@@ -82,7 +87,7 @@ export function resolveMasters(
   const acls = taskUser === undefined ? closedAcls : withoutRootTasks(closedAcls);
   const features = addModulesFlag(context, [
     acls === props.acls ? givenAcls : masterAclsFeature(context, acls, props.flags),
-    masterAuthenticationFeature(context, security.authentication, props.flags),
+    masterAuthenticationFeature(context, security.authentication, { credentials: kept.shared.flags.credentials, ...props.flags }),
     security.tls && daemonTlsFeature(context, security.tls, props.libprocess),
     modulesFeature(props.modules),
   ]);
@@ -90,11 +95,20 @@ export function resolveMasters(
   const webui: MesosMasterFlags =
     packages._distribution === "clusterd" ? { webuiDir: `${packages._prefix}/share/mesos/webui` } : {};
   const flags = mergeFeatureFlags(path, "flags", { ...webui, ...props.flags }, features);
-  const daemon = resolveDaemon(path, "master", { ...props, flags }, features, { ...packages._build, isAdopted: os._isAdopted });
+  const daemon = resolveDaemon(
+    path,
+    "master",
+    { ...props, flags },
+    features,
+    { ...packages._build, isAdopted: os._isAdopted },
+    kept,
+  );
   return {
     packages,
     hostnames,
-    fqdns,
+    // Clients follow the name that the leader announces.
+    fqdns: fqdns.map((fqdn, index) => keptOn(kept, hostnames[index]).flags.hostname ?? fqdn),
+    tls: daemonTls(daemon.libprocess, os._isAdopted),
     quorum,
     cluster,
     zkPath,

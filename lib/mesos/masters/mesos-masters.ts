@@ -20,11 +20,12 @@ import { MesosPackages } from "../../packages/mesos-packages";
 import { warnAboutDiscontinuedRepository } from "../../packages/package-repository";
 import { sticky } from "../../remote/management-host";
 import { SettingsCleanup } from "../../remote/settings-cleanup";
+import { resolveKept } from "../../settings/kept-settings";
 import { warnAboutFewVoters } from "../../zookeeper/quorum";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
 import { closeMasters } from "../closed/closed-masters";
 import { AgentPoolRegistry, IMesosMasters, MasterEndpoint } from "../cluster";
-import { mastersErrors, registerZkPath } from "../cluster-checks";
+import { mastersErrors, registerZkPath, warnAboutKeptUrls } from "../cluster-checks";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
 import { LibprocessFlags } from "../flags/libprocess-flags";
@@ -131,6 +132,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
         fqdns: this.nodes.fqdns,
         connectString: props.zooKeeper.connectString,
         security,
+        kept: resolveKept(path, this.nodes, props, ["javaOpts", "secretJavaOpts"]),
       },
       { ...props, workDir: chooseWorkDir(this, this.nodes, "/var/lib/mesos-master", props.workDir) },
     );
@@ -156,12 +158,13 @@ export class MesosMasters extends Construct implements IMesosMasters {
         "without `security` or `authentication`, every task and every client that reaches the ports of Mesos can run programs as root on the agents",
       );
     }
+    warnAboutKeptUrls(this, model.kept);
     this.zkUrl = model.zkUrl;
     this.port = model.port;
     this.quorum = model.quorum;
     this._libprocess = props.libprocess ?? {};
     this._faultDomain = { region: props.flags?.domain?.fault_domain?.region };
-    this._scheme = security.tls !== undefined || props.libprocess?.sslEnabled === true ? "https" : "http";
+    this._scheme = model.tls === undefined ? "http" : "https";
     this.connections = componentConnections(this, this.nodes, "Mesos masters", props.securityGroupId);
     ConnectionRule.withinGroup(this, this.connections, Port.tcp(this.port), "Mesos masters among themselves");
     ConnectionRule.between(this, {

@@ -17,9 +17,11 @@ export type AgentRestarts = Readonly<Record<"identity" | "agent" | "docker" | "e
 export function agentRestarts(nodes: INodes, model: MesosAgentModel, identity: object): () => AgentRestarts {
   const flag = (name: string) => flagValue(model.flags, name);
   const key = flag("jwt_secret_key") ?? "none";
+  // The first machine stands for all, and lacks the settings of the others.
+  const ofSome = model.kept.entries.filter(({ hostnames }) => hostnames !== undefined).map((entry) => JSON.stringify(entry));
   const restartsOf = (machine: MachineConfig): AgentRestarts => ({
     identity: changeDigest(JSON.stringify(identity)),
-    agent: changeDigest(serviceInputs(machine, model.packages.agentServiceName)),
+    agent: changeDigest(serviceInputs(machine, model.packages.agentServiceName) + ofSome.join()),
     docker: model.containerizers.includes("docker") ? changeDigest(serviceInputs(machine, "docker")) : "",
     executorKey: flag("http_command_executor") === "true" ? key : "",
     requiredKey: flag("authenticate_http_executors") === "true" ? key : "",

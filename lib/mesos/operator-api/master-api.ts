@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { TerraformResource, TerraformStack } from "../../core/terraform";
+import { clientTls, lacksAuthority } from "../../machine/health-check";
 import { isUnresolved } from "../../machine/unresolved";
 import { BatchContext } from "../../nodes/updates/rollout";
 import { ClusterSetting } from "../../remote/cluster-setting";
@@ -96,7 +97,7 @@ export class MasterApi {
     if (TerraformStack.of(scope) !== TerraformStack.of(masters)) {
       throw error(`cannot configure ${name} from a different stack`, "create this construct in the stack of the masters");
     }
-    if (api.tls !== undefined && api.tls.authority === undefined) {
+    if (lacksAuthority(api.tls)) {
       throw error(
         `cannot verify the certificates of ${name} without their authority`,
         "set `tls` or libprocess.sslCaFile on the masters",
@@ -215,7 +216,7 @@ export class MasterApi {
       hosts,
       port,
       scheme: tls === undefined ? "http" : "https",
-      ...(tls === undefined ? {} : { tls: { authority: tls.authority, certificate: tls.certificate, key: tls.key } }),
+      ...(tls === undefined ? {} : { tls: clientTls(tls) }),
       ...(tls?.downgrade === true ? { downgrade: true } : {}),
       ...(operator === undefined ? {} : { operator: OPERATOR_FILE }),
     };

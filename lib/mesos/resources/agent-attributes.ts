@@ -1,4 +1,4 @@
-import { checkValue, ValueType } from "../../settings/check-value";
+import { checkUnique, checkValue, ValueType } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 import { parseRanges } from "./resource-parser";
 
@@ -44,4 +44,14 @@ export function resolveAttributes(
     checkValue(path, { [`attributes.${name}`]: attributes[name] }, VALUE);
   }
   return names.map((name) => ({ name, value: attributes[name] }));
+}
+
+/** Reads the flag of a running agent, whose values need no check. */
+export function parseAttributes(path: string, flag: string): AgentAttribute[] {
+  const items = flag.split(/[;\n]/).filter((item) => item.trim() !== "");
+  const attributes = items.map((item) => ({ name: item.split(":")[0], value: item.slice(item.indexOf(":") + 1) }));
+  const names = attributes.map(({ name }) => name);
+  checkValue(path, { "the name of an attribute": names }, NAME);
+  checkUnique(path, "the name of each attribute", names);
+  return attributes;
 }

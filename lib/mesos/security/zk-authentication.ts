@@ -1,6 +1,7 @@
 import lt from "semver/functions/lt";
 import { ConfigurationError } from "../../core/errors";
 import { SecretFile } from "../../machine/machine-fragment";
+import { OperatingSystem } from "../../machine/operating-system";
 import { checkSecret, Secret } from "../../machine/secret";
 import { MesosPackages } from "../../packages/mesos-packages";
 import { checkValue } from "../../settings/check-value";
@@ -54,9 +55,14 @@ export function checkZkAuthentication(path: string, given: ZkAuthentication | un
   return { username, password: checkSecret(path, "zkAuthentication.password", password) };
 }
 
-/** Rejects versions that show the password in their log and at /flags. */
-export function checkPasswordNotLogged(path: string, location: ZkConnection, { mesosVersion }: MesosPackages): void {
-  if (location.zkAuthentication !== undefined && lt(mesosVersion, "1.5.0")) {
+/** Rejects versions that show the password in their log and at /flags. On adopted hosts, they already do. */
+export function checkPasswordNotLogged(
+  path: string,
+  location: ZkConnection,
+  { mesosVersion }: MesosPackages,
+  os: OperatingSystem,
+): void {
+  if (location.zkAuthentication !== undefined && !os._isAdopted && lt(mesosVersion, "1.5.0")) {
     throw new ConfigurationError(path, {
       what: "zkAuthentication requires Mesos 1.5.0, because earlier versions show the password in their log and at /flags",
       got: mesosVersion,

@@ -3,9 +3,10 @@
 import io
 import json
 import re
-import ssl
+import ssl  # noqa: F401
 from typing import Any, Dict, Optional
 
+from programs.shared.daemon_tls import context_for_masters
 from programs.shared.http_client import basic_authorization, open_url, trusting
 
 tls_contexts = {}  # type: Dict[str, ssl.SSLContext]
@@ -27,13 +28,10 @@ def login_text(login):
 
 
 def context_for(tls):
-    # type: (Dict[str, str]) -> ssl.SSLContext
+    # type: (Dict[str, Any]) -> ssl.SSLContext
     name = json.dumps(tls, sort_keys=True)
     if name not in tls_contexts:
-        context = trusting(tls["trusted"]) if "trusted" in tls else ssl.create_default_context(cafile=tls.get("authority"))
-        if "certificate" in tls:
-            context.load_cert_chain(tls["certificate"], tls["key"])
-        tls_contexts[name] = context
+        tls_contexts[name] = trusting(tls["trusted"]) if "trusted" in tls else context_for_masters(tls)
     return tls_contexts[name]
 
 

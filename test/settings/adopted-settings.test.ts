@@ -1,0 +1,112 @@
+import {
+  AdoptedSettings,
+  Duration,
+  JavaRuntime,
+  MarathonPackages,
+  MarathonService,
+  MesosAgentPool,
+  MesosAgentPoolProps,
+  MesosMasters,
+  MetronomeService,
+  NativeJavaLibrary,
+  OperatingSystem,
+  Secret,
+  Size,
+  SynthesizedCluster,
+  ZooKeeperEnsemble,
+  ZooKeeperEnsembleProps,
+} from "../../lib";
+import { emptyStack, newHosts } from "../support/hosts";
+
+const SECRET = Secret.fromFile("/etc/site/password");
+
+interface Parts {
+  readonly adopted?: boolean;
+  readonly zooKeeper?: Partial<ZooKeeperEnsembleProps>;
+  readonly masters?: AdoptedSettings[];
+  readonly agents?: Partial<MesosAgentPoolProps>;
+  readonly marathon?: AdoptedSettings[];
+  readonly metronome?: AdoptedSettings[];
+}
+
+/** Three hosts that run everything. */
+function stackWith({ adopted = true, ...parts }: Parts) {
+  const stack = emptyStack();
+  const hosts = [1, 2, 3].map((n) => ({ hostname: `host-${n}`, address: `10.10.0.${n}` }));
+  const nodes = newHosts(stack, [], { operatingSystem: OperatingSystem.DEBIAN_12, hosts, adopted });
+  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, ...parts.zooKeeper });
+  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, adoptedSettings: parts.masters });
+  new MesosAgentPool(stack, "Agents", { nodes, masters, ...parts.agents });
+  const software = {
+    masters,
+    java: JavaRuntime.archive({ version: 8, url: "file:///opt/jdk" }),
+    nativeJavaLibrary: NativeJavaLibrary.file("/opt/libmesos.so"),
+  };
+  const packages = MarathonPackages.archive({ version: "1.11.24", url: "file:///opt/marathon-1" });
+  new MarathonService(stack, "Marathon", { ...software, packages, adoptedSettings: parts.marathon });
+  new MetronomeService(stack, "Metronome", {
+    ...software,
+    archive: { version: "0.6.70", url: "file:///opt/metronome" },
+    adoptedSettings: parts.metronome,
+  });
+  return stack;
+}
+
+const agentsWith = (adoptedSettings: AdoptedSettings[], others: Partial<MesosAgentPoolProps> = {}) => ({
+  agents: { adoptedSettings, ...others },
+});
+
+test("later entries win on their hosts, and secrets stay out of the files that all users can read", () => {
+  const stack = stackWith({
+    ...agentsWith([
+      { flags: { gc_delay: "1days" }, unset: ["ip"], secretFlags: { master: SECRET } },
+      { hostnames: ["host-2"], flags: { gc_delay: "2days" }, dropIn: ["[Service]", "Nice=5"] },
+    ]),
+    marathon: [{ user: "root", javaOpts: ["-Xms64m"], secretJavaOpts: [SECRET] }],
+  });
+  const [first, second] = SynthesizedCluster.fromStack(stack).machines;
+  expect([first, second].map((each) => each.file("/etc/mesos-agent/gc_delay").content)).toEqual(["1days\n", "2days\n"]);
+  expect(second.file("/etc/systemd/system/mesos-agent.service.d/zz-adopted.conf").content).toBe("[Service]\nNice=5\n");
+  expect(first.files.map(({ path }) => path)).not.toContain("/etc/mesos-agent/ip");
+  expect(first.file("/etc/mesos-agent/master").content).toBe("file:///etc/mesos/mesos-agent-master\n");
+  expect(first.file("/etc/default/mesos-agent").content).not.toContain("MASTER");
+  expect(first.file("/usr/local/lib/systemd/system/marathon.service").content).toMatch(/^(?![^]*ProtectHome)[^]*User=root/);
+  expect(first.file("/etc/default/marathon").content).not.toContain("JAVA_OPTS");
+  expect(first.file("/etc/mesos-constructs/secrets.json").content).toMatch(
+    /marathon.adopted-secrets","mode":"0400".* -Xmx512m -Xms64m"/,
+  );
+  expect(stack.node.findChild("Agents").node.metadata.map(({ data }) => data)).toContainEqual(
+    expect.stringContaining("[ack: adopted-zookeeper-url]"),
+  );
+});
+
+test("a change on one agent counts as a restart for the drain of its pool", () => {
+  const digestsWith = (value: string) => {
+    const json = JSON.stringify(stackWith(agentsWith([{ hostnames: ["host-3"], flags: { gc_delay: value } }])).toTerraform());
+    return json.match(/"agent":"\w+"/g);
+  };
+  expect(digestsWith("1days")).not.toEqual(digestsWith("2days"));
+});
+
+test.each<[Parts, string]>([
+  [{ adopted: false, masters: [{ unset: ["ip"] }] }, "adoptedSettings require ExistingHosts with `adopted: true`"],
+  [
+    { adopted: false, zooKeeper: { memberAddresses: { "host-1": "10.10.0.1" } } },
+    "memberAddresses must name members on ExistingHosts",
+  ],
+  [{ masters: [{ hostnames: ["host-4"] }] }, 'adoptedSettings[0].hostnames must name machines of this component, got "host-4"'],
+  [{ masters: [{ flags: { "../passwd": "" } }] }, "each name in adoptedSettings[0].flags must be"],
+  [{ masters: [{ javaOpts: ["-Xmx1g"] }] }, "adoptedSettings[0].javaOpts has no effect on this daemon"],
+  [{ masters: [{ dropIn: ["Nice=5"] }] }, "dropIn must start with a section"],
+  [{ metronome: [{ flags: { a: "b" } }] }, "adoptedSettings[0].flags has no effect on this daemon"],
+  [{ marathon: [{ javaOpts: ["-Da=b c"] }] }, "an option without spaces"],
+  [
+    agentsWith([{ flags: { gc_delay: "1days" } }], { flags: { gcDelay: Duration.days(2) } }),
+    "flags.gcDelay has no effect, because adoptedSettings replace it",
+  ],
+  [agentsWith([{ hostnames: ["host-1"], flags: { resources: "cpus:1" } }]), "put these agents into a separate pool"],
+  [{ zooKeeper: { heapSize: Size.gibibytes(1), adoptedSettings: [{ unset: ["-Xmx"] }] } }, "heapSize has no effect"],
+  [{ zooKeeper: { adoptedSettings: [{ flags: { "server.4": "a:1:2" } }] } }, 'only for the members 1, 2, 3, got "server.4"'],
+])("rejects a setting that would fail or do nothing: %#", (parts, message) => {
+  expect(() => stackWith(parts)).toThrow(message);
+});
