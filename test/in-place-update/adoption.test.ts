@@ -30,9 +30,13 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
       expect(found.refusals).toEqual([]);
       expect(withoutProc(host.state)).toEqual(before);
       expect(exists(host, "/var/lib/mesos-constructs")).toBe(false);
-      expect(previewText([found, { ...found, hostname: "host-2" }])).toMatch(
-        /^host-1, host-2\n[^]* change +\/etc\/default\/marathon +adds JAVA_HOME, .*; drops MARATHON_HTTP_CREDENTIALS\n/,
+      const shown = previewText([found, { ...found, hostname: "host-2" }]);
+      expect(shown).toMatch(
+        /^host-1, host-2\n[^]* change +\/etc\/default\/marathon .*\n +- MARATHON_HTTP_CREDENTIALS=\(secret\)\n +\+ LIBPROCESS_IP=/,
       );
+      expect(shown).toMatch(/\/etc\/mesos\/zk .*\n +- zk:\/\/localhost:2181\/mesos\n +\+ zk:\/\/10.10.0.1:2181\/mesos\n/);
+      expect(shown).toContain("- API_TOKEN=(secret)\n");
+      expect(shown).toMatch(/quorum.dpkg-dist .*\n +- \(not shown\)\n/);
 
       const run = host.applyBesideDaemons(update);
       expect(run).toMatchObject({ status: 0, stderr: "" });
@@ -170,6 +174,28 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
       const withDeadMaster = check.replace(/("kind":"mesos-master".*?"others":\[)/, '$1"http://10.10.0.1:5059"');
       expect(withDeadMaster).not.toBe(check);
       expect(host.applyBesideDaemons(withDeadMaster)).toMatchObject({ status: 0 });
+    }));
+
+  test("starts ZooKeeper again if it fails in between, with its old unit if the new one is missing", () =>
+    onHost((host) => {
+      const unit = "/etc/systemd/system/zookeeper.service";
+      host.write(unit, "[Service]\nExecStart=/opt/zk/start\n");
+      const run = host.applyBesideDaemons(update.replace(/^ *update_outbound$/m, "false"));
+      expect(run).toMatchObject({ status: 1, stdout: expect.stringContaining("starting zookeeper again") });
+      expect(host.takeLog().filter((line) => /^(stop|start) zookeeper/.test(line))).toEqual([
+        "stop zookeeper.service",
+        "start zookeeper.service",
+      ]);
+      expect(text(host, unit)).toContain("/opt/zk/start");
+      expect(host.applyBesideDaemons(update)).toMatchObject({ status: 0, stderr: "" });
+      expect(exists(host, unit)).toBe(false);
+    }));
+
+  test("links software into a new directory before it stops a service", () =>
+    onHost((host) => {
+      const elsewhere = update.replace("\n/opt/marathon /opt/marathon-1.8.222\n", "\n/opt/new/marathon /opt/marathon-1.8.222\n");
+      expect(host.applyBesideDaemons(failingAt(elsewhere, "take_over_zookeeper")).status).toBe(1);
+      expect(host.files.entry("/opt/new/marathon")?.target).toBe("/opt/marathon-1.8.222");
     }));
 
   test("resumes after an interruption, and later swaps the packages before it stops the old agent", async () => {

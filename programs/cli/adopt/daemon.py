@@ -4,15 +4,16 @@ import os
 import re
 from typing import Any, Callable, Dict, List, Optional
 
-from programs.cli.adopt.hiding import Hider  # noqa: F401
 from programs.cli.adopt.host import Host  # noqa: F401
 from programs.cli.adopt.named_files import describe_files
 from programs.cli.adopt.processes import Process  # noqa: F401
+from programs.cli.adopt.secret_sources import SecretSources, option_patterns, principal_patterns
 from programs.cli.adopt.software import Software  # noqa: F401
 from programs.cli.adopt.units import Unit, manager_variables, unit_of, usual_units, without_comments  # noqa: F401
 from programs.cli.adopt.variables import COMPUTED, Variables
 from programs.cli.adopt.znodes import Znodes  # noqa: F401
-from programs.shared.daemon_settings import ZooKeeperUrl, without_scheme
+from programs.shared.daemon_settings import ZooKeeperUrl, read_credentials, without_scheme
+from programs.shared.hiding import Hider  # noqa: F401
 
 Settings = Dict[str, Dict[str, str]]
 
@@ -60,6 +61,8 @@ class Daemon(object):
         self.known_flags = []  # type: List[str]
         self.start_failures = []  # type: List[str]
         self.config_files = []  # type: List[str]
+        # Further files that can have its passwords.
+        self.scripts = ["/etc/default/" + kind, "/etc/sysconfig/" + kind]
         self.installation = next(iter(self.own_jars()), None)
         self.package = software.owner(self.installation or process.executable())
         self.version = self.find_version()
@@ -182,7 +185,6 @@ class Daemon(object):
         names += list(self.environment.items())
         names += [(option[2:].partition("=")[0], option.partition("=")[2]) for option in process.java_options or []]
         files = describe_files(self.host, self.hider, process, self.variables.files + self.config_files, sorted(names))
-        open_files = process.field("limits", r"^Max open files\s+(\d+)")
         return dict(
             self.results,
             kind=self.kind,
@@ -198,12 +200,34 @@ class Daemon(object):
             isStartKnown=self.variables.is_complete,
             startFailures=self.start_failures,
             javaOptions=process.java_options and [self.hidden_option(option) for option in process.java_options],
-            openFiles=int(open_files) if open_files else None,
+            classPath=[self.hider.text(entry) for entry in process.class_path],
+            nativeLibrary=process.field("maps", r" (/\S*/libmesos[\d.-]*\.so)$") or None,
+            limits=process.limits(),
+            secrets=self.secret_sources(values, files),
             files=files,
             ignored=[self.hidden_ignored(entry) for entry in self.ignored],
             unit=self.unit and unit_report(self.unit, self.software, self.hider),
             peers=self.peers,
         )
+
+    def secret_sources(self, environment, files):
+        # type: (Dict[str, str], List[Dict[str, Any]]) -> List[Dict[str, Any]]
+        paths = [each["path"] for each in files] + (self.unit.paths if self.unit else []) + self.command[:1]
+        sources = SecretSources(self.host, paths + [path for path in self.scripts if self.host.is_file(path)])
+        for name, entry in sorted(self.running.items()):
+            variable = self.configured.get(name, {}).get("variable")
+            sources.prove_value([variable or name, "--" + name], self.hidden(name, entry["value"]), entry["value"])
+        for name, value in sorted(environment.items()):
+            sources.prove_value([name], self.hidden(name, value), value)
+        for option in self.process.java_options or []:
+            if self.hidden_option(option) != option:
+                sources.prove(self.hidden_option(option), option, option_patterns(self.hidden_option(option).partition("=")[0]))
+        for each in files:
+            if "secret" in each:
+                sources.prove_value([], each["secret"], self.host.text(each["path"]))
+            for principal, secret in read_credentials(self.host.text(each["path"]))[1] if "credentials" in each else []:
+                sources.prove(self.hider.marker(secret), secret, principal_patterns(principal))
+        return sources.found
 
     def hidden_option(self, option):
         # type: (str) -> str

@@ -8,14 +8,15 @@ from typing import Any, Dict, List
 
 from programs.cli.adopt.daemon import Daemon, unit_report
 from programs.cli.adopt.frameworks import read_marathon, read_metronome
-from programs.cli.adopt.hiding import Hider
 from programs.cli.adopt.host import Host
 from programs.cli.adopt.mesos_daemon import read_mesos
-from programs.cli.adopt.processes import daemon_processes
+from programs.cli.adopt.neighbors import note_neighbors
+from programs.cli.adopt.processes import Process, daemon_processes
 from programs.cli.adopt.software import Software
 from programs.cli.adopt.system import machine_system, own_addresses, public_host_keys
 from programs.cli.adopt.units import USUAL_UNITS, usual_units
 from programs.cli.adopt.zookeeper_daemon import read_zookeeper
+from programs.shared.hiding import Hider
 
 
 def read_daemon(daemon, request, is_alone):
@@ -40,7 +41,9 @@ def last_failure():
 def read_machine(host, request):
     # type: (Host, Dict[str, Any]) -> Dict[str, Any]
     hider, software = Hider(request["key"]), Software(host)
-    processes = daemon_processes(host)
+    by_id = dict((pid, Process(host, pid)) for pid in host.names("/proc") if pid.isdigit())
+    processes = daemon_processes(host, by_id)
+    note_neighbors(host, list(by_id.values()))
     is_alone = request["isFirst"] and all(kind == "zookeeper" for kind, _ in processes)
     daemons = []  # type: List[Daemon]
     for kind, process in processes:

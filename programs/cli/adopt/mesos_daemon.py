@@ -5,10 +5,10 @@ import re
 from typing import Dict, List, Tuple
 
 from programs.cli.adopt.daemon import Daemon  # noqa: F401
-from programs.cli.adopt.hiding import has_marker
 from programs.cli.adopt.local_api import LocalApi, Unreadable, local_tls
 from programs.cli.adopt.mesos_state import read_leader
 from programs.shared.daemon_settings import read_credentials, without_scheme
+from programs.shared.hiding import has_marker
 
 # The wrapper's variables and their flags.
 WRAPPER_FLAGS = {
@@ -23,7 +23,7 @@ OTHER_VARIABLES = ("MESOS_NATIVE_JAVA_LIBRARY", "MESOS_NATIVE_LIBRARY", "MESOS_L
 
 
 class Flags(object):
-    """Parses flags as Mesos does. `catalogue` has the `types` of all flags, and the current names for `aliases`."""
+    """Parses flags as Mesos does, which trims only arguments. `catalogue` has the `types` of all flags, and the current names for `aliases`."""
 
     def __init__(self, daemon, catalogue):
         # type: (Daemon, Dict[str, Dict[str, str]]) -> None
@@ -36,7 +36,7 @@ class Flags(object):
 
     def parse(self, argument):
         # type: (str) -> Tuple[str, Dict[str, str]]
-        name, separator, value = argument.strip().partition("=")
+        name, separator, value = argument.partition("=")
         if name.startswith("no-"):
             return self.current_name(name[3:]), {"value": "false"}
         name = self.current_name(name)
@@ -96,8 +96,12 @@ def read_mesos(daemon, catalogue, is_first):
 def read_next_start(daemon, flags):
     # type: (Daemon, Flags) -> None
     wrapper = re.search(r"(/\S*mesos-init-wrapper)[\"']?\s+(?:-- )?(master|slave|agent)", daemon.start_text)
-    program = os.path.basename(daemon.command[0]) if daemon.command else ""
-    if re.match("mesos-(master|slave|agent)$", program):
+    program = daemon.command[0] if daemon.command else ""
+    # A start script can have the daemon's name.
+    is_script = daemon.host.data(program, 2) == b"#!" and daemon.host.real_path(program) != daemon.host.real_path(
+        daemon.process.executable()
+    )
+    if re.match("mesos-(master|slave|agent)$", os.path.basename(program)) and not is_script:
         for name, entry in flags.of_arguments(daemon.command):
             daemon.configure(name, dict(entry, file=daemon.command_file))
         read_folder = None
@@ -131,7 +135,7 @@ def read_wrapper(daemon, flags, wrapper, word):
     variables.read_for_shell("/etc/default/mesos-" + word)
     for variable, source in sorted(variables.entries.items()):
         if variable in WRAPPER_FLAGS[daemon.kind] and source["value"]:
-            name, entry = flags.parse(WRAPPER_FLAGS[daemon.kind][variable] + "=" + source["value"])
+            name, entry = flags.parse(WRAPPER_FLAGS[daemon.kind][variable] + "=" + source["value"].rstrip())
             daemon.configure(name, dict(source, **entry))
         elif variable in WRAPPER_VARIABLES - set(["ULIMIT"]) and source["value"] and source["file"].endswith(word):
             daemon.ignore(variable, source["value"], "the wrapper does not pass it to the %s" % daemon.kind, source["file"])
@@ -149,7 +153,7 @@ def read_wrapper(daemon, flags, wrapper, word):
         if not is_read(path):
             daemon.ignore_files([path] if name in flags.types else [], "the wrapper of clusterd skips symbolic links")
         elif name != "?no-logger":
-            name, entry = flags.parse(name[1:] if name.startswith("?") else name + "=" + host.text(path))
+            name, entry = flags.parse(name[1:] if name.startswith("?") else name + "=" + host.text(path).rstrip())
             # A stray file can be a bare password.
             is_flag = name in flags.types or any(word.partition("=")[0] == "--" + name for word in daemon.process.arguments)
             daemon.configure(name, dict(entry if is_flag else {"value": ""}, file=path))

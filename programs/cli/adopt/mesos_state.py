@@ -64,7 +64,11 @@ def read_leader(daemon, api):
     frameworks = read("frameworks", "view_frameworks", {}, "/frameworks").get("frameworks", [])
     weights = read("weights and reservations", "view_roles", [], "/weights")
     quotas = read("quotas", "get_quotas", {}, "/api/v1", "GET_QUOTA").get("get_quota", {}).get("status", {})
-    schedule = api.read_if_present("/maintenance/schedule", {}, (401, 403, 404))
+    try:
+        schedule = api.read_if_present("/maintenance/schedule", {})
+    except Unreadable as error:
+        schedule = {}
+        daemon.host.notes.append("the maintenance schedule is unknown, because %s; check that it has no windows" % error)
     state = {
         "agents": [agent_summary(agent) for agent in agents.get("slaves", []) + agents.get("recovered_slaves", [])],
         "frameworks": [framework_summary(framework) for framework in frameworks],

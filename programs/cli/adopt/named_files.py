@@ -4,10 +4,10 @@ import re
 import stat
 from typing import Any, Dict, List, Optional, Tuple
 
-from programs.cli.adopt.hiding import Hider, has_marker  # noqa: F401
 from programs.cli.adopt.host import Host, decoded  # noqa: F401
 from programs.cli.adopt.processes import Process  # noqa: F401
 from programs.shared.daemon_settings import read_credentials, without_scheme
+from programs.shared.hiding import Hider, has_marker  # noqa: F401
 
 CREDENTIAL_FLAGS = ("credentials", "credential", "http_credentials")
 PASSWORD_FILE = re.compile(r"(?i)secret_(file|key)$")

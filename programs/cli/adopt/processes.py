@@ -2,7 +2,7 @@
 
 import os
 import re
-from typing import List, Optional, Tuple
+from typing import Dict, List, Optional, Tuple
 
 from programs.cli.adopt.host import Host  # noqa: F401
 from programs.shared.process_info import ProcessInfo
@@ -16,8 +16,10 @@ KIND_OF_PROGRAM = {
 }
 JAVA_OPTIONS_WITH_VALUE = ("-cp", "-classpath", "--class-path", "--add-opens", "--add-exports", "--add-modules")
 TASK_VARIABLES = ("MESOS_EXECUTOR_ID", "MESOS_TASK_ID", "MESOS_CONTAINER_NAME")
-NEIGHBORS = re.compile(r"chronos|jenkins|traefik|haproxy|marathon.lb|mesos-dns|mesos.exporter|aurora|diamond|telegraf")
-MANAGERS = re.compile(r"puppet|chef-client|salt-minion|exhibitor")
+# The rows of /proc/PID/limits, in their order.
+LIMITS = "cpu fsize data stack core rss nproc nofile memlock as locks sigpending msgqueue nice rtprio rttime".split()
+# What the versions of systemd give to a service. It inherits all other limits, and these soft ones count as unset.
+USUAL_LIMITS = {"core": ["0"], "nofile": ["1024"], "memlock": ["65536", "8388608"]}
 
 
 class Process(ProcessInfo):
@@ -96,6 +98,22 @@ class Process(ProcessInfo):
         boot = re.search(r"^btime (\d+)", self.host.text("/proc/stat"), re.M)
         return int(boot.group(1)) + float(ticks) / os.sysconf("SC_CLK_TCK") if boot and ticks is not None else float("inf")
 
+    def limits(self):
+        # type: () -> Dict[str, str]
+        """The limits that somebody has set, in the form of systemd: a number, `infinity`, or `soft:hard`."""
+
+        def read(folder):
+            # type: (str) -> Dict[str, Tuple[str, str]]
+            text = self.host.text(folder + "/limits").replace("unlimited", "infinity")
+            return dict(zip(LIMITS, re.findall(r"(?m)^Max \D+?\s(\d+|infinity)\s+(\d+|infinity)", text)))
+
+        own, of_init = read(self.folder), read("/proc/1")
+        return dict(
+            (name, soft if soft == hard else soft + ":" + hard)
+            for name, (soft, hard) in own.items()
+            if (soft not in USUAL_LIMITS[name] if name in USUAL_LIMITS else (soft, hard) != of_init.get(name))
+        )
+
     def is_in_container(self):
         # type: () -> bool
         own, machine = self.host.stat(self.folder + "/root"), self.host.stat("/")
@@ -106,18 +124,14 @@ class Process(ProcessInfo):
         return any(name in TASK_VARIABLES for name in self.environment())
 
 
-def daemon_processes(host):
-    # type: (Host) -> List[Tuple[str, Process]]
-    processes = dict((pid, Process(host, pid)) for pid in host.names("/proc") if pid.isdigit())
+def daemon_processes(host, processes):
+    # type: (Host, Dict[str, Process]) -> List[Tuple[str, Process]]
     found = []
     for _, process in sorted(processes.items(), key=lambda item: int(item[0])):
         kind = process.kind()
-        if kind is None:
-            note_neighbor(host, process)
-            continue
         parent = processes.get(process.field("status", r"^PPid:\s*(\d+)"))
         # A daemon's child has the same arguments until it starts its own program.
-        if process.is_task() or (parent is not None and parent.words == process.words):
+        if kind is None or process.is_task() or (parent is not None and parent.words == process.words):
             continue
         if process.is_in_container():
             host.gaps.append("the %s runs in a container, which the library cannot take over" % kind)
@@ -126,13 +140,3 @@ def daemon_processes(host):
     # A start script can stay beside its daemon.
     programs = set(kind for kind, process in found if not process.is_script)
     return [(kind, process) for kind, process in found if not (process.is_script and kind in programs)]
-
-
-def note_neighbor(host, process):
-    # type: (Host, Process) -> None
-    names = " ".join([process.name, os.path.basename(process.program), os.path.basename(process.main_class)]).lower()
-    neighbor, manager = NEIGHBORS.search(names), MANAGERS.search(names)
-    if manager and not process.is_task():
-        host.notes.append("%s runs here, and can undo the library's changes; stop it from managing the cluster" % manager.group())
-    elif neighbor and not process.is_task():
-        host.notes.append("%s runs here, and was not read; it keeps running as it is" % neighbor.group())

@@ -11,7 +11,7 @@ COMPUTED = "\0"
 SUBSTITUTION = r"`[^`]*`|\$\((?:[^()]|\([^()]*\))*\)"
 EXPANSION = SUBSTITUTION + r"|\$\{[^}]*\}|\$\w+"
 # The choices within double quotes exclude each other, or an unclosed quote would take exponential time.
-SHELL_PART = re.compile(r"""(?s)'[^']*'|"(?:\\.|%s|\$(?!\()|[^"\\`$])*"|\\.|%s|[^\s;]""" % (SUBSTITUTION, EXPANSION))
+SHELL_PART = re.compile(r"""(?s)'[^']*'|"(?:\\.|%s|\$(?!\()|[^"\\`$])*"|\\.|%s|[^ \t\n;]""" % (SUBSTITUTION, EXPANSION))
 SHELL_TOKEN = re.compile(r"(?s)#[^\n]*|[\n;]|(?:%s)+" % SHELL_PART.pattern[4:])
 FILE_CONTENT = r"(?:`|\$\()\s*(?:cat\s+|<\s*)(/[\w./-]+)\s*[`)]"
 ASSIGNMENT = re.compile(r"(?s)([A-Za-z_]\w*)=(.*)\Z")

@@ -12,7 +12,9 @@ from programs.shared.daemon_settings import ZooKeeperUrl
 # The settings that `conf` reports as they were given, with their defaults.
 REPORTED_SETTINGS = {"tickTime": "3000", "maxClientCnxns": "60", "initLimit": None, "syncLimit": None}
 # ZooKeeper's start scripts turn these into options of Java.
-SCRIPT_VARIABLE = re.compile(r"ZOO\w*|ZK_\w+|\w*JVMFLAGS|JMX\w+|CLASSPATH|NAME|JAVA|GROUP|PIDDIR|SCRIPTNAME")
+SCRIPT_VARIABLE = re.compile(
+    r"(ZOO(?!KEEPER)\w*|ZK_SERVER_HEAP|\w*JVMFLAGS|JMX\w+|CLASSPATH|NAME|JAVA|GROUP|PIDDIR|SCRIPTNAME)\Z"
+)
 
 
 def java_properties(text):
@@ -41,6 +43,7 @@ def read_zookeeper(daemon, is_alone):
 
     myid_file = process.absolute(daemon.value("dataDir") + "/myid")
     daemon.config_files += [path for path in (myid_file, os.path.dirname(config) + "/java.env") if host.is_file(path)]
+    daemon.scripts += [os.path.dirname(config) + name for name in ("/environment", "/zookeeper-env.sh")]
     myid = host.text(myid_file).strip()
     own_port = re.search(r";(?:.*:)?(\d+)$", daemon.value("server." + myid))
     port = daemon.number("clientPort", int(own_port.group(1)) if own_port else 2181)

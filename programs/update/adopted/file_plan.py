@@ -1,4 +1,4 @@
-"""Says what the first update does to a host, and why. Old files can contain passwords, so it quotes only names of settings, and small numbers."""
+"""Says what the first update does to a host, and why."""
 
 import os
 import pwd
@@ -6,8 +6,8 @@ import re
 import stat
 from typing import Iterator, Tuple
 
-from programs.update.adopted.staged import Staged, assignments_in, text_in
-from programs.update.adopted.zookeeper_refusals import zookeeper_directories
+from programs.update.adopted.staged import Staged, text_in
+from programs.update.adopted.zookeeper_refusals import zookeeper_directories, zookeeper_user
 
 # A verb, its object, and the reason.
 Action = Tuple[str, str, str]
@@ -34,17 +34,6 @@ def purpose_of(path):
     return next((text for pattern, text in PURPOSES if re.match(pattern, path)), "settings of the stack")
 
 
-def changed_settings(old, new):
-    # type: (str, str) -> str
-    before, after = assignments_in(old), assignments_in(new)
-    groups = [
-        ("changes", [name for name in before if name in after and before[name] != after[name]]),
-        ("adds", [name for name in after if name not in before]),
-        ("drops", [name for name in before if name not in after]),
-    ]
-    return "; ".join("%s %s" % (verb, ", ".join(sorted(names))) for verb, names in groups if names) or "same settings, new format"
-
-
 def reason_to_change(staged, path):
     # type: (Staged, str) -> str
     old, new = text_in(path) or "", staged.text(path) or ""
@@ -52,11 +41,6 @@ def reason_to_change(staged, path):
         return "same content; the library sets its mode, owner, and line break"
     if path in staged.secret_paths:
         return "the host writes it from the stack's secrets"
-    if re.match(r"/etc/default/|.*/zoo\.cfg$", path):
-        return changed_settings(old, new)
-    if re.match(FLAG_FILE, path):
-        is_plain = all(re.match(r"(\d{1,5}|true|false)$", text.strip()) for text in (old, new))
-        return "%s -> %s" % (old.strip(), new.strip()) if is_plain else "the stack has a different value or format"
     return purpose_of(path)
 
 
@@ -78,7 +62,7 @@ def directory_actions(staged):
         if os.path.isdir(path):
             status = os.stat(path)
             names = [user.pw_name for user in pwd.getpwall() if user.pw_uid == status.st_uid]
-            owner, mode = wanted.get(path, ("zookeeper", stat.S_IMODE(status.st_mode)))
+            owner, mode = wanted.get(path, (zookeeper_user(staged), stat.S_IMODE(status.st_mode)))
             if owner not in names or mode != stat.S_IMODE(status.st_mode):
                 yield "change", path + "/", "gets the owner %s and the mode %04o, and keeps its content" % (owner, mode)
     for archive in description["archives"]:

@@ -8,7 +8,7 @@ from programs.api.job_comparison import job_requests
 from programs.api.marathon_comparison import definition_changes
 from programs.api.secret_env import ComparingStep, complete_definition
 from programs.update.adopted.processes import Process, options_in, zk_url_refusals
-from programs.update.adopted.staged import Staged, assignments_in, text_in
+from programs.update.adopted.staged import Staged, text_in
 from programs.update.probes import Check, port_of
 
 Options = Dict[str, str]
@@ -21,21 +21,27 @@ METRONOME_OPTIONS = {"zk_url": "zk", "mesos_master_url": "master"}
 REGISTRATION = ("framework_name", "mesos_role", "mesos_authentication_principal")
 
 
+def properties_in(words):
+    # type: (List[str]) -> Options
+    """Java's system properties, with the names of the variables that they replace."""
+    pairs = [word[2:].partition("=") for word in words if word.startswith("-D")]
+    return {name.upper().replace(".", "_"): value for name, _, value in pairs}
+
+
 def framework_options(staged, process, service, name):
     # type: (Staged, Process, str, str) -> Tuple[Options, Options]
     """The running options and the wanted ones, with Marathon's names."""
-    variables = assignments_in("\n".join(staged.text(path % service) or "" for path in ("/etc/default/%s", "/etc/%s/secrets")))
+    variables = staged.variables(service)
     if name == "marathon":
         wanted = dict(options_in(variables, *MARATHON_PREFIXES), **staged.flag_files("/etc/marathon/conf"))
         return process.options(*MARATHON_PREFIXES), wanted
-    properties = dict(
-        word[2:].upper().replace(".", "_").partition("=")[:1] + word.partition("=")[2:]
-        for word in process.words
-        if word.startswith("-D")
-    )
+    sides = (process.environment(), process.words), (variables, variables.get("JAVA_OPTS", "").split())
     old, new = (
-        {METRONOME_OPTIONS.get(key, key): value for key, value in options_in(each, "METRONOME_").items()}
-        for each in (dict(process.environment(), **properties), variables)
+        {
+            METRONOME_OPTIONS.get(key, key): value
+            for key, value in options_in(dict(each, **properties_in(words)), "METRONOME_").items()
+        }
+        for each, words in sides
     )
     return old, new
 

@@ -16,7 +16,9 @@ before_begin() {
   find_phase
   ! is_check || prepare_check
 }
-after_begin() { ! is_check || trap 'rm -rf "$STATE"' EXIT; }
+after_begin() {
+  if is_check; then trap 'rm -rf "$STATE"' EXIT; else trap 'on_adoption_exit $?' EXIT; fi
+}
 before_comparison() { compare_archives; }
 after_comparison() {
   check_adoption
@@ -25,6 +27,8 @@ after_comparison() {
 before_checks() { show_changes; }
 before_first_file() {
   keep_originals
+  # Software that a later download replaces must stay until then.
+  [ -z "$PHASE" ] || link_archives
   take_over
 }
 before_packages() { prepare_package_swap; }
@@ -183,20 +187,34 @@ leave_old_settings() {
 }
 
 # Only its old unit knows how to stop the server, and it must not write as its old user once the data has a new owner.
-# Each line of zookeeper-data is a directory.
+# Each line of zookeeper-data is a user and a directory.
 take_over_zookeeper() {
   check_can_restart zookeeper
   step="stopping zookeeper"
   log "stopping zookeeper"
+  : > "$NEW/stopped-zookeeper"
   systemctl --job-mode=ignore-dependencies stop zookeeper.service
-  step="giving ZooKeeper's data to the user zookeeper"
-  while read -r directory; do
+  step="giving ZooKeeper's data to its user"
+  while read -r owner directory; do
     [ -d "$directory" ] || continue
-    chown zookeeper:zookeeper "$directory/"
+    chown "$owner:" "$directory/"
     # Debian links myid to the configuration. The new unit writes a copy.
     [ ! -L "$directory/myid" ] || { cp "$directory/myid" "$NEW/myid" && mv -fT "$NEW/myid" "$directory/myid"; }
-    find "$directory/" -mindepth 1 -maxdepth 1 \( -name version-2 -o -name myid -o -name 'zookeeper*.log*' \) -exec chown -RH zookeeper:zookeeper {} +
+    find "$directory/" -mindepth 1 -maxdepth 1 \( -name version-2 -o -name myid -o -name 'zookeeper*.log*' \) -exec chown -RH "$owner:" {} +
   done < "$NEW/zookeeper-data"
+}
+
+# A failed update must not cost a vote. If the library's unit is still missing, the old one starts ZooKeeper again.
+on_adoption_exit() {
+  if [ "$1" -ne 0 ] && [ -e "$NEW/stopped-zookeeper" ] && ! is_active zookeeper; then
+    [ -e /usr/local/lib/systemd/system/zookeeper.service ] ||
+      grep /zookeeper.service "$NEW/overrides" | while read -r path; do
+        mkdir -p "${path%/*}" && cp -p "$ORIGINALS$path" "$path"
+      done || true
+    log "starting zookeeper again"
+    { systemctl daemon-reload && systemctl start zookeeper.service; } || log "zookeeper did not start" >&2
+  fi
+  on_exit "$1"
 }
 
 # Old versions of systemd do not replace the links to a package's unit.

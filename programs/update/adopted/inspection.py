@@ -4,19 +4,22 @@ The modes are `check` before any host changes, `preview` for the same as JSON, `
 `resumed` for an interrupted update. The last two leave the files `plan`, `zookeeper-data`, and `health.json` for the script.
 """
 
+import grp
 import json
 import os
+import pwd
 import re
 import sys
 from typing import Iterator, List
 
 from programs.api.step import log
+from programs.update.adopted.file_diffs import file_diffs
 from programs.update.adopted.file_plan import planned_actions
 from programs.update.adopted.framework_refusals import definition_refusals, framework_refusals
 from programs.update.adopted.mesos_refusals import agent_refusals, master_refusals
 from programs.update.adopted.processes import listeners
 from programs.update.adopted.staged import Staged
-from programs.update.adopted.zookeeper_refusals import zookeeper_directories, zookeeper_refusals
+from programs.update.adopted.zookeeper_refusals import zookeeper_directories, zookeeper_refusals, zookeeper_user
 from programs.update.check_errors import CheckError, describe_error
 from programs.update.probes import Check, exchange, port_of
 from programs.update.service import Service
@@ -64,6 +67,11 @@ def host_refusals(staged):
             yield "the directory %s does not exist; correct the url of that software" % directory
         elif os.path.lexists(path) and os.path.realpath(path) != os.path.realpath(directory):
             yield "%s must become a link to %s; move it away, or correct the url of that software" % (path, directory)
+    owners = {each["owner"] for each in staged.document("adoption.json")["directories"]}
+    for name in sorted(
+        owners.intersection(user.pw_name for user in pwd.getpwall()) - {group.gr_name for group in grp.getgrall()}
+    ):
+        yield "the user %s has no group of that name; create it" % name
     for service in staged.words("masked"):
         if is_running(service) and not (service == "zookeeper" and is_unused_zookeeper()):
             yield "%s runs here, and the stack would stop it; add it to the stack, or stop it first" % service
@@ -86,7 +94,8 @@ def daemon_refusals(staged, check, mode):
         return []
     has_systemd = os.path.isdir("/run/systemd/system")
     if found and (not is_running(name) or (has_systemd and not found[0].belongs_to(name))):
-        return ["port %d belongs to a process outside of %s.service; run it as that service first" % (port, name)]
+        unit = found[0].field("cgroup", r"/([^/\n]+\.service)(?:/|$)") or "a different process"
+        return ["port %d belongs to %s, not to %s.service; run it as that service first" % (port, unit, name)]
     if not is_running(name) or (port and not found):
         return ["it does not run%s; start it, or correct the stack" % (" on port %d" % port if port else "")]
     refusals = []  # type: List[str]
@@ -133,7 +142,7 @@ def inspect():
     actions = list(planned_actions(staged))
     actions += [("stop", name, "the stack does not run it here") for name in staged.words("masked") if is_running(name)]
     if mode == "preview":
-        log(json.dumps({"actions": actions, "refusals": refusals}))
+        log(json.dumps({"actions": actions, "diffs": file_diffs(staged, actions), "refusals": refusals}))
         return
     prefix = "mesos-constructs: %s: " % staged.lines("host")[0]
     for refusal in refusals:
@@ -143,7 +152,7 @@ def inspect():
     if mode == "check":
         log(prefix + "can be adopted")
     staged.write("plan", "".join("%s %s: %s\n" % action for action in actions))
-    staged.write("zookeeper-data", "".join(path + "\n" for path in zookeeper_directories(staged)))
+    staged.write("zookeeper-data", "".join("%s %s\n" % (zookeeper_user(staged), path) for path in zookeeper_directories(staged)))
 
 
 if __name__ == "__main__":

@@ -53,11 +53,11 @@ class Daemon(object):
         self.service = service
         self.running = {OLD_NAMES.get(name, name): value for name, value in process.options("MESOS_").items()}
         files = staged.flag_files("/etc/" + service)
-        self.wanted = options_in(assignments_in(staged.text("/etc/default/" + service)), "MESOS_")
+        self.wanted = options_in(staged.variables(service), "MESOS_")
         self.wanted.update({OLD_NAMES.get(name, name): value for name, value in files.items()})
         attributes = ["%s:%s" % (name[len("attributes/") :], files[name]) for name in files if name.startswith("attributes/")]
         self.wanted["attributes"] = ";".join(attributes)
-        self.zk_url = staged.text("/etc/mesos/zk") or ""
+        self.zk_url = self.values("zk" if service == "mesos-master" else "master")[1] or staged.text("/etc/mesos/zk") or ""
 
     def values(self, name, default=""):
         # type: (str, str) -> Tuple[str, str]
@@ -117,6 +117,9 @@ def master_refusals(staged, process, check):
         )
     for name in [host_of(url) for url in check["others"] if address_of(host_of(url)) is None]:
         refusals.append("this host cannot resolve the master %s; correct that, or set `fqdn` of its host" % name)
+    # The steps of an apply verify the masters if they have an authority.
+    if "authority" in check.get("tls", {}) and not check["tls"]["verify"]:
+        get_json(dict(check, tls=dict(check["tls"], verify=True)), check["url"], "/version")
     if len(set(master.values("registry", "replicated_log"))) > 1:
         refusals.append("its registry would change; keep it for the first apply")
     return refusals
@@ -175,6 +178,12 @@ def keeps_containers(before, after):
     return old <= new <= old | set(OLD_ISOLATORS["process"])
 
 
+def announced_address(flags, variables):
+    # type: (Dict[str, str], Dict[str, str]) -> str
+    given = [flags.get("advertise_ip"), variables.get("LIBPROCESS_ADVERTISE_IP"), flags.get("ip"), variables.get("LIBPROCESS_IP")]
+    return next((each for each in given if each), flags.get("ip_discovery_command", "the address of its name"))
+
+
 def agent_refusals(staged, process, check):
     # type: (Staged, Process, Check) -> List[str]
     agent = Daemon(staged, process, check["service"])
@@ -190,8 +199,8 @@ def agent_refusals(staged, process, check):
             % (check["hostname"], hostname)
         )
     # Masters shut down an agent that returns from a different address.
-    address, wanted = address_of_pid(state.get("pid", "")), agent.wanted.get("advertise_ip", agent.wanted["ip"])
-    if address not in ("", wanted):
+    address, wanted = address_of_pid(state.get("pid", "")), announced_address(agent.wanted, staged.variables(agent.service))
+    if address not in ("", wanted) and wanted != announced_address(agent.running, process.environment()):
         refusals.append(
             "it would lose its tasks, because its address would change from %s to %s; correct `address` of the host"
             % (address, wanted)

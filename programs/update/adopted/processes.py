@@ -96,7 +96,7 @@ def zk_url_refusals(running, wanted, compares_login=True):
     if compares_login and old.login != new.login:
         yield "its login to ZooKeeper would change; set zkAuthentication to the one that it uses"
     before, after = ({address_of(name) for name, _ in url.servers} for url in (old, new))
-    if None in after:
-        yield "this host cannot resolve all names of ZooKeeper's members; set `fqdn` of their hosts"
+    if None in after and set(new.servers) - set(old.servers):
+        yield "this host cannot resolve all names of ZooKeeper's members; set `memberAddresses`"
     elif not before & after and not any(str(address).startswith("127.") for address in before):
         yield "it would use a different ZooKeeper ensemble; set zooKeeper to the one that it uses"

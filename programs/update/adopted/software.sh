@@ -24,7 +24,7 @@ compare_archives() {
 link_archives() {
   step="linking the installed archives"
   while read -r path directory; do
-    [ "$(readlink -f "$path")" = "$(readlink -f "$directory")" ] || ln -sfT "$directory" "$path"
+    [ "$(readlink -f "$path")" = "$(readlink -f "$directory")" ] || { mkdir -p "${path%/*}" && ln -sfT "$directory" "$path"; }
     # A later download replaces these files, because a class path can include all jars of a directory.
     [ "$path" = /usr/local ] || (cd "$path" && find . -maxdepth 2 -name '*.jar') > "$(contents_of "$path")"
   done < "$NEW/archives"

@@ -6,7 +6,7 @@ import os
 import re
 from typing import Any, Dict, List, Optional
 
-from programs.installed.write_host_secrets import secret_contents
+from programs.installed.write_host_secrets import secret_contents, with_host_files
 
 SECRETS_DESCRIPTION = "/etc/mesos-constructs/secrets.json"
 
@@ -37,6 +37,7 @@ class Staged(object):
         self.folder = folder
         self.paths = self.lines("paths")
         self.secret_paths = self.lines("secret-files")
+        self.passwords = []  # type: List[str]
         self.deleted = [path for path in self.lines("left") + self.lines("overrides") if os.path.lexists(path)]
 
     def lines(self, name):
@@ -61,6 +62,13 @@ class Staged(object):
         path = "/usr/local/lib/systemd/system/%s.service" % service
         return self.text(path) or "" if path in self.paths else ""
 
+    def variables(self, service):
+        # type: (str) -> Dict[str, str]
+        """The variables that a service will have."""
+        endings = ("", ".environment", ".adopted", ".adopted-secrets")
+        paths = ["/etc/%s/secrets" % service] + ["/etc/default/" + service + ending for ending in endings]
+        return assignments_in("\n".join(self.text(path) or "" for path in paths if path in self.paths + self.secret_paths))
+
     def document(self, name):
         # type: (str) -> Any
         return json.loads(text_in(os.path.join(self.folder, name)) or "{}")
@@ -74,6 +82,10 @@ class Staged(object):
         # type: () -> None
         """Only root can enter the folder."""
         files = self.document("root" + SECRETS_DESCRIPTION) or []
+        fetched = {}  # type: Dict[str, bytes]
+        for piece in [each for file in files for each in file["content"]]:
+            with_host_files(piece, fetched)
+        self.passwords = [data.decode("utf-8", "replace") for data in fetched.values()]
         for file, data in zip(files, secret_contents(files, 2)):
             place = self.place_of(file["path"])
             if not os.path.isdir(os.path.dirname(place)):

@@ -1,7 +1,6 @@
 """Why a ZooKeeper member cannot restart with the stack's configuration."""
 
 import glob
-import grp
 import os
 import pwd
 import re
@@ -12,15 +11,22 @@ from programs.update.adopted.processes import Process, address_of
 from programs.update.adopted.staged import Staged, assignments_in, text_in
 
 ZOOKEEPER_CONF = "/etc/zookeeper/conf/"
+ZOOKEEPER_LOGS = "/var/log/zookeeper"
 
 
 def zookeeper_directories(staged):
     # type: (Staged) -> List[str]
     """The directories that the library's unit writes to. Empty on other hosts."""
-    if ZOOKEEPER_CONF + "zoo.cfg" not in staged.paths:
+    if ZOOKEEPER_CONF + "zoo.cfg" not in staged.paths + staged.secret_paths:
         return []
     wanted = assignments_in(staged.text(ZOOKEEPER_CONF + "zoo.cfg"))
-    return sorted({wanted["dataDir"], wanted.get("dataLogDir", wanted["dataDir"]), "/var/log/zookeeper"})
+    return sorted({wanted["dataDir"], wanted.get("dataLogDir", wanted["dataDir"]), ZOOKEEPER_LOGS})
+
+
+def zookeeper_user(staged):
+    # type: (Staged) -> str
+    directories = staged.document("adoption.json")["directories"]
+    return next((each["owner"] for each in directories if each["path"] == ZOOKEEPER_LOGS), "zookeeper")
 
 
 def servers_in(settings):
@@ -40,15 +46,17 @@ def member_refusals(running, wanted, own_id):
         return
     for number in sorted(new):
         address = address_of(new[number][0])
+        if old[number] == new[number]:
+            continue
         if address is None or (address.startswith("127.") and wanted.get("quorumListenOnAllIPs") != "true"):
-            yield "%s resolves to %s on this host; correct that, or set `fqdn` to its address" % (
+            yield "%s resolves to %s on this host; correct that, or set `memberAddresses`" % (
                 new[number][0],
                 address or "nothing",
             )
         elif number != own_id and address != address_of(old[number][0]):
             yield "server.%s would change from %s to %s; correct myIds" % (number, old[number][0], new[number][0])
         if old[number][1:] not in (new[number][1:], new[number][1:] + ["participant"]):
-            yield "server.%s must be a voter with the ports 2888 and 3888; change it first" % number
+            yield "server.%s would get different ports, or a different role; keep its line in adoptedSettings" % number
     for key in sorted(set(running) | set(wanted)):
         if re.match(r"(group|weight)\.|quorum\.auth\.\w+Sasl$|sslQuorum$", key) and running.get(key, "false") != wanted.get(
             key, "false"
@@ -59,7 +67,7 @@ def member_refusals(running, wanted, own_id):
 def server_jars(class_path):
     # type: (List[str]) -> Set[str]
     paths = [path for entry in class_path for path in glob.glob(entry)]
-    return {os.path.realpath(path) for path in paths if re.search(r"/zookeeper(-\d[\w.-]*)?\.jar$", path)}
+    return {os.path.realpath(path) for path in paths if re.search(r"/zookeeper(-\d[\w.+-]*)?\.jar$", path)}
 
 
 def software_refusals(staged, process):
@@ -73,16 +81,19 @@ def software_refusals(staged, process):
 
 def access_refusals(staged):
     # type: (Staged) -> Iterator[str]
-    owners = [user.pw_uid for user in pwd.getpwall() if user.pw_name == "zookeeper"]
-    if owners and "zookeeper" not in [group.gr_name for group in grp.getgrall()]:
-        yield "the user zookeeper has no group of that name; create it"
-    for directory in zookeeper_directories(staged):
-        if re.match(staged.document("adoption.json")["hidden"], os.path.realpath(directory)):
-            yield "the library's unit cannot see %s; move it to a directory below /var/lib first" % os.path.realpath(directory)
+    name = zookeeper_user(staged)
+    owners = [user.pw_uid for user in pwd.getpwall() if user.pw_name == name]
+    hidden = staged.document("adoption.json")["hidden"]
+    for directory in zookeeper_directories(staged) if name != "root" else []:
+        if "PrivateTmp=yes" in staged.unit("zookeeper") and re.match(hidden, os.path.realpath(directory)):
+            yield (
+                "the library's unit cannot see %s; set `user` in adoptedSettings, which turns its sandbox off"
+                % os.path.realpath(directory)
+            )
         parent = os.path.dirname(os.path.realpath(directory))
         while parent != "/":
             if os.path.isdir(parent) and not os.stat(parent).st_mode & stat.S_IXOTH and os.stat(parent).st_uid not in owners:
-                yield "the user zookeeper could not reach %s; run chmod o+x %s" % (directory, parent)
+                yield "the user %s could not reach %s; run chmod o+x %s" % (name, directory, parent)
             parent = os.path.dirname(parent)
 
 

@@ -20,6 +20,9 @@ const TEXTS = [
   "redis-cli -h a -a <one> && mongo -p <two>\nrequirepass <three>",
   "curl -H 'X-Api-Key:<one>' \\\n -u a:<two>",
   "PGPASS=<a> ADMINPASS=<b> ROOTPW=<c> SECRETKEY=<d> KEY=<e> VAULT_SECRET_ID=<f> TOKEN_ID=g",
+  "htpasswd -cb users editor <one> && rabbitmqctl add_user app <two>; echo app:<three> | chpasswd",
+  "mysql -e \"CREATE USER a IDENTIFIED BY '<one>'\" && ldapsearch -x -w <two> -b dc=a && cat /etc/passwd users",
+  "--launch_tokens 100 KEY_SIZE=2048 COOKIE_DOMAIN=example.com",
   "http://example.com:8080/users/a@b vault/token:1.2 --password $DB_PASSWORD --token-file /run/token --bypass yes",
   "--launch_token_refresh_interval 30 --password=$(cat /run/secrets/db) PASSWORD=/run/secrets/db cd $PWD",
 ];
@@ -34,6 +37,16 @@ const DEFINITION = {
     awsSecretAccessKey: "<ü>",
     SESSION_KEY: "<1234>",
     CONFIG: '{"db": {"password": "<inner>"}, "passwords": ["<a>"]}',
+    ...Object.fromEntries(
+      "API_KEYS AUTH_TOKENS ENCRYPTION_KEY_BASE64 SIGNING_KEY_V2 SSH_KEY_B64 RABBITMQ_ERLANG_COOKIE"
+        .split(" ")
+        .map((name) => [name, "<plain>"]),
+    ),
+    GOSSIP: "<cg8StVXbQJ0gPvMd9o7yrg>==",
+    ACCOUNT: "<2c26b46b68ffc68ff99b453c1d304134>",
+    CLIENT: "<0b9e2c1a-5d4f-4e7b-8a36-1c2d3e4f5a6b>",
+    JAVA_OPTS: "-XX:+UseConcMarkSweepGC -XX:MaxGCPauseMillis=20 -Dlog4j2.formatMsgNoLookups=true -Dstart=20190301100000",
+    COOKIE_DOMAIN: "example.com",
     DB_TYPE: "postgres",
     PASSWORD_FILE: "password.txt",
     EMPTY_PASSWORD: "",
@@ -43,6 +56,7 @@ const DEFINITION = {
   secrets: { database: { source: "/db/password" } },
   container: {
     docker: {
+      image: "app@sha256:9f86d081884c7d659a2feaa0c55ad015a3bf4f1b2b0b822cd15d6c15b0f00a09",
       parameters: [
         { key: "env", value: "ROOT_PASSWORD=<two>" },
         { key: "label", value: "a=b" },

@@ -14,12 +14,14 @@ from programs.shared.daemon_settings import TEXT_TYPES
 MARKER = re.compile(r"(\(secret [0-9a-f]{24}\))")
 
 SECRET_WORD = re.compile(
-    r"(?:^|_)(?:\w*passw(?:or)?ds?|passphrase|\w*(?<!by)pass|\w*pwd?|\w*secret\w*|\w*token|credentials?|creds|authorization)\d*(?:_|$)"
-    r"|(?:^|_)(?:auth|masterauth|salt|dsn|sig|signature|super_digest|(?:api|access|private|license)_?key(?:_\w+)?)$|_key$"
+    r"(?:^|_)(?:\w*passw(?:or)?ds?|passphrase|\w*(?<!by)pass|\w*pwd?|\w*secret\w*|\w*tokens?|credentials?|creds|authorization)\d*(?:_|$)"
+    r"|(?:^|_)(?:auth|masterauth|salts?|pepper|dsn|sig|signature|super_digest|cookie|(?:api|access|private|license)keys?(?:_\w+)?)$"
+    r"|_keys?(?:_|\d*$)"
 )
 # These names describe a password, or say where it is.
 DESCRIBING_WORD = re.compile(
     r"_(?:file|path|dir|url|uri|endpoint|host|port|name|user|username|type|enabled|required|ttl|timeout|interval|length|resolver)$"
+    r"|_(?:size|prefix|algorithm|(?:de)?serializer|converter|key_store)$|(?:launch|max|num)_tokens$"
     r"|(?<!secret)_id$|(?:public|routing|partition|sort|primary|cache)_key$|^(?:proxy_pass|oldpwd)$"
 )
 NO_PASSWORD = re.compile(r"(?:|true|false|(?:file://)?(?:/[a-z0-9_.-]+){2,}|\$[A-Z_][A-Z0-9_]*|\$\{\w+\}|\$\(cat [^()]*\))\Z")
@@ -36,6 +38,12 @@ PASSWORD_FORMS = [
         r"\bcurl\b(?:\\\n|[^|;&\n]){0,500}?\s(?:-u|--user)[ =]?[\"']?[^\s:]+:([^\s\"']+)",
         r"\b(?:mysql\w*|mongo\w*|sshpass|docker login)\b(?:\\\n|[^|;&\n]){0,500}?\s-p ?(\"[^\"]*\"|'[^']*'|[^\s-]\S*)",
         r"(?:\bredis-cli\b[^|;&\n]{0,500}?\s-a|\brequirepass|\bmasterauth) +(\"[^\"]*\"|'[^']*'|\S+)",
+        # These commands take a password as their last argument.
+        r"(?<![\w.-])(?<!etc/)(?:\w*passwd|rabbitmqctl (?:add_user|change_password)|mysqladmin[^|;&\n]* password|vault login"
+        r"|mc (?:alias set|config host add))(?: +[^\s|;&>]+){0,8}? +(\"[^\"]*\"|'[^']*'|[^\s|;&>-][^\s|;&>]*) *(?:[|;&>\n]|\Z)",
+        r"\w:([^\s\"'|]+)[\"']? *\| *(?:sudo )?chpasswd",
+        r"(?i)\b(?:identified by|(?:with|encrypted|login) password) \\?[\"']([^\"'\\]+)",
+        r"\bldap\w+\b[^|;&\n]{0,500}?\s-w +(\"[^\"]*\"|'[^']*'|\S+)",
         r"\bstats auth [^\s:]+:(\S+)",
         r"[?&]key=([^\s&\"']+)",
         r"\b\w+:(\S{1,200})@(?:tcp|unix)\(",
@@ -57,6 +65,23 @@ QUOTED_VALUE = re.compile(r"""\\"((?:(?!\\").)*)|"((?:\\.|[^"\\])*)|'([^']*)""")
 # Encoded data can look like a long name.
 MAX_NAME = 100
 OPTION = re.compile(r"--?[\w.-]+\Z")
+
+# A candidate for `looks_random()`, and the parts in which a person would write it.
+LONG_WORD = re.compile(r"[0-9a-fA-F]{8}(?:-[0-9a-fA-F]{4}){3}-[0-9a-fA-F]{12}|[A-Za-z0-9+]{12,}")
+WORD_PART = re.compile(r"[A-Z]?[a-z]+|[A-Z]+(?![a-z])|\d+")
+# These fields of a definition often have a digest or a generated ID, and never a password.
+PUBLIC_FIELDS = ("id", "image", "name", "dependencies", "constraints", "hostPath", "containerPath")
+
+
+def looks_random(word):
+    # type: (str) -> bool
+    """Whether a word is hexadecimal, changes often between letters and digits, or cannot be pronounced."""
+    parts = WORD_PART.findall(word)
+    return (
+        re.match(r"(?i)(?=.*[a-f])[0-9a-f-]{16,}\Z", word) is not None
+        or (len(parts) > 4 and len(word) < 2.9 * len(parts))
+        or (len(word) >= 16 and any(re.search(r"(?i)[^aeiouy\d]{6}", part) for part in parts))
+    )
 
 
 def names_password(name):
@@ -80,14 +105,16 @@ def value_span(text, name):
     before = text[name.start() - 1 : name.start()]
     # The quotes can include the name, as in Environment="PASSWORD=a b".
     ends = before if before in ('"', "'") else r"\s&\"'" if before in ("?", "&") else r"\s"
-    value = re.compile(r"(?:(?:Basic|Bearer) )?(%s|\$\(cat [^()]*\)|[^%s]*)" % (MARKER.pattern, ends)).match(text, name.end())
+    value = re.compile(r"(?:(?:Basic|Bearer) )?(\$\(cat [^()]*\)|(?:%s|[^%s])*)" % (MARKER.pattern, ends)).match(text, name.end())
     return value.span(1) if value else (name.end(), name.end())
 
 
 class Hider(object):
-    def __init__(self, key):
-        # type: (str) -> None
+    def __init__(self, key, is_suspicious=False):
+        # type: (str, bool) -> None
+        """With `is_suspicious`, every word that looks random counts as a password."""
         self.key = key
+        self.is_suspicious = is_suspicious
         self.seen = set()  # type: Set[str]
 
     def marker(self, password):
@@ -123,7 +150,13 @@ class Hider(object):
         for form in PASSWORD_FORMS:
             text = self.without(text, [match.span(form.groups) for match in form.finditer(text)])
         names = [match for match in NAME_IN_TEXT.finditer(text) if names_password(match.group(1) or match.group(2))]
-        return self.without(text, [value_span(text, name) for name in names])
+        text = self.without(text, [value_span(text, name) for name in names])
+        parts = MARKER.split(text)
+        for index in range(0, len(parts), 2) if self.is_suspicious else []:
+            parts[index] = self.without(
+                parts[index], [m.span() for m in LONG_WORD.finditer(parts[index]) if looks_random(m.group())]
+            )
+        return "".join(parts)
 
     def without(self, text, spans):
         # type: (str, List[Any]) -> str
@@ -151,7 +184,9 @@ class Hider(object):
         for key, item in sorted(value.items()):
             pair_name = value.get("key", value.get("name")) if key == "value" else None
             name = pair_name if isinstance(pair_name, TEXT_TYPES) else key if is_free or has_names else None
-            if name is not None and isinstance(item, TEXT_TYPES):
+            if self.is_suspicious and name is None and key in PUBLIC_FIELDS:
+                result[key] = self.copy(False).document(item)
+            elif name is not None and isinstance(item, TEXT_TYPES):
                 result[key] = self.named(name, item)
             elif name is not None and isinstance(item, list) and names_password(name):
                 result[key] = [
@@ -161,11 +196,16 @@ class Hider(object):
                 result[key] = self.document(item, is_free, key in ("env", "environment", "labels", "options"))
         return result
 
+    def copy(self, is_suspicious):
+        # type: (bool) -> Hider
+        other = Hider(self.key, is_suspicious)
+        other.seen = set(self.seen)
+        return other
+
     def definition(self, definition):
         # type: (Any) -> Any
         """An application, a pod, or a job. The first pass finds passwords that also occur elsewhere in it."""
-        own = Hider(self.key)
-        own.seen = set(self.seen)
+        own = self.copy(True)
         hidden = own.document(definition)
         if own.seen != self.seen:
             hidden = own.document(definition)
