@@ -62,7 +62,14 @@ const lastArguments = () => readFileSync(log, "utf8").trimEnd().split("\n");
 
 test("records how it has logged in, without the aliases of the configuration", async () => {
   expect((await visit("inner")).ssh).toEqual({
-    ...{ user: "admin", host: "10.0.0.1", port: 2222, hostKeys: ["ssh-ed25519 AAAA"], privateKeyPath: "~/keys/second" },
+    ...{
+      user: "admin",
+      alias: "inner",
+      host: "10.0.0.1",
+      port: 2222,
+      hostKeys: ["ssh-ed25519 AAAA"],
+      privateKeyPath: "~/keys/second",
+    },
     ...{ proxyJump: "guest@gate.example.com:2200", proxyHostKeys: [JUMP_KEY] },
   });
   expect(lastArguments()).toEqual(expect.arrayContaining(["StrictHostKeyChecking yes", "ControlPath=none", "ForwardAgent=no"]));

@@ -5,7 +5,10 @@ import { madeUpDaemon, madeUpInventory, madeUpMachine } from "../../support/adop
 const ZK = "zk://mesos:(secret 1)@10.0.0.1:2181,10.0.0.2:2181,10.0.0.3:2181";
 const server = (id: number) => ({ [`server.${id}`]: `10.0.0.${id}:2888:3888` });
 const on = (...flags: string[]) => Object.fromEntries(flags.map((flag) => [`authenticate_${flag}`, "true"]));
-const TLS = { LIBPROCESS_SSL_ENABLED: { value: "1", source: "environment" } } as const;
+const TLS = {
+  LIBPROCESS_SSL_ENABLED: { value: "1", source: "environment" },
+  LIBPROCESS_SSL_CA_FILE: { value: "/ca.pem", source: "environment" },
+} as const;
 
 const SOUND: Readonly<Partial<Record<DaemonKind, Record<string, string>>>> = {
   zookeeper: { ...server(1), ...server(2), ...server(3), dataDir: "/data", tickTime: "2000", "autopurge.purgeInterval": "24" },
@@ -50,7 +53,7 @@ const titlesOf = (inventory: Inventory) => dangersOf(inventory).map(({ severity,
 const masters = (settings: Record<string, string>): Change => ({ kind: "master", settings, everywhere: true });
 const acls = (actions: object) => masters({ acls: JSON.stringify({ permissive: false, ...actions }) });
 const file = (more: Partial<NamedFile>): NamedFile[] => [{ path: "/file", type: "file", isSecret: false, ...more }];
-const unit = (text: string, isEnabled = true) => ({ name: "own", isEnabled, files: [{ path: "/unit", text }] });
+const unit = (text: string, isEnabled = true, name = "mesos-master") => ({ name, isEnabled, files: [{ path: "/unit", text }] });
 const ANY = { type: "ANY" };
 
 test("a sound cluster has no dangers", () => {
@@ -145,9 +148,12 @@ test.each<[string, Change]>([
   ["high The agent's work_dir is the temporary folder /tmp/mesos", { kind: "agent", settings: { work_dir: "/tmp/mesos" } }],
   ["medium Mesos runs in different versions: 1.11.0 on 5 machines; 1.9.0 on node-1", { kind: "agent", version: "1.9.0" }],
   ["high The master was started by hand", { kind: "master", unit: undefined }],
-  ["medium The service own does not start at boot", { kind: "master", unit: unit("respawn\n", false) }],
-  ["medium Nothing restarts the service own", { kind: "master", unit: unit("Restart=always\nRestart=no\n") }],
-  ["medium The service own lacks KillMode=process", { kind: "agent", unit: unit("ExecStart=/a\nRestart=always\n") }],
+  ["medium The service mesos-master does not start at boot", { kind: "master", unit: unit("respawn\n", false) }],
+  ["medium Nothing restarts the service mesos-master", { kind: "master", unit: unit("Restart=always\nRestart=no\n") }],
+  [
+    "medium The service mesos-agent lacks KillMode=process",
+    { kind: "agent", unit: unit("ExecStart=/a\nRestart=always\n", true, "mesos-agent") },
+  ],
 ])("finds only: %s", (title, change) => {
   expect(titlesOf(cluster(change))).toEqual([expect.stringContaining(title)]);
 });
@@ -188,7 +194,7 @@ test("finds what the next boot or restart would start", () => {
   };
   expect(titlesOf(madeUpInventory([...cluster().machines, machine]))).toEqual([
     "high The agent runs version 1.11.0, but the package mesos has version 1.12.0-2.0.1.",
-    "medium The service own does not run, but starts at the next boot.",
+    "medium The service mesos-master does not run, but starts at the next boot.",
   ]);
 });
 

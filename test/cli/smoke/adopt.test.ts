@@ -10,7 +10,7 @@ const ROOT = join(__dirname, "../../..");
 const SSH = `#!/bin/sh
 case " $* " in
   *" -G "*) printf 'user admin\\nhostname 10.0.0.1\\nport 22\\n' ;;
-  *) cat "$HOME/report" ;;
+  *) if grep -q "set -- preview"; then echo '{"refusals": []}'; else cat "$HOME/report"; fi ;;
 esac
 `;
 

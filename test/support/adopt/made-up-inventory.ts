@@ -4,7 +4,11 @@ export function madeUpDaemon(kind: DaemonKind, settings: Readonly<Record<string,
   const text = "ExecStart=/bin/start\nRestart=always\nKillMode=process\n";
   return {
     ...{ kind, version: "1.11.0", executable: "/bin/start", user: "root" },
-    unit: { name: kind, isEnabled: true, files: [{ path: "/unit", text }] },
+    unit: {
+      name: kind === "master" || kind === "agent" ? `mesos-${kind}` : kind,
+      isEnabled: true,
+      files: [{ path: "/unit", text }],
+    },
     settings: Object.fromEntries(Object.entries(settings).map(([name, value]) => [name, { value, source: "environment" }])),
     ...{ environment: {}, files: [], disagreements: [], ignored: [] },
     ...more,

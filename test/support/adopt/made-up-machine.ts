@@ -10,7 +10,18 @@ export interface MadeUpProcess {
   readonly environment?: Readonly<Record<string, string>>;
   readonly unit?: string;
   readonly parent?: number;
+  /** Soft and hard limits that differ from those of the first process, by their row in /proc/PID/limits. */
+  readonly limits?: Readonly<Record<string, string>>;
 }
+
+const UNLIMITED = "unlimited unlimited";
+
+const LIMITS = {
+  ...{ "cpu time": UNLIMITED, "file size": UNLIMITED, "data size": UNLIMITED, "stack size": "8388608 unlimited" },
+  ...{ "core file size": "0 unlimited", "resident set": UNLIMITED, processes: "15000 15000", "open files": "8192 8192" },
+  ...{ "locked memory": "65536 65536", "address space": UNLIMITED, "file locks": UNLIMITED, "pending signals": "15000 15000" },
+  ...{ "msgqueue size": "819200 819200", "nice priority": "0 0", "realtime priority": "0 0", "realtime timeout": UNLIMITED },
+};
 
 /** The files of a machine with systemd, including its `/proc`. Its daemons started after all files were written. */
 export class MadeUpMachine {
@@ -19,7 +30,7 @@ export class MadeUpMachine {
 
   public constructor(
     public readonly root: string,
-    address: string,
+    public readonly address: string,
   ) {
     this.write({
       "/etc/os-release": 'ID=ubuntu\nVERSION_ID="16.04"\n',
@@ -58,7 +69,7 @@ export class MadeUpMachine {
   }
 
   /** Processes get the IDs 1, 2, and so on. */
-  public run({ words, environment = {}, unit = "ssh", parent = 0 }: MadeUpProcess): this {
+  public run({ words, environment = {}, unit = "ssh", parent = 0, limits = {} }: MadeUpProcess): this {
     const folder = `/proc/${++this.processes}`;
     const terminated = (items: readonly string[]) => items.map((item) => `${item}\0`).join("");
     return this.write({
@@ -68,7 +79,9 @@ export class MadeUpMachine {
       [`${folder}/status`]: `PPid:\t${parent}\nUid:\t0\t0\t0\t0\n`,
       [`${folder}/stat`]: `${this.processes} (a b) S${" 0".repeat(18)} 100 0\n`,
       [`${folder}/cgroup`]: `2:cpu:/\n1:name=systemd:/system.slice/${unit}.service\n`,
-      [`${folder}/limits`]: "Max open files            8192                 8192                 files\n",
+      [`${folder}/limits`]: Object.entries({ ...LIMITS, ...limits })
+        .map(([row, values]) => `Max ${row}  ${values}  units\n`)
+        .join(""),
     });
   }
 
@@ -89,6 +102,8 @@ class MadeUpHost(Host):
     def query(self, *words):
         return self.text("/answers/" + words[1])
 given = json.loads(sys.stdin.readline())
+if given.get("hasServers") is False:
+    Daemon.ask_zookeeper = lambda *arguments: None
 print("\\n".join(${expression}))
 `;
   const start = "import json, sys; exec(json.loads(sys.stdin.readline()))";
@@ -101,9 +116,13 @@ print("\\n".join(${expression}))
   return stdout.toString().trimEnd().split("\n");
 }
 
-/** Runs the program of `adopt` on each machine, in one process. */
-export async function reportsOf(python: string, machines: readonly MadeUpMachine[]): Promise<MachineReport[]> {
-  const given = { roots: machines.map(({ root }) => root), request: { key: "key", isFirst: true, flags: flagTables() } };
+/** Runs the program of `adopt` on each machine, in one process. Without `hasServers`, it connects to no ZooKeeper that a URL names. */
+export async function reportsOf(python: string, machines: readonly MadeUpMachine[], hasServers = true): Promise<MachineReport[]> {
+  const given = {
+    hasServers,
+    roots: machines.map(({ root }) => root),
+    request: { key: "key", isFirst: true, flags: flagTables() },
+  };
   const expression =
     '"machine-report " + json.dumps(read_machine(MadeUpHost(root), given["request"])) for root in given["roots"]';
   return (await evaluateInProgram(python, expression, given)).flatMap((line) => parseMachineReport(line) ?? []);

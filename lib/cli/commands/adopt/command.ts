@@ -8,7 +8,7 @@ import { dangersOf } from "./dangers";
 import { previewAdoption } from "./preview/preview";
 import { writeProject } from "./project";
 import { readCluster } from "./reading";
-import { HOST_NAME } from "./reading/connection";
+import { Connections, HOST_NAME } from "./reading/connection";
 import { missingParts, summaryOf } from "./reading/summary";
 
 const NEEDS_ATTENTION = 2;
@@ -26,7 +26,7 @@ export function adoptCommand(): Command {
     .description(
       "Reads a running cluster, starting at any of its machines, and writes a project and a report of its dangers. Changes nothing in the " +
         "cluster. Passwords stay on the machines. Needs ssh with your configuration and your known hosts, root or sudo without a password, " +
-        "and Python on each machine. Exits with 0 if the project is ready, with 2 if something could not be read or must be done before " +
+        "and Python on each machine. Exits with 0 if the first apply would pass its checks, with 2 if something could not be read or must be done before " +
         "the first apply, and with 1 if no project was written.",
     )
     .usage("[user@]host --out <folder> [options]\n       mesos-constructs adopt --preview [stacks...]")
@@ -61,7 +61,8 @@ async function adopt(login: string, { out, sshConfig, acceptNewHostKeys }: Adopt
     throw new Failure(`--ssh-config must be a file, got ${sshConfig}`, "correct the path");
   }
   checkEmpty(out);
-  const inventory = await readCluster(host, { user, sshConfig, acceptNewHostKeys });
+  const connections = new Connections({ user, sshConfig, acceptNewHostKeys });
+  const inventory = await readCluster(host, connections);
   const missing = missingParts(inventory);
   print([summaryOf(inventory), ...missing].join("\n"));
   if (!inventory.machines.some(({ daemons }) => daemons.some(({ kind }) => kind === "master"))) {
@@ -73,13 +74,14 @@ async function adopt(login: string, { out, sshConfig, acceptNewHostKeys }: Adopt
   // The reading can have taken minutes.
   checkEmpty(out);
   const dangers = dangersOf(inventory);
-  const blocking = dangers.filter(({ blocksApply }) => blocksApply);
-  const { summary, isSafe } = await withReminders("writing the project", () => writeProject(out, inventory, dangers));
+  const { summary, isSafe } = await withReminders("writing and checking the project", () =>
+    writeProject(out, inventory, dangers, connections),
+  );
   print(summary);
   if (missing.length > 0) {
     print("The project is incomplete. Fix the problems above, and run the command again with an empty folder.");
   }
-  process.exitCode = isSafe && missing.length + blocking.length === 0 ? 0 : NEEDS_ATTENTION;
+  process.exitCode = isSafe ? 0 : NEEDS_ATTENTION;
 }
 
 function checkEmpty(folder: string): void {

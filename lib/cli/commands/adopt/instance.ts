@@ -26,6 +26,11 @@ export function installedVersion({ machine, daemon }: Instance): string | undefi
   return machine.packages.find(({ name }) => name === daemon.package)?.version.replace(/^\d+:/, "");
 }
 
+/** The version of a daemon in three numbers. */
+export function versionOf(instance: Instance): string {
+  return /\d+\.\d+\.\d+/.exec(instance.daemon.version ?? installedVersion(instance) ?? "")?.[0] ?? "0.0.0";
+}
+
 /** The `server.N` lines of a ZooKeeper member, by ID. `rest` has the ports and the role. */
 export function serversOf({ daemon }: Instance): Array<{ readonly id: number; readonly host: string; readonly rest: string }> {
   return Object.entries(daemon.settings)

@@ -72,6 +72,8 @@ export interface InventoryMachine {
 /** How the command has logged in, after the user's SSH configuration was applied. */
 export interface SshLogin {
   readonly user: string;
+  /** The name that `ssh` got, which can be an alias of `host`. */
+  readonly alias?: string;
   /** The name or address that `ssh` connected to. It can differ from the machine's `address`. */
   readonly host: string;
   readonly port: number;
@@ -174,8 +176,12 @@ export interface Daemon {
   readonly reportedFlags?: Readonly<Record<string, string>>;
   /** For Java daemons: the options of the JVM, such as `-Xmx2g`, without the class path. */
   readonly javaOptions?: readonly string[];
-  /** The soft limit of open files. */
-  readonly openFiles?: number;
+  readonly classPath?: readonly string[];
+  /** The libmesos that it has loaded. */
+  readonly nativeLibrary?: string;
+  /** The resource limits that somebody has set, by their names in limits.conf(5): a number, `infinity`, or `soft:hard`. */
+  readonly limits?: Readonly<Record<string, string>>;
+  readonly secrets?: readonly SecretSource[];
   /** The configuration files that were read, and the files that its settings and variables name. */
   readonly files: readonly NamedFile[];
   /** Settings that the next restart would change. */
@@ -188,6 +194,14 @@ export interface Daemon {
   readonly zookeeper?: ZooKeeperMember;
   /** For an agent: the ID with which it has registered. */
   readonly agentId?: string;
+}
+
+/** Arguments of `Secret.fromFile()`. The machine has read the secret with them, and has got exactly what the daemon uses. */
+export interface SecretSource {
+  /** The result: a marker, or a whole value with one. */
+  readonly text: string;
+  readonly path: string;
+  readonly pattern?: string;
 }
 
 export interface NamedFile {

@@ -26,7 +26,7 @@ npx cdktn deploy                                  # one rolling update
 
 You need Node.js 22.19 and Terraform 1.7, or later versions. With Node.js 20, run \`npm install --save-dev cdktf-cli@0.21\`, and type \`cdktf\` in place of \`cdktn\`.
 
-**Read the definitions and \`main.ts\` before you commit them.** The command finds only the usual forms of passwords. Then commit this folder, with the \`.tgz\` file of the library. Keep the Terraform state that the
+**Read the definitions and \`main.ts\` before you commit them.** The command finds passwords only by their names, their usual forms, and their randomness. Then commit this folder, with the \`.tgz\` file of the library. Keep the Terraform state that the
 first apply creates.`;
 
 /** The Markdown file that tells an operator what the project does, and what it does not. */
@@ -50,8 +50,13 @@ export function report({ inventory, dangers, notes, statements }: Findings): str
     ],
     [
       "What the first apply changes",
-      "It restarts each daemon once, with the library's files. Daemons get their machine's name and address as flags, the names of ZooKeeper's members, the library's Java options, and a limit of at least 16,384 open files. The library also pins the packages' versions, and deletes old logs of Mesos. The preview lists each of these files. Of your other settings, these change:",
+      "It restarts each daemon once, with the library's files. The library also pins the packages' versions, and limits the logs of Mesos and its tasks. The preview shows each file. The command has compared what each daemon runs with now and would run with then. Only these settings differ:",
       notesOf("change"),
+    ],
+    [
+      "Settings without a typed property",
+      "These stay as they are, in `adoptedSettings`. The library does not check them, so move each to its typed property when you can.",
+      notesOf("unchecked"),
     ],
     [
       "Values that stay in the cluster",

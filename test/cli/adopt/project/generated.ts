@@ -7,7 +7,7 @@ import * as library from "../../../../lib";
 import { Danger } from "../../../../lib/cli/commands/adopt/dangers/danger";
 import { Inventory } from "../../../../lib/cli/commands/adopt/inventory";
 import { writeFiles } from "../../../../lib/cli/commands/adopt/project";
-import { Project, projectFiles } from "../../../../lib/cli/commands/adopt/project/project";
+import { Project, projectFiles, ProjectTools } from "../../../../lib/cli/commands/adopt/project/project";
 import libraryPackage from "../../../../package.json";
 
 /** Runs an action in a folder with these files, because a project names its files by relative paths. */
@@ -26,20 +26,17 @@ export async function amongFiles<Result>(
   }
 }
 
-/** Rendering takes most of the time, and the tests that need it do it afterwards. */
-class TerraformStack extends cdktf.TerraformStack {
-  public override toTerraform(): object {
-    return {};
-  }
-}
-
-/** Generates a project, and tries it in this process. */
-export function projectOf(inventory: Inventory, dangers: readonly Danger[] = []): Promise<Project> {
-  const trial = (script: string) =>
-    Promise.resolve(new Function("cdktf", "library", script)({ ...cdktf, TerraformStack }, library));
+/** Generates a project, and tries it in this process. `check` plays the checks on the hosts. */
+export function projectOf(
+  inventory: Inventory,
+  dangers: readonly Danger[] = [],
+  checkHosts: ProjectTools["checkHosts"] = () => Promise.resolve([]),
+): Promise<Project> {
+  const trial = (script: string) => Promise.resolve(new Function("cdktf", "library", script)(cdktf, library));
   return projectFiles(inventory, dangers, {
     library: libraryPackage,
     withTrial: (files, action) => amongFiles(files, () => action(trial)),
+    checkHosts,
   });
 }
 

@@ -1,8 +1,6 @@
-import { Daemon, NamedFile, Setting } from "../../../../lib/cli/commands/adopt/inventory";
+import { Setting } from "../../../../lib/cli/commands/adopt/inventory";
 import { filesIn, generated, projectOf } from "./generated";
 import { agent, inventory, machine, marathon, master, metronome, SERVERS, settingsOf, zooKeeper } from "./inventories";
-
-const inFile = (value: string, file: string, variable?: string): Setting => ({ value, source: "argument", file, variable });
 
 describe("a usual cluster", () => {
   const acls = {
@@ -115,45 +113,40 @@ describe("machines", () => {
 });
 
 describe("settings that the library refuses", () => {
-  test("the first apply corrects a low quorum, and omits settings without an effect", async () => {
-    const acls = { run_tasks: [{ principals: { values: ["a"] }, users: { type: "ANY" } }], register_framework: [] };
+  test("stay as risks, except for a low quorum", async () => {
+    const acls = JSON.stringify({
+      run_tasks: [{ principals: { values: ["a"] }, users: { type: "ANY" } }],
+      register_framework: [],
+    });
+    const flags = { enforce_container_disk_quota: "true", gc_delay: "2days", isolation: "filesystem/linux", work_dir: "/var" };
     const project = await generated(
       inventory({
-        master: master({
-          quorum: "1",
-          acls: JSON.stringify(acls),
-          authenticate_frameworks: "true",
-          credentials: "/etc/mesos/credentials",
-        }),
-        agents: [agent({ enforce_container_disk_quota: "true", gc_delay: "2days", isolation: "filesystem/linux" })],
+        zooKeeper: (myid) => zooKeeper(myid, myid === 3 ? { dataDir: "/data/zk" } : {}),
+        master: master({ quorum: "1", acls, authenticate_frameworks: "true", credentials: "/etc/mesos/credentials" }),
+        agents: [agent(flags)],
       }),
     );
-    const changes = project.section("What the first apply changes");
-    [
-      "quorum is corrected from 1 to 2",
-      "run_tasks in acls",
-      "register_framework of acls",
-      "enforce_container_disk_quota=true",
-      "adds posix/cpu and posix/mem",
-    ].forEach((text) => expect(changes).toContain(text));
-    expect(filesIn(project, "master-1", "/etc/mesos-master")).toMatchObject({ quorum: "2", acls: '{\n  "permissive": true\n}' });
-    expect(filesIn(project, "agent-1", "/etc/mesos-slave").gc_delay).toBe("2days");
+    expect(project.section("What the first apply changes")).toContain("quorum=1 becomes 2, because");
+    expect(project.section("Settings without a typed property")).toMatch(
+      /enforce_container_disk_quota is a risk.*requires disk\/du/,
+    );
+    expect(filesIn(project, "master-1", "/etc/mesos-master")).toMatchObject({ quorum: "2", acls });
+    expect(filesIn(project, "agent-1", "/etc/mesos-slave")).toMatchObject(flags);
+    expect(project.main).toContain("gcDelay: Duration.days(2)");
+    const dataDirs = [2, 3].map(
+      (n) => /^dataDir=(.*)/m.exec(filesIn(project, `master-${n}`, "/etc/zookeeper/conf")["zoo.cfg"])?.[1],
+    );
+    expect(dataDirs).toEqual(["/var/lib/zookeeper", "/data/zk"]);
+    // The library must not change the owner and the mode of such a directory.
+    expect(project.cluster.machine("agent-1").directories.join("\n")).not.toMatch(/^\/var\b[^/]/m);
     expect(project.isSafe).toBe(true);
   });
 
   const unreachable = [{ host: "10.0.0.14", expected: ["master" as const], reason: "timeout", fix: "start it" }];
-  const differing = (myid: number) => zooKeeper(myid, myid === 3 ? { dataDir: "/data" } : {});
 
   test.each([
-    ["a work directory", inventory({ agents: [agent({ work_dir: "/var" })] }), "omits work_dir=/var, which the library refuses"],
     ["a high quorum", inventory({ master: master({ quorum: "3" }) }), "The quorum is 3"],
     ["a missing master", { ...inventory(), unreachable }, "lacks the masters on 10.0.0.14"],
-    ["members that differ", inventory({ zooKeeper: differing }), "dataDir is /data on master-3"],
-    [
-      "a missing member",
-      inventory({ zooKeeper: (id) => zooKeeper(id, { "server.4": "10.0.0.14:2888:3888" }) }),
-      "only imports it",
-    ],
     [
       "a whole service",
       inventory({ frameworks: [metronome({}, { installation: "/home/me/metronome" })] }),
@@ -174,68 +167,56 @@ test("the report has what units, heaps, dangers, and gaps mean for the first app
   const unit = {
     name: "metronome",
     isEnabled: true,
-    files: [{ path: "/etc/systemd/system/metronome.service", text: "User=a\nNice=5" }],
+    files: [{ path: "/etc/systemd/system/metronome.service", text: "[Service]\nRestartSec=60\nNice=5" }],
   };
   const login = { METRONOME_MESOS_AUTHENTICATION_PRINCIPAL: "jobs", METRONOME_MESOS_AUTHENTICATION_SECRET_FILE: "/etc/secret" };
   const cluster = inventory({ frameworks: [metronome(login, { unit, javaOptions: ["-Xms256m", "-Xmx1g"] })] });
   const danger = { severity: "high", title: "By hand.", machines: [], why: "", fix: "Use a unit.", blocksApply: true } as const;
-  const { section } = await generated({ ...cluster, gaps: [{ text: "no answer" }] }, [danger]);
+  const { section, main } = await generated({ ...cluster, gaps: [{ text: "no answer" }] }, [danger]);
   expect(section("Do this first")).toMatch(/By hand\. Use a unit\.\n.*was not read/);
-  expect(section("What the first apply changes")).toMatch(/yours: Nice=5\.[^]*turns authentication on[^]*instead of -Xms256m/);
+  expect(section("What the first apply changes")).toContain("In the library's unit, RestartSec=60 becomes 5.");
+  ['"Nice=5"', '"-Xms256m"', 'PRINCIPAL: "jobs"'].forEach((text) =>
+    expect(main.slice(main.indexOf("adoptedSettings"))).toContain(text),
+  );
   expect(section("Next steps")).toContain("before you commit");
 });
 
-describe("passwords", () => {
-  const credentials: NamedFile = {
-    path: "/etc/mesos/credentials",
-    namedBy: "credentials",
+test("passwords come only from the sources that all machines have proved", async () => {
+  const url = `zk://mesos:(secret 3)@${SERVERS}/mesos`;
+  const ofUrl = { text: "(secret 3)", path: "/etc/mesos/zk", pattern: ":(\\w+)@" };
+  const secretFile = {
+    path: "/etc/marathon/secret",
+    namedBy: "mesos_authentication_secret_file",
     type: "file",
     isSecret: true,
-    credentials: {
-      format: "list",
-      entries: ["marathon", "ops.team"].map((principal, index) => ({ principal, secret: `(secret ${index})` })),
-    },
+    secret: "(secret 1)",
+  } as const;
+  const login = {
+    mesos_authentication: "true",
+    mesos_authentication_principal: "marathon",
+    mesos_authentication_secret_file: secretFile.path,
   };
-  const url = inFile(`zk://mesos:(secret 3)@${SERVERS}/mesos`, "/etc/mesos/zk");
-  const framework: Daemon = marathon(
-    {
-      master: url,
-      http_credentials: inFile("admin:(secret 4)", "/etc/default/marathon", "MARATHON_HTTP_CREDENTIALS"),
-      mesos_authentication: "true",
-      mesos_authentication_principal: "marathon",
-      mesos_authentication_secret_file: "/etc/marathon/secret",
-    },
-    { environment: settingsOf({ API_TOKEN: "(secret 5)" }) },
+  const docker: Setting = { value: '{"auths": "(secret 6)"}', source: "argument", valueFile: "/etc/logins.json" };
+  const { main, section } = await generated(
+    inventory({
+      master: master({ zk: url, credentials: "/etc/mesos/credentials" }, { secrets: [ofUrl] }),
+      agents: [agent({ master: url, docker_config: docker }, { secrets: [{ text: url, path: "/etc/mesos-slave/master" }] })],
+      frameworks: [
+        marathon(
+          { master: url, ...login },
+          {
+            files: [secretFile],
+            secrets: [{ text: secretFile.secret, path: secretFile.path }],
+            environment: settingsOf({ API_TOKEN: "(secret 5)" }),
+          },
+        ),
+      ],
+    }),
   );
-  const flags = { zk: url, credentials: credentials.path, authenticate_http_readwrite: "true" };
-  const cluster = inventory({
-    master: master(flags, { files: [credentials] }),
-    agents: [
-      agent({
-        master: url,
-        docker_config: { value: '{"auths": "(secret 6)"}', source: "argument", valueFile: "/etc/logins.json" },
-      }),
-    ],
-    frameworks: [framework],
-  });
-
-  test("are read from the files of the machines", async () => {
-    const { main, section } = await generated(cluster);
-    const secrets = [...main.matchAll(/Secret\.fromFile\(("[^"]*"), \{\s+pattern:\s+(".*"|'.*'),?\s+\}/g)];
-    const files: Record<string, string> = {
-      "/etc/mesos/zk": `zk://mesos:p@ss@${SERVERS}/mesos\n`,
-      "/etc/mesos/credentials":
-        '{"credentials": [{"principal": "marathon", "secret": "no"}, {"secret": "yes", "principal": "ops.team"}]}',
-      "/etc/default/marathon":
-        '# MARATHON_HTTP_CREDENTIALS="admin:old"\nMARATHON_HTTP_CREDENTIALS=admin:first\nexport MARATHON_HTTP_CREDENTIALS="admin:new one" # ops\nA=1\n',
-    };
-    const found = secrets.map(
-      ([, path, pattern]) => new RegExp(new Function(`return ${pattern}`)(), "m").exec(files[JSON.parse(path)])?.[1],
-    );
-    expect(found).toEqual(["p@ss", "yes", "new one"]);
-    expect(main).toContain('authentication: { principal: "marathon", secret: Secret.fromFile("/etc/marathon/secret") }');
-    expect(main).toContain('extraFlags: { docker_config: "file:///etc/logins.json" }');
-    expect(main).not.toMatch(/\(secret \d/);
-    expect(section("Do this first")).toMatch(/^Do this first\n\n.*\n\n- .*omits API_TOKEN, which contains a password.*\n\n$/);
-  });
+  expect(main).toContain('zkAuthentication: { username: "mesos", password: Secret.fromFile("/etc/mesos/zk", { pattern');
+  expect(main).toContain('secretFlags: { master: Secret.fromFile("/etc/mesos-slave/master") }');
+  expect(main).toContain('authentication: { principal: "marathon", secret: Secret.fromFile("/etc/marathon/secret") }');
+  expect(main).toContain('docker_config: "file:///etc/logins.json"');
+  expect(main).not.toMatch(/\(secret \d/);
+  expect(section("Do this first")).toMatch(/^Do this first\n\n.*\n\n- .*API_TOKEN=\(secret 5\) is dropped\. No file.*\n\n$/);
 });

@@ -92,8 +92,8 @@ test("text reaches the machines and Marathon unchanged, and Terraform sees no te
   expect(filesIn(project, "master-1", "/etc/mesos-master")).toMatchObject({ cluster: TEXT, new_flag: TEXT });
   expect(JSON.parse(project.files["applications/web.json"])).toMatchObject({ cmd: TEXT, labels: { a: KEEP_VALUE } });
   expect(JSON.stringify(project.stack.toTerraform())).not.toMatch(/[^$]\$\{var\.x|[^%]%\{if y/);
-  expect(project.section("Do this first")).toContain(
-    "omits user_token, which contains text that cdktf would take for a reference",
+  expect(project.section("Do this first")).toMatch(
+    /user_token=.* is dropped. It contains text that cdktf would take for a reference/,
   );
 });
 

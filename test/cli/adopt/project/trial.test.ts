@@ -35,10 +35,10 @@ beforeAll(() =>
 );
 
 test("a separate process tries code with the library and its cdktf", async () => {
-  const script = "return [{ message: `${library.name}, ${cdktf.name}`, index: process.pid }];";
+  const script = "return { errors: [{ message: `${library.name}, ${cdktf.name}`, index: process.pid }] };";
   const [first, second] = await withTrial(join(folder, "package.json"), folder, async (trial) => [
-    await trial(script),
-    await trial(script),
+    (await trial(script)).errors,
+    (await trial(script)).errors,
   ]);
   expect(first).toEqual([{ message: "the library, its cdktf", index: second[0].index }]);
   expect(first[0].index).not.toBe(process.pid);
@@ -59,15 +59,14 @@ test("the library's archive has the files of its package", async () => {
 
 test("errors that name no construct and no setting are traced to their cause", async () => {
   const program = new Program();
-  const [good, bad] = ["fine", "broken-setting"].map((text) => new OptionalSetting(text, text, false));
+  const [good, bad] = ["fine", "broken-setting"].map((text) => new OptionalSetting(text));
   const masters = program.construct("services", "the masters", "new MesosMasters", "Masters", { good, bad });
   ["one", "broken-file", "three", "four"].forEach((file) =>
     program.construct("workloads", file, "new Application", "App", { masters, file }),
   );
   // Like an error of the rendering, which a quick trial skips.
-  await dropRejectedSettings(program, (script) =>
-    Promise.resolve(script.includes("broken") && script.includes("if (true &&") ? [{ message: "no" }] : []),
-  );
+  const fails = (script: string) => script.includes("broken") && script.includes("if (false ||");
+  await dropRejectedSettings(program, (script) => Promise.resolve({ errors: fails(script) ? [{ message: "no" }] : [] }), "all");
   expect([good.refusal, bad.refusal]).toEqual([undefined, "no"]);
   expect(program.active.map(({ subject }) => subject)).toEqual(["the masters", "one", "three", "four"]);
 });

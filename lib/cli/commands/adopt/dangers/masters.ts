@@ -6,7 +6,7 @@ import { Danger } from "./danger";
 import { dangerOn, differences, flagOf } from "./running";
 
 /** These name the machine itself, or have dangers of their own. */
-const OWN_FLAGS = ["ip", "hostname", "advertise_ip", "advertise_port", "ip_discovery_command", "quorum", "zk"];
+const OWN_FLAGS = ["ip", "hostname", "advertise_ip", "advertise_port", "ip6", "ip_discovery_command", "quorum", "zk"];
 const CRITICAL_FLAG = /^(acls|authenticat|authoriz|credentials|registry$|roles$|whitelist)/;
 
 export function masterDangers(inventory: Inventory): Danger[] {
@@ -54,7 +54,7 @@ export function masterDangers(inventory: Inventory): Danger[] {
         return dangerOn(text !== undefined && isReal ? masters : [], CRITICAL_FLAG.test(name) ? "high" : "medium", {
           title: `The masters disagree on ${name}: ${text}.`,
           why: "The cluster's behavior changes with each election.",
-          fix: "Choose one value in the project. The first apply sets it on all masters.",
+          fix: "The project keeps each master's value in adoptedSettings. After the first apply, choose one.",
         });
       }),
     ...dangerOn(

@@ -59,6 +59,11 @@ function repositoryDangers({ machines }: Inventory): Danger[] {
   );
 }
 
+const USUAL_SERVICES: Partial<Record<DaemonKind, readonly string[]>> = {
+  master: ["mesos-master"],
+  agent: ["mesos-slave", "mesos-agent"],
+};
+
 function unitDangers(running: Instance): Danger[] {
   const { kind, unit, version, package: packageName } = running.daemon;
   const name = DAEMON_NAMES[kind];
@@ -74,6 +79,12 @@ function unitDangers(running: Instance): Danger[] {
       title: `${name} was started by hand, and not by a service.`,
       why: "Nothing starts it again after a crash or a reboot, and the first apply cannot restart it.",
       fix: "Run it as a service, one machine at a time, and run adopt again.",
+      blocksApply: true,
+    }),
+    ...dangerOn(unit !== undefined && USUAL_SERVICES[kind]?.includes(unit.name) === false ? [running] : [], "medium", {
+      title: `${name} runs in the service ${unit?.name}.`,
+      why: `The library knows it only as ${USUAL_SERVICES[kind]?.join(" or ")}.`,
+      fix: `Rename the service to ${USUAL_SERVICES[kind]?.[0]}, one machine at a time, and run adopt again.`,
       blocksApply: true,
     }),
     ...dangerOn(unit?.isEnabled === false ? [running] : [], "medium", {

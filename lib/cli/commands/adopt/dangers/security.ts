@@ -71,6 +71,17 @@ export function securityDangers(inventory: Inventory): Danger[] {
         fix: "Set tls on the masters and agents, or keep the network private.",
       },
     ),
+    ...dangerOn(
+      masters.filter(
+        (each) => hasTls(each) && !Object.keys(each.daemon.environment).some((name) => name.endsWith("SSL_CA_FILE")),
+      ),
+      "medium",
+      {
+        title: "Mesos uses TLS without an authority of its own.",
+        why: "Unless the system's authorities verify the certificates, a machine in between can read all logins, also the library's.",
+        fix: "Sign the certificates with one authority, and set libprocess.sslCaFile and libprocess.sslVerifyServerCert.",
+      },
+    ),
     ...daemonsOf(inventory).flatMap(exposedPasswords),
     ...daemonsOf(inventory, "marathon", "metronome").flatMap(passwordsWithNewline),
   ];

@@ -92,6 +92,15 @@ function mesosDangers(running: Instance): Danger[] {
       why: `A reboot or a cleanup deletes ${daemon.kind === "master" ? "its copy of the registry" : "its checkpoints, sandboxes, and persistent volumes"}.`,
       fix: `After the first apply, move it to /var/lib/mesos, one ${daemon.kind === "master" ? "stopped master" : "drained agent"} at a time.`,
     }),
+    ...dangerOn(
+      machine.daemons.filter(({ settings }) => settings.work_dir?.value === workDir).length > 1 ? [running] : [],
+      "low",
+      {
+        title: `The master and the agent share the work_dir ${workDir}.`,
+        why: "Tasks can fill the disk of the master's registry.",
+        fix: "Give one of them a different disk when you replace the machine.",
+      },
+    ),
     ...unknown.flatMap((name) =>
       dangerOn([running], "medium", {
         title: `Mesos ignores the variable ${name}.`,
@@ -102,7 +111,7 @@ function mesosDangers(running: Instance): Danger[] {
     ...dangerOn(!hasOwnAddress && isLoopback ? [running] : [], "medium", {
       title: `${DAEMON_NAMES[daemon.kind]} has no flag ip, and the machine's name resolves to a loopback address.`,
       why: "It tells other machines an address that they cannot reach.",
-      fix: "Apply the project, which sets the address.",
+      fix: "After the first apply, remove ip from unset in adoptedSettings.",
     }),
   ];
 }
@@ -117,7 +126,17 @@ function agentDangers(agent: Instance): Danger[] {
     return (lacksIsolator || lacksContainerizer) && ![undefined, "false"].includes(valueOf(agent, name)) ? [{ name, need }] : [];
   });
   const hasLimits = !containerizers.includes("mesos") || isolators.some((name) => ["cgroups/mem", "cgroups/all"].includes(name));
+  const port = Number(flagOf(agent, "port") ?? 5051);
+  const offered = /ports[^:;]*:\s*\[([^\]]*)/g;
+  const ranges = [...(valueOf(agent, "resources") ?? "").matchAll(offered)].flatMap(([, list]) =>
+    list.split(",").map((range) => range.split("-").map(Number)),
+  );
   return [
+    ...dangerOn(ranges.some(([first, last]) => first <= port && port <= last) ? [agent] : [], "medium", {
+      title: `The agent offers its own port ${port} to tasks.`,
+      why: "A task that gets the port of a daemon fails, or takes it while the daemon restarts.",
+      fix: "After the first apply, narrow the ports in resources. The update then drains the agents, which get new IDs.",
+    }),
     ...idle.flatMap(({ name, need }) =>
       dangerOn([agent], "medium", {
         title: `The agent's flag ${name} has no effect.`,

@@ -4,6 +4,9 @@ import { ClusterMachine } from "../../../cluster/cluster-machine";
 import { Failure } from "../../../failure";
 import { Stack } from "../../../stacks/stacks";
 
+/** The check reads each application from Marathon. */
+export const CHECK_SECONDS = 600;
+
 /** An escape, or an expression of Terraform. */
 const TEMPLATE = /\$\$\{|%%\{|\$\{((?:"(?:\\.|[^"\\])*"|[^"{}])*)\}/g;
 const SHARED_LOCAL = /^local\.(mesos_text_\w+)$/;

@@ -8,6 +8,10 @@ export interface HostPreview {
   readonly hostname: string;
   /** A verb, a file or a service, and the reason. */
   readonly actions?: ReadonlyArray<readonly [string, string, string]>;
+  /** The changed lines of files, by path. */
+  readonly diffs?: Readonly<Record<string, readonly string[]>>;
+  /** Its name and its address. */
+  readonly ownValues?: readonly (string | undefined)[];
   readonly refusals?: readonly string[];
   /** Why the host needs no check. */
   readonly skipped?: string;
@@ -28,12 +32,21 @@ export function previewText(previews: readonly HostPreview[]): string {
 }
 
 /** One text, or none if nothing changes. */
-function changesText({ actions = [], skipped }: HostPreview): string[] {
+function changesText({ actions = [], diffs = {}, ownValues: [name, address] = [], skipped }: HostPreview): string[] {
   if (skipped !== undefined) {
     return [`  not checked, because ${skipped}`];
   }
   const rows = VERBS.flatMap((verb) => actions.filter(([each]) => each === verb));
-  return rows.length === 0 ? [] : [`  ${columns(rows).join("\n  ")}`];
+  // A line that has only the host's own name or address is the same change on all hosts.
+  const general = (line: string) =>
+    line.replace(/(?<=^. (\w+="?)?)[\w.-]+(?="?$)/, (word) =>
+      word === address ? "(its address)" : word === name ? "(its name)" : word,
+    );
+  const lines = columns(rows).flatMap((row, index) => [
+    row,
+    ...(diffs[rows[index][1]] ?? []).map((line) => `    ${printable(general(line))}`),
+  ]);
+  return rows.length === 0 ? [] : [`  ${lines.join("\n  ")}`];
 }
 
 function grouped(previews: readonly HostPreview[], textsOf: (preview: HostPreview) => string[]): Array<[string, string[]]> {

@@ -6,18 +6,16 @@ import { Failure } from "../../../failure";
 import { readStacks, Stack, StackOptions } from "../../../stacks/stacks";
 import { mapConcurrently } from "../../../subprocess/subprocess";
 import { print, printError } from "../../../terminal/output";
-import { checkScripts, previewScript } from "./check-scripts";
+import { CHECK_SECONDS, checkScripts, previewScript } from "./check-scripts";
 import { HostPreview, previewText } from "./preview-text";
 
 const CONNECTIONS = 20;
-/** The check reads each application from Marathon. */
-const SECONDS = 600;
 
 /** Runs the checks of the first apply, and prints what it would change. Throws a `Failure` if it would refuse. */
 export async function previewAdoption(options: StackOptions, names: readonly string[]): Promise<void> {
   const previews: HostPreview[] = [];
   for (const stack of readStacks(options, names)) {
-    previews.push(...(await previewStack(stack)));
+    previews.push(...(await previewStack(stack, (host, script) => runScript(host, script, { seconds: CHECK_SECONDS }))));
   }
   if (previews.length === 0) {
     throw new Failure(
@@ -40,7 +38,10 @@ export async function previewAdoption(options: StackOptions, names: readonly str
   }
 }
 
-async function previewStack(stack: Stack): Promise<HostPreview[]> {
+/** Runs a script as root, and returns its output. */
+type Runner = (host: ClusterMachine, script: string) => Promise<string>;
+
+export async function previewStack(stack: Stack, run: Runner): Promise<HostPreview[]> {
   if (stack.directory === undefined) {
     throw new Failure("the last synthesis failed", "correct its errors, and run cdktn synth again");
   }
@@ -50,14 +51,14 @@ async function previewStack(stack: Stack): Promise<HostPreview[]> {
     printError(`checking ${shortList(hosts.map(({ hostname }) => hostname))}`);
   }
   const scriptOf = await checkScripts(stack, deployed, hosts);
-  return mapConcurrently(hosts, (host) => previewHost(host, scriptOf(host)), CONNECTIONS);
+  return mapConcurrently(hosts, (host) => previewHost(host, scriptOf(host), run), CONNECTIONS);
 }
 
-async function previewHost(host: ClusterMachine, script: string): Promise<HostPreview> {
-  const { hostname } = host;
+async function previewHost(host: ClusterMachine, script: string, run: Runner): Promise<HostPreview> {
+  const { hostname, fqdn, address } = host;
   try {
-    const output = await runScript(host, previewScript(script), { seconds: SECONDS });
-    return { ...JSON.parse(output.trim().split("\n").at(-1) ?? ""), hostname };
+    const output = await run(host, previewScript(script));
+    return { ...JSON.parse(output.trim().split("\n").at(-1) ?? ""), hostname, ownValues: [fqdn, address] };
   } catch (error) {
     return { hostname, refusals: [`the check did not finish: ${(error as Error).message}`] };
   }

@@ -4,6 +4,8 @@ import { PROGRAMS } from "../../../../core/program";
 import { withFolder } from "../../../subprocess/subprocess";
 import { Danger } from "../dangers/danger";
 import { Inventory } from "../inventory";
+import { previewStack } from "../preview/preview";
+import { Connections } from "../reading/connection";
 import { libraryArchive } from "./library-archive";
 import { Project, projectFiles } from "./project";
 import { archiveName, LibraryPackage } from "./scaffold";
@@ -14,12 +16,17 @@ export async function writeProject(
   folder: string,
   inventory: Inventory,
   dangers: readonly Danger[],
+  connections: Connections,
 ): Promise<Omit<Project, "files">> {
   const root = dirname(PROGRAMS);
   const packageFile = join(root, "package.json");
   const library = JSON.parse(readFileSync(packageFile, "utf8")) as LibraryPackage;
   const { files, ...project } = await projectFiles(inventory, dangers, {
     library,
+    checkHosts: (json, machineOf) => {
+      const stack = { name: "", json: JSON.parse(json), directory: folder, hasAmbiguousRegion: false, synthesized: new Date() };
+      return previewStack(stack, ({ hostname }, script) => connections.run(machineOf(hostname).ssh, script));
+    },
     withTrial: (definitions, action) =>
       withFolder((scratch) => {
         writeFiles(scratch, definitions);

@@ -2,9 +2,10 @@
  * - `first`: the first apply is not safe until somebody has dealt with it.
  * - `change`: the first apply changes how a daemon runs.
  * - `leftOut`: the stack does not manage it, and it stays as it is.
+ * - `unchecked`: it stays as it is, in `adoptedSettings`.
  * - `kept`: the places in a definition whose values stay in the framework.
  */
-export type NoteKind = "first" | "change" | "leftOut" | "kept";
+export type NoteKind = "first" | "change" | "leftOut" | "unchecked" | "kept";
 
 /** What the project does differently from the running cluster. */
 export class Notes {

@@ -1,25 +1,26 @@
 import { groupsOf } from "../../../collections";
 import { Danger } from "../dangers/danger";
-import { daemonsOf, Instance } from "../instance";
-import { Inventory, MarathonState, MetronomeState } from "../inventory";
+import { daemonsOf, Instance, versionOf } from "../instance";
+import { Inventory, InventoryMachine, MarathonState, MetronomeState } from "../inventory";
+import { HostPreview } from "../preview/preview-text";
 import { REPORT, report, summary } from "../report";
-import { OptionalSetting, partsOf } from "./code/code";
 import { slug } from "./code/names";
 import { Program } from "./code/program";
+import { Keeper } from "./comparison/keeper";
+import { noteDifferences } from "./comparison/notes";
 import { Notes } from "./notes";
 import { LibraryPackage, scaffold } from "./scaffold";
 import { addAgents } from "./services/agents";
-import { addFramework, ClusterDraft, FrameworkKind } from "./services/frameworks";
+import { addFramework, ClusterDraft, FrameworkKind, settingOf } from "./services/frameworks";
 import { Hosts } from "./services/hosts";
 import { MARATHON } from "./services/marathon";
 import { addMasters } from "./services/masters";
 import { METRONOME } from "./services/metronome";
 import { addRoles } from "./services/roles";
 import { Draft } from "./services/settings";
-import { versionOf } from "./services/software";
 import { Ensembles } from "./services/zookeeper";
-import { dropRejectedSettings } from "./trial/rejected-settings";
-import { Trial } from "./trial/script";
+import { PlannedStack, Trial } from "./trial/script";
+import { activeOf, settle } from "./trial/settle";
 import { DeployTarget, Workloads } from "./workloads/workloads";
 
 export interface Project {
@@ -34,7 +35,9 @@ export interface Project {
 export interface ProjectTools {
   readonly library: LibraryPackage;
   /** Lets an action try code that reads these files. */
-  withTrial(files: ReadonlyMap<string, string>, action: (trial: Trial) => Promise<void>): Promise<void>;
+  withTrial(files: ReadonlyMap<string, string>, action: (trial: Trial) => Promise<PlannedStack>): Promise<PlannedStack>;
+  /** Runs the checks of the first apply on the hosts of a synthesized stack. */
+  checkHosts(json: string, machineOf: (hostname: string) => InventoryMachine): Promise<readonly HostPreview[]>;
 }
 
 const GUARD = [
@@ -48,11 +51,17 @@ const GUARD = [
 
 /** Returns the files of a project that manages the cluster of an inventory. */
 export async function projectFiles(inventory: Inventory, dangers: readonly Danger[], tools: ProjectTools): Promise<Project> {
-  const draft = { inventory, program: new Program(), notes: new Notes() };
+  const draft: Draft = { inventory, program: new Program(), notes: new Notes(), services: [] };
   const { program, notes } = draft;
-  const stackName = describeCluster(draft);
-  await tools.withTrial(program.files, (trial) => dropRejectedSettings(program, trial));
+  const hosts = new Hosts(draft);
+  const stackName = describeCluster(draft, hosts);
+  const keepers = draft.services.map((settings) => new Keeper(settings, hosts));
+  const { json, machines } = await tools.withTrial(program.files, (trial) => settle(program, keepers, trial));
   noteRefusals(draft);
+  activeOf(program, keepers).forEach((keeper) => noteDifferences(keeper, machines));
+  for (const { hostname, refusals = [] } of await tools.checkHosts(json, (name) => hosts.machine(name))) {
+    refusals.forEach((refusal) => notes.add("first", hostname, `The first apply would refuse: ${refusal}.`));
+  }
   for (const { title, machines, fix } of dangers.filter(({ blocksApply }) => blocksApply === true)) {
     notes.add("first", machines.join(", ") || "the cluster", `${title} ${fix}`);
   }
@@ -76,9 +85,8 @@ export async function projectFiles(inventory: Inventory, dangers: readonly Dange
 }
 
 /** Returns the name of the stack. */
-function describeCluster(draft: Draft): string {
+function describeCluster(draft: Draft, hosts: Hosts): string {
   const { inventory } = draft;
-  const hosts = new Hosts(draft);
   const ensembles = new Ensembles(draft, hosts);
   const masters = addMasters(draft, hosts, ensembles);
   const cluster = { draft, hosts, ensembles, masters };
@@ -95,9 +103,14 @@ function describeCluster(draft: Draft): string {
 /** Adds one service for each name of a framework. Returns a function that finds the service of some definitions. */
 function addServices(cluster: ClusterDraft, kind: FrameworkKind): (state: MarathonState | MetronomeState) => DeployTarget {
   const { inventory } = cluster.draft;
-  const nameOf = ({ daemon }: Instance) => daemon.settings[kind.names.frameworkName]?.value ?? kind.title.toLowerCase();
+  const nameOf = (instance: Instance) => settingOf(instance, kind.names.frameworkName);
   const groups = groupsOf(daemonsOf(inventory, kind.title === "Marathon" ? "marathon" : "metronome"), nameOf);
-  const services = groups.map((group) => ({ group, name: addFramework(cluster, kind, group), version: versionOf(group[0]) }));
+  const services = groups.map((group) => {
+    const name = addFramework(cluster, kind, group);
+    // The library has no login for the users of a plugin.
+    const isClosed = group[0].daemon.files.some(({ namedBy, isSecret }) => namedBy === "plugin_conf" && isSecret);
+    return { group, name: isClosed ? undefined : name, version: versionOf(group[0]) };
+  });
   return ({ machines, frameworkId }) => {
     const registered = inventory.mesos?.frameworks.find(({ id }) => id === frameworkId)?.name;
     const there = services.filter(({ group }) => group.some(({ machine }) => machines.includes(machine.address)));
@@ -107,28 +120,17 @@ function addServices(cluster: ClusterDraft, kind: FrameworkKind): (state: Marath
   };
 }
 
-/** Errors about settings that had no effect in the running cluster either. */
-const HAS_NO_EFFECT =
-  /has no effect|denies nothing|^acls\.\w+ (requires|was removed in) Mesos|requires .* in flags\.(isolation|containerizers)|^libprocess\.\w+ requires libprocess\.sslEnabled/;
-
 function noteRefusals({ program, notes }: Draft): void {
-  for (const { part, subject, value, refusal } of program.statements) {
+  for (const { part, subject, refusal } of program.statements) {
     if (refusal !== undefined) {
-      const isService = part === "hosts" || part === "services";
       const text = refusal.startsWith("it needs")
         ? `The project omits it, because ${refusal}.`
         : `The library refuses it: ${refusal}.`;
-      notes.add(isService ? "first" : "leftOut", subject, `${text} Its code in main.ts is a comment.`);
-      continue;
-    }
-    for (const { code } of partsOf(value)) {
-      if (code instanceof OptionalSetting && code.refusal !== undefined) {
-        const isUnsafe = code.isVital && !HAS_NO_EFFECT.test(code.refusal);
-        const text = `The project omits ${code.running}, which the library refuses: ${code.refusal}.`;
-        const fix =
-          "Running without it can lose data, tasks, or protection. Correct it on the machines and adopt again, or set it in main.ts.";
-        notes.add(isUnsafe ? "first" : "change", subject, isUnsafe ? `${text} ${fix}` : text);
-      }
+      notes.add(
+        part === "hosts" || part === "services" ? "first" : "leftOut",
+        subject,
+        `${text} Its code in main.ts is a comment.`,
+      );
     }
   }
 }

@@ -2,12 +2,13 @@ import { readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pythonProgram } from "../../../../core/program";
-import { EXEC_AS_ROOT } from "../../../cluster/as-root";
+import { asRoot, EXEC_AS_ROOT } from "../../../cluster/as-root";
 import { getOrCreate } from "../../../collections";
 import { Failure } from "../../../failure";
 import { outputOf, ProcessResult, TimedOut, tryProcess } from "../../../subprocess/subprocess";
 import { printable } from "../../../terminal/escape";
 import { SshLogin } from "../inventory";
+import { CHECK_SECONDS } from "../preview/check-scripts";
 import { MachineRequest, parseMachineReport, Visit } from "./machine-report";
 
 export interface ConnectionOptions {
@@ -77,9 +78,9 @@ export class Connections {
     if (!HOST_NAME.test(host)) {
       throw new NotRead("this is no host name or IPv4 address", "correct the name in the cluster", true);
     }
-    const { user } = this.options;
-    const destination = [...(user === undefined ? [] : ["-l", user]), "--", host];
-    const outcome = await this.connect(destination, request);
+    const destination = this.destinationOf(host);
+    const input = `${JSON.stringify(pythonProgram("cli.adopt.machine"))}\n${JSON.stringify(request)}\n`;
+    const outcome = await this.connect(destination, REMOTE_COMMAND, input, SECONDS_FOR_MACHINE);
     this.newlyTrusted.push(...[...outcome.stderr.matchAll(/Permanently added '([\w.,:[\]-]+)'/g)].map(([, name]) => name));
     const report = outcome.status === 0 ? parseMachineReport(outcome.stdout.toString()) : undefined;
     if (report === undefined) {
@@ -94,6 +95,7 @@ export class Connections {
       report: { ...report, notes: [...report.notes, ...notes] },
       ssh: {
         user: settings("user")[0],
+        alias: host,
         host: settings("hostname")[0],
         port: Number(settings("port")[0]),
         hostKeys: report.hostKeys,
@@ -103,11 +105,29 @@ export class Connections {
     };
   }
 
+  /** Runs a shell script as root on a machine that was read, and returns its output. */
+  public async run({ alias, host }: SshLogin, script: string): Promise<string> {
+    const outcome = await this.connect(
+      this.destinationOf(alias ?? host),
+      asRoot(["sh"]),
+      `{\n${script}\n} < /dev/null\n`,
+      CHECK_SECONDS,
+    );
+    if (outcome.status !== 0) {
+      throw explained(host, outcome);
+    }
+    return outcome.stdout.toString();
+  }
+
+  private destinationOf(host: string): string[] {
+    return [...(this.options.user === undefined ? [] : ["-l", this.options.user]), "--", host];
+  }
+
   private get configuration(): string[] {
     return this.options.sshConfig === undefined ? [] : ["-F", this.options.sshConfig];
   }
 
-  private async connect(destination: readonly string[], request: MachineRequest): Promise<ProcessResult> {
+  private async connect(destination: readonly string[], command: string, input: string, seconds: number): Promise<ProcessResult> {
     const { sshConfig, acceptNewHostKeys } = this.options;
     // A jump host gets the file, but no options. The first value of a setting counts.
     const configuration = [
@@ -115,15 +135,14 @@ export class Connections {
       `StrictHostKeyChecking ${acceptNewHostKeys ? "accept-new" : "yes"}`,
       sshConfig === undefined ? "Include ~/.ssh/config\nInclude /etc/ssh/ssh_config" : readFileSync(sshConfig, "utf8"),
     ].join("\n");
-    const args = ["-T", ...SETTINGS.flatMap((setting) => ["-o", setting]), ...destination, REMOTE_COMMAND];
-    const input = `${JSON.stringify(pythonProgram("cli.adopt.machine"))}\n${JSON.stringify(request)}\n`;
+    const args = ["-T", ...SETTINGS.flatMap((setting) => ["-o", setting]), ...destination, command];
     for (let count = 1; ; count++) {
       const outcome = await tryProcess("ssh", (file) => ["-F", file(`${configuration}\n`), ...args], {
         input,
-        seconds: SECONDS_FOR_MACHINE,
+        seconds,
       }).catch((error) => {
         throw error instanceof TimedOut
-          ? new NotRead(`it did not finish within ${SECONDS_FOR_MACHINE} seconds`, "check its load, its DNS, and its mounts")
+          ? new NotRead(`it did not finish within ${seconds} seconds`, "check its load, its DNS, and its mounts")
           : error;
       });
       const errors = errorLines(outcome).join("\n");

@@ -2,15 +2,13 @@ import { flagsOf } from "../../../../mesos/flags/flag-catalogue";
 import { Daemon, Disagreement, Setting } from "../inventory";
 import { Configured, DaemonReport } from "./machine-report";
 
-/** The start scripts of the frameworks use these, and `javaOptions` has the result. */
-const JAVA_VARIABLES = ["JAVA_OPTS", "JAVA_HOME"];
-
 /** Start scripts add other variables, so only these must come from a file. */
 const OWN_VARIABLE = /^(LIBPROCESS|SSL|GLOG|MESOSPHERE)_/;
 
 /** A daemon with the file of each setting, and with what its next start would change. */
 export function daemonOf(report: DaemonReport): Daemon {
-  const { kind, version, executable, installation, user, unit, reportedFlags, javaOptions, openFiles, files } = report;
+  const { kind, version, executable, installation, user, unit, reportedFlags, javaOptions, files } = report;
+  const { classPath, nativeLibrary, limits, secrets } = report;
   const foreign = foreignVariables(report);
   const unknown = unknownFlags(report);
   const counts = ([name]: [string, unknown]) => !unknown.includes(name) && !foreign.includes(name);
@@ -27,8 +25,9 @@ export function daemonOf(report: DaemonReport): Daemon {
   return {
     ...{ kind, version, executable, installation, package: report.package, user, unit },
     settings: Object.fromEntries(settings.values),
-    environment: Object.fromEntries(environment.values.filter(([name]) => !JAVA_VARIABLES.includes(name))),
-    ...{ reportedFlags, javaOptions, openFiles, files },
+    // The start scripts of Java turn this variable into `javaOptions`.
+    environment: Object.fromEntries(environment.values.filter(([name]) => name !== "JAVA_OPTS" || javaOptions === undefined)),
+    ...{ reportedFlags, javaOptions, classPath, nativeLibrary, limits, secrets, files },
     disagreements: [
       ...settings.disagreements,
       ...environment.disagreements.filter(({ setting, file }) => file !== undefined || OWN_VARIABLE.test(setting)),

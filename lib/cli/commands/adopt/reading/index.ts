@@ -5,15 +5,14 @@ import { printError } from "../../../terminal/output";
 import { namedIfSlow } from "../../../terminal/progress";
 import { Inventory } from "../inventory";
 import { inventoryOf } from "./assemble";
-import { ConnectionOptions, Connections, NotRead } from "./connection";
+import { Connections, NotRead } from "./connection";
 import { discover } from "./discovery";
 import { flagTables } from "./machine-report";
 
 const MILLISECONDS_BETWEEN_LINES = 2000;
 
 /** Reads the cluster that a machine belongs to, and prints the progress. */
-export async function readCluster(host: string, options: ConnectionOptions): Promise<Inventory> {
-  const connections = new Connections(options);
+export async function readCluster(host: string, connections: Connections): Promise<Inventory> {
   const [key, flags] = [randomBytes(32).toString("hex"), flagTables()];
   let [printedAt, printedKnown] = [0, 0];
   printError(`reading ${host}`);

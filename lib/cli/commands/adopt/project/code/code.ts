@@ -24,18 +24,10 @@ export function call(callee: string, ...args: readonly Code[]): Call {
 
 /** A running setting that the project omits if the library refuses it. */
 export class OptionalSetting {
-  /** The library's error. */
+  /** The library's error. Empty if the library accepts the value, but gives it a different meaning. */
   public refusal?: string;
 
-  /**
-   * @param running the setting as the daemon has it, such as `work_dir=/tmp`
-   * @param isVital whether the cluster would lose data, tasks, or protection without it
-   */
-  public constructor(
-    public readonly value: Code,
-    public readonly running: string,
-    public readonly isVital: boolean,
-  ) {}
+  public constructor(public readonly value: Code) {}
 }
 
 export function isList(code: Code): code is readonly Code[] {
@@ -81,7 +73,9 @@ export function partsOf(code: Code, place = ""): Array<{ readonly place: string;
   }
   if (isList(code)) {
     let index = 0;
-    return code.flatMap((item) => partsOf(item, `${place}[${item instanceof OptionalSetting && item.refusal ? "" : index++}]`));
+    return code.flatMap((item) =>
+      partsOf(item, `${place}[${item instanceof OptionalSetting && item.refusal !== undefined ? "" : index++}]`),
+    );
   }
   return isProperties(code)
     ? Object.entries(code).flatMap(([key, value]) => partsOf(value, place === "" ? key : `${place}.${key}`))

@@ -6,7 +6,7 @@ import { InventoryMachine, MachineSystem } from "../../inventory";
 import { call, Code, Name, OptionalSetting } from "../code/code";
 import { slug, UniqueNames } from "../code/names";
 import { someOf } from "../notes";
-import { Draft } from "./settings";
+import { Draft, Settings } from "./settings";
 import { bastionOf, loginKey, sharedLogin } from "./ssh";
 
 /** The library's name of a machine's system, and its facts, if the library supports it. */
@@ -22,7 +22,7 @@ export function supportedSystem({
 const ARCHITECTURES = ["x86_64", "aarch64"];
 
 /** Machines in one `ExistingHosts` have this in common. */
-export function hostKind({ system }: InventoryMachine): unknown {
+export function hostKind({ system }: InventoryMachine): Code {
   return [supportedSystem(system)?.name, system.architecture];
 }
 
@@ -38,6 +38,8 @@ export function whyNotHosts(machines: readonly InventoryMachine[]): string | und
   return groupsOf(machines, hostKind).length > 1 ? "its machines differ in their system or architecture" : undefined;
 }
 
+export const LOCAL = /^(localhost\b|127\.|0\.0\.0\.0$)/;
+
 interface Group {
   readonly machines: readonly InventoryMachine[];
   readonly nodes: Name;
@@ -45,6 +47,9 @@ interface Group {
 
 /** Turns machines into `ExistingHosts`. */
 export class Hosts {
+  /** The machines with a member of an ensemble that the project only imports. */
+  public readonly withOthersZooKeeper = new Set<InventoryMachine>();
+
   private readonly hostnames = new Map<InventoryMachine, string>();
   private readonly groups: Group[] = [];
   private readonly clusterNames = new Map<InventoryMachine, string>();
@@ -58,7 +63,7 @@ export class Hosts {
   /** The machine that a name or address in the settings of `from` stands for. */
   public find(host: string, from: InventoryMachine): InventoryMachine | undefined {
     const addresses = Object.hasOwn(from.resolves, host) ? from.resolves[host] : [];
-    if (/^(localhost$|127\.|0\.0\.0\.0$)/.test(host)) {
+    if (LOCAL.test(host)) {
       return from;
     }
     const { machines } = this.draft.inventory;
@@ -71,6 +76,11 @@ export class Hosts {
 
   public hostname(machine: InventoryMachine): string {
     return this.hostnames.get(machine) as string;
+  }
+
+  /** The machine with a host name of the project. */
+  public machine(hostname: string): InventoryMachine {
+    return this.draft.inventory.machines.find((machine) => this.hostname(machine) === hostname) as InventoryMachine;
   }
 
   /** The `ExistingHosts` that has a machine so far. */
@@ -95,22 +105,23 @@ export class Hosts {
     return group.machines.length === machines.length ? group.nodes : call(`${group.nodes.text}.select`, hostnames);
   }
 
-  /** Reports a daemon whose name or address the project changes. */
-  public checkIdentity(subject: string, { machine, daemon }: Instance, hostnameSetting: string): void {
-    const hostname =
-      (daemon.kind === "agent" ? this.registeredName(machine) : undefined) ?? daemon.settings[hostnameSetting]?.value;
-    const [name, ip] = [this.clusterName(machine), (daemon.settings.ip ?? daemon.environment.LIBPROCESS_IP)?.value];
-    if (hostname !== undefined && hostname !== name) {
-      const text = `${hostnameSetting} on ${machine.hostname} changes from ${hostname} to ${name}, because each host needs one valid name of its own.`;
-      const loss = " The agent would lose its ID and its tasks. Drain it, change its name, and adopt again.";
-      this.draft.notes.add(
-        daemon.kind === "agent" ? "first" : "change",
-        subject,
-        daemon.kind === "agent" ? `${text}${loss}` : text,
-      );
-    }
-    if (ip !== undefined && ip !== machine.address) {
-      this.draft.notes.add("change", subject, `ip on ${machine.hostname} changes from ${ip} to ${machine.address}.`);
+  /** The library reaches a leading master at its name, and finds an agent by it. */
+  public checkNames(settings: Settings): void {
+    for (const { machine, daemon } of settings.instances) {
+      const own = (daemon.kind === "agent" ? this.registeredName(machine) : undefined) ?? daemon.settings.hostname?.value ?? "";
+      if (daemon.kind === "agent" && own !== "" && own !== this.clusterName(machine)) {
+        settings.note(
+          "first",
+          `Updates cannot find the agent on ${machine.hostname} by its name ${own}. Drain it, give it a name of its own, and adopt again.`,
+        );
+      } else if (daemon.kind === "master" && LOCAL.test(own)) {
+        settings.corrections.set("hostname", "no other machine reaches the leader at that name");
+      } else if (daemon.kind === "master" && Object.hasOwn(machine.resolves, own) && machine.resolves[own].length === 0) {
+        settings.note(
+          "first",
+          `Updates follow the leader's name, but ${machine.hostname} cannot resolve ${own}. Add it to /etc/hosts on all machines, or set \`fqdn\` in hosts.ts to the address.`,
+        );
+      }
     }
   }
 
@@ -144,15 +155,16 @@ export class Hosts {
   }
 
   /** The name by which the cluster knows a machine. An agent would lose its ID with a different one. */
-  private clusterName(machine: InventoryMachine): string {
+  public clusterName(machine: InventoryMachine): string {
     let name = this.clusterNames.get(machine);
     if (name === undefined) {
       const { daemons, address, fqdn } = machine;
-      const named = ["agent", "master", "marathon"].map((kind) => daemons.find((each) => each.kind === kind));
+      const named = ["agent", "master"].map((kind) => daemons.find((each) => each.kind === kind));
       const running = named.flatMap((daemon) => daemon?.settings.hostname?.value ?? daemon?.reportedFlags?.hostname ?? []);
       // Without the flag, Mesos looks its name up. For other machines, the address works without DNS.
-      const wanted = this.registeredName(machine) ?? running[0] ?? (named[0] === undefined ? address : fqdn);
-      const isUsable = /^(?!localhost\b)\w([\w.-]*\w)?$/.test(wanted) && ![...this.clusterNames.values()].includes(wanted);
+      const wanted = this.registeredName(machine) ?? running[0] ?? ((named[0] ?? named[1]) === undefined ? address : fqdn);
+      const isUsable =
+        /^\w([\w.-]*\w)?$/.test(wanted) && !LOCAL.test(wanted) && ![...this.clusterNames.values()].includes(wanted);
       name = isUsable ? wanted : address;
       this.clusterNames.set(machine, name);
     }
@@ -197,7 +209,7 @@ export class Hosts {
         user: ssh.user,
         port: ssh.port === 22 ? undefined : ssh.port,
         privateKeyPath: ssh.privateKeyPath,
-        hostKeys: new OptionalSetting(program.list("hostKeys", hostKeys), "the host keys", true),
+        hostKeys: new OptionalSetting(program.list("hostKeys", hostKeys)),
         bastion: bastionOf(notes, ssh),
       };
       login = { hostKeys, access: program.constant("hosts", "the SSH login", "access", call("MachineAccess.ssh", options)) };

@@ -1,12 +1,10 @@
 import { Failure } from "../../../../failure";
 import { daemonsOf, isOn } from "../../instance";
-import { parseZkUrl, ZkUrl } from "../../zk-url";
-import { Code, Name, OptionalSetting, unlessEmpty } from "../code/code";
+import { parseZkUrl } from "../../zk-url";
+import { call, Code, Name, OptionalSetting } from "../code/code";
 import { Hosts, whyNotHosts } from "./hosts";
 import { daemonProperties } from "./mesos-flags";
-import { modules } from "./mesos-json";
-import { secretOfPrincipal, zkAuthentication } from "./secrets";
-import { Draft, optional, Settings } from "./settings";
+import { Draft, Settings } from "./settings";
 import { mesosPackages } from "./software";
 import { Ensembles } from "./zookeeper";
 
@@ -14,21 +12,19 @@ import { Ensembles } from "./zookeeper";
 export interface Masters {
   readonly name: Name;
   readonly zooKeeper: Name;
-  readonly url: ZkUrl;
   readonly packages: Code;
   readonly settings: Settings;
 }
 
 export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Masters {
-  const { program, notes, inventory } = draft;
-  const instances = hosts.sorted(daemonsOf(inventory, "master"));
+  const instances = hosts.sorted(daemonsOf(draft.inventory, "master"));
   if (instances.length === 0) {
     throw new Failure("no running master was found", "start the masters, or name a machine that has one");
   }
   const machines = instances.map(({ machine }) => machine);
-  const settings = new Settings(notes, "the masters", instances);
-  const zk = settings.take("zk");
-  const url = parseZkUrl(zk?.value);
+  const settings = new Settings(draft, "the masters", instances);
+  const zk = settings.daemon.settings.zk?.value;
+  const url = parseZkUrl(zk);
   if (url === undefined) {
     throw new Failure(
       "the masters run without ZooKeeper, which the library requires",
@@ -41,65 +37,65 @@ export function addMasters(draft: Draft, hosts: Hosts, ensembles: Ensembles): Ma
   }
   const nodes = hosts.nodes("Master", machines);
   const zooKeeper = ensembles.of(settings, url);
-  instances.forEach((instance) => hosts.checkIdentity(settings.subject, instance, "hostname"));
+  hosts.checkNames(settings);
   const packages = mesosPackages(settings);
   const own = {
     nodes,
     zooKeeper,
-    cluster: settings.property("cluster", ""),
+    cluster: settings.property("cluster", String),
     packages,
     quorum: quorum(draft, settings),
-    zkPath: url.path === "/mesos" ? undefined : optional("zk", url.path, url.path),
-    zkAuthentication: zkAuthentication(settings, "zk", zk),
+    zkPath: url.path === "/mesos" ? undefined : new OptionalSetting(url.path),
+    zkAuthentication: settings.zkAuthentication(zk),
     authentication: operator(draft, settings),
-    modules: unlessEmpty([...modules(settings).values()]),
   };
-  const shared = daemonProperties(settings, "master", "/var/lib/mesos");
-  const name = program.construct("services", settings.subject, "new MesosMasters", "Masters", { ...own, ...shared });
-  return { name, zooKeeper, url, packages, settings };
+  const name = settings.construct("MesosMasters", "Masters", { ...own, ...daemonProperties(settings, "/var/lib/mesos") });
+  return { name, zooKeeper, packages, settings };
 }
 
 function quorum({ inventory }: Draft, settings: Settings): Code {
   const count = settings.instances.length;
   const majority = Math.floor(count / 2) + 1;
-  const running = Number(settings.take("quorum")?.value ?? majority);
+  const running = Math.max(...settings.instances.map(({ daemon }) => Number(daemon.settings.quorum?.value) || majority));
   const missing = inventory.unreachable.filter(({ expected }) => expected.includes("master")).map(({ host }) => host);
+  settings.corrections.set("quorum", `an update of ${count} masters with a quorum below their majority can lose the registry`);
   if (missing.length > 0) {
     settings.note(
       "first",
       `The project lacks the masters on ${missing.join(", ")}, so its quorum can be wrong. Make them reachable, and adopt again.`,
     );
-  } else if (running < majority) {
-    settings.note("change", `The quorum is corrected from ${running} to ${majority}, the majority of ${count} masters.`);
   } else if (running > majority) {
     const text = `The quorum is ${running}, which is more than the majority of the ${count} running masters. A lower one can lose the registry if further masters exist. Start them, or set the quorum to ${majority} on one master at a time, and adopt again.`;
     settings.note("first", text);
   }
-  const kept = Math.min(Math.max(running, majority), count) || majority;
+  const kept = Math.min(Math.max(running, majority), count);
   return kept === majority && count % 2 === 1 ? undefined : kept;
 }
 
+const OWN_FILE = "/etc/mesos/operator-secret";
+
 /** Health checks, quotas, and weights need a login if the HTTP endpoints require one. */
 function operator({ inventory }: Draft, settings: Settings): Code {
-  if (!isOn(settings, "authenticate_http_readonly") && !isOn(settings, "authenticate_http_readwrite")) {
+  if (!settings.instances.some((each) => isOn(each, "authenticate_http_readonly") || isOn(each, "authenticate_http_readwrite"))) {
     return undefined;
   }
-  const file = settings.daemon.files.find(({ credentials, namedBy }) => namedBy === "credentials" && credentials !== undefined);
   const ofOthers = [
     ...(inventory.mesos?.frameworks ?? []).map(({ principal }) => principal),
     ...daemonsOf(inventory, "agent").flatMap(
       ({ daemon }) => daemon.files.find(({ namedBy }) => namedBy === "credential")?.credentials?.entries[0]?.principal,
     ),
   ];
-  const rank = (name: string) => Number(ofOthers.includes(name)) * 2 + Number(!/admin|op/i.test(name));
-  const [principal] = (file?.credentials?.entries ?? []).map((entry) => entry.principal).sort((a, b) => rank(a) - rank(b));
-  if (file === undefined || principal === undefined) {
-    return undefined;
-  }
-  settings.note(
-    "change",
-    `The library logs in to the masters as ${principal}. To use a different principal, change \`authentication.operator\`.`,
-  );
-  const login = { principal, secret: secretOfPrincipal(file, principal) };
-  return new OptionalSetting({ frameworks: false, http: false, operator: login }, `the login ${principal} of the library`, true);
+  const rank = ({ principal }: { principal: string }) =>
+    Number(ofOthers.includes(principal)) * 2 + Number(!/admin|op/i.test(principal));
+  const entries = settings.daemon.files.find(({ namedBy }) => namedBy === "credentials")?.credentials?.entries ?? [];
+  const logins = entries.map(({ principal, secret }) => ({ principal, secret: settings.secretIn(secret) }));
+  const [login] = logins.filter(({ secret }) => secret !== undefined).sort((a, b) => rank(a) - rank(b));
+  const { principal, secret } = login ?? {
+    principal: entries[0]?.principal ?? "operator",
+    secret: call("Secret.fromFile", OWN_FILE),
+  };
+  const missing = `No file on all masters has its secret as plain text, so write it into ${OWN_FILE} on each of them.`;
+  const other = "To use a different principal, change `authentication.operator`.";
+  settings.note(login ? "change" : "first", `The library logs in to the masters as ${principal}. ${login ? other : missing}`);
+  return { frameworks: false, http: false, operator: { principal, secret } };
 }

@@ -1,11 +1,11 @@
 import gte from "semver/functions/gte";
+import { versionOf } from "../../instance";
 import { Code, unlessEmpty } from "../code/code";
 import { pascalCase } from "../code/names";
 import { someOf } from "../notes";
 import { whyNotLiteral } from "../text";
 import { Masters } from "./masters";
 import { Draft } from "./settings";
-import { versionOf } from "./software";
 import { size } from "./values";
 
 /** Adds the weights and quotas, and reports the rest of the masters' state. */

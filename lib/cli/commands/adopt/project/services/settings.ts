@@ -1,176 +1,182 @@
+import { POOL_FLAGS } from "../../../../../mesos/flags/pool-flags";
+import { javaOptionName } from "../../../../../settings/java-options";
 import { groupsOf, largestFirst } from "../../../../collections";
 import { Instance } from "../../instance";
-import { Daemon, Inventory, InventoryMachine, Setting } from "../../inventory";
-import { Code, OptionalSetting } from "../code/code";
+import { Daemon, hasSecret, Inventory, InventoryMachine } from "../../inventory";
+import { parseZkUrl } from "../../zk-url";
+import { Call, call, Code, Name, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { Program } from "../code/program";
-import { NoteKind, Notes, someOf } from "../notes";
+import { impliedValue, isSame, rowOf } from "../comparison/meaning";
+import { NoteKind, Notes } from "../notes";
 import { whyNotLiteral } from "../text";
+import { size, typedValue } from "./values";
 
 /** What the parts of a project share while they are written. */
 export interface Draft {
   readonly inventory: Inventory;
   readonly program: Program;
   readonly notes: Notes;
+  /** The constructs with daemons. */
+  readonly services: Settings[];
 }
 
-/** Without these settings, a cluster can lose data, tasks, or protection. */
-const VITAL =
-  /dir|(?<!sup|re)port|address|_ip6?$|^zk|auth|credential|secret|passw|acl|ssl|secure|jaas|sasl|keystore|firewall|whitelist|modules|hooks|plugin|role|user|registry$|^resources|attributes|domain|isolation|containerizers|launcher|cgroups_(root|hier)|checkpoint|failover|^ha$|features/i;
-
-/** Settings that differ between equal daemons. The library derives them from the machine. */
-const OF_MACHINE = /^(ip|hostname|hostname_lookup|ip_discovery_command|LIBPROCESS_IP|METRONOME_LEADER_ELECTION_HOSTNAME)$/;
-
-/** Settings for which the machine's own address is the same as no value. */
-const OWN_ADDRESS = /^(advertise_ip|LIBPROCESS_ADVERTISE_IP)$/;
-
-/** Settings with a list of servers, whose order and spelling do not matter. */
-const SERVERS = /^(zk|master|METRONOME_ZK_URL|METRONOME_MESOS_MASTER_URL)$/;
-
-/** Options of start scripts, which the library's units replace: logging, the process ID, and what happens without memory. */
-export const OF_START_SCRIPT =
-  /^-(D(zookeeper\.(log\.|root\.logger)|log4j\.configuration|logback\.configurationFile|logger\.file|pidfile\.path|user\.dir|java\.library\.path|java\.util\.logging\.)|XX:(OnOutOfMemoryError|\+ExitOnOutOfMemoryError))/;
-
-/** Lines of a unit that the library's units and the project's properties replace. */
-const USUAL_DIRECTIVE =
-  /^(Description|Documentation|WantedBy|Type|User|Group|ExecStart|Environment(File)?|Restart(Sec)?|KillMode|LimitNOFILE|SyslogIdentifier)=|^(After|Wants)=network[\w-]*\.target$/;
-
-/** The settings and variables of a daemon that equal daemons share. */
-function sharedSettings({ machine, daemon }: Instance): Array<[string, Setting]> {
-  return Object.entries({ ...daemon.environment, ...daemon.settings })
-    .filter(([name, { value }]) => !OF_MACHINE.test(name) && !(OWN_ADDRESS.test(name) && value === machine.address))
-    .sort(([a], [b]) => (a < b ? -1 : 1));
+/** What the agents of one pool have in common. Their own addresses and names can differ. */
+export function fingerprint({ machine, daemon }: Instance): unknown {
+  const own = [machine.address, machine.fqdn, machine.hostname];
+  const settings = Object.entries({ ...daemon.environment, ...daemon.settings })
+    .filter(
+      ([name, { value }]) =>
+        POOL_FLAGS.test(name) || !(/(^|_)(ip6?|hostname)$/i.test(name) || own.some((each) => value.includes(each))),
+    )
+    .map(([name, { value }]) => [name, value]);
+  return [settings.sort(), machine.packages.find(({ name }) => name === daemon.package)?.version ?? daemon.version];
 }
 
-/** Everything that equal daemons have in common, by name. */
-export function fingerprint(instance: Instance): Record<string, string> {
-  const { version = "", javaOptions = [], package: name } = instance.daemon;
-  const valueOf = (key: string, value: string) =>
-    key.startsWith("server.") ? "" : SERVERS.test(key) ? value.replace(/^(zk:\/\/(?:.*@)?)[^/]*/, "$1...") : value;
-  return {
-    ...Object.fromEntries(sharedSettings(instance).map(([key, { value }]) => [key, valueOf(key, value)])),
-    version: instance.machine.packages.find((each) => each.name === name)?.version ?? version,
-    "Java options": javaOptions.filter((option) => !OF_START_SCRIPT.test(option)).join(" "),
-  };
+/** The `Secret` that yields a text with a password on each of these machines, as the machines themselves have confirmed. */
+export function provedSecret(instances: readonly Instance[], text: string): Call | undefined {
+  const [first, ...others] = instances.map(({ machine }) =>
+    machine.daemons.flatMap(({ secrets = [] }) => secrets).filter((source) => source.text === text),
+  );
+  const source = first.find(({ path, pattern }) =>
+    others.every((own) => own.some((each) => each.path === path && each.pattern === pattern)),
+  );
+  return source && call("Secret.fromFile", source.path, source.pattern === undefined ? undefined : { pattern: source.pattern });
 }
 
-/** Hands out each setting of equal daemons once, so that the remaining ones are known. */
+/**
+ * Turns the settings that all daemons of a construct share into typed properties. It need not be complete or exact, because the comparison
+ * afterwards keeps everything else in `adoptedSettings`.
+ */
 export class Settings {
   public readonly daemon: Daemon;
   public readonly machine: InventoryMachine;
-  private readonly remaining: Map<string, Setting>;
+  /** The property of each setting, by the setting's name. */
+  public readonly typed = new Map<string, OptionalSetting>();
+  /** The settings that the project changes on purpose, with the reason. */
+  public readonly corrections = new Map<string, string>();
+  /** Those of the construct. */
+  public readonly properties: Record<string, Code> = {};
+  public variable?: Name;
+  /** The name of the service, except for Mesos, whose packages decide it. */
+  public service = "zookeeper";
+  private readonly taken = new Set<string>();
 
-  /** If the daemons differ, the most frequent settings count. */
   public constructor(
-    private readonly notes: Notes,
+    public readonly draft: Draft,
     public readonly subject: string,
     public readonly instances: readonly Instance[],
   ) {
-    const [[usual], ...others] = largestFirst(groupsOf(instances, fingerprint));
-    ({ daemon: this.daemon, machine: this.machine } = usual);
-    this.remaining = new Map(sharedSettings(usual));
-    const user = ["master", "agent"].includes(this.daemon.kind) ? "root" : this.daemon.kind;
-    if (this.daemon.user !== user) {
-      this.note("change", `It runs as ${user} instead of ${this.daemon.user}.`);
-    }
-    const directives = instances
-      .flatMap(({ daemon }) => daemon.unit?.files ?? [])
-      .filter((file) => file.package === undefined && !file.path.startsWith("/run/"))
-      .flatMap(({ text }) => text.match(/^[A-Z][A-Za-z]+=.*/gm) ?? [])
-      .filter((line) => !USUAL_DIRECTIVE.test(line));
-    if (directives.length > 0) {
-      const lines = [...new Set(directives)].join("; ");
-      this.note(
-        "change",
-        `The library's unit lacks these lines of yours: ${lines}. Use \`limits\` or \`MachineContent\` for those that you need.`,
-      );
-    }
-    for (const group of others) {
-      const [wanted, own] = [usual, group[0]].map((each) => new Map(Object.entries(fingerprint(each))));
-      const where = someOf(group.map(({ machine }) => machine.hostname));
-      for (const name of new Set([...wanted.keys(), ...own.keys()].filter((each) => wanted.get(each) !== own.get(each)))) {
-        const difference = `${name} is ${own.get(name) || "not set"} on ${where}, but ${wanted.get(name) || "not set"} on ${usual.machine.hostname}.`;
-        this.lose(
-          name === "version" || VITAL.test(name),
-          `${difference} The project has the second value for all.`,
-          "Make them equal",
-        );
-      }
+    ({ daemon: this.daemon, machine: this.machine } = largestFirst(groupsOf(instances, fingerprint))[0][0]);
+    const versions = groupsOf(instances, ({ daemon }) => daemon.version).map(
+      ([{ daemon, machine }]) => `${daemon.version} on ${machine.hostname}`,
+    );
+    if (versions.length > 1) {
+      this.note("first", `The versions differ: ${versions.join(", ")}. Install one version on all, and adopt again.`);
     }
   }
 
   public note(kind: NoteKind, text: string): void {
-    this.notes.add(kind, this.subject, text);
+    this.draft.notes.add(kind, this.subject, text);
   }
 
-  /** Returns a setting as it is, also with a password. */
-  public take(name: string): Setting | undefined {
-    const setting = this.remaining.get(name);
-    this.remaining.delete(name);
-    return setting;
+  public construct(type: string, id: string, properties: Properties): Name {
+    this.draft.services.push(this);
+    return (this.variable = this.draft.program.construct(
+      "services",
+      this.subject,
+      `new ${type}`,
+      id,
+      Object.assign(this.properties, properties),
+    ));
   }
 
-  /** Returns a value that the project can contain. Reports any other. */
-  public text(name: string): string | undefined {
-    const value = this.take(name)?.value;
-    const reason = value === undefined ? undefined : whyNotLiteral(`${name}=${value}`);
-    if (reason !== undefined) {
-      this.lose(true, `The project omits ${name}, which ${reason}.`, "Move it into a file, or remove it");
-      return undefined;
-    }
-    return value;
+  /** Returns the value that all daemons have, also with a password. With `isImplied`, that can be their default. */
+  public take(name: string, isImplied = false): string | undefined {
+    this.taken.add(name);
+    const [first, ...others] = this.instances.map((instance) => {
+      const { settings, environment } = instance.daemon;
+      return (settings[name] ?? environment[name])?.value ?? (isImplied ? impliedValue(instance, name) : undefined);
+    });
+    return first !== undefined && others.every((each) => each !== undefined && isSame(this.daemon.kind, name, first, each))
+      ? first
+      : undefined;
   }
 
-  /** Returns the property for a setting, unless the running value is the library's default. */
-  public property(
-    name: string,
-    byDefault: string | undefined,
-    convert: (text: string) => Code = String,
-  ): OptionalSetting | undefined {
-    const text = this.text(name);
-    return text === undefined || text === byDefault ? undefined : optional(name, text, convert(text));
+  /** Like `take()`, for a value that the project can contain. */
+  public text(name: string, isImplied = false): string | undefined {
+    const value = this.take(name, isImplied);
+    return value === undefined || whyNotLiteral(`${name}=${value}`) !== undefined ? undefined : value;
+  }
+
+  /** The property for a setting. The project omits it if the library refuses it, or gives it a different meaning. */
+  public optional(name: string, value: Code): OptionalSetting | undefined {
+    return value === undefined ? undefined : this.typed.set(name, new OptionalSetting(value)).get(name);
+  }
+
+  /** @param ofLibrary the library's default, if it has one. A daemon that runs with its own default then keeps that */
+  public property(name: string, convert?: (text: string) => Code, ofLibrary?: string): OptionalSetting | undefined {
+    const [text, row] = [this.text(name, ofLibrary !== undefined), rowOf(this.daemon.kind, name)];
+    const isOmitted = text === undefined || (ofLibrary !== undefined && isSame(this.daemon.kind, name, text, ofLibrary));
+    return isOmitted ? undefined : this.optional(name, convert ? convert(text) : row ? typedValue(row, text) : text);
   }
 
   /** The names that nobody has taken yet. */
   public names(kind: "settings" | "environment"): string[] {
-    return [...this.remaining.keys()].filter((name) => Object.hasOwn(this.daemon.settings, name) === (kind === "settings"));
+    return Object.keys(this.daemon[kind]).filter((name) => !this.taken.has(name));
   }
 
-  /** Returns the remaining settings or variables for a property such as `extraFlags`. */
-  public rest(kind: "settings" | "environment"): Record<string, Code> {
-    return Object.fromEntries(this.names(kind).map((name) => [name, this.property(name, undefined)]));
+  /** The remaining settings that have a property in the catalogue. The library derives the others in there. */
+  public catalogued(kind: "settings" | "environment"): Properties {
+    const rows = this.names(kind).flatMap((name) => rowOf(this.daemon.kind, name) ?? []);
+    return Object.fromEntries(
+      rows.flatMap(({ name, property }) => (property === undefined ? (this.take(name), []) : [[property, this.property(name)]])),
+    );
   }
 
-  /** Reports a setting that the project lacks. */
-  public omit(name: string, reason: string, isVital = VITAL.test(name)): void {
-    this.take(name);
-    const { value } = { ...this.daemon.environment, ...this.daemon.settings }[name];
-    this.lose(isVital, `The project omits ${name}=${value}, because ${reason}.`, "Make the daemons run without it");
+  /** The remaining settings or variables, for a property such as `extraFlags`. */
+  public rest(kind: "settings" | "environment", convert: (text: string) => Code = String): Properties {
+    return Object.fromEntries(this.names(kind).map((name) => [name, this.property(name, convert)]));
   }
 
-  private lose(isVital: boolean, text: string, fix: string): void {
-    this.note(isVital ? "first" : "change", isVital ? `${text} ${fix}, and adopt again.` : text);
+  /** The password in a value, as a `Secret`. */
+  public secretIn(text = ""): Code {
+    return hasSecret(text) ? provedSecret(this.instances, /\(secret \d+\)/.exec(text)?.[0] ?? "") : undefined;
   }
-}
 
-/** The property for a setting of a daemon. The setting's name decides whether it is vital. */
-export function optional(name: string, text: string, value: Code): OptionalSetting {
-  return new OptionalSetting(value, `${name}=${text}`, VITAL.test(name));
-}
+  /** Returns `zkAuthentication` for the login in a `zk://` URL. */
+  public zkAuthentication(url: string | undefined): Code {
+    const password = this.secretIn(url);
+    return password && new OptionalSetting({ username: parseZkUrl(url)?.username, password });
+  }
 
-/** The library's limit is enough for a daemon that has a lower one. */
-export function limitsOf({ instances }: Settings): Code {
-  const nofile = Math.max(...instances.map(({ daemon }) => daemon.openFiles ?? 0));
-  return nofile > 16_384
-    ? { nofile: new OptionalSetting(Math.min(nofile, 1_048_576), `a limit of ${nofile} open files`, false) }
-    : undefined;
-}
+  public get limits(): Code {
+    const shared = Object.entries(this.daemon.limits ?? {}).filter(
+      ([name, value]) =>
+        !value.includes(":") &&
+        `${name} ${value}` !== "nofile 16384" &&
+        this.instances.every(({ daemon }) => daemon.limits?.[name] === value),
+    );
+    const entries = shared.map(([name, value]) => [
+      name,
+      this.optional(`[Service] Limit${name.toUpperCase()}`, value === "infinity" ? -1 : Number(value)),
+    ]);
+    return unlessEmpty(Object.fromEntries(entries));
+  }
 
-/** A number, or else the text, which the library then refuses with its own explanation. */
-export function numberOf(text: string): number | string {
-  return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text.trim()) && Number.isFinite(Number(text)) ? Number(text) : text;
-}
-
-/** Directories are the same without a slash at the end. */
-export function directoryOf(text: string): string {
-  return text.replace(/\/+/g, "/").replace(/(?<=.)\/$/, "");
+  /** Returns `heapSize` and `javaOpts`. */
+  public get java(): Properties {
+    const options = [...new Set(this.daemon.javaOptions)].filter(
+      (option) =>
+        whyNotLiteral(option) === undefined && this.instances.every(({ daemon }) => daemon.javaOptions?.includes(option)),
+    );
+    const [, amount, unit] =
+      /^-Xmx(\d+)([kmgt]?)$/i.exec(options.filter((option) => option.startsWith("-Xmx")).at(-1) ?? "") ?? [];
+    const heap = amount === undefined ? undefined : Number(amount) * 1024 ** " kmgt".indexOf(unit.toLowerCase() || " ");
+    return {
+      heapSize: heap === undefined || heap === 512 * 2 ** 20 ? undefined : this.optional("-Xmx", size(heap)),
+      javaOpts: unlessEmpty(
+        options.filter((option) => !/^-Xm[sx]/.test(option)).map((option) => this.optional(javaOptionName(option), option)),
+      ),
+    };
+  }
 }

@@ -1,18 +1,11 @@
 import { posix } from "node:path";
-import { installedVersion, Instance } from "../../instance";
+import { installedVersion, Instance, versionOf } from "../../instance";
 import { call, Code } from "../code/code";
 import { supportedSystem } from "./hosts";
-import { Settings } from "./settings";
 
 /** The whole version of the package that a daemon runs from, if it is one of these. */
 export function packageVersion(instance: Instance, ...names: readonly string[]): string | undefined {
   return names.includes(instance.daemon.package ?? "") ? installedVersion(instance) : undefined;
-}
-
-/** The version of a daemon in three numbers. */
-export function versionOf(instance: Instance): string {
-  const version = instance.daemon.version ?? installedVersion(instance);
-  return /\d+\.\d+\.\d+/.exec(version ?? "")?.[0] ?? "0.0.0";
 }
 
 /** The properties of an archive that is already unpacked on the machines. */
@@ -30,11 +23,10 @@ const BUILD_OPTIONS = {
   xfsDiskIsolator: "disk/xfs",
 };
 
-export function mesosPackages(settings: Settings): Code {
+export function mesosPackages(settings: Instance): Code {
   const { daemon } = settings;
   const version = packageVersion(settings, "mesos", "aventer-mesos");
   if (version !== undefined) {
-    noteNewerPackage(settings, version);
     return call(daemon.package === "mesos" ? "MesosPackages.mesosphere" : "MesosPackages.clusterd", { version });
   }
   const prefix = posix.dirname(posix.dirname(daemon.executable));
@@ -50,7 +42,7 @@ export function mesosPackages(settings: Settings): Code {
   });
 }
 
-export function marathonPackages(settings: Settings): Code {
+export function marathonPackages(settings: Instance): Code {
   // If the classes were not found, an installed package is their most likely source.
   const { machine, daemon } = settings;
   const version = packageVersion(
@@ -60,16 +52,7 @@ export function marathonPackages(settings: Settings): Code {
   if (version === undefined) {
     return call("MarathonPackages.archive", unpacked(settings));
   }
-  noteNewerPackage(settings, version);
   return call("MarathonPackages.mesosphere", { version });
-}
-
-function noteNewerPackage(settings: Settings, installed: string): void {
-  const running = versionOf(settings);
-  if (installed.split("-")[0] !== running) {
-    const text = `Version ${running} runs, but the package has ${installed}, so the first apply would change the version. Restart the daemons one at a time, and adopt again.`;
-    settings.note("first", text);
-  }
 }
 
 /** The Java that a framework runs with. */

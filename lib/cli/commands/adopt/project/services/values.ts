@@ -2,17 +2,17 @@ import { BYTES, MILLISECONDS } from "../../../../../settings/amounts";
 import { SettingDefinition } from "../../../../../settings/flag-entry";
 import { parseJson } from "../../../../parse-json";
 import { Call, call, Code, Name } from "../code/code";
-import { numberOf } from "./settings";
 
 /** A row of a catalogue of Mesos, ZooKeeper, Marathon, or Metronome. */
-export type Row = Pick<SettingDefinition, "unit" | "separator" | "default" | "enum" | "values"> & {
+export type Row = Pick<SettingDefinition, "name" | "property" | "unit" | "separator" | "default" | "enum" | "values"> & {
   readonly type: SettingDefinition["type"] | "json";
+  readonly bare?: string;
 };
 
 const DURATIONS = { days: 86_400_000, hours: 3_600_000, minutes: 60_000, seconds: 1000, milliseconds: 1 };
 const SIZES = { tebibytes: 2 ** 40, gibibytes: 2 ** 30, mebibytes: 2 ** 20, kibibytes: 2 ** 10, bytes: 1 };
 
-export function duration(milliseconds: number, unitOfZero = "seconds"): Call {
+function duration(milliseconds: number, unitOfZero = "seconds"): Call {
   return inLargestUnit("Duration", milliseconds, DURATIONS, unitOfZero);
 }
 
@@ -52,14 +52,13 @@ export function typedValue({ type, unit, separator = ",", enum: enumName, values
     case "json":
       return parseJson<Code>(text) ?? text;
     default:
-      return text.trim();
+      return text;
   }
 }
 
-/** Whether a text is the default in the catalogue. */
-export function isDefault(row: Row, text: string): boolean {
-  const byDefault = [row.default ?? []].flat().join(row.separator ?? ",");
-  return row.default !== undefined && JSON.stringify(typedValue(row, text)) === JSON.stringify(typedValue(row, byDefault));
+/** A number, or else the text, which the library then refuses with its own explanation. */
+export function numberOf(text: string): number | string {
+  return /^[+-]?(\d+\.?\d*|\.\d+)(e[+-]?\d+)?$/i.test(text) && Number.isFinite(Number(text)) ? Number(text) : text;
 }
 
 function amountOf(text: string, units: Readonly<Record<string, number>>, implied = ""): number | undefined {

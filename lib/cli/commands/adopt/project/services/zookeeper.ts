@@ -1,30 +1,16 @@
-import gte from "semver/functions/gte";
+import { isIPv4 } from "node:net";
 import catalogue from "../../../../../zookeeper/catalogue.json";
 import { groupsOf } from "../../../../collections";
+import { addressesOf } from "../../dangers/running";
 import { daemonsOf, Instance, serversOf } from "../../instance";
 import { InventoryMachine } from "../../inventory";
 import { ZkUrl } from "../../zk-url";
-import { call, Code, Name, OptionalSetting, Properties, unlessEmpty } from "../code/code";
+import { call, Name, Properties, unlessEmpty } from "../code/code";
+import { directoryOf } from "../comparison/meaning";
 import { someOf } from "../notes";
-import { whyNotLiteral } from "../text";
-import { Hosts, whyNotHosts } from "./hosts";
-import { javaProperties } from "./java";
-import { directoryOf, Draft, limitsOf, numberOf, optional, Settings } from "./settings";
-import { packageVersion, unpacked, versionOf } from "./software";
-import { isDefault, Row, typedValue } from "./values";
-
-/** ZooKeeper's own defaults, where they differ from the library's. */
-const OWN_DEFAULTS: Readonly<Record<string, string>> = { tickTime: "3000", "autopurge.purgeInterval": "0" };
-
-/** ZooKeeper treats smaller values like these. */
-const RAISED_TO: Readonly<Record<string, number>> = {
-  "autopurge.purgeInterval": 0,
-  "autopurge.snapRetainCount": 3,
-  snapCount: 2,
-};
-
-/** What 3.4.10 to 3.4.14 answer without a whitelist. */
-const WORDS_OF_3_4 = "conf,cons,crst,dump,envi,gtmk,isro,mntr,ruok,srst,srvr,stat,stmk,wchs";
+import { Hosts, LOCAL, whyNotHosts } from "./hosts";
+import { Draft, Settings } from "./settings";
+import { packageVersion, unpacked } from "./software";
 
 /** The ensembles that masters and frameworks use. */
 export class Ensembles {
@@ -42,15 +28,9 @@ export class Ensembles {
     const listed = url.servers.flatMap((server) => this.hosts.find(server.split(":")[0], user.machine) ?? []);
     const members = this.membersWith(listed);
     const machines = members.map(({ machine }) => machine);
-    if (members.length > 0 && (listed.length !== url.servers.length || new Set(listed).size !== members.length)) {
-      user.note(
-        "change",
-        `The URL of ZooKeeper lists ${url.servers.join(",")}. The project lists the ensemble's members instead.`,
-      );
-    }
     let ensemble = this.known.find((each) => each.key === key || each.machines.includes(machines[0]));
     if (ensemble === undefined) {
-      ensemble = { machines, key, name: this.manage(members) ?? this.importEnsemble(url, members) };
+      ensemble = { machines, key, name: this.manage(members, user, url) ?? this.importEnsemble(members, user, url) };
       this.known.push(ensemble);
     }
     return ensemble.name;
@@ -80,109 +60,92 @@ export class Ensembles {
     return this.hosts.sorted(ensembles.filter((members) => members.some(({ machine }) => listed.includes(machine))).flat());
   }
 
-  private manage(members: readonly Instance[]): Name | undefined {
-    const { program, notes } = this.draft;
+  private manage(members: readonly Instance[], user: Settings, url: ZkUrl): Name | undefined {
+    const { hosts } = this;
     const machines = members.map(({ machine }) => machine);
     const subject = this.known.length === 0 || members.length === 0 ? "ZooKeeper" : `ZooKeeper on ${machines[0].hostname}`;
     const reason = members.length === 0 ? "none of its servers was read" : (this.whyNotMembers(members) ?? whyNotHosts(machines));
     if (reason !== undefined) {
-      const isBesideMesos = machines.some(({ daemons }) => daemons.some(({ kind }) => kind === "master" || kind === "agent"));
-      const text = `The project only imports it, because ${reason}.`;
-      const fix = " The library would stop it on machines with Mesos. Correct the cause, and adopt again.";
-      notes.add(isBesideMesos ? "first" : "leftOut", subject, isBesideMesos ? `${text}${fix}` : text);
+      this.draft.notes.add("leftOut", subject, `The project only imports it, because ${reason}.`);
+      machines.forEach((machine) => hosts.withOthersZooKeeper.add(machine));
       return undefined;
     }
-    const nodes = this.hosts.nodes("ZooKeeper", machines);
-    const properties = ensembleProperties(new Settings(notes, subject, members));
-    return program.construct("services", subject, "new ZooKeeperEnsemble", "ZooKeeper", { nodes, ...properties });
+    const nodes = hosts.nodes("ZooKeeper", machines);
+    const settings = new Settings(this.draft, subject, members);
+    // Most daemons have the same names in their URL, so these need the fewest exceptions.
+    const names = [...url.servers.map((server) => server.split(":")[0]), ...members.flatMap(serversOf).map(({ host }) => host)];
+    const addresses = machines.flatMap((machine) => {
+      const name = names.find((each) => !LOCAL.test(each) && hosts.find(each, user.machine) === machine) ?? machine.address;
+      return name === hosts.clusterName(machine) ? [] : [[hosts.hostname(machine), name]];
+    });
+    const memberAddresses = unlessEmpty(Object.fromEntries(addresses));
+    return settings.construct("ZooKeeperEnsemble", "ZooKeeper", { nodes, memberAddresses, ...ensembleProperties(settings) });
   }
 
   private whyNotMembers(members: readonly Instance[]): string | undefined {
     const running = members.map(({ daemon, machine }) => `${daemon.zookeeper?.myid} ${machine.address}`).sort();
     for (const member of members) {
+      const { settings } = member.daemon;
       const servers = serversOf(member);
       const listed = servers.map(({ id, host }) => `${id} ${this.hosts.find(host, member.machine)?.address}`).sort();
       if (listed.join() !== running.join() && (servers.length > 0 || members.length > 1)) {
         return `the members in zoo.cfg of ${member.machine.hostname} are not the servers that were read`;
       }
-      if (servers.some(({ rest }) => !/^2888:3888(:participant)?(;|$)/.test(rest))) {
-        return "the library supports only voters with the ports 2888 and 3888";
+      if (
+        servers.some(({ rest }) => rest.includes(":observer")) ||
+        Object.keys(settings).some((key) => key.startsWith("group.")) ||
+        settings.reconfigEnabled?.value === "true"
+      ) {
+        return "the library's updates count a fixed list of equal voters, without observers, groups, or reconfigEnabled";
       }
     }
     return undefined;
   }
 
-  private importEnsemble({ servers }: ZkUrl, members: readonly Instance[]): Name {
-    const hosts = servers.map((server) => (server.includes(":") ? server : `${server}:2181`));
+  private importEnsemble(members: readonly Instance[], { machine }: Settings, { servers }: ZkUrl): Name {
+    const all = servers.map((server) => (server.includes(":") ? server : `${server}:2181`));
+    // An import has one port. The daemons keep their own URLs.
+    const hosts = all.filter((server) => server.endsWith(all[0].replace(/^[^:]*/, "")));
+    const addresses = all.flatMap((server) => addressesOf(machine, server.split(":")[0])).filter((each) => isIPv4(each));
+    const cidrBlocks = [...new Set(addresses.length > 0 ? addresses : [machine.address])].map((address) => `${address}/32`);
     const subject = members.length === 0 ? "the imported ZooKeeper" : `ZooKeeper on ${members[0].machine.hostname}`;
     return this.draft.program.construct("services", subject, "ZooKeeperEnsemble.fromZooKeeperEnsembleAttributes", "ZooKeeper", {
       hosts,
+      cidrBlocks,
     });
   }
 }
 
 function ensembleProperties(settings: Settings): Properties {
   const { instances, daemon } = settings;
-  const version = versionOf(settings);
   const myIds = instances.map((each) => each.daemon.zookeeper?.myid ?? 1);
-  const isPackaged = packageVersion(settings, "libzookeeper-java", "zookeeper", "mesosphere-zookeeper") !== undefined;
-  const clientPort = Object.values(daemon.settings)
-    .map(({ value }) => /;(?:.*:)?(\d+)$/.exec(value)?.[1])
-    .find(Boolean);
-  settings
-    .names("settings")
-    .filter((name) => /^(server\.\d+|dynamicConfigFile|version)$/.test(name))
-    .forEach((name) => settings.take(name));
-  const dataDir = directoryOf(daemon.settings.dataDir?.value ?? "");
-  if (directoryOf(daemon.settings.dataLogDir?.value ?? dataDir) === dataDir) {
-    settings.take("dataLogDir");
-  }
-  if (
-    settings.take("admin.enableServer")?.value !== "false" &&
-    gte(version, "3.5.0") &&
-    !daemon.javaOptions?.includes(NO_ADMIN)
-  ) {
-    settings.note("change", "The library turns the admin server off, which answers HTTP requests if ZooKeeper has Jetty.");
-  }
-  const options = (daemon.javaOptions ?? []).filter((option) => option !== NO_ADMIN && !option.startsWith(WHITELIST));
+  const packaged = settings.machine.packages.some(({ name }) => name === "libzookeeper-java")
+    ? ["libzookeeper-java", "zookeeper"]
+    : [];
+  const isPackaged = packageVersion(settings, "mesosphere-zookeeper", ...packaged) !== undefined;
+  const ofServers = serversOf(settings).flatMap(({ rest }) => /;(?:.*:)?(\d+)$/.exec(rest)?.[1] ?? []);
+  const clientPort = Number(daemon.settings.clientPort?.value ?? ofServers[0] ?? 2181);
+  ["dynamicConfigFile", "version"].forEach((name) => settings.corrections.set(name, "the library lists the members in zoo.cfg"));
+  [
+    ...settings.corrections.keys(),
+    "clientPort",
+    "admin.enableServer",
+    ...serversOf(settings).map(({ id }) => `server.${id}`),
+  ].forEach((name) => settings.take(name));
+  const words = (text: string) => (text.includes("*") ? ["*"] : [...new Set(text.match(/[^\s,]+/g)).add("srvr")].sort());
   return {
     myIds: myIds.every((id, index) => id === index + 1) ? undefined : myIds,
     allowEvenSize: instances.length % 2 === 0 || undefined,
     packages: isPackaged ? undefined : call("ZooKeeperPackages.archive", unpacked(settings)),
-    clientPort:
-      settings.property("clientPort", "2181", numberOf) ?? (Number(clientPort ?? 2181) === 2181 ? undefined : Number(clientPort)),
-    dataDir:
-      dataDir === "/var/lib/zookeeper" ? void settings.take("dataDir") : settings.property("dataDir", undefined, directoryOf),
-    ...Object.fromEntries(catalogue.map((row) => [row.property, serverSetting(settings, row.name, row as Row)])),
-    fourLetterWordWhitelist: whitelist(settings, version),
-    ...javaProperties(settings, options),
+    clientPort: clientPort === 2181 ? undefined : settings.optional("clientPort", clientPort),
+    dataDir: settings.property("dataDir", directoryOf, "/var/lib/zookeeper"),
+    ...Object.fromEntries(
+      catalogue.map((row) => [row.property, settings.property(row.name, undefined, row.default?.toString())]),
+    ),
+    fourLetterWordWhitelist: settings.property("4lw.commands.whitelist", words, "mntr,ruok,srvr"),
+    ...settings.java,
     extraConfig: unlessEmpty(settings.rest("settings")),
     environment: unlessEmpty(settings.rest("environment")),
-    limits: limitsOf(settings),
+    limits: settings.limits,
   };
-}
-
-const NO_ADMIN = "-Dzookeeper.admin.enableServer=false";
-const WHITELIST = "-Dzookeeper.4lw.commands.whitelist=";
-
-function serverSetting(settings: Settings, name: string, row: Row): Code {
-  const given = settings.text(name) ?? OWN_DEFAULTS[name];
-  const text = Number(given) < RAISED_TO[name] ? String(RAISED_TO[name]) : given;
-  if (text !== given) {
-    settings.note("change", `${name} changes from ${given} to ${text}, the value that ZooKeeper uses in its place.`);
-  }
-  const isUnset = text === undefined || (name === "maxSessionTimeout" && text === "-1");
-  return isUnset || isDefault(row, text) ? undefined : optional(name, text, typedValue(row, text));
-}
-
-function whitelist(settings: Settings, version: string): Code {
-  const option = settings.daemon.javaOptions?.find((each) => each.startsWith(WHITELIST) && whyNotLiteral(each) === undefined);
-  const given = settings.text("4lw.commands.whitelist") ?? option?.slice(WHITELIST.length);
-  if (!gte(version, "3.4.10")) {
-    return undefined;
-  }
-  const text = given ?? (gte(version, "3.5.0") ? "" : WORDS_OF_3_4);
-  // ZooKeeper always answers srvr.
-  const words = text.includes("*") ? ["*"] : [...new Set([...(text.match(/[^\s,]+/g) ?? []), "srvr"])].sort();
-  return words.join() === "mntr,ruok,srvr" ? undefined : new OptionalSetting(words, `4lw.commands.whitelist=${text}`, false);
 }

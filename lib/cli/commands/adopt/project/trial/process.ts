@@ -1,7 +1,7 @@
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { Failure } from "../../../../failure";
-import { Trial, TrialError } from "./script";
+import { Trial } from "./script";
 
 /** It ends when the command disconnects. */
 const EVALUATOR = `
@@ -38,8 +38,8 @@ export async function withTrial<Result>(
   const trial: Trial = async (script) => {
     // If sending fails, the process has ended, which has the better message.
     child.send(script, () => undefined);
-    const [errors] = await Promise.race([once(child, "message"), ended]);
-    return errors as TrialError[];
+    const [result] = await Promise.race([once(child, "message"), ended]);
+    return result as Awaited<ReturnType<Trial>>;
   };
   try {
     return await Promise.race([action(trial), ended]);

@@ -1,7 +1,7 @@
 import { groupsOf } from "../../../../collections";
 import { OptionalSetting, partsOf } from "../code/code";
 import { Program, Statement } from "../code/program";
-import { Trial, trialScript } from "./script";
+import { PlannedStack, Trial, trialScript } from "./script";
 
 interface Refusal {
   readonly statement?: Statement;
@@ -12,12 +12,21 @@ type TrySynthesis = (statements: readonly Statement[]) => Promise<Refusal[]>;
 
 /**
  * Omits what the library refuses, until the program synthesizes. The library is the only judge, so no copy of its rules can become outdated.
- * Afterwards, each omitted setting and statement has its `refusal`.
+ * Afterwards, each omitted setting and statement has its `refusal`. Returns the stack.
  */
-export async function dropRejectedSettings(program: Program, trial: Trial): Promise<void> {
-  const [quickly, fully] = [synthesizer(program, trial, true), synthesizer(program, trial, false)];
-  await correctServices(program, quickly);
-  for (let refusals = await fully(program.active); refusals.length > 0; refusals = await fully(program.active)) {
+export async function dropRejectedSettings(program: Program, trial: Trial, scope: "services" | "all"): Promise<PlannedStack> {
+  let stack: PlannedStack | undefined;
+  const keeping: Trial = async (script) => {
+    const result = await trial(script);
+    stack = result.stack;
+    return result;
+  };
+  const [quickly, fully] = [synthesizer(program, trial, true), synthesizer(program, keeping, false)];
+  const tryAll = () => fully(program.active.filter((each) => scope === "all" || isService(each)));
+  if (scope === "services") {
+    await correctServices(program, quickly);
+  }
+  for (let refusals = await tryAll(); refusals.length > 0; refusals = await tryAll()) {
     const causes = refusals.filter(({ statement }) => statement !== undefined && !isService(statement));
     if (causes.length === 0 && !(await correctServices(program, fully))) {
       const [services, others] = [program.active.filter(isService), program.active.filter((each) => !isService(each))];
@@ -27,6 +36,7 @@ export async function dropRejectedSettings(program: Program, trial: Trial): Prom
       ({ statement, message }) => statement && statement.refusal === undefined && program.refuse(statement, message),
     );
   }
+  return stack as PlannedStack;
 }
 
 function isService({ part }: Statement): boolean {
@@ -35,7 +45,7 @@ function isService({ part }: Statement): boolean {
 
 function synthesizer(program: Program, trial: Trial, isQuick: boolean): TrySynthesis {
   return async (statements) =>
-    (await trial(trialScript(program, statements, isQuick))).map(({ message, index, id }) => {
+    (await trial(trialScript(program, statements, isQuick))).errors.map(({ message, index, id }) => {
       // An error during the rendering names its construct only in the message.
       const construct = id ?? /\[trial\/([^/\]]+)/.exec(message)?.[1];
       const statement = index === undefined ? statements.find((each) => construct && each.id === construct) : statements[index];

@@ -10,14 +10,28 @@ export interface TrialError {
   readonly id?: string;
 }
 
-/**
- * Runs a script of `trialScript()` as the body of a function with the parameters `cdktf` and `library`. The working directory must have the
- * program's files.
- */
-export type Trial = (script: string) => Promise<readonly TrialError[]>;
+/** A `SynthesizedMachine`, as plain data. */
+export interface PlannedMachine {
+  readonly files: ReadonlyArray<{ readonly path: string; readonly content: string; readonly base64: boolean }>;
+  readonly services: Readonly<Partial<Record<string, string>>>;
+}
+
+/** The result of a synthesis. */
+export interface PlannedStack {
+  /** The text of `cdk.tf.json`. */
+  readonly json: string;
+  /** By host name. */
+  readonly machines: Readonly<Record<string, PlannedMachine>>;
+}
 
 /**
- * Returns JavaScript that synthesizes some statements in memory, and returns the errors.
+ * Runs a script of `trialScript()` as the body of a function with the parameters `cdktf` and `library`. The working directory must have the
+ * program's files. Only a complete synthesis has a `stack`.
+ */
+export type Trial = (script: string) => Promise<{ readonly errors: readonly TrialError[]; readonly stack?: PlannedStack }>;
+
+/**
+ * Returns JavaScript that synthesizes some statements in memory.
  *
  * @param isQuick whether to skip the rendering, and to try only one of many equal hosts. Both take most of the time, and find few errors
  */
@@ -26,7 +40,7 @@ export function trialScript(program: Program, statements: readonly Statement[], 
   const sources = program.sourcesOf(used);
   const lines = statements.map(({ variable = "", value }, index) => {
     const attempt = `attempt(${index}, () => (${printLine(value)}));`;
-    return used.has(variable) ? `const ${variable} = ${attempt}\nif (errors.length > 0) return errors;` : attempt;
+    return used.has(variable) ? `const ${variable} = ${attempt}\nif (errors.length > 0) return { errors };` : attempt;
   });
   const listOf = (name: string) => {
     const { value, isAlike } = program.lists.get(name) ?? {};
@@ -45,13 +59,16 @@ const attempt = (index, create) => {
   }
 };
 ${lines.join("\n")}
-if (errors.length > 0) return errors;
-attempt(undefined, () => {
+if (errors.length > 0) return { errors };
+const planned = attempt(undefined, () => {
   stack.prepareStack();
   for (const { node } of stack.node.findAll()) {
     errors.push(...node.validate().map((message) => ({ id: node.scopes[2]?.node.id, message })));
   }
-  if (${!isQuick} && errors.length === 0) stack.toTerraform();
+  if (${isQuick} || errors.length > 0) return undefined;
+  const json = JSON.stringify(stack.toTerraform());
+  const all = json.includes("mesosConstructsNodes") ? library.SynthesizedCluster.fromJson(json).machines : [];
+  return { json, machines: Object.fromEntries(all.map(({ hostnames, files, services }) => [hostnames[0], { files, services }])) };
 });
-return errors;`;
+return { errors, stack: planned };`;
 }

@@ -101,7 +101,7 @@ export class Workloads {
     const file = `${this.paths.take([`${noun}s`, ...(parts.length === 0 ? [noun] : parts)].join("/"))}.json`;
     program.files.set(file, text);
     if (name === undefined) {
-      notes.add("leftOut", subject, "The project lacks its framework, so it has only the file of the definition.");
+      notes.add("leftOut", subject, "The project cannot deploy to its framework, so it has only the file of the definition.");
       return;
     }
     const options = noun === "job" ? { metronome: name } : { marathon: name };

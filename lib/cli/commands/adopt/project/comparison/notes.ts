@@ -1,0 +1,106 @@
+import { groupsOf } from "../../../../collections";
+import { shortened } from "../../dangers/running";
+import { Instance } from "../../instance";
+import { hasSecret } from "../../inventory";
+import { NoteKind, someOf } from "../notes";
+import { whyNotLiteral } from "../text";
+import { PlannedMachine } from "../trial/script";
+import { Difference } from "./differences";
+import { Keeper, Kept } from "./keeper";
+import { isMesos } from "./launch";
+
+/** Reports each difference that remains between a construct's daemons and the stack, and each setting that the library does not check. */
+export function noteDifferences(keeper: Keeper, machines: Readonly<Record<string, PlannedMachine>>): void {
+  const { settings } = keeper;
+  const found = keeper.compare(machines).flatMap(({ instance, files, differences }) => {
+    const texts = [...textsOf(keeper, differences), ...otherChanges(instance, files), ...uncheckedOn(keeper, instance)];
+    return texts.map(([kind, text]) => ({ kind, instance, text: kind === "change" ? withoutOwnNames(instance, text) : text }));
+  });
+  for (const same of groupsOf(found, ({ kind, text }) => [kind, text])) {
+    const hostnames = [...new Set(same.map(({ instance }) => instance.machine.hostname))];
+    const where = hostnames.length === settings.instances.length ? "" : `On ${someOf(hostnames)}: `;
+    settings.note(same[0].kind, `${where}${same[0].text}`);
+  }
+}
+
+/** Lets one sentence stand for many machines. */
+function withoutOwnNames({ machine: { address, fqdn, hostname } }: Instance, text: string): string {
+  return text.replace(/(?<==)[\w.-]*\w/g, (word) =>
+    word === address ? "(its address)" : [fqdn, hostname].includes(word) ? "(its name)" : word,
+  );
+}
+
+/** What the library objects to is a risk. */
+function uncheckedOn({ settings, kept }: Keeper, instance: Instance): Array<[NoteKind, string]> {
+  const own = [...kept.values()].filter(({ instances, value }) => instances.has(instance) && value.refusal === undefined);
+  const nameOf = ({ name, field }: Kept) => `${field === "unset" ? "no " : ""}${name.replace(/^\[\w+\] /, "")}`;
+  const risks = own.flatMap((each) => {
+    const objection = settings.typed.get(each.name)?.refusal;
+    return objection ? `${nameOf(each)} is a risk, which the library refuses in a new cluster: ${objection}.` : [];
+  });
+  const texts = own.length === 0 ? [] : [`${[...new Set(own.map(nameOf))].join(", ")}.`, ...risks];
+  return texts.map((text) => ["unchecked", text]);
+}
+
+function show(value: string): string {
+  return value.trim() === value ? shortened(value) : JSON.stringify(value);
+}
+
+function assignment({ group, name }: Difference, value: string | undefined): string {
+  return value === undefined
+    ? name
+    : group === "javaOpts"
+      ? show(value)
+      : `${name.replace(/^\[\w+\] /, "")}=${show(group === "dropIn" ? value.replaceAll("\n", ", ") : value)}`;
+}
+
+function textsOf({ settings, kept }: Keeper, differences: readonly Difference[]): Array<[NoteKind, string]> {
+  const minor = differences.filter(({ isLoss }) => !isLoss);
+  const added = minor.filter(({ running }) => running === undefined).map((each) => assignment(each, each.planned));
+  const change = (each: Difference) => {
+    const { running, planned } = each;
+    return running === undefined
+      ? `${assignment(each, planned)} is new`
+      : `${assignment(each, running)} ${planned === undefined ? "is dropped" : `becomes ${show(planned.split("\n").at(-1) ?? "")}`}`;
+  };
+  const replaced = minor.filter(({ running }) => running !== undefined).map(change);
+  const losses = differences
+    .filter(({ isLoss }) => isLoss)
+    .map((each): [NoteKind, string] => {
+      const correction = settings.corrections.get(each.name);
+      const refusal = [...kept.values()].find(({ name }) => name === each.name)?.value.refusal;
+      const unwritable = whyNotLiteral(each.running ?? "");
+      const reason = hasSecret(each.running ?? "") ? "No file of the machine has its password as plain text" : `It ${unwritable}`;
+      const advice = unwritable
+        ? `${reason}. Write the whole value into a new file on the machine, and name it with \`Secret.fromFile()\` in \`adoptedSettings\`.`
+        : `${refusal ? `The library cannot keep it: ${refusal}. ` : ""}Change it on the machines and adopt again, or accept the change.`;
+      return correction === undefined
+        ? ["first", `${change(each)}. ${advice}`]
+        : ["change", `${change(each)}, because ${correction}.`];
+    });
+  return [
+    ...losses,
+    ...(replaced.length === 0 ? [] : [["change", `In the library's unit, ${replaced.join("; ")}.`] as [NoteKind, string]]),
+    ...(added.length === 0 ? [] : [["change", `The library adds ${added.join("; ")}.`] as [NoteKind, string]]),
+  ];
+}
+
+/** What the settings do not show. */
+function otherChanges({ daemon }: Instance, files: ReadonlyMap<string, string>): Array<[NoteKind, string]> {
+  const { kind, unit, settings, executable, classPath = [] } = daemon;
+  const scripts = (unit?.files ?? []).filter(({ path }) => !path.includes("/systemd/")).map(({ path }) => path);
+  // The comparison has covered the content of the other files.
+  const overwritten = daemon.files.filter(
+    ({ path, namedBy = "", secret }) => namedBy && files.has(path) && !secret && !(isMesos(kind) && settings[namedBy]?.valueFile),
+  );
+  const texts = [
+    ...scripts.map((path) => `The library's service replaces ${path}. Check that file for steps that the daemon needs.`),
+    ...overwritten.map(({ path, namedBy }) => `The library writes its own ${path}, which ${namedBy} names.`),
+    ...(kind === "zookeeper"
+      ? [
+          `/usr/bin/java runs it with ZooKeeper's own jars and the library's settings for logs, without the variables of its start scripts. Now, ${executable} has the class path ${classPath.join(":") || "of its variable CLASSPATH"}.`,
+        ]
+      : []),
+  ];
+  return texts.map((text) => ["change", text]);
+}
