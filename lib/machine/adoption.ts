@@ -26,6 +26,12 @@ export function isInstalled({ url }: { readonly url: string }): boolean {
   return String(url).startsWith(FILE_SCHEME);
 }
 
+/** The directory at which services use an archive. The usual one cannot become a link to a directory inside itself. */
+export function homeOf(archive: { readonly url: string } | undefined, usual: string): string {
+  const url = String(archive?.url);
+  return url.startsWith(`${FILE_SCHEME}${usual}/`) ? url.slice(FILE_SCHEME.length) : usual;
+}
+
 function installedArchives(downloads: readonly MachineDownload[]): InstalledArchive[] {
   return downloads.flatMap((each) =>
     each.kind === "archive" && isInstalled(each) ? { path: each.path, directory: each.url.slice(FILE_SCHEME.length) } : [],

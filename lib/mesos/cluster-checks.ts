@@ -140,7 +140,7 @@ export function warnAboutKeptUrls(scope: Construct, { entries }: KeptSettings): 
     warn(
       scope,
       "adopted-zookeeper-url",
-      `${name} in adoptedSettings does not follow changes of the ensemble; remove it before you add or remove a member of ZooKeeper`,
+      `${name} in adoptedSettings does not follow the ensemble, zkPath, or zkAuthentication; remove it before you change one of them`,
     );
   }
 }

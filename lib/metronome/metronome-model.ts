@@ -15,6 +15,7 @@ import {
   statsdInterval,
 } from "../frameworks/framework-model";
 import { definedVariables, Variable } from "../frameworks/framework-role";
+import { homeOf } from "../machine/adoption";
 import { DCOS_INSTALLER } from "../packages/dcos-installer";
 import { checkArchive, CheckedDownload } from "../packages/software";
 import { checkValue, checkVersion, ValueType } from "../settings/check-value";
@@ -81,7 +82,7 @@ export function resolveMetronome(
     kept: cluster.kept ?? NOTHING_KEPT,
     version,
     archive: archive && checkArchive(path, "the archive of Metronome", archive),
-    directory: `/opt/mesosphere/${framework.serviceName}`,
+    directory: homeOf(archive, `/opt/mesosphere/${framework.serviceName}`),
     apiPorts: [{ scheme: tls === undefined ? "http" : "https", port }],
     tls: tls && checkTls(path, tls),
     logback: { level, pattern },

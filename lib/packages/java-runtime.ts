@@ -1,4 +1,5 @@
 import { ConfigurationError } from "../core/errors";
+import { homeOf } from "../machine/adoption";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
 import { checkArchive, CheckedDownload, distributionPackages, Software, unpackedArchive } from "./software";
@@ -72,7 +73,7 @@ export class JavaRuntime {
   public _installOn(path: string, os: OperatingSystem, architecture: Architecture): InstalledJava {
     const { version, download } = this;
     if (download !== undefined) {
-      const javaHome = `/opt/java-${version}`;
+      const javaHome = homeOf(download, `/opt/java-${version}`);
       return { ...unpackedArchive(download, javaHome), javaHome, version };
     }
     const { javaVersions } = os._facts;

@@ -1,5 +1,6 @@
 import lt from "semver/functions/lt";
 import { ConfigurationError } from "../core/errors";
+import { homeOf } from "../machine/adoption";
 import { OperatingSystem } from "../machine/operating-system";
 import { DCOS_INSTALLER, DcosInstaller } from "./dcos-installer";
 import { mesosphere } from "./mesos-packages";
@@ -125,7 +126,7 @@ export class MarathonPackages {
   public _installOn(path: string, os: OperatingSystem, serviceName: string): InstalledMarathon {
     const { source } = this;
     if (source instanceof DcosInstaller || "sha256" in source) {
-      const directory = `/opt/${serviceName}`;
+      const directory = homeOf(source instanceof DcosInstaller ? undefined : source, `/opt/${serviceName}`);
       const program = `${directory}/bin/${this.hasNewLauncher ? "marathon" : "start"}`;
       const software = source instanceof DcosInstaller ? source.marathon(directory) : unpackedArchive(source, directory);
       return { ...software, program, directory };

@@ -1,6 +1,6 @@
 import gte from "semver/functions/gte";
 import { ConfigurationError } from "../core/errors";
-import { ANY_JAVA, isInstalled } from "../machine/adoption";
+import { ANY_JAVA, homeOf, isInstalled } from "../machine/adoption";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
@@ -141,7 +141,7 @@ function installArchive(
       fix: "use 3.4.14, or a newer system",
     });
   }
-  const home = "/opt/zookeeper";
+  const home = homeOf(download, "/opt/zookeeper");
   const jar = `${gte(version, "3.5.5") ? "lib/" : ""}zookeeper-${version}.jar`;
   const check = `[ -f "$1/${jar}" ] || { echo "${jar} is missing; set url to the binary release of ZooKeeper ${version}"; exit 1; }`;
   return {

@@ -153,6 +153,25 @@ export function replaces(host: HostSettings, name: string): boolean {
   return host.unset.includes(name) || namesIn(host).includes(name);
 }
 
+/** Refuses kept settings that turn off a login or TLS that the other properties turn on. */
+export function checkStaysSecure(
+  path: string,
+  { entries }: KeptSettings,
+  own: ReadonlyArray<{ readonly name: string; readonly value: unknown }>,
+): void {
+  for (const { name, value } of own.filter((each) => /authenticat|_SSL_ENABLED|\.auth\./i.test(each.name))) {
+    const turnsOff = ({ unset = [], flags, environment }: AdoptedSettings) =>
+      unset.includes(name) || /^(false|0)$/.test({ ...flags, ...environment }[name] ?? "");
+    if (String(value) === "true" && entries.some(turnsOff)) {
+      throw new ConfigurationError(path, {
+        what: "adoptedSettings turn off a protection that other properties turn on",
+        got: name,
+        fix: "remove the setting from adoptedSettings",
+      });
+    }
+  }
+}
+
 /** The library's flags that still count, followed by the kept ones without a password. */
 export function withKeptFlags<Flag extends { readonly name: string }>(
   host: HostSettings,

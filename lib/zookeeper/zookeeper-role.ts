@@ -6,7 +6,15 @@ import { MachineFacts } from "../machine/placeholders";
 import { sandbox } from "../machine/sandbox";
 import { secretFile } from "../machine/secret-files";
 import { CONFIGURATION_DIRECTORY } from "../packages/zookeeper-packages";
-import { HostSettings, keptDirectory, keptOn, withKept, withKeptFlags, withKeptOptions } from "../settings/kept-settings";
+import {
+  checkStaysSecure,
+  HostSettings,
+  keptDirectory,
+  keptOn,
+  withKept,
+  withKeptFlags,
+  withKeptOptions,
+} from "../settings/kept-settings";
 import { processFragment } from "../settings/pass-through";
 import { electionKeepAlive } from "./idle-elections";
 import { quorumOf } from "./quorum";
@@ -18,6 +26,8 @@ const USER = "zookeeper";
 
 /** One member of an ensemble. */
 export function zooKeeperRole(name: string, os: OperatingSystem, model: ZooKeeperModel, hasVolume = true): MachineRole {
+  const logins = quorumAuthenticationSettings(model.quorumAuthentication).map(([key, value]) => ({ name: key, value }));
+  checkStaysSecure(name, model.kept, logins);
   return {
     name,
     configure: (machine) => {
@@ -115,7 +125,7 @@ export function memberIds(members: readonly ZooKeeperMember[]): string[] {
   return members.map(({ hostname, myId }) => `${hostname} ${myId}`);
 }
 
-/** Returns the configuration file, which is the same on all members. */
+/** Returns the configuration file of one member. */
 function zooCfg(os: OperatingSystem, model: ZooKeeperModel, host: HostSettings): string {
   // A different order would restart running members.
   const [tickTime, initLimit, syncLimit, ...others] = model.settings;

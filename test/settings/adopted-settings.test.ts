@@ -7,6 +7,7 @@ import {
   MesosAgentPool,
   MesosAgentPoolProps,
   MesosMasters,
+  MesosMastersProps,
   MetronomeService,
   NativeJavaLibrary,
   OperatingSystem,
@@ -15,6 +16,7 @@ import {
   SynthesizedCluster,
   ZooKeeperEnsemble,
   ZooKeeperEnsembleProps,
+  ZooKeeperPackages,
 } from "../../lib";
 import { emptyStack, newHosts } from "../support/hosts";
 
@@ -24,6 +26,7 @@ interface Parts {
   readonly adopted?: boolean;
   readonly zooKeeper?: Partial<ZooKeeperEnsembleProps>;
   readonly masters?: AdoptedSettings[];
+  readonly authentication?: MesosMastersProps["authentication"];
   readonly agents?: Partial<MesosAgentPoolProps>;
   readonly marathon?: AdoptedSettings[];
   readonly metronome?: AdoptedSettings[];
@@ -35,7 +38,12 @@ function stackWith({ adopted = true, ...parts }: Parts) {
   const hosts = [1, 2, 3].map((n) => ({ hostname: `host-${n}`, address: `10.10.0.${n}` }));
   const nodes = newHosts(stack, [], { operatingSystem: OperatingSystem.DEBIAN_12, hosts, adopted });
   const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, ...parts.zooKeeper });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, adoptedSettings: parts.masters });
+  const masters = new MesosMasters(stack, "Masters", {
+    nodes,
+    zooKeeper,
+    adoptedSettings: parts.masters,
+    authentication: parts.authentication,
+  });
   new MesosAgentPool(stack, "Agents", { nodes, masters, ...parts.agents });
   const software = {
     masters,
@@ -80,6 +88,14 @@ test("later entries win on their hosts, and secrets stay out of the files that a
   );
 });
 
+test("software below its usual directory runs where it is, because a link cannot lead into itself", () => {
+  const packages = ZooKeeperPackages.archive({ version: "3.4.14", url: "file:///opt/zookeeper/zookeeper-3.4.14" });
+  const [machine] = SynthesizedCluster.fromStack(stackWith({ zooKeeper: { packages } })).machines;
+  expect(machine.file("/usr/local/lib/systemd/system/zookeeper.service").content).toContain(
+    ":/opt/zookeeper/zookeeper-3.4.14/lib/*",
+  );
+});
+
 test("a change on one agent counts as a restart for the drain of its pool", () => {
   const digestsWith = (value: string) => {
     const json = JSON.stringify(stackWith(agentsWith([{ hostnames: ["host-3"], flags: { gc_delay: value } }])).toTerraform());
@@ -103,6 +119,22 @@ test.each<[Parts, string]>([
   [
     agentsWith([{ flags: { gc_delay: "1days" } }], { flags: { gcDelay: Duration.days(2) } }),
     "flags.gcDelay has no effect, because adoptedSettings replace it",
+  ],
+  [
+    {
+      zooKeeper: {
+        quorumAuthentication: { password: SECRET },
+        adoptedSettings: [{ hostnames: ["host-1"], flags: { "quorum.auth.enableSasl": "false" } }],
+      },
+    },
+    'turn off a protection that other properties turn on, got "quorum.auth.enableSasl"',
+  ],
+  [
+    {
+      masters: [{ flags: { authenticate_http_readwrite: "false" } }],
+      authentication: { frameworks: false, operator: { principal: "admin", secret: SECRET } },
+    },
+    'turn off a protection that other properties turn on, got "authenticate_http_readwrite"',
   ],
   [agentsWith([{ hostnames: ["host-1"], flags: { resources: "cpus:1" } }]), "put these agents into a separate pool"],
   [{ zooKeeper: { heapSize: Size.gibibytes(1), adoptedSettings: [{ unset: ["-Xmx"] }] } }, "heapSize has no effect"],

@@ -4,7 +4,7 @@ import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
 import { MesosPackages } from "../../packages/mesos-packages";
-import { KeptSettings, withKeptFlags } from "../../settings/kept-settings";
+import { checkStaysSecure, KeptSettings, withKeptFlags } from "../../settings/kept-settings";
 import { ProcessSettings } from "../../settings/pass-through";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { LibprocessFlags } from "../flags/libprocess-flags";
@@ -106,11 +106,14 @@ export function resolveDaemon<Flags extends object>(
   const libprocess = mergeFeatureFlags(path, "libprocess", given.libprocess ?? {}, features);
   const { extraFlags, process } = resolvePassThrough(path, scope, given, features);
   const { shared } = kept;
+  const flags = [...resolveFlags(path, scope, given.flags, build, modules), ...ownFlags, ...extraFlags];
+  const variables = resolveFlags(path, "libprocess", libprocess, build);
+  checkStaysSecure(path, kept, [...flags, ...variables]);
   return {
     process,
     kept,
-    flags: withKeptFlags(shared, [...resolveFlags(path, scope, given.flags, build, modules), ...ownFlags, ...extraFlags]),
-    libprocess: withKeptFlags({ ...shared, flags: shared.environment }, resolveFlags(path, "libprocess", libprocess, build)),
+    flags: withKeptFlags(shared, flags),
+    libprocess: withKeptFlags({ ...shared, flags: shared.environment }, variables),
     features,
   };
 }
