@@ -40,7 +40,7 @@ PASSWORD_FORMS = [
         r"(?:\bredis-cli\b[^|;&\n]{0,500}?\s-a|\brequirepass|\bmasterauth) +(\"[^\"]*\"|'[^']*'|\S+)",
         # These commands take a password as their last argument.
         r"(?<![\w.-])(?<!etc/)(?:\w*passwd|rabbitmqctl (?:add_user|change_password)|mysqladmin[^|;&\n]* password|vault login"
-        r"|mc (?:alias set|config host add))(?: +[^\s|;&>]+){0,8}? +(\"[^\"]*\"|'[^']*'|[^\s|;&>-][^\s|;&>]*) *(?:[|;&>\n]|\Z)",
+        r"|mc (?:alias set|config host add))(?: +[^\s|;&>]+){0,8}? +(\"[^\"]*\"|'[^']*'|[^\s|;&>-][^\s|;&>]*)(?: +\d>| *[|;&>\n]| *\Z)",
         r"\w:([^\s\"'|]+)[\"']? *\| *(?:sudo )?chpasswd",
         r"(?i)\b(?:identified by|(?:with|encrypted|login) password) \\?[\"']([^\"'\\]+)",
         r"\bldap\w+\b[^|;&\n]{0,500}?\s-w +(\"[^\"]*\"|'[^']*'|\S+)",
@@ -48,7 +48,7 @@ PASSWORD_FORMS = [
         r"[?&]key=([^\s&\"']+)",
         r"\b\w+:(\S{1,200})@(?:tcp|unix)\(",
         r"jdbc:oracle:\w+:\w+/(\S+)@",
-        r"\buser_\w+ ?= ?\"([^\"]*)\"",
+        r"\buser_[\w.@-]+ ?= ?[\"']([^\"']*)",
         r"(?i)<[\w.-]*(?:password|secret|token)>([^<]+)</",
         r"(?i)(?<![/\w.-])[\w.-]{0,50}(?:passw(?:or)?d|api-?key):([^\s\"']+)",
         r"(\{S?SHA\d*\}[\w+/=]+)",
@@ -174,10 +174,7 @@ class Hider(object):
         if isinstance(value, TEXT_TYPES):
             return self.text(value)
         if isinstance(value, list):
-            return [
-                self.named(option, item) if is_option_value(option, item) else self.document(item, is_free)
-                for option, item in zip([""] + value, value)
-            ]
+            return self.items(value, is_free)
         if not isinstance(value, dict):
             return value
         result = {}  # type: Dict[str, Any]
@@ -195,6 +192,18 @@ class Hider(object):
             else:
                 result[key] = self.document(item, is_free, key in ("env", "environment", "labels", "options"))
         return result
+
+    def items(self, items, is_free):
+        # type: (List[Any], bool) -> List[Any]
+        """A list can be a command, whose password has no name."""
+        hidden = [
+            self.named(option, item) if is_option_value(option, item) else self.document(item, is_free)
+            for option, item in zip([""] + items, items)
+        ]
+        if hidden != items or not all(isinstance(item, TEXT_TYPES) for item in items):
+            return hidden
+        command = self.text(" ".join(items))
+        return [item if " %s " % item in " %s " % command else self.marker(item) for item in items]
 
     def copy(self, is_suspicious):
         # type: (bool) -> Hider

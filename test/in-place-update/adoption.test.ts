@@ -1,4 +1,5 @@
 import { MesosPackages } from "../../lib";
+import { Secret } from "../../lib";
 import { previewScript } from "../../lib/cli/commands/adopt/preview/check-scripts";
 import { HostPreview, previewText } from "../../lib/cli/commands/adopt/preview/preview-text";
 import { adoptingStack, Differences, HandBuiltHost, PASSWORD, scriptsOf, WEB } from "../support/adoption/hand-built";
@@ -36,7 +37,7 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
       );
       expect(shown).toMatch(/\/etc\/mesos\/zk .*\n +- zk:\/\/localhost:2181\/mesos\n +\+ zk:\/\/10.10.0.1:2181\/mesos\n/);
       expect(shown).toContain("- API_TOKEN=(secret)\n");
-      expect(shown).toMatch(/quorum.dpkg-dist .*\n +- \(not shown\)\n/);
+      expect(shown).toMatch(/quorum.dpkg-dist .*\n {2}\w/);
 
       const run = host.applyBesideDaemons(update);
       expect(run).toMatchObject({ status: 0, stderr: "" });
@@ -86,6 +87,37 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
       ]);
       host.run("systemctl", "stop", "marathon");
       expect(host.apply(update)).toMatchObject({ status: 0, stdout: expect.not.stringContaining(PASSWORD) });
+    }));
+
+  test("a zoo.cfg with a password has a diff, and its keystore is not deleted", async () => {
+    const secretFlags = { "ssl.keyStore.password": Secret.fromFile("/etc/keystore-password") };
+    const flags = { "ssl.keyStore.location": "/etc/mesos-master/ks.jks" };
+    const scripts = await scriptsOf(adoptingStack(undefined, {}, [{ flags, secretFlags }]));
+    onHost((host) => {
+      const files = {
+        "/etc/mesos-master/ks.jks": "plum2",
+        "/etc/zookeeper/conf_example/zoo.cfg": "dataDir=/var/lib/zookeeper\nssl.trustStore.password plum3\n",
+        "/etc/default/marathon":
+          'MARATHON_HTTP_CREDENTIALS=admin:plum8\nDB_PASSWORD="a\\\nplum4"\nA=1 # admin:plum5\nS3=x9Kq2LmZ7vB1nR/plum6\n',
+        "/etc/systemd/system/marathon.service": "[Service]\nExecStart=/bin/marathon --ssl_keystore_password \\\n  plum7\n",
+      };
+      Object.entries(files).forEach(([path, content]) => host.write(path, content));
+      expect(host.applyBesideDaemons(previewScript(scripts.check)).stdout).toContain("a secret is not available");
+      host.write("/etc/keystore-password", "plum1");
+      const { stdout, stderr } = host.applyBesideDaemons(previewScript(scripts.check));
+      expect(stderr).toBe("");
+      expect(stdout).not.toContain("plum");
+      expect(JSON.parse(stdout)).toMatchObject({
+        diffs: { "/etc/zookeeper/conf/zoo.cfg": expect.arrayContaining(["+ ssl.keyStore.password=(secret)"]) },
+        refusals: expect.arrayContaining([expect.stringContaining("names /etc/mesos-master/ks.jks, which would be deleted")]),
+      });
+    });
+  });
+
+  test("refuses an agent that a restart would leave running", () =>
+    onHost((host) => {
+      host.write("/fake/main-pid", "MainPID=99999\n");
+      expect(preview(host).refusals).toEqual([expect.stringContaining("mesos-slave: it is not the main process")]);
     }));
 
   test("finds everything that would lose data, IDs, or tasks", () =>

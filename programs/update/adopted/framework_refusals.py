@@ -58,7 +58,8 @@ def framework_refusals(staged, process, check):
     homes = [
         staged.real_path(home).rstrip("/") for home in re.findall(r"(?m)^WorkingDirectory=(.*)", staged.unit(check["service"]))
     ]
-    if jars and homes and not any(jar.startswith(homes[0] + "/") for jar in jars):
+    # Marathon's packages 1.3.7 to 1.4 run a temporary copy of their jar.
+    if jars and homes and not any(jar.startswith((homes[0] + "/", "/tmp/marathon-")) for jar in jars):
         refusals.append(
             "it runs %s, and the stack would start the one in %s; set its software to the running one" % (jars[0], homes[0])
         )

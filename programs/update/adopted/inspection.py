@@ -17,12 +17,12 @@ from programs.update.adopted.file_diffs import file_diffs
 from programs.update.adopted.file_plan import planned_actions
 from programs.update.adopted.framework_refusals import definition_refusals, framework_refusals
 from programs.update.adopted.mesos_refusals import agent_refusals, master_refusals
-from programs.update.adopted.processes import listeners
+from programs.update.adopted.processes import Process, listeners  # noqa: F401
 from programs.update.adopted.staged import Staged
 from programs.update.adopted.zookeeper_refusals import zookeeper_directories, zookeeper_refusals, zookeeper_user
 from programs.update.check_errors import CheckError, describe_error
 from programs.update.probes import Check, exchange, port_of
-from programs.update.service import Service
+from programs.update.service import Service, output_lines
 from programs.update.service_kinds import service_for
 
 REFUSALS = {"mesos-master": master_refusals, "mesos-agent": agent_refusals, "http": framework_refusals}
@@ -31,6 +31,13 @@ REFUSALS = {"mesos-master": master_refusals, "mesos-agent": agent_refusals, "htt
 def is_running(service):
     # type: (str) -> bool
     return Service(service, {}).unit().get("ActiveState") == "active"
+
+
+def is_main_process(process, service):
+    # type: (Process, str) -> bool
+    """The library's unit stops only that process, so that tasks survive."""
+    lines = output_lines(["systemctl", "show", "--property=MainPID", service + ".service"])
+    return all(line == "MainPID=" + os.path.basename(process.folder) for line in lines if line.startswith("MainPID="))
 
 
 def is_unused_zookeeper():
@@ -79,7 +86,7 @@ def host_refusals(staged):
         yield "the update would restart Docker, which ends its containers; change Docker's settings after the first apply"
     for path in staged.deleted:
         pattern = re.escape(path) + r"(?![\w./-])"
-        for reader in staged.paths:
+        for reader in staged.paths + staged.secret_paths:
             if re.search(pattern, staged.text(reader) or "") and not reader.endswith("/secrets.json"):
                 yield "%s names %s, which would be deleted; declare it in MachineContent, with Secret.fromFile()" % (reader, path)
 
@@ -98,6 +105,8 @@ def daemon_refusals(staged, check, mode):
         return ["port %d belongs to %s, not to %s.service; run it as that service first" % (port, unit, name)]
     if not is_running(name) or (port and not found):
         return ["it does not run%s; start it, or correct the stack" % (" on port %d" % port if port else "")]
+    if kind == "mesos-agent" and staged.unit(name) and not is_main_process(found[0], name):
+        return ["it is not the main process of its service, so a restart would leave it running; start it with exec first"]
     refusals = []  # type: List[str]
     try:
         if kind == "zookeeper":

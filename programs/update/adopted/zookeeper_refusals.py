@@ -16,10 +16,10 @@ ZOOKEEPER_LOGS = "/var/log/zookeeper"
 
 def zookeeper_directories(staged):
     # type: (Staged) -> List[str]
-    """The directories that the library's unit writes to. Empty on other hosts."""
-    if ZOOKEEPER_CONF + "zoo.cfg" not in staged.paths + staged.secret_paths:
-        return []
+    """The directories that the library's unit writes to. Empty on other hosts, and if zoo.cfg lacks a secret."""
     wanted = assignments_in(staged.text(ZOOKEEPER_CONF + "zoo.cfg"))
+    if ZOOKEEPER_CONF + "zoo.cfg" not in staged.paths + staged.secret_paths or not wanted:
+        return []
     return sorted({wanted["dataDir"], wanted.get("dataLogDir", wanted["dataDir"]), ZOOKEEPER_LOGS})
 
 

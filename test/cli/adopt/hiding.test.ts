@@ -21,6 +21,7 @@ const TEXTS = [
   "curl -H 'X-Api-Key:<one>' \\\n -u a:<two>",
   "PGPASS=<a> ADMINPASS=<b> ROOTPW=<c> SECRETKEY=<d> KEY=<e> VAULT_SECRET_ID=<f> TOKEN_ID=g",
   "htpasswd -cb users editor <one> && rabbitmqctl add_user app <two>; echo app:<three> | chpasswd",
+  "htpasswd -b users editor <one> 2>/dev/null; user_kafka-1='<two>'",
   "mysql -e \"CREATE USER a IDENTIFIED BY '<one>'\" && ldapsearch -x -w <two> -b dc=a && cat /etc/passwd users",
   "--launch_tokens 100 KEY_SIZE=2048 COOKIE_DOMAIN=example.com",
   "http://example.com:8080/users/a@b vault/token:1.2 --password $DB_PASSWORD --token-file /run/token --bypass yes",
@@ -52,6 +53,7 @@ const DEFINITION = {
     EMPTY_PASSWORD: "",
     FROM_STORE: { secret: "database" },
   },
+  healthChecks: [{ command: ["htpasswd", "-vb", "users", "editor", "<plum>"] }],
   labels: { "traefik.frontend.rule": "Host:a", API_TOKEN: "<label>" },
   secrets: { database: { source: "/db/password" } },
   container: {

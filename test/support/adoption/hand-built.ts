@@ -2,6 +2,7 @@ import { readFileSync } from "fs";
 import { join } from "path";
 import { Testing } from "cdktf";
 import {
+  AdoptedSettings,
   ExistingHostsProps,
   JavaRuntime,
   Launcher,
@@ -30,11 +31,12 @@ export const PASSWORD = "hunter-2";
 export function adoptingStack(
   packages = MesosPackages.mesosphere({ version: "1.11.0" }),
   props: Partial<ExistingHostsProps> = {},
+  ofZooKeeper: AdoptedSettings[] = [],
 ) {
   const stack = emptyStack();
   const hosts = [{ hostname: "host-1", address: "10.10.0.1", fqdn: "10.10.0.1" }];
   const nodes = newHosts(stack, [], { operatingSystem: OperatingSystem.DEBIAN_12, hosts, adopted: true, ...props });
-  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
+  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, adoptedSettings: ofZooKeeper });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, workDir: "/var/lib/master" });
   new MesosAgentPool(stack, "Agents", { nodes, masters, workDir: "/var/lib/agent", ...AGENT });
   const marathon = new MarathonService(stack, "Marathon", {
