@@ -72,7 +72,7 @@ const CI = [
     "task-output",
     "voter-data",
   ]),
-  ...inFolder("cli/adopt/project", ["real-configurations", "round-trip", "services", "text", "workloads"]),
+  ...inFolder("cli/adopt/project", ["real-configurations", "real-layouts", "round-trip", "services", "text", "workloads"]),
   ...inFolder("cloud-init", ["retry", "runcmd", "text-arrives"]),
   ...inFolder("core", ["error-output", "old-pythons", "tags"]),
   ...inFolder("custom-framework", ["health", "roles"]),

@@ -131,7 +131,7 @@ describeMachines("the book's cluster, built by hand", () => {
       const happened = differences(before, after).filter((line) => !line.includes(" /var/lib/mesos-constructs/"));
       expect(happened).toEqual(previewed(preview, machine));
       const old = happened.flatMap((line) => /^(?:change|delete) (.*)/.exec(line)?.[1] ?? []);
-      expect(old).toContain("/etc/mesos/zk");
+      expect(old).toContain("/etc/default/mesos");
       expect(old.map((path) => after[ORIGINALS + path])).toEqual(old.map((path) => before[path]));
     }
   });

@@ -13,7 +13,7 @@ from programs.cli.adopt.units import Unit, manager_variables, unit_of, usual_uni
 from programs.cli.adopt.variables import COMPUTED, Variables
 from programs.cli.adopt.znodes import Znodes  # noqa: F401
 from programs.shared.daemon_settings import ZooKeeperUrl, read_credentials, without_scheme
-from programs.shared.hiding import Hider  # noqa: F401
+from programs.shared.hiding import Hider, looks_random  # noqa: F401
 
 Settings = Dict[str, Dict[str, str]]
 
@@ -34,10 +34,9 @@ def is_ambient(name, value, inherited):
 
 def unit_report(unit, software, hider):
     # type: (Unit, Software, Hider) -> Dict[str, Any]
-    files = [
-        {"path": path, "package": software.owner(path), "text": hider.text(without_comments(unit.host.text(path)))}
-        for path in unit.paths
-    ]
+    # A password can be on a continued line.
+    texts = [(path, without_comments(unit.host.text(path)).replace("\\\n", " ")) for path in unit.paths]
+    files = [{"path": path, "package": software.owner(path), "text": hider.text(text)} for path, text in texts]
     return {"name": unit.name, "isEnabled": unit.is_enabled, "files": files}
 
 
@@ -65,6 +64,9 @@ class Daemon(object):
         self.scripts = ["/etc/default/" + kind, "/etc/sysconfig/" + kind]
         self.installation = next(iter(self.own_jars()), None)
         self.package = software.owner(self.installation or process.executable())
+        # Marathon's packages 1.3.7 to 1.4 run a temporary copy of their jar.
+        if re.match(r"/tmp/marathon-\d+\.jar\Z", self.installation or "") and kind in software.versions:
+            self.installation, self.package = None, kind
         self.version = self.find_version()
         # Other machines of the cluster, and more results, which must have no passwords.
         self.peers = []  # type: List[Dict[str, Any]]
@@ -114,8 +116,8 @@ class Daemon(object):
         self.variables.is_complete = False
         if self.command_file:
             self.host.notes.append(
-                "%s starts the %s with an unknown script, so its files were not compared with its settings"
-                % (self.command_file, self.kind)
+                "%s starts the %s with an unknown script (%s), which the first apply replaces; its files were not compared with its settings"
+                % (self.command_file, self.kind, self.hider.text("".join(self.command[:1])) or "in that file")
             )
 
     def add_peer(self, kind, name, address=None):
@@ -157,6 +159,9 @@ class Daemon(object):
             return user + ":" + self.hider.marker(password)
         # Mesos' credentials are paths, in any spelling.
         is_path = value.startswith(("/", "file://")) and self.host.is_file(without_scheme(value))
+        is_foreign = re.match(r"-D|[A-Z\d_]+\Z", name) and not CLUSTER_VARIABLE.match(name)
+        if is_foreign and re.match(r"[\w+=]{16,}\Z", value) and looks_random(value):
+            return self.hider.marker(value)
         return value if is_path else self.hider.named(name, value)
 
     def hidden_settings(self, settings):

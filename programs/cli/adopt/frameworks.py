@@ -33,10 +33,16 @@ def is_marathon_variable(name):
     return name.startswith("MARATHON_") and not name.startswith("MARATHON_APP_")
 
 
+def option_of(variable):
+    # type: (str) -> str
+    """Some start scripts pass the files of the options as MARATHON_CMD_NAME."""
+    return re.sub("^MARATHON_(CMD_)?", "", variable).lower()
+
+
 def read_marathon(daemon):
     # type: (Daemon) -> None
     for variable in list(filter(is_marathon_variable, daemon.environment)):
-        daemon.running[variable[9:].lower()] = {"value": daemon.environment.pop(variable) or "true", "source": "environment"}
+        daemon.running[option_of(variable)] = {"value": daemon.environment.pop(variable) or "true", "source": "environment"}
     for name, value in marathon_arguments(daemon.process.arguments):
         daemon.running[name] = {"value": value, "source": "argument"}
     # An application can contain Marathon's own passwords.
@@ -74,10 +80,10 @@ def read_marathon_start(daemon):
             daemon.config_files.append(path)
     for variable in sorted(filter(is_marathon_variable, variables.entries)):
         entry = variables.entries.pop(variable)
-        daemon.configure(variable[9:].lower(), dict(entry, value=entry["value"] or "true"))
+        daemon.configure(option_of(variable), dict(entry, value=entry["value"] or "true"))
     masters = host.text("/etc/mesos/zk").strip()
     for name, value in (("master", masters), ("zk", masters.rpartition("/")[0] + "/marathon")):
-        if has_old_script and masters and name in daemon.running:
+        if has_old_script and variables.is_complete and masters and name in daemon.running:
             daemon.configured.setdefault(name, {"value": value, "file": "/etc/mesos/zk"})
 
 

@@ -95,7 +95,9 @@ def read_mesos(daemon, catalogue, is_first):
 
 def read_next_start(daemon, flags):
     # type: (Daemon, Flags) -> None
-    wrapper = re.search(r"(/\S*mesos-init-wrapper)[\"']?\s+(?:-- )?(master|slave|agent)", daemon.start_text)
+    # A drop-in can replace the command of a unit.
+    start = " ".join(daemon.command) if "/systemd/" in daemon.command_file else daemon.start_text
+    wrapper = re.search(r"(/\S*mesos-init-wrapper)[\"']?\s+(?:-- )?(master|slave|agent)", start)
     program = daemon.command[0] if daemon.command else ""
     # A start script can have the daemon's name.
     is_script = daemon.host.data(program, 2) == b"#!" and daemon.host.real_path(program) != daemon.host.real_path(

@@ -1,4 +1,4 @@
-"""Describes the files that a daemon's settings name. The content of a file is shown only if its kind is known to be public."""
+"""Describes the files that a daemon's settings name. Their content stays on the machine."""
 
 import re
 import stat
@@ -13,7 +13,7 @@ CREDENTIAL_FLAGS = ("credentials", "credential", "http_credentials")
 PASSWORD_FILE = re.compile(r"(?i)secret_(file|key)$")
 PRIVATE_FILE = re.compile(r"(?i)key_?file$|keystore|login\.config$|docker_config$|password")
 PUBLIC_FILE = re.compile(r"(?i)^whitelist$|(cert|ca)_file$|plugin_conf$|log(back|4j|ger)|_config_dir$|^modules_dir$")
-MAX_SHOWN_BYTES = 65536
+MAX_TEXT_BYTES = 65536
 
 
 def describe_files(host, hider, process, config_files, settings):
@@ -41,20 +41,19 @@ def describe_file(host, hider, name, path, started):
         return dict(result, type="directory")
     # The kernel gives the time of the boot in whole seconds.
     result.update(type="file", isNewerThanDaemon=facts.st_mtime > started + 2)
-    data = host.data(path, MAX_SHOWN_BYTES + 1) or b""
+    data = host.data(path, MAX_TEXT_BYTES + 1) or b""
     text = decoded(data)
     if name in CREDENTIAL_FLAGS:
-        form, logins = read_credentials(host.text(path))
+        _, logins = read_credentials(host.text(path))
         entries = [{"principal": principal, "secret": hider.marker(secret)} for principal, secret in logins]
-        return dict(result, isSecret=True, credentials={"format": form, "entries": entries})
+        return dict(result, isSecret=True, credentials={"entries": entries})
     if PASSWORD_FILE.search(name or ""):
         return dict(result, isSecret=True, secret=hider.marker(text), endsWithNewline=text.endswith("\n"))
-    is_text = text.encode("utf-8") == data and "\0" not in text and len(data) <= MAX_SHOWN_BYTES
+    is_text = text.encode("utf-8") == data and "\0" not in text and len(data) <= MAX_TEXT_BYTES
     is_public = PUBLIC_FILE.search(name or "") is not None
     # Comments in a configuration file often show an example of a password.
     content = text if is_public else re.sub(r"(?m)^\s*#.*", "", text)
     is_path = host.is_file(without_scheme(content.strip())[:255]) and "/" in content
     own_name = "" if name or is_path else path.rpartition("/")[2]
-    if PRIVATE_FILE.search(name or "") or (is_text and has_marker(hider.named(own_name, content.strip()))):
-        return dict(result, isSecret=True)
-    return dict(result, text=text) if is_text and is_public else result
+    has_password = is_text and has_marker(hider.named(own_name, content.strip()))
+    return dict(result, isSecret=has_password or PRIVATE_FILE.search(name or "") is not None)

@@ -13,15 +13,12 @@ from programs.cli.adopt.units import init_system
 def machine_system(host):
     # type: (Host) -> Dict[str, Any]
     release = dict(re.findall(r"""(?m)^(\w+)=["']?([^"'\n]*)""", host.text("/etc/os-release")))
-    memory = re.search(r"MemTotal:\s*(\d+)", host.text("/proc/meminfo"))
     return {
         "id": release.get("ID", ""),
         "version": release.get("VERSION_ID", ""),
         "architecture": os.uname()[4],
         "init": init_system(host),
         "cgroupVersion": 2 if host.is_file("/sys/fs/cgroup/cgroup.controllers") else 1,
-        "memoryMiB": int(memory.group(1)) >> 10 if memory else 0,
-        "cpus": len(re.findall(r"(?m)^processor\s*:", host.text("/proc/cpuinfo"))),
     }
 
 

@@ -35,8 +35,9 @@ def read_zookeeper(daemon, is_alone):
         read_properties(daemon, process.absolute(daemon.configured["dynamicConfigFile"]["value"]))
     daemon.running = dict((name, {"value": entry["value"], "source": "file"}) for name, entry in daemon.configured.items())
     daemon.environment = dict(item for item in daemon.environment.items() if not SCRIPT_VARIABLE.match(item[0]))
-    # Only zoo.cfg is compared, because the start scripts differ between packages.
-    assigned = [name for name in daemon.variables.entries if not SCRIPT_VARIABLE.match(name)]
+    # Only zoo.cfg is compared, because the start scripts differ between packages. Further commands of the unit can read any variable.
+    has_commands = re.search(r"(?m)^\s*Exec\w+(Pre|Post)\b", daemon.start_text) is not None
+    assigned = [name for name in daemon.variables.entries if has_commands or not SCRIPT_VARIABLE.match(name)]
     kept = [item for item in process.environment().items() if item[0] in assigned or item[0] in daemon.environment]
     daemon.variables.entries = dict((name, {"value": value}) for name, value in kept)
     daemon.variables.is_complete = True

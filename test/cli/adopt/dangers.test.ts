@@ -77,7 +77,7 @@ test.each<[string, Change]>([
       kind: "master",
       files: file({
         namedBy: "credentials",
-        credentials: { format: "list", entries: [{ principal: "a", secret: "(secret 3)" }] },
+        credentials: { entries: [{ principal: "a", secret: "(secret 3)" }] },
       }),
     },
   ],

@@ -77,7 +77,7 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
     ]);
     expect(inventory.machines[0]).toMatchObject({
       fqdn: "master.example.internal",
-      system: { id: "ubuntu", version: "16.04", init: "systemd", memoryMiB: 4096, cpus: 2 },
+      system: { id: "ubuntu", version: "16.04", init: "systemd" },
       ssh: { hostKeys: ["ssh-ed25519 AAAAmaster"] },
       idleUnits: [{ kind: "agent", name: "mesos-slave", isEnabled: true }],
     });
@@ -113,7 +113,6 @@ describe.each(PYTHONS)("with %s, the reading", (python) => {
       "/etc/mesos/credentials",
       "/etc/mesos/zk",
     ]);
-    expect(files.find(({ path }) => path === "/etc/ssl/c.pem")?.text).toMatch(/^-----BEGIN CERTIFICATE/);
   });
 
   test("reports files that disagree, that would stop the next start, or that have no effect", () => {

@@ -27,8 +27,6 @@ export function madeUpMachine(number: number, daemons: readonly Daemon[]): Inven
       architecture: "x86_64",
       init: "systemd",
       cgroupVersion: 2,
-      memoryMiB: 4096,
-      cpus: 2,
     },
   };
 }

@@ -42,3 +42,6 @@ export function serversOf({ daemon }: Instance): Array<{ readonly id: number; re
     }))
     .sort((a, b) => a.id - b.id);
 }
+
+/** Names and addresses that mean the machine itself. */
+export const LOCAL = /^(localhost\b|127\.|0\.0\.0\.0$)/;

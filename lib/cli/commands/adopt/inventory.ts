@@ -95,8 +95,6 @@ export interface MachineSystem {
   readonly architecture: string;
   readonly init: "systemd" | "upstart" | "other";
   readonly cgroupVersion: 1 | 2;
-  readonly memoryMiB: number;
-  readonly cpus: number;
 }
 
 export interface InstalledPackage {
@@ -214,8 +212,6 @@ export interface NamedFile {
   readonly owner?: string;
   /** Whether it contains a password or a private key. */
   readonly isSecret: boolean;
-  /** The content of a small text file that a setting names, such as a whitelist or a certificate. Never set with `isSecret`. */
-  readonly text?: string;
   /** For a file of Mesos credentials. */
   readonly credentials?: CredentialsFile;
   /** For a file that is one password, such as Marathon's secret file: the marker of its exact content. */
@@ -227,8 +223,6 @@ export interface NamedFile {
 }
 
 export interface CredentialsFile {
-  /** `list` is `{"credentials": [...]}`, `single` is `{"principal", "secret"}`, and `text` has lines of `principal secret`. */
-  readonly format: "list" | "single" | "text";
   /** In the order of the file. Each `secret` is a marker. */
   readonly entries: readonly { readonly principal: string; readonly secret: string }[];
 }

@@ -61,7 +61,7 @@ export function report({ inventory, dangers, notes, statements }: Findings): str
     [
       "Values that stay in the cluster",
       "These values look like passwords, or cannot be text in a stack. The files have a marker instead, and each deployment keeps the running value.",
-      notes.of("kept").flatMap(({ subjects, text }) => subjects.map((file) => `- ${markdown(`${file}: ${text}`)}`)),
+      notes.of("hidden").flatMap(({ subjects, text }) => subjects.map((file) => `- ${markdown(`${file}: ${text}`)}`)),
     ],
     ["Left out", "The stack does not manage these parts of the cluster.", notesOf("leftOut")],
     [

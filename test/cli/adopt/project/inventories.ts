@@ -91,8 +91,6 @@ export function machine(
       architecture: "x86_64",
       init: "systemd",
       cgroupVersion: 1,
-      memoryMiB: 8192,
-      cpus: 4,
     },
     packages: [
       { name: "mesos", version: "1.9.0-2.0.1.ubuntu1604" },

@@ -1,10 +1,5 @@
-import { join } from "node:path";
 import { dangersOf } from "../../../../lib/cli/commands/adopt/dangers";
 import { Inventory, InventoryMachine } from "../../../../lib/cli/commands/adopt/inventory";
-import { addDaemon, DaemonSpec, emptyMachine, inventoryFrom } from "../../../support/adopt/layouts";
-import { MadeUpMachine } from "../../../support/adopt/made-up-machine";
-import { WrittenMachine } from "../../../support/adopt/started";
-import { temporaryFolder } from "../../../support/tools";
 import { filesIn, Generated, generated, projectOf } from "./generated";
 import {
   agent,
@@ -184,7 +179,7 @@ describe("an ordinary cluster keeps", () => {
       'AUTHENTICATION_PRINCIPAL="services"',
     ]);
     expect(fileOf(project, "master-1", "/etc/default/marathon.adopted")).toContain('LIBPROCESS_SSL_ENABLED="false"');
-    expect(project.section(UNCHECKED)).toMatch(/login.config is a risk, which the library refuses in a new cluster/);
+    expect(project.section(UNCHECKED)).toMatch(/In a new cluster, the library would refuse \S*login.config/);
   });
 
   test("TLS without an authority, as a risk", async () => {
@@ -230,128 +225,5 @@ describe("an ordinary cluster keeps", () => {
     });
     expect(project.main.match(/new MesosAgentPool/g)).toHaveLength(1);
     expect(filesIn(project, "agent-32", "/etc/mesos-slave")).toMatchObject(dns(32));
-  });
-});
-
-describe("from the files and processes of a machine", () => {
-  const folder = temporaryFolder();
-  const URL = "zk://10.0.0.1:2181";
-  const MASTER = {
-    kind: "master",
-    layout: "files",
-    flags: { zk: `${URL}/mesos`, quorum: "1", work_dir: "/var/lib/master" },
-  } as const;
-  const AGENT = { kind: "agent", layout: "files", flags: { master: `${URL}/mesos`, work_dir: "/var/lib/agent" } } as const;
-  let count = 0;
-
-  /** One machine with ZooKeeper and these daemons. */
-  async function adoptedFrom(daemons: readonly DaemonSpec[], prepare?: (host: MadeUpMachine) => unknown) {
-    const host = emptyMachine(join(folder, `${++count}/node`), "10.0.0.1");
-    [
-      { kind: "zookeeper", layout: "files", flags: { dataDir: "/var/lib/zookeeper", clientPort: "2181" } } as const,
-      ...daemons,
-    ].forEach((each) => addDaemon(host, each));
-    prepare?.(host);
-    const project = await adopted(await inventoryFrom([host]));
-    return { ...project, written: () => new WrittenMachine(`${host.root}-after`, project.cluster.machine("node"), host.root) };
-  }
-
-  test("an agent keeps its variables, limits, and directives, but no command that ends its tasks", async () => {
-    const reset = "ExecStartPre=/bin/rm -f /var/lib/agent/meta/slaves/latest";
-    const spec = {
-      ...AGENT,
-      environment: { JAVA_HOME: "/opt/fetcher-java" },
-      limits: { "locked memory": "unlimited unlimited" },
-      directives: [reset],
-    };
-    const { main, section, written } = await adoptedFrom([MASTER, spec], (host) =>
-      host.write({ "/etc/systemd/system/mesos-slave.service.d/oom.conf": "[Service]\nOOMScoreAdjust = -900\n" }),
-    );
-    const { environment, unit, flags } = written().start("agent", "mesos-slave");
-    expect(environment.JAVA_HOME).toBe("/opt/fetcher-java");
-    expect(main).toMatch(/limits: \{[^}]*memlock: -1/);
-    expect(unit).toContain("OOMScoreAdjust=-900");
-    expect(unit).not.toContain("/bin/rm");
-    expect(section("What the first apply changes")).toContain(reset);
-    // It listens on all addresses.
-    expect(flags.ip).toBeUndefined();
-    expect(section(FIRST)).toBe("");
-  });
-
-  test("a carriage return in a directory's name stops the plan", async () => {
-    const spec = { ...AGENT, flags: { master: AGENT.flags.master }, environment: { MESOS_WORK_DIR: "/data/mesos\r" } };
-    const { section } = await adoptedFrom([MASTER, spec], (host) =>
-      host.write({ "/etc/default/mesos-slave": "export MESOS_WORK_DIR=/data/mesos\r\n" }),
-    );
-    expect(section(FIRST)).toContain(String.raw`work_dir="/data/mesos\\r" becomes /data/mesos.`);
-  });
-
-  test("a start script with the daemon's name is unknown", async () => {
-    const { section } = await adoptedFrom([{ ...MASTER, layout: "unit" }], (host) =>
-      host.write({
-        "/lib/systemd/system/mesos-master.service": "[Service]\nExecStart=/etc/site/mesos-master\n",
-        "/etc/site/mesos-master": "#!/bin/sh\nexec /usr/sbin/mesos-master --quorum=1\n",
-      }),
-    );
-    expect(section("Dangers")).not.toContain("no file sets it");
-    expect(section("Not understood")).toContain("unknown script");
-  });
-
-  test("configuration management is found in timers and in cron", async () => {
-    const { section } = await adoptedFrom([MASTER], (host) =>
-      host
-        .write({
-          "/etc/systemd/system/converge.timer": "[Timer]\nOnCalendar=hourly\n",
-          "/etc/systemd/system/converge.service": "[Service]\nExecStart=/opt/puppetlabs/bin/puppet agent -t\n",
-          "/etc/cron.d/pull": "# chef-client\n@hourly root ansible-pull -U git.example\n",
-        })
-        .link("/etc/systemd/system/timers.target.wants/converge.timer", "/etc/systemd/system/converge.timer"),
-    );
-    expect(section("Not understood").match(/\S+ runs from [^,]*/g)).toEqual([
-      "ansible-pull runs from /etc/cron.d/pull",
-      "puppet runs from converge.timer",
-    ]);
-  });
-
-  describe("a password", () => {
-    const withLogin = {
-      ...MASTER,
-      flags: { ...MASTER.flags, credentials: "/etc/mesos/credentials", authenticate_http_readonly: "true" },
-    };
-    const escaped = String.raw`{"principal":"admin","secret":"Salt\u0026Lantern71"}`;
-    const credentials =
-      (...entries: string[]) =>
-      (host: MadeUpMachine) =>
-        host.write({ "/etc/mesos/credentials": `{"credentials":[${entries.join()}]}` });
-
-    test("that its file escapes is never read as that text", async () => {
-      const alone = await adoptedFrom([withLogin], credentials(escaped));
-      expect(alone.section(FIRST)).toContain("write it into /etc/mesos/operator-secret");
-      expect(alone.main).not.toContain("pattern");
-      const { main, section } = await adoptedFrom([withLogin], credentials(escaped, '{"secret":"Plain-71","principal":"tool"}'));
-      expect(main).toMatch(/operator: \{\s+principal: "tool"/);
-      expect(section(FIRST)).toBe("");
-    });
-
-    test("with spaces and without quotes is read as a whole, from its last assignment", async () => {
-      const flags = { master: `${URL}/mesos`, zk: `${URL}/marathon`, http_credentials: "admin:plum pie 71" };
-      const text = `# MARATHON_HTTP_CREDENTIALS=admin:old\nMARATHON_HTTP_CREDENTIALS=admin:first\nMARATHON_HTTP_CREDENTIALS=admin:plum pie 71\n`;
-      const { written, files } = await adoptedFrom([MASTER, { kind: "marathon", layout: "variables", flags }], (host) =>
-        host.write({ "/etc/default/marathon": text }),
-      );
-      expect(written().start("marathon", "marathon").environment.MESOSPHERE_HTTP_CREDENTIALS).toBe("admin:plum pie 71");
-      expect(Object.values(files).join()).not.toContain("plum");
-    });
-
-    test("among the variables of executors stays, without entering the project", async () => {
-      const value = '{\n  "DB_PASSWORD": "Lantern-71"\n}';
-      const { written, files, section } = await adoptedFrom([
-        MASTER,
-        { ...AGENT, flags: { ...AGENT.flags, executor_environment_variables: value } },
-      ]);
-      expect(written().start("agent", "mesos-slave").flags.executor_environment_variables).toBe(value);
-      expect(Object.values(files).join()).not.toContain("Lantern");
-      expect(section(FIRST)).toBe("");
-    });
   });
 });

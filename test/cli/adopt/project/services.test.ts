@@ -128,7 +128,7 @@ describe("settings that the library refuses", () => {
     );
     expect(project.section("What the first apply changes")).toContain("quorum=1 becomes 2, because");
     expect(project.section("Settings without a typed property")).toMatch(
-      /enforce_container_disk_quota is a risk.*requires disk\/du/,
+      /refuse enforce_container_disk_quota, .* risk.*requires disk\/du/,
     );
     expect(filesIn(project, "master-1", "/etc/mesos-master")).toMatchObject({ quorum: "2", acls });
     expect(filesIn(project, "agent-1", "/etc/mesos-slave")).toMatchObject(flags);

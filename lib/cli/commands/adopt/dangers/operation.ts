@@ -60,6 +60,7 @@ function repositoryDangers({ machines }: Inventory): Danger[] {
 }
 
 const USUAL_SERVICES: Partial<Record<DaemonKind, readonly string[]>> = {
+  zookeeper: ["zookeeper"],
   master: ["mesos-master"],
   agent: ["mesos-slave", "mesos-agent"],
 };
@@ -84,7 +85,7 @@ function unitDangers(running: Instance): Danger[] {
     ...dangerOn(unit !== undefined && USUAL_SERVICES[kind]?.includes(unit.name) === false ? [running] : [], "medium", {
       title: `${name} runs in the service ${unit?.name}.`,
       why: `The library knows it only as ${USUAL_SERVICES[kind]?.join(" or ")}.`,
-      fix: `Rename the service to ${USUAL_SERVICES[kind]?.[0]}, one machine at a time, and run adopt again.`,
+      fix: `${killsTasks ? "Give it KillMode=process, or stopping it ends its tasks. " : ""}Rename the service to ${USUAL_SERVICES[kind]?.[0]}, one machine at a time, and run adopt again.`,
       blocksApply: true,
     }),
     ...dangerOn(unit?.isEnabled === false ? [running] : [], "medium", {
@@ -100,8 +101,7 @@ function unitDangers(running: Instance): Danger[] {
     ...dangerOn(killsTasks ? [running] : [], "medium", {
       title: `The service ${unit?.name} lacks KillMode=process.`,
       why: "When the agent restarts, systemd can end its executors and their tasks.",
-      fix: "Add the line in a drop-in, and run systemctl daemon-reload, before the first apply.",
-      blocksApply: true,
+      fix: "Apply the project, which adds the line before it restarts the agent.",
     }),
     ...dangerOn(isOutdated ? [running] : [], "high", {
       title: `${name} runs version ${version}, but the package ${packageName} has version ${installed}.`,

@@ -71,7 +71,7 @@ function ignoredSettings(running: Instance): Danger[] {
     return dangerOn([running], "medium", {
       title: `${subject} has no effect.`,
       why: `The daemon runs without it, because ${reason}.`,
-      fix: "The project leaves it out. If you want the setting, add it to the project after the first apply.",
+      fix: "The project keeps what runs. Check whether you need the setting.",
     });
   });
 }

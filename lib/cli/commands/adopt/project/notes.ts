@@ -3,9 +3,9 @@
  * - `change`: the first apply changes how a daemon runs.
  * - `leftOut`: the stack does not manage it, and it stays as it is.
  * - `unchecked`: it stays as it is, in `adoptedSettings`.
- * - `kept`: the places in a definition whose values stay in the framework.
+ * - `hidden`: the places in a definition whose values stay in the framework.
  */
-export type NoteKind = "first" | "change" | "leftOut" | "unchecked" | "kept";
+export type NoteKind = "first" | "change" | "leftOut" | "unchecked" | "hidden";
 
 /** What the project does differently from the running cluster. */
 export class Notes {

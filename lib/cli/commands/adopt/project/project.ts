@@ -126,11 +126,9 @@ function noteRefusals({ program, notes }: Draft): void {
       const text = refusal.startsWith("it needs")
         ? `The project omits it, because ${refusal}.`
         : `The library refuses it: ${refusal}.`;
-      notes.add(
-        part === "hosts" || part === "services" ? "first" : "leftOut",
-        subject,
-        `${text} Its code in main.ts is a comment.`,
-      );
+      const isService = part === "hosts" || part === "services";
+      const advice = isService ? " Change that on the machines, and adopt again." : "";
+      notes.add(isService ? "first" : "leftOut", subject, `${text} Its code in main.ts is a comment.${advice}`);
     }
   }
 }

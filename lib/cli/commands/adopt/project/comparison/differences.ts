@@ -1,6 +1,6 @@
 import { HIDDEN_BY_SANDBOX } from "../../../../../machine/sandbox";
-import { Instance } from "../../instance";
-import { Group, GROUPS, isMesos, Launch, runningLaunch } from "./launch";
+import { Instance, LOCAL } from "../../instance";
+import { Group, isMesos, Launch, runningLaunch } from "./launch";
 import { impliedValue, isSame } from "./meaning";
 import { plannedLaunch } from "./planned";
 
@@ -13,7 +13,11 @@ export interface Difference {
   readonly planned?: string;
   /** Whether the project should keep what runs. Otherwise, the library adds the setting, or needs its own value. */
   readonly isLoss: boolean;
+  /** Why the library corrects the setting. */
+  readonly reason?: string;
 }
+
+type Values = Pick<Difference, "group" | "name" | "running" | "planned">;
 
 /** The library's unit starts, supervises, and stops the daemon in its own way, on which its updates depend. */
 const SUPERVISION =
@@ -21,46 +25,76 @@ const SUPERVISION =
 
 /** Compares what a daemon runs with now, and what it would run with after the first apply. */
 export function differencesOf(instance: Instance, files: ReadonlyMap<string, string>, service: string): Difference[] {
-  const { daemon } = instance;
-  const [now, then] = [runningLaunch(daemon), plannedLaunch(files, daemon.kind, service)];
-  const compare = (group: Group, name: string): Difference[] => {
-    const [running, planned] = [now[group].get(name), then[group].get(name)];
-    const difference = (isLoss: boolean) => [{ group, name, running, planned, isLoss }];
-    if (group === "dropIn") {
-      const [before, after] = [running, planned].map((text) => text?.split("\n") ?? []);
-      const isKept = after.slice(after.length - before.length).join() === before.join();
-      const isAdded = running === undefined && name.includes(" Limit");
-      return isAdded ? difference(false) : isKept ? [] : difference(!SUPERVISION.test(name) && !resetsAgent(instance, running));
-    }
-    if (group === "user") {
-      const hasSandbox = then.dropIn.has("[Service] ProtectHome") && !now.dropIn.has("[Service] ProtectHome");
-      return running !== planned || (hasSandbox && needsNoSandbox(now))
-        ? difference(true)
-        : hasSandbox
-          ? [{ group, name: "a sandbox for the service", isLoss: false }]
-          : [];
-    }
-    if (running === undefined) {
-      const implied = group === "flags" || daemon.kind === "metronome" ? impliedValue(instance, name) : undefined;
-      // With `ip`, Mesos would stop listening on its other addresses. Without `-Xmx`, Java sizes the heap by the memory.
-      const matters = (isMesos(daemon.kind) && name === "ip") || (name.startsWith("-Xm") && !now.javaOpts.has("-Xmx"));
-      return implied !== undefined && isSame(daemon.kind, name, implied, planned ?? "")
-        ? []
-        : difference(matters || implied !== undefined);
-    }
-    const { valueFile } = daemon.settings[name] ?? {};
-    const namesSameFile = valueFile !== undefined && planned === `file://${valueFile}` && !isReplaced(files, valueFile);
-    // A framework's password can move to a different file.
-    const secret = daemon.files.find(({ namedBy }) => namedBy === name)?.secret;
-    const isKept =
-      files.has(planned ?? "") && secret !== undefined
-        ? files.get(planned ?? "") === secret
-        : planned !== undefined && isSame(daemon.kind, name, running, planned);
-    return isKept || namesSameFile ? [] : difference(true);
+  const [now, then] = [runningLaunch(instance.daemon), plannedLaunch(files, instance.daemon.kind, service)];
+  const valuesOf = (group: Group): Values[] =>
+    [...new Set([...now[group].keys(), ...then[group].keys()])].map((name) => ({
+      group,
+      name,
+      running: now[group].get(name),
+      planned: then[group].get(name),
+    }));
+  const settings = (["flags", "environment", "javaOpts"] as const).flatMap(valuesOf);
+  return [
+    ...settings.flatMap((each) =>
+      each.running === undefined ? ofAddition(instance, each, now) : ofSetting(instance, each, files),
+    ),
+    ...valuesOf("dropIn").flatMap((each) => ofDirective(instance, each)),
+    ...valuesOf("user").flatMap((each) => ofUser(each, now, then)),
+  ];
+}
+
+/** A setting that only the stack has is a loss if the daemon now runs with a different default. */
+function ofAddition(instance: Instance, values: Values, now: Launch): Difference[] {
+  const [{ kind }, { group, name, planned = "" }] = [instance.daemon, values];
+  const implied = group === "flags" || kind === "metronome" ? impliedValue(instance, name) : undefined;
+  // With `ip`, Mesos would stop listening on its other addresses. Without `-Xmx`, Java sizes the heap by the memory.
+  const matters = (isMesos(kind) && name === "ip") || (name.startsWith("-Xm") && !now.javaOpts.has("-Xmx"));
+  return implied !== undefined && isSame(kind, name, implied, planned)
+    ? []
+    : [{ ...values, isLoss: matters || implied !== undefined }];
+}
+
+function ofSetting({ daemon }: Instance, values: Values, files: ReadonlyMap<string, string>): Difference[] {
+  const { name, running = "", planned } = values;
+  const { valueFile } = daemon.settings[name] ?? {};
+  const namesSameFile = valueFile !== undefined && planned === `file://${valueFile}` && !isReplaced(files, valueFile);
+  // A framework's password can move to a different file.
+  const secret = daemon.files.find(({ namedBy }) => namedBy === name)?.secret;
+  const isKept =
+    files.has(planned ?? "") && secret !== undefined
+      ? files.get(planned ?? "") === secret
+      : planned !== undefined && isSame(daemon.kind, name, running, planned);
+  const reasons: Partial<Record<string, string>> = {
+    "master quorum": "an update with a quorum other than the majority can lose the registry",
+    "master hostname": LOCAL.test(running) ? "no other machine reaches the leader at that name" : undefined,
+    "zookeeper dynamicConfigFile": "the library lists the members in zoo.cfg",
+    "zookeeper version": "it belongs to dynamicConfigFile",
   };
-  return GROUPS.flatMap((group) =>
-    [...new Set([...now[group].keys(), ...then[group].keys()])].flatMap((name) => compare(group, name)),
+  const reason = reasons[`${daemon.kind} ${name}`];
+  return isKept || namesSameFile ? [] : [{ ...values, isLoss: reason === undefined, reason }];
+}
+
+/** A directive is kept if the stack ends with the same lines. */
+function ofDirective(instance: Instance, values: Values): Difference[] {
+  const [all, after] = [values.running, values.planned].map((text) => text?.split("\n") ?? []);
+  const before = all.filter((line) => !resetsAgent(instance, line));
+  const reason = "it would end the agent's tasks in each update";
+  const resets = all.flatMap((running) =>
+    before.includes(running) ? [] : { ...values, running, planned: undefined, isLoss: false, reason },
   );
+  const isKept = after.slice(after.length - before.length).join() === before.join();
+  return all.length === 0 && / (Limit|Delegate)/.test(values.name)
+    ? [{ ...values, isLoss: false }]
+    : [...resets, ...(isKept ? [] : [{ ...values, running: before.join("\n"), isLoss: !SUPERVISION.test(values.name) }])];
+}
+
+/** A service that names its user has no sandbox. */
+function ofUser(values: Values, now: Launch, then: Launch): Difference[] {
+  const getsSandbox = then.dropIn.has("[Service] ProtectHome") && !now.dropIn.has("[Service] ProtectHome");
+  if (values.running !== values.planned || (getsSandbox && needsNoSandbox(now))) {
+    return [{ ...values, isLoss: true }];
+  }
+  return getsSandbox ? [{ group: "user", name: "a sandbox for the service", isLoss: false }] : [];
 }
 
 /** Whether the first apply writes or deletes a file. The start scripts read every file in these directories. */
@@ -68,12 +102,12 @@ export function isReplaced(files: ReadonlyMap<string, string>, path: string): bo
   return files.has(path) || /^\/etc\/(mesos-(master|slave|agent)|marathon\/conf)\//.test(path);
 }
 
-/** Many units delete the agent's checkpoint at each start, which would end its tasks in each update. */
-function resetsAgent({ daemon }: Instance, commands = ""): boolean {
+/** Many units delete the agent's checkpoint at each start. */
+function resetsAgent({ daemon }: Instance, command: string): boolean {
   return (
     daemon.kind === "agent" &&
-    /\b(rm|unlink)\b/.test(commands) &&
-    ["/meta", daemon.settings.work_dir?.value].some((path) => path && commands.includes(path))
+    /\b(rm|unlink)\b/.test(command) &&
+    ["/meta", daemon.settings.work_dir?.value].some((path) => path && command.includes(path))
   );
 }
 

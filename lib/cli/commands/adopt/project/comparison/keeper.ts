@@ -14,13 +14,18 @@ import { isMesos } from "./launch";
 import { rowOf } from "./meaning";
 import { plannedFiles } from "./planned";
 
-/** A value for a field of `AdoptedSettings`, and the machines that have it. */
-export interface Kept {
+/** A value for a field of `AdoptedSettings`. */
+interface Entry {
   readonly field: string;
-  /** The name of the running setting. */
-  readonly name: string;
   /** The key, if the field is a map. */
   readonly key?: string;
+  readonly value: Code;
+}
+
+/** An entry, and the daemons that have it. */
+export interface Kept extends Entry {
+  /** The name of the running setting. */
+  readonly name: string;
   readonly value: OptionalSetting;
   readonly instances: Set<Instance>;
 }
@@ -51,24 +56,15 @@ export class Keeper {
     const { settings } = this;
     const before = this.size;
     for (const { instance, planned, files, differences } of this.compare(machines)) {
-      for (const difference of differences.filter(({ isLoss, name }) => isLoss && !settings.corrections.has(name))) {
-        const [field, value, key] = passThrough(instance, difference, files) ?? [];
-        const lines =
-          field === "dropIn"
-            ? String(value)
-                .split("\n")
-                .map((each) => `${difference.name.split(" ")[1]}=${each}`)
-            : undefined;
-        (field === undefined ? [] : (lines ?? [value])).forEach((each) =>
-          this.add(instance, String(field), difference.name, each, key),
-        );
+      for (const difference of differences.filter(({ isLoss }) => isLoss)) {
+        passThrough(instance, difference, files).forEach((entry) => this.add(instance, difference.name, entry));
       }
       const spared =
         planned.services.zookeeper === "masked" &&
         isMesos(instance.daemon.kind) &&
-        this.hosts.withOthersZooKeeper.has(instance.machine);
+        this.hosts.besideImportedZooKeeper.has(instance.machine);
       if (spared) {
-        this.add(instance, "otherServices", "zookeeper", "zookeeper");
+        this.add(instance, "zookeeper", { field: "otherServices", value: "zookeeper" });
       }
     }
     settings.properties.adoptedSettings = this.entries;
@@ -79,7 +75,7 @@ export class Keeper {
     return [...this.kept.values()].reduce((sum, { instances }) => sum + instances.size, 0);
   }
 
-  private add(instance: Instance, field: string, name: string, value: Code, key?: string): void {
+  private add(instance: Instance, name: string, { field, key, value }: Entry): void {
     const create = () => ({ field, name, key, value: new OptionalSetting(value), instances: new Set<Instance>() });
     getOrCreate(this.kept, `${field} ${name} ${printLine(value)}`, create).instances.add(instance);
     const typed = this.settings.typed.get(name);
@@ -119,28 +115,26 @@ function dropInOf(directives: readonly Kept[]): Code {
   ]);
 }
 
-/** The field of `AdoptedSettings` that keeps a setting, its value, and its key. Nothing if its text cannot be in a project. */
-function passThrough(
-  instance: Instance,
-  { group, name, running }: Difference,
-  files: ReadonlyMap<string, string>,
-): [string, Code, string?] | undefined {
+/** The entries that keep a setting. There are none if its text cannot be in a project. */
+function passThrough(instance: Instance, { group, name, running }: Difference, files: ReadonlyMap<string, string>): Entry[] {
   const { kind, settings } = instance.daemon;
   const formerly = isMesos(kind) && group === "flags" ? flagNamed(kind, name)?.formerly : undefined;
   const ownName = formerly !== undefined && lt(versionOf(instance), formerly.until) ? formerly.name : name;
   const key = group === "flags" || group === "environment" ? ownName : undefined;
   if (running === undefined) {
-    return ["unset", ownName];
+    return [{ field: "unset", value: ownName }];
   }
   if (whyNotLiteral(`${name}=${running}`) === undefined) {
     const row = rowOf(kind, name);
     const isBare = kind === "marathon" && group === "flags" && running === "true" && (row?.type ?? "bool") === "bool";
-    return [group, isBare ? "" : running, key];
+    const values =
+      group === "dropIn" ? running.split("\n").map((line) => `${name.split(" ")[1]}=${line}`) : [isBare ? "" : running];
+    return values.map((value) => ({ field: group, key, value }));
   }
   const { valueFile } = settings[name] ?? {};
   if (valueFile !== undefined && !isReplaced(files, valueFile)) {
-    return [group, `file://${valueFile}`, key];
+    return [{ field: group, key, value: `file://${valueFile}` }];
   }
   const secret = hasSecret(running) && group !== "dropIn" ? provedSecret([instance], running) : undefined;
-  return secret && [`secret${group.replace(/^./, (letter) => letter.toUpperCase())}`, secret, key];
+  return secret ? [{ field: `secret${group.replace(/^./, (letter) => letter.toUpperCase())}`, key, value: secret }] : [];
 }

@@ -3,9 +3,7 @@ import { javaOptionName } from "../../../../../settings/java-options";
 import { Daemon, DaemonKind } from "../../inventory";
 
 /** The kinds of settings, with the names that `AdoptedSettings` has for them. */
-export const GROUPS = ["flags", "environment", "javaOpts", "dropIn", "user"] as const;
-
-export type Group = (typeof GROUPS)[number];
+export type Group = "flags" | "environment" | "javaOpts" | "dropIn" | "user";
 
 /**
  * Everything that a daemon starts with, as values by name. A Java option is its own value. A directive has a name such as `[Service] Nice`,

@@ -90,17 +90,26 @@ function meaningOf(kind: DaemonKind, name: string, text: string): unknown {
       .sort();
   }
   if (name === "4lw.commands.whitelist") {
-    // ZooKeeper always answers srvr.
-    return text.includes("*") ? "*" : [...new Set(text.match(/[^\s,]+/g)).add("srvr")].sort();
+    return fourLetterWords(text);
   }
   if (name.startsWith("server.")) {
     return text.replace(/:participant|;(0\.0\.0\.0:)?2181$/g, "");
   }
   if (name.startsWith("-Xm")) {
-    return Number(/\d+/.exec(text)) * 1024 ** " kmgt".indexOf(/[kmgt]$/i.exec(text)?.[0].toLowerCase() ?? " ");
+    return heapBytes(text);
   }
   const row = rowOf(kind, name);
   return /^(work_dir|log_dir|dataDir)$/.test(name) ? directoryOf(text) : row === undefined ? text : typedValue(row, text);
+}
+
+/** The words of a whitelist. ZooKeeper always answers srvr. */
+export function fourLetterWords(text: string): string[] {
+  return text.includes("*") ? ["*"] : [...new Set(text.match(/[^\s,]+/g)).add("srvr")].sort();
+}
+
+/** The size in an option such as `-Xmx2g`, or 0. */
+export function heapBytes(option: string): number {
+  return Number(/\d+/.exec(option)) * 1024 ** " kmgt".indexOf(/[kmgt]$/i.exec(option)?.[0].toLowerCase() ?? " ");
 }
 
 /** Directories are the same without a slash at the end. */

@@ -33,10 +33,12 @@ function withoutOwnNames({ machine: { address, fqdn, hostname } }: Instance, tex
 /** What the library objects to is a risk. */
 function uncheckedOn({ settings, kept }: Keeper, instance: Instance): Array<[NoteKind, string]> {
   const own = [...kept.values()].filter(({ instances, value }) => instances.has(instance) && value.refusal === undefined);
-  const nameOf = ({ name, field }: Kept) => `${field === "unset" ? "no " : ""}${name.replace(/^\[\w+\] /, "")}`;
+  const nameOf = ({ name, field }: Kept) => `${name.replace(/^\[\w+\] /, "")}${field === "unset" ? " (stays unset)" : ""}`;
   const risks = own.flatMap((each) => {
     const objection = settings.typed.get(each.name)?.refusal;
-    return objection ? `${nameOf(each)} is a risk, which the library refuses in a new cluster: ${objection}.` : [];
+    return objection
+      ? `In a new cluster, the library would refuse ${nameOf(each)}, so check whether it is a risk: ${objection}.`
+      : [];
   });
   const texts = own.length === 0 ? [] : [`${[...new Set(own.map(nameOf))].join(", ")}.`, ...risks];
   return texts.map((text) => ["unchecked", text]);
@@ -54,8 +56,8 @@ function assignment({ group, name }: Difference, value: string | undefined): str
       : `${name.replace(/^\[\w+\] /, "")}=${show(group === "dropIn" ? value.replaceAll("\n", ", ") : value)}`;
 }
 
-function textsOf({ settings, kept }: Keeper, differences: readonly Difference[]): Array<[NoteKind, string]> {
-  const minor = differences.filter(({ isLoss }) => !isLoss);
+function textsOf({ kept }: Keeper, differences: readonly Difference[]): Array<[NoteKind, string]> {
+  const minor = differences.filter(({ isLoss, reason }) => !isLoss && !reason);
   const added = minor.filter(({ running }) => running === undefined).map((each) => assignment(each, each.planned));
   const change = (each: Difference) => {
     const { running, planned } = each;
@@ -67,22 +69,22 @@ function textsOf({ settings, kept }: Keeper, differences: readonly Difference[])
   const losses = differences
     .filter(({ isLoss }) => isLoss)
     .map((each): [NoteKind, string] => {
-      const correction = settings.corrections.get(each.name);
       const refusal = [...kept.values()].find(({ name }) => name === each.name)?.value.refusal;
       const unwritable = whyNotLiteral(each.running ?? "");
       const reason = hasSecret(each.running ?? "") ? "No file of the machine has its password as plain text" : `It ${unwritable}`;
       const advice = unwritable
         ? `${reason}. Write the whole value into a new file on the machine, and name it with \`Secret.fromFile()\` in \`adoptedSettings\`.`
         : `${refusal ? `The library cannot keep it: ${refusal}. ` : ""}Change it on the machines and adopt again, or accept the change.`;
-      return correction === undefined
-        ? ["first", `${change(each)}. ${advice}`]
-        : ["change", `${change(each)}, because ${correction}.`];
+      return ["first", `${change(each)}. ${advice}`];
     });
-  return [
-    ...losses,
-    ...(replaced.length === 0 ? [] : [["change", `In the library's unit, ${replaced.join("; ")}.`] as [NoteKind, string]]),
-    ...(added.length === 0 ? [] : [["change", `The library adds ${added.join("; ")}.`] as [NoteKind, string]]),
+  const port = minor.find(({ name, running }) => name === "LIBPROCESS_PORT" && running === undefined)?.planned;
+  const changes = [
+    ...(port ? [`The masters reach it on port ${port} instead of a random port. Check that your firewalls allow that.`] : []),
+    ...differences.flatMap((each) => (each.reason ? `${change(each)}, because ${each.reason}.` : [])),
+    ...(replaced.length === 0 ? [] : [`In the library's unit, ${replaced.join("; ")}.`]),
+    ...(added.length === 0 ? [] : [`The library adds ${added.join("; ")}.`]),
   ];
+  return [...losses, ...changes.map((text): [NoteKind, string] => ["change", text])];
 }
 
 /** What the settings do not show. */
@@ -98,7 +100,7 @@ function otherChanges({ daemon }: Instance, files: ReadonlyMap<string, string>):
     ...overwritten.map(({ path, namedBy }) => `The library writes its own ${path}, which ${namedBy} names.`),
     ...(kind === "zookeeper"
       ? [
-          `/usr/bin/java runs it with ZooKeeper's own jars and the library's settings for logs, without the variables of its start scripts. Now, ${executable} has the class path ${classPath.join(":") || "of its variable CLASSPATH"}.`,
+          `/usr/bin/java will run it with ZooKeeper's own jars and the library's settings for logs, without the variables of its start scripts. It now runs with ${[executable, classPath.join(":")].filter(Boolean).join(" and the class path ")}.`,
         ]
       : []),
   ];

@@ -76,10 +76,11 @@ export function plannedLaunch(files: ReadonlyMap<string, string>, kind: DaemonKi
     return taken.map(([name, value]) => [name.replace(/^(MESOS|MARATHON)_/, "").toLowerCase(), value]);
   };
   let flags: string[][] = [];
-  let javaOpts = take(isMesos(kind) ? /^ULIMIT$/ : /^JAVA_OPTS$/).flatMap(([, value]) =>
-    isMesos(kind) ? [] : value.split(/ (?!\d+\))/),
-  );
+  // The space in a marker such as "(secret 1)" separates nothing.
+  let javaOpts = isMesos(kind) ? [] : take(/^JAVA_OPTS$/).flatMap(([, value]) => value.split(/ (?!\d+\))/));
   if (isMesos(kind)) {
+    // The unit has the limits.
+    environment.delete("ULIMIT");
     const attributes = below(`/etc/${service}/attributes/`).map(([name, value]) => `${name}:${value.trim()}`);
     flags = [
       ...take(/^(LOGS|PORT|ZK|MASTER|MESOS_(ZK|MASTER))$/).map(([name, value]) => [

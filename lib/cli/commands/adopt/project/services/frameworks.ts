@@ -101,7 +101,6 @@ function libprocessPort({ services }: Draft, settings: Settings, byDefault: numb
   while (new RegExp(`\\b${port}\\b`).test(used)) {
     port += 10;
   }
-  settings.note("change", `The masters reach it on port ${port} instead of a random port. Check that your firewalls allow that.`);
   return port;
 }
 

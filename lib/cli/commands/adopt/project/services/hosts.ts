@@ -1,7 +1,7 @@
 import { OperatingSystem } from "../../../../../machine/operating-system";
 import { DOMAIN_NAME } from "../../../../../network/names";
 import { groupsOf, largestFirst } from "../../../../collections";
-import { Instance } from "../../instance";
+import { Instance, LOCAL } from "../../instance";
 import { InventoryMachine, MachineSystem } from "../../inventory";
 import { call, Code, Name, OptionalSetting } from "../code/code";
 import { slug, UniqueNames } from "../code/names";
@@ -38,8 +38,6 @@ export function whyNotHosts(machines: readonly InventoryMachine[]): string | und
   return groupsOf(machines, hostKind).length > 1 ? "its machines differ in their system or architecture" : undefined;
 }
 
-export const LOCAL = /^(localhost\b|127\.|0\.0\.0\.0$)/;
-
 interface Group {
   readonly machines: readonly InventoryMachine[];
   readonly nodes: Name;
@@ -48,7 +46,7 @@ interface Group {
 /** Turns machines into `ExistingHosts`. */
 export class Hosts {
   /** The machines with a member of an ensemble that the project only imports. */
-  public readonly withOthersZooKeeper = new Set<InventoryMachine>();
+  public readonly besideImportedZooKeeper = new Set<InventoryMachine>();
 
   private readonly hostnames = new Map<InventoryMachine, string>();
   private readonly groups: Group[] = [];
@@ -114,9 +112,12 @@ export class Hosts {
           "first",
           `Updates cannot find the agent on ${machine.hostname} by its name ${own}. Drain it, give it a name of its own, and adopt again.`,
         );
-      } else if (daemon.kind === "master" && LOCAL.test(own)) {
-        settings.corrections.set("hostname", "no other machine reaches the leader at that name");
-      } else if (daemon.kind === "master" && Object.hasOwn(machine.resolves, own) && machine.resolves[own].length === 0) {
+      } else if (
+        daemon.kind === "master" &&
+        !LOCAL.test(own) &&
+        Object.hasOwn(machine.resolves, own) &&
+        machine.resolves[own].length === 0
+      ) {
         settings.note(
           "first",
           `Updates follow the leader's name, but ${machine.hostname} cannot resolve ${own}. Add it to /etc/hosts on all machines, or set \`fqdn\` in hosts.ts to the address.`,

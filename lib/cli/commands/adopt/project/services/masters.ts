@@ -58,7 +58,6 @@ function quorum({ inventory }: Draft, settings: Settings): Code {
   const majority = Math.floor(count / 2) + 1;
   const running = Math.max(...settings.instances.map(({ daemon }) => Number(daemon.settings.quorum?.value) || majority));
   const missing = inventory.unreachable.filter(({ expected }) => expected.includes("master")).map(({ host }) => host);
-  settings.corrections.set("quorum", `an update of ${count} masters with a quorum below their majority can lose the registry`);
   if (missing.length > 0) {
     settings.note(
       "first",

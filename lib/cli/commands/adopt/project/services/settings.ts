@@ -6,7 +6,7 @@ import { Daemon, hasSecret, Inventory, InventoryMachine } from "../../inventory"
 import { parseZkUrl } from "../../zk-url";
 import { Call, call, Code, Name, OptionalSetting, Properties, unlessEmpty } from "../code/code";
 import { Program } from "../code/program";
-import { impliedValue, isSame, rowOf } from "../comparison/meaning";
+import { heapBytes, impliedValue, isSame, rowOf } from "../comparison/meaning";
 import { NoteKind, Notes } from "../notes";
 import { whyNotLiteral } from "../text";
 import { size, typedValue } from "./values";
@@ -34,8 +34,9 @@ export function fingerprint({ machine, daemon }: Instance): unknown {
 
 /** The `Secret` that yields a text with a password on each of these machines, as the machines themselves have confirmed. */
 export function provedSecret(instances: readonly Instance[], text: string): Call | undefined {
-  const [first, ...others] = instances.map(({ machine }) =>
-    machine.daemons.flatMap(({ secrets = [] }) => secrets).filter((source) => source.text === text),
+  // A daemon's own file comes first.
+  const [first, ...others] = instances.map(({ daemon, machine }) =>
+    [daemon, ...machine.daemons].flatMap(({ secrets = [] }) => secrets).filter((source) => source.text === text),
   );
   const source = first.find(({ path, pattern }) =>
     others.every((own) => own.some((each) => each.path === path && each.pattern === pattern)),
@@ -52,8 +53,6 @@ export class Settings {
   public readonly machine: InventoryMachine;
   /** The property of each setting, by the setting's name. */
   public readonly typed = new Map<string, OptionalSetting>();
-  /** The settings that the project changes on purpose, with the reason. */
-  public readonly corrections = new Map<string, string>();
   /** Those of the construct. */
   public readonly properties: Record<string, Code> = {};
   public variable?: Name;
@@ -128,9 +127,8 @@ export class Settings {
   /** The remaining settings that have a property in the catalogue. The library derives the others in there. */
   public catalogued(kind: "settings" | "environment"): Properties {
     const rows = this.names(kind).flatMap((name) => rowOf(this.daemon.kind, name) ?? []);
-    return Object.fromEntries(
-      rows.flatMap(({ name, property }) => (property === undefined ? (this.take(name), []) : [[property, this.property(name)]])),
-    );
+    rows.forEach(({ name }) => this.taken.add(name));
+    return Object.fromEntries(rows.flatMap(({ name, property }) => (property ? [[property, this.property(name)]] : [])));
   }
 
   /** The remaining settings or variables, for a property such as `extraFlags`. */
@@ -169,11 +167,9 @@ export class Settings {
       (option) =>
         whyNotLiteral(option) === undefined && this.instances.every(({ daemon }) => daemon.javaOptions?.includes(option)),
     );
-    const [, amount, unit] =
-      /^-Xmx(\d+)([kmgt]?)$/i.exec(options.filter((option) => option.startsWith("-Xmx")).at(-1) ?? "") ?? [];
-    const heap = amount === undefined ? undefined : Number(amount) * 1024 ** " kmgt".indexOf(unit.toLowerCase() || " ");
+    const heap = heapBytes(options.filter((option) => option.startsWith("-Xmx")).at(-1) ?? "");
     return {
-      heapSize: heap === undefined || heap === 512 * 2 ** 20 ? undefined : this.optional("-Xmx", size(heap)),
+      heapSize: heap === 0 || heap === 512 * 2 ** 20 ? undefined : this.optional("-Xmx", size(heap)),
       javaOpts: unlessEmpty(
         options.filter((option) => !/^-Xm[sx]/.test(option)).map((option) => this.optional(javaOptionName(option), option)),
       ),

@@ -2,13 +2,13 @@ import { isIPv4 } from "node:net";
 import catalogue from "../../../../../zookeeper/catalogue.json";
 import { groupsOf } from "../../../../collections";
 import { addressesOf } from "../../dangers/running";
-import { daemonsOf, Instance, serversOf } from "../../instance";
+import { daemonsOf, Instance, LOCAL, serversOf } from "../../instance";
 import { InventoryMachine } from "../../inventory";
 import { ZkUrl } from "../../zk-url";
 import { call, Name, Properties, unlessEmpty } from "../code/code";
-import { directoryOf } from "../comparison/meaning";
+import { directoryOf, fourLetterWords } from "../comparison/meaning";
 import { someOf } from "../notes";
-import { Hosts, LOCAL, whyNotHosts } from "./hosts";
+import { Hosts, whyNotHosts } from "./hosts";
 import { Draft, Settings } from "./settings";
 import { packageVersion, unpacked } from "./software";
 
@@ -67,7 +67,7 @@ export class Ensembles {
     const reason = members.length === 0 ? "none of its servers was read" : (this.whyNotMembers(members) ?? whyNotHosts(machines));
     if (reason !== undefined) {
       this.draft.notes.add("leftOut", subject, `The project only imports it, because ${reason}.`);
-      machines.forEach((machine) => hosts.withOthersZooKeeper.add(machine));
+      machines.forEach((machine) => hosts.besideImportedZooKeeper.add(machine));
       return undefined;
     }
     const nodes = hosts.nodes("ZooKeeper", machines);
@@ -125,14 +125,8 @@ function ensembleProperties(settings: Settings): Properties {
   const isPackaged = packageVersion(settings, "mesosphere-zookeeper", ...packaged) !== undefined;
   const ofServers = serversOf(settings).flatMap(({ rest }) => /;(?:.*:)?(\d+)$/.exec(rest)?.[1] ?? []);
   const clientPort = Number(daemon.settings.clientPort?.value ?? ofServers[0] ?? 2181);
-  ["dynamicConfigFile", "version"].forEach((name) => settings.corrections.set(name, "the library lists the members in zoo.cfg"));
-  [
-    ...settings.corrections.keys(),
-    "clientPort",
-    "admin.enableServer",
-    ...serversOf(settings).map(({ id }) => `server.${id}`),
-  ].forEach((name) => settings.take(name));
-  const words = (text: string) => (text.includes("*") ? ["*"] : [...new Set(text.match(/[^\s,]+/g)).add("srvr")].sort());
+  const derived = ["dynamicConfigFile", "version", "clientPort", "admin.enableServer"];
+  [...derived, ...serversOf(settings).map(({ id }) => `server.${id}`)].forEach((name) => settings.take(name));
   return {
     myIds: myIds.every((id, index) => id === index + 1) ? undefined : myIds,
     allowEvenSize: instances.length % 2 === 0 || undefined,
@@ -142,7 +136,7 @@ function ensembleProperties(settings: Settings): Properties {
     ...Object.fromEntries(
       catalogue.map((row) => [row.property, settings.property(row.name, undefined, row.default?.toString())]),
     ),
-    fourLetterWordWhitelist: settings.property("4lw.commands.whitelist", words, "mntr,ruok,srvr"),
+    fourLetterWordWhitelist: settings.property("4lw.commands.whitelist", fourLetterWords, "mntr,ruok,srvr"),
     ...settings.java,
     extraConfig: unlessEmpty(settings.rest("settings")),
     environment: unlessEmpty(settings.rest("environment")),

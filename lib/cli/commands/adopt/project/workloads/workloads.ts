@@ -107,7 +107,7 @@ export class Workloads {
     const options = noun === "job" ? { metronome: name } : { marathon: name };
     program.construct("workloads", subject, READERS[noun], slug(`${noun} ${parts.join(" ")}`), file, options);
     if (kept.length > 0) {
-      notes.add("kept", file, kept.join(", "));
+      notes.add("hidden", file, kept.join(", "));
     }
   }
 }
