@@ -38,7 +38,7 @@ const TYPED: Readonly<Record<Slot["type"], (token: unknown) => unknown>> = {
 const NOT_IN_STACK = /hostKeys|cloudInitVersion|proxy\.cidrBlock|backup\.executionRoleArn|Attributes\(/;
 
 /** Start scripts and users' files encode references in a different way than literals. Their own tests decode them. */
-const ENCODED = /^MesosFramework\.(command|environment)|files\[0\]\.content/;
+const ENCODED = /^MesosFramework\.(command|environment)|cgroupsRoot|files\[0\]\.content/;
 
 /** What a slot's token and the same value as a literal result in: the templates that contain the value. */
 interface Outcome {

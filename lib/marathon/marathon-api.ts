@@ -36,7 +36,7 @@ export interface MarathonApi extends FrameworkApi, MarathonCapabilities {
 /** The API of a Marathon that this app defines, with the text that imports it. `undefined` without `access` to its machines. */
 export function marathonApi(
   service: MarathonService,
-  { apiPorts, serviceName, packages: { version } }: MarathonModel,
+  { apiPorts, serviceName, kept, packages: { version } }: MarathonModel,
   { allowedSecrets, authentication, httpCredentials, options = {} }: MarathonServiceProps,
   isClosed: boolean,
 ): (MarathonApi & { readonly deploymentTarget: string }) | undefined {
@@ -53,7 +53,8 @@ export function marathonApi(
     version,
     servicePorts: servicePortsOf(options).map(String),
   });
-  const facts = { client, version, options, principal: authentication?.principal, isClosed, allowedSecrets };
+  const principal = kept.shared.flags.mesos_authentication_principal ?? authentication?.principal;
+  const facts = { client, version, options, principal, isClosed, allowedSecrets };
   const machine = deploymentMachine(service.nodes);
   return (
     machine && {

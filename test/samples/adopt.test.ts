@@ -21,7 +21,9 @@ function changes(before: unknown, after: unknown, path: string): string[] {
 test("adopt hides only the passwords of public definitions", async () => {
   const paths = ["marathon", "metronome"].flatMap((kind) => readdirSync(join(SAMPLES, kind)).map((name) => `${kind}/${name}`));
   const definitions = paths.map((path) => JSON.parse(sample(path)));
-  const lines = await evaluateInProgram("python3", 'json.dumps(Hider("k").definition(each)) for each in given', definitions);
+  const lines = await evaluateInProgram("python3", 'json.dumps(Hider("k").definition(each)) for each in given["definitions"]', {
+    definitions,
+  });
   const hidden = paths.flatMap((path, index) => changes(definitions[index], JSON.parse(lines[index]), path));
   expect(hidden).toEqual(Array(10).fill(expect.stringMatching(/\.env\.\w+_(PASSWORD|KEY)$/)));
 });

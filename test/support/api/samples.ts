@@ -179,6 +179,16 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   MarathonServiceProps: () => ({ size: 1 }),
   MesosFrameworkProps: () => ({ command: ["/usr/bin/scheduler"], size: 1 }),
   MesosMastersProps: () => ({ size: 1 }),
+  "MesosMastersProps.adoptedSettings": ({ scope }) => ({
+    size: undefined,
+    nodes: new mesos.ExistingHosts(scope, "Adopted", {
+      adopted: true,
+      operatingSystem: mesos.OperatingSystem.DEBIAN_12,
+      domainName: "mesos.example.internal",
+      hosts: [{ hostname: "sample", address: "10.30.0.9" }],
+      access: mesos.MachineAccess.ssh(),
+    }),
+  }),
   MetronomeJobProps: command,
   "MetronomeJobProps.args": () => ({ cmd: undefined, docker: { image: "debian:12" } }),
   MetronomeServiceProps: () => ({ size: 1 }),
