@@ -88,8 +88,8 @@ export interface AdoptedSettings {
 /** Properties of a daemon that can run on adopted hosts. */
 export interface AdoptedDaemonProps {
   /**
-   * Settings that the daemon had before its adoption, and that no other property can describe. Later entries win. A setting for all machines
-   * that also has a value in its typed property is an error.
+   * Settings that the daemon had before its adoption, and that no other property can describe. Later entries win. A typed property is an error
+   * if these entries replace its value on every machine.
    *
    * @default - none
    */

@@ -24,8 +24,12 @@ export interface KeptSettings {
 export const NOTHING_KEPT: KeptSettings = { entries: [], shared: merged([]) };
 
 const NAME = literal(text(/^\w[\w.-]*$/, "letters, digits, and . _ -", "work_dir"));
-const VALUE = literal(text(/^[^\0]*$/, "text", '"100"'));
-const LINE = literal(text(/^\P{Cc}*[^\p{Cc}\\]$/u, "one line of text without a backslash at its end", "Nice=5"));
+const SETTING = literal(text(/^[\w.:-]+$/, "the name of a flag, a variable, or an option of Java", "ip"));
+// A `Secret` in a template literal becomes "[object Object]".
+const VALUE = literal(text(/^(?![^]*\[object Object\])[^\0]*$/, "text without a Secret", '"100"'));
+const LINE = literal(
+  text(/^(?!.*\[object Object\])\P{Cc}*[^\p{Cc}\\]$/u, "one line of text, without a Secret or a backslash at its end", "Nice=5"),
+);
 
 /** @param lacking the fields that this kind of daemon has no use for */
 export function resolveKept(
@@ -46,9 +50,15 @@ export function resolveKept(
   }
   entries.forEach((entry, index) => checkEntry(path, `adoptedSettings[${index}]`, entry, nodes.hostnames, lacking));
   const shared = merged(entries.filter(({ hostnames }) => hostnames === undefined));
-  const options = [...shared.javaOpts.map(javaOptionName), ...shared.unset];
-  [...namesIn(shared), ...options].forEach((name) => checkNotTyped(path, name, props));
+  const [first, ...others] = nodes.hostnames.map((hostname) => replacedBy(keptOn({ entries, shared }, hostname)));
+  first.filter((name) => others.every((names) => names.includes(name))).forEach((name) => checkNotTyped(path, name, props));
   return { entries, shared };
+}
+
+/** The names of flags, variables, options of Java, and limits. */
+function replacedBy(host: HostSettings): string[] {
+  const limits = host.dropIn.flatMap((line) => /^\s*(Limit[A-Z]+)\s*=/.exec(line)?.[1] ?? []);
+  return [...namesIn(host), ...host.javaOpts.map(javaOptionName), ...host.unset, ...limits];
 }
 
 function checkEntry(
@@ -84,7 +94,8 @@ function checkEntry(
   (["environment", "secretEnvironment"] as const).forEach((field) => checkMap(field, VARIABLE));
   entry.secretJavaOpts?.forEach((secret) => checkSecret(path, `${place}.secretJavaOpts`, secret));
   const { javaOpts, unset, dropIn, user, otherServices } = entry;
-  checkValue(path, { [`${place}.javaOpts`]: javaOpts, [`${place}.unset`]: unset, [`${place}.dropIn`]: dropIn }, LINE);
+  checkValue(path, { [`${place}.javaOpts`]: javaOpts, [`${place}.dropIn`]: dropIn }, LINE);
+  checkValue(path, { [`${place}.unset`]: unset }, SETTING);
   checkValue(path, { [`${place}.user`]: user, [`${place}.otherServices`]: otherServices }, NAME);
   if (dropIn !== undefined && !/^\[(Unit|Service)\]$/.test(dropIn[0] ?? "[Unit]")) {
     throw new ConfigurationError(path, {
@@ -104,6 +115,7 @@ function checkNotTyped(path: string, name: string, props: object): void {
     flags: typed,
     options: typed.replace(/^disable_(?!http$)/, ""),
     libprocess: name.replace(/^LIBPROCESS_/, ""),
+    limits: name.startsWith("Limit") ? name.slice("Limit".length) : "",
     extraFlags: name,
     extraConfig: name,
     environment: name,

@@ -137,6 +137,18 @@ test.each<[Parts, string]>([
     'turn off a protection that other properties turn on, got "authenticate_http_readwrite"',
   ],
   [agentsWith([{ hostnames: ["host-1"], flags: { resources: "cpus:1" } }]), "put these agents into a separate pool"],
+  [
+    agentsWith(
+      [
+        { hostnames: ["host-1"], flags: { gc_delay: "1days" } },
+        { hostnames: ["host-2", "host-3"], flags: { gc_delay: "3days" } },
+      ],
+      { flags: { gcDelay: Duration.days(2) } },
+    ),
+    "flags.gcDelay has no effect",
+  ],
+  [agentsWith([{ dropIn: ["[Service]", "LimitNPROC=100"] }], { limits: { nproc: 4096 } }), "limits.nproc has no effect"],
+  [{ masters: [{ dropIn: ["[Service]", `ExecStartPre=${SECRET}`] }] }, "without a Secret"],
   [{ zooKeeper: { heapSize: Size.gibibytes(1), adoptedSettings: [{ unset: ["-Xmx"] }] } }, "heapSize has no effect"],
   [{ zooKeeper: { adoptedSettings: [{ flags: { "server.4": "a:1:2" } }] } }, 'only for the members 1, 2, 3, got "server.4"'],
 ])("rejects a setting that would fail or do nothing: %#", (parts, message) => {

@@ -20,6 +20,7 @@ export interface StackJson {
   readonly data?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
   readonly output?: Readonly<Record<string, { readonly value: unknown }>>;
   readonly locals?: Readonly<Record<string, unknown>>;
+  readonly variable?: Readonly<Record<string, unknown>>;
   readonly module?: Readonly<Record<string, unknown>>;
   readonly provider?: { readonly aws?: readonly Provider[] };
   readonly resource?: Readonly<Record<string, Readonly<Record<string, Readonly<Record<string, unknown>>>>>>;

@@ -207,7 +207,7 @@ class Daemon(object):
             javaOptions=process.java_options and [self.hidden_option(option) for option in process.java_options],
             classPath=[self.hider.text(entry) for entry in process.class_path],
             nativeLibrary=process.field("maps", r" (/\S*/libmesos[\d.-]*\.so)$") or None,
-            limits=process.limits(),
+            limits=process.limits(self.start_text),
             secrets=self.secret_sources(values, files),
             files=files,
             ignored=[self.hidden_ignored(entry) for entry in self.ignored],

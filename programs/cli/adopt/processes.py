@@ -98,9 +98,9 @@ class Process(ProcessInfo):
         boot = re.search(r"^btime (\d+)", self.host.text("/proc/stat"), re.M)
         return int(boot.group(1)) + float(ticks) / os.sysconf("SC_CLK_TCK") if boot and ticks is not None else float("inf")
 
-    def limits(self):
-        # type: () -> Dict[str, str]
-        """The limits that somebody has set, in the form of systemd: a number, `infinity`, or `soft:hard`."""
+    def limits(self, unit):
+        # type: (str) -> Dict[str, str]
+        """The limits that are unusual, or in the text of the unit, in the form of systemd: a number, `infinity`, or `soft:hard`."""
 
         def read(folder):
             # type: (str) -> Dict[str, Tuple[str, str]]
@@ -111,7 +111,8 @@ class Process(ProcessInfo):
         return dict(
             (name, soft if soft == hard else soft + ":" + hard)
             for name, (soft, hard) in own.items()
-            if (soft not in USUAL_LIMITS[name] if name in USUAL_LIMITS else (soft, hard) != of_init.get(name))
+            if "Limit" + name.upper() in unit
+            or (soft not in USUAL_LIMITS[name] if name in USUAL_LIMITS else (soft, hard) != of_init.get(name))
         )
 
     def is_in_container(self):

@@ -104,6 +104,18 @@ test("the package of Marathon 1.4 runs a temporary jar, with its options in vari
   expect(main).not.toContain("cmd_");
 });
 
+test("a limit that the unit sets to a usual value stays", async () => {
+  const { written } = await adoptedFrom([{ ...MASTER, limits: { "core file size": "0 0" }, directives: ["LimitCORE=0"] }]);
+  expect(written().start("master", "mesos-master").unit).toContain("LimitCORE=0");
+});
+
+test("a command with a password gets advice that works", async () => {
+  const { section } = await adoptedFrom([
+    { ...MASTER, directives: ["ExecStartPre=/usr/bin/curl -u deploy:plum123 example.com"] },
+  ]);
+  expect(section(FIRST)).toMatch(/deploy:\(secret.* is dropped. Move the command into a script/);
+});
+
 test("a carriage return in a directory's name stops the plan", async () => {
   const spec = { ...AGENT, flags: { master: AGENT.flags.master }, environment: { MESOS_WORK_DIR: "/data/mesos\r" } };
   const { section } = await adoptedFrom([MASTER, spec], (host) =>

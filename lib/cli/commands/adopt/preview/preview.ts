@@ -11,10 +11,14 @@ import { HostPreview, previewText } from "./preview-text";
 
 const CONNECTIONS = 20;
 
+/** A project has this variable while its report has items that must come first. */
+export const BLOCKING_VARIABLE = "ready_to_adopt";
+
 /** Runs the checks of the first apply, and prints what it would change. Throws a `Failure` if it would refuse. */
 export async function previewAdoption(options: StackOptions, names: readonly string[]): Promise<void> {
   const previews: HostPreview[] = [];
-  for (const stack of readStacks(options, names)) {
+  const stacks = readStacks(options, names);
+  for (const stack of stacks) {
     previews.push(...(await previewStack(stack, (host, script) => runScript(host, script, { seconds: CHECK_SECONDS }))));
   }
   if (previews.length === 0) {
@@ -29,6 +33,12 @@ export async function previewAdoption(options: StackOptions, names: readonly str
     throw new Failure(
       `the apply would change nothing, because ${shortList(refused)} cannot be adopted`,
       "correct the stack or the hosts, run cdktn synth, and preview again",
+    );
+  }
+  if (stacks.some(({ json }) => json.variable?.[BLOCKING_VARIABLE] !== undefined)) {
+    throw new Failure(
+      `the hosts pass their checks, but the variable ${BLOCKING_VARIABLE} stops every plan`,
+      'deal with "Do this first" in REPORT.md, and then delete the variable from main.ts',
     );
   }
   if (previews.some(({ skipped }) => skipped === undefined)) {

@@ -2,6 +2,7 @@ import { groupsOf } from "../../../collections";
 import { Danger } from "../dangers/danger";
 import { daemonsOf, Instance, versionOf } from "../instance";
 import { Inventory, InventoryMachine, MarathonState, MetronomeState } from "../inventory";
+import { BLOCKING_VARIABLE } from "../preview/preview";
 import { HostPreview } from "../preview/preview-text";
 import { REPORT, report, summary } from "../report";
 import { slug } from "./code/names";
@@ -42,10 +43,10 @@ export interface ProjectTools {
 
 const GUARD = [
   `// Stops every plan. Delete it when you have done everything under "Do this first" in ${REPORT}.`,
-  'new TerraformVariable(stack, "ready_to_adopt", {',
+  `new TerraformVariable(stack, "${BLOCKING_VARIABLE}", {`,
   '  type: "bool",',
   "  default: false,",
-  `  validation: [{ condition: "\${var.ready_to_adopt}", errorMessage: "The first apply is not safe yet. See ${REPORT}." }],`,
+  `  validation: [{ condition: "\${var.${BLOCKING_VARIABLE}}", errorMessage: "The first apply is not safe yet. See ${REPORT}." }],`,
   "});",
 ];
 

@@ -83,9 +83,14 @@ function ofDirective(instance: Instance, values: Values): Difference[] {
     before.includes(running) ? [] : { ...values, running, planned: undefined, isLoss: false, reason },
   );
   const isKept = after.slice(after.length - before.length).join() === before.join();
+  // A command of the library replaces none of the user's.
+  const planned = / Exec\w+(Pre|Post)$/.test(values.name) ? undefined : values.planned;
   return all.length === 0 && / (Limit|Delegate)/.test(values.name)
     ? [{ ...values, isLoss: false }]
-    : [...resets, ...(isKept ? [] : [{ ...values, running: before.join("\n"), isLoss: !SUPERVISION.test(values.name) }])];
+    : [
+        ...resets,
+        ...(isKept ? [] : [{ ...values, running: before.join("\n"), planned, isLoss: !SUPERVISION.test(values.name) }]),
+      ];
 }
 
 /** A service that names its user has no sandbox. */

@@ -71,9 +71,15 @@ function textsOf({ kept }: Keeper, differences: readonly Difference[]): Array<[N
     .map((each): [NoteKind, string] => {
       const refusal = [...kept.values()].find(({ name }) => name === each.name)?.value.refusal;
       const unwritable = whyNotLiteral(each.running ?? "");
-      const reason = hasSecret(each.running ?? "") ? "No file of the machine has its password as plain text" : `It ${unwritable}`;
+      const reason = hasSecret(each.running ?? "")
+        ? "No file of the machine has exactly this value, which has a password"
+        : `It ${unwritable}`;
+      const inFile =
+        each.group === "dropIn"
+          ? "Move the command into a script that only its user can read, call that from the unit, and adopt again."
+          : `${reason}. Write the whole value into a new file on the machine, and name it with \`Secret.fromFile()\` in \`adoptedSettings\`.`;
       const advice = unwritable
-        ? `${reason}. Write the whole value into a new file on the machine, and name it with \`Secret.fromFile()\` in \`adoptedSettings\`.`
+        ? inFile
         : `${refusal ? `The library cannot keep it: ${refusal}. ` : ""}Change it on the machines and adopt again, or accept the change.`;
       return ["first", `${change(each)}. ${advice}`];
     });
