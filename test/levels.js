@@ -128,6 +128,7 @@ const CI = [
 ];
 
 const FULL = [
+  "machines/reconfigure",
   "machines/local",
   "machines/patch-day",
   "machines/day-two",

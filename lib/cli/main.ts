@@ -12,6 +12,7 @@ import { lockPluginsCommand } from "./commands/lock-plugins/command";
 import { logsCommand } from "./commands/logs/command";
 import { mirrorCommand } from "./commands/mirror/command";
 import { rebootCommand } from "./commands/reboot/command";
+import { reconfigureCommand } from "./commands/reconfigure/command";
 import { replaceCommand } from "./commands/replace/command";
 import { restartCommand } from "./commands/restart/command";
 import { restoreCommand } from "./commands/restore/command";
@@ -55,6 +56,7 @@ for (const command of [
   restartCommand,
   rebootCommand,
   replaceCommand,
+  reconfigureCommand,
   restoreCommand,
   rotateCommand,
 ]) {

@@ -32,6 +32,8 @@ export interface NodesManifest {
   readonly backup?: { readonly tag: string; readonly intervalHours: number };
   /** The data volumes that `backup` covers and `restore` finds snapshots for. */
   readonly restorable?: readonly RestorableVolumes[];
+  /** Terraform addresses of the parameters that record the voters of ZooKeeper and of the masters. */
+  readonly voterRecords?: readonly string[];
   readonly operations: OperationsManifest;
 }
 
@@ -64,7 +66,7 @@ export function addManifest(
   needs: () => {
     readonly software: SoftwareList;
     readonly secrets: readonly SecretReference[];
-    readonly volumes?: Pick<NodesManifest, "backup" | "restorable">;
+    readonly volumes?: Pick<NodesManifest, "backup" | "restorable" | "voterRecords">;
     readonly operations: OperationsManifest;
   },
 ): void {

@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { stagesIn } from "../core/stages";
 import { OperatingSystem } from "../machine/operating-system";
 import { IClusterNetwork } from "../network";
 import { checkHostNames, checkPrefix, hostnamePrefixOf } from "../network/host-names";
@@ -98,14 +99,19 @@ export class NodeGroup extends Construct implements INamedNodes {
       throw new ConfigurationError(path, { what: "size and members exclude each other", fix: "remove size" });
     }
     checkValue(path, { size }, SIZE);
-    const members: readonly NodeGroupMember[] =
+    const wanted: readonly NodeGroupMember[] =
       props.members ?? Array.from({ length: size }, (_, index) => ({ hostname: `${hostnamePrefix}-${index + 1}` }));
+    const stage = stagesIn(this)?.groups[path];
+    const members =
+      stage?.machines.map((hostname) => wanted.find((each) => each.hostname === hostname) ?? { hostname }) ?? wanted;
     this.hostnames = members.map(({ hostname }) => hostname);
     checkHostNames(path, "members", this.hostnames);
     this.network = network;
     this.operatingSystem = spec.operatingSystem;
     const aws = new AwsMachines(this, network, spec, own);
-    const machines = members.map((member, index) => new Member(this, aws, member, index));
+    // The position chooses the zone of a new machine, also in a stage.
+    const positionOf = (member: NodeGroupMember, index: number) => (wanted.includes(member) ? wanted.indexOf(member) : index);
+    const machines = members.map((member, index) => new Member(this, aws, member, positionOf(member, index)));
     aws.setMachines(machines.map(({ resources }) => resources));
     checkInstanceType(
       this,

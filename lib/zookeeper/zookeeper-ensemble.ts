@@ -3,6 +3,7 @@ import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { Size } from "../core/size";
+import { stagesIn } from "../core/stages";
 import { ITerraformDependable, Token } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { MachineRole } from "../machine/machine-fragment";
@@ -105,7 +106,7 @@ export interface ZooKeeperEnsembleProps extends OwnMachinesProps, DaemonProcessP
   readonly memberAddresses?: Record<string, string>;
 
   /**
-   * Whether to allow an even number of voters while you resize the ensemble. An even number tolerates no more failures than the next
+   * Whether to allow an even number of voters while you resize the ensemble by hand. An even number tolerates no more failures than the next
    * smaller odd number.
    *
    * @default false
@@ -205,8 +206,8 @@ export interface ZooKeeperEnsembleProps extends OwnMachinesProps, DaemonProcessP
  * A ZooKeeper ensemble for production. Data volumes persist when you replace an instance, systemd restarts failed servers, old snapshots are
  * purged, and logs rotate. The admin server is off, and only members can connect to the quorum and election ports.
  *
- * To resize the ensemble, change one voter per apply with `allowEvenSize` and `leaving`. Consecutive quorums must overlap, so plans that change
- * more voters fail. The library records the voters in the Parameter Store, below `/mesos-constructs/`.
+ * To resize the ensemble, change `size`, and run `mesos-constructs reconfigure`. Consecutive quorums must overlap, so a plan that changes
+ * more than one voter fails. The library records the voters in the Parameter Store, below `/mesos-constructs/`.
  *
  * @see https://zookeeper.apache.org/doc/current/zookeeperAdmin.html
  * @example
@@ -255,7 +256,8 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     const { operatingSystem } = nodes;
     const { networkContext } = nodes._machines;
     const packages = props.packages ?? ZooKeeperPackages._default(operatingSystem);
-    const model = resolveZooKeeper(path, nodes, packages._installOn(path, operatingSystem), props);
+    const { zooKeeper: stage } = stagesIn(this)?.groups[nodes.node.path] ?? {};
+    const model = resolveZooKeeper(path, nodes, packages._installOn(path, operatingSystem), props, stage);
     riskySettings(model).forEach(({ id, text }) => warn(this, id, text));
     if (networkContext.network !== undefined) {
       checkLater(this, () => ({ warnings: [idleElectionWarning(operatingSystem, model)] }));

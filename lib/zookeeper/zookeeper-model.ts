@@ -2,6 +2,7 @@ import lt from "semver/functions/lt";
 import { ConfigurationError } from "../core/errors";
 import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
+import { Stage } from "../core/stages";
 import { Warning, warningIf } from "../core/warning-ids";
 import { OperatingSystem } from "../machine/operating-system";
 import { HIDDEN_BY_SANDBOX } from "../machine/sandbox";
@@ -81,7 +82,12 @@ export function resolveZooKeeper(
   }: { readonly hostnames: readonly string[]; readonly fqdns: readonly string[]; readonly operatingSystem?: OperatingSystem },
   installed: InstalledZooKeeper,
   props: ZooKeeperEnsembleProps,
+  stage?: Stage["zooKeeper"],
 ): ZooKeeperModel {
+  if (stage !== undefined) {
+    const leaving = stage.leaving === undefined ? [] : [stage.leaving];
+    props = { ...props, leaving, myIds: hostnames.map((hostname) => stage.ids[hostname]), allowEvenSize: true };
+  }
   const { leaving = [], fourLetterWordWhitelist = HEALTH_CHECKS, heapSize = Size.mebibytes(512), quorumAuthentication } = props;
   const unknown = leaving.find((name) => !hostnames.includes(name));
   if (unknown !== undefined) {
@@ -105,6 +111,7 @@ export function resolveZooKeeper(
     whenEven: "`allowEvenSize`",
   });
   checkMyIds(path, myIds, members.length);
+  const listed = stage?.listed.flatMap((name) => members.filter(({ hostname }) => hostname === name)) ?? voters;
   const clientPort = checkUnprivilegedPort(path, "clientPort", props.clientPort ?? 2181, "ZooKeeper");
   checkValue(path, { fourLetterWordWhitelist }, FOUR_LETTER_WORD);
   checkValue(path, { heapSize }, HEAP_SIZE);
@@ -127,7 +134,7 @@ export function resolveZooKeeper(
     heapSize,
     quorumAuthentication: quorumAuthentication && resolveQuorumAuthentication(path, installed.version, quorumAuthentication),
     installed,
-    connectString: voters.map(({ fqdn }) => `${fqdn}:${clientPort}`).join(","),
+    connectString: listed.map(({ fqdn }) => `${fqdn}:${clientPort}`).join(","),
   };
 }
 

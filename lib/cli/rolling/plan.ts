@@ -1,5 +1,6 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
+import { checkSameStage } from "../cluster/stage-records";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { canEndTasks, Impact, needsDrain } from "./impact";
 import { Batch } from "./order";
@@ -16,6 +17,7 @@ export function checkSteps(
   impactOn: (machine: ClusterMachine) => Impact,
   first: Batch = [],
 ): void {
+  checkSameStage(health.cluster);
   for (const [index, batch] of batches.entries()) {
     const refusal = refusalOf(health, batch, impactOn, { earlier: [...first, ...batches.slice(0, index).flat()] });
     if (refusal !== undefined) {

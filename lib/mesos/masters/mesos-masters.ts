@@ -3,6 +3,7 @@ import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
 import { pythonProgram } from "../../core/program";
 import { Size } from "../../core/size";
+import { stagesIn } from "../../core/stages";
 import { Annotations, ITerraformDependable } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { idleWarning } from "../../machine/keep-alive";
@@ -42,7 +43,7 @@ import { MesosMastersProps } from "./mesos-masters-props";
  * Masters of a Mesos cluster. Their number determines the quorum.
  *
  * The replicated log is on volumes that persist when you replace an instance. A new cluster becomes available only after every master is
- * running. To change the number of masters, use `quorum`. A plan that could lose the registry is an error. The Parameter Store records the
+ * running. To change the number of masters, run `mesos-constructs reconfigure`. A plan that could lose the registry is an error. The Parameter Store records the
  * voting masters below `/mesos-constructs/`.
  *
  * @see https://mesos.apache.org/documentation/latest/high-availability/
@@ -124,6 +125,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this.network = this.nodes._machines.networkContext.network;
     checkSameVpc(path, "masters", this.network, "ensemble", props.zooKeeper.network);
     const security = resolveSecurity(path, props, this.nodes._machines.aws?.spec.options.kmsKeyArn);
+    const quorum = stagesIn(this)?.groups[this.nodes.node.path]?.quorum ?? props.quorum;
     const model = resolveMasters(
       path,
       {
@@ -134,7 +136,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
         security,
         kept: resolveKept(path, this.nodes, props, ["javaOpts", "secretJavaOpts"]),
       },
-      { ...props, workDir: chooseWorkDir(this, this.nodes, "/var/lib/mesos-master", props.workDir) },
+      { ...props, quorum, workDir: chooseWorkDir(this, this.nodes, "/var/lib/mesos-master", props.workDir) },
     );
     if (this.network !== undefined && this.nodes.hostnames.length > 1) {
       const effect = "the leading master can fail over after 5 days without a new agent";

@@ -1,6 +1,8 @@
 import { Construct } from "constructs";
 import { DataAwsSsmParametersByPath, SsmParameter } from "../../core/aws";
+import { COMMAND } from "../../core/command";
 import { ConfigurationError } from "../../core/errors";
+import { STAGE_PARAMETER, stagesIn } from "../../core/stages";
 import { restrictedTags } from "../../core/tags";
 import { escapeTemplate } from "../../core/template-text";
 import { HEALTH_RECORD, healthProgram } from "../../in-place-update/health";
@@ -55,15 +57,30 @@ export class QuorumGuard extends Construct {
       });
     }
     const value = JSON.stringify({ members: [...members].sort(), quorum });
+    const stages = stagesIn(this);
     const lookup = new DataAwsSsmParametersByPath(this, "recorded", {
       path: folder,
       lifecycle: {
-        postcondition: rules(props, value).map(({ condition, what, fix }) => ({
-          condition: `\${alltrue([for old in nonsensitive(self.values) : ${condition}])}`,
-          errorMessage: `[${escapeTemplate(path)}] ${what}; ${fix}.`,
-        })),
+        postcondition: [...(stages === undefined ? [NO_STAGE] : []), ...rules(props, value).map(forEachRecord)].map(
+          ({ condition, what, fix }) => ({
+            condition: `\${${condition}}`,
+            errorMessage: `[${escapeTemplate(path)}] ${what}; ${fix}.`,
+          }),
+        ),
       },
     });
+    const tags = restrictedTags(nodes, "the parameter that records the members", nodes._machines.aws?.tags);
+    // On shared machines, the first component has the record.
+    if (stages?.record?.nodes === nodes.node.path && nodes._machines.aws?.volumes.membersRecords.size === 0) {
+      new SsmParameter(this, "stage", {
+        name: folder + STAGE_PARAMETER,
+        type: "String",
+        value: escapeTemplate(JSON.stringify(stages.record)),
+        description: "Step of an unfinished change of the voting members",
+        overwrite: true,
+        tags,
+      });
+    }
     const record = new SsmParameter(this, "record", {
       name: `${folder}/members`,
       type: "String",
@@ -71,7 +88,7 @@ export class QuorumGuard extends Construct {
       description: "Voting members after the last apply",
       // If the AWS client repeats a request after a timeout, the parameter already exists.
       overwrite: true,
-      tags: restrictedTags(nodes, "the parameter that records the members", nodes._machines.aws?.tags),
+      tags,
     });
     addDependency(record, nodes._machines.lastSteps);
     const voters = members.map((member) => member.split(" ")[0]);
@@ -108,6 +125,21 @@ interface Rule {
   readonly fix: string;
 }
 
+const RECONFIGURE = `run \`${COMMAND} reconfigure\``;
+
+/** The folder has the record of the members, and that of a stage during a change. */
+const RECORDS = "[for value in nonsensitive(self.values) : value if !can(jsondecode(value).stage)]";
+
+const NO_STAGE: Rule = {
+  condition: `length(${RECORDS}) == length(self.names)`,
+  what: "a change of the voters is not finished, so some of them run with settings that the program does not have",
+  fix: `${RECONFIGURE} to continue, or to go back after you have reverted the code`,
+};
+
+function forEachRecord(rule: Rule): Rule {
+  return { ...rule, condition: `alltrue([for old in ${RECORDS} : ${rule.condition}])` };
+}
+
 /**
  * The allowed changes from the recorded members `old`, as Terraform conditions, and the errors for other changes.
  *
@@ -116,7 +148,7 @@ interface Rule {
 function rules({ nodes, members, leaving = [], quorum }: QuorumGuardProps, value: string): Rule[] {
   const before = "jsondecode(old).members";
   const now = JSON.stringify(members);
-  const recorded = (text: string) => `\${join("", [for old in nonsensitive(self.values) : ${text}])}`;
+  const recorded = (text: string) => `\${join("", [for old in ${RECORDS} : ${text}])}`;
   const change =
     quorum === undefined
       ? `from ${recorded(`join(", ", ${before})`)} to ${members.join(", ")}`
@@ -138,9 +170,7 @@ function rules({ nodes, members, leaving = [], quorum }: QuorumGuardProps, value
         what:
           `cannot change masters ${change} in one apply, because the registry could lose data; old and new masters together must be fewer than ` +
           "twice the smaller quorum",
-        fix:
-          "first apply the `quorum` of the larger number (3 for 5, 4 for 7) with the existing masters, then change their number, " +
-          "then remove `quorum`; a single master cannot grow into a cluster",
+        fix: `${RECONFIGURE}, which takes safe steps; a single master cannot grow into a cluster`,
       },
     ];
   }
@@ -162,12 +192,12 @@ function rules({ nodes, members, leaving = [], quorum }: QuorumGuardProps, value
     {
       condition: `${shifted} || length(setsubtract(${before}, ${now})) + length(setsubtract(${now}, ${before})) <= 1`,
       what: `cannot change members ${change} in one apply, because two independent majorities could serve clients`,
-      fix: "apply the change of one member at a time, with `allowEvenSize` for the even numbers between them",
+      fix: `${RECONFIGURE}, which changes one member at a time`,
     },
     {
       condition: `${shifted} || length(${gone}) == 0`,
       what: `cannot remove voting members, because the others could wait for them forever: ${recorded(`join(", ", ${gone})`)}`,
-      fix: "add them to `leaving` and apply before you remove their machines",
+      fix: `${RECONFIGURE}, or add them to \`leaving\` and apply before you remove their machines`,
     },
   ];
 }

@@ -36,14 +36,16 @@ export class MachineVolumes {
   ) {}
 
   /** The part of the manifest that `status` and `restore` read. */
-  public get manifest(): Pick<NodesManifest, "backup" | "restorable"> {
+  public get manifest(): Pick<NodesManifest, "backup" | "restorable" | "voterRecords"> {
     const restorable = this.components.map(({ path, request, volumes }) => ({
       path,
       name: request.name,
       resources: Object.fromEntries([...volumes].map(([hostname, volume]) => [hostname, terraformAddress(volume)])),
       snapshotIds: request.props.snapshotIds,
     }));
+    const voterRecords = [...this.membersRecords.values()].map(({ resource }) => terraformAddress(resource));
     return {
+      voterRecords: voterRecords.length === 0 ? undefined : voterRecords,
       backup: this.backup && { tag: BACKUP_TAG, intervalHours: this.backup.intervalHours },
       restorable: restorable.length === 0 ? undefined : restorable,
     };

@@ -69,11 +69,11 @@ describeWithAws("voting members", (aws) => {
     expect(Object.keys(refused).sort()).toEqual([...unsafe, WITHOUT_ACCESS.name].sort());
     expect(refused["two-more"]).toBe(
       "cannot change members from zk-1 1, zk-2 2, zk-3 3 to zk-1 1, zk-2 2, zk-3 3, zk-4 4, zk-5 5 in one apply, because two independent " +
-        "majorities could serve clients; apply the change of one member at a time, with `allowEvenSize` for the even numbers between them",
+        "majorities could serve clients; run `npx --no-install mesos-constructs reconfigure`, which changes one member at a time",
     );
     expect(refused["with-its-vote"]).toBe(
-      "cannot remove voting members, because the others could wait for them forever: zk-2 2; add them to `leaving` and apply before you remove " +
-        "their machines",
+      "cannot remove voting members, because the others could wait for them forever: zk-2 2; run `npx --no-install mesos-constructs reconfigure`, " +
+        "or add them to `leaving` and apply before you remove their machines",
     );
     expect(refused.shifted).toContain("running members would get different IDs; set `myIds: [1, 3, 4]` to keep them");
     expect(refused["shifted-and-one-more"]).toContain("`myIds: [1, 3, 4, 8]`");

@@ -1,6 +1,7 @@
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
+import { checkSameStage } from "../../cluster/stage-records";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { DataLoss, subjectOf } from "../../health/lost-data";
@@ -32,6 +33,7 @@ export async function restoreLostQuorum(
 ): Promise<void> {
   const read = stackReader(options);
   const cluster = await Cluster.find(options, names, read);
+  checkSameStage(cluster);
   const look = async () => {
     await Promise.all(cluster.stacks.map((stack) => stack.readState()));
     const health = await ClusterHealth.of(cluster);

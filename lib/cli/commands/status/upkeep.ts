@@ -1,3 +1,4 @@
+import { StageRecord } from "../../../core/stages";
 import { byLocation, callAws } from "../../aws/instances";
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
@@ -6,6 +7,7 @@ import { outdatedIn } from "../../cluster/outdated";
 import { describeChange } from "../../cluster/plan";
 import { awsCommand } from "../../cluster/remote";
 import { SnapshotJson, tagsOf } from "../../cluster/snapshots";
+import { stageRecordsIn } from "../../cluster/stage-records";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { DISK_PERCENT, forDisk } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
@@ -59,6 +61,12 @@ export async function pendingChanges(
   const problems: Problem[] = [];
   const outdated: Array<[ClusterMachine, string]> = [];
   for (const stack of cluster.stacks) {
+    const records = stageRecordsIn(stack.state);
+    if (records.length > 0) {
+      changes = undefined;
+      problems.push(...records.map((record) => warning(record.nodes, stageText(record), () => cluster.command("reconfigure"))));
+      continue;
+    }
     try {
       const plan = await stack.terraform.preview();
       for (const [subject, reason] of await outdatedIn(cluster, stack, plan)) {
@@ -95,6 +103,11 @@ export async function pendingChanges(
       ...outdated.map(([machine, reason]) => warning(machine, `outdated: ${reason}`, next(health))),
     ],
   };
+}
+
+function stageText({ stage: { machines, zooKeeper, quorum } }: StageRecord): string {
+  const details = [zooKeeper?.leaving && `${zooKeeper.leaving} is leaving`, quorum && `the masters' quorum is ${quorum}`];
+  return `a change of voters is at the step with ${[machines.join(", "), ...details.filter(Boolean)].join("; ")}`;
 }
 
 /** The time from which all volumes that `backup` covers have a snapshot that `restore` finds. */

@@ -1,0 +1,160 @@
+import { isDeepStrictEqual } from "node:util";
+import { Command } from "commander";
+import { COMMAND } from "../../../core/command";
+import { awsOf } from "../../aws/account";
+import { DeployedStack } from "../../cluster/cluster";
+import { shortList } from "../../cluster/names";
+import { describeChange } from "../../cluster/plan";
+import { stageRecordsOf } from "../../cluster/stage-records";
+import { Terraform } from "../../cluster/terraform";
+import { Failure } from "../../failure";
+import { ClusterHealth } from "../../health/cluster-health";
+import { secretsOf } from "../../secrets/generated";
+import { ParameterStore } from "../../secrets/parameter-store";
+import { manifestsOf } from "../../stacks/manifests";
+import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
+import { confirm, YES_OPTION } from "../../terminal/confirm";
+import { print } from "../../terminal/output";
+import { withStateOnFailure } from "../../terminal/progress";
+import { App, nameOf } from "./app";
+import { changeOf, VoterChange } from "./changes";
+import { otherClientsOf } from "./other-clients";
+import { planText } from "./plan-text";
+import { Procedure } from "./procedure";
+import { stagesTo } from "./steps";
+
+const UNFINISHED =
+  "The change of voters can be unfinished. Run this command again to continue, or revert the code first to go back.";
+
+export function reconfigureCommand(): Command {
+  return new Command("reconfigure")
+    .summary("add, remove, or rename members of ZooKeeper and masters without losing the quorum")
+    .description(
+      "Takes the voters on machines in AWS to those of your program, in deployments whose quorums overlap. New members catch up before old ones " +
+        "leave, and leaders leave last. It synthesizes the app itself, so run it in the project's folder. After an interruption, run it again on " +
+        "any computer. To go back, revert the code first. Needs Terraform, the AWS CLI, and the machines' access.",
+    )
+    .argument(...STACKS_ARGUMENT)
+    .option(YES_OPTION[0], "do not ask for a confirmation, not even about clients of ZooKeeper that the stack does not manage")
+    .action(async (names: string[], _, command: Command) => {
+      const { yes, ...options } = command.optsWithGlobals<StackOptions & { yes?: boolean }>();
+      const app = new App(options);
+      const goal = await app.synthesize();
+      const chosen = readStacks(options, names);
+      const changes = await changesIn(chosen);
+      if (changes.length === 0) {
+        print("Changed nothing, because the command found no deployed voters in AWS that differ from the program.");
+        return;
+      }
+      await checkSecrets(chosen.filter((stack) => changes.some((change) => change.stack === nameOf(stack))));
+      const procedures = await prepare(app, goal, changes, yes).catch(async (error) => {
+        // The other commands must see the deployed machines during a change, and the program's otherwise.
+        await (changes[0].begunIn === undefined ? app.synthesize() : undefined);
+        throw error;
+      });
+      await withStateOnFailure(UNFINISHED, async () => {
+        for (const procedure of procedures) {
+          await procedure.run(yes);
+        }
+      });
+      await app.synthesize();
+      changes.forEach(({ path, goal: { machines } }) => print(`${path} has the voters ${machines.join(", ")}.`));
+    });
+}
+
+/** An unfinished change comes first. */
+async function changesIn(stacks: readonly Stack[]): Promise<VoterChange[]> {
+  const changes: VoterChange[] = [];
+  for (const stack of stacks) {
+    const manifests = manifestsOf(stack).filter(({ voterRecords }) => voterRecords !== undefined);
+    const state = manifests.length === 0 ? new Map() : await new Terraform(String(stack.directory)).state();
+    changes.push(...manifests.flatMap((manifest) => changeOf(manifest, nameOf(stack), state) ?? []));
+  }
+  return changes.sort((a, b) => Number(a.begunIn === undefined) - Number(b.begunIn === undefined));
+}
+
+/** A new machine of a closed cluster would wait for its certificate. */
+async function checkSecrets(stacks: readonly Stack[]): Promise<void> {
+  for (const stack of stacks) {
+    const names = [...secretsOf(stack.json).keys()];
+    const missing = names.length === 0 ? [] : await new ParameterStore(awsOf(stack)).missing(names);
+    if (missing.length > 0) {
+      throw new Failure(`the parameters ${shortList(missing)} do not exist`, `run ${COMMAND} create-secrets first`);
+    }
+  }
+}
+
+/** Checks everything that it can without a change, shows the steps, and asks the user. */
+async function prepare(app: App, goal: readonly Stack[], changes: readonly VoterChange[], yes?: boolean): Promise<Procedure[]> {
+  const stagesOf = (some: readonly VoterChange[]) => Object.fromEntries(some.map(({ path, now }) => [path, now]));
+  const current = await app.synthesize({ groups: stagesOf(changes) });
+  const stacks = await affectedStacks(changes, goal, current);
+  const procedures = changes.map((change, index) => new Procedure(app, change, stagesOf(changes.slice(index + 1)), stacks));
+  const cluster = await procedures[0].find();
+  const health = await ClusterHealth.of(cluster);
+  const isResumed = changes[0].begunIn !== undefined;
+  const texts = isResumed ? [] : await otherChanges(cluster.stacks.filter(({ name }) => stacks.includes(name)));
+  for (const [index, change] of changes.entries()) {
+    const procedure = procedures[index];
+    const deployed = cluster.machines.filter(({ nodes }) => nodes.path === change.path).map(({ hostname }) => hostname);
+    const foreign = change.now.machines.filter((name) => !deployed.includes(name));
+    if (change.begunIn === undefined && foreign.length > 0) {
+      throw new Failure(
+        `[${change.path}] the voters ${shortList(foreign)} are on different nodes, and this command changes only the machines of one group`,
+        "give the component its old nodes back, and change their members",
+      );
+    }
+    const obstacle = isResumed ? undefined : procedure.obstacleIn(health);
+    if (obstacle !== undefined) {
+      throw new Failure(`all voters must be healthy before the first step, got ${obstacle.what}`, obstacle.fix);
+    }
+    const stages = stagesTo(change.goal, change.now, procedure.leadersIn(health));
+    // The user's code can depend on the number of machines.
+    for (const stage of stages) {
+      await procedure.synthesize(stage);
+    }
+    const clients = isResumed ? [] : await otherClientsOf(health, procedure.membersIn(health));
+    texts.push(
+      planText(change, stages),
+      ...(clients.length === 0
+        ? []
+        : [`These clients of ZooKeeper are not in the stack, and keep their lists: ${clients.join(", ")}.`]),
+    );
+  }
+  await procedures[0].synthesize(changes[0].now);
+  await confirm([...texts, `Each step deploys ${shortList(stacks)} with your current code.`].join("\n"), yes);
+  return procedures;
+}
+
+/** The deployed stacks that have the voters, or that differ because of them. */
+async function affectedStacks(
+  changes: readonly VoterChange[],
+  goal: readonly Stack[],
+  current: readonly Stack[],
+): Promise<string[]> {
+  const names = new Set(changes.flatMap(({ stack, begunIn = [] }) => [stack, ...begunIn]));
+  for (const [index, stack] of current.entries()) {
+    const differs = !names.has(nameOf(stack)) && !isDeepStrictEqual(stack.json.resource, goal[index]?.json.resource);
+    if (differs && (await new Terraform(String(stack.directory)).state()).size > 0) {
+      names.add(nameOf(stack));
+    }
+  }
+  return [...names];
+}
+
+/** The first step also deploys whatever else has changed in the code. */
+async function otherChanges(stacks: readonly DeployedStack[]): Promise<string[]> {
+  const texts: string[] = [];
+  for (const { name, terraform, resources } of stacks) {
+    const own = stageRecordsOf(resources);
+    const { changes } = await terraform.preview();
+    const others = changes.filter(({ address }) => !own.has(address)).map(describeChange);
+    const deleted = others.filter((text) => /^(delete|replace) aws_/.test(text));
+    if (others.length > 0) {
+      texts.push(
+        `${name} has ${others.length} other changes, which the first step deploys: ${shortList([...new Set([...deleted, ...others])])}.`,
+      );
+    }
+  }
+  return texts;
+}

@@ -1,0 +1,26 @@
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { runScript } from "../../cluster/remote";
+import { ClusterHealth } from "../../health/cluster-health";
+import { mapConcurrently } from "../../subprocess/subprocess";
+
+const ESTABLISHED = "01";
+const IPV4_IN_IPV6 = "0000000000000000FFFF0000";
+
+/** The addresses outside the cluster that are connected to ZooKeeper on these machines. It asks the kernel, because `cons` is usually off. */
+export async function otherClientsOf(health: ClusterHealth, members: readonly ClusterMachine[]): Promise<string[]> {
+  const known = new Set(health.machines.map(({ address }) => address));
+  const answers = await mapConcurrently(members, (machine) => {
+    const [port] = machine.checks.flatMap((check) => (check.kind === "zookeeper" ? check.port : []));
+    const ending = port.toString(16).toUpperCase().padStart(4, "0");
+    const peers = `$2 ~ /:${ending}$/ && $4 == "${ESTABLISHED}" && !seen[$3 = substr($3, 1, length($3) - 5)]++ { print $3 }`;
+    return runScript(machine, `awk '${peers}' /proc/net/tcp*`, { seconds: 60, hasLongOutput: true });
+  });
+  const addresses = answers.flatMap((answer) => answer.match(/\b[0-9A-F]{8,32}\b/g) ?? []).map(addressOf);
+  return [...new Set(addresses)].filter((address) => !known.has(address) && !/^(127\.|(0000:){7}0001$)/.test(address)).sort();
+}
+
+/** The kernel prints words of four bytes in reverse. */
+function addressOf(hex: string): string {
+  const bytes = Buffer.from(hex.replace(IPV4_IN_IPV6, ""), "hex").swap32();
+  return bytes.length === 4 ? bytes.join(".") : bytes.toString("hex").replace(/.{4}(?!$)/g, "$&:");
+}

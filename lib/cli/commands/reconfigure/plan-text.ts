@@ -1,0 +1,41 @@
+import { isDeepStrictEqual } from "node:util";
+import { Stage } from "../../../core/stages";
+import { columns } from "../../terminal/output";
+import { VoterChange } from "./changes";
+import { onlyIn } from "./steps";
+
+/** What the deployment of `next` does. */
+export function stepText(now: Stage, next: Stage): string {
+  const [before, after] = [now.zooKeeper, next.zooKeeper];
+  const [added, removed] = [onlyIn(next, now), onlyIn(now, next)];
+  const parts = [
+    added.length > 0 && `add ${added.join(" and ")}`,
+    removed.length > 0 && `delete ${removed.join(" and ")}`,
+    before?.leaving !== undefined &&
+      removed.length === 0 &&
+      !after?.leaving &&
+      `give ${before.leaving} its vote in ZooKeeper back`,
+    after?.leaving !== undefined && after.leaving !== before?.leaving && `take the vote in ZooKeeper from ${after.leaving}`,
+    now.quorum !== next.quorum && `set the masters' quorum to ${next.quorum}`,
+    !isDeepStrictEqual(before?.listed, after?.listed) && "restart ZooKeeper's clients with their new list",
+  ];
+  return parts.filter(Boolean).join(", ") || "put the members in the order of the program";
+}
+
+/** The steps of one group, with the number of machines that can fail after each. */
+export function planText({ path, now, goal, begunIn }: VoterChange, stages: readonly Stage[]): string {
+  const steps = stages.map((stage, index) => [stepText(stages[index - 1] ?? now, stage), stage] as const);
+  const all = [...(begunIn === undefined ? [] : [["finish the step of the previous run", now] as const]), ...steps];
+  const rows = all.map(([text, stage], index) => [String(index + 1), String(toleratedFailures(stage)), text]);
+  const pauses = all.some(([, stage]) => toleratedFailures(stage) === 0);
+  return [
+    `${path}: from ${now.machines.join(", ")} to ${goal.machines.join(", ")}`,
+    ...columns([["Step", "May fail", "Action"], ...rows]),
+    ...(pauses ? ["While no machine may fail, the restart of a master pauses new tasks. Running tasks continue."] : []),
+  ].join("\n");
+}
+
+function toleratedFailures({ machines, zooKeeper, quorum }: Stage): number {
+  const voters = machines.length - Number(zooKeeper?.leaving !== undefined);
+  return Math.min(zooKeeper ? Math.floor((voters - 1) / 2) : Infinity, machines.length - (quorum ?? 0));
+}

@@ -1,0 +1,71 @@
+import { Stage } from "../../../core/stages";
+
+/** The stages from `now` to `goal`, which is the last one. Each takes one deployment. */
+export function stagesTo(goal: Stage, now: Stage, leaders: readonly string[] = []): Stage[] {
+  const next = nextStage(goal, now, leaders);
+  return next === undefined ? [] : [next, ...stagesTo(goal, next, leaders)];
+}
+
+/**
+ * The next stage, whose quorums overlap with those of `now`. New members come before old ones leave. It depends only on its arguments, so
+ * the goal can change between two steps. Both must have at least three machines.
+ *
+ * @param leaders the machines that leave last
+ */
+export function nextStage(goal: Stage, now: Stage, leaders: readonly string[] = []): Stage | undefined {
+  const leaving = now.zooKeeper?.leaving;
+  const voters = now.machines.filter((name) => name !== leaving);
+  const missing = goal.machines.filter((name) => !now.machines.includes(name));
+  const surplus = voters
+    .filter((name) => !goal.machines.includes(name))
+    .reverse()
+    .sort((a, b) => Number(leaders.includes(a)) - Number(leaders.includes(b)));
+  if (leaving !== undefined && goal.machines.includes(leaving)) {
+    return withMachines(goal, now, now.machines);
+  }
+  if (missing.length > 0 && leaving === undefined) {
+    return grown(goal, now, missing);
+  }
+  const lowest = Math.max(Math.floor(now.machines.length / 2) + 1, goal.quorum ?? 0);
+  if (now.quorum !== undefined && now.quorum > lowest) {
+    return { ...now, quorum: lowest };
+  }
+  if (now.zooKeeper !== undefined && (leaving ?? surplus[0]) !== undefined) {
+    return withMachines(goal, now, voters, missing.length === 0 ? surplus[0] : undefined);
+  }
+  if (surplus.length > 0) {
+    // The quorum can go down after an odd number.
+    const removed = surplus.slice(0, voters.length % 2 === 0 ? 1 : 2);
+    return { ...now, machines: voters.filter((name) => !removed.includes(name)) };
+  }
+  const rest = ({ machines, zooKeeper, quorum }: Stage) => JSON.stringify([machines, zooKeeper?.listed, quorum]);
+  return rest(now) === rest(goal) ? undefined : goal;
+}
+
+/** ZooKeeper takes one new voter at a time. Masters must stay fewer than twice their quorum. */
+function grown(goal: Stage, now: Stage, missing: readonly string[]): Stage {
+  const room = now.quorum === undefined ? 1 : 2 * now.quorum - 1 - now.machines.length;
+  if (room === 0) {
+    return { ...now, quorum: (now.quorum ?? 0) + 1 };
+  }
+  return withMachines(goal, now, [...now.machines, ...missing.slice(0, now.zooKeeper === undefined ? room : 1)]);
+}
+
+/** A new list restarts all clients, so they get only that of the goal, as soon as all its members vote. */
+function withMachines(goal: Stage, now: Stage, machines: readonly string[], leaving?: string): Stage {
+  if (now.zooKeeper === undefined) {
+    return { ...now, machines };
+  }
+  const ids = { ...goal.zooKeeper?.ids, ...now.zooKeeper.ids };
+  const zooKeeper = {
+    ids: Object.fromEntries(machines.map((name) => [name, ids[name]])),
+    listed: goal.machines.every((name) => machines.includes(name)) ? goal.machines : now.zooKeeper.listed,
+    ...(leaving === undefined ? {} : { leaving }),
+  };
+  return { ...now, machines, zooKeeper };
+}
+
+/** The machines of one stage that the other one lacks. */
+export function onlyIn(stage: Stage, other: Stage): string[] {
+  return stage.machines.filter((name) => !other.machines.includes(name));
+}

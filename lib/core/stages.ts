@@ -1,0 +1,42 @@
+/** The key of the context with which the command `reconfigure` synthesizes a step between the deployed voters and those of the program. */
+export const STAGES_CONTEXT = "mesos-constructs:stages";
+
+/** The end of the name of the parameter that has a `StageRecord`. */
+export const STAGE_PARAMETER = "/stage";
+
+/** The machines of one `NodeGroup`, and how ZooKeeper and the masters vote on them. All names are host names. */
+export interface Stage {
+  /** In the order of rolling updates. */
+  readonly machines: readonly string[];
+  readonly zooKeeper?: {
+    /** The `myid` of each machine. */
+    readonly ids: Readonly<Record<string, number>>;
+    /** The member that still runs, but no longer votes. */
+    readonly leaving?: string;
+    /** The members that clients know. */
+    readonly listed: readonly string[];
+  };
+  /** The masters' quorum, if the machines run masters. */
+  readonly quorum?: number;
+}
+
+/** The stage whose deployment has begun. It is in the Parameter Store and in the state, so that any computer can continue. */
+export interface StageRecord {
+  /** Construct path of the group. */
+  readonly nodes: string;
+  readonly stage: Stage;
+  /** The stacks that each step deploys, because they have the voters or their clients. */
+  readonly stacks: readonly string[];
+}
+
+/** The value in the context. */
+export interface Stages {
+  /** By the construct path of a group. Other groups are as the program describes them. */
+  readonly groups: Readonly<Record<string, Stage>>;
+  readonly record?: StageRecord;
+}
+
+/** Undefined in an ordinary synthesis. */
+export function stagesIn({ node }: { readonly node: { tryGetContext(key: string): unknown } }): Stages | undefined {
+  return node.tryGetContext(STAGES_CONTEXT) as Stages | undefined;
+}

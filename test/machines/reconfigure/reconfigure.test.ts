@@ -1,0 +1,163 @@
+import { once } from "events";
+import { cpSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "fs";
+import { join } from "path";
+import { PROJECT } from "../../../embedded-aws/folders";
+import { terraformEnvironment } from "../../../embedded-aws/terraform-environment";
+import { CdkCli } from "../../../scripts/demo-app/cdk-cli";
+import { eventually } from "../../support/eventually";
+import { describeMachines, Machine } from "../../support/machine";
+import { mesosDebs } from "../../support/machine/mesos-debs";
+import { Project } from "../../support/project";
+import { output } from "../../support/tools";
+import { savedDirectory } from "../../support/user-files";
+import { printFigure } from "../figures";
+import { Watcher, writeToZooKeeper, Written } from "../watchers";
+
+const { DCOS_INSTALLER } = process.env;
+const AGENT = "agents-0001";
+
+/** Each test continues with the cluster of the previous one. */
+describeMachines("mesos-constructs reconfigure", () => {
+  jest.setTimeout(3_600_000);
+  const project = new Project();
+  const [packages, cache] = [savedDirectory({}), savedDirectory({})];
+  const cli = new CdkCli(cache);
+  const write = (name: string, json: object) => writeFileSync(join(project.folder, name), JSON.stringify(json));
+  const want = (numbers: number[], myIds?: number[]) => write("settings.json", { numbers, myIds, hasMarathon: !!DCOS_INSTALLER });
+  const attempt = (...args: string[]) => project.run("local", "run", "--", ...args);
+  const run = async (...args: string[]) => {
+    const { status, stdout, stderr } = await attempt(...args);
+    expect(status === 0 ? "" : `${args.join(" ")}: ${stdout.slice(-5000)}${stderr}`).toBe("");
+    return stdout;
+  };
+  const command = (...args: string[]) => run("mesos-constructs", ...args);
+  const on = (hostname: string, script: string) =>
+    run("ssh", `admin@${hostname}`, `echo ${btoa(script)} | base64 -d | sudo sh -e`);
+  const refusal = async () => {
+    const { status, stdout, stderr } = await attempt(cli.name, "deploy", "--auto-approve");
+    expect(status).toBe(1);
+    return (stdout + stderr).replace(/(voters)?[\s│]+(?=\S)/g, (match) => (match.includes("\n") ? " " : match));
+  };
+  const agentStarts = async () => Number(await on(AGENT, "journalctl -u mesos-agent | grep -c 'Started mesos-agent'"));
+  /** The agent's ID, and the frameworks and processes of its tasks. */
+  const workload = () =>
+    on(AGENT, "cd /var/lib/mesos; readlink meta/slaves/latest; ls slaves/*/frameworks || true; pgrep -f '[h]ttp.server' || true");
+  let writer: Watcher<Written>;
+  let before: string;
+
+  /** Kills the command as soon as the first machine counts a new member. Its Terraform keeps running. */
+  async function interruptAt(hostname: string): Promise<void> {
+    const wrapper = project.start("local", "run", "--", "mesos-constructs", "reconfigure", "--yes");
+    const exit = once(wrapper, "exit");
+    await eventually(900, async () => {
+      const files = await Promise.all(["mesos-1", "mesos-3"].map((each) => on(each, "cat /etc/zookeeper/conf/zoo.cfg")));
+      expect(files.join()).toContain(hostname);
+    });
+    process.kill(Number(output("pgrep", ["-P", String(wrapper.pid)])), "SIGKILL");
+    await exit;
+  }
+
+  async function expectVoters(numbers: number[], quorum: number): Promise<void> {
+    const names = numbers.map((number) => `mesos-${number}`);
+    for (const name of names) {
+      const files = await on(name, "cat /etc/zookeeper/conf/zoo.cfg /etc/mesos-master/quorum");
+      expect([files.match(/mesos-\d/g), files.includes("weight"), files.trim().split("\n").at(-1)]).toEqual([
+        names,
+        false,
+        `${quorum}`,
+      ]);
+    }
+    expect((await on(AGENT, "cat /etc/mesos/zk")).match(/mesos-\d/g)).toEqual(names);
+    await run(cli.name, "synth");
+    expect(await command("status", "--wait")).not.toMatch(/pending change|change of voters|not checked/);
+    expect(await workload()).toBe(before);
+  }
+
+  beforeAll(async () => {
+    Object.assign(project.environment, terraformEnvironment(), cli.variables, { XDG_CACHE_HOME: cache, CI: "true" });
+    symlinkSync(join(PROJECT, "node_modules"), join(project.folder, "node_modules"));
+    write("cdktf.json", { language: "typescript", app: `tsx ${join(__dirname, "app.ts")}` });
+    want([1, 2, 3]);
+    cpSync(mesosDebs(), packages, { recursive: true });
+    [DCOS_INSTALLER ?? []].flat().forEach((path) => cpSync(path, join(packages, "dcos_generate_config.sh")));
+    const { status, stderr } = await project.run("local", "up", "--yes", "--packages", packages);
+    expect(status === 0 ? "" : stderr).toBe("");
+    await command("status", "--wait");
+    await on(AGENT, "apt-get install -qy python3-kazoo");
+    const client = { run: (script: string) => on(AGENT, script) } as Machine;
+    writer = await writeToZooKeeper(
+      client,
+      [1, 2, 3].map((number) => ({ privateIp: `mesos-${number}` }) as Machine),
+    );
+    before = await workload();
+  });
+  afterAll(async () => {
+    await project.run("local", "down");
+    project.remove();
+  });
+
+  test("a deployment refuses five voters, and the command shows its steps", async () => {
+    want([1, 2, 3, 4, 5]);
+    expect(await refusal()).toContain("mesos-constructs reconfigure");
+    expect((await attempt("mesos-constructs", "reconfigure")).stderr).toContain("create-secrets first");
+    await command("create-secrets");
+    const { status, stdout } = await attempt("mesos-constructs", "reconfigure");
+    expect([status, stdout]).toEqual([
+      1,
+      expect.stringMatching(/quorum to 3\n.*add mesos-4\n.*add mesos-5, restart ZooKeeper's clients/),
+    ]);
+    expect(stdout).not.toContain("other changes");
+  });
+
+  test("continues after it was killed, without its files, and restarts the agent once", async () => {
+    const starts = await agentStarts();
+    await interruptAt("mesos-4");
+    // As on a different computer, the killed run's Terraform holds the lock.
+    await eventually(900, async () => expect(await refusal()).toContain("a change of the voters is not finished"));
+    expect((await attempt("mesos-constructs", "status")).stdout).toContain(
+      "a change of voters is at the step with mesos-1, mesos-2, mesos-3, mesos-4",
+    );
+    expect((await attempt("mesos-constructs", "replace", "mesos-1", "--yes")).stderr).toContain("reconfigure");
+    const [workspace] = readdirSync(join(cache, "mesos-constructs"));
+    rmSync(join(cache, "mesos-constructs", workspace, "project/cdktf.out"), { recursive: true });
+    expect(await command("reconfigure", "--yes")).toContain("finish the step of the previous run");
+    await expectVoters([1, 2, 3, 4, 5], 3);
+    expect(await agentStarts()).toBe(starts + 1);
+  });
+
+  test("asks before it stops the server of a foreign client, and goes back to three", async () => {
+    const starts = await agentStarts();
+    const client = `from kazoo.client import KazooClient; import time; KazooClient("192.0.2.7:2181").start(); time.sleep(9999)`;
+    await on(
+      "mesos-5",
+      `apt-get install -qy python3-kazoo; ip address add 192.0.2.7/32 dev lo; systemd-run python3 -c '${client}'`,
+    );
+    want([1, 2, 3]);
+    const text = await command("reconfigure", "--yes");
+    expect(text).toContain("are not in the stack, and keep their lists: 192.0.2.7.");
+    expect(text).toMatch(/last server of ZooKeeper's clients on 192.0.2.7[^]*Next: delete mesos-5/);
+    await expectVoters([1, 2, 3], 2);
+    expect(await agentStarts()).toBe(starts + 1);
+  });
+
+  test("goes back from a rename after a revert, and then renames", async () => {
+    want([1, 6, 3]);
+    expect((await attempt("mesos-constructs", "reconfigure", "--yes")).stderr).toContain("myIds: [1, 4, 3]");
+    want([1, 6, 3], [1, 4, 3]);
+    await run(cli.name, "synth");
+    await command("create-secrets");
+    await interruptAt("mesos-6");
+    want([1, 2, 3]);
+    await command("reconfigure", "--yes");
+    await expectVoters([1, 2, 3], 2);
+    want([1, 6, 3], [1, 4, 3]);
+    await command("reconfigure", "--yes");
+    await expectVoters([1, 6, 3], 2);
+  });
+
+  test("has lost no acknowledged write", async () => {
+    const { acknowledged, lost, longestPause } = await writer.stop();
+    printFigure(`reconfigure: ${acknowledged} writes, the longest pause ${longestPause.toFixed(1)} s`);
+    expect([lost, acknowledged > 100]).toEqual([[], true]);
+  });
+});
