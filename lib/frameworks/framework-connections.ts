@@ -31,6 +31,8 @@ export interface FrameworkRegistration {
   readonly authentication?: MesosCredential;
   /** Whether `adoptedSettings` have its principal, which the library does not check. */
   readonly hasKeptLogin?: boolean;
+  /** Whether `adoptedSettings` decide about its TLS. */
+  readonly hasKeptTls?: boolean;
   /** Ensembles that the framework connects to, for the leading master and for its own state. */
   readonly zooKeepers: readonly IZooKeeperEnsemble[];
   /** Port that masters and agents connect to. Frameworks that use only HTTP have none. */
@@ -74,7 +76,9 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   if (libprocessPort === undefined) {
     return;
   }
-  warnAboutOneSidedTls(scope, masters);
+  if (framework.hasKeptTls !== true) {
+    warnAboutOneSidedTls(scope, masters);
+  }
   allow(masters.connections, connections, libprocessPort, `Mesos masters to ${what}`);
   // Tasks share their agent's security group, and the scheduler's driver aborts on an error message from any sender.
   const isClosed = masters._security.closed?.isEnforced === true;

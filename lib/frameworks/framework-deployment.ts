@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { MachineRole } from "../machine/machine-fragment";
-import { registerZkPath, warnAboutKeptUrls } from "../mesos/cluster-checks";
+import { registerZkPath, keepsTls, warnAboutKeptUrls } from "../mesos/cluster-checks";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections } from "../network/connections";
 import { checkSameVpc } from "../network/network-context";
@@ -71,7 +71,16 @@ export class FrameworkDeployment {
     const connections = componentConnections(scope, nodes, what, props.securityGroupId);
     const zooKeepers = [masters.zooKeeper, this.zooKeeper];
     const hasKeptLogin = model.kept.entries.flatMap(namesIn).some((name) => /mesos_authentication_principal$/i.test(name));
-    registerFramework(scope, { ...model, what, connections, masters, role, zooKeepers, hasKeptLogin });
+    registerFramework(scope, {
+      ...model,
+      what,
+      connections,
+      masters,
+      role,
+      zooKeepers,
+      hasKeptLogin,
+      hasKeptTls: keepsTls(model.kept),
+    });
     if (
       masters._security.closed?.isEnforced === true &&
       nodes._machines.whole === masters._nodes?._machines.whole &&

@@ -95,6 +95,11 @@ export function checkFaultDomain(agents: Construct, masters: IMesosMasters, hasD
   }
 }
 
+/** Whether `adoptedSettings` decide about TLS, so that `libprocess` does not show it. */
+export function keepsTls({ entries }: KeptSettings): boolean {
+  return entries.flatMap(namesIn).some((name) => /^(LIBPROCESS_)?SSL_(ENABLED|SUPPORT_DOWNGRADE)$/.test(name));
+}
+
 /** Unlike `tls`, the property `libprocess` applies to one construct only. */
 export function warnAboutOneSidedTls(scope: Construct, masters: IMesosMasters, own: LibprocessFlags = {}): void {
   const withTls = [masters._libprocess, own].filter((flags) => flags?.sslEnabled === true);

@@ -18,6 +18,7 @@ import {
   ZooKeeperEnsembleProps,
   ZooKeeperPackages,
 } from "../../lib";
+import { warnings } from "../support/cluster";
 import { emptyStack, newHosts } from "../support/hosts";
 
 const SECRET = Secret.fromFile("/etc/site/password");
@@ -26,6 +27,7 @@ interface Parts {
   readonly adopted?: boolean;
   readonly zooKeeper?: Partial<ZooKeeperEnsembleProps>;
   readonly masters?: AdoptedSettings[];
+  readonly libprocess?: MesosMastersProps["libprocess"];
   readonly authentication?: MesosMastersProps["authentication"];
   readonly agents?: Partial<MesosAgentPoolProps>;
   readonly marathon?: AdoptedSettings[];
@@ -43,6 +45,7 @@ function stackWith({ adopted = true, ...parts }: Parts) {
     zooKeeper,
     adoptedSettings: parts.masters,
     authentication: parts.authentication,
+    libprocess: parts.libprocess,
   });
   new MesosAgentPool(stack, "Agents", { nodes, masters, ...parts.agents });
   const software = {
@@ -94,6 +97,15 @@ test("software below its usual directory runs where it is, because a link cannot
   expect(machine.file("/usr/local/lib/systemd/system/zookeeper.service").content).toContain(
     ":/opt/zookeeper/zookeeper-3.4.14/lib/*",
   );
+});
+
+test("TLS in adoptedSettings on one side causes no warning about one-sided TLS", () => {
+  const libprocess = { sslEnabled: true, sslKeyFile: "/etc/ssl/mesos.key", sslCertFile: "/etc/ssl/mesos.crt" };
+  const kept = [{ environment: { LIBPROCESS_SSL_ENABLED: "true" } }];
+  const oneSided = (parts: Parts) => warnings(stackWith(parts)).filter((text) => text.includes("cannot register"));
+  expect(oneSided({ masters: kept, agents: { libprocess } })).toEqual([]);
+  expect(oneSided({ libprocess, ...agentsWith(kept), marathon: kept, metronome: kept })).toEqual([]);
+  expect(oneSided({ libprocess, marathon: kept })).toHaveLength(2);
 });
 
 test("a change on one agent counts as a restart for the drain of its pool", () => {

@@ -19,7 +19,14 @@ import { warnAboutDiscontinuedRepository } from "../../packages/package-reposito
 import { resolveKept } from "../../settings/kept-settings";
 import { checkAgentMachines } from "../closed/closed-machines";
 import { IMesosAgentPool, IMesosMasters } from "../cluster";
-import { checkAgentVersion, checkFaultDomain, roleErrors, warnAboutKeptUrls, warnAboutOneSidedTls } from "../cluster-checks";
+import {
+  checkAgentVersion,
+  checkFaultDomain,
+  keepsTls,
+  roleErrors,
+  warnAboutKeptUrls,
+  warnAboutOneSidedTls,
+} from "../cluster-checks";
 import { checkClusterSubnets } from "../containers/cni-feature";
 import { daemonTls } from "../daemon/daemon-health";
 import { chooseWorkDir } from "../daemon/work-dir";
@@ -214,7 +221,9 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
       warnings: [uncomparedTypesWarning(props.capacity)],
     }));
     checkFaultDomain(this, masters, props.flags?.domain !== undefined);
-    warnAboutOneSidedTls(this, masters, props.libprocess);
+    if (!keepsTls(model.kept)) {
+      warnAboutOneSidedTls(this, masters, props.libprocess);
+    }
     if ((props.libprocess?.glogV ?? 0) !== 0) {
       addVerboseAgents(masters, `libprocess.glogV of ${path}`);
     }

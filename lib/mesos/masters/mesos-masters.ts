@@ -26,7 +26,7 @@ import { warnAboutFewVoters } from "../../zookeeper/quorum";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
 import { closeMasters } from "../closed/closed-masters";
 import { AgentPoolRegistry, IMesosMasters, MasterEndpoint } from "../cluster";
-import { mastersErrors, registerZkPath, warnAboutKeptUrls } from "../cluster-checks";
+import { keepsTls, mastersErrors, registerZkPath, warnAboutKeptUrls } from "../cluster-checks";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
 import { LibprocessFlags } from "../flags/libprocess-flags";
@@ -99,7 +99,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
   public readonly _faultDomain: { readonly region?: { readonly name: string } };
 
   /** @internal */
-  public readonly _libprocess: LibprocessFlags;
+  public readonly _libprocess?: LibprocessFlags;
 
   /** @internal */
   public readonly _scheme: string;
@@ -164,7 +164,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this.zkUrl = model.zkUrl;
     this.port = model.port;
     this.quorum = model.quorum;
-    this._libprocess = props.libprocess ?? {};
+    this._libprocess = keepsTls(model.kept) ? undefined : (props.libprocess ?? {});
     this._faultDomain = { region: props.flags?.domain?.fault_domain?.region };
     this._scheme = model.tls === undefined ? "http" : "https";
     this.connections = componentConnections(this, this.nodes, "Mesos masters", props.securityGroupId);
