@@ -220,3 +220,22 @@ test("passwords come only from the sources that all machines have proved", async
   expect(main).not.toMatch(/\(secret \d/);
   expect(section("Do this first")).toMatch(/^Do this first\n\n.*\n\n- .*API_TOKEN=\(secret 5\) is dropped\. No file.*\n\n$/);
 });
+
+test("frameworks that share a principal share its Secret, although each has its own file", async () => {
+  const withLogin = (name: string, port: string) => {
+    const file = { path: `/etc/${name}/secret`, namedBy: "mesos_authentication_secret_file", secret: "(secret 1)" };
+    const login = { mesos_authentication: "true", mesos_authentication_principal: "mesos", [file.namedBy]: file.path };
+    return marathon(
+      { ...login, framework_name: name, http_port: port, zk: `zk://${SERVERS}/${name}` },
+      { files: [{ ...file, type: "file", isSecret: true }], secrets: [{ text: file.secret, path: file.path }] },
+    );
+  };
+  const { main } = await generated(
+    inventory({
+      master: master({ credentials: "/etc/mesos/credentials" }),
+      frameworks: [withLogin("marathon", "8080"), withLogin("marathon-batch", "8081")],
+    }),
+  );
+  const login = 'authentication: { principal: "mesos", secret: Secret.fromFile("/etc/marathon/secret") }';
+  expect(main.match(/authentication: .*\}/g)).toEqual([login, login]);
+});

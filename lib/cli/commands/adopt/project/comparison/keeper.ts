@@ -6,7 +6,7 @@ import { hasSecret } from "../../inventory";
 import { Code, OptionalSetting, Properties } from "../code/code";
 import { printLine } from "../code/print";
 import { Hosts } from "../services/hosts";
-import { provedSecret, Settings } from "../services/settings";
+import { provedSecrets, Settings } from "../services/settings";
 import { whyNotLiteral } from "../text";
 import { PlannedMachine } from "../trial/script";
 import { Difference, differencesOf, isReplaced } from "./differences";
@@ -135,6 +135,6 @@ function passThrough(instance: Instance, { group, name, running }: Difference, f
   if (valueFile !== undefined && !isReplaced(files, valueFile)) {
     return [{ field: group, key, value: `file://${valueFile}` }];
   }
-  const secret = hasSecret(running) && group !== "dropIn" ? provedSecret([instance], running) : undefined;
+  const secret = hasSecret(running) && group !== "dropIn" ? provedSecrets([instance], running).at(0) : undefined;
   return secret ? [{ field: `secret${group.replace(/^./, (letter) => letter.toUpperCase())}`, key, value: secret }] : [];
 }

@@ -7,7 +7,7 @@ import { impliedValue } from "../comparison/meaning";
 import { someOf } from "../notes";
 import { Hosts, whyNotHosts } from "./hosts";
 import { Masters } from "./masters";
-import { Draft, Settings } from "./settings";
+import { Draft, provedSecrets, Settings } from "./settings";
 import { javaRuntime } from "./software";
 import { numberOf } from "./values";
 import { Ensembles } from "./zookeeper";
@@ -107,6 +107,10 @@ function libprocessPort({ services }: Draft, settings: Settings, byDefault: numb
 /** Any other form of a login stays as it is, such as a principal without a secret. */
 function authentication(settings: Settings, { names }: FrameworkKind): Code {
   const [isOn, principal] = [settings.text(names.hasLogin) === "true", settings.text(names.principal)];
-  const secret = settings.secretIn(settings.daemon.files.find(({ namedBy }) => namedBy === names.secretFile)?.secret);
-  return isOn && principal && secret ? settings.optional(names.secretFile, { principal, secret }) : undefined;
+  const marker = settings.daemon.files.find(({ namedBy }) => namedBy === names.secretFile)?.secret ?? "";
+  const logins = provedSecrets(settings.instances, marker).map((secret) => ({ principal, secret }));
+  // The library requires the same `Secret` in all logins of a principal.
+  const earlier = JSON.stringify(settings.draft.services.map(({ properties }) => properties.authentication));
+  const login = logins.find((each) => earlier.includes(JSON.stringify(each))) ?? logins[0];
+  return isOn && principal ? settings.optional(names.secretFile, login) : undefined;
 }

@@ -32,16 +32,15 @@ export function fingerprint({ machine, daemon }: Instance): unknown {
   return [settings.sort(), machine.packages.find(({ name }) => name === daemon.package)?.version ?? daemon.version];
 }
 
-/** The `Secret` that yields a text with a password on each of these machines, as the machines themselves have confirmed. */
-export function provedSecret(instances: readonly Instance[], text: string): Call | undefined {
+/** Each `Secret` that yields a text with a password on all of these machines, as the machines themselves have confirmed. */
+export function provedSecrets(instances: readonly Instance[], text: string): Call[] {
   // A daemon's own file comes first.
   const [first, ...others] = instances.map(({ daemon, machine }) =>
     [daemon, ...machine.daemons].flatMap(({ secrets = [] }) => secrets).filter((source) => source.text === text),
   );
-  const source = first.find(({ path, pattern }) =>
-    others.every((own) => own.some((each) => each.path === path && each.pattern === pattern)),
-  );
-  return source && call("Secret.fromFile", source.path, source.pattern === undefined ? undefined : { pattern: source.pattern });
+  return first
+    .filter(({ path, pattern }) => others.every((own) => own.some((each) => each.path === path && each.pattern === pattern)))
+    .map(({ path, pattern }) => call("Secret.fromFile", path, pattern === undefined ? undefined : { pattern }));
 }
 
 /**
@@ -138,7 +137,7 @@ export class Settings {
 
   /** The password in a value, as a `Secret`. */
   public secretIn(text = ""): Code {
-    return hasSecret(text) ? provedSecret(this.instances, /\(secret \d+\)/.exec(text)?.[0] ?? "") : undefined;
+    return hasSecret(text) ? provedSecrets(this.instances, /\(secret \d+\)/.exec(text)?.[0] ?? "")[0] : undefined;
   }
 
   /** Returns `zkAuthentication` for the login in a `zk://` URL. */
