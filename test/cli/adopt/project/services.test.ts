@@ -239,3 +239,14 @@ test("frameworks that share a principal share its Secret, although each has its 
   const login = 'authentication: { principal: "mesos", secret: Secret.fromFile("/etc/marathon/secret") }';
   expect(main.match(/authentication: .*\}/g)).toEqual([login, login]);
 });
+
+test("a key file for each master does not make the other TLS settings a risk", async () => {
+  const withTls = (n: number) => {
+    const files = { LIBPROCESS_SSL_KEY_FILE: `/etc/ssl/${n}.key`, LIBPROCESS_SSL_CERT_FILE: `/etc/ssl/${n}.crt` };
+    const environment = settingsOf({ ...files, LIBPROCESS_SSL_ENABLED: "true", LIBPROCESS_SSL_CIPHERS: "AES256-SHA" });
+    return machine(`master-${n}`, 10 + n, [zooKeeper(n), master({}, { environment })]);
+  };
+  const { section } = await generated({ ...inventory(), machines: [1, 2, 3].map(withTls) });
+  expect(section("Settings without a typed property")).toContain("LIBPROCESS_SSL_ENABLED");
+  expect(section("Settings without a typed property")).not.toContain("would refuse");
+});

@@ -8,6 +8,7 @@ import { PlannedMachine } from "../trial/script";
 import { Difference } from "./differences";
 import { Keeper, Kept } from "./keeper";
 import { isMesos } from "./launch";
+import { rowOf } from "./meaning";
 
 /** Reports each difference that remains between a construct's daemons and the stack, and each setting that the library does not check. */
 export function noteDifferences(keeper: Keeper, machines: Readonly<Record<string, PlannedMachine>>): void {
@@ -36,7 +37,11 @@ function uncheckedOn({ settings, kept }: Keeper, instance: Instance): Array<[Not
   const nameOf = ({ name, field }: Kept) => `${name.replace(/^\[\w+\] /, "")}${field === "unset" ? " (stays unset)" : ""}`;
   const risks = own.flatMap((each) => {
     const objection = settings.typed.get(each.name)?.refusal;
-    return objection
+    // The required setting can be in adoptedSettings too, such as the key file of each machine.
+    const required = / requires \w+\.(\w+); add it/.exec(objection ?? "")?.[1];
+    const isMet =
+      required && own.some(({ name, field }) => field !== "unset" && rowOf(instance.daemon.kind, name)?.property === required);
+    return objection && !isMet
       ? `In a new cluster, the library would refuse ${nameOf(each)}, so check whether it is a risk: ${objection}.`
       : [];
   });
