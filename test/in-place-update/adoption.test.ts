@@ -120,6 +120,11 @@ describeUnless([...missingForSandbox, ...missingTools("ip")], "the first apply o
       expect(preview(host).refusals).toEqual([expect.stringContaining("mesos-slave: it is not the main process")]);
     }));
 
+  test("the update waits for a Marathon that has exited during the update of a different host", () =>
+    onHost((host) =>
+      expect(host.applyBesideDaemons(update, { restarting: "marathon" })).toMatchObject({ status: 0, stderr: "" }),
+    ));
+
   test("finds everything that would lose data, IDs, or tasks", () =>
     onHost((host) => {
       host.write("/fake/packages/mesos", "1.9.0-2.0.1\n");

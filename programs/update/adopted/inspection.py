@@ -10,6 +10,7 @@ import os
 import pwd
 import re
 import sys
+import time
 from typing import Iterator, List
 
 from programs.api.step import log
@@ -26,11 +27,22 @@ from programs.update.service import Service, output_lines
 from programs.update.service_kinds import service_for
 
 REFUSALS = {"mesos-master": master_refusals, "mesos-agent": agent_refusals, "http": framework_refusals}
+RESTART_SECONDS = 300
 
 
 def is_running(service):
     # type: (str) -> bool
     return Service(service, {}).unit().get("ActiveState") == "active"
+
+
+def await_restart(service, port):
+    # type: (str, int) -> None
+    """Marathon exits when the update of a different host restarts ZooKeeper's leader. Its old unit can wait a minute before it restarts."""
+    deadline = time.time() + RESTART_SECONDS
+    while not listeners(port) and time.time() < deadline:
+        if Service(service, {}).unit().get("ActiveState") not in ("active", "activating"):
+            return
+        time.sleep(1)
 
 
 def is_main_process(process, service):
@@ -95,6 +107,8 @@ def daemon_refusals(staged, check, mode):
     # type: (Staged, Check, str) -> List[str]
     name, kind = check["service"], check["kind"]
     port = check.get("port") or ("url" in check and port_of(check["url"]))
+    if port and mode == "untouched":
+        await_restart(name, port)
     found = listeners(port) if port else []
     # An interrupted update can have stopped it.
     if mode == "resumed" and not found:

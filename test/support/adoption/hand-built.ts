@@ -124,6 +124,8 @@ const ANSWERS = {
 export interface Differences {
   readonly args?: Partial<typeof ARGUMENTS>;
   readonly answers?: object;
+  /** This daemon starts only after the script has seen that its unit restarts. */
+  readonly restarting?: keyof typeof ARGUMENTS;
 }
 
 /** A host that somebody has set up by hand. Its daemons only listen and answer. */
@@ -140,11 +142,16 @@ export class HandBuiltHost extends Sandbox {
   }
 
   /** Runs a script while the daemons run. */
-  public applyBesideDaemons(script: string, { args = {}, answers }: Differences = {}): Run {
+  public applyBesideDaemons(script: string, { args = {}, answers, restarting }: Differences = {}): Run {
     this.write("/fake/answers.json", JSON.stringify({ ...ANSWERS, ...answers }));
     const starts = Object.entries(ARGUMENTS).map(([name, words]) => {
       const all = [...words, ...(args[name as keyof typeof args] ?? [])].map(shellQuote);
-      return `python3 -S /tmp/daemons.py ${name} ${all.join(" ")} &\nuntil rm /run/listens-${name} 2> /dev/null; do /usr/bin/sleep 0.05; done`;
+      const command = `python3 -S /tmp/daemons.py ${name} ${all.join(" ")}`;
+      if (name === restarting) {
+        this.write(`/fake/restarting/${name}.service`, "");
+        return `(while [ -e /fake/restarting/${name}.service ]; do /usr/bin/sleep 0.05; done; exec ${command}) &`;
+      }
+      return `${command} &\nuntil rm /run/listens-${name} 2> /dev/null; do /usr/bin/sleep 0.05; done`;
     });
     const setup = ["mkdir -p /proc", "mount -t proc proc /proc", "ip link set lo up", "ip address add 10.10.0.1/32 dev lo"];
     return this.apply([...setup, ...starts, script].join("\n"));
