@@ -108,6 +108,19 @@ test("TLS in adoptedSettings on one side causes no warning about one-sided TLS",
   expect(oneSided({ libprocess, marathon: kept })).toHaveLength(2);
 });
 
+test("agents with TLS 1.3 repeat their requests to reconnect, unless the stack has an interval", () => {
+  const tls = { sslEnabled: true, sslKeyFile: "/etc/ssl/mesos.key", sslCertFile: "/etc/ssl/mesos.crt" };
+  const libprocess = { ...tls, sslEnableTlsV13: true };
+  const environment = { LIBPROCESS_SSL_ENABLE_TLS_V1_3: "true" };
+  const intervalOf = (agents: Parts["agents"]) =>
+    SynthesizedCluster.fromStack(stackWith({ agents })).machines[0].files.find(({ path }) => path.endsWith("_retry_interval"))
+      ?.content;
+  expect(intervalOf({ libprocess: tls })).toBeUndefined();
+  expect(intervalOf({ libprocess })).toBe("100ms\n");
+  expect(intervalOf({ adoptedSettings: [{ environment }] })).toBe("100ms\n");
+  expect(intervalOf({ libprocess, flags: { executorReregistrationRetryInterval: Duration.seconds(1) } })).toBe("1secs\n");
+});
+
 test("a change on one agent counts as a restart for the drain of its pool", () => {
   const digestsWith = (value: string) => {
     const json = JSON.stringify(stackWith(agentsWith([{ hostnames: ["host-3"], flags: { gc_delay: value } }])).toTerraform());

@@ -1,3 +1,4 @@
+import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { checkPort } from "../../core/ports";
 import { Warning } from "../../core/warning-ids";
@@ -15,6 +16,7 @@ import { cgroupWarnings, checkCgroups, killsSharedCgroups, neededControllers } f
 import { AgentFeature, DaemonModel, mergeFeatureFlags, resolveDaemon } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { Launcher } from "../flags/flag-enums";
+import { LibprocessFlags } from "../flags/libprocess-flags";
 import { POOL_FLAGS } from "../flags/pool-flags";
 import { AgentAttribute, parseAttributes, resolveAttributes } from "../resources/agent-attributes";
 import { MesosResources } from "../resources/mesos-resources";
@@ -72,7 +74,7 @@ export function resolveAgents(
   checkValue(path, { workDir }, MOUNT_POINT);
   const context = { path, os, packages, service: packages.agentServiceName };
   const flagFeatures = agentFeatures(context, security, props, mastersDrain);
-  const flags = allFlags(path, os, props.flags, flagFeatures);
+  const flags = { ...reconnectFlags(props.libprocess, kept), ...allFlags(path, os, props.flags, flagFeatures) };
   const firewall = taskFirewallFeature(context, security, { ...props, flags, servers });
   const features = firewall === undefined ? flagFeatures : [...flagFeatures, firewall];
   checkCgroups(path, os, flags, packages._build);
@@ -136,6 +138,14 @@ function checkKeptForPool(path: string, { entries }: KeptSettings): void {
       fix: "put these agents into a separate pool",
     });
   }
+}
+
+/** With TLS 1.3, executors often miss the only request to reconnect after a restart of the agent, which then kills their tasks. */
+function reconnectFlags(libprocess: LibprocessFlags | undefined, { entries }: KeptSettings): MesosAgentFlags {
+  const isKept = entries.some(({ environment }) => ["true", "1"].includes(environment?.LIBPROCESS_SSL_ENABLE_TLS_V1_3 ?? ""));
+  return libprocess?.sslEnableTlsV13 === true || isKept
+    ? { executorReregistrationRetryInterval: Duration.milliseconds(100) }
+    : {};
 }
 
 /** The flags of the user and of features, with defaults. */
