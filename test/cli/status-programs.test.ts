@@ -3,6 +3,7 @@ import { createHash } from "crypto";
 import { once } from "events";
 import { createServer } from "http";
 import { AddressInfo } from "net";
+import { join } from "path";
 import { promisify } from "util";
 import { MachineAccess } from "../../lib";
 import { parseReport } from "../../lib/cli/health/reports";
@@ -234,4 +235,18 @@ test("counts 5,000 unhealthy applications with few commands of Systems Manager",
   expect(stdout).toContain("1 of 5002 applications healthy");
   expect(stdout).toContain("\n4982 more; --json lists the first 200\n");
   expect(furtherParts()).toBeLessThanOrEqual(6);
+});
+
+test("does not ask agents for certificates that it cannot verify", async () => {
+  const code = `import json, socket, ssl
+from programs.cli.status.mesos import mesos_status
+socket.create_connection = None
+class Client:
+  params = {"new": "", "inspect": True, "checkpoints": False}
+  context = ssl._create_unverified_context()
+  call_leader = lambda *_: {"slaves": [${JSON.stringify(agent(1)).replace("true", "True")}]}
+  send = lambda *_, **__: (200, '{"offset": 0, "data": ""}')
+print(json.dumps(mesos_status(Client())))`;
+  const { stdout } = await promisify(execFile)("python3", ["-B", "-c", code], { cwd: join(__dirname, "../..") });
+  expect(JSON.parse(stdout)).toMatchObject({ silent: 0, certificates: [] });
 });

@@ -89,7 +89,9 @@ def mesos_status(mesos):
             agents.pop(name, None)
     inspected = [name for name in agents if params["inspect"] and agent_state(agents[name]) != "inactive"]
     disks = from_agents(disk_percent, inspected)
-    certificates = from_agents(certificate_expiry, inspected if mesos.context else [])
+    # Python shows only verified certificates, and adopted clusters can lack an authority.
+    verifies = mesos.context is not None and mesos.context.verify_mode != ssl.CERT_NONE
+    certificates = from_agents(certificate_expiry, inspected if verifies else [])
     status = {
         "agents": {name: agent_state(agent) for name, agent in agents.items()},
         "held": [name for name, agent in agents.items() if is_held(agent)],
@@ -98,7 +100,7 @@ def mesos_status(mesos):
         ],
         "disks": sorted([pair for pair in disks.items() if pair[1] is not None], key=lambda pair: -pair[1])[:MAX_REPORTED],
         "certificates": sorted(certificates.items(), key=lambda pair: pair[1])[:MAX_REPORTED],
-        "silent": len([name for name in inspected if name not in disks or (mesos.context and name not in certificates)]),
+        "silent": len([name for name in inspected if name not in disks or (verifies and name not in certificates)]),
     }  # type: Json
     if params["checkpoints"]:
         status["withoutCheckpoints"] = without_checkpoints(mesos)
