@@ -116,6 +116,13 @@ test("a command with a password gets advice that works", async () => {
   expect(section(FIRST)).toMatch(/deploy:\(secret.* is dropped. Move the command into a script/);
 });
 
+test("a file whose content moves into the project is reported", async () => {
+  const { section } = await adoptedFrom([{ ...MASTER, flags: { ...MASTER.flags, cluster: "file:///etc/site/name" } }], (host) =>
+    host.write({ "/etc/site/name": "shop" }),
+  );
+  expect(section("What the first apply changes")).toContain("content of /etc/site/name, so later edits");
+});
+
 test("a carriage return in a directory's name stops the plan", async () => {
   const spec = { ...AGENT, flags: { master: AGENT.flags.master }, environment: { MESOS_WORK_DIR: "/data/mesos\r" } };
   const { section } = await adoptedFrom([MASTER, spec], (host) =>

@@ -5,7 +5,7 @@ import { hasSecret } from "../../inventory";
 import { NoteKind, someOf } from "../notes";
 import { whyNotLiteral } from "../text";
 import { PlannedMachine } from "../trial/script";
-import { Difference } from "./differences";
+import { Difference, isReplaced } from "./differences";
 import { Keeper, Kept } from "./keeper";
 import { isMesos } from "./launch";
 import { rowOf } from "./meaning";
@@ -106,7 +106,11 @@ function otherChanges({ daemon }: Instance, files: ReadonlyMap<string, string>):
   const overwritten = daemon.files.filter(
     ({ path, namedBy = "", secret }) => namedBy && files.has(path) && !secret && !(isMesos(kind) && settings[namedBy]?.valueFile),
   );
+  const inlined = Object.values(settings).flatMap(({ valueFile }) =>
+    valueFile && !isReplaced(files, valueFile) && ![...files.values()].some((text) => text.includes(valueFile)) ? valueFile : [],
+  );
   const texts = [
+    ...inlined.map((path) => `The project has the content of ${path}, so later edits of that file have no effect.`),
     ...scripts.map((path) => `The library's service replaces ${path}. Check that file for steps that the daemon needs.`),
     ...overwritten.map(({ path, namedBy }) => `The library writes its own ${path}, which ${namedBy} names.`),
     ...(kind === "zookeeper"
