@@ -20,6 +20,12 @@ export interface Stage {
   readonly quorum?: number;
 }
 
+/** The number of machines that can fail without the loss of a quorum. */
+export function toleratedFailures({ machines, zooKeeper, quorum }: Stage): number {
+  const voters = machines.length - Number(zooKeeper?.leaving !== undefined);
+  return Math.min(zooKeeper ? Math.floor((voters - 1) / 2) : Infinity, machines.length - (quorum ?? 0));
+}
+
 /** The stage whose deployment has begun. It is in the Parameter Store and in the state, so that any computer can continue. */
 export interface StageRecord {
   /** Construct path of the group. */

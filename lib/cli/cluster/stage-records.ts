@@ -8,7 +8,8 @@ import { Attributes, State } from "./state";
 
 const PARAMETER = "aws_ssm_parameter";
 
-function isRecord({ name }: Attributes): boolean {
+/** Whether a parameter has the record of a stage. */
+export function isRecord({ name }: Attributes): boolean {
   return String(name).includes("/mesos-constructs/") && String(name).endsWith(STAGE_PARAMETER);
 }
 

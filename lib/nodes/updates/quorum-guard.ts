@@ -61,12 +61,13 @@ export class QuorumGuard extends Construct {
     const lookup = new DataAwsSsmParametersByPath(this, "recorded", {
       path: folder,
       lifecycle: {
-        postcondition: [...(stages === undefined ? [NO_STAGE] : []), ...rules(props, value).map(forEachRecord)].map(
-          ({ condition, what, fix }) => ({
-            condition: `\${${condition}}`,
-            errorMessage: `[${escapeTemplate(path)}] ${what}; ${fix}.`,
-          }),
-        ),
+        postcondition: [
+          ...(stages?.groups[nodes.node.path] === undefined ? [NO_STAGE] : []),
+          ...rules(props, value).map(forEachRecord),
+        ].map(({ condition, what, fix }) => ({
+          condition: `\${${condition}}`,
+          errorMessage: `[${escapeTemplate(path)}] ${what}; ${fix}.`,
+        })),
       },
     });
     const tags = restrictedTags(nodes, "the parameter that records the members", nodes._machines.aws?.tags);

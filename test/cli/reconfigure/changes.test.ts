@@ -5,6 +5,7 @@ import { checkSameStage, stageRecordsOf } from "../../../lib/cli/cluster/stage-r
 import { changeOf } from "../../../lib/cli/commands/reconfigure/changes";
 import { manifestsOf } from "../../../lib/cli/stacks/manifests";
 import { Stack } from "../../../lib/cli/stacks/stacks";
+import { DESCRIPTION_KEY } from "../../../lib/core/description-key";
 import { Stage, Stages, STAGES_CONTEXT } from "../../../lib/core/stages";
 import { newNetwork, newStack } from "../../support/cluster";
 
@@ -65,6 +66,13 @@ test("the records of a deployment yield its stage", () => {
     goal: { machines: ["m3", "m1", "m4"], quorum: 2 },
     begunIn: undefined,
   });
+});
+
+test("the clients' list keeps its deployed order", () => {
+  const { state } = synthesized({ numbers: [1, 6, 3], myIds: [1, 4, 3] });
+  state.set("null_resource.step", { triggers: { [DESCRIPTION_KEY]: "server.1=m1.a server.4=m6.a server.3=m3.a" } });
+  const found = changeOf(synthesized({ numbers: [7, 6, 3], myIds: [7, 4, 3] }).manifest, "test", state);
+  expect(found?.now.zooKeeper?.listed).toEqual(["m1", "m6", "m3"]);
 });
 
 test("an unfinished change continues at its stage, even if the program has the recorded voters", () => {

@@ -104,15 +104,15 @@ test("new members come before old ones leave, leaders leave last, and clients ge
   );
 });
 
-test("the plan names each step, and how many machines may fail", () => {
+test("the plan names each step, and the spare voters after it", () => {
   const [now, goal] = [stageOf("both", [1, 2, 3, 4, 5]), stageOf("both", [1, 2, 3])];
-  expect(planText({ path: "mesos/Nodes", stack: "mesos", now, goal }, stagesTo(goal, now, ["m5"]))).toBe(
+  expect(planText({ path: "mesos/Nodes", stack: "mesos", now, goal, records: new Map() }, stagesTo(goal, now, ["m5"]))).toBe(
     `mesos/Nodes: from m1, m2, m3, m4, m5 to m1, m2, m3
-Step  May fail  Action
-1     1         take the vote in ZooKeeper from m4, restart ZooKeeper's clients with their new list
-2     1         delete m4, take the vote in ZooKeeper from m5
-3     0         delete m5
-4     1         set the masters' quorum to 2
-While no machine may fail, the restart of a master pauses new tasks. Running tasks continue.`,
+Step  Spare voters  Action
+1     1             take the vote in ZooKeeper from m4, restart ZooKeeper's clients with their new list
+2     1             delete m4, take the vote in ZooKeeper from m5
+3     0             delete m5
+4     1             set the masters' quorum to 2
+Without a spare voter, the restart of a master pauses new tasks. Running tasks continue.`,
   );
 });

@@ -1,8 +1,9 @@
 import { isDeepStrictEqual } from "node:util";
+import { DESCRIPTION_KEY } from "../../../core/description-key";
 import { Stage } from "../../../core/stages";
 import type { NodesManifest } from "../../../nodes/manifest";
 import { stageRecordsIn } from "../../cluster/stage-records";
-import { State } from "../../cluster/state";
+import { State, triggersOf } from "../../cluster/state";
 import { Failure } from "../../failure";
 
 /** A group whose voters differ from those of the program. */
@@ -14,6 +15,8 @@ export interface VoterChange {
   readonly goal: Stage;
   /** If an earlier run has begun to deploy `now`: the stacks of that run. */
   readonly begunIn?: readonly string[];
+  /** The records of the last finished update, by Terraform address. */
+  readonly records: ReadonlyMap<string, unknown>;
 }
 
 /** The value of the parameter that `QuorumGuard` writes after each rolling update. Members of ZooKeeper are "HOST ID". */
@@ -46,8 +49,18 @@ export function changeOf(manifest: NodesManifest, stack: string, state: State): 
       "remove it together with its machines, and run this command again",
     );
   }
-  const [goal, now] = [stageOf(path, checks, hostnames), begun?.stage ?? stageOf(path, records, hostnames)];
-  const change = { path, stack, now, goal, begunIn: begun?.stacks };
+  const [goal, now] = [
+    stageOf(path, checks, hostnames),
+    begun?.stage ?? stageOf(path, records, deployedOrder(records, state) ?? hostnames),
+  ];
+  const change = {
+    path,
+    stack,
+    now,
+    goal,
+    begunIn: begun?.stacks,
+    records: new Map(voterRecords.map((address) => [address, state.get(address)?.value])),
+  };
   if (operations.access === undefined) {
     throw new Failure(`[${path}] voters can change only on machines with \`access\``, "set it, and deploy the old voters first");
   }
@@ -60,7 +73,17 @@ function sorted(records: readonly MembersRecord[]): string[] {
   return records.map(({ members, quorum }) => JSON.stringify([[...members].sort(), quorum])).sort();
 }
 
-/** The records lack the order of the machines. It is that of the program, followed by the names that it no longer has. */
+/** The records lack the order of ZooKeeper's members, and a different one would restart its clients. Older versions have no descriptions. */
+function deployedOrder(records: readonly MembersRecord[], state: State): string[] | undefined {
+  const members = records.find(({ quorum }) => quorum === undefined)?.members.map((member) => member.split(" ")) ?? [];
+  const positionIn = (text: string, [name, id]: string[]) => text.indexOf(`server.${id}=${name}.`);
+  const text = [...state.values()]
+    .map((attributes) => String(triggersOf(attributes)[DESCRIPTION_KEY]))
+    .find((each) => members.length > 0 && members.every((member) => positionIn(each, member) >= 0));
+  return text === undefined ? undefined : members.sort((a, b) => positionIn(text, a) - positionIn(text, b)).map(([name]) => name);
+}
+
+/** @param order counts only if it has all members */
 function stageOf(path: string, records: readonly MembersRecord[], order: readonly string[]): Stage {
   const namesIn = ({ members }: MembersRecord) => members.map((member) => member.split(" ")[0]).sort();
   const names = namesIn(records[0]);

@@ -1,11 +1,12 @@
 import { isDeepStrictEqual } from "node:util";
 import { Command } from "commander";
 import { COMMAND } from "../../../core/command";
+import { StageRecord } from "../../../core/stages";
 import { awsOf } from "../../aws/account";
-import { DeployedStack } from "../../cluster/cluster";
+import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { shortList } from "../../cluster/names";
 import { describeChange } from "../../cluster/plan";
-import { stageRecordsOf } from "../../cluster/stage-records";
+import { isRecord, stageRecordsIn } from "../../cluster/stage-records";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
@@ -24,7 +25,7 @@ import { Procedure } from "./procedure";
 import { stagesTo } from "./steps";
 
 const UNFINISHED =
-  "The change of voters can be unfinished. Run this command again to continue, or revert the code first to go back.";
+  "The change of voters can be at a step without a spare voter. Run this command again soon, or revert the code first to go back.";
 
 export function reconfigureCommand(): Command {
   return new Command("reconfigure")
@@ -41,17 +42,22 @@ export function reconfigureCommand(): Command {
       const app = new App(options);
       const goal = await app.synthesize();
       const chosen = readStacks(options, names);
-      const changes = await changesIn(chosen);
+      const records: StageRecord[] = [];
+      const plan = async () => {
+        const found = await changesIn(chosen, records);
+        await checkSecrets(chosen.filter((stack) => found.some((change) => change.stack === nameOf(stack))));
+        return { changes: found, procedures: found.length === 0 ? [] : await prepare(app, goal, found, yes) };
+      };
+      const { changes, procedures } = await plan().catch(async (error) => {
+        // The other commands must see the deployed machines during a change, and the program's otherwise.
+        const [record] = records;
+        await app.synthesize(record && { groups: { [record.nodes]: record.stage }, record });
+        throw error;
+      });
       if (changes.length === 0) {
         print("Changed nothing, because the command found no deployed voters in AWS that differ from the program.");
         return;
       }
-      await checkSecrets(chosen.filter((stack) => changes.some((change) => change.stack === nameOf(stack))));
-      const procedures = await prepare(app, goal, changes, yes).catch(async (error) => {
-        // The other commands must see the deployed machines during a change, and the program's otherwise.
-        await (changes[0].begunIn === undefined ? app.synthesize() : undefined);
-        throw error;
-      });
       await withStateOnFailure(UNFINISHED, async () => {
         for (const procedure of procedures) {
           await procedure.run(yes);
@@ -62,12 +68,17 @@ export function reconfigureCommand(): Command {
     });
 }
 
-/** An unfinished change comes first. */
-async function changesIn(stacks: readonly Stack[]): Promise<VoterChange[]> {
+/**
+ * An unfinished change comes first.
+ *
+ * @param records gets those of unfinished changes, even if the program has an error
+ */
+async function changesIn(stacks: readonly Stack[], records: StageRecord[]): Promise<VoterChange[]> {
   const changes: VoterChange[] = [];
   for (const stack of stacks) {
     const manifests = manifestsOf(stack).filter(({ voterRecords }) => voterRecords !== undefined);
     const state = manifests.length === 0 ? new Map() : await new Terraform(String(stack.directory)).state();
+    records.push(...stageRecordsIn(state));
     changes.push(...manifests.flatMap((manifest) => changeOf(manifest, nameOf(stack), state) ?? []));
   }
   return changes.sort((a, b) => Number(a.begunIn === undefined) - Number(b.begunIn === undefined));
@@ -79,7 +90,10 @@ async function checkSecrets(stacks: readonly Stack[]): Promise<void> {
     const names = [...secretsOf(stack.json).keys()];
     const missing = names.length === 0 ? [] : await new ParameterStore(awsOf(stack)).missing(names);
     if (missing.length > 0) {
-      throw new Failure(`the parameters ${shortList(missing)} do not exist`, `run ${COMMAND} create-secrets first`);
+      throw new Failure(
+        `the parameters ${shortList(missing)} do not exist`,
+        `run cdktn synth and ${COMMAND} create-secrets first`,
+      );
     }
   }
 }
@@ -93,7 +107,10 @@ async function prepare(app: App, goal: readonly Stack[], changes: readonly Voter
   const cluster = await procedures[0].find();
   const health = await ClusterHealth.of(cluster);
   const isResumed = changes[0].begunIn !== undefined;
-  const texts = isResumed ? [] : await otherChanges(cluster.stacks.filter(({ name }) => stacks.includes(name)));
+  const texts = await otherChanges(
+    cluster.stacks.filter(({ name }) => stacks.includes(name)),
+    isResumed,
+  );
   for (const [index, change] of changes.entries()) {
     const procedure = procedures[index];
     const deployed = cluster.machines.filter(({ nodes }) => nodes.path === change.path).map(({ hostname }) => hostname);
@@ -104,6 +121,7 @@ async function prepare(app: App, goal: readonly Stack[], changes: readonly Voter
         "give the component its old nodes back, and change their members",
       );
     }
+    checkAddresses(change, goal, cluster);
     const obstacle = isResumed ? undefined : procedure.obstacleIn(health);
     if (obstacle !== undefined) {
       throw new Failure(`all voters must be healthy before the first step, got ${obstacle.what}`, obstacle.fix);
@@ -142,19 +160,37 @@ async function affectedStacks(
   return [...names];
 }
 
-/** The first step also deploys whatever else has changed in the code. */
-async function otherChanges(stacks: readonly DeployedStack[]): Promise<string[]> {
-  const texts: string[] = [];
-  for (const { name, terraform, resources } of stacks) {
-    const own = stageRecordsOf(resources);
-    const { changes } = await terraform.preview();
-    const others = changes.filter(({ address }) => !own.has(address)).map(describeChange);
-    const deleted = others.filter((text) => /^(delete|replace) aws_/.test(text));
-    if (others.length > 0) {
-      texts.push(
-        `${name} has ${others.length} other changes, which the first step deploys: ${shortList([...new Set([...deleted, ...others])])}.`,
+/** Old and new machines run at the same time. */
+function checkAddresses({ path, stack: name, now }: VoterChange, goal: readonly Stack[], { machines }: Cluster): void {
+  const parts = goal.filter((stack) => nameOf(stack) === name);
+  const [{ operations }] = parts.flatMap(manifestsOf).filter((manifest) => manifest.path === path);
+  for (const { hostname, networkInterface = "" } of operations.machines.filter((each) => !now.machines.includes(each.hostname))) {
+    const [type, id] = networkInterface.split(".");
+    const [address] = (parts[0].json.resource?.[type]?.[id]?.private_ips ?? []) as string[];
+    const owner = machines.find((machine) => machine.nodes.path === path && machine.address === address);
+    if (owner !== undefined) {
+      throw new Failure(
+        `[${path}] privateIp of ${hostname} must be free while ${owner.hostname} still runs, got ${address}`,
+        "use a different address",
       );
     }
+  }
+}
+
+/** The first step also deploys whatever else has changed in the code. The rest of an unfinished step looks the same, so only losses are listed then. */
+async function otherChanges(stacks: readonly DeployedStack[], isResumed: boolean): Promise<string[]> {
+  const texts: string[] = [];
+  for (const { name, terraform } of stacks) {
+    const { changes } = await terraform.preview();
+    const all = changes.filter(({ change }) => !isRecord(change.before ?? {})).map(describeChange);
+    const losses = all.filter((text) => /^(delete|replace) aws_/.test(text));
+    const others = isResumed ? [] : all.filter((text) => !losses.includes(text));
+    texts.push(
+      ...(losses.length === 0 ? [] : [`In ${name}, the first step will also:`, ...losses.map((text) => `  ${text}`)]),
+      ...(others.length === 0
+        ? []
+        : [`${name} has ${others.length} other changes, which the first step deploys: ${shortList(others)}.`]),
+    );
   }
   return texts;
 }

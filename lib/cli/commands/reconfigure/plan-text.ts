@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { Stage } from "../../../core/stages";
+import { Stage, toleratedFailures } from "../../../core/stages";
 import { columns } from "../../terminal/output";
 import { VoterChange } from "./changes";
 import { onlyIn } from "./steps";
@@ -22,7 +22,7 @@ export function stepText(now: Stage, next: Stage): string {
   return parts.filter(Boolean).join(", ") || "put the members in the order of the program";
 }
 
-/** The steps of one group, with the number of machines that can fail after each. */
+/** The steps of one group, with the number of voters that can fail after each. */
 export function planText({ path, now, goal, begunIn }: VoterChange, stages: readonly Stage[]): string {
   const steps = stages.map((stage, index) => [stepText(stages[index - 1] ?? now, stage), stage] as const);
   const all = [...(begunIn === undefined ? [] : [["finish the step of the previous run", now] as const]), ...steps];
@@ -30,12 +30,7 @@ export function planText({ path, now, goal, begunIn }: VoterChange, stages: read
   const pauses = all.some(([, stage]) => toleratedFailures(stage) === 0);
   return [
     `${path}: from ${now.machines.join(", ")} to ${goal.machines.join(", ")}`,
-    ...columns([["Step", "May fail", "Action"], ...rows]),
-    ...(pauses ? ["While no machine may fail, the restart of a master pauses new tasks. Running tasks continue."] : []),
+    ...columns([["Step", "Spare voters", "Action"], ...rows]),
+    ...(pauses ? ["Without a spare voter, the restart of a master pauses new tasks. Running tasks continue."] : []),
   ].join("\n");
-}
-
-function toleratedFailures({ machines, zooKeeper, quorum }: Stage): number {
-  const voters = machines.length - Number(zooKeeper?.leaving !== undefined);
-  return Math.min(zooKeeper ? Math.floor((voters - 1) / 2) : Infinity, machines.length - (quorum ?? 0));
 }

@@ -1,15 +1,17 @@
+import { isDeepStrictEqual } from "node:util";
 import { Stage, StageRecord } from "../../../core/stages";
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { shortList } from "../../cluster/names";
-import { stageRecordsOf } from "../../cluster/stage-records";
+import { stageRecordsIn, stageRecordsOf } from "../../cluster/stage-records";
+import { State } from "../../cluster/state";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { ifAnswered } from "../../health/reading";
 import { bootSeconds, poll } from "../../rolling/waiting";
 import { manifestsOf } from "../../stacks/manifests";
-import { Stack } from "../../stacks/stacks";
+import { readStacks, Stack } from "../../stacks/stacks";
 import { confirm } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
 import { withReminders } from "../../terminal/progress";
@@ -24,6 +26,8 @@ export class Procedure {
   /** The clients about which the user has been asked. */
   private readonly accepted = new Set<string>();
   private synthesized: readonly Stack[] = [];
+  /** The stage that the state must have. */
+  private recorded?: Stage;
 
   /**
    * @param waiting the stages of the groups that change later
@@ -42,8 +46,9 @@ export class Procedure {
     await this.synthesize(now);
     if (begunIn === undefined) {
       // From here on, ordinary plans fail.
-      await this.record();
+      await this.record(now);
     } else {
+      this.recorded = now;
       print("Finishing the step of the previous run.");
       await this.deploy();
     }
@@ -57,11 +62,11 @@ export class Procedure {
       print(`Next: ${stepText(now, next)}.`);
       await this.synthesize(next);
       await this.start(onlyIn(next, now));
-      await this.record();
+      await this.record(next);
       await this.deploy();
       now = next;
     }
-    this.synthesized = await this.app.synthesize({ groups: this.waiting });
+    this.synthesized = await this.app.synthesize({ groups: { ...this.waiting, [this.change.path]: goal } });
     await this.deploy();
   }
 
@@ -92,7 +97,7 @@ export class Procedure {
     });
     return what === undefined
       ? undefined
-      : { what, fix: `repair that with ${health.cluster.command("status")}, and run this command again` };
+      : { what, fix: `find the cause with ${health.cluster.command("status")}, and run this command again` };
   }
 
   public find(): Promise<Cluster> {
@@ -145,9 +150,10 @@ export class Procedure {
     }
   }
 
-  private record(): Promise<void> {
+  private async record(stage: Stage): Promise<void> {
     const own = this.synthesized.filter((stack) => nameOf(stack) === this.change.stack);
-    return this.apply(this.change.stack, "records the step", [...stageRecordsOf(own[0].json.resource).keys()]);
+    await this.apply(this.change.stack, "records the step", [...stageRecordsOf(own[0].json.resource).keys()]);
+    this.recorded = stage;
   }
 
   /** The voters come first. Clients get a list only while all its members vote, so a stack can follow later. */
@@ -157,10 +163,36 @@ export class Procedure {
     }
   }
 
-  private apply(stack: string, activity: string, targets: readonly string[] = []): Promise<void> {
-    const directory = String(this.synthesized.find((each) => nameOf(each) === stack)?.directory);
+  /** Terraform applies a saved plan only to the state that it was made from, so no other run can come between the checks and the apply. */
+  private apply(name: string, activity: string, targets: readonly string[] = []): Promise<void> {
+    const [{ directory, json }] = this.synthesized.filter((each) => nameOf(each) === name);
     const flags = targets.map((address) => `-target=${address}`);
-    return withReminders(`Terraform ${activity}`, () => new Terraform(directory).withPlan(flags, (_, apply) => apply()));
+    const run = () =>
+      new Terraform(String(directory)).withPlan(flags, ({ state }, apply) => {
+        const [onDisk] = readStacks({ output: this.app.options.output }, [name]);
+        if (!isDeepStrictEqual(onDisk.json.resource, json.resource)) {
+          throw new Failure(
+            `a different program has synthesized ${name} during this step`,
+            "run this command again, and nothing else in its folder",
+          );
+        }
+        if (name === this.change.stack && !this.isExpected(state)) {
+          throw new Failure(
+            `a different run has changed the voters of ${this.change.path}`,
+            "wait for its end, and run this command again",
+          );
+        }
+        return apply();
+      });
+    return withReminders(`Terraform ${activity}`, run);
+  }
+
+  private isExpected(state: State): boolean {
+    const { path, records } = this.change;
+    const { stage } = stageRecordsIn(state).find(({ nodes }) => nodes === path) ?? {};
+    return this.recorded === undefined
+      ? stage === undefined && [...records].every(([address, value]) => state.get(address)?.value === value)
+      : JSON.stringify(stage) === JSON.stringify(this.recorded);
   }
 }
 

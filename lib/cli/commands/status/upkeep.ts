@@ -1,4 +1,4 @@
-import { StageRecord } from "../../../core/stages";
+import { StageRecord, toleratedFailures } from "../../../core/stages";
 import { byLocation, callAws } from "../../aws/instances";
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
@@ -105,8 +105,13 @@ export async function pendingChanges(
   };
 }
 
-function stageText({ stage: { machines, zooKeeper, quorum } }: StageRecord): string {
-  const details = [zooKeeper?.leaving && `${zooKeeper.leaving} is leaving`, quorum && `the masters' quorum is ${quorum}`];
+function stageText({ stage }: StageRecord): string {
+  const { machines, zooKeeper, quorum } = stage;
+  const details = [
+    zooKeeper?.leaving && `${zooKeeper.leaving} is leaving`,
+    quorum && `the masters' quorum is ${quorum}`,
+    toleratedFailures(stage) === 0 && "no voter may fail",
+  ];
   return `a change of voters is at the step with ${[machines.join(", "), ...details.filter(Boolean)].join("; ")}`;
 }
 
