@@ -35,7 +35,8 @@ const TYPED: Readonly<Record<Slot["type"], (token: unknown) => unknown>> = {
 };
 
 /** Values that only checks use, or only constructs that the fixtures lack. */
-const NOT_IN_STACK = /hostKeys|cloudInitVersion|proxy\.cidrBlock|backup\.executionRoleArn|Attributes\(/;
+const NOT_IN_STACK =
+  /hostKeys|adoptedSettings.*kmsKeyArn|cloudInitVersion|proxy\.cidrBlock|backup\.executionRoleArn|Attributes\(/;
 
 /** Start scripts and users' files encode references in a different way than literals. Their own tests decode them. */
 const ENCODED = /^MesosFramework\.(command|environment)|cgroupsRoot|files\[0\]\.content/;
