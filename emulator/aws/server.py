@@ -141,6 +141,18 @@ def zones_change_at_once(change, self):
     return answer
 
 
+@repair(route53_models.Route53Backend, "change_resource_record_sets")
+def deleted_record_can_return(change, self, zone_id, changes):
+    """moto refuses to create a record that it has created before, if any other record follows it in the zone."""
+    zone = self.get_hosted_zone(zone_id)
+    present = {(record.name.rstrip("."), record.type) for record in zone.rrsets}
+    for each in changes:
+        record = each["ResourceRecordSet"]
+        if each["Action"] == "CREATE" and (record["Name"].rstrip("."), record["Type"]) not in present:
+            each["Action"] = "UPSERT"
+    return change(self, zone_id, changes)
+
+
 @repair(route53_models, "create_route53_zone_id")
 def zone_id_starts_with_z(create: Callable[..., str], *args: Any, **kwargs: Any) -> str:
     """moto's IDs start with any character."""

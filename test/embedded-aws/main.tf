@@ -31,6 +31,15 @@ resource "aws_route53_zone" "private" {
   }
 }
 
+resource "aws_route53_record" "host" {
+  for_each = toset(["first", "second"])
+  zone_id  = aws_route53_zone.private.zone_id
+  name     = "${each.key}.mesos.example.internal"
+  type     = "A"
+  ttl      = 60
+  records  = ["10.20.1.9"]
+}
+
 resource "aws_vpc_dhcp_options" "tagged" {
   domain_name = "mesos.example.internal"
   tags        = { Name = "mesos" }

@@ -25,6 +25,12 @@ describeWithAws("the embedded AWS", (aws) => {
     expect(await terraform.plannedChanges()).toEqual([]);
   });
 
+  test("creates a DNS record again after its deletion", async () => {
+    const record = 'aws_route53_record.host["first"]';
+    const applied = await terraform.run("apply", "-auto-approve", `-replace=${record}`, `-target=${record}`);
+    expect(applied).toContain("1 added, 0 changed, 1 destroyed");
+  });
+
   test("puts an instance into the zone of its interface", async () => {
     expect(await output("zone")).toBe("eu-west-1b");
   });
