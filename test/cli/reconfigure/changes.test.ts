@@ -71,7 +71,7 @@ test("the records of a deployment yield its stage", () => {
 test("the clients' list keeps its deployed order", () => {
   const { state } = synthesized({ numbers: [1, 6, 3], myIds: [1, 4, 3] });
   state.set("null_resource.step", { triggers: { [DESCRIPTION_KEY]: "server.1=m1.a server.4=m6.a server.3=m3.a" } });
-  const found = changeOf(synthesized({ numbers: [7, 6, 3], myIds: [7, 4, 3] }).manifest, "test", state);
+  const found = changeOf(synthesized({ numbers: [6, 3, 7], myIds: [4, 3, 7] }).manifest, "test", state);
   expect(found?.now.zooKeeper?.listed).toEqual(["m1", "m6", "m3"]);
 });
 
@@ -95,7 +95,8 @@ test.each<[Program, Program, string]>([
     { numbers: [1], hasMasters: false },
     "ZooKeeper cannot go from 3 to 1 members without downtime",
   ],
-  [{ numbers: [1, 2, 3] }, { numbers: [1, 4, 3] }, "set `myIds: [1, 4, 3]`"],
+  [{ numbers: [1, 2, 3] }, { numbers: [1, 4, 3] }, "list them as m1, m3, m4"],
+  [{ numbers: [1, 2, 3] }, { numbers: [1, 3, 6] }, "set `myIds: [1, 3, 4]`"],
   [{ numbers: [1, 2, 3, 4, 5] }, { numbers: [1, 3, 5] }, "set `myIds: [1, 3, 5]`"],
   [{ numbers: [1, 2, 3, 4, 5] }, { numbers: [6, 7, 8, 9, 10] }, "at most 9 together, got 10"],
   [{ numbers: [1, 2, 3], hasMasters: false }, { numbers: [1, 2, 3, 4, 5] }, "cannot be added or removed while the voters change"],

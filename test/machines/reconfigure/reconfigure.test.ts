@@ -141,18 +141,18 @@ describeMachines("mesos-constructs reconfigure", () => {
   });
 
   test("goes back from a rename after a revert, and then renames", async () => {
-    want([1, 6, 3]);
-    expect((await attempt("mesos-constructs", "reconfigure", "--yes")).stderr).toContain("myIds: [1, 4, 3]");
-    want([1, 6, 3], [1, 4, 3]);
+    want([1, 3, 6]);
+    expect((await attempt("mesos-constructs", "reconfigure", "--yes")).stderr).toContain("myIds: [1, 3, 4]");
+    want([1, 3, 6], [1, 3, 4]);
     await run(cli.name, "synth");
     await command("create-secrets");
     await interruptAt("mesos-6");
     want([1, 2, 3]);
     await command("reconfigure", "--yes");
     await expectVoters([1, 2, 3], 2);
-    want([1, 6, 3], [1, 4, 3]);
+    want([1, 3, 6], [1, 3, 4]);
     await command("reconfigure", "--yes");
-    await expectVoters([1, 6, 3], 2);
+    await expectVoters([1, 3, 6], 2);
   });
 
   test("has lost no acknowledged write", async () => {

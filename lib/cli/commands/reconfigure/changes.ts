@@ -65,6 +65,7 @@ export function changeOf(manifest: NodesManifest, stack: string, state: State): 
     throw new Failure(`[${path}] voters can change only on machines with \`access\``, "set it, and deploy the old voters first");
   }
   checkPossible(change);
+  checkOrder(change);
   checkIds(change);
   return change;
 }
@@ -122,6 +123,17 @@ function checkPossible({ path, now, goal }: VoterChange): void {
     throw new Failure(
       `[${path}] old and new voters must be at most ${MAX_MACHINES} together, got ${all}`,
       "replace some of them in one run, and the others in a second one",
+    );
+  }
+}
+
+/** New machines are updated last. Terraform finds a cycle in a plan that reverses the order of two update steps. */
+function checkOrder({ path, now, goal }: VoterChange): void {
+  const order = [...new Set([...now.machines, ...goal.machines])].filter((name) => goal.machines.includes(name));
+  if (order.join() !== goal.machines.join()) {
+    throw new Failure(
+      `[${path}] members must keep their order, with new ones at the end, got ${goal.machines.join(", ")}`,
+      `list them as ${order.join(", ")}`,
     );
   }
 }

@@ -19,7 +19,7 @@ export function stepText(now: Stage, next: Stage): string {
     now.quorum !== next.quorum && `set the masters' quorum to ${next.quorum}`,
     !isDeepStrictEqual(before?.listed, after?.listed) && "restart ZooKeeper's clients with their new list",
   ];
-  return parts.filter(Boolean).join(", ") || "put the members in the order of the program";
+  return parts.filter(Boolean).join(", ");
 }
 
 /** The steps of one group, with the number of voters that can fail after each. */
