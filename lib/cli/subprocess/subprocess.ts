@@ -30,6 +30,11 @@ export function cleanUpOnInterrupt(): void {
   ["SIGINT", "SIGTERM", "SIGHUP"].forEach((signal) => process.on(signal, () => interruptHandler?.(signal) || process.exit(1)));
 }
 
+/** From now on, Ctrl-C does not end the command. Node.js can report a child's exit before a signal that came earlier, so this has no end. */
+export function ignoreCtrlC(): void {
+  interruptHandler = (signal) => signal === "SIGINT";
+}
+
 /** While the action runs, a signal ends the command only if the handler returns false. */
 export async function handlingInterrupts<Result>(
   handler: (signal: string) => boolean,

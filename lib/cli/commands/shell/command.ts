@@ -4,7 +4,7 @@ import { asRoot } from "../../cluster/as-root";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { accessOf } from "../../cluster/remote";
 import { Failure } from "../../failure";
-import { handlingInterrupts, superviseProcess } from "../../subprocess/subprocess";
+import { ignoreCtrlC, superviseProcess } from "../../subprocess/subprocess";
 import { chosenCluster, ClusterOptions, SESSION_NEEDS, STACK_OPTION } from "../../tasks/cluster-option";
 import { findMachine } from "../../tasks/machines";
 import { managedSession, requireSessionPlugin, Session, sshSession } from "../../tasks/session";
@@ -40,11 +40,9 @@ async function shell(name: string, { task, ...options }: ShellOptions): Promise<
     ? await taskShell(cluster, name, task)
     : { machine: await findMachine(cluster, name), words: undefined };
   const { program, args } = await sessionFor(machine, words && asRoot(words));
-  const status = await handlingInterrupts(
-    // The plugin of Systems Manager passes Ctrl-C on to the shell.
-    (signal) => signal === "SIGINT",
-    () => superviseProcess(program, args, { stdio: shellStreams() }, attach),
-  );
+  // The plugin of Systems Manager passes Ctrl-C on to the shell.
+  ignoreCtrlC();
+  const status = await superviseProcess(program, args, { stdio: shellStreams() }, attach);
   process.exitCode = status ?? 1;
 }
 
