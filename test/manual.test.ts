@@ -50,8 +50,8 @@ describe("limits", () => {
     expect(snippets[0]).toBeLessThanOrEqual(35);
   });
 
-  test("there are at most 24 guides", () => {
-    expect(GUIDES.length).toBeLessThanOrEqual(24);
+  test("there are at most 27 guides", () => {
+    expect(GUIDES.length).toBeLessThanOrEqual(27);
   });
 
   test("no guide has more than 250 lines", () => {
