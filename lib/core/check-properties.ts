@@ -1,29 +1,17 @@
 import { Construct, IConstruct } from "constructs";
-import { ConfigurationError } from "./errors";
+import { ConfigurationError, ErrorDetails, throwAll } from "./errors";
 import { useOriginsOf } from "./file-origins";
+import { listMistakes } from "./lists-mistakes";
 import { isPlainObject } from "./plain-object";
-import PROPERTIES from "./properties.json";
+import { example, exported, INTERFACES, isInstance, noun, PRIMITIVES, PropertyTypes } from "./property-types";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
 import { suggest } from "./suggest";
 import { escapeTags } from "./tags";
 import { WarningDetails } from "./warning-ids";
 import { warn } from "./warnings";
 
-type PropertyTypes = Readonly<Record<string, string>>;
-
-/**
- * The types of an interface's properties, or of the parameters of `Class.method`, with a question mark after optional names. An interface of
- * constructs has a list of its members, and an enum has the word `enum`.
- */
-const INTERFACES: Readonly<Record<string, PropertyTypes | readonly string[] | string | undefined>> = PROPERTIES;
-
 /** The context key that makes unknown properties an error. */
 const STRICT = "mesos-constructs:strictProperties";
-
-type Methods = Record<string, (...values: unknown[]) => unknown>;
-type Class = (new () => object) & Methods & { readonly prototype: Methods };
-
-let exported: Readonly<Record<string, Class | undefined>> = {};
 
 /** Values such as `MachineAccess.ssh()` have no construct yet. The construct that gets the value reports its unknown properties. */
 const UNKNOWN_IN = new WeakMap<object, readonly WarningDetails[]>();
@@ -39,18 +27,21 @@ export function checkProperties<T extends object>(construct: IConstruct, type: s
   useOriginsOf(construct);
   const checker = new Checker(construct.node.path);
   const checked = checker.check("", type, properties ?? ({} as T));
-  report(construct, checker.unknown);
+  report(construct, checker.unknown, checker.errors);
   return checked;
 }
 
 /** Makes all public methods of the library's classes check their arguments, as constructors do with `checkProperties()`. */
 export function checkArgumentsOf(library: object): void {
-  exported = library as typeof exported;
+  Object.assign(exported, library);
   for (const key of Object.keys(INTERFACES).filter((name) => name.includes("."))) {
     const [owner, name] = key.split(".");
     const methods = [exported[owner], exported[owner]?.prototype].find((each) => each?.[name] !== undefined) ?? {};
     const method = methods[name];
     const parameters = Object.keys(INTERFACES[key] as PropertyTypes).map((parameter) => parameter.replace("?", ""));
+    // Trials repeat factories and imports. Other methods change constructs, or call a constructor.
+    const hasOptions = Object.values(INTERFACES[key] as PropertyTypes).some((type) => isPlainObject(INTERFACES[type]));
+    const canRepeat = hasOptions && methods === exported[owner] && (parameters[0] !== "scope" || name.endsWith("Attributes"));
     methods[name] = function (this: unknown, ...given) {
       [given[0], this].filter(Construct.isConstruct).forEach(useOriginsOf);
       // Constraints have always accepted numbers for the values of attributes.
@@ -61,13 +52,21 @@ export function checkArgumentsOf(library: object): void {
       const named = Object.fromEntries(
         parameters.map((parameter, index) => [parameter, parameter.startsWith("...") ? values.slice(index) : values[index]]),
       );
-      const checker = new Checker(`${key}()`);
-      const checked = checker.check("", key, named);
-      const { unknown } = checker;
-      const result = method.apply(
-        this,
-        parameters.flatMap((parameter) => (parameter.startsWith("...") ? checked[parameter] : [checked[parameter]])),
-      );
+      const call = (args: object) => {
+        const checker = new Checker(`${key}()`);
+        const checked = checker.check("", key, args as typeof named);
+        throwAll(checker.errors);
+        const list = parameters.flatMap((each) => (each.startsWith("...") ? checked[each] : [checked[each]]));
+        return { result: method.apply(this, list), unknown: checker.unknown };
+      };
+      const { result, unknown } = canRepeat
+        ? listMistakes(
+            () => call(named),
+            named.scope,
+            named,
+            (scope, args) => call({ ...args, scope }),
+          )
+        : call(named);
       const construct = [result, values[0]].find(Construct.isConstruct);
       if (construct !== undefined) {
         report(construct, unknown);
@@ -83,10 +82,9 @@ export function checkArgumentsOf(library: object): void {
 }
 
 /** By default, an unknown property is no error, because several constructs can share an object with options. */
-function report(construct: IConstruct, unknown: readonly WarningDetails[]): void {
-  if (unknown.length > 0 && String(construct.node.tryGetContext(STRICT)) === "true") {
-    throw new ConfigurationError(construct.node.path, unknown[0]);
-  }
+function report(construct: IConstruct, unknown: readonly WarningDetails[], errors: readonly ConfigurationError[] = []): void {
+  const refused = unknown.length > 0 && String(construct.node.tryGetContext(STRICT)) === "true" ? unknown : [];
+  throwAll([...errors, ...refused.map((details) => new ConfigurationError(construct.node.path, details))]);
   unknown.forEach(({ id, what, fix }) => warn(construct, id, `${what}; ${fix}`));
 }
 
@@ -94,9 +92,12 @@ class Checker {
   /** A message for each unknown property. */
   public readonly unknown: WarningDetails[] = [];
 
+  /** An error for each missing property and each wrong type. */
+  public readonly errors: ConfigurationError[] = [];
+
   public constructor(private readonly path: string) {}
 
-  /** Throws an error for a missing property or a wrong type. Returns the prepared properties. */
+  /** Returns the prepared properties, which are valid only if there are no `errors`. */
   public check<T extends object>(prefix: string, type: string, properties: T): T {
     const types = INTERFACES[type] as PropertyTypes;
     const values = properties as Readonly<Record<string, unknown>>;
@@ -131,19 +132,28 @@ class Checker {
     const missing = unset.filter((name) => name in types);
     // Class instances can have more properties.
     const unknown = isPlainObject(values) ? Object.keys(values).filter((name) => isSet(name) && !known.includes(name)) : [];
+    const misspelled: string[] = [];
     for (const name of unknown) {
       const meant = unset.find((each) => each.toLowerCase() === name.toLowerCase()) ?? suggest(name, missing);
       if (meant !== undefined) {
-        throw new ConfigurationError(this.path, { what: `there is no property ${prefix}${name}`, fix: `use ${prefix}${meant}` });
+        this.refuse({ what: `there is no property ${prefix}${name}`, fix: `use ${prefix}${meant}` });
+        misspelled.push(meant);
+        continue;
       }
       const similar =
         unset.find((each) => each === SYNONYMS[name]) ?? suggest(name, unset) ?? unset.find((each) => each.startsWith(name));
       const fix = similar === undefined ? "remove it" : `did you mean ${prefix}${similar}?`;
       this.unknown.push({ id: "unknown-property", what: `the property ${prefix}${name} does not exist and has no effect`, fix });
     }
-    if (missing.length > 0) {
-      throw new ConfigurationError(this.path, { what: `${prefix}${missing[0]} is required`, fix: example(types[missing[0]]) });
-    }
+    // An instance of the wrong class is one mistake.
+    missing
+      .slice(0, isPlainObject(values) ? undefined : 1)
+      .filter((name) => !misspelled.includes(name))
+      .forEach((name) => this.refuse({ what: `${prefix}${name} is required`, fix: example(types[name]) }));
+  }
+
+  private refuse(details: ErrorDetails): void {
+    this.errors.push(new ConfigurationError(this.path, details));
   }
 
   /** Finds objects in template strings, such as a `Secret`. */
@@ -158,6 +168,18 @@ class Checker {
   }
 
   private checkType(name: string, type: string, value: unknown): unknown {
+    try {
+      return this.prepare(name, type, value);
+    } catch (error) {
+      if (!(error instanceof ConfigurationError)) {
+        throw error;
+      }
+      this.errors.push(error);
+      return undefined;
+    }
+  }
+
+  private prepare(name: string, type: string, value: unknown): unknown {
     if (value === undefined || value === null) {
       return value;
     }
@@ -188,10 +210,7 @@ class Checker {
     if (item !== undefined) {
       return mapItems(value as unknown[], (each, index) => {
         if (each === undefined || each === null) {
-          throw new ConfigurationError(this.path, {
-            what: `${name}[${index}] must be ${noun(item)}, not ${each}`,
-            fix: "remove it from the list",
-          });
+          this.refuse({ what: `${name}[${index}] must be ${noun(item)}, not ${each}`, fix: "remove it from the list" });
         }
         return this.checkType(`${name}[${index}]`, item, each);
       });
@@ -214,17 +233,6 @@ class Checker {
   }
 }
 
-/** Whether an object is of a class, or has the members of an interface of constructs. Other types accept every object. */
-function isInstance(value: object, type: string): boolean {
-  const [members, expected] = [INTERFACES[type], exported[type]];
-  if (type === "Construct" || type === "TerraformStack") {
-    return Construct.isConstruct(value);
-  }
-  return Array.isArray(members)
-    ? members.every((name) => name in value)
-    : typeof expected !== "function" || value instanceof expected;
-}
-
 /** The properties whose owners reject an explicit `undefined`, because their default would disrupt a running cluster. */
 const KEEPS_UNDEFINED: Readonly<Record<string, string | undefined>> = { ClosedClusterOptions: "step" };
 
@@ -237,65 +245,8 @@ const SYNONYMS: Readonly<Record<string, string>> = {
   spot: "capacity",
 };
 
-const PRIMITIVES = ["string", "number", "boolean"];
 const SHOWN = [...PRIMITIVES, "Duration", "Size"];
 
 function isAnything(type: string): boolean {
   return type === "any" || INTERFACES[type] === "enum";
-}
-
-/** A type in words. */
-function noun(type: string): string {
-  if (type.endsWith("[]")) {
-    return "a list";
-  }
-  if (type.startsWith("{") || isPlainObject(INTERFACES[type])) {
-    return "an object";
-  }
-  return PRIMITIVES.includes(type) ? `a ${type}` : type === "Secret" ? "a reference to a secret" : classNoun(type);
-}
-
-const EXAMPLES: Readonly<Record<string, string>> = {
-  string: 'text in quotes, such as "name"',
-  number: "a number without quotes, such as 3",
-  boolean: "true or false",
-  Duration: "Duration.seconds(30), for example",
-  any: "any value",
-  IConnectable: "a construct with `connections`, such as a MesosAgentPool, or Connections.fromSecurityGroupId()",
-  INodes: "a NodeGroup, a NodePool, ExistingHosts, or the `nodes` of a component",
-  MachineAccess: "MachineAccess.ssh(), for example",
-  MesosResources: 'MesosResources.parse("cpus:2;mem:2048"), for example',
-  OperatingSystem: "OperatingSystem.UBUNTU_24_04, for example",
-  Secret: 'Secret.fromParameter("/mesos/secret"), for example',
-  TerraformProvider: "an AwsProvider",
-  Size: "Size.mebibytes(512), for example",
-};
-
-function example(type: string): string {
-  if (type.endsWith("[]")) {
-    return "use a list, such as [value]";
-  }
-  const members = INTERFACES[type];
-  if (isPlainObject(members)) {
-    const names = Object.keys(members);
-    const required = names.filter((name) => !name.endsWith("?")).join(", ");
-    return `use an object with ${required || `properties such as ${names.slice(0, 3).join(", ").replaceAll("?", "")}`}`;
-  }
-  if (type.startsWith("{")) {
-    return 'use an object, such as { name: "value" }';
-  }
-  return `use ${EXAMPLES[type] ?? (factories(type).join(" or ") || classNoun(type))}`;
-}
-
-/** The first static methods that result in values of a type. */
-function factories(type: string): string[] {
-  const owner = (exported[type] ?? {}) as Methods;
-  const names = Object.getOwnPropertyNames(owner).filter((name) => !/^(_|(length|name|prototype)$)/.test(name));
-  return names.slice(0, 3).map((name) => `${type}.${name}${typeof owner[name] === "function" ? "()" : ""}`);
-}
-
-/** The class that users create for a type. JavaScript has no interfaces. */
-function classNoun(type: string): string {
-  const name = /^I(Named)?Nodes$/.test(type) ? "NodeGroup" : type.replace(/^I(?=[A-Z][a-z])/, "");
-  return `${/^[AEIO]/.test(name) ? "an" : "a"} ${name}`;
 }

@@ -25,16 +25,32 @@ export class ConfigurationError extends Error {
   /** The parts of the message, to repeat it for a different path. */
   public readonly details: ErrorDetails;
 
-  public constructor(path: string, details: ErrorDetails) {
+  /** The other mistakes in the same call. Each adds a line to the message, and the fields above describe only the first line. */
+  public readonly further: readonly ConfigurationError[];
+
+  public constructor(path: string, details: ErrorDetails, further: readonly ConfigurationError[] = []) {
     const { what, got, fix } = details;
     const message = readable(`${withOrigins(path, what)}${got === undefined ? "" : `, got ${show(got)}`}; ${fix}`);
     const text = holdsToken(got) ? `${message}; ${TOKEN_HERE}` : message;
-    super(`[${readable(path)}] ${text}`);
+    super([`[${readable(path)}] ${text}`, ...further.map((each) => each.message)].join("\n"));
     this.name = "ConfigurationError";
     this.path = path;
     this.text = text;
     this.details = details;
+    this.further = further;
     markAsMistake(this);
+  }
+}
+
+/** One error for each line of an error. */
+export function problemsOf(error: ConfigurationError): ConfigurationError[] {
+  return error.further.length === 0 ? [error] : [new ConfigurationError(error.path, error.details), ...error.further];
+}
+
+/** Throws one error that lists all given ones, if there are any. */
+export function throwAll([first, ...further]: readonly ConfigurationError[]): void {
+  if (first !== undefined) {
+    throw further.length === 0 ? first : new ConfigurationError(first.path, first.details, further);
   }
 }
 

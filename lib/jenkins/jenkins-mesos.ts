@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { listsMistakes } from "../core/lists-mistakes";
 import { Size } from "../core/size";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
@@ -66,6 +67,7 @@ export interface JenkinsMesosAttributes extends ConnectionsAttributes {
  *   agentTemplates: [{ label: "mesos" }],
  * });
  */
+@listsMistakes
 export class JenkinsMesos extends Construct implements IJenkinsMesos {
   /**
    * Imports an existing Jenkins.

@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { listsMistakes } from "../core/lists-mistakes";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
@@ -90,6 +91,7 @@ export interface MarathonServiceAttributes extends FrameworkAttributes {
  * @example
  * new MarathonService(stack, "Marathon", { masters });
  */
+@listsMistakes
 export class MarathonService extends Construct implements IMarathonService {
   /**
    * Imports an existing Marathon. With `access` and `deploymentTarget`, this app can deploy applications to it.

@@ -1,5 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
+import { listsMistakes } from "../core/lists-mistakes";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
@@ -68,6 +69,7 @@ export interface MetronomeServiceAttributes extends FrameworkAttributes {
  * @example
  * new MetronomeService(stack, "Metronome", { masters });
  */
+@listsMistakes
 export class MetronomeService extends Construct implements IMetronomeService {
   /**
    * Imports an existing Metronome. With `access` and `deploymentTarget`, this app can deploy jobs to it.

@@ -11,6 +11,7 @@ import {
   VpcIpv4CidrBlockAssociation,
 } from "../core/aws";
 import { checkProperties } from "../core/check-properties";
+import { listsMistakes } from "../core/lists-mistakes";
 import { checkTags } from "../core/tags";
 import { TerraformProvider } from "../core/terraform";
 import { followNetwork } from "../terraform/aws-provider";
@@ -84,6 +85,7 @@ export interface IClusterNetwork extends IConstruct {
  * @example
  * new ClusterNetwork(stack, "Network", { cidrBlock: "10.20.0.0/16", availabilityZones: ["eu-west-1a"], domainName: "example.internal" });
  */
+@listsMistakes
 export class ClusterNetwork extends Construct implements IClusterNetwork {
   /**
    * Uses an existing VPC. The library creates only missing DNS zones in it.

@@ -3,6 +3,7 @@ import { Construct } from "constructs";
 import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../core/aws";
 import { textOrTemplate } from "../core/template-text";
 import { TerraformResource, Token } from "../core/terraform";
+import { isTrial } from "../core/trial";
 import { checkValue } from "../settings/check-value";
 import { followNetwork, networkOf } from "../terraform/aws-provider";
 import { checkSourceBlock, parseCidrBlock } from "./cidr";
@@ -33,6 +34,9 @@ export class ConnectionRule extends Construct {
   public static between(scope: Construct, props: ConnectionRuleProps): void {
     const { from, to, port, description } = props;
     checkValue(scope.node.path, { description }, DESCRIPTION);
+    if (isTrial()) {
+      return;
+    }
     if ("cidrBlocks" in from._peer || "cidrBlocks" in to._peer) {
       ConnectionRule.withoutGroups(scope, props, from._peer, to._peer);
       return;

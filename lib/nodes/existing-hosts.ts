@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError, unresolvedValue } from "../core/errors";
+import { listsMistakes } from "../core/lists-mistakes";
 import { Size } from "../core/size";
 import { warn } from "../core/warnings";
 import { OperatingSystem } from "../machine/operating-system";
@@ -136,6 +137,7 @@ const KNOWN: Readonly<Record<keyof ExistingHostsProps, true>> = {
  *   access: MachineAccess.ssh({ user: "operator", hostCertificateAuthority: "ssh-ed25519 AAAA..." }),
  * });
  */
+@listsMistakes
 export class ExistingHosts extends Construct implements INamedNodes {
   public readonly operatingSystem: OperatingSystem;
 

@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { Route53Record } from "../core/aws";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
+import { endTrial, isTrial } from "../core/trial";
 import { warn } from "../core/warnings";
 import { ExpectedDefinition } from "../in-place-update/adoption";
 import { MachineFile, MachineRole } from "../machine/machine-fragment";
@@ -287,6 +288,7 @@ export class MachineSet {
     if (serialUpdates !== undefined) {
       this.checkBatchSize(serialUpdates);
     }
+    endTrial(this.nodes);
     this.checkDevices(role, volumes);
     // First, because it throws an error if roles conflict.
     this.builders.forEach((builder) => builder.addRole(role));
@@ -294,6 +296,7 @@ export class MachineSet {
     this.aws?.add(connections, volumes);
     this.startAfter(connections === undefined ? [] : ComponentSecurityGroup.outboundRulesOf(connections));
     volumes.forEach((volume) => this.aws?.volumes.add(role.name, volume));
+    endTrial();
     this.aws?.fitUserData(userFiles);
     this.allow(permissions);
     const servers = connectsTo.flatMap((other) => other?._machines ?? []);
@@ -320,6 +323,9 @@ export class MachineSet {
 
   /** Lets steps on the machines read secrets, without a change of the machines. Returns the resources that the steps must wait for. */
   public grantSecrets(secrets: readonly SecretReference[]): TerraformResource[] {
+    if (isTrial()) {
+      return [];
+    }
     this.aws?.checkSecretFiles(secrets);
     if (this.aws === undefined) {
       reportPermissions(this.nodes, HOSTS_NEED, neededPermissions(secrets));

@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { listsMistakes } from "../core/lists-mistakes";
 import { stagesIn } from "../core/stages";
 import { OperatingSystem } from "../machine/operating-system";
 import { IClusterNetwork } from "../network";
@@ -74,6 +75,7 @@ const SIZE = literal(integer({ min: 1, example: 3 }));
  * @example
  * new NodeGroup(stack, "Nodes", { network });
  */
+@listsMistakes
 export class NodeGroup extends Construct implements INamedNodes {
   /** Network of the machines. */
   public readonly network: IClusterNetwork;

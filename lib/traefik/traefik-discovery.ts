@@ -2,9 +2,11 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { listsMistakes } from "../core/lists-mistakes";
 import { checkPort } from "../core/ports";
 import { ITerraformDependable } from "../core/terraform";
 import { isListToken } from "../core/tokens";
+import { isTrial } from "../core/trial";
 import { warn } from "../core/warnings";
 import { isUnresolved } from "../machine/unresolved";
 import { applicationsBehind } from "../marathon/applications/proxies";
@@ -81,6 +83,7 @@ export interface TraefikDiscoveryAttributes extends ConnectionsAttributes {
  * @example
  * new TraefikDiscovery(stack, "Traefik", { marathon });
  */
+@listsMistakes
 export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
   /**
    * Imports an existing Traefik.
@@ -150,7 +153,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
       resolveTraefik(path, { ...context, ...access.settings }, { ...props, basicAuth: access.settings.basicAuth });
     const model = resolve();
     this.domain = model.domain;
-    const proxies = marathon._api?.proxies ?? [];
+    const proxies = isTrial() ? [] : (marathon._api?.proxies ?? []);
     const definitions = new Definitions(model, applicationsBehind(proxies));
     proxies.push(traefikProxy(model, marathon.masters, definitions));
     checkLater(this, () => ({ warnings: flagWarnings(model, definitions) }));

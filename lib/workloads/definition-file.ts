@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { ConfigurationError } from "../core/errors";
+import { ConfigurationError, problemsOf } from "../core/errors";
 import { addOrigin } from "../core/file-origins";
 import { isPlainObject } from "../core/plain-object";
 import { suggest } from "../core/suggest";
@@ -32,7 +32,7 @@ export class DefinitionFile {
     private readonly name: string,
   ) {}
 
-  public error(what: string, fix: string): Error {
+  public error(what: string, fix: string): ConfigurationError {
     return new ConfigurationError(this.path, { what: `${this.name}: ${what}`, fix });
   }
 
@@ -56,13 +56,18 @@ export class DefinitionFile {
       if (!(error instanceof ConfigurationError)) {
         throw error;
       }
-      const text = error.text
-        .replace(`${this.name}: `, "")
-        .replace(/(?:Size\.\w+|Duration\.seconds)\((\d+)\)/g, "$1")
-        .replace(/a (Size|Duration) of/, "a number of");
-      const at = text.lastIndexOf("; ");
-      throw this.error(text.slice(0, at), text.slice(at + 2));
+      const [first, ...further] = problemsOf(error).map((problem) => this.inWordsOfJson(problem));
+      throw new ConfigurationError(this.path, first.details, further);
     }
+  }
+
+  private inWordsOfJson(error: ConfigurationError): ConfigurationError {
+    const text = error.text
+      .replace(`${this.name}: `, "")
+      .replace(/(?:Size\.\w+|Duration\.seconds)\((\d+)\)/g, "$1")
+      .replace(/a (Size|Duration) of/, "a number of");
+    const at = text.lastIndexOf("; ");
+    return this.error(text.slice(0, at), text.slice(at + 2));
   }
 
   /** Adds the warnings to the construct that the definition became. */

@@ -3,6 +3,7 @@ import { ConfigurationError } from "../core/errors";
 import { pythonProgram } from "../core/program";
 import { RemovalPolicy } from "../core/removal-policy";
 import { ITerraformDependable, TerraformResource } from "../core/terraform";
+import { originalOf } from "../core/trial";
 import { shellQuote } from "../machine/formats";
 import { Secret } from "../machine/secret";
 import { isUnresolved } from "../machine/unresolved";
@@ -186,7 +187,7 @@ export function requireApi<Api extends FrameworkApi>(scope: Construct, service: 
           : "add `access` and `deploymentTarget` to the attributes of the import",
     });
   }
-  if (scope.node.root !== service.node.root) {
+  if (originalOf(scope.node.root) !== service.node.root) {
     throw new ConfigurationError(scope.node.path, {
       what: `cannot deploy to ${service.node.path}, which belongs to a different app`,
       fix: "create both stacks in one app, or import the service with `access` and `deploymentTarget`",

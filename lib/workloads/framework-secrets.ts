@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { TerraformResource, TerraformStack } from "../core/terraform";
+import { isTrial } from "../core/trial";
 import { withId } from "../core/warning-ids";
 import { SecretReference } from "../machine/secret";
 import { secretsInAgentLogs } from "../mesos/agents/verbose-agents";
@@ -79,6 +80,9 @@ export class FrameworkSecrets {
 
   /** Deploys secrets only after these resources. */
   public waitFor(resources: readonly TerraformResource[]): void {
+    if (isTrial()) {
+      return;
+    }
     this.guards.push(...resources);
     this.steps.forEach((step) => addDependency(step, resources));
   }

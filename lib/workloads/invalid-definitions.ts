@@ -1,4 +1,4 @@
-import { ConfigurationError } from "../core/errors";
+import { ConfigurationError, problemsOf } from "../core/errors";
 
 /**
  * Loads all definitions of a file. If some are invalid, one error lists them, so that users need not correct them one synthesis at a time.
@@ -21,7 +21,9 @@ export function loadAll<T>(path: string, file: string, definitions: ReadonlyArra
     }
   });
   if (failures.length > 1) {
-    const lines = failures.map(([id, { text }]) => `\n  ${id}: ${text.replace(`${file}: `, "")}`);
+    const lines = failures.flatMap(([id, error]) =>
+      problemsOf(error).map(({ text }) => `\n  ${id}: ${text.replace(`${file}: `, "")}`),
+    );
     throw new ConfigurationError(path, {
       what: `${file}: ${failures.length} of ${definitions.length} definitions are invalid`,
       fix: `correct or remove them:${lines.join("")}`,

@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { listsMistakes } from "../core/lists-mistakes";
 import { Size } from "../core/size";
 import { stagesIn } from "../core/stages";
 import { ITerraformDependable, Token } from "../core/terraform";
@@ -213,6 +214,7 @@ export interface ZooKeeperEnsembleProps extends OwnMachinesProps, DaemonProcessP
  * @example
  * new ZooKeeperEnsemble(stack, "ZooKeeper", { network });
  */
+@listsMistakes
 export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
   /**
    * Imports an existing ensemble.

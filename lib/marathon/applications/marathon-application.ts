@@ -1,5 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
+import { listsMistakes } from "../../core/lists-mistakes";
 import { ITerraformDependable, TerraformResource } from "../../core/terraform";
 import { readJsonFile } from "../../core/user-file";
 import { checkValue } from "../../settings/check-value";
@@ -54,6 +55,7 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
  * @example
  * new MarathonApplication(stack, "Web", { marathon, id: "/web", cmd: "python3 -m http.server $PORT0" });
  */
+@listsMistakes
 export class MarathonApplication extends Construct implements IMarathonApplication {
   /**
    * Imports an existing application, for `dependencies` of others.

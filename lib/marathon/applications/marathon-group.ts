@@ -1,5 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
+import { listsMistakes } from "../../core/lists-mistakes";
 import { TerraformResource } from "../../core/terraform";
 import { readJsonFile } from "../../core/user-file";
 import { DefinitionFile } from "../../workloads/definition-file";
@@ -69,6 +70,7 @@ export interface MarathonGroupProps extends MarathonDeploymentOptions {
  * @example
  * new MarathonGroup(stack, "Shop", { marathon, id: "/shop", applications: [{ id: "/shop/worker", cmd: "sleep infinity" }] });
  */
+@listsMistakes
 export class MarathonGroup extends Construct implements IMarathonGroup {
   /**
    * Imports an existing group, for `dependencies` of others.

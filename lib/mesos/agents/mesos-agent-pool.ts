@@ -3,6 +3,7 @@ import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError } from "../../core/errors";
 import { addOrigin } from "../../core/file-origins";
+import { listsMistakes } from "../../core/lists-mistakes";
 import { Size } from "../../core/size";
 import { ITerraformDependable } from "../../core/terraform";
 import { warn } from "../../core/warnings";
@@ -63,6 +64,7 @@ const WORK_VOLUME = Size.gibibytes(50);
  * @example
  * new MesosAgentPool(stack, "Agents", { masters });
  */
+@listsMistakes
 export class MesosAgentPool extends Construct implements IMesosAgentPool {
   /**
    * Imports existing agents.

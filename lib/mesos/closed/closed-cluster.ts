@@ -1,4 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
+import { isTrial } from "../../core/trial";
 import { Secret } from "../../machine/secret";
 import { isUnresolved } from "../../machine/unresolved";
 import { QuorumAuthentication } from "../../zookeeper/quorum-authentication";
@@ -89,7 +90,9 @@ export class ClosedCluster {
 
   /** Registers a framework, and returns whether it gets the settings of a closed cluster. */
   public addFramework(frameworkName: string): boolean {
-    this.frameworks.add(frameworkName);
+    if (!isTrial()) {
+      this.frameworks.add(frameworkName);
+    }
     return this.clientsAuthenticate && this.options.openFrameworks?.includes(frameworkName) !== true;
   }
 

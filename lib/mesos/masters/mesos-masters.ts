@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
+import { listsMistakes } from "../../core/lists-mistakes";
 import { pythonProgram } from "../../core/program";
 import { Size } from "../../core/size";
 import { stagesIn } from "../../core/stages";
@@ -50,6 +51,7 @@ import { MesosMastersProps } from "./mesos-masters-props";
  * @example
  * new MesosMasters(stack, "Masters", { zooKeeper });
  */
+@listsMistakes
 export class MesosMasters extends Construct implements IMesosMasters {
   /**
    * Imports existing masters.

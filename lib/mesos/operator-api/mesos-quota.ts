@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError } from "../../core/errors";
+import { listsMistakes } from "../../core/lists-mistakes";
 import { Size } from "../../core/size";
 import { warn } from "../../core/warnings";
 import { asciiJson } from "../../machine/formats";
@@ -91,6 +92,7 @@ export interface MesosQuotaProps {
  * @example
  * new MesosQuota(stack, "Quota", { masters, role: "dev", limits: { cpus: 20 } });
  */
+@listsMistakes
 export class MesosQuota extends Construct {
   public constructor(scope: Construct, id: string, props: MesosQuotaProps) {
     super(scope, id);

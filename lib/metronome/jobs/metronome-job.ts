@@ -3,6 +3,7 @@ import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
 import type { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
+import { listsMistakes } from "../../core/lists-mistakes";
 import { RemovalPolicy } from "../../core/removal-policy";
 import { ITerraformDependable, TerraformResource } from "../../core/terraform";
 import { readJsonFile } from "../../core/user-file";
@@ -109,6 +110,7 @@ export interface MetronomeJobProps extends MetronomeJobOptions, MetronomeDeploym
  * @example
  * new MetronomeJob(stack, "Report", { metronome, id: "report", cmd: "df -h", schedule: { id: "nightly", cron: "0 3 * * *" } });
  */
+@listsMistakes
 export class MetronomeJob extends Construct implements IMetronomeJob {
   /**
    * Imports an existing job, for `dependencies` of others.

@@ -5,6 +5,7 @@ import { ConfigurationError } from "../../core/errors";
 import { STAGE_PARAMETER, stagesIn } from "../../core/stages";
 import { restrictedTags } from "../../core/tags";
 import { escapeTemplate } from "../../core/template-text";
+import { endTrial } from "../../core/trial";
 import { HEALTH_RECORD, healthProgram } from "../../in-place-update/health";
 import { MachineRole } from "../../machine/machine-fragment";
 import { registerUnique } from "../../network/unique-names";
@@ -37,6 +38,7 @@ export interface QuorumGuardProps {
 export class QuorumGuard extends Construct {
   public constructor(scope: Construct, props: QuorumGuardProps) {
     super(scope, "membership");
+    endTrial(props.nodes);
     const { network } = props.nodes._machines.networkContext;
     if (network === undefined) {
       this.checkOnHost(props);

@@ -55,7 +55,8 @@ const attempt = (index, create) => {
   try {
     return create();
   } catch (error) {
-    errors.push({ index, message: error.message });
+    // Each correction is for one problem, and must be able to recognize it again.
+    errors.push({ index, message: error.further?.length > 0 ? \`[\${error.path}] \${error.text}\` : error.message });
   }
 };
 ${lines.join("\n")}

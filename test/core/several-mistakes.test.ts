@@ -1,0 +1,164 @@
+import { App, Testing } from "cdktf";
+import * as mesos from "../../lib";
+import { ConfigurationError } from "../../lib/core/errors";
+import { Fixtures } from "../support/api/samples";
+import { newNetwork, newStack } from "../support/cluster";
+import { savedFile } from "../support/user-files";
+
+/** Programs without a type check can pass anything. */
+const untyped = (props: object) => props as never;
+
+function errorOf(create: () => unknown): ConfigurationError {
+  try {
+    create();
+  } catch (error) {
+    return error as ConfigurationError;
+  }
+  throw new Error("the call succeeded");
+}
+
+const linesOf = (create: () => unknown) => errorOf(create).message.split("\n");
+const containing = (...texts: string[]) => texts.map((text) => expect.stringContaining(text));
+
+function application(props: object): string[] {
+  const fixtures = new Fixtures();
+  const marathon = fixtures.of("IMarathonService");
+  return linesOf(
+    () => new mesos.MarathonApplication(fixtures.stack, "Web", untyped({ marathon, id: "/web", cmd: "serve", ...props })),
+  );
+}
+
+describe("a newcomer's nine mistakes in a closed cluster", () => {
+  const app: App = Testing.app({ context: { "mesos-constructs:strictProperties": true } });
+  const stack = newStack("company", app);
+  new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager() });
+  const nodes = new mesos.NodeGroup(stack, "Nodes", { network: newNetwork(stack), instanceType: "m6i.xlarge" });
+  const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
+  const security = mesos.ClusterSecurity.closed({ parameters: "/company" });
+  const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security });
+  const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
+  const metronome = new mesos.MetronomeService(stack, "Metronome", { masters });
+
+  test("a flag, and spot types, whose factory throws before the pool exists", () => {
+    expect(linesOf(() => new mesos.MesosAgentPool(stack, "Agents", untyped({ masters, flags: { gcDelay: "1days" } })))).toEqual(
+      containing("the flag gcDelay must be a Duration"),
+    );
+    expect(linesOf(() => mesos.Capacity.spot({ instanceTypes: ["m6i.large", "c6i.large"] }))).toEqual(
+      containing("instanceTypes must have the same memory"),
+    );
+  });
+
+  test("three in an application", () => {
+    const container = { docker: { image: "nginx" }, portMappings: [{ containerPort: 80 }] };
+    const props = { marathon, id: "/web", mem: 512, healthCheck: [{ path: "/" }], container };
+    expect(linesOf(() => new mesos.MarathonApplication(stack, "Web", untyped(props)))).toEqual([
+      "[company/Web] mem must be a Size, got 512; use Size.mebibytes(512), for example",
+      "[company/Web] the property healthCheck does not exist and has no effect; did you mean healthChecks?",
+      "[company/Web] container.portMappings of the application /web require a bridge or a named network; use portDefinitions, or MarathonNetwork.bridge()",
+    ]);
+  });
+
+  test("two in a job", () => {
+    const props = { metronome, id: "nightly_report", cmd: "report", schedule: { cron: "@daily" } };
+    expect(linesOf(() => new mesos.MetronomeJob(stack, "Report", props))).toEqual([
+      expect.stringMatching(/^\[company\/Report\] .*got "nightly_report"/),
+      expect.stringMatching(/^\[company\/Report\] schedule.cron of the job nightly_report .*got "@daily"/),
+    ]);
+  });
+
+  test("Jenkins, whose default plugin has learned to log in", () => {
+    const administrator = { password: mesos.Secret.fromParameter("/jenkins/password") };
+    expect(
+      () => new mesos.JenkinsMesos(stack, "Jenkins", { masters, administrator, agentTemplates: [{ label: "linux" }] }),
+    ).not.toThrow();
+  });
+
+  test("metrics without destinations", () => {
+    expect(linesOf(() => new mesos.MesosMetrics(stack, "Metrics", untyped({ masters, alarms: {} })))).toEqual([
+      expect.stringMatching(/destinations is required; use a list, such as .*\[MetricsDestination\.cloudWatch\(\)\]/),
+    ]);
+  });
+
+  test("trials see the defaults, and name the same paths", () => {
+    const props = { masters, size: "20", batchSize: 5, maxGracePeriod: mesos.Duration.minutes(1), workDirVolume: { iops: 1 } };
+    expect(linesOf(() => new mesos.MesosAgentPool(stack, "Batches", untyped(props)))).toEqual([
+      expect.stringContaining("[company/Batches] size must be a number"),
+      expect.stringMatching(/^\[company\/Batches\/Nodes.*\] iops/),
+    ]);
+  });
+});
+
+test("the fields and the stack are those of the first mistake", () => {
+  const stack = newStack();
+  const error = errorOf(
+    () => new mesos.ZooKeeperEnsemble(stack, "Zk", untyped({ network: newNetwork(stack), size: "3", clientPort: 80 })),
+  );
+  expect(error).toBeInstanceOf(ConfigurationError);
+  expect(error).toMatchObject({
+    name: "ConfigurationError",
+    path: "test/Zk",
+    details: { what: "size must be a number", got: "3" },
+  });
+  expect(error.message.split("\n")).toEqual([`[test/Zk] ${error.text}`, expect.stringContaining("[test/Zk] clientPort must be")]);
+  expect(error.stack).toContain(error.message);
+});
+
+test("lists all missing properties, but not a misspelled one", () => {
+  expect(linesOf(() => new mesos.ClusterNetwork(newStack(), "Network", untyped({ domainname: "example.internal" })))).toEqual(
+    containing("there is no property domainname", "availabilityZones is required", "cidrBlock is required"),
+  );
+});
+
+test.each<[string, object]>([
+  ["cmd", { cmd: 1 }],
+  ["comand", { cmd: undefined, Cmd: "serve" }],
+  ["container.docker.image", { cmd: undefined, container: { docker: { image: 1 } } }],
+  ["container.docker", { cmd: undefined, container: { docker: "nginx" } }],
+  ["networks", { networks: ["bridge"], container: { docker: { image: "nginx" }, portMappings: [{ containerPort: 80 }] } }],
+  ["cpus", { cpus: "0.1", resourceLimits: { cpus: 0.5 } }],
+  ["mem", { mem: 32, resourceLimits: { mem: mesos.Size.mebibytes(64) } }],
+  ["secrets", { secrets: "password", envSecrets: { PASSWORD: "password" } }],
+])("lists nothing that follows from a wrong %s", (_, props) => {
+  expect(application(props)).toHaveLength(1);
+});
+
+test("a list with a removed item has no errors with shifted indexes", () => {
+  const lines = application({ healthChecks: ["/health", { path: "/health" }], routes: ["web", { host: "Not A Name" }] });
+  expect(lines).toEqual(containing("healthChecks[0] must be an object", "routes[0] must be an object"));
+});
+
+test("a map names a factory of its values", () => {
+  expect(application({ secretEnv: ["/web/password"] })).toEqual(containing("such as { name: Secret.fromParameter() }"));
+});
+
+test("a factory and an import list their mistakes", () => {
+  expect(linesOf(() => mesos.Capacity.spot({ instanceTypes: ["m6i.large", "large"], onDemandBase: -1 }))).toEqual(
+    containing("[Capacity.spot()] instanceTypes[1] must be", "[Capacity.spot()] onDemandBase must be"),
+  );
+  const attributes = { hosts: ["zk-1", "zk-2"], securityGroupId: 1 };
+  expect(linesOf(() => mesos.ZooKeeperEnsemble.fromZooKeeperEnsembleAttributes(newStack(), "Zk", untyped(attributes)))).toEqual(
+    containing("securityGroupId must be a string", "[test/Zk] hosts[0] must be", "[test/Zk] hosts[1] must be"),
+  );
+});
+
+test("each mistake in a JSON file names the file, in its units", () => {
+  const fixtures = new Fixtures();
+  const file = savedFile("web.json", JSON.stringify({ id: "/web", cmd: "serve", instances: 1.5, disk: 0.5 }));
+  const options = { marathon: fixtures.of<mesos.IMarathonService>("IMarathonService") };
+  expect(linesOf(() => mesos.MarathonApplication.fromFile(fixtures.stack, "Web", file, options))).toEqual(
+    containing(`${file}: disk of the application /web must be a number of`, `${file}: instances of`),
+  );
+});
+
+test("a subclass lists the mistakes, and its own constructor runs once", () => {
+  let runs = 0;
+  class Ensemble extends mesos.ZooKeeperEnsemble {
+    public constructor(props: object) {
+      const stack = newStack(`run${++runs}`);
+      super(stack, "Zk", { network: newNetwork(stack), ...props });
+    }
+  }
+  expect(linesOf(() => new Ensemble({ clientPort: 80, snapCount: 1 }))).toHaveLength(2);
+  expect(runs).toBe(1);
+  expect(new Ensemble({})).toBeInstanceOf(Ensemble);
+});
