@@ -2,7 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { Route53Record } from "../core/aws";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
-import { endTrial, isTrial } from "../core/trial";
+import { endTrial } from "../core/trial";
 import { warn } from "../core/warnings";
 import { ExpectedDefinition } from "../in-place-update/adoption";
 import { MachineFile, MachineRole } from "../machine/machine-fragment";
@@ -323,9 +323,6 @@ export class MachineSet {
 
   /** Lets steps on the machines read secrets, without a change of the machines. Returns the resources that the steps must wait for. */
   public grantSecrets(secrets: readonly SecretReference[]): TerraformResource[] {
-    if (isTrial()) {
-      return [];
-    }
     this.aws?.checkSecretFiles(secrets);
     if (this.aws === undefined) {
       reportPermissions(this.nodes, HOSTS_NEED, neededPermissions(secrets));

@@ -55,7 +55,8 @@ export class FrameworkSecrets {
   public define(holder: SecretHolder): this {
     const { nodes, masters, allowedSecrets } = holder;
     this.holder = holder;
-    this.waitFor(nodes._machines.grantSecrets(this.allow(allowedSecrets, masters._security.closed?.options.parameters)));
+    const allowed = this.allow(allowedSecrets, masters._security.closed?.options.parameters);
+    this.waitFor(isTrial() ? [] : nodes._machines.grantSecrets(allowed));
     checkLater(this.service, () => ({
       warnings: this.isUsed ? [withId("agents-can-read-secrets", agentsShareRole(holder)), ...secretsInAgentLogs(masters)] : [],
     }));
