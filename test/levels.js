@@ -74,7 +74,7 @@ const CI = [
   ]),
   ...inFolder("cli/adopt/project", ["real-configurations", "real-layouts", "round-trip", "services", "text", "workloads"]),
   ...inFolder("cloud-init", ["retry", "runcmd", "text-arrives"]),
-  ...inFolder("core", ["error-output", "old-pythons", "tags"]),
+  ...inFolder("core", ["error-output", "every-mistake", "old-pythons", "tags", "trials"]),
   ...inFolder("custom-framework", ["health", "roles"]),
   ...inFolder("iam", ["backup", "machines", "operator"]),
   ...inFolder("in-place-update", ["adoption", "health-members", "health-mesos", "health-zookeeper"]),

@@ -37,7 +37,7 @@ export function canCause(replacement: Replacement, error: ConfigurationError, va
   const isNamed =
     names.some((name) => mentions(`${what} ${fix}`, name)) ||
     // An error about a whole list or object, as in "plugins must contain", depends on all its parts.
-    what.split(" ").some((word) => outer.includes(word));
+    what.split(" ").some((word) => outer.includes(word.slice(word.lastIndexOf(".") + 1)));
   return (
     quotesStandIn(replacement, error) ||
     DECIDES.some(([property, errors]) => errors.test(what) && [...names, ...outer].some((name) => property.test(name))) ||

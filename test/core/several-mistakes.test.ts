@@ -1,4 +1,4 @@
-import { App, Testing } from "cdktf";
+import { Testing } from "cdktf";
 import * as mesos from "../../lib";
 import { ConfigurationError } from "../../lib/core/errors";
 import { Fixtures } from "../support/api/samples";
@@ -29,7 +29,7 @@ function application(props: object): string[] {
 }
 
 describe("a newcomer's nine mistakes in a closed cluster", () => {
-  const app: App = Testing.app({ context: { "mesos-constructs:strictProperties": true } });
+  const app = Testing.app({ context: { "mesos-constructs:strictProperties": true } });
   const stack = newStack("company", app);
   new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager() });
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network: newNetwork(stack), instanceType: "m6i.xlarge" });
@@ -66,7 +66,7 @@ describe("a newcomer's nine mistakes in a closed cluster", () => {
     ]);
   });
 
-  test("Jenkins, whose default plugin has learned to log in", () => {
+  test("Jenkins, whose defaults are valid there", () => {
     const administrator = { password: mesos.Secret.fromParameter("/jenkins/password") };
     expect(
       () => new mesos.JenkinsMesos(stack, "Jenkins", { masters, administrator, agentTemplates: [{ label: "linux" }] }),
@@ -111,7 +111,7 @@ test("lists all missing properties, but not a misspelled one", () => {
 
 test.each<[string, object]>([
   ["cmd", { cmd: 1 }],
-  ["comand", { cmd: undefined, Cmd: "serve" }],
+  ["spelling of cmd", { cmd: undefined, Cmd: "serve" }],
   ["container.docker.image", { cmd: undefined, container: { docker: { image: 1 } } }],
   ["container.docker", { cmd: undefined, container: { docker: "nginx" } }],
   ["networks", { networks: ["bridge"], container: { docker: { image: "nginx" }, portMappings: [{ containerPort: 80 }] } }],
@@ -120,6 +120,12 @@ test.each<[string, object]>([
   ["secrets", { secrets: "password", envSecrets: { PASSWORD: "password" } }],
 ])("lists nothing that follows from a wrong %s", (_, props) => {
   expect(application(props)).toHaveLength(1);
+});
+
+test("a wrong field in a JSON flag is not also a missing one", () => {
+  const fixtures = new Fixtures();
+  const props = { masters: fixtures.of<mesos.IMesosMasters>("IMesosMasters"), flags: { domain: { region: "west" } } };
+  expect(linesOf(() => new mesos.MesosAgentPool(fixtures.stack, "Agents", props))).toEqual(containing("has an unknown field"));
 });
 
 test("a list with a removed item has no errors with shifted indexes", () => {
