@@ -47,6 +47,7 @@ const CI = [
   "test-run",
   ...inFolder("cli", [
     "create-secrets",
+    "deployed-version",
     "drift",
     "drift-definitions",
     "lock-plugins",

@@ -7,6 +7,7 @@ import { providerName } from "../terraform/aws-provider";
 import { terraformAddress } from "../terraform/dependencies";
 import { listRepeatedSteps } from "../terraform/repeated-steps";
 import { renderTemplate } from "../terraform/template";
+import { recordVersion } from "../terraform/version-output";
 import type { ScalingGroup } from "./auto-scaling/scaling-group";
 import { OperationsManifest } from "./updates/operations-manifest";
 
@@ -88,6 +89,7 @@ export function addManifest(
   // Members of a group have their host name as ID, which contains no space.
   new TerraformLocal(nodes, "cluster manifest", Lazy.anyValue({ produce }));
   listRepeatedSteps(nodes);
+  recordVersion(nodes);
 }
 
 /** Describes an `ArchiveBuilder` to `check`. */

@@ -6,6 +6,7 @@ import { TerraformResource } from "../core/terraform";
 import { asciiJson } from "../machine/formats";
 import { jsonText } from "../machine/reference-escapes";
 import { referencesInJson, renderTemplate } from "../terraform/template";
+import { recordVersion } from "../terraform/version-output";
 import { ManagementHost } from "./management-host";
 import { RemoteStep } from "./remote-step";
 import { CleanupEntry, SettingsCleanup } from "./settings-cleanup";
@@ -89,6 +90,7 @@ export class ClusterSetting extends Construct {
       deploysValues: true,
     }).resource;
     removal?.settings.recordBefore(this.step, { key: removal.key, path });
+    recordVersion(this);
   }
 }
 

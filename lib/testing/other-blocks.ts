@@ -1,3 +1,4 @@
+import { VERSION_OUTPUT } from "../core/version";
 import type { ManifestLocal } from "../nodes/manifest";
 import { without } from "./yaml-text";
 
@@ -35,9 +36,10 @@ function manifestsOf({ locals = {} }: Block): Array<[string, unknown]> {
   });
 }
 
-/** Most of the library's locals repeat the machines, and references between stacks appear as their values. */
+/** Most of the library's locals repeat the machines, and references between stacks appear as their values. The version would change every snapshot. */
 function isInternal(name: string, block: unknown): boolean {
   return (
+    name === VERSION_OUTPUT ||
     /^(mesos_text_|cross-stack-output-)|_(pendingchanges|storedfiles|storedboot|launchsettings)_/.test(name) ||
     Object.keys(Object(block)).some((key) => /^mesosConstructs(?!Mirror$)/.test(key))
   );

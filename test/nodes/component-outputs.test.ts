@@ -13,7 +13,10 @@ import {
 } from "../../lib";
 import { EXAMPLES } from "../support/scenarios/examples";
 
-const outputsOf = (stack: TerraformStack) => JSON.parse(Testing.synth(stack)).output;
+function outputsOf(stack: TerraformStack) {
+  const { mesos_constructs: _, ...outputs } = JSON.parse(Testing.synth(stack)).output;
+  return outputs;
+}
 
 function cluster(machines = {}) {
   const stack = new TerraformStack(Testing.app(), "Stack");

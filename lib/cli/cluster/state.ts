@@ -5,6 +5,7 @@ export type Attributes = Readonly<Record<string, unknown>>;
 
 /** The output of `terraform state pull`. */
 export interface StateJson {
+  readonly outputs?: Attributes;
   readonly resources?: ReadonlyArray<{
     readonly module?: string;
     readonly mode: string;

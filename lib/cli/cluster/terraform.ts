@@ -1,15 +1,16 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { closeSync, openSync, readFileSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
+import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../../core/version";
 import { Failure } from "../failure";
 import { parseOutput } from "../subprocess/json-output";
 import { startFailure, tryProcess, withFolder } from "../subprocess/subprocess";
 import { printError } from "../terminal/output";
 import { namedIfSlow } from "../terminal/progress";
 import { Plan, PlanJson, planOf } from "./plan";
-import { State, StateJson, stateOf } from "./state";
+import { State, StateJson, stateOf, valueOf } from "./state";
 
 const UNATTENDED = { TF_IN_AUTOMATION: "1", TF_INPUT: "0" };
 const LOCK_MINUTES = 20;
@@ -25,6 +26,9 @@ export function terraformProgram(): string {
 
 /** Terraform or OpenTofu in the folder of a synthesized stack, so that every backend works. */
 export class Terraform {
+  /** The library's version in the state that was read last. Version 0.1.0 recorded none. */
+  public deployedWith?: string;
+
   public constructor(public readonly directory: string) {}
 
   /** The command with which the user runs Terraform in this folder. */
@@ -32,10 +36,20 @@ export class Terraform {
     return `${terraformProgram()} -chdir=${this.directory}`;
   }
 
+  /** Refuses a state in a newer format. */
   public async state(): Promise<State> {
     // Before the first apply, Terraform prints nothing.
     const output = (await this.read(["state", "pull"])).trim() || "{}";
-    return stateOf(this.parse<StateJson>(output, "state pull"));
+    const json = this.parse<StateJson>(output, "state pull");
+    const record = valueOf<VersionRecord>(json.outputs?.[VERSION_OUTPUT]);
+    if (record !== undefined && record.format > FORMAT) {
+      throw new Failure(
+        `mesos-constructs ${record.version} deployed ${basename(this.directory)} in format ${record.format}, and version ${VERSION} reads only formats up to ${FORMAT}`,
+        `install version ${record.version} or later, and run cdktn synth again`,
+      );
+    }
+    this.deployedWith = record?.version;
+    return stateOf(json);
   }
 
   /** Removes resources from the state without destroying them. */

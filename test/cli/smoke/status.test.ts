@@ -28,6 +28,7 @@ ZooKeeper        leader node-2, 3 of 3 voting, 1 more may fail
 Agents           4 of 4 active
 Frameworks       marathon
 Marathon         leader node-1, 5 of 5 applications healthy
+Deployed with    no recorded version
 Pending changes  none
 Pending reboots  none
 Last backup      3 hours ago

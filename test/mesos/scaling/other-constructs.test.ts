@@ -152,7 +152,7 @@ test("Jenkins and Traefik prepare the machines and connect to them", () => {
 test("the outputs are those of the masters", () => {
   const { stack, pool } = cluster();
   pool("Workers", SCALING);
-  expect(Object.keys(Synthesized.of(stack).json.output)).toEqual(["Masters"]);
+  expect(Object.keys(Synthesized.of(stack).json.output)).toEqual(["mesos_constructs", "Masters"]);
 });
 
 test("the machines join imported masters, with their zone as an attribute", () => {

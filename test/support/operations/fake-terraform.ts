@@ -26,6 +26,8 @@ export function tainted(address: string): Change {
 export class FakeTerraform {
   /** Further resources and data sources in the state, by address. */
   public readonly state = new Map<string, object>();
+  /** The outputs in the state of each stack. */
+  public readonly outputs = new Map<string, object>();
   /** The results of lookups in a new plan, by address. */
   public readonly lookups = new Map<string, object>();
   /** Changes in plans without a target. */
@@ -55,6 +57,7 @@ export class FakeTerraform {
         return machines.length === 0
           ? ""
           : JSON.stringify({
+              outputs: this.outputs.get(basename(cwd)),
               resources: [...machines.flatMap(({ resources }) => resources), ...(this.group?.resources ?? []), ...this.state].map(
                 inState,
               ),

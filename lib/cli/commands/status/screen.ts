@@ -96,10 +96,17 @@ function backupRow({ lastBackup }: Pick<Status, "lastBackup">, { backup: isUnkno
   return ["Last backup", isUnknown ? "unknown" : lastBackup === undefined ? "none" : ageOf(lastBackup)];
 }
 
-function summary(
-  { quorums, agents, frameworks, marathons, pendingChanges, pendingRestarts, lastBackup, firstCertificateExpiry: expiry }: Status,
-  unchecked: Unchecked,
-): string[][] {
+/** Names the stacks only if their versions differ. */
+function versionRow({ stacks }: Status): string[] {
+  const versions = stacks.map(({ deployedWith }) =>
+    deployedWith === undefined ? "no recorded version" : `version ${deployedWith}`,
+  );
+  const named = stacks.map(({ name }, index) => `${versions[index]} (${name})`);
+  return ["Deployed with", new Set(versions).size === 1 ? versions[0] : named.join(", ")];
+}
+
+function summary(status: Status, unchecked: Unchecked): string[][] {
+  const { quorums, agents, frameworks, marathons, pendingChanges, pendingRestarts, firstCertificateExpiry: expiry } = status;
   const leading = (leader?: string) => (leader === undefined ? "no leader" : `leader ${leader}`);
   const reserve = (mayFail: number, leader?: string) =>
     mayFail < 0 ? ", no quorum" : leader === undefined ? "" : `, ${mayFail || "no"} more may fail`;
@@ -122,9 +129,10 @@ function summary(
         ? "unknown"
         : `${leading(leader)}, ${applications - unhealthyCount} of ${applications} applications healthy`,
     ]),
+    versionRow(status),
     ["Pending changes", String(pendingChanges?.length ?? "unknown").replace(/^0$/, "none")],
     ...(pendingRestarts === undefined ? [] : [["Pending reboots", describeRestarts(pendingRestarts)]]),
-    backupRow({ lastBackup }, unchecked),
+    backupRow(status, unchecked),
     ...(expiry === undefined ? [] : [["Certificates", `valid until ${dateOf(expiry)}`]]),
   ];
 }

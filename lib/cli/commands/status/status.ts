@@ -46,6 +46,8 @@ export interface Status {
     /** At most 200 IDs. */
     readonly unhealthy?: readonly string[];
   }>;
+  /** The version of the library that deployed each stack. Version 0.1.0 recorded none. */
+  readonly stacks: ReadonlyArray<{ readonly name: string; readonly deployedWith?: string }>;
   readonly pendingChanges?: readonly string[];
   readonly pendingRestarts?: RestartSummary;
   readonly lastBackup?: Date;
@@ -100,6 +102,7 @@ export function statusOf(
         unhealthyCount: report?.unhealthyCount,
         unhealthy: report?.unhealthy.map(({ id }) => id),
       })),
+    stacks: health.cluster.stacks.map(({ name, terraform }) => ({ name, deployedWith: terraform.deployedWith })),
     ...others,
     firstCertificateExpiry,
     problems: listProblems(problems),
