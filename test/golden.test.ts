@@ -18,7 +18,7 @@ test("every golden program is on a machine", () => {
   expect(unusedPrograms()).toEqual([]);
 });
 
-test("every example is golden", () => {
-  const folders = readdirSync(join(__dirname, "..", "examples")).filter((name) => name !== "README.md");
+test("every example in TypeScript is golden", () => {
+  const folders = readdirSync(join(__dirname, "..", "examples")).filter((name) => !["README.md", "python"].includes(name));
   expect(folders.sort()).toEqual(Object.keys(EXAMPLES).sort());
 });

@@ -23,6 +23,7 @@ const CI = [
   // These need the build, or other projects' tools.
   "node-versions",
   "package",
+  "release/packages",
   "checks/lint",
   "checks/provider-21",
   "outside",
@@ -138,6 +139,7 @@ const FULL = [
   "machines/hosts",
   "terraform/backup",
   "machines/shipping",
+  "release/python-project",
   "checks/benchmarks",
   "machines",
   "terraform",

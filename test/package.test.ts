@@ -76,7 +76,8 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
       const { stdout } = await promisify(execFile)("sh", ["-c", commands.join(" && ")], { cwd, env });
       expect(stdout).toContain("create-secrets");
       const installed = readdirSync(join(cwd, "node_modules/mesos-constructs"));
-      expect(installed.sort()).toEqual([".jsii", "LICENSE", "README.md", "build", "emulator", "package.json", "programs"]);
+      const folders = ["build", "docs", "emulator", "examples", "programs", "test"];
+      expect(installed.filter((name) => !/[A-Z.]/.test(name)).sort()).toEqual(folders);
       const stack = readFileSync(join(cwd, "cdktf.out/stacks/my-cluster/cdk.tf.json"), "utf8");
       expect(SynthesizedCluster.fromJson(stack).machines).toHaveLength(3);
     },

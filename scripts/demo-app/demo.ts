@@ -1,5 +1,5 @@
 import { execFileSync } from "child_process";
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { basename, join, relative, resolve } from "path";
 import { announce, setActivity } from "../../embedded-aws/activity";
 import { EmbeddedAws, withoutMachines } from "../../embedded-aws/embedded-aws";
@@ -53,7 +53,10 @@ async function synthesize(): Promise<string[]> {
     mkdirSync(folder, { recursive: true });
   }
   const settings = JSON.parse(readFileSync(join(EXAMPLE, "cdktf.json"), "utf8")) as { app: string; context?: object };
-  const app = settings.app.replace(/\S+\.[cm]?[jt]s(?!\S)/, (main) => JSON.stringify(resolve(EXAMPLE, main)));
+  // The app runs in a different folder, so its files, such as main.ts or .venv/bin/python, need absolute paths.
+  const app = settings.app.replace(/\S*[./]\S+/g, (word) =>
+    existsSync(resolve(EXAMPLE, word)) ? JSON.stringify(resolve(EXAMPLE, word)) : word,
+  );
   // The demo uses the Terraform that it finds, whichever version the app names.
   const context = { ...settings.context, "mesos-constructs:terraformVersion": undefined };
   writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, context, output: undefined }));

@@ -6,6 +6,7 @@
 const { readdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { build, transformSync } = require("esbuild");
+const { name: NAME, version: VERSION } = require("../../package.json");
 
 const ROOT = join(__dirname, "../..");
 
@@ -44,6 +45,12 @@ const lazyProviders = {
   },
 };
 
+/** jsii's compiler adds this to each class, but the bundle comes from the sources. Without it, Python would see objects as their base classes. */
+const TYPE_NAMES = `for (const [name, value] of Object.entries(module.exports)) {
+  if (typeof value === "function") Object.defineProperty(value, Symbol.for("jsii.rtti"), { value: { fqn: "${NAME}." + name, version: "${VERSION}" } });
+}
+`;
+
 /** @type {import("esbuild").BuildOptions & { metafile: true }} */
 const COMMON = { absWorkingDir: ROOT, bundle: true, metafile: true, platform: "node", target: "node20" };
 
@@ -65,7 +72,7 @@ async function bundleLibrary() {
   // Node reads the names of exports for ES modules from this statement, which a second pass removes.
   const [names] = /0&&\(module\.exports=\{[^}]*\}\);/.exec(text) ?? [];
   // Line breaks make stack traces useful.
-  writeFileSync(join(ROOT, "build/index.js"), `${transformSync(text, { platform: "node" }).code}${names}\n`);
+  writeFileSync(join(ROOT, "build/index.js"), `${transformSync(text, { platform: "node" }).code}${TYPE_NAMES}${names}\n`);
   return Object.keys(metafile.inputs);
 }
 

@@ -11,7 +11,15 @@ const LAST_OUTPUT = "build/LICENSES";
 /** @type {() => boolean} */
 function isCurrent() {
   const library = readdirSync("lib", { recursive: true }).map((file) => join("lib", file));
-  const sources = ["package.json", "package-lock.json", "tsconfig.json", "lib", ...library];
+  const sources = [
+    "package.json",
+    "package-lock.json",
+    "tsconfig.json",
+    "README.md",
+    "scripts/packaging/bundle.js",
+    "lib",
+    ...library,
+  ];
   const built = existsSync(LAST_OUTPUT) ? statSync(LAST_OUTPUT).mtimeMs : 0;
   return sources.every((file) => statSync(file).mtimeMs <= built);
 }

@@ -5,22 +5,22 @@ export const ROOT = join(__dirname, "../..");
 
 const NOT_SOURCES = ["node_modules", "build", "dist", "coverage", "cdktf.out", "__pycache__"];
 
-export const read = (path: string) => readFileSync(join(ROOT, path), "utf8");
+export const read = (path: string, root = ROOT) => readFileSync(join(root, path), "utf8");
 
 /** The project's files below a folder, as paths relative to the project root. */
-export function filesIn(folder: string): string[] {
-  return readdirSync(join(ROOT, folder), { withFileTypes: true })
+export function filesIn(folder: string, root = ROOT): string[] {
+  return readdirSync(join(root, folder), { withFileTypes: true })
     .filter(({ name }) => !name.startsWith(".") && !NOT_SOURCES.includes(name))
-    .flatMap((entry) => (entry.isDirectory() ? filesIn(posix.join(folder, entry.name)) : posix.join(folder, entry.name)));
+    .flatMap((entry) => (entry.isDirectory() ? filesIn(posix.join(folder, entry.name), root) : posix.join(folder, entry.name)));
 }
 
-export const markdownFiles = () => filesIn("").filter((path) => path.endsWith(".md"));
+export const markdownFiles = (root = ROOT) => filesIn("", root).filter((path) => path.endsWith(".md"));
 
 export const withoutCode = (text: string) => text.replace(/^ *```[^]*?^ *```$/gm, "");
 
 /** The targets of a page's links, including those to the web. */
-export function linksOf(page: string): string[] {
-  const text = withoutCode(read(page)).replace(/`[^`\n]*`/g, "");
+export function linksOf(page: string, root = ROOT): string[] {
+  const text = withoutCode(read(page, root)).replace(/`[^`\n]*`/g, "");
   return [...text.matchAll(/\]\(([^)\s]+)\)/g)].map(([, target]) => target);
 }
 
@@ -30,8 +30,8 @@ export function resolve(page: string, link: string): string {
 }
 
 /** The anchors that GitHub generates for a page's headings. */
-function anchorsOf(page: string): string[] {
-  const names = [...withoutCode(read(page)).matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
+function anchorsOf(page: string, root: string): string[] {
+  const names = [...withoutCode(read(page, root)).matchAll(/^#+ (.*)$/gm)].map(([, heading]) =>
     heading
       .toLowerCase()
       .replace(/[^\p{L}\p{N} _-]/gu, "")
@@ -44,8 +44,22 @@ function anchorsOf(page: string): string[] {
 }
 
 /** Whether a file or folder exists, and has the heading after `#`. */
-export function exists(target: string): boolean {
+export function exists(target: string, root = ROOT): boolean {
   const [path, ...anchors] = target.split("#");
-  const file = join(ROOT, path);
-  return existsSync(file) && anchors.every((anchor) => statSync(file).isFile() && anchorsOf(path).includes(anchor));
+  const file = join(root, path);
+  return existsSync(file) && anchors.every((anchor) => statSync(file).isFile() && anchorsOf(path, root).includes(anchor));
+}
+
+/** The files and headings of the project that a page links to. */
+export function targetsOf(page: string, root = ROOT): string[] {
+  return linksOf(page, root)
+    .filter((link) => !/^https?:/.test(link))
+    .map((link) => resolve(page, link));
+}
+
+/** The links of all pages that lead to no file or no heading. */
+export function brokenLinks(root = ROOT): string[] {
+  return markdownFiles(root).flatMap((page) =>
+    [...new Set(targetsOf(page, root))].flatMap((to) => (exists(to, root) ? [] : `${page}: ${to}`)),
+  );
 }

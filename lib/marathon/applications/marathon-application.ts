@@ -114,8 +114,9 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
   private readonly findUrl: () => string;
   private foundUrl?: string;
 
-  public constructor(scope: Construct, id: string, props: MarathonApplicationProps) {
-    super(scope, id);
+  // In Python, a parameter `id` would collide with the inherited property `id`.
+  public constructor(scope: Construct, constructId: string, props: MarathonApplicationProps) {
+    super(scope, constructId);
     props = checkProperties(this, "MarathonApplicationProps", props);
     const { marathon, dependencies = [] } = props;
     const { path } = this.node;

@@ -166,8 +166,9 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
    */
   public readonly _step: TerraformResource;
 
-  public constructor(scope: Construct, id: string, props: MetronomeJobProps) {
-    super(scope, id);
+  // In Python, a parameter `id` would collide with the inherited property `id`.
+  public constructor(scope: Construct, constructId: string, props: MetronomeJobProps) {
+    super(scope, constructId);
     props = checkProperties(this, "MetronomeJobProps", props);
     const { metronome, dependencies = [], stopCurrentJobRuns = false } = props;
     const { path } = this.node;

@@ -14,7 +14,7 @@ const LIBRARY = {
   name: "library",
   version: "1.0.0",
   main: "build/index.js",
-  files: ["build/index.js", "build/**/*.d.ts", "programs", "LICENSE"],
+  files: ["build/index.js", "build/**/*.d.ts", "programs", "!**/__pycache__", "!**/*.tfstate*", "LICENSE"],
   devDependencies: {},
 };
 
@@ -28,6 +28,7 @@ beforeAll(() =>
       "build/core/size.d.ts": "",
       "programs/api/deploy.py": "",
       "programs/api/__pycache__/deploy.pyc": "",
+      "programs/terraform.main.tfstate.backup": "",
       "node_modules/cdktf/index.js": "exports.name = 'its cdktf';",
       "alone/package.json": "{}",
     }),

@@ -8,12 +8,19 @@ import { LibraryPackage } from "./scaffold";
 /** Packs an installed or built copy of the library as `npm pack` does. npm would run the build script, which an installed copy lacks. */
 export async function libraryArchive(root: string, { files }: LibraryPackage): Promise<Buffer> {
   const archive = pack();
-  for (const name of new Set(["package.json", ...files.flatMap((pattern) => filesOf(root, pattern))])) {
+  const excluded = files.filter((pattern) => pattern.startsWith("!")).map(exclusionOf);
+  const names = files.flatMap((pattern) => filesOf(root, pattern)).filter((name) => !excluded.some((each) => each.test(name)));
+  for (const name of new Set(["package.json", ...names])) {
     const path = join(root, name);
     archive.entry({ name: `package/${name}`, mode: statSync(path).mode & 0o755, mtime: new Date(0) }, readFileSync(path));
   }
   archive.finalize();
   return gzipSync(await buffer(archive as unknown as NodeJS.ReadableStream));
+}
+
+/** @param pattern an exclamation mark, two stars, and the name of a file or a folder at any depth, which can have stars */
+function exclusionOf(pattern: string): RegExp {
+  return new RegExp(`(^|/)${posix.basename(pattern).replaceAll(".", "\\.").replaceAll("*", "[^/]*")}(/|$)`);
 }
 
 /** @param pattern a file, a folder, or a folder with an ending after two stars */
@@ -25,6 +32,6 @@ function filesOf(root: string, pattern: string): string[] {
   }
   return readdirSync(join(root, start), { recursive: true, encoding: "utf8" })
     .map((name) => posix.join(start, name))
-    .filter((name) => name.endsWith(ending) && !name.includes("__pycache__") && statSync(join(root, name)).isFile())
+    .filter((name) => name.endsWith(ending) && statSync(join(root, name)).isFile())
     .sort();
 }

@@ -1,0 +1,6 @@
+import json
+import os
+from pathlib import Path
+
+# Only cdktn reads cdktf.json. Node.js inherits this variable when cdktf is first imported.
+os.environ["CDKTF_CONTEXT_JSON"] = json.dumps(json.loads(Path(__file__).with_name("cdktf.json").read_text())["context"])

@@ -1,0 +1,64 @@
+/** `scripts/release`: builds the npm package, and a wheel with jsii's bindings, the command, and the manual. */
+import { spawnSync } from "child_process";
+import { createHash } from "crypto";
+import { appendFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { tmpdir } from "os";
+import { join } from "path";
+import { PROJECT } from "../../embedded-aws/folders";
+import { pythonWith } from "../../embedded-aws/python";
+import { jsii, name, version } from "../../package.json";
+
+const MODULE = jsii.targets.python.module;
+const ARCHIVE = `${name}-${version}.tgz`;
+const WHEEL = `${MODULE}-${version}-py3-none-any.whl`;
+
+function release(folder: string, draft: string): void {
+  if (!readFileSync(join(PROJECT, "CHANGELOG.md"), "utf8").includes(`\n## ${version}\n`)) {
+    throw new Error(`CHANGELOG.md has no heading "## ${version}"; add one, and say what users get and must do`);
+  }
+  const python = pythonWith(join(__dirname, "requirements.txt"));
+  process.stderr.write(`Building ${ARCHIVE}\n`);
+  run("npm", "pack", "--pack-destination", draft);
+  process.stderr.write(`Building ${WHEEL}\n`);
+  run("node_modules/.bin/jsii-pacmak", "--targets=python", "--code-only", "--no-npmignore", `--outdir=${draft}`);
+  addCommandAndManual(join(draft, "python"), join(draft, ARCHIVE));
+  run(python, "-m", "build", "--wheel", "--no-isolation", `--outdir=${draft}`, join(draft, "python"));
+
+  // The manual installs the packages with a wildcard, which must match only one version.
+  const earlier = new RegExp(`^(${name}-.*\\.tgz|${MODULE}-.*\\.whl)$`);
+  readdirSync(folder).forEach((file) => earlier.test(file) && rmSync(join(folder, file)));
+  const checksums = [ARCHIVE, WHEEL].map((file) => {
+    const content = readFileSync(join(draft, file));
+    writeFileSync(join(folder, file), content);
+    process.stdout.write(`${join(folder, file)}\n`);
+    return `${createHash("sha256").update(content).digest("hex")}  ${file}\n`;
+  });
+  writeFileSync(join(folder, "SHA256SUMS"), checksums.join(""));
+}
+
+/** Unpacks the npm package into the generated Python project, and replaces jsii's script with one that runs the command from there. */
+function addCommandAndManual(project: string, archive: string): void {
+  const sources = join(project, "src", MODULE);
+  run("tar", "-xzf", archive, "-C", sources);
+  cpSync(join(__dirname, "console-script.py"), join(sources, "_jsii/bin", name));
+  appendFileSync(join(project, "MANIFEST.in"), `\ngraft src/${MODULE}/package\n`);
+  writeFileSync(join(project, "setup.cfg"), "[options]\ninclude_package_data = True\n");
+}
+
+/** Shows a program's output only if it fails. */
+function run(command: string, ...args: string[]): void {
+  const { status, stdout, stderr, error } = spawnSync(command, args, { cwd: PROJECT, encoding: "utf8", maxBuffer: 2 ** 28 });
+  if (status !== 0) {
+    throw new Error(`${command} ${args.join(" ")} failed:\n${error?.message ?? stdout + stderr}`);
+  }
+}
+
+const scratch = mkdtempSync(join(tmpdir(), "release-"));
+try {
+  release(process.argv[2], scratch);
+} catch (error) {
+  process.stderr.write(`${(error as Error).message}\n`);
+  process.exitCode = 1;
+} finally {
+  rmSync(scratch, { recursive: true });
+}

@@ -1,0 +1,68 @@
+import { writeFileSync } from "fs";
+import { join } from "path";
+import { PROJECT } from "../../embedded-aws/folders";
+import { terraformEnvironment } from "../../embedded-aws/terraform-environment";
+import { version } from "../../package.json";
+import { demo } from "../support/demo";
+import { TIMEOUT } from "../support/installed-package";
+import { read } from "../support/manual";
+import { README_NODE, withNode } from "../support/node-versions";
+import { PythonProject } from "../support/release";
+import { temporaryFolder } from "../support/tools";
+
+jest.setTimeout(TIMEOUT);
+
+const project = new PythonProject(temporaryFolder());
+const write = (path: string, text: string) => writeFileSync(join(project.folder, path), text);
+const [, GUIDES_APP] = /^```python\n([^]*?)^```$/m.exec(read("docs/python.md")) ?? [];
+
+beforeAll(() => project.install());
+
+test("the example's snapshot test shows a changed property", async () => {
+  expect(await project.shell(".venv/bin/pytest --snapshot-update")).toContain("1 snapshot generated");
+  expect(await project.shell(".venv/bin/pytest")).toContain("1 snapshot passed");
+  write("main.py", project.read("main.py").replace("mkdir site", "mkdir -p site"));
+  await expect(project.shell(".venv/bin/pytest")).rejects.toMatchObject({
+    stdout: expect.stringMatching(/- .*mkdir site.*\n.*\+ .*mkdir -p site/),
+  });
+});
+
+test("objects keep their classes, and a wrong value raises the library's message", async () => {
+  write(
+    "mistake.py",
+    `from main import *
+print(type(masters.nodes).__name__)
+mesos.MesosAgentPool(stack, "Large", masters=masters, size=12000)`,
+  );
+  await expect(project.shell(".venv/bin/python mistake.py")).rejects.toMatchObject({
+    stdout: "NodeGroup\n",
+    stderr: expect.stringMatching(/\nRuntimeError: .*\[platform\/Large.*size must be .* got 12000/),
+  });
+});
+
+describe("with the guide's app", () => {
+  beforeAll(() => write("main.py", GUIDES_APP));
+
+  test("cdktn deploys to the emulated AWS", async () => {
+    const { status, output, errors } = await demo([project.folder], withNode(README_NODE));
+    expect({ status, errors }).toEqual({ status: 0, errors: [] });
+    expect(output).toMatch(/read back from the emulated AWS[^]* mesos-3 +my-cluster /);
+    expect(output).toContain(`"version" = "${version}"`);
+  });
+
+  test("reconfigure runs the app", async () => {
+    expect(await project.shell(".venv/bin/mesos-constructs reconfigure", terraformEnvironment())).toMatch(/^Changed nothing/);
+    expect(project.read("cdktf.out/stacks/my-cluster/cdk.tf.json")).toContain("mesos-3");
+  });
+
+  test("local up runs the app, and counts its machines", async () => {
+    // This engine has no cache, so the command stops at its confirmation.
+    write("engine", `[ "$1" = info ] && echo '{"MemTotal": 1e12}' || [ "$1" != volume ]`);
+    const settings = `PATH="$PATH:${PROJECT}/node_modules/.bin" XDG_CACHE_HOME="$PWD/.cache" MESOS_CONSTRUCTS_ENGINE="sh $PWD/engine"`;
+    const up = project.shell(`${settings} .venv/bin/mesos-constructs local up --ignore-memory`, terraformEnvironment());
+    await expect(up).rejects.toMatchObject({
+      stdout: expect.stringMatching(/^Machines: 3, /m),
+      stderr: expect.stringContaining("--yes"),
+    });
+  });
+});
