@@ -1,0 +1,65 @@
+# This workflow has never run. docs/development/tests.md says what to expect.
+name: Nightly
+
+on:
+  schedule:
+    - cron: "17 2 * * *"
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  tests:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 240
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: sudo env "PATH=$PATH" CI=true scripts/test --all
+
+  vendors:
+    needs: tests
+    # A failed test must not hide that a vendor's package is gone.
+    if: ${{ !cancelled() }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 120
+    defaults:
+      run:
+        # A test checks that this example synthesizes the README's platform.
+        working-directory: examples/python
+    env:
+      AWS_EC2_METADATA_DISABLED: "true"
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - uses: hashicorp/setup-terraform@v3
+        with:
+          terraform_wrapper: false
+      - name: Install the release, and synthesize the platform
+        id: install
+        run: |
+          ../../scripts/release
+          python3 -m venv .venv
+          .venv/bin/pip install ../../dist/mesos_constructs-*.whl
+          npm install
+          npx cdktn synth
+      - name: Check the vendors' keys, packages, and downloads
+        # The job has no AWS account, so the check always fails for that. Only the rows of the vendors count.
+        run: |
+          npx --no-install mesos-constructs check --json > check.json || true
+          jq '[.findings[] | select(.kind | IN("key", "index", "package", "download"))]' check.json | tee vendors.json
+          jq --exit-status 'any(.result == "ok") and all(.result != "failed")' vendors.json
+      - name: Boot the platform on Ubuntu with the vendors' packages
+        id: boot
+        if: ${{ !cancelled() && steps.install.outcome == 'success' }}
+        run: |
+          npx --no-install mesos-constructs local up --yes
+          npx --no-install mesos-constructs local run -- mesos-constructs status --wait
+      - name: Print the log of the deployment
+        if: ${{ failure() && steps.boot.outcome == 'failure' }}
+        run: cat ~/.cache/mesos-constructs/*/deploy.log
