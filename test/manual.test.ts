@@ -1,26 +1,21 @@
-import { exists, filesIn, linksOf, markdownFiles, read, resolve } from "./support/manual";
+import { brokenLinks, exists, filesIn, linksOf, markdownFiles, read, targetsOf } from "./support/manual";
+import { README_NODE } from "./support/node-versions";
 
 const INDEX = "docs/README.md";
 const TESTED = "docs/tested.md";
 const PAGES = markdownFiles();
 const GUIDES = PAGES.filter((path) => /^docs\/[^/]+$/.test(path) && path !== INDEX);
 
-/** The files and headings of the project that a page links to. */
-const targetsOf = (page: string) =>
-  linksOf(page)
-    .filter((link) => !/^https?:/.test(link))
-    .map((link) => resolve(page, link));
 const filesLinkedBy = (page: string) => targetsOf(page).map((target) => target.split("#")[0]);
 
 describe("links", () => {
   test("every link leads to a file and a heading that exist", () => {
-    const broken = PAGES.flatMap((page) => [...new Set(targetsOf(page))].flatMap((to) => (exists(to) ? [] : `${page}: ${to}`)));
-    expect(broken).toEqual([]);
+    expect(brokenLinks()).toEqual([]);
   });
 
   test("every page that the code names exists", () => {
     const named = ["lib", "programs", "examples", "scripts", "embedded-aws", "emulator", "bench"]
-      .flatMap(filesIn)
+      .flatMap((folder) => filesIn(folder))
       .filter((path) => !path.endsWith(".md"))
       .flatMap((path) => [...read(path).matchAll(/(?<![\w/])docs\/[\w/-]+\.md(#[\w-]+)?/g)].map(([page]) => ({ path, page })));
     expect(named).not.toEqual([]);
@@ -34,7 +29,7 @@ describe("links", () => {
   });
 
   test("the list of examples has every example, and each has a README", () => {
-    const folders = filesIn("examples").flatMap((path) => /^(examples\/[^/]+)\/main\.ts$/.exec(path)?.[1] ?? []);
+    const folders = filesIn("examples").flatMap((path) => /^(examples\/[^/]+)\/main\.(ts|py)$/.exec(path)?.[1] ?? []);
     expect(filesLinkedBy("examples/README.md")).toEqual(expect.arrayContaining(folders));
     expect(PAGES).toEqual(expect.arrayContaining(folders.map((folder) => `${folder}/README.md`)));
   });
@@ -59,7 +54,7 @@ describe("limits", () => {
   });
 
   test("each guide has a snippet before its first section, except for the page about tests", () => {
-    expect(GUIDES.filter((guide) => !/^```ts$/m.test(read(guide).split(/^## /m)[0]))).toEqual([TESTED]);
+    expect(GUIDES.filter((guide) => !/^```(ts|python)$/m.test(read(guide).split(/^## /m)[0]))).toEqual([TESTED]);
   });
 
   test("no page has more than 60 KB", () => {
@@ -72,6 +67,12 @@ describe("limits", () => {
 });
 
 describe("the README", () => {
+  test("names one version of Node.js, which the workflows use too", () => {
+    const [major, minor] = README_NODE.split(".");
+    expect(read("README.md").match(/Node\.js \d[\d.]*\d/g)).toEqual([`Node.js ${major}.${minor}`]);
+    expect(read(".github/actions/tools/action.yml")).toContain(`node-version: "${major}.${minor}"`);
+  });
+
   test.each(["voters", "closed cluster"])("defines the term %s", (term) => {
     expect(read("README.md")).toContain(`**${term}**: `);
   });
@@ -103,7 +104,7 @@ describe("wording", () => {
     files.flatMap((file) => [...read(file).replace(/\s+/g, " ").matchAll(pattern)].map(([text]) => `${file}: ${text}`));
 
   test("guides, messages, and help name the command cdktn, and only the README says that cdktf deploy works too", () => {
-    const files = [...new Set([...PAGES, ...["lib", "programs", "examples", "scripts"].flatMap(filesIn)])];
+    const files = [...new Set([...PAGES, ...["lib", "programs", "examples", "scripts"].flatMap((folder) => filesIn(folder))])];
     const commands = /\b(npx cdktf\b|cdktf (deploy|destroy|diff|plan|apply|synth|output|watch|init|get)\b)/g;
     expect(found(commands, files)).toEqual(["README.md: cdktf deploy"]);
   });
