@@ -78,7 +78,9 @@ test("no default is undefined", () => {
 test("every construct is made with scope, id and props of its own name", () => {
   for (const { name, initializer } of constructs) {
     const parameters = initializer?.parameters ?? [];
-    expect(parameters.map((parameter) => parameter.name)).toEqual(["scope", "id", "props"]);
+    // These inherit a property `id`, which is a keyword argument in Python.
+    const id = ["MarathonApplication", "MetronomeJob"].includes(name) ? "constructId" : "id";
+    expect(parameters.map((parameter) => parameter.name)).toEqual(["scope", id, "props"]);
     expect(parameters[2].type.fqn).toBe(`mesos-constructs.${name}Props`);
   }
 });
