@@ -17,6 +17,7 @@ import { reconfigureCommand } from "./commands/reconfigure/command";
 import { replaceCommand } from "./commands/replace/command";
 import { restartCommand } from "./commands/restart/command";
 import { restoreCommand } from "./commands/restore/command";
+import { reviewCommand } from "./commands/review/command";
 import { rotateCommand } from "./commands/rotate/command";
 import { runCommand } from "./commands/run/command";
 import { shellCommand } from "./commands/shell/command";
@@ -48,6 +49,7 @@ for (const command of [
   mirrorCommand,
   listSecretsCommand,
   createSecretsCommand,
+  reviewCommand,
   statusCommand,
   driftCommand,
   logsCommand,

@@ -2,19 +2,42 @@ import { Attributes, State } from "./state";
 
 export interface Change {
   readonly address: string;
+  readonly previous_address?: string;
+  readonly mode?: string;
   readonly type: string;
+  readonly index?: string | number;
   readonly action_reason?: string;
   readonly change: {
     readonly actions: readonly string[];
     readonly before: Attributes | null;
     readonly after: Attributes | null;
     readonly after_unknown?: Attributes;
+    readonly before_sensitive?: unknown;
+    readonly after_sensitive?: unknown;
     readonly importing?: object;
   };
 }
 
+/** A block of the planned configuration. */
+export interface ConfiguredResource {
+  readonly address: string;
+  readonly depends_on?: readonly string[];
+  readonly expressions?: unknown;
+  readonly for_each_expression?: unknown;
+  readonly provisioners?: readonly unknown[];
+}
+
 /** The output of `terraform show -json`. */
 export interface PlanJson {
+  readonly format_version?: string;
+  readonly errored?: boolean;
+  readonly planned_values?: unknown;
+  readonly configuration?: { readonly root_module?: { readonly resources?: readonly ConfiguredResource[] } };
+  readonly checks?: ReadonlyArray<{
+    readonly address: { readonly kind: string };
+    readonly instances?: ReadonlyArray<{ readonly problems?: ReadonlyArray<{ readonly message: string }> }>;
+  }>;
+  readonly output_changes?: Readonly<Record<string, { readonly actions: readonly string[] }>>;
   readonly resource_changes?: readonly Change[];
   readonly variables?: Readonly<Record<string, { readonly value: unknown }>>;
   readonly prior_state?: {
@@ -40,6 +63,13 @@ export function planOf({ resource_changes: changes = [], variables = {}, prior_s
       ["var", Object.fromEntries(Object.entries(variables).map(([name, { value }]) => [name, value]))],
     ]),
   };
+}
+
+/** The messages of the failed `check` blocks, which only warn, or of the failed conditions, which refuse the plan. */
+export function failedChecks({ checks = [] }: PlanJson, kind: "warnings" | "refusals"): string[] {
+  const chosen = checks.filter(({ address }) => (address.kind === "check") === (kind === "warnings"));
+  const problems = chosen.flatMap(({ instances = [] }) => instances).flatMap((instance) => instance.problems ?? []);
+  return [...new Set(problems.map(({ message }) => message.replace(/\s+/g, " ").trim()))];
 }
 
 /** The address without the key of `for_each`. */

@@ -1,6 +1,6 @@
 import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, openSync, readFileSync } from "node:fs";
+import { closeSync, existsSync, openSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../../core/version";
@@ -9,7 +9,7 @@ import { parseOutput } from "../subprocess/json-output";
 import { startFailure, tryProcess, withFolder } from "../subprocess/subprocess";
 import { printError } from "../terminal/output";
 import { namedIfSlow } from "../terminal/progress";
-import { Plan, PlanJson, planOf } from "./plan";
+import { failedChecks, Plan, PlanJson, planOf } from "./plan";
 import { State, StateJson, stateOf, valueOf } from "./state";
 
 const UNATTENDED = { TF_IN_AUTOMATION: "1", TF_INPUT: "0" };
@@ -79,6 +79,27 @@ export class Terraform {
     });
   }
 
+  /** The plan of a deployment, without a lock. If a condition refuses it, the plan has `errored` and the reason. */
+  public wholePlan(): Promise<PlanJson> {
+    return withFolder(async (folder) => {
+      const file = join(folder, "plan");
+      try {
+        await this.read(["plan", "-no-color", "-lock=false", `-out=${file}`]);
+      } catch (error) {
+        const plan = existsSync(file) ? await this.savedPlan(file).catch(() => undefined) : undefined;
+        if (plan?.errored !== true || failedChecks(plan, "refusals").length === 0) {
+          throw error;
+        }
+        return plan;
+      }
+      return this.savedPlan(file);
+    });
+  }
+
+  public async savedPlan(file: string): Promise<PlanJson> {
+    return this.parse(await this.read(["show", "-json", file]), "show -json");
+  }
+
   /** Saves a plan, which the action can inspect and apply. Waits for other runs of Terraform. */
   public withPlan<Result>(
     flags: readonly string[],
@@ -92,7 +113,7 @@ export class Terraform {
   }
 
   private async show(file: string): Promise<Plan> {
-    return planOf(this.parse<PlanJson>(await this.read(["show", "-json", file]), "show -json"));
+    return planOf(await this.savedPlan(file));
   }
 
   private parse<Json>(output: string, command: string): Json {
