@@ -20,7 +20,13 @@ import { DriftingCluster, settingsState } from "../support/operations/drifting";
 import { failEachRead } from "../support/operations/failing-reads";
 import { encoded, FakeCluster } from "../support/operations/fake-cluster";
 import { change } from "../support/operations/fake-terraform";
-import { Form, SPARE, survivesFailingReads, survivesFaultsAtEvents } from "../support/operations/fault-scenarios";
+import {
+  Form,
+  needsConfirmation,
+  SPARE,
+  survivesFailingReads,
+  survivesFaultsAtEvents,
+} from "../support/operations/fault-scenarios";
 import { namesOf, violationsAt } from "../support/operations/invariants";
 import { generateSecrets } from "../support/secrets/generated";
 import { addWorkers, withWorkers } from "./deployed-stack";
@@ -42,6 +48,9 @@ function surviveFaults(forms: Readonly<Record<string, Form>>): void {
   describe.each(Object.entries(forms))("%s", (_, form) => {
     test("survives a fault at every change", () => survivesFaultsAtEvents(cluster, form));
     test("survives a fault at every read", () => survivesFailingReads(cluster, form));
+    if (form.args.includes("--yes")) {
+      test("changes nothing without a terminal and --yes", () => needsConfirmation(cluster, form));
+    }
   });
 }
 

@@ -11,6 +11,10 @@ export async function confirm(plan: string, yes = false, show = print): Promise<
   if (yes) {
     return;
   }
+  // Some pipelines give their jobs a terminal, at which nobody sits.
+  if (!["", "0", "false"].includes(process.env.CI ?? "") && process.stdin.isTTY) {
+    throw new Failure("nothing was changed, because the variable CI says that nobody can confirm", "add --yes, or unset CI");
+  }
   if (!process.stdin.isTTY) {
     throw new Failure("nothing was changed, because there is no terminal for a confirmation", "add --yes");
   }

@@ -103,6 +103,13 @@ class Scenario {
     await this.complete(first, checkEnd, "a failing read");
   }
 
+  public async withoutConfirmation(): Promise<void> {
+    this.prepare("running");
+    const { status, stderr } = await this.cluster.run(...this.form.args.filter((word) => word !== "--yes"));
+    expect([status, this.cluster.events]).toEqual([1, []]);
+    expect(stderr).toMatch(/no terminal for a confirmation; add --yes\n$/);
+  }
+
   private prepare(powerOfSpare: string): (knows: boolean) => void {
     const { cluster, world, form } = this;
     cluster.reset();
@@ -198,4 +205,8 @@ export function survivesFailingReads(cluster: FakeCluster, form: Form): Promise<
   // Time passes before the next run. Only the resume file then tells a machine that has left its group from a misspelled name.
   const world = { ...fc.sample(circumstances, 1)[0], losesResumeFile: false };
   return failEachRead(cluster, (read) => new Scenario(cluster, form, world).withFailingRead(read));
+}
+
+export function needsConfirmation(cluster: FakeCluster, form: Form): Promise<void> {
+  return new Scenario(cluster, form, { leaders: [0, 0, 0], losesResumeFile: false, destroys: false }).withoutConfirmation();
 }
