@@ -37,7 +37,9 @@ export interface PlanJson {
     readonly address: { readonly kind: string };
     readonly instances?: ReadonlyArray<{ readonly problems?: ReadonlyArray<{ readonly message: string }> }>;
   }>;
-  readonly output_changes?: Readonly<Record<string, { readonly actions: readonly string[] }>>;
+  readonly output_changes?: Readonly<
+    Record<string, { readonly actions: readonly string[]; readonly before?: unknown; readonly after?: unknown }>
+  >;
   readonly resource_changes?: readonly Change[];
   readonly variables?: Readonly<Record<string, { readonly value: unknown }>>;
   readonly prior_state?: {

@@ -30,6 +30,14 @@ test("review fails for a loss only with --fail-on-loss, and always for a refused
 test.each([
   [{ format_version: "1.0", values: {} }, "plan.json is not a plan"],
   [{ format_version: "2.0", planned_values: {} }, "must be 1.x, got 2.0"],
+  [
+    {
+      format_version: "1.2",
+      planned_values: {},
+      output_changes: { mesos_constructs: { before: { version: "9.0.0", format: 9 } } },
+    },
+    "install version 9.0.0 or later",
+  ],
 ])("review does not take %j for a plan without changes", async (json, message) => {
   expect(await review(json)).toMatchObject({ status: 1, stdout: "", stderr: expect.stringContaining(message) });
 });

@@ -1,4 +1,6 @@
+import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../../../core/version";
 import { failedChecks, PlanJson } from "../../cluster/plan";
+import { Failure } from "../../failure";
 import { Machines } from "./reading/machines";
 import { PlannedStack } from "./reading/planned-stack";
 import { instanceSteps } from "./steps/instances";
@@ -29,6 +31,14 @@ export function failedReview(name: string, errors: readonly string[]): Review {
 }
 
 export function reviewOf(name: string, plan: PlanJson): Review {
+  const { before, after } = plan.output_changes?.[VERSION_OUTPUT] ?? {};
+  const newer = ([before, after] as Array<VersionRecord | null | undefined>).find((record) => (record?.format ?? 0) > FORMAT);
+  if (newer) {
+    throw new Failure(
+      `${name} has format ${newer.format} of mesos-constructs ${newer.version}, and version ${VERSION} reads only formats up to ${FORMAT}`,
+      `install version ${newer.version} or later, and plan again`,
+    );
+  }
   if (plan.errored === true) {
     const refusals = failedChecks(plan, "refusals");
     return failedReview(

@@ -18,12 +18,10 @@ interface Cleanup {
 }
 
 function cleanupOf(resource: Resource): Cleanup | undefined {
-  const key = /^terraform_data\.[\w-]+\[(".*")\]$/s.exec(resource.address)?.[1];
+  const key = resource.planned.index;
   const [before, after] = [resource.before, resource.after].map((side) => side.get("input").get("input"));
   const isCleanup = before.exists ? before.text.includes('"ifLeft":') : resource.isStepNamed("Told", "settings") && after.exists;
-  return key !== undefined && isCleanup
-    ? { resource, key: String(resource.planned.index), removal: parseJson<Removal>(before.text) }
-    : undefined;
+  return typeof key === "string" && isCleanup ? { resource, key, removal: parseJson<Removal>(before.text) } : undefined;
 }
 
 /** The deployments and removals of applications, jobs, and the masters' settings. */
