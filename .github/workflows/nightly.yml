@@ -52,7 +52,8 @@ jobs:
         # The job has no AWS account, so the check always fails for that. Only the rows of the vendors count.
         run: |
           npx --no-install mesos-constructs check --json > check.json || true
-          jq '[.findings[] | select(.kind | IN("key", "index", "package", "download"))]' check.json | tee vendors.json
+          jq --null-input '[input.findings[] | select(.kind | IN("key", "index", "package", "download"))]' check.json > vendors.json
+          cat vendors.json
           jq --exit-status 'any(.result == "ok") and all(.result != "failed")' vendors.json
       - name: Boot the platform on Ubuntu with the vendors' packages
         id: boot
