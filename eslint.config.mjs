@@ -47,7 +47,9 @@ const MAY_IMPORT = {
   "custom-framework": ON_MESOS,
   traefik: [...ON_MESOS, "marathon"],
   monitoring: [...ON_MESOS, "marathon", "metronome", "traefik"],
+  move: ON_MESOS,
   cli: [
+    "move",
     "core",
     "machine",
     "in-place-update",

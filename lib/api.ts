@@ -9,6 +9,7 @@ export * from "./marathon";
 export * from "./mesos";
 export * from "./metronome";
 export * from "./monitoring";
+export * from "./move";
 export * from "./network";
 export * from "./nodes";
 export * from "./remote";

@@ -35,11 +35,34 @@ export interface StageRecord {
   readonly stacks: readonly string[];
 }
 
+/** During a move, `VoterPlace` has this text, and then the host name of the `keeper`. */
+export const MOVING = "moving, recorded on ";
+
+/** What an old host has run. `services` are frameworks, proxies, and all other daemons with a health check. */
+export type OldRole = "zooKeeper" | "masters" | "agents" | "services";
+
+/** One of the deployments of a `ClusterMove`. */
+export interface MoveStage {
+  /** Construct path of the move. */
+  readonly path: string;
+  /** Construct paths of the components whose voters move. */
+  readonly voters: readonly string[];
+  /** The old host that has the record of the move. Undefined in the last deployment. */
+  readonly keeper?: string;
+  /** The IPv4 blocks for which the security groups get rules. */
+  readonly oldAddresses: Readonly<Record<OldRole, readonly string[]>>;
+  /** Construct paths of the nodes whose machines boot without starting their daemons. */
+  readonly held?: readonly string[];
+  /** The members of ZooKeeper on old hosts that still vote. */
+  readonly oldMembers?: ReadonlyArray<{ readonly hostname: string; readonly fqdn: string; readonly myId: number }>;
+}
+
 /** The value in the context. */
 export interface Stages {
   /** By the construct path of a group. Other groups are as the program describes them. */
   readonly groups: Readonly<Record<string, Stage>>;
   readonly record?: StageRecord;
+  readonly move?: MoveStage;
 }
 
 /** Undefined in an ordinary synthesis. */

@@ -5,7 +5,7 @@ import { Fn, Token } from "../core/terraform";
 import type { INamedNodes } from "../nodes/nodes";
 import { followNetwork } from "../terraform/aws-provider";
 import { FrameworkMetrics } from "../workloads/framework-api";
-import { quorumOf } from "../zookeeper/quorum";
+import { quorumOf } from "../zookeeper/members";
 import { ALARM_METRICS, AlarmsModel, healthMeasurement } from "./mesos-metrics-model";
 
 /** A cluster with alarms. */

@@ -23,6 +23,16 @@ export interface ConnectionRuleProps {
 type IngressFromCidrProps = Omit<ConnectionRuleProps, "from"> & { readonly cidrBlock: string };
 type EgressToCidrProps = Omit<ConnectionRuleProps, "to"> & { readonly cidrBlock: string };
 
+type Visitor = (scope: Construct, props: ConnectionRuleProps) => void;
+
+const REGISTRIES = new WeakMap<object, { readonly rules: Array<Parameters<Visitor>>; readonly visitors: Visitor[] }>();
+
+function registryOf({ node: { root } }: Construct) {
+  const registry = REGISTRIES.get(root) ?? { rules: [], visitors: [] };
+  REGISTRIES.set(root, registry);
+  return registry;
+}
+
 /**
  * An allowed connection between two components: an inbound rule at one end, and an outbound rule at the other. An end without a security group
  * gets no rule. Synthesis lists the connection for the user's firewalls instead.
@@ -37,6 +47,9 @@ export class ConnectionRule extends Construct {
     if (isTrial()) {
       return;
     }
+    const { rules, visitors } = registryOf(scope);
+    rules.push([scope, props]);
+    visitors.forEach((visit) => visit(scope, props));
     if ("cidrBlocks" in from._peer || "cidrBlocks" in to._peer) {
       ConnectionRule.withoutGroups(scope, props, from._peer, to._peer);
       return;
@@ -62,6 +75,13 @@ export class ConnectionRule extends Construct {
     followNetwork(to._scope, target ?? source);
     followNetwork(egress, source ?? target);
     followNetwork(ingress, target ?? source);
+  }
+
+  /** Visits each connection between two components of an app, also those that the app adds later. */
+  public static forEach(construct: Construct, visit: Visitor): void {
+    const { rules, visitors } = registryOf(construct);
+    visitors.push(visit);
+    rules.forEach((rule) => visit(...rule));
   }
 
   /** The rules that a construct has created so far. */

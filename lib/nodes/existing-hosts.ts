@@ -154,12 +154,11 @@ export class ExistingHosts extends Construct implements INamedNodes {
     if (isUnresolved(props.architecture)) {
       throw unresolvedValue(this.node.path, "architecture");
     }
-    check(this.node.path, props);
+    checkHosts(this.node.path, props);
     const { domainName, hosts, batchSize = 1, adopted = false } = props;
     const operatingSystem = adopted ? props.operatingSystem._asAdopted() : props.operatingSystem;
-    // The default image is irrelevant, so it must not restrict the operating system.
-    const options = withDefaults(this, { ...props, ignoreDefaults: [...(props.ignoreDefaults ?? []), DefaultSetting.IMAGE] });
-    const access = sshAccess(this.node.path, options.access);
+    const options = hostOptions(this, props);
+    const { access } = options;
     this.operatingSystem = operatingSystem;
     this.hostnames = hosts.map(({ hostname }) => hostname);
     this.addresses = hosts.map(({ address }) => address);
@@ -211,7 +210,7 @@ export class ExistingHosts extends Construct implements INamedNodes {
 
 const FQDN = literal(text(/^\w([\w.-]*\w)?$/, "a host name or an IPv4 address", "mesos-1.example.com"));
 
-function check(path: string, { domainName, hosts, batchSize, ...others }: ExistingHostsProps): void {
+export function checkHosts(path: string, { domainName, hosts, batchSize, ...others }: ExistingHostsProps): void {
   const unknown = Object.entries(others).filter(([name, value]) => !(name in KNOWN) && value !== undefined);
   if (unknown.length > 0) {
     throw new ConfigurationError(path, {
@@ -232,6 +231,16 @@ function check(path: string, { domainName, hosts, batchSize, ...others }: Existi
     hosts.map(({ hostname, fqdn = `${hostname}.${domainName}` }) => fqdn),
   );
   checkValue(path, { batchSize }, BATCH_SIZE);
+}
+
+/** The properties with those of `MachineDefaults`. */
+export function hostOptions(
+  scope: Construct,
+  props: ExistingHostsProps,
+): ExistingHostsProps & { readonly access: MachineAccess } {
+  // The default image is irrelevant, so it must not restrict the operating system.
+  const options = withDefaults(scope, { ...props, ignoreDefaults: [...(props.ignoreDefaults ?? []), DefaultSetting.IMAGE] });
+  return { ...options, access: sshAccess(scope.node.path, options.access) };
 }
 
 function sshAccess(path: string, access: MachineAccess | undefined): MachineAccess {

@@ -1,4 +1,6 @@
+import type { IConstruct } from "constructs";
 import { Size } from "../core/size";
+import { stagesIn } from "../core/stages";
 import { ScriptOptions } from "../in-place-update/preamble";
 import { commonParts, renderScript } from "../in-place-update/render-script";
 import { checkNothingInstalled } from "../machine/adoption";
@@ -46,6 +48,7 @@ export class MachineBuilder {
   private mirror?: (machine: MachineConfig) => MachineConfig;
   private mirrored?: { readonly revision: number; readonly config: MachineConfig };
   private stored?: StoredFiles;
+  private isHeld = false;
 
   public constructor(private readonly props: MachineBuilderProps) {
     this.sum = this.merge([]);
@@ -53,6 +56,16 @@ export class MachineBuilder {
 
   /** What the machine gets: the merged roles, with the addresses of the mirror if there is one. */
   public get config(): MachineConfig {
+    return this.isHeld ? withMaskedDaemons(this.withMirror) : this.withMirror;
+  }
+
+  /** Makes the machine boot without starting its daemons. The command that moves a cluster starts them one at a time. */
+  public hold(): void {
+    this.isHeld = true;
+    this.changes++;
+  }
+
+  private get withMirror(): MachineConfig {
     if (this.mirror === undefined) {
       return this.sum;
     }
@@ -175,6 +188,19 @@ export class MachineBuilder {
     checkNothingInstalled(config);
     return config;
   }
+}
+
+/** Applies the first deployment of a move to the machines of some nodes. */
+export function holdIfMoving(nodes: IConstruct, builders: readonly MachineBuilder[]): void {
+  if (stagesIn(nodes)?.move?.held?.includes(nodes.node.path) === true) {
+    builders.forEach((builder) => builder.hold());
+  }
+}
+
+/** Services without a health check still start, such as the agent of Systems Manager. */
+function withMaskedDaemons(machine: MachineConfig): MachineConfig {
+  const isDaemon = (name: string) => machine.health.some(({ service }) => service === name);
+  return { ...machine, services: machine.services.map((each) => (isDaemon(each.name) ? { ...each, state: "masked" } : each)) };
 }
 
 /** Converts the names and values of triggers into Terraform templates. */

@@ -22,7 +22,7 @@ import { ScalingGroup } from "./auto-scaling/scaling-group";
 import { AwsMachines } from "./aws/aws-machines";
 import { neededPermissions, Permission, permissionText, reportPermissions } from "./aws/permissions";
 import { lockOf } from "./defaults/software-mirror";
-import { MachineBuilder } from "./machine-builder";
+import { holdIfMoving, MachineBuilder } from "./machine-builder";
 import { addManifest, NodesManifest } from "./manifest";
 import type { INodes } from "./nodes";
 import { operationsManifest, ServiceManifest } from "./updates/operations-manifest";
@@ -138,6 +138,7 @@ export class MachineSet {
       return;
     }
     checkStackOf(nodes);
+    holdIfMoving(nodes, this.builders);
     this.startAfter(this.records);
     // Certificates alone can exceed the user data.
     if (this.aws?.outbound !== undefined) {

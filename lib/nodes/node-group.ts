@@ -55,7 +55,7 @@ export interface NodeGroupProps extends MachineOptions {
   readonly hostnamePrefix?: string;
 
   /**
-   * Names and addresses of the machines. The host name identifies a machine, so you can reorder the list.
+   * Names and addresses of the machines. The host name identifies a machine. With `access`, keep their order, and add new ones at the end.
    *
    * @default - `size` machines with generated names
    */

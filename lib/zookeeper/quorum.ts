@@ -3,13 +3,7 @@ import { ConfigurationError } from "../core/errors";
 import { Token } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { INamedNodes } from "../nodes";
-
-const MAX_VOTERS = 9;
-
-/** Returns the majority: the smallest quorum that cannot lose acknowledged writes. */
-export function quorumOf(members: number): number {
-  return Math.floor(members / 2) + 1;
-}
+import { MAX_VOTERS, quorumOf } from "./members";
 
 /** Whether an even number of voters is allowed, and the property that allows it. */
 export interface EvenSize {

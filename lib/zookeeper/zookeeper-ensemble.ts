@@ -25,11 +25,12 @@ import { DaemonProcessProps } from "../settings/process-props";
 import { text } from "../settings/value-types";
 import { withConfigFile } from "./config-file";
 import { idleElectionWarning } from "./idle-elections";
+import { ELECTION_PORT, QUORUM_PORT, quorumOf } from "./members";
 import { checkStaysClosed } from "./pass-through";
-import { quorumOf, warnAboutFewVoters } from "./quorum";
+import { warnAboutFewVoters } from "./quorum";
 import { QuorumAuthentication, resolveQuorumAuthentication } from "./quorum-authentication";
 import { ServerSettings } from "./server-settings";
-import { checkSrvrEnabled, ELECTION_PORT, QUORUM_PORT, resolveZooKeeper, riskySettings } from "./zookeeper-model";
+import { checkSrvrEnabled, resolveZooKeeper, riskySettings } from "./zookeeper-model";
 import { memberIds, zooKeeperRole } from "./zookeeper-role";
 
 /** A ZooKeeper ensemble that this app defines or imports. */
@@ -247,6 +248,9 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
   /** @internal */
   public readonly _authenticateMembers: (authentication: QuorumAuthentication) => void;
 
+  /** @internal */
+  public readonly _version: string;
+
   private readonly ids: number[];
   private readonly readiness: ReadinessProbe;
 
@@ -270,6 +274,7 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     this.connectString = model.connectString;
     this.clientPort = model.clientPort;
     this._fourLetterWords = model.fourLetterWords;
+    this._version = model.installed.version;
     this.ids = model.members.map(({ myId }) => myId);
     this.connections = componentConnections(this, this.nodes, "ZooKeeper ensemble", props.securityGroupId);
     ConnectionRule.withinGroup(this, this.connections, Port.tcp(QUORUM_PORT), "ZooKeeper followers to their leader");
@@ -279,10 +284,13 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
       ConnectionRule.withinGroup(this, this.connections, Port.tcp(this.clientPort), "ZooKeeper members ask each other");
     }
     let { quorumAuthentication } = model;
+    const move = stagesIn(this)?.move;
+    const old = move?.voters.includes(path) === true ? (move.oldMembers ?? []) : [];
+    const withOld = { ...model, members: [...old, ...model.members], voters: [...old, ...voters], hasOldMembers: old.length > 0 };
     const role: MachineRole = {
       name: path,
       configure: (machine) =>
-        zooKeeperRole(path, operatingSystem, { ...model, quorumAuthentication }, nodes._machines.aws !== undefined).configure(
+        zooKeeperRole(path, operatingSystem, { ...withOld, quorumAuthentication }, nodes._machines.aws !== undefined).configure(
           machine,
         ),
     };

@@ -22,9 +22,6 @@ import { checkVoters } from "./quorum";
 import { QuorumAuthentication, resolveQuorumAuthentication } from "./quorum-authentication";
 import type { ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
 
-export const QUORUM_PORT = 2888;
-export const ELECTION_PORT = 3888;
-
 /** programs/update/zookeeper_health.py has the same default. */
 export const DEFAULT_DATA_DIR = "/var/lib/zookeeper";
 
@@ -55,6 +52,8 @@ export interface ZooKeeperModel extends ZooKeeperPassThrough {
   /** Lines of zoo.cfg for the settings of the catalogue, in its order. */
   readonly settings: readonly Entry[];
   readonly fourLetterWords: readonly string[];
+  /** Whether some members are on hosts that the cluster leaves. They may answer only `srvr`. */
+  readonly hasOldMembers?: boolean;
   readonly heapSize: Size;
   readonly quorumAuthentication?: Required<QuorumAuthentication>;
   readonly installed: InstalledZooKeeper;

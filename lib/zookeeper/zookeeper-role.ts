@@ -17,9 +17,9 @@ import {
 } from "../settings/kept-settings";
 import { processFragment } from "../settings/pass-through";
 import { electionKeepAlive } from "./idle-elections";
-import { quorumOf } from "./quorum";
+import { ELECTION_PORT, QUORUM_PORT, quorumOf } from "./members";
 import { JAAS_FILE, jaasFile, quorumAuthenticationSettings } from "./quorum-authentication";
-import { DEFAULT_DATA_DIR, ELECTION_PORT, QUORUM_PORT, ZooKeeperMember, ZooKeeperModel } from "./zookeeper-model";
+import { DEFAULT_DATA_DIR, ZooKeeperMember, ZooKeeperModel } from "./zookeeper-model";
 
 const LOG_DIRECTORY = "/var/log/zookeeper";
 const USER = "zookeeper";
@@ -113,7 +113,7 @@ function configure(
         port: model.clientPort,
         // Until all members have the new configuration, some still count the votes of leaving members.
         quorum: quorumOf(voters.length) + leaving.length,
-        words: model.fourLetterWords,
+        words: model.hasOldMembers === true ? ["srvr"] : model.fourLetterWords,
         ...(hasVolume || dataDir === DEFAULT_DATA_DIR ? {} : { dataDir }),
       },
     ],

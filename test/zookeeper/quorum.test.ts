@@ -1,5 +1,6 @@
 import fc from "fast-check";
-import { checkVoters, quorumOf } from "../../lib/zookeeper/quorum";
+import { quorumOf } from "../../lib/zookeeper/members";
+import { checkVoters } from "../../lib/zookeeper/quorum";
 
 const check =
   (members: number, isEvenAllowed = false) =>

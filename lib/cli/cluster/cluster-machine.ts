@@ -12,7 +12,7 @@ export class ClusterMachine {
   public constructor(
     public readonly nodes: Nodes,
     private readonly name: string,
-    private readonly manifest: MachineManifest,
+    public readonly manifest: MachineManifest,
     resource: string,
   ) {
     this.resource = this.own(resource);

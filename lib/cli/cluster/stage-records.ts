@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
-import { STAGE_PARAMETER, StageRecord } from "../../core/stages";
+import { MOVING, STAGE_PARAMETER, StageRecord } from "../../core/stages";
 import { Failure } from "../failure";
 import { withoutEscapes } from "../stacks/manifests";
 import type { StackJson } from "../stacks/stacks";
 import type { Cluster } from "./cluster";
-import { Attributes, State } from "./state";
+import { Attributes, State, valueOf } from "./state";
 
 const PARAMETER = "aws_ssm_parameter";
 
@@ -29,6 +29,9 @@ export function stageRecordsOf(resources: StackJson["resource"]): Map<string, St
 /** During a change, the program's own voters are not those of the cluster, so no machine may start with them. */
 export function checkSameStage(cluster: Cluster): void {
   for (const { state, resources } of cluster.stacks) {
+    if (moveIn(state) !== undefined) {
+      throw new Failure("a move of the cluster is not finished", `run ${cluster.command("reconfigure")} first`);
+    }
     const deployed = stageRecordsIn(state);
     if (!isDeepStrictEqual(deployed, [...stageRecordsOf(resources).values()])) {
       throw new Failure(
@@ -37,4 +40,13 @@ export function checkSameStage(cluster: Cluster): void {
       );
     }
   }
+}
+
+/** The Terraform addresses that mark an unfinished move, and the host name of the old host with its record. */
+export function moveIn(state: State): { readonly places: string[]; readonly keeper: string } | undefined {
+  const marks = [...state].flatMap(([address, { input }]) => {
+    const [text] = address.startsWith("terraform_data.") ? [valueOf<unknown>(input)].flat() : [];
+    return typeof text === "string" && text.startsWith(MOVING) ? { address, keeper: text.slice(MOVING.length) } : [];
+  });
+  return marks.length === 0 ? undefined : { places: marks.map(({ address }) => address), keeper: marks[0].keeper };
 }

@@ -91,7 +91,7 @@ export class Drains {
 }
 
 /** One master records the applications that lost tasks, so both commands use the first healthy master outside the batch. */
-async function changeAgents(
+export async function changeAgents(
   command: DrainCommand,
   health: ClusterHealth,
   agents: Batch,

@@ -115,11 +115,11 @@ function asAdvice(next: string): string {
 type Obstacle = Pick<Failure, "what" | "fix"> | undefined;
 
 /** Reads the cluster's health until it has no obstacle, and returns it. Throws an error at the time limit. */
-export async function poll(
-  read: () => Promise<ClusterHealth>,
-  obstacleIn: (health: ClusterHealth) => Obstacle | Promise<Obstacle>,
+export async function poll<Health = ClusterHealth>(
+  read: () => Promise<Health>,
+  obstacleIn: (health: Health) => Obstacle | Promise<Obstacle>,
   seconds: number,
-): Promise<ClusterHealth> {
+): Promise<Health> {
   const end = Date.now() + seconds * 1000;
   for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
     const health = await read();

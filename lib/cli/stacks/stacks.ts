@@ -48,6 +48,9 @@ export interface StackOptions {
   readonly provider?: string;
 }
 
+/** The start of the name with which a stack reads the state of a different stack in its app. */
+export const CROSS_STACK = "cross-stack-reference-input-";
+
 export const DEFAULT_OUTPUT = "cdktf.out";
 
 /** Name and description of the argument that all commands share. */

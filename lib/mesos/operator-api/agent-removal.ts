@@ -12,7 +12,7 @@ import { addDependency, terraformAddress } from "../../terraform/dependencies";
 import { repeatForNewMachines } from "../../terraform/repeated-steps";
 import { eachItem, lazyValue, referencesInJson, renderTemplate } from "../../terraform/template";
 import type { IMesosMasters } from "../cluster";
-import { agentSetOf } from "./agent-set";
+import { AgentSet, agentSetOf, hostSetOf } from "./agent-set";
 import { clusterParts } from "./cluster-barrier";
 import { drainProvisioner, storedAccess } from "./drain-provisioner";
 import { agentsProgram } from "./programs";
@@ -53,6 +53,7 @@ export class AgentRemoval extends TerraformResource {
   public readonly lastStep: TerraformResource;
 
   private readonly pools: RemovableAgents[] = [];
+  private readonly spared: Array<Pick<AgentSet, "members" | "description">> = [];
 
   public constructor(
     private readonly masters: IMesosMasters,
@@ -75,6 +76,11 @@ export class AgentRemoval extends TerraformResource {
     this.lastStep = addDestroyMark(this);
   }
 
+  /** Leaves the agents of these existing hosts alone, because a move drains them. */
+  public spare(fqdns: readonly string[]): void {
+    this.spared.push(hostSetOf(fqdns));
+  }
+
   public add(agents: RemovableAgents): void {
     this.pools.push(agents);
   }
@@ -82,9 +88,10 @@ export class AgentRemoval extends TerraformResource {
   /** Programs can add pools, steps, and rules until synthesis. */
   public override toTerraform(): unknown {
     // With the pools that the masters can no longer drain, because these agents stay too.
-    const staying = this.masters._pools.all
+    const pools = this.masters._pools.all
       .flatMap(({ _nodes: nodes }) => (nodes !== undefined && TerraformStack.of(nodes) === this.cdktfStack ? [nodes] : []))
       .map(agentSetOf);
+    const staying = [...pools, ...this.spared];
     const members = JSON.stringify(staying.flatMap((set) => set.members));
     const group = (name: string) => `\${try(self.output.agents.group.${name}, "")}`;
     this.provisioners = [

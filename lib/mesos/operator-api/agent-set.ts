@@ -20,6 +20,14 @@ export interface AgentSet {
 /** More names make a key hard to read. */
 const MAX_NAMES = 3;
 
+/** The owner of all existing hosts. */
+const HOSTS = "hosts";
+
+/** Like `agentSetOf()`, for existing hosts that have no construct. */
+export function hostSetOf(fqdns: readonly string[]): Pick<AgentSet, "members" | "description"> {
+  return { members: fqdns.map((name) => `${HOSTS}/${name}`), description: { owner: HOSTS, fqdns } };
+}
+
 export function agentSetOf(nodes: INodes): AgentSet {
   const owner = ownerOf(nodes);
   const { names, description, generation } = machinesOf(nodes);
@@ -34,7 +42,7 @@ export function agentSetOf(nodes: INodes): AgentSet {
 /** Machines in AWS belong to their construct, because its path is in their Terraform addresses. Existing hosts can move between constructs. */
 function ownerOf(nodes: INodes): string {
   const path = nodes.node.path.slice(TerraformStack.of(nodes).node.path.length);
-  return nodes._machines.aws === undefined ? "hosts" : changeDigest(path);
+  return nodes._machines.aws === undefined ? HOSTS : changeDigest(path);
 }
 
 function machinesOf(nodes: INodes) {

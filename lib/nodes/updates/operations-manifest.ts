@@ -160,7 +160,7 @@ export function operationsManifest(
   };
 }
 
-function accessManifest(nodes: Construct, access: MachineAccess, instance: TerraformResource): AccessManifest {
+export function accessManifest(nodes: Construct, access: MachineAccess, instance?: TerraformResource): AccessManifest {
   const { _ssh: ssh, _healthSeconds: healthSeconds } = access;
   if (ssh === undefined) {
     return { credentials: awsCredentials(nodes, access, instance), healthSeconds };
@@ -216,6 +216,7 @@ function addressIn({ node }: IConstruct, id: string): string {
   return terraformAddress(node.findChild(id) as TerraformResource);
 }
 
-function asTemplates<Value>(value: Value): Value {
+/** Escapes the texts in a value for a Terraform local. */
+export function asTemplates<Value>(value: Value): Value {
   return JSON.parse(renderTemplate(JSON.stringify(value), (name) => `<${name}>`));
 }

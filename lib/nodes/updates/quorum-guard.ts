@@ -13,6 +13,7 @@ import { RemoteStep } from "../../remote/remote-step";
 import { addDependency } from "../../terraform/dependencies";
 import { INamedNodes } from "../nodes";
 import { machineChecks } from "./readiness-probe";
+import { VoterPlace } from "./voter-place";
 
 export interface QuorumGuardProps {
   readonly nodes: INamedNodes;
@@ -39,6 +40,7 @@ export class QuorumGuard extends Construct {
   public constructor(scope: Construct, props: QuorumGuardProps) {
     super(scope, "membership");
     endTrial(props.nodes);
+    new VoterPlace(scope, props.nodes);
     const { network } = props.nodes._machines.networkContext;
     if (network === undefined) {
       this.checkOnHost(props);

@@ -10,51 +10,14 @@ from typing import Any, Dict, List, Optional, Tuple
 from programs.cli.pem import certificates_in
 from programs.cli.report import in_parallel, report
 from programs.cli.start_times import read_or_empty
+from programs.cli.status.members import member_state, members_of, problem_of
 from programs.cli.status.restarts import pending_restarts
 from programs.cli.status.voter_data import data_of
 from programs.shared.operator_drains import held_record_path
-from programs.update.check_errors import TIMEOUT_SECONDS, CheckError, describe_error
-from programs.update.mesos_health import AgentService, MasterService
+from programs.update.check_errors import TIMEOUT_SECONDS
 from programs.update.probes import Check, host_of
 from programs.update.service import Service
 from programs.update.service_kinds import service_for
-from programs.update.zookeeper_health import ZooKeeperService
-
-
-def members_of(service):
-    # type: (Service) -> List[str]
-    if isinstance(service, ZooKeeperService):
-        return [service.check["host"]] + service.others
-    if isinstance(service, MasterService):
-        return [service.check["url"]] + service.others
-    return []
-
-
-def member_state(service, member):
-    # type: (Any, str) -> str
-    """One of leader, follower, waiting (it runs, but does not vote), and down."""
-    if not service.runs(member):
-        return "down"
-    try:
-        if isinstance(service, ZooKeeperService):
-            return service.mode(member).replace("standalone", "leader")
-        service.recovered(member)
-        return "leader" if service.is_elected(member) else "follower"
-    except CheckError:
-        return "waiting"
-
-
-def problem_of(service):
-    # type: (Service) -> Optional[str]
-    try:
-        # The masters report agents.
-        if isinstance(service, AgentService):
-            service.active()
-        else:
-            service.healthy()
-    except Exception as error:
-        return describe_error(error)
-    return None
 
 
 def answer_to(question):

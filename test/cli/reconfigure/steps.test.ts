@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { planText } from "../../../lib/cli/commands/reconfigure/plan-text";
 import { nextStage, onlyIn, stagesTo } from "../../../lib/cli/commands/reconfigure/steps";
 import { Stage } from "../../../lib/core/stages";
+import { canSplit, Quorum } from "../../support/membership/quorums";
 
 const KINDS = ["ZooKeeper", "masters", "both"] as const;
 type Kind = (typeof KINDS)[number];
@@ -16,22 +17,9 @@ function stageOf(kind: Kind, numbers: readonly number[]): Stage {
   };
 }
 
-/** A daemon with these settings accepts any `size` of `among`. */
-interface Quorum {
-  readonly among: readonly string[];
-  readonly size: number;
-}
-
 function ensembleQuorum({ machines, zooKeeper }: Stage): Quorum {
   const among = machines.filter((name) => name !== zooKeeper?.leaving);
   return { among, size: Math.floor(among.length / 2) + 1 };
-}
-
-/** Whether two sets without a common machine can each be a quorum. */
-function canSplit(a: Quorum, b: Quorum): boolean {
-  const common = a.among.filter((name) => b.among.includes(name)).length;
-  const needs = ({ among, size }: Quorum) => Math.max(0, size - (among.length - common));
-  return needs(a) + needs(b) <= common;
 }
 
 /**

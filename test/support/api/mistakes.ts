@@ -21,6 +21,10 @@ export const MISTAKES: Readonly<Record<string, Mistakes>> = {
     valid: (fixtures) => ({ ...network(fixtures), commands: ["make"], folder: "out" }),
     wrong: { folder: "../out", commands: "make", rootVolumeSize: Size.mebibytes(1500), kmsKeyArn: "key" },
   },
+  ClusterMove: {
+    valid: (fixtures) => ({ ...masters(fixtures), from: [MISTAKES.ExistingHosts.valid(fixtures)] }),
+    wrong: { "from.0.hosts.0.hostname": "Host_1", "from.0.batchSize": 0, agentCidrs: ["10.0.0.0"], secrets: "none" },
+  },
   ClusterNetwork: {
     valid: () => ({ cidrBlock: "10.0.0.0/16", availabilityZones: ["eu-west-1a", "eu-west-1b"], domainName: "example.internal" }),
     wrong: { cidrBlock: "10.0.0.0", domainName: "Not A Name", "availabilityZones.1": "eu-west-1", s3Endpoint: 1 },

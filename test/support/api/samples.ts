@@ -296,6 +296,8 @@ export class Fixtures {
           zooKeeper: this.of("IZooKeeperEnsemble"),
           access: access(),
         });
+      case "MesosMasters":
+        return this.of("IMesosMasters");
       case "IMesosAgentPool":
         return new mesos.MesosAgentPool(scope, "Agents", { ...framework(), hostnamePrefix: "agents" });
       case "IMarathonService":

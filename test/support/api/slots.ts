@@ -58,7 +58,7 @@ export interface Place extends Omit<Slot, "type"> {
 }
 
 /** Constructs to test first, in reverse order. They use every property of the types that they share with other constructs. */
-const FIRST = ["MarathonService", "ZooKeeperEnsemble", "MesosAgentPool", "MesosMasters", "NodeGroup"];
+const FIRST = ["ExistingHosts", "MarathonService", "ZooKeeperEnsemble", "MesosAgentPool", "MesosMasters", "NodeGroup"];
 
 type Create = Slot["create"];
 

@@ -16,6 +16,7 @@ const TASKS: Readonly<Record<string, readonly string[]>> = {
     "NodeGroup",
     "NodePool",
     "ExistingHosts",
+    "ClusterMove",
     "MachineDefaults",
     "MachineContent",
   ],

@@ -6,9 +6,9 @@ import { Failure } from "../../failure";
 import { parameterNames, secretsOf } from "../../secrets/generated";
 import { buildsOf, manifestsOf } from "../../stacks/manifests";
 import { resourcesOf } from "../../stacks/resources";
-import { literal, Stack } from "../../stacks/stacks";
+import { CROSS_STACK, literal, Stack } from "../../stacks/stacks";
 import { DEBIAN } from "./images";
-import { Block, Configuration, CROSS_STACK, escapeRegExp, IF_LOCAL } from "./redirect";
+import { Block, Configuration, escapeRegExp, IF_LOCAL } from "./redirect";
 import { Software } from "./software";
 import { StandIns, standInsOf } from "./stand-ins";
 

@@ -2,7 +2,7 @@ import { join } from "node:path";
 import { LOCAL_CONTEXT } from "../../../core/command";
 import type { ManifestLocal } from "../../../nodes/manifest";
 import { Failure } from "../../failure";
-import { StackJson } from "../../stacks/stacks";
+import { CROSS_STACK, StackJson } from "../../stacks/stacks";
 
 export type Block = Record<string, unknown>;
 
@@ -35,8 +35,6 @@ const AWS_SETTINGS = ["alias", "region", "default_tags", "ignore_tags"];
 const SSH_SETTINGS = ["host", "user", "timeout", "script_path"];
 
 export const IF_LOCAL = `if node.tryGetContext("${LOCAL_CONTEXT}") is true`;
-
-export const CROSS_STACK = "cross-stack-reference-input-";
 
 const only = (block: Block, names: readonly string[]) =>
   Object.fromEntries(Object.entries(block).filter(([name]) => names.includes(name)));

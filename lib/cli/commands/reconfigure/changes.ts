@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { DESCRIPTION_KEY } from "../../../core/description-key";
 import { Stage } from "../../../core/stages";
 import type { NodesManifest } from "../../../nodes/manifest";
+import { MAX_VOTERS } from "../../../zookeeper/members";
 import { stageRecordsIn } from "../../cluster/stage-records";
 import { State, triggersOf } from "../../cluster/state";
 import { Failure } from "../../failure";
@@ -25,7 +26,6 @@ interface MembersRecord {
   readonly quorum?: number;
 }
 
-const MAX_MACHINES = 9;
 const MANUAL_STEPS = "docs/scaling.md#resize-by-hand";
 
 /** Undefined if the group has no deployed voters, or the right ones. Throws an error if no safe steps lead to the goal. */
@@ -119,9 +119,9 @@ function checkPossible({ path, now, goal }: VoterChange): void {
         );
   }
   const all = new Set([...now.machines, ...goal.machines]).size;
-  if (all > MAX_MACHINES) {
+  if (all > MAX_VOTERS) {
     throw new Failure(
-      `[${path}] old and new voters must be at most ${MAX_MACHINES} together, got ${all}`,
+      `[${path}] old and new voters must be at most ${MAX_VOTERS} together, got ${all}`,
       "replace some of them in one run, and the others in a second one",
     );
   }

@@ -1,17 +1,10 @@
-import { isDeepStrictEqual } from "node:util";
 import { Command } from "commander";
-import { COMMAND } from "../../../core/command";
 import { StageRecord } from "../../../core/stages";
-import { awsOf } from "../../aws/account";
-import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { shortList } from "../../cluster/names";
-import { describeChange } from "../../cluster/plan";
-import { isRecord, stageRecordsIn } from "../../cluster/stage-records";
+import { stageRecordsIn } from "../../cluster/stage-records";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
-import { secretsOf } from "../../secrets/generated";
-import { ParameterStore } from "../../secrets/parameter-store";
 import { manifestsOf } from "../../stacks/manifests";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
@@ -19,6 +12,8 @@ import { print } from "../../terminal/output";
 import { withStateOnFailure } from "../../terminal/progress";
 import { App, nameOf } from "./app";
 import { changeOf, VoterChange } from "./changes";
+import { affectedStacks, checkAddresses, checkSecrets, otherChanges } from "./checks";
+import { moveCluster } from "./move";
 import { otherClientsOf } from "./other-clients";
 import { planText } from "./plan-text";
 import { Procedure } from "./procedure";
@@ -29,9 +24,10 @@ const UNFINISHED =
 
 export function reconfigureCommand(): Command {
   return new Command("reconfigure")
-    .summary("add, remove, or rename members of ZooKeeper and masters without losing the quorum")
+    .summary("resize or rename the voters, or move a cluster, without losing the quorum")
     .description(
-      "Takes the voters on machines in AWS to those of your program, in deployments whose quorums overlap. New members catch up before old ones " +
+      "Takes the voters on machines in AWS, or the cluster on the old hosts of a ClusterMove, to the machines of your program, in steps whose " +
+        "quorums overlap. New members catch up before old ones " +
         "leave, and leaders leave last. It synthesizes the app itself, so run it in the project's folder. After an interruption, run it again on " +
         "any computer. To go back, revert the code first. Needs Terraform, the AWS CLI, and the machines' access.",
     )
@@ -42,6 +38,9 @@ export function reconfigureCommand(): Command {
       const app = new App(options);
       const goal = await app.synthesize();
       const chosen = readStacks(options, names);
+      if (await moveCluster(app, goal, chosen, yes)) {
+        return;
+      }
       const records: StageRecord[] = [];
       const plan = async () => {
         const found = await changesIn(chosen, records);
@@ -82,20 +81,6 @@ async function changesIn(stacks: readonly Stack[], records: StageRecord[]): Prom
     changes.push(...manifests.flatMap((manifest) => changeOf(manifest, nameOf(stack), state) ?? []));
   }
   return changes.sort((a, b) => Number(a.begunIn === undefined) - Number(b.begunIn === undefined));
-}
-
-/** A new machine of a closed cluster would wait for its certificate. */
-async function checkSecrets(stacks: readonly Stack[]): Promise<void> {
-  for (const stack of stacks) {
-    const names = [...secretsOf(stack.json).keys()];
-    const missing = names.length === 0 ? [] : await new ParameterStore(awsOf(stack)).missing(names);
-    if (missing.length > 0) {
-      throw new Failure(
-        `the parameters ${shortList(missing)} do not exist`,
-        `run cdktn synth and ${COMMAND} create-secrets first`,
-      );
-    }
-  }
 }
 
 /** Checks everything that it can without a change, shows the steps, and asks the user. */
@@ -142,55 +127,4 @@ async function prepare(app: App, goal: readonly Stack[], changes: readonly Voter
   await procedures[0].synthesize(changes[0].now);
   await confirm([...texts, `Each step deploys ${shortList(stacks)} with your current code.`].join("\n"), yes);
   return procedures;
-}
-
-/** The deployed stacks that have the voters, or that differ because of them. */
-async function affectedStacks(
-  changes: readonly VoterChange[],
-  goal: readonly Stack[],
-  current: readonly Stack[],
-): Promise<string[]> {
-  const names = new Set(changes.flatMap(({ stack, begunIn = [] }) => [stack, ...begunIn]));
-  for (const [index, stack] of current.entries()) {
-    const differs = !names.has(nameOf(stack)) && !isDeepStrictEqual(stack.json.resource, goal[index]?.json.resource);
-    if (differs && (await new Terraform(String(stack.directory)).state()).size > 0) {
-      names.add(nameOf(stack));
-    }
-  }
-  return [...names];
-}
-
-/** Old and new machines run at the same time. */
-function checkAddresses({ path, stack: name, now }: VoterChange, goal: readonly Stack[], { machines }: Cluster): void {
-  const parts = goal.filter((stack) => nameOf(stack) === name);
-  const [{ operations }] = parts.flatMap(manifestsOf).filter((manifest) => manifest.path === path);
-  for (const { hostname, networkInterface = "" } of operations.machines.filter((each) => !now.machines.includes(each.hostname))) {
-    const [type, id] = networkInterface.split(".");
-    const [address] = (parts[0].json.resource?.[type]?.[id]?.private_ips ?? []) as string[];
-    const owner = machines.find((machine) => machine.nodes.path === path && machine.address === address);
-    if (owner !== undefined) {
-      throw new Failure(
-        `[${path}] privateIp of ${hostname} must be free while ${owner.hostname} still runs, got ${address}`,
-        "use a different address",
-      );
-    }
-  }
-}
-
-/** The first step also deploys whatever else has changed in the code. The rest of an unfinished step looks the same, so only losses are listed then. */
-async function otherChanges(stacks: readonly DeployedStack[], isResumed: boolean): Promise<string[]> {
-  const texts: string[] = [];
-  for (const { name, terraform } of stacks) {
-    const { changes } = await terraform.preview();
-    const all = changes.filter(({ change }) => !isRecord(change.before ?? {})).map(describeChange);
-    const losses = all.filter((text) => /^(delete|replace) aws_/.test(text));
-    const others = isResumed ? [] : all.filter((text) => !losses.includes(text));
-    texts.push(
-      ...(losses.length === 0 ? [] : [`In ${name}, the first step will also:`, ...losses.map((text) => `  ${text}`)]),
-      ...(others.length === 0
-        ? []
-        : [`${name} has ${others.length} other changes, which the first step deploys: ${shortList(others)}.`]),
-    );
-  }
-  return texts;
 }

@@ -7,8 +7,11 @@ const ESTABLISHED = "01";
 const IPV4_IN_IPV6 = "0000000000000000FFFF0000";
 
 /** The addresses outside the cluster that are connected to ZooKeeper on these machines. It asks the kernel, because `cons` is usually off. */
-export async function otherClientsOf(health: ClusterHealth, members: readonly ClusterMachine[]): Promise<string[]> {
-  const known = new Set(health.machines.map(({ address }) => address));
+export async function otherClientsOf(
+  cluster: Pick<ClusterHealth, "machines">,
+  members: readonly ClusterMachine[],
+): Promise<string[]> {
+  const known = new Set(cluster.machines.map(({ address }) => address));
   const answers = await mapConcurrently(members, (machine) => {
     const [port] = machine.checks.flatMap((check) => (check.kind === "zookeeper" ? check.port : []));
     const ending = port.toString(16).toUpperCase().padStart(4, "0");

@@ -4,13 +4,17 @@ import { columns } from "../../terminal/output";
 import { VoterChange } from "./changes";
 import { onlyIn } from "./steps";
 
-/** What the deployment of `next` does. */
-export function stepText(now: Stage, next: Stage): string {
+/**
+ * What the step to `next` does.
+ *
+ * @param removal the verb for voters that leave
+ */
+export function stepText(now: Stage, next: Stage, removal = "delete"): string {
   const [before, after] = [now.zooKeeper, next.zooKeeper];
   const [added, removed] = [onlyIn(next, now), onlyIn(now, next)];
   const parts = [
     added.length > 0 && `add ${added.join(" and ")}`,
-    removed.length > 0 && `delete ${removed.join(" and ")}`,
+    removed.length > 0 && `${removal} ${removed.join(" and ")}`,
     before?.leaving !== undefined &&
       removed.length === 0 &&
       !after?.leaving &&
@@ -26,11 +30,17 @@ export function stepText(now: Stage, next: Stage): string {
 export function planText({ path, now, goal, begunIn }: VoterChange, stages: readonly Stage[]): string {
   const steps = stages.map((stage, index) => [stepText(stages[index - 1] ?? now, stage), stage] as const);
   const all = [...(begunIn === undefined ? [] : [["finish the step of the previous run", now] as const]), ...steps];
-  const rows = all.map(([text, stage], index) => [String(index + 1), String(toleratedFailures(stage)), text]);
-  const pauses = all.some(([, stage]) => toleratedFailures(stage) === 0);
   return [
     `${path}: from ${now.machines.join(", ")} to ${goal.machines.join(", ")}`,
-    ...columns([["Step", "Spare voters", "Action"], ...rows]),
-    ...(pauses ? ["Without a spare voter, the restart of a master pauses new tasks. Running tasks continue."] : []),
+    ...tableOf(all.map(([text, stage]) => [String(toleratedFailures(stage)), text])),
   ].join("\n");
+}
+
+/** @param rows the spare voters and the action of each step */
+export function tableOf(rows: ReadonlyArray<readonly string[]>): string[] {
+  const pauses = rows.some(([spare]) => spare === "0");
+  return [
+    ...columns([["Step", "Spare voters", "Action"], ...rows.map((row, index) => [String(index + 1), ...row])]),
+    ...(pauses ? ["Without a spare voter, the restart of a master pauses new tasks. Running tasks continue."] : []),
+  ];
 }

@@ -53,7 +53,7 @@ export class Procedure {
       await this.deploy();
     }
     for (;;) {
-      const health = await this.waitUntilAllVote();
+      const health = await this.waitFor((each) => this.obstacleIn(each));
       const next = nextStage(goal, now, this.leadersIn(health));
       if (next === undefined) {
         break;
@@ -102,10 +102,6 @@ export class Procedure {
 
   public find(): Promise<Cluster> {
     return Cluster.find(this.app.options, this.stacks);
-  }
-
-  private async waitUntilAllVote(): Promise<ClusterHealth> {
-    return this.waitFor((health) => this.obstacleIn(health));
   }
 
   private async waitFor(obstacleIn: Procedure["obstacleIn"]): Promise<ClusterHealth> {

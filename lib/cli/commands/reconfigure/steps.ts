@@ -1,4 +1,5 @@
 import { Stage } from "../../../core/stages";
+import { quorumOf } from "../../../zookeeper/members";
 
 /** The stages from `now` to `goal`, which is the last one. Each takes one deployment. */
 export function stagesTo(goal: Stage, now: Stage, leaders: readonly string[] = []): Stage[] {
@@ -26,7 +27,7 @@ export function nextStage(goal: Stage, now: Stage, leaders: readonly string[] = 
   if (missing.length > 0 && leaving === undefined) {
     return grown(goal, now, missing);
   }
-  const lowest = Math.max(Math.floor(now.machines.length / 2) + 1, goal.quorum ?? 0);
+  const lowest = Math.max(quorumOf(now.machines.length), goal.quorum ?? 0);
   if (now.quorum !== undefined && now.quorum > lowest) {
     return { ...now, quorum: lowest };
   }

@@ -10,6 +10,7 @@ import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks"
 import { visibleJson } from "../../terminal/escape";
 import { print, printError } from "../../terminal/output";
 import { sampleAgents } from "./agent-sample";
+import { moveScreen, moveStatusOf } from "./move";
 import { pendingRestarts } from "./pending-restarts";
 import { capacityProblems, groupWarnings } from "./pool-problems";
 import { isLostInEc2, recoveryOf } from "./recovery";
@@ -49,6 +50,12 @@ export function statusCommand(): Command {
       const read = stackReader(options);
       const cluster = await Cluster.find(options, names, read);
       cluster.requireAccess();
+      const moving = await moveStatusOf(cluster, read);
+      if (moving !== undefined) {
+        print(json === true ? visibleJson(moving, 2) : moveScreen(moving, cluster));
+        process.exitCode = moving.healthy ? 0 : NOT_HEALTHY;
+        return;
+      }
       const [{ health, found }, pending, backup] = await Promise.all([
         waitUntilHealthy(cluster, wait === true ? timeout : 0),
         pendingChanges(cluster),

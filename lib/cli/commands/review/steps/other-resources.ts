@@ -51,7 +51,7 @@ const QUIET_STEPS: ReadonlyArray<readonly [id: string, key: string]> = [
 function isQuietStep(resource: Resource): boolean {
   const keys = () => [...keysOf(resource.triggers), ...resource.before.get("input").keys, ...resource.after.get("input").keys];
   return (
-    resource.isStepNamed("agentremoval_destroy") ||
+    ["agentremoval_destroy", "voterplace"].some((id) => resource.isStepNamed(id)) ||
     QUIET_STEPS.some(([id, key]) => resource.isStepNamed(id) && keys().includes(key))
   );
 }

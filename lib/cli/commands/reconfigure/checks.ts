@@ -1,0 +1,80 @@
+import { isDeepStrictEqual } from "node:util";
+import { COMMAND } from "../../../core/command";
+import { awsOf } from "../../aws/account";
+import { Cluster, DeployedStack } from "../../cluster/cluster";
+import { shortList } from "../../cluster/names";
+import { describeChange } from "../../cluster/plan";
+import { isRecord } from "../../cluster/stage-records";
+import { Terraform } from "../../cluster/terraform";
+import { Failure } from "../../failure";
+import { secretsOf } from "../../secrets/generated";
+import { ParameterStore } from "../../secrets/parameter-store";
+import { manifestsOf } from "../../stacks/manifests";
+import { Stack } from "../../stacks/stacks";
+import { nameOf } from "./app";
+import { VoterChange } from "./changes";
+
+/** A new machine of a closed cluster would wait for its certificate. */
+export async function checkSecrets(stacks: readonly Stack[]): Promise<void> {
+  for (const stack of stacks) {
+    const names = [...secretsOf(stack.json).keys()];
+    const missing = names.length === 0 ? [] : await new ParameterStore(awsOf(stack)).missing(names);
+    if (missing.length > 0) {
+      throw new Failure(
+        `the parameters ${shortList(missing)} do not exist`,
+        `run cdktn synth and ${COMMAND} create-secrets first`,
+      );
+    }
+  }
+}
+
+/** The deployed stacks that have the voters, or that differ because of them. */
+export async function affectedStacks(
+  changes: readonly VoterChange[],
+  goal: readonly Stack[],
+  current: readonly Stack[],
+): Promise<string[]> {
+  const names = new Set(changes.flatMap(({ stack, begunIn = [] }) => [stack, ...begunIn]));
+  for (const [index, stack] of current.entries()) {
+    const differs = !names.has(nameOf(stack)) && !isDeepStrictEqual(stack.json.resource, goal[index]?.json.resource);
+    if (differs && (await new Terraform(String(stack.directory)).state()).size > 0) {
+      names.add(nameOf(stack));
+    }
+  }
+  return [...names];
+}
+
+/** Old and new machines run at the same time. */
+export function checkAddresses({ path, stack: name, now }: VoterChange, goal: readonly Stack[], { machines }: Cluster): void {
+  const parts = goal.filter((stack) => nameOf(stack) === name);
+  const [{ operations }] = parts.flatMap(manifestsOf).filter((manifest) => manifest.path === path);
+  for (const { hostname, networkInterface = "" } of operations.machines.filter((each) => !now.machines.includes(each.hostname))) {
+    const [type, id] = networkInterface.split(".");
+    const [address] = (parts[0].json.resource?.[type]?.[id]?.private_ips ?? []) as string[];
+    const owner = machines.find((machine) => machine.nodes.path === path && machine.address === address);
+    if (owner !== undefined) {
+      throw new Failure(
+        `[${path}] privateIp of ${hostname} must be free while ${owner.hostname} still runs, got ${address}`,
+        "use a different address",
+      );
+    }
+  }
+}
+
+/** The first step also deploys whatever else has changed in the code. The rest of an unfinished step looks the same, so only losses are listed then. */
+export async function otherChanges(stacks: readonly DeployedStack[], isResumed: boolean): Promise<string[]> {
+  const texts: string[] = [];
+  for (const { name, terraform } of stacks) {
+    const { changes } = await terraform.preview();
+    const all = changes.filter(({ change }) => !isRecord(change.before ?? {})).map(describeChange);
+    const losses = all.filter((text) => /^(delete|replace) aws_/.test(text));
+    const others = isResumed ? [] : all.filter((text) => !losses.includes(text));
+    texts.push(
+      ...(losses.length === 0 ? [] : [`In ${name}, the deployment will also:`, ...losses.map((text) => `  ${text}`)]),
+      ...(others.length === 0
+        ? []
+        : [`${name} has ${others.length} other changes, which the first step deploys: ${shortList(others)}.`]),
+    );
+  }
+  return texts;
+}

@@ -1,0 +1,61 @@
+"""Reports what the masters know about the old `agents`, and where each framework's scheduler runs."""
+
+from typing import List
+
+from programs.api.agents import agents_named, drain_state, has_tasks
+from programs.api.aliases import Json
+from programs.api.marathon_tasks import applications_in
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError
+from programs.api.step import read_input
+from programs.cli.report import MAX_REPORTED, report
+from programs.shared.daemon_settings import address_of_pid
+
+
+def volumes_of(agent):
+    # type: (Json) -> List[str]
+    resources = [each for listed in agent.get("reserved_resources_full", {}).values() for each in listed]
+    return sorted(each["disk"]["persistence"]["id"] for each in resources if "persistence" in each.get("disk", {}))
+
+
+def workload_of(mesos):
+    # type: (MesosClient) -> Json
+    listed, frameworks = mesos.call_leader("GET", "/slaves"), mesos.call_leader("GET", "/frameworks")
+    agents = agents_named(mesos.params["agents"], listed["slaves"])
+    ids = {agent["id"] for agent in agents}
+    places = {each.name: {agent for _, agent in each.instances} for each in applications_in(frameworks, 0).values()}
+    return {
+        # A host can have an old ID too.
+        "agents": {
+            agent["hostname"]: {
+                "volumes": volumes_of(agent),
+                "hasTasks": has_tasks(mesos, agent),
+                "isDrained": bool(drain_state(agent)),
+            }
+            for agent in sorted(agents, key=lambda each: (each["active"], bool(drain_state(each))))
+        },
+        "onOneAgent": sorted(name for name, used in places.items() if len(used) == 1 and used <= ids)[:MAX_REPORTED],
+        "frameworks": [
+            {
+                "id": each["id"],
+                "name": each["name"],
+                "host": address_of_pid(each["pid"]) if each.get("pid") else each.get("hostname", ""),
+                "isConnected": each.get("connected", each["active"]),
+            }
+            for each in frameworks.get("frameworks", [])
+        ],
+    }
+
+
+def main():
+    # type: () -> None
+    mesos = MesosClient(read_input())
+    try:
+        report(workload_of(mesos))
+    except RetryableError as error:
+        mesos.fail(str(error))
+    except ApiError as error:
+        mesos.fail(error.describe())
+
+
+if __name__ == "__main__":
+    main()
