@@ -57,6 +57,7 @@ const CI = [
     "patch-day",
     "replace",
     "replace-progress",
+    "reconfigure/move",
     "restore",
     "restore-faults",
     "restore-quorum",
@@ -131,6 +132,7 @@ const CI = [
 
 const FULL = [
   "machines/reconfigure",
+  "machines/move",
   "machines/local",
   "machines/patch-day",
   "machines/day-two",

@@ -2,7 +2,7 @@ import { execFileSync } from "child_process";
 import { createHash } from "crypto";
 import { chmodSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
-import { join } from "path";
+import { basename, dirname, join } from "path";
 import { eventually } from "../support/eventually";
 import { Machine } from "../support/machine";
 
@@ -62,8 +62,21 @@ export class StubServices {
     return this.download(name);
   }
 
-  /** A .deb package with files, and a script that runs after its installation. */
-  public package(name: string, version: string, files: Readonly<Record<string, string>>, postinst = "", depends = ""): void {
+  /** A compressed tar of a folder on this computer. */
+  public archiveOf(folder: string): StubDownload {
+    const name = `${basename(folder)}.tgz`;
+    execFileSync("tar", ["-C", dirname(folder), "-I", "gzip -1", "-cf", join(this.folder, name), basename(folder)]);
+    return this.download(name);
+  }
+
+  /** A .deb package with files or copies of folders, and a script that runs after its installation. */
+  public package(
+    name: string,
+    version: string,
+    files: Readonly<Record<string, string | { readonly folder: string }>>,
+    postinst = "",
+    depends = "",
+  ): void {
     const root = mkdtempSync(join(tmpdir(), "stub-package-"));
     mkdirSync(join(root, "DEBIAN"));
     const fields = [`Package: ${name}`, `Version: ${version}`, "Architecture: all", "Maintainer: tests", "Description: stand-in"];
@@ -72,10 +85,21 @@ export class StubServices {
     chmodSync(join(root, "DEBIAN/postinst"), 0o755);
     for (const [path, content] of Object.entries(files)) {
       mkdirSync(join(root, path, ".."), { recursive: true });
+      if (typeof content !== "string") {
+        cpSync(content.folder, join(root, path), { recursive: true, verbatimSymlinks: true });
+        continue;
+      }
       writeFileSync(join(root, path), content);
       chmodSync(join(root, path), content.startsWith("#!") ? 0o755 : 0o644);
     }
-    execFileSync("dpkg-deb", ["--root-owner-group", "--build", root, join(this.folder, `${name}_${version}_all.deb`)]);
+    execFileSync("dpkg-deb", [
+      "--root-owner-group",
+      "-Zgzip",
+      "-z1",
+      "--build",
+      root,
+      join(this.folder, `${name}_${version}_all.deb`),
+    ]);
     rmSync(root, { recursive: true });
   }
 

@@ -8,13 +8,13 @@ import { Terraform } from "../../support/terraform";
 import { output } from "../../support/tools";
 
 const ROOT = join(__dirname, "../../..");
-const COMMAND = "build/cli/main.js";
+export const COMMAND = "build/cli/main.js";
 
 /** The project that `adopt` writes, on the computer of an operator. */
 export class AdoptedProject {
   public readonly folder: string;
-  private readonly library: string;
-  private readonly stackFolder: string;
+  public readonly library: string;
+  public readonly stackFolder: string;
   public readonly terraform: Terraform;
 
   /**

@@ -10,7 +10,6 @@ import { stub, StubServices } from "../stub-services";
 const DOMAIN = "example.internal";
 const hosts = (...numbers: readonly number[]) => numbers.map((n) => ({ hostname: `ubuntu16${n}`, privateIp: `10.20.0.${n}` }));
 const MASTERS = hosts(70, 71, 72);
-const AGENTS = hosts(73);
 
 /** Every password of the cluster, by its variable in by-hand.sh. */
 export const PASSWORDS = {
@@ -20,9 +19,9 @@ export const PASSWORDS = {
   DATABASE_PASSWORD: "database-Bf5yGc",
 };
 
-const MARATHON_VERSION = "1.7.189";
+export const MARATHON_VERSION = "1.7.189";
 
-const MARATHON_UNIT = `[Unit]
+export const MARATHON_UNIT = `[Unit]
 Description=Marathon (simulated)
 [Service]
 WorkingDirectory=/usr/share/marathon
@@ -43,7 +42,7 @@ const JAVA = "/usr/lib/jvm/java-8-openjdk-amd64/bin/java";
 /** The process looks like a JVM, but its Java is a copy of Python. That accepts the options that start with -X. */
 const MARATHON_LAUNCHER = `#!/bin/bash
 options=$(printf '%s\\n' $JAVA_OPTS | grep -e ^-X)
-keep_state=yes simulated_version=${MARATHON_VERSION} exec ${JAVA} $options /${MARATHON_JAR}
+keep_state=yes elect_leader=yes simulated_version=${MARATHON_VERSION} exec ${JAVA} $options /${MARATHON_JAR}
 `;
 
 function marathonFiles(): Record<string, string> {
@@ -57,8 +56,12 @@ function marathonFiles(): Record<string, string> {
   };
 }
 
-/** A mirror of what the book installs: Mesos, Debian's ZooKeeper server, Marathon, and a stand-in for Java 8. */
-export async function bookRepository(): Promise<VendorRepository> {
+/**
+ * A mirror of what the book installs: Mesos, Debian's ZooKeeper server, Marathon, and a stand-in for Java 8.
+ *
+ * @param change adds or replaces files
+ */
+export async function bookRepository(change?: (stubs: StubServices) => void): Promise<VendorRepository> {
   const stubs = new StubServices();
   try {
     const script = "../../machines/adoption/zookeeper-packages.sh";
@@ -79,15 +82,18 @@ export async function bookRepository(): Promise<VendorRepository> {
       user,
       "openjdk-8-jre-headless",
     );
+    change?.(stubs);
     return await vendorRepository({ more: stubs.folder });
   } finally {
     stubs.remove();
   }
 }
 
-/** Four machines in one open network, with their names in DNS. The operator can log in as `admin`. */
-function network(publicKey: string): Vpc {
-  const all = [...MASTERS, ...AGENTS];
+const agentHosts = (count: number) => hosts(...Array.from({ length: count }, (_, index) => 73 + index));
+
+/** Machines in one open network, with their names in DNS. The operator can log in as `admin`. */
+export function bookNetwork(publicKey: string, agents: number): Vpc {
+  const all = [...MASTERS, ...agentHosts(agents)];
   const vpc = openVpc(all.map((host) => ({ ...host, publicKey, userData: `#cloud-config\nhostname: ${host.hostname}\n` })));
   const ssh = { protocol: "tcp", fromPort: 22, toPort: 22 };
   return {
@@ -102,12 +108,18 @@ function network(publicKey: string): Vpc {
   };
 }
 
-/** Three machines for ZooKeeper and masters, and one for an agent. They have only their operating system. */
-export async function emptyMachines(vendor: VendorRepository, publicKey: string): Promise<Cluster> {
-  const bench = await Bench.start(network(publicKey), { vendor, image: await buildPackagesLayer() });
+/**
+ * Three machines for ZooKeeper and masters, and others for agents. They have only their operating system.
+ *
+ * @param image a folder with additional files for the machines
+ */
+export async function emptyMachines(vendor: VendorRepository, publicKey: string, agents = 1, image?: string): Promise<Cluster> {
+  const layers = [image, await buildPackagesLayer()].filter(Boolean).join(":");
+  const bench = await Bench.start(bookNetwork(publicKey, agents), { vendor, image: layers });
   const masters = MASTERS.map(({ hostname }) => hostname);
   await bench.powerOn();
-  return new Cluster(bench, { ensemble: masters, masters, agents: { [AGENTS[0].hostname]: {} } });
+  const names = agentHosts(agents).map(({ hostname }) => [hostname, {}]);
+  return new Cluster(bench, { ensemble: masters, masters, agents: Object.fromEntries(names) });
 }
 
 /** Follows the book, with Marathon on the first master. Resolves when the application runs. */
@@ -117,6 +129,8 @@ export async function buildByHand(cluster: Cluster, vendor: VendorRepository): P
     MASTERS: MASTERS.map(({ privateIp }) => privateIp).join(" "),
     REPOSITORY: vendor.uri,
     REPOSITORY_KEY: vendor.publicKey,
+    // On cgroup version 1, clusterd's agent aborts without such an isolator.
+    ISOLATION: process.env.MESOS_DEBS ? "cgroups/cpu,cgroups/mem" : "posix/cpu,posix/mem",
   };
   const assignments = Object.entries(variables).map(([name, value]) => `${name}='${value}'`);
   const functions = readFileSync(join(__dirname, "by-hand.sh"), "utf8");

@@ -1,7 +1,7 @@
 # Shell functions that set up the cluster of "Apache Mesos Cookbook" as its readers did. The numbers name the recipes. Nothing here comes from
 # the library. Lines with MISTAKE are typical for such clusters.
 #
-# The caller sets MASTERS (addresses), REPOSITORY, REPOSITORY_KEY, and the variables that end with _PASSWORD.
+# The caller sets MASTERS (addresses), REPOSITORY, REPOSITORY_KEY, ISOLATION, and the variables that end with _PASSWORD.
 set -euo pipefail
 export DEBIAN_FRONTEND=noninteractive
 address=$(hostname -I | cut -d ' ' -f 1)
@@ -75,7 +75,7 @@ start_agent() {
   echo "$address" > ip
   echo "$name" > hostname
   echo mesos > containerizers
-  echo posix/cpu,posix/mem > isolation
+  echo "$ISOLATION" > isolation
   mkdir attributes
   echo ssd > attributes/disk
   echo 'cpus:2;mem:1024;disk(*):2048;ports(*):[31000-31099]' > resources

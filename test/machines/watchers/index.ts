@@ -18,9 +18,21 @@ export interface Watcher<T> {
 }
 
 /** A client on a machine that makes nodes in ZooKeeper, one after the other. */
-export async function writeToZooKeeper(on: Machine, servers: readonly Machine[]): Promise<Watcher<Written>> {
+export async function writeToZooKeeper(
+  on: Machine,
+  servers: ReadonlyArray<Pick<Machine, "privateIp">>,
+): Promise<Watcher<Written>> {
   const program = await started(on, "write-to-zookeeper", [servers.map(({ privateIp }) => `${privateIp}:2181`).join(",")]);
   return { stop: async () => JSON.parse((await program.end()).split("\n").filter((line) => line.startsWith("{"))[0]) as Written };
+}
+
+/** A client on a machine that asks the instances of an application until one answers, again and again. `failed` has the times without one. */
+export async function sendRequests(
+  on: Machine,
+  urls: readonly string[],
+): Promise<Watcher<{ answered: number; failed: string[] }>> {
+  const program = await started(on, "send-requests", [urls.join(",")]);
+  return { stop: async () => JSON.parse(await program.end()) };
 }
 
 let programs = 0;

@@ -68,11 +68,9 @@ export class Bench {
     return new Bench(name, child, pid, found.words, vpc, { ...options, image });
   }
 
-  /** The machines that Terraform creates. */
-  public readonly machines: readonly Machine[];
-
-  /** One machine for each Auto Scaling group. `powerOn()` of the bench does not start them. */
-  public readonly launched: readonly Machine[];
+  private readonly all: Machine[] = [];
+  private readonly vpcs: Vpc[] = [];
+  private readonly container: Container;
 
   private constructor(
     /** The name of its container. */
@@ -86,20 +84,43 @@ export class Bench {
     // This is much faster than the engine, but leaves the process in the test's own cgroups.
     const enter = [`--target=${pid}`, "--mount", "--uts", "--ipc", "--net", "--pid", "env", "-i", "PATH=/usr/sbin:/usr/bin"];
     const rootSize = rootSizeMiB === undefined ? "50%" : `${rootSizeMiB}m`;
-    const common = { image, rootSize, cgroupVersion, login: "admin", vpcBlock: vpc.cidrBlock, domainName: vpc.domainName };
-    const container: Container = {
+    const common = { image, rootSize, cgroupVersion, login: "admin" };
+    const describe = (machine: Machine) => {
+      const own = this.vpcs.find(({ machines }) => machines.some(({ privateIp }) => privateIp === machine.privateIp)) ?? vpc;
+      return { ...common, vpcBlock: own.cidrBlock, domainName: own.domainName, ...machine.description };
+    };
+    this.container = {
       state: this.path(STATE),
       run: (words, options) => run(["nsenter", ...enter, ...words], options),
       runInCgroups: (words, options) => run([...engineWords, "exec", name, ...words], options),
       update: () => {
-        const input = JSON.stringify({ ...networkOf(vpc), machines: all.map((each) => ({ ...common, ...each.description })) });
+        const input = JSON.stringify({ ...networkOf(...this.vpcs), machines: this.all.map(describe) });
         output("nsenter", [...enter, "python3", "/emulator/machines/vpc.py"], { input });
       },
     };
-    const all = vpc.machines.map((machine) => new Machine(machine, container));
-    container.update();
-    this.machines = all.filter(({ launchedIn }) => launchedIn === undefined);
-    this.launched = all.filter(({ launchedIn }) => launchedIn !== undefined);
+    this.connect(vpc);
+  }
+
+  /** The machines that Terraform creates. */
+  public get machines(): readonly Machine[] {
+    return this.all.filter(({ launchedIn }) => launchedIn === undefined);
+  }
+
+  /** One machine for each Auto Scaling group. `powerOn()` of the bench does not start them. */
+  public get launched(): readonly Machine[] {
+    return this.all.filter(({ launchedIn }) => launchedIn !== undefined);
+  }
+
+  /** Adds a network with routes and names to and from the others, or updates the one with its block. Returns its new machines, which are off. */
+  public connect(vpc: Vpc): Machine[] {
+    const index = this.vpcs.findIndex(({ cidrBlock }) => cidrBlock === vpc.cidrBlock);
+    this.vpcs[index < 0 ? this.vpcs.length : index] = vpc;
+    const added = vpc.machines
+      .filter(({ privateIp }) => !this.all.some((machine) => machine.privateIp === privateIp))
+      .map((machine) => new Machine(machine, this.container));
+    this.all.push(...added);
+    this.container.update();
+    return added;
   }
 
   public machine(hostname: string): Machine {
@@ -167,7 +188,10 @@ export class Bench {
 }
 
 /** `Vpc` of emulator/machines/model.py, without its machines. */
-function networkOf({ zones, records, rules, machines }: Vpc): object {
+function networkOf(...vpcs: readonly Vpc[]): object {
+  const all = <Item>(listOf: (vpc: Vpc) => readonly Item[]) => vpcs.flatMap(listOf);
+  const [zones, records, rules] = [all((vpc) => vpc.zones), all((vpc) => vpc.records), all((vpc) => vpc.rules)];
+  const machines = all((vpc) => vpc.machines);
   const ofEc2 = machines.map(({ privateIp }) => [`${ec2Hostname(privateIp)}.${EC2_DOMAIN}`, privateIp]);
   const others = [...Object.entries(INTERNET.names), ...ofEc2].map(([name, address]) => ({ name, type: "A", values: [address] }));
   const internet = [INTERNET.operator, INTERNET.webServer, INTERNET.aws, INTERNET.loadBalancer];
