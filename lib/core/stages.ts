@@ -47,7 +47,7 @@ export interface MoveStage {
   readonly path: string;
   /** Construct paths of the components whose voters move. */
   readonly voters: readonly string[];
-  /** The old host that has the record of the move. Undefined in the last deployment. */
+  /** The old host that has the record of the move. Undefined when it has finished. */
   readonly keeper?: string;
   /** The IPv4 blocks for which the security groups get rules. */
   readonly oldAddresses: Readonly<Record<OldRole, readonly string[]>>;

@@ -140,6 +140,19 @@ test.each<[Partial<mesos.ClusterMoveProps>, string]>([
   expect(() => moved(undefined, props)).toThrow(message);
 });
 
+test("the record of existing hosts follows the steps by hand, and refuses other changes", () => {
+  const isFixed = (numbers: number[], props: Partial<mesos.ZooKeeperEnsembleProps> = {}) => {
+    const stack = newStack();
+    new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes: newHosts(stack, numbers), allowEvenSize: true, ...props });
+    return JSON.stringify(placesIn({ json: JSON.parse(Testing.synth(stack)) } as never)).includes("ignore_changes");
+  };
+  expect([isFixed([1, 2, 3]), isFixed([1, 2, 3, 4]), isFixed([1, 2, 3, 4], { leaving: ["host-1"] })]).toEqual([
+    true,
+    false,
+    false,
+  ]);
+});
+
 test("refuses a host that the stack would still update", () => {
   expect(() => moved(undefined, {}, (stack) => newHosts(stack, [1]))).toThrow("test/Hosts/host-1 still has this one");
 });

@@ -38,15 +38,16 @@ export interface Progress extends Readonly<Partial<Record<VoterKind, VoterSet>>>
   readonly serial: number;
   /**
    * - `voters`: ZooKeeper gets its new members, and the masters move. Only this phase can go back
-   * - `clients`: the stacks are deployed, the old agents are drained, and the old daemons stop
+   * - `clients`: the stacks are deployed, and the old agents are drained
+   * - `handover`: the old agents and frameworks stop
    * - `leaving`: ZooKeeper's old members leave
    */
-  readonly phase: "voters" | "clients" | "leaving";
+  readonly phase: "voters" | "clients" | "handover" | "leaving";
   /** The health checks of the old voters before the move, by host name. */
   readonly oldChecks: Readonly<Record<string, readonly HealthCheck[]>>;
   /** Construct paths of the nodes that the move creates before it changes a voter. */
   readonly held: readonly string[];
-  /** Empty until these machines have passed the checks. */
+  /** Empty until these machines have passed the checks, and after the move has gone back. */
   readonly newNodes: readonly StoredNodes[];
   /** The frameworks whose schedulers ran on old hosts. */
   readonly frameworks: ReadonlyArray<{ readonly id: string; readonly name: string }>;

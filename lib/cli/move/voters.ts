@@ -15,7 +15,7 @@ export const VOTER_NAMES = { zooKeeper: "ZooKeeper", masters: "Masters" } as con
 export const CHECK_KINDS = { zooKeeper: "zookeeper", masters: "mesos-master" } as const;
 
 export interface VoterState {
-  readonly state: MemberState;
+  readonly state: MemberState | "unreachable";
   /** Whether it stays down, also after a reboot. */
   readonly isStopped: boolean;
   readonly problem: string | null;
@@ -52,7 +52,10 @@ export class Voters {
   }
 
   public async states(stage: Stage, hostnames = stage.machines): Promise<VoterStates> {
-    const ask = (name: string) => askOn<VoterState>(this.machine(name), ["voter", "state"], { check: this.checkOf(name, stage) });
+    const ask = (name: string) =>
+      askOn<VoterState>(this.machine(name), ["voter", "state"], { check: this.checkOf(name, stage) }).catch(
+        (error: Failure): VoterState => ({ state: "unreachable", isStopped: false, problem: error.what ?? error.message }),
+      );
     return new Map(await mapConcurrently(hostnames, async (name) => [name, await ask(name)] as const, 10));
   }
 
@@ -65,13 +68,18 @@ export class Voters {
     return text ? `${VOTER_NAMES[this.kind]}: ${text}` : undefined;
   }
 
-  /** Starts or restarts a voter if it lacks the settings of a stage, and waits until it is healthy. */
-  public async update(hostname: string, stage: Stage): Promise<void> {
+  /**
+   * Starts or restarts a voter if it lacks the settings of a stage, and waits until it is healthy.
+   *
+   * @param joins whether the others do not count it yet
+   */
+  public async update(hostname: string, stage: Stage, { joins = false } = {}): Promise<void> {
     const machine = this.machine(hostname);
     const seconds = bootSeconds(machine);
     const { leaving } = stage.zooKeeper ?? {};
     const input = {
       hostname,
+      joins,
       check: this.checkOf(hostname, stage),
       servers: this.membersIn(stage).map(({ id, name }) => [id, `${name}:${QUORUM_PORT}:${ELECTION_PORT}`]),
       leaving: this.members.get(leaving ?? "")?.id,
@@ -125,7 +133,7 @@ export class Voters {
   }
 }
 
-export function isVoting(state: MemberState): boolean {
+function isVoting(state: VoterState["state"]): boolean {
   return state === "leader" || state === "follower";
 }
 

@@ -40,7 +40,8 @@ export class QuorumGuard extends Construct {
   public constructor(scope: Construct, props: QuorumGuardProps) {
     super(scope, "membership");
     endTrial(props.nodes);
-    new VoterPlace(scope, props.nodes);
+    const { nodes, members, leaving = [], quorum = 0 } = props;
+    new VoterPlace(scope, nodes, members.length % 2 === 0 || leaving.length > 0 || 2 * quorum > members.length + 1);
     const { network } = props.nodes._machines.networkContext;
     if (network === undefined) {
       this.checkOnHost(props);

@@ -12,7 +12,7 @@ const ID = "voter place";
 
 /**
  * Remembers where the data of a component's voters is: on named existing hosts, or in AWS. A plan fails if the program puts the voters
- * somewhere else, because they would start an empty cluster there. Only a move changes the value, and all plans fail while it runs.
+ * somewhere else, because they would start an empty cluster there. All plans fail while a move runs.
  */
 export class VoterPlace extends TerraformResource {
   public static of(component: Construct): VoterPlace {
@@ -21,7 +21,8 @@ export class VoterPlace extends TerraformResource {
 
   private isMoveExpected = false;
 
-  public constructor(component: Construct, { hostnames, _machines: { aws } }: INamedNodes) {
+  /** @param isResizing whether the program is at one of the steps by hand, which replace existing hosts one at a time */
+  public constructor(component: Construct, { hostnames, _machines: { aws } }: INamedNodes, isResizing: boolean) {
     super(component, ID, { terraformResourceType: "terraform_data" });
     const { path } = component.node;
     // `QuorumGuard` knows the members in AWS.
@@ -36,7 +37,7 @@ export class VoterPlace extends TerraformResource {
     this.addOverride("input", lazyValue(input));
     const problem = `the voters are on \${join(", ", self.input)}, and a deployment cannot take their data to ${place.join(", ")}`;
     const fix = `name the old hosts in a ClusterMove, and run \`${COMMAND} reconfigure\``;
-    this.addOverride("lifecycle", {
+    const lifecycle = {
       ignore_changes: ["input"],
       postcondition: [
         {
@@ -48,7 +49,13 @@ export class VoterPlace extends TerraformResource {
           error_message: `[${escapeTemplate(path)}] ${problem}; ${fix}. If you need none of that data, run \`terraform state rm ${this.address}\`.`,
         },
       ],
-    });
+    };
+    // The record follows those steps, or it would have only hosts that have left.
+    const follows = () => isResizing && aws === undefined && !this.isMoveExpected;
+    this.addOverride(
+      "lifecycle",
+      lazyValue(() => (follows() ? undefined : lifecycle)),
+    );
   }
 
   public get address(): string {

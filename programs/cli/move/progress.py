@@ -14,7 +14,9 @@ def main():
     params = json.load(sys.stdin)
     with locked_record(MOVE_RECORD) as record:
         if "next" in params:
-            if params["next"]["serial"] not in (0, record.get("serial", -1) + 1):
+            # A new move can replace only one that has changed no voter, or has gone back.
+            is_new = params["next"]["serial"] == 0 and not record.get("newNodes")
+            if not is_new and params["next"]["serial"] != record.get("serial", -1) + 1:
                 sys.exit("a different run has changed the move; wait for its end")
             record.clear()
             record.update(params["next"])

@@ -2,7 +2,8 @@
 
 - `state` reports whether it runs and votes
 - `stop` stops it for good, and keeps its data
-- `update` gives it the `quorum` of the check, or the `servers` and the `leaving` ID of ZooKeeper. It starts or restarts it if necessary
+- `update` gives it the `quorum` of the check, or the `servers` and the `leaving` ID of ZooKeeper. It starts or restarts it if necessary.
+  `joins` says that the others do not count it yet
 
 Every action can be repeated after an interruption.
 """
@@ -82,7 +83,7 @@ def update_voter(params):
         wait("can-restart")
         open(pending, "w").close()
         replace_file(path, text)
-        if check["kind"] == "mesos-master" and is_masked(service):
+        if check["kind"] == "mesos-master" and params["joins"] and is_masked(service):
             set_log_aside()
         start_for_good(service)
         os.remove(pending)

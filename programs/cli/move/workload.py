@@ -26,11 +26,7 @@ def workload_of(mesos):
     return {
         # A host can have an old ID too.
         "agents": {
-            agent["hostname"]: {
-                "volumes": volumes_of(agent),
-                "hasTasks": has_tasks(mesos, agent),
-                "isDrained": bool(drain_state(agent)),
-            }
+            agent["hostname"]: {"volumes": volumes_of(agent), "hasTasks": has_tasks(mesos, agent)}
             for agent in sorted(agents, key=lambda each: (each["active"], bool(drain_state(each))))
         },
         "onOneAgent": sorted(name for name, used in places.items() if len(used) == 1 and used <= ids)[:MAX_REPORTED],

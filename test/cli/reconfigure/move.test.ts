@@ -63,6 +63,7 @@ test("stops old daemons only after their successors run, and leaders last", asyn
      "stop old-2 zookeeper",
      "stop old-1 zookeeper",
      "deploy",
+     "finish",
    ]
   `);
   expect(world.voters.join("\n")).not.toContain("old");
@@ -95,7 +96,7 @@ test("no interruption allows two quorums or loses the majority, and a later run 
       expect([world.running.size, world.voters.join().includes("old"), world.events.at(-1)]).toEqual([
         2 * sizes[1],
         false,
-        "deploy",
+        "finish",
       ]);
     } else {
       expect([world.voters, JSON.stringify([...world.state]).includes("moving")]).toEqual([before, false]);
@@ -105,6 +106,30 @@ test("no interruption allows two quorums or loses the majority, and a later run 
     seed: 62,
     numRuns: IS_LONG_RUN ? 300 : 12,
   });
+});
+
+test.each([0, 5])(
+  "a run that has waited for its answer changes nothing after a second run, from the change %d on",
+  async (at) => {
+    const world = worldOf();
+    const interrupted = (at: number) =>
+      Object.assign(world, { failure: { at, isAfter: false } })
+        .reconfigure()
+        .catch(() => {});
+    await interrupted(at);
+    world.beforeStart = () => interrupted(40);
+    await expect(world.reconfigure()).rejects.toThrow("a different run");
+    expect(world.events).toHaveLength(40);
+  },
+);
+
+test("can still go back if an old agent does not register with the new masters", async () => {
+  const world = Object.assign(worldOf(), { registering: ["old-agent-1"] });
+  const before = world.voters;
+  await expect(world.reconfigure()).rejects.toThrow("the registration of old-agent-2.example.internal");
+  world.isMoved = false;
+  await world.reconfigure();
+  expect(world.voters).toEqual(before);
 });
 
 test("changes no voter while a connection is blocked", async () => {

@@ -61,6 +61,8 @@ function programOf({ sizes, areApart, myIds, clientPort }: Layout, isMoved: bool
 
 const PROGRAMS = ["api.drain", ...["daemons", "network", "progress", "survey", "workload"].map((name) => `cli.move.${name}`)];
 
+const OLD_AGENTS = ["old-agent-1", "old-agent-2"];
+
 const synthesized = new Map<string, string>();
 
 /**
@@ -81,9 +83,13 @@ export class MovingWorld {
   public volumes: Record<string, string[]> = {};
   public blocked: string[] = [];
   public takesOver = true;
+  /** The old agents that register with the new masters. */
+  public registering = OLD_AGENTS;
+  /** Runs when the command has read everything, and would ask the user. */
+  public beforeStart?: () => Promise<unknown>;
   public readonly surveys = new Map<string, Survey>();
 
-  private record: { serial?: number } = {};
+  private record: { serial?: number; newNodes?: unknown[] } = {};
   private readonly app: App;
 
   public constructor(
@@ -190,21 +196,27 @@ export class MovingWorld {
   private answer(hostname: string, [program, action, ...services]: readonly string[], input: object): unknown {
     const { next, targets, agents } = input as { next?: { serial: number }; targets: unknown[]; agents: string };
     if (program === "progress" && next !== undefined) {
-      expect([0, Number(this.record.serial) + 1]).toContain(next.serial);
+      if (next.serial !== Number(this.record.serial) + 1 && (next.serial !== 0 || this.record.newNodes?.length)) {
+        throw new Error("a different run has changed the move");
+      }
       this.change("record", () => (this.record = JSON.parse(JSON.stringify(next))));
     } else if (program === "drain") {
       this.change(`drain ${agents.split(".")[0]}`);
     } else if (program === "daemons") {
       this.change(`${action} ${hostname} ${services.join(" ")}`);
     }
-    const hasStopped = this.events.filter((event) => event.endsWith(" marathon")).at(-1)?.startsWith("stop") === true;
+    const hasStopped =
+      this.events
+        .filter((event) => event.endsWith(" marathon"))
+        .at(-1)
+        ?.startsWith("stop") === true;
     const agent = (name: string) => [`${name}.example.internal`, { volumes: this.volumes[name] ?? [], hasTasks: false }];
     return {
       survey: this.surveys.get(hostname),
       progress: this.record,
       network: { listening: [], problems: targets === undefined ? [] : this.blocked },
       workload: {
-        agents: Object.fromEntries(["old-agent-1", "old-agent-2"].map(agent)),
+        agents: Object.fromEntries((hostname.startsWith("old") ? OLD_AGENTS : this.registering).map(agent)),
         onOneAgent: ["/single of marathon"],
         frameworks: [
           {
@@ -271,12 +283,18 @@ export class MovingWorld {
     jest.spyOn(process.stderr, "write").mockReturnValue(true);
     jest.spyOn(ClusterHealth, "of").mockResolvedValue(health as never);
     jest.spyOn(Terraform.prototype, "state").mockImplementation(async () => new Map(this.state));
-    jest.spyOn(Terraform.prototype, "preview").mockResolvedValue({ changes: [], state: new Map() });
+    jest.spyOn(Terraform.prototype, "preview").mockImplementation(async () => {
+      const { beforeStart } = this;
+      this.beforeStart = undefined;
+      await beforeStart?.();
+      return { changes: [], state: new Map() };
+    });
     jest
       .spyOn(Terraform.prototype, "forget")
       .mockImplementation(async (addresses) => this.change("forget", () => addresses.forEach((each) => this.state.delete(each))));
     jest.spyOn(Terraform.prototype, "withPlan").mockImplementation((flags, action) => {
-      const apply = async () => this.change(flags.length > 0 ? "create" : "deploy", () => this.deploy(flags));
+      const apply = async () =>
+        this.change(flags.length > 2 ? "create" : flags.length > 0 ? "finish" : "deploy", () => this.deploy(flags));
       return action({ changes: [], state: this.state }, apply);
     });
   }

@@ -70,7 +70,7 @@ export async function otherChanges(stacks: readonly DeployedStack[], isResumed: 
     const losses = all.filter((text) => /^(delete|replace) aws_/.test(text));
     const others = isResumed ? [] : all.filter((text) => !losses.includes(text));
     texts.push(
-      ...(losses.length === 0 ? [] : [`In ${name}, the deployment will also:`, ...losses.map((text) => `  ${text}`)]),
+      ...(losses.length === 0 ? [] : [`In ${name}, the first step will also:`, ...losses.map((text) => `  ${text}`)]),
       ...(others.length === 0
         ? []
         : [`${name} has ${others.length} other changes, which the first step deploys: ${shortList(others)}.`]),

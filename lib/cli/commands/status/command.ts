@@ -50,7 +50,7 @@ export function statusCommand(): Command {
       const read = stackReader(options);
       const cluster = await Cluster.find(options, names, read);
       cluster.requireAccess();
-      const moving = await moveStatusOf(cluster, read);
+      const moving = await moveStatusOf(cluster, read, wait === true ? timeout : 0);
       if (moving !== undefined) {
         print(json === true ? visibleJson(moving, 2) : moveScreen(moving, cluster));
         process.exitCode = moving.healthy ? 0 : NOT_HEALTHY;

@@ -1,3 +1,4 @@
+import { setTimeout } from "node:timers/promises";
 import { Cluster } from "../../cluster/cluster";
 import { moveIn } from "../../cluster/stage-records";
 import { Failure } from "../../failure";
@@ -20,11 +21,25 @@ export interface MoveStatus {
 const PHASES = {
   voters: "the new voters join",
   clients: "the agents and the frameworks move",
+  handover: "the old agents and frameworks stop",
   leaving: "ZooKeeper's old members leave",
 };
 
-/** Undefined without an unfinished move. The usual report would miss the old voters, and take the quorum for lost. */
-export async function moveStatusOf(cluster: Cluster, read: StackReader): Promise<MoveStatus | undefined> {
+/**
+ * Undefined without an unfinished move. The usual report would miss the old voters, and take the quorum for lost.
+ *
+ * @param minutes how long to wait until all voters vote
+ */
+export async function moveStatusOf(cluster: Cluster, read: StackReader, minutes: number): Promise<MoveStatus | undefined> {
+  for (const end = Date.now() + minutes * 60_000; ; await setTimeout(5000)) {
+    const status = await readMove(cluster, read);
+    if (status?.healthy !== false || Date.now() >= end) {
+      return status;
+    }
+  }
+}
+
+async function readMove(cluster: Cluster, read: StackReader): Promise<MoveStatus | undefined> {
   const stack = cluster.stacks.find(({ state }) => moveIn(state) !== undefined);
   if (stack === undefined) {
     return undefined;

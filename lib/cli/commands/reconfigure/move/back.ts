@@ -19,7 +19,7 @@ export async function goBack(
   yes?: boolean,
 ): Promise<void> {
   const refusal = (what: string) => new Failure(what, "put the ClusterMove back into the code, and run this command again");
-  const { machines } = await Cluster.find(app.options, [stack.name]).catch(() => ({ machines: [] }));
+  const { machines } = await Cluster.find(app.options, [stack.name]);
   const keeper = machines.find(({ hostname }) => hostname === name);
   if (keeper === undefined) {
     throw refusal(`a move from ${name} is not finished, and cannot go back because the stack no longer has that host`);
@@ -33,9 +33,11 @@ export async function goBack(
   const rows = created.length === 0 ? [] : [["", "finish the step of the previous run"], ...steps.rows(["back"])[0]];
   await confirm(["Back to the old hosts:", ...tableOf([...rows, ["", "let plans pass again"]])].join("\n"), yes);
   await withStateOnFailure(UNFINISHED, async () => {
+    await steps.save({});
     if (created.length > 0) {
       await steps.resume();
       await steps.run("back");
+      await steps.save({ newNodes: [] });
     }
     await stack.terraform.forget(places);
   });

@@ -6,7 +6,6 @@ import { ClusterMachine } from "../../../cluster/cluster-machine";
 import { shortList } from "../../../cluster/names";
 import { moveIn } from "../../../cluster/stage-records";
 import { Failure } from "../../../failure";
-import { ClusterHealth } from "../../../health/cluster-health";
 import { storedNodes } from "../../../move/machines";
 import { Progress, readProgress, VOTER_KINDS, writeProgress } from "../../../move/progress";
 import { manifestsOf } from "../../../stacks/manifests";
@@ -14,8 +13,8 @@ import { literal, Stack } from "../../../stacks/stacks";
 import { confirm } from "../../../terminal/confirm";
 import { print } from "../../../terminal/output";
 import { withReminders, withStateOnFailure } from "../../../terminal/progress";
-import { App, nameOf } from "../app";
-import { checkSecrets, otherChanges } from "../checks";
+import { App } from "../app";
+import { checkSecrets } from "../checks";
 import { otherClientsOf } from "../other-clients";
 import { Deployments } from "./deployments";
 import { newMembers } from "./members";
@@ -81,27 +80,21 @@ export class Move {
     const secrets = await this.prepare(isResumed, yes);
     await withStateOnFailure(UNFINISHED, async () => {
       await secrets.run();
-      if (!isResumed) {
-        await writeProgress(this.keeper, this.progress);
-      }
-      if (this.progress.newNodes.length === 0) {
-        await this.createMachines();
-      } else {
-        await this.find();
-        print("Finishing the step of the previous run.");
-        await this.steps.resume();
-      }
+      // From here on, a run that has read the record earlier fails.
+      await (isResumed ? this.steps.save({}) : writeProgress(this.keeper, this.progress));
       if (this.progress.phase === "voters") {
-        await this.steps.run("voters");
-        await this.steps.save({ phase: "clients" });
+        await this.moveVoters();
       }
-      if (this.progress.phase === "clients") {
+      if (this.progress.phase === "leaving") {
+        await this.find();
+        await this.steps.resume();
+      } else {
         await this.moveClients(yes);
-        await this.steps.save({ phase: "leaving" });
       }
       await this.steps.run("leaving", () => this.askAboutClients(yes));
       print("Next: deploy without the old hosts.");
       await this.deployments.apply("final", this.progress, this.keeper.hostname);
+      await this.deployments.apply("finished", this.progress, this.keeper.hostname);
     });
     print(`The cluster has moved. The old hosts keep their data. Remove ${this.move.path} from the code.`);
   }
@@ -119,20 +112,14 @@ export class Move {
     await checkSecrets(own);
     const secrets = await secretCopyOf(move, hosts, own[0], [...new Set(names)]);
     const others = otherServicesIn(move, hosts, manifests);
-    const notes = isResumed ? [] : checkVersions(move, hosts, manifests);
+    const unknown = checkVersions(move, hosts, manifests);
+    // A daemon that has stopped reports no version.
+    const notes = isResumed ? [] : unknown;
     const leaders = isResumed ? {} : await steps.waitUntilAllVote(0);
     if (!isResumed) {
       notes.push(...(await this.readCluster()));
     }
-    const joint = await this.deployments.synthesize("joint", progress, this.keeper.hostname);
-    const stacks = joint.filter((each) => this.deployments.stacks.includes(nameOf(each)));
-    const directories = new Set(stacks.map(({ directory }) => String(directory)));
-    notes.push(
-      ...(await otherChanges(
-        [...directories].map((each) => new DeployedStack(each, {})),
-        true,
-      )),
-    );
+    notes.push(...(await this.deployments.otherChanges(progress, this.keeper.hostname)));
     const details = { secrets: secrets.text, others, notes, stacks: this.deployments.stacks, isResumed };
     await confirm(moveText(move, hosts, steps, leaders, details), yes);
     return secrets;
@@ -145,8 +132,7 @@ export class Move {
     const workload = await daemons.workload(0);
     const frameworks = daemons.frameworksIn(workload, [...frameworksIn(this.move, this.manifests).keys()]);
     this.steps.progress = { ...this.progress, frameworks };
-    const known = { machines: this.hosts.map(({ machine }) => machine) };
-    const clients = await otherClientsOf(known, this.oldMembers);
+    const clients = await otherClientsOf({ machines: this.hosts.map(({ machine }) => machine) }, this.oldMembers);
     const sentence = (items: readonly string[], text: string) => (items.length === 0 ? [] : [`${text}: ${shortList(items)}.`]);
     return [
       ...sentence(clients, "These clients of ZooKeeper are not on the old hosts. Those outside of your stacks keep their lists"),
@@ -155,7 +141,8 @@ export class Move {
     ];
   }
 
-  private async createMachines(): Promise<void> {
+  /** A later run repeats the first deployment, which creates a lost instance again. */
+  private async moveVoters(): Promise<void> {
     const { move, hosts, progress } = this;
     print("Next: create the new machines.");
     await this.deployments.apply("held", progress, this.keeper.hostname);
@@ -166,6 +153,13 @@ export class Move {
     print(`Old and new machines resolve and reach each other on ${paths.length} connections.`);
     const voters = cluster.nodes.filter(({ path }) => VOTER_KINDS.some((kind) => progress[kind] && move[kind]?.nodes === path));
     await this.steps.save({ newNodes: voters.map(storedNodes) });
+    if (progress.newNodes.length > 0) {
+      await this.steps.resume();
+    }
+    await this.steps.run("voters");
+    // The move can still go back if the new masters refuse the old agents.
+    await new OldDaemons(hosts, await this.master()).workload();
+    await this.steps.save({ phase: "clients" });
   }
 
   private async moveClients(yes: boolean): Promise<void> {
@@ -173,17 +167,21 @@ export class Move {
     await this.deployments.apply("joint", this.progress, this.keeper.hostname);
     const others = otherServicesIn(this.move, this.hosts, this.manifests);
     const daemons = new OldDaemons(this.hosts, await this.master());
-    await daemons.retireAgents(this.move, await this.find());
+    if (this.progress.phase === "clients") {
+      await daemons.drainAgents(this.move, await this.find());
+      await this.steps.save({ phase: "handover" });
+    }
     if (others.length > 0) {
       await this.ask(`The next step stops ${shortList(others)}. First send their clients to the new machines.`, yes);
     }
     await daemons.handOver(this.progress.frameworks);
+    await this.steps.save({ phase: "leaving" });
   }
 
   private async askAboutClients(yes: boolean): Promise<void> {
-    const cluster = await this.find();
     const running = this.oldMembers.filter(({ hostname }) => this.progress.zooKeeper?.stage.machines.includes(hostname));
-    const found = await otherClientsOf(cluster.pools.length === 0 ? cluster : await ClusterHealth.of(cluster), running);
+    // All daemons of the stacks have the new list by now, so a connection from their machines belongs to a task.
+    const found = await otherClientsOf({ machines: [] }, running);
     const clients = found.filter((address) => !this.accepted.has(address));
     if (clients.length > 0) {
       const servers = this.progress.zooKeeper?.new.map(({ name }) => name).join(", ");

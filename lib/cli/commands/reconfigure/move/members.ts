@@ -31,7 +31,7 @@ export function voterSetsOf(
     checkSameAddresses(move.path, kind, before, check);
     if (before.kind === "mesos-master" && before.credential === undefined && move.masters.requiresLogin) {
       throw new Failure(
-        `[${move.path}] the new masters require a login for their API, and the old ones have none with which they could ask them`,
+        `[${move.path}] the new masters require a login for their API, so the old ones could not check their health`,
         "turn that on before or after the move",
       );
     }

@@ -1,4 +1,3 @@
-import type { HealthCheck } from "../../../../machine/health-check";
 import type { MoveManifest } from "../../../../move/manifest";
 import { Cluster } from "../../../cluster/cluster";
 import { ClusterMachine } from "../../../cluster/cluster-machine";
@@ -20,9 +19,7 @@ import { hostsWith, OldHost, servicesOf } from "./survey";
 /** What `programs/cli/move/workload.py` reports. */
 export interface Workload {
   /** The registered old agents, by the names that they announce. */
-  readonly agents: Readonly<
-    Record<string, { readonly volumes: string[]; readonly hasTasks: boolean; readonly isDrained: boolean }>
-  >;
+  readonly agents: Readonly<Record<string, { readonly volumes: string[]; readonly hasTasks: boolean }>>;
   /** The applications whose instances are all on one old agent. */
   readonly onOneAgent: readonly string[];
   /** `host` is the address or the name of the scheduler's machine. */
@@ -33,19 +30,24 @@ export interface Workload {
 export class OldDaemons {
   private readonly agents: readonly OldHost[];
 
-  /** @param master a master that runs, with a check that names all others */
+  /** @param master a master whose check names all others */
   public constructor(
     private readonly hosts: readonly OldHost[],
     private readonly master: ClusterMachine,
-    private readonly check: readonly HealthCheck[] = master.checks,
   ) {
     this.agents = hostsWith("agents", hosts);
   }
 
-  /** Waits for the end of an election. */
+  /** Waits until all old agents have registered, because the masters know neither the tasks nor the volumes of the others. */
   public async workload(seconds = bootSeconds(this.master)): Promise<Workload> {
-    const obstacleIn = (answer: Reading<Workload>) =>
-      answer instanceof NoAnswer ? { what: `the masters: ${answer.error.message}`, fix: TRY_AGAIN } : undefined;
+    const obstacleIn = (answer: Reading<Workload>) => {
+      if (answer instanceof NoAnswer) {
+        return { what: `the masters: ${answer.error.message}`, fix: TRY_AGAIN };
+      }
+      const absent = this.agents.map(agentName).filter((name) => !Object.hasOwn(answer.agents, name));
+      const fix = "check that these agents run and that the masters accept their login, or remove a dead one from `from`";
+      return absent.length === 0 ? undefined : { what: `the registration of ${shortList(absent)}`, fix };
+    };
     return (await poll(() => this.read(), obstacleIn, seconds)) as Workload;
   }
 
@@ -65,8 +67,8 @@ export class OldDaemons {
       .map(({ id, name }) => ({ id, name }));
   }
 
-  /** Drains and stops the old agents in batches. Throws an error afterwards if one had to stay. */
-  public async retireAgents(move: MoveManifest, cluster: Cluster): Promise<void> {
+  /** Drains the old agents in batches. Throws an error afterwards if one had to stay. */
+  public async drainAgents(move: MoveManifest, cluster: Cluster): Promise<void> {
     const pools = cluster.allNodes
       .flatMap((nodes) => agentsOf(nodes) ?? [])
       .filter(({ masters }) => masters === move.masters.nodes);
@@ -85,24 +87,24 @@ export class OldDaemons {
       );
       const { machines } = oldNodes({ ...group, hosts }, this.master.nodes.stack, undefined, [agents]);
       let workload = await this.workload();
-      const movable = machines.filter(({ fqdn }) => (workload.agents[fqdn]?.volumes ?? []).length === 0);
+      const movable = machines.filter(({ fqdn }) => workload.agents[fqdn].volumes.length === 0);
       for (let first = 0; first < movable.length; first += group.batchSize) {
         const batch = movable.slice(first, first + group.batchSize);
-        if (canDrain && batch.some(({ fqdn }) => Object.hasOwn(workload.agents, fqdn))) {
+        if (canDrain) {
           const advice = `Add agents or scale down the applications that do not fit, and ${TRY_AGAIN}`;
           const health = await ClusterHealth.of(cluster);
           await changeAgents("drain", health, batch, batch, { reason: "the cluster moves", held: true, advice });
           workload = await this.workload();
         }
-        busy.push(...batch.filter(({ fqdn }) => workload.agents[fqdn]?.hasTasks).map(({ hostname }) => hostname));
+        busy.push(...batch.filter(({ fqdn }) => workload.agents[fqdn].hasTasks).map(({ hostname }) => hostname));
       }
     }
     await this.checkEmpty(busy);
-    await this.change("stop", "agents");
   }
 
-  /** Stops the old frameworks and proxies. Starts them again unless the new frameworks take over the IDs. */
+  /** Stops the old agents, frameworks, and proxies. Starts the last two again unless new frameworks take over the IDs. */
   public async handOver(frameworks: Progress["frameworks"]): Promise<void> {
+    await this.change("stop", "agents");
     await this.change("stop", "services");
     const obstacleIn = (answer: Reading<Workload>) => {
       const connected = answer instanceof NoAnswer ? [] : answer.frameworks.filter(({ isConnected }) => isConnected);
@@ -148,7 +150,11 @@ export class OldDaemons {
   }
 
   private read(): Promise<Reading<Workload>> {
-    const input = { masters: mastersInput(this.master, this.check), acls: ["getEndpoints"], agents: this.agents.map(agentName) };
+    const input = {
+      masters: mastersInput(this.master, this.master.checks),
+      acls: ["getEndpoints"],
+      agents: this.agents.map(agentName),
+    };
     return readingOf(askOn<Workload>(this.master, ["workload"], input));
   }
 }

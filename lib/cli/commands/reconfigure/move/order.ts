@@ -9,8 +9,8 @@ export interface MoveStep {
   readonly stage: Stage;
 }
 
-/** A phase of `Progress`, or the way back from its first one. */
-export type Leg = Exclude<Progress["phase"], "clients"> | "back";
+/** A phase of `Progress` that changes voters, or the way back from its first one. */
+export type Leg = "voters" | "leaving" | "back";
 
 type Sets = Pick<Progress, VoterKind>;
 

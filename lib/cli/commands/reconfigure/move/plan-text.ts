@@ -37,8 +37,11 @@ export function moveText(
     `${path}: from ${names(sets.flatMap(({ old }) => old))} to ${names(sets.flatMap((set) => set.new))}`,
     ...tableOf([
       ...rowsIf(true, secrets),
-      ...rowsIf(newNodes.length === 0, "create the new machines without starting their daemons, and test their connections"),
-      ...rowsIf(isResumed && newNodes.length > 0, "finish the step of the previous run"),
+      ...rowsIf(phase === "voters", "create the new machines without starting their daemons, and test their connections"),
+      ...rowsIf(
+        isResumed && newNodes.length > 0 && (phase === "voters" || phase === "leaving"),
+        "finish the step of the previous run",
+      ),
       ...joining,
       ...rowsIf(
         phase !== "leaving",
@@ -49,7 +52,9 @@ export function moveText(
       ...leaving,
       ["", "deploy without the old hosts"],
     ]),
-    ...(others.length === 0 ? [] : [`Nothing moves with ${shortList(others)}. The command asks again before it stops them.`]),
+    ...(others.length === 0
+      ? []
+      : [`These services do not move, and the command asks again before it stops them: ${shortList(others)}.`]),
     ...notes,
   ].join("\n");
 }

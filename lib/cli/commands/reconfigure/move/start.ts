@@ -30,12 +30,20 @@ export function firstProgress(
   const sets = voterSetsOf(move, hosts, all);
   const deployed = new Set([...stack.state.keys()].map((address) => address.replace(/\[.*/, "")));
   const inCluster = new Set(move.connections.flatMap(({ from, to }) => [from.nodes, to.nodes]));
-  const held = goal
+  const created = goal
     .filter((each) => nameOf(each) === stack.name)
     .flatMap(manifestsOf)
-    .filter(({ path, kind, operations }) => inCluster.has(path) && kind !== "scaling" && operations.access !== undefined)
-    .filter(({ resources }) => !resources.some((address) => deployed.has(address)))
-    .map(({ path }) => path);
+    .filter(
+      ({ path, kind, resources }) => inCluster.has(path) && kind !== "scaling" && !resources.some((each) => deployed.has(each)),
+    );
+  const unreachable = created.find(({ operations }) => operations.access === undefined);
+  if (unreachable !== undefined) {
+    throw new Failure(
+      `[${move.path}] new machines need \`access\`, and ${unreachable.path} has none`,
+      "set it, or add them after the move",
+    );
+  }
+  const held = created.map(({ path }) => path);
   for (const kind of VOTER_KINDS) {
     const { path, nodes = "" } = move[kind] ?? {};
     if (path !== undefined && held.includes(nodes) !== (sets[kind] !== undefined)) {

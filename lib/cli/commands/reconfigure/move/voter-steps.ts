@@ -1,6 +1,7 @@
 import { Stage, toleratedFailures } from "../../../../core/stages";
 import { ClusterMachine } from "../../../cluster/cluster-machine";
-import { Progress, VOTER_KINDS, VoterKind, writeProgress } from "../../../move/progress";
+import { Failure } from "../../../failure";
+import { Progress, readProgress, VOTER_KINDS, VoterKind, writeProgress } from "../../../move/progress";
 import { leadersIn, VOTER_NAMES, Voters, VoterStates } from "../../../move/voters";
 import { bootSeconds, poll } from "../../../rolling/waiting";
 import { print } from "../../../terminal/output";
@@ -26,9 +27,10 @@ export class VoterSteps {
 
   /** Completes the step of an earlier run. */
   public async resume(): Promise<void> {
+    print("Finishing the step of the previous run.");
     // After the first phase, the old masters are gone, and deployments take care of the new ones.
     for (const { voters, stage } of this.sets.filter(
-      (each) => this.progress.phase === "voters" || each.voters.kind === "zooKeeper",
+      ({ voters }) => this.progress.phase === "voters" || voters.kind === "zooKeeper",
     )) {
       await this.roll(voters, stage);
     }
@@ -48,7 +50,8 @@ export class VoterSteps {
       print(`Next: ${textOf(set.stage, step)}.`);
       // If a new member does not catch up, nobody counts it yet, and the cluster can go back at once.
       for (const name of onlyIn(step.stage, set.stage)) {
-        await withReminders(`starting ${name}`, () => set.voters.update(name, step.stage));
+        await this.checkRecord();
+        await withReminders(`starting ${name}`, () => set.voters.update(name, step.stage, { joins: true }));
       }
       await this.save(after(this.progress, step));
       await this.roll(set.voters, step.stage);
@@ -87,15 +90,28 @@ export class VoterSteps {
     });
   }
 
+  /** A run that another one has overtaken would give voters the settings of an earlier step. */
+  private async checkRecord(): Promise<void> {
+    if ((await readProgress(this.keeper)).serial !== this.progress.serial) {
+      throw new Failure("a different run has taken over the move", "wait for its end");
+    }
+  }
+
   /** Stops the voters that a stage lacks, and gives the others its settings. A voter that is down comes first, and the leader last. */
   private async roll(voters: Voters, stage: Stage): Promise<void> {
     const states = [...(await voters.states(stage, voters.hostnames))];
+    const [silent, { problem } = { problem: "" }] = states.find(([, { state }]) => state === "unreachable") ?? [];
+    if (silent !== undefined) {
+      throw new Failure(`every old and new voter must answer, got ${problem}`, "repair it, and run this command again");
+    }
     const rankOf = ([, { state }]: (typeof states)[number]) => ["down", "waiting", "follower", "leader"].indexOf(state);
     states.sort((a, b) => rankOf(a) - rankOf(b));
     for (const [name] of states.filter(([name, { isStopped }]) => !isStopped && !stage.machines.includes(name))) {
+      await this.checkRecord();
       await voters.stop(name, stage);
     }
     for (const [name] of states.filter(([name]) => stage.machines.includes(name))) {
+      await this.checkRecord();
       await withReminders(`updating ${name}`, () => voters.update(name, stage));
     }
   }
