@@ -68,6 +68,16 @@ test.each<Case>([
       }),
     /^\[\] Update metal-1: start docker\.$/,
   ],
+  [
+    "a restart of the Docker of an image or an existing host",
+    HOST,
+    (each) => {
+      const sentence = "IMPACT: a change drains all agents on metal-1, because Docker restarts";
+      each.before[sentence] = "1";
+      withFile(each, { [sentence]: "2", "IMPACT: a change restarts docker, if it runs, on metal-1": "2" });
+    },
+    /^\[ends tasks\] Drain and update metal-1: restart docker\. All tasks end, because Docker restarts/,
+  ],
   ["instances that are known after apply", WEB, ({ unknown }) => (unknown.instances = true), /^\[unknown\] Deploy application/],
   ["fewer instances by default", WEB, ({ after }) => delete after.instances, /^\[ends tasks\]/],
   [

@@ -4,6 +4,7 @@ import { Configuration } from "../reading/machines";
 import { changedKeys, Value, Versions } from "../reading/values";
 import { BUILDS_END, Consequence, isAgent, ofStopping, startedIn } from "./services";
 import { say } from "./step";
+import { ofNewZnodes } from "./znodes";
 
 /** What a rolling update does on a machine. */
 export interface Effects {
@@ -61,6 +62,7 @@ export function effectsOf({ contents, impact }: Configuration, ofAgentRestart: (
   const restarted = restarts.flatMap(({ service, isCertain }) => (isCertain ? service : []));
   const consequences = [
     ...ofStopping(stops, contents.before),
+    ...ofNewZnodes(contents),
     ...(restarted.length < restarts.length ? [NOT_RECORDED] : []),
     // It is no comfort that tasks survive a restart if they end for a different reason.
     ...ofTasks.filter(({ risk }) => risk !== undefined || ofTasks.every((other) => other.risk !== "ends tasks")),
@@ -97,7 +99,7 @@ function changedSentences({ before, after }: Versions): Sentence[] {
 
 /** What a sentence that names no restart means for the tasks of a machine with these services. */
 function ofSentence(
-  { text, knowsTasks }: Sentence,
+  { text, isNew, knowsTasks }: Sentence,
   running: readonly string[],
   onlyAddsToAgent: boolean,
   ofAgentRestart: (drains: boolean) => Consequence,
@@ -106,7 +108,9 @@ function ofSentence(
   if (reason === undefined && !CHECKPOINTS.test(text)) {
     return { text: say`This version cannot judge ${text}.`, risk: "unknown" };
   }
-  const isSpared = (reason === "Docker restarts" && !running.includes("docker")) || (isAdditive !== undefined && onlyAddsToAgent);
+  // The Docker of an image or an existing host is not among the services, so only a new sentence shows that no task uses it yet.
+  const isFirstDocker = reason === "Docker restarts" && isNew && !running.includes("docker");
+  const isSpared = isFirstDocker || (isAdditive !== undefined && onlyAddsToAgent);
   if (isSpared || !running.some(isAgent)) {
     return undefined;
   }
