@@ -11,16 +11,19 @@ HIDDEN = "(hidden)"
 # Any short number is known, and these words too. They include the defaults that only the code of a comparison has.
 COMMON_WORDS = "0 true false disabled host mount root IS"
 
-SECRET_NAME = r"(?:passw(?:or)?d|pwd|passphrase|secret|token|credential|authorization|(?:api|access|private|[_.-])key)"
+SECRET_NAME = (
+    r"(?:passw(?:or)?d|(?<!by)pass(?![a-z])|pwd|[_.-]pw(?![a-z])|passphrase|"
+    r"secret|token|credential|authorization|(?:api|access|private|[_.-])key)"
+)
 # These words of a comparison follow a name in place of its value.
 NOT_A_VALUE = r"(?!(?:added|changed|removed|unset)$|unset -> |\(secret\)(?![\w-])|\\*\x22?\(hidden\)(?![\w-]))"
-# A value ends with its quotes, or else with its word.
+# A value ends with its quotes, or else at the next option or the end of the line.
 NAMED_VALUE = re.compile(
-    r"""(%s[\w.-]*(?:\\*["'])?[\s=:,>]+(?:Basic |Bearer )?)%s(\\"(?:(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|[^\s=:,>]\S*)"""
-    % (SECRET_NAME, NOT_A_VALUE),
+    r"""(%s[\w.-]*(?:\\*["'])?[\s=:,>]+(?:Basic |Bearer )?)%s"""
+    r"""(\\"(?:(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|[^\s=:,>](?:(?!\s--?[a-z]).)*)""" % (SECRET_NAME, NOT_A_VALUE),
     re.I,
 )
-LOGIN_IN_URL = re.compile(r"(://)[^\s/]+@")
+LOGIN_IN_URL = re.compile(r"(://)(?:[^\s/:]*:\S*|[^\s/]+)@")
 PEM_BODY = re.compile(r"[A-Za-z0-9+/]{60,}={0,2}")
 
 

@@ -58,6 +58,28 @@ describe("secrets", () => {
     expect(all).not.toContain(SECRET);
   });
 
+  test.each([
+    ["password = correct horse VALUE", "password = (secret)"],
+    ["serve --token=correct VALUE --port 1", "serve --token=(secret) --port 1"],
+    ["postgres://ada:ab/VALUE@db/x", "postgres://(secret)@db/x"],
+    ["DB_PASS=VALUE", "DB_PASS=(secret)"],
+    ["requirepass VALUE", "requirepass (secret)"],
+    ["password: |\n  first\n\n  VALUE\nport: 1", "  (secret)"],
+    ["users:\n  - token:\n      VALUE", "      (secret)"],
+    ["serve --password \\\nVALUE", "(secret)"],
+    ["- password: >-\n    a\n  name: VALUE", "  name: new"],
+    ["bypass=VALUE", "bypass=new"],
+    ["https://example.com/@VALUE", "https://example.com/@new"],
+  ])("shows a change of %j as %j", (text, shown) => {
+    const [{ differences }] = withFile(text.replace("VALUE", "old"), text.replace("VALUE", "new")).steps;
+    expect(differences?.[0].lines).toEqual([`- ${shown.replace("new", "old")}`, `+ ${shown}`]);
+  });
+
+  test("hides a value whose key is in a different part of a long file", () => {
+    const text = `password: |\n${Array.from({ length: 5000 }, (_, index) => `  line ${index}\n`).join("")}`;
+    expect(allFormats(withFile(text, text.replace("line 4000", SECRET)))).not.toContain(SECRET);
+  });
+
   test("other resources have no values", () => {
     const { review } = new EditedPlan().add("aws_db_instance.main", { actions: ["update"], after: { password: SECRET } });
     expect(textOf(review)).toContain("update aws_db_instance.main: password");
@@ -73,6 +95,12 @@ describe("secrets", () => {
       "zk://a:b@host",
       "Ab".repeat(32),
       "port=1",
+      "password = correct horse battery",
+      "--token=a b --port 1",
+      "postgres://ada:ab/cd@db/x",
+      "DB_PASS=a",
+      "DB_PW=a",
+      "bypass=a",
     ];
     const program =
       "import sys; from programs.cli.drift.redaction import redacted; print('\\n'.join(map(redacted, sys.argv[1:])))";

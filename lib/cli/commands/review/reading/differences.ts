@@ -2,7 +2,7 @@ import { basename } from "node:path";
 import { isPlainObject } from "../../../../core/plain-object";
 import { groupsOf } from "../../../collections";
 import { parseJson } from "../../../parse-json";
-import { isSecretName, redacted } from "./redaction";
+import { continuedSecrets, isSecretName, redacted } from "./redaction";
 import { changedKeys, keysOf, partOf, Value, Versions } from "./values";
 
 /** A file, a package, or a field that changes. It contains nothing secret. */
@@ -104,10 +104,13 @@ function differenceOf(name: string, before: Value[], after: Value[], hidden?: st
   if (reason !== undefined) {
     return { name, change, lines: [], reason };
   }
-  const [old, current] = [before, after].map((values) => values.flatMap(({ text }) => linesOf(text)));
+  const sides = [before, after].map((values) => values.map(({ text }) => linesOf(text)));
+  const [old, current] = sides.map((parts) => parts.flat());
+  const secrets = new Set(sides.flatMap(continuedSecrets));
+  const shown = (line: string) => (secrets.has(line) ? line.replace(/\S.*/s, "(secret)") : redacted(line));
   const [removed, kept] = split(old, current);
   const [added, arrived] = split(current, old);
-  const lines = [...removed.map((line) => `- ${redacted(line)}`), ...added.map((line) => `+ ${redacted(line)}`)];
+  const lines = [...removed.map((line) => `- ${shown(line)}`), ...added.map((line) => `+ ${shown(line)}`)];
   const hasMoved = isUnordered ? lines.length === 0 : hasOtherOrder(kept, arrived);
   return { name, change, lines, ...(hasMoved && { reason: "lines have a new order" }) };
 }
