@@ -106,8 +106,8 @@ describeWithTerraform("review of stacks that read each other's outputs", () => {
     Object.assign(project.environment, UNATTENDED, { TERRAFORM_BINARY_NAME: command });
     synthesize(1);
     const first = await project.run("review");
-    expect(first.stdout).toMatch(/^base: the apply changes only .*\n\ntop: Terraform cannot apply this change./);
-    expect(first).toMatchObject({ status: 1, stderr: expect.stringMatching(/remote state/i) });
+    expect(first.stdout).toMatch(/^base: the apply changes only .*\n\ntop: this plan has changes with unknown effects./);
+    expect(first).toMatchObject({ status: 0, stderr: expect.stringMatching(/remote state/i) });
     for (const name of ["base", "top"]) {
       output(command, ["apply", "-auto-approve"], {
         cwd: join(project.folder, "cdktf.out/stacks", name),

@@ -15,6 +15,9 @@ import { State, StateJson, stateOf, valueOf } from "./state";
 const UNATTENDED = { TF_IN_AUTOMATION: "1", TF_INPUT: "0" };
 const LOCK_MINUTES = 20;
 
+/** A failure quotes this many characters of Terraform's errors. */
+export const MAX_ERROR_LENGTH = 2000;
+
 let chosen: string | undefined;
 
 /** As in cdktf, `TERRAFORM_BINARY_NAME` selects the program. */
@@ -197,7 +200,7 @@ export class Terraform {
       .slice(Math.max(text.indexOf("Error: "), 0))
       .replace(/\s+/g, " ")
       .trim()
-      .slice(0, 2000);
+      .slice(0, MAX_ERROR_LENGTH);
     const fix = /required variable/.test(error)
       ? "set the stack's variables as TF_VAR_name"
       : "correct this, and run the command again";

@@ -1,7 +1,7 @@
 import { readFileSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
 import { PlanJson } from "../../cluster/plan";
-import { Terraform } from "../../cluster/terraform";
+import { MAX_ERROR_LENGTH, Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { parseJson } from "../../parse-json";
 import { readStacks, StackOptions } from "../../stacks/stacks";
@@ -38,7 +38,9 @@ export async function reviewStacks(options: StackOptions, names: readonly string
   const reviews: Review[] = [];
   /** The stack of each output that will change. */
   const changing = new Map<string, string>();
-  for (const { name, terraform, reads } of inOrder(synthesizedStacks(options, names))) {
+  /** The outputs that the deployed stacks can lack. */
+  const added = new Set<string>();
+  for (const { name, terraform, outputs, reads } of inOrder(synthesizedStacks(options, names))) {
     const gaps = [...new Set(reads.flatMap((output) => changing.get(output) ?? []))].map(
       (other) => `This plan uses outputs of ${other} that will change. Deploy ${other} first, and review this stack again.`,
     );
@@ -46,16 +48,42 @@ export async function reviewStacks(options: StackOptions, names: readonly string
       const plan = checked(await withReminders(`planning ${name}`, () => terraform.wholePlan()), `the plan of ${name}`);
       reviews.push({ ...reviewOf(name, plan), gaps });
       changedOutputs(plan).forEach((output) => changing.set(output, name));
+      outputs.filter((output) => plan.output_changes?.[output]?.actions[0] === "create").forEach((output) => added.add(output));
     } catch (error) {
       if (!(error instanceof Failure)) {
         throw error;
       }
       // Terraform's errors quote lines of the stack, which must not reach a pull request.
       printError(`mesos-constructs: ${error.message}`);
-      reviews.push({ ...failedReview(name, ["The plan has failed. The command's error output has the reason."]), gaps });
+      const missing = reads.filter((output) => added.has(output));
+      if (lacksOnly(missing, error)) {
+        const gap =
+          "Terraform cannot plan this stack yet, because it reads outputs that are not deployed. Any change is possible.";
+        reviews.push({ ...failedReview(name, []), hasChanges: true, gaps: [gap, ...gaps] });
+        outputs.forEach((output) => changing.set(output, name));
+        outputs.forEach((output) => added.add(output));
+      } else {
+        reviews.push({ ...failedReview(name, ["The plan has failed. The command's error output has the reason."]), gaps });
+      }
     }
   }
   return reviews;
+}
+
+/** Whether all errors of a plan are about these outputs, or about the state of a stack that was never deployed. */
+function lacksOnly(outputs: readonly string[], { what }: Failure): boolean {
+  const errors = what.split("Error: ").slice(1);
+  const isExpected = (error: string, index: number) => {
+    const attribute = /attribute named "([^"]+)"/.exec(error)?.[1];
+    if (attribute !== undefined) {
+      return outputs.includes(attribute);
+    }
+    // A long message ends in the middle of its last error.
+    const isCut = index === errors.length - 1 && what.length > MAX_ERROR_LENGTH;
+    const titles = ["Unable to find remote state", ...(isCut ? ["Unsupported attribute"] : [])];
+    return titles.some((title) => error.startsWith(title) || (isCut && title.startsWith(error)));
+  };
+  return outputs.length > 0 && errors.length > 0 && errors.every(isExpected);
 }
 
 /** Each stack comes after those whose outputs it reads. */
