@@ -3,7 +3,9 @@ import { read } from "../support/manual";
 import { ACCOUNT, arn, Call, wrongDecisions } from "./evaluator";
 
 /** The manual's policy for the identity that deploys. */
-export const DEPLOY_POLICY = JSON.parse(read("docs/deploy-policy.json")) as { Statement: Array<{ Action: string[] }> };
+export const DEPLOY_POLICY = JSON.parse(read("docs/deploy-policy.json")) as {
+  Statement: Array<{ Sid: string; Action: string[] }>;
+};
 
 /** The operations whose action in IAM has a different name. */
 const ACTIONS: Readonly<Record<string, string>> = {
