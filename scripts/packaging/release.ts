@@ -1,12 +1,12 @@
 /** `scripts/release`: builds the npm package, and a wheel with jsii's bindings, the command, and the manual. */
 import { spawnSync } from "child_process";
-import { createHash } from "crypto";
-import { appendFileSync, cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { PROJECT } from "../../embedded-aws/folders";
 import { pythonWith } from "../../embedded-aws/python";
 import { jsii, name, version } from "../../package.json";
+import { storePackages } from "./store-packages";
 
 const MODULE = jsii.targets.python.module;
 const ARCHIVE = `${name}-${version}.tgz`;
@@ -24,16 +24,11 @@ function release(folder: string, draft: string): void {
   addCommandAndManual(join(draft, "python"), join(draft, ARCHIVE));
   run(python, "-m", "build", "--wheel", "--no-isolation", `--outdir=${draft}`, join(draft, "python"));
 
-  // The manual installs the packages with a wildcard, which must match only one version.
-  const earlier = new RegExp(`^(${name}-.*\\.tgz|${MODULE}-.*\\.whl)$`);
-  readdirSync(folder).forEach((file) => earlier.test(file) && rmSync(join(folder, file)));
-  const checksums = [ARCHIVE, WHEEL].map((file) => {
-    const content = readFileSync(join(draft, file));
-    writeFileSync(join(folder, file), content);
-    process.stdout.write(`${join(folder, file)}\n`);
-    return `${createHash("sha256").update(content).digest("hex")}  ${file}\n`;
-  });
-  writeFileSync(join(folder, "SHA256SUMS"), checksums.join(""));
+  const earlier = storePackages([ARCHIVE, WHEEL], draft, folder, join(PROJECT, "dist"));
+  [ARCHIVE, WHEEL].forEach((file) => process.stdout.write(`${join(folder, file)}\n`));
+  if (earlier.length > 0) {
+    process.stderr.write(`${folder} also has ${earlier.join(", ")}; move them away before you install with a wildcard\n`);
+  }
 }
 
 /** Unpacks the npm package into the generated Python project, and replaces jsii's script with one that runs the command from there. */

@@ -17,13 +17,12 @@ const [ARCHIVE, WHEEL] = [`mesos-constructs-${version}.tgz`, `mesos_constructs-$
 const roots = { npm: join(project.folder, "package"), Python: "" };
 
 beforeAll(async () => {
-  writeFileSync(join(project.folder, "mesos-constructs-0.0.1.tgz"), "");
   await project.install();
   await project.shell(`tar -xzf ${ARCHIVE}`);
   roots.Python = (await project.shell('echo "$PWD"/.venv/lib/python*/site-packages/mesos_constructs/package')).trim();
 });
 
-test("a release has both packages with their checksums, and replaces an earlier one", async () => {
+test("a release has both packages with their checksums", async () => {
   expect(await project.shell("sha256sum --check SHA256SUMS")).toBe(`${ARCHIVE}: OK\n${WHEEL}: OK\n`);
   expect(readdirSync(project.folder).filter((name) => /\.(tgz|whl)$/.test(name))).toEqual([ARCHIVE, WHEEL]);
 });
