@@ -5,7 +5,7 @@
  * - `ci`: everything else that needs no machines, one apply with Terraform, and the machine suites for the main paths.
  * - `full`: the remaining machines and applies.
  */
-const { readdirSync, readFileSync } = require("node:fs");
+const { existsSync, readdirSync, readFileSync } = require("node:fs");
 const { join } = require("node:path");
 
 /** @type {(folder: string, names: string[]) => string[]} */
@@ -156,6 +156,9 @@ const NEEDS_VARIABLES = {
   "virtual-machine": ["MESOS_DEBS", "VIRTUAL_MACHINE"],
 };
 
+/** This suite needs a cgroup version 2 without controllers, which exists only if the host binds them to version 1. */
+const NEEDS_CGROUP_1 = "machines/no-controllers";
+
 /** A quick file with one of these words runs again in `ci`, with its blocks that need root or a Debian package, and with Python 2.7. */
 const HAS_CI_PARTS = /\b(describeUnless|describeMachines|PYTHONS)\b/;
 
@@ -175,9 +178,14 @@ const isIn = (file, suite) => `${file}/`.startsWith(`${suite}/`);
 /** @type {(file: string) => string} */
 const pathOf = (file) => join(__dirname, `${file}.test.ts`);
 
-/** @returns {Array<[suite: string, variables: string[]]>} */
-function unavailableSuites() {
-  return Object.entries(NEEDS_VARIABLES).filter(([, variables]) => !variables.every((name) => process.env[name]));
+/** @returns {Array<{ suite: string, fix: string }>} */
+function unavailableSuites(hasCgroup2 = existsSync("/sys/fs/cgroup/cgroup.controllers")) {
+  return [
+    ...(hasCgroup2 ? [{ suite: NEEDS_CGROUP_1, fix: "use a host with cgroup version 1" }] : []),
+    ...Object.entries(NEEDS_VARIABLES)
+      .filter(([, variables]) => !variables.every((name) => process.env[name]))
+      .map(([suite, variables]) => ({ suite, fix: `set ${variables.join(" and ")}` })),
+  ];
 }
 
 /**
@@ -199,7 +207,7 @@ function levelsOf(file) {
  * @returns {string[]} the files that run in a level
  */
 function filesOf(level) {
-  const unavailable = unavailableSuites().map(([suite]) => suite);
+  const unavailable = unavailableSuites().map(({ suite }) => suite);
   return FILES.filter((file) => levelsOf(file).includes(level) && !unavailable.some((suite) => isIn(file, suite)));
 }
 

@@ -3,7 +3,7 @@ import { join } from "path";
 import { Construct } from "constructs";
 import * as library from "../lib";
 import { select } from "../scripts/test-runner/selection";
-import { CI, FILES, filesOf, FULL, isIn, pathOf, rankOf } from "./levels";
+import { CI, FILES, filesOf, FULL, isIn, pathOf, rankOf, unavailableSuites } from "./levels";
 
 const quickTests = filesOf("quick")
   .map((file) => readFileSync(pathOf(file), "utf8"))
@@ -26,6 +26,12 @@ test("the quick level creates each construct", () => {
 test("the quick level runs each command", () => {
   const commands = readdirSync(join(__dirname, "../lib/cli/commands"));
   expect(commands.filter((name) => !new RegExp(`\\b(run|start)\\("${name}"|project\\.${name}\\(`).test(quickTests))).toEqual([]);
+});
+
+test("only a host with cgroup version 2 leaves out the suite that needs version 1", () => {
+  const omitted = { suite: "machines/no-controllers", fix: "use a host with cgroup version 1" };
+  expect(FILES).toContain(omitted.suite);
+  expect(unavailableSuites(true)).toEqual([omitted, ...unavailableSuites(false)]);
 });
 
 test("the longest suites run first", () => {

@@ -37,10 +37,8 @@ function select(highest, names) {
       ? ["Left out: the other cases of the tests that take a sample. To run them, set LONG_RUN=1"]
       : []),
     ...unavailableSuites()
-      .filter(([suite]) => isChosen(suite))
-      .map(
-        ([suite, variables]) => `Left out: ${suite}. To run it, set ${variables.join(" and ")}; see docs/development/tests.md`,
-      ),
+      .filter(({ suite }) => isChosen(suite))
+      .map(({ suite, fix }) => `Left out: ${suite}. To run it, ${fix}; see docs/development/tests.md`),
   ];
   return { stages, omissions };
 }

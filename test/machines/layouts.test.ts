@@ -1,84 +1,9 @@
-import { TerraformStack } from "cdktf";
-import {
-  MachineImage,
-  MesosAgentPool,
-  MesosMasters,
-  MesosPackages,
-  NodeGroup,
-  OperatingSystem,
-  ZooKeeperEnsemble,
-  ZooKeeperPackages,
-} from "../../lib";
 import { SynthesizedMachine } from "../../lib/testing";
-import { newNetwork, newStack } from "../support/cluster";
-import {
-  Bench,
-  BenchOptions,
-  describeMachines,
-  Machine,
-  openVpc,
-  VendorOptions,
-  VendorRepository,
-  vendorRepository,
-} from "../support/machine";
+import { Bench, BenchOptions, describeMachines, Machine, openVpc, vendorRepository } from "../support/machine";
 import { plannedVpc } from "../support/plan/planned-vpc";
 import { Cluster } from "./cluster";
-import { mirror } from "./mirror";
+import { cluster, Layout, LAYOUTS } from "./package-layouts";
 import { plannedServices } from "./planned-services";
-
-interface Layout {
-  readonly operatingSystem: OperatingSystem;
-  readonly vendor: VendorOptions;
-  readonly agentService: string;
-  /** Host name of the machine that the agent runs on. */
-  readonly agentHost: "agent-1" | "node-1";
-  packages(vendor: VendorRepository): { readonly packages: MesosPackages; readonly zooKeeperPackages?: ZooKeeperPackages };
-}
-
-const LAYOUTS: Record<string, Layout> = {
-  "clusterd's packages on Debian 12": {
-    operatingSystem: OperatingSystem.DEBIAN_12,
-    vendor: {},
-    agentService: "mesos-agent",
-    agentHost: "node-1",
-    packages: (vendor) => ({ packages: MesosPackages.clusterd({ repository: mirror(vendor) }) }),
-  },
-  "Mesosphere's packages, whose scripts start the services": {
-    operatingSystem: OperatingSystem.UBUNTU_16_04,
-    vendor: { startOnInstall: true },
-    agentService: "mesos-slave",
-    agentHost: "agent-1",
-    packages: (vendor) => ({ packages: MesosPackages.mesosphere({ version: "1.11.0", repository: mirror(vendor) }) }),
-  },
-  "Mesosphere's packages on CentOS 7": {
-    operatingSystem: OperatingSystem.CENTOS_7,
-    vendor: { format: "yum" },
-    agentService: "mesos-slave",
-    agentHost: "agent-1",
-    packages: (vendor) => {
-      const repository = mirror(vendor, "yum");
-      return {
-        packages: MesosPackages.mesosphere({ version: "1.11.0", repository }),
-        zooKeeperPackages: ZooKeeperPackages.mesosphere({ repository }),
-      };
-    },
-  },
-};
-
-/** A machine with ZooKeeper and a master, and an agent on the same machine or its own, installed from a mirror. */
-function cluster({ operatingSystem, packages: packagesFrom, agentHost }: Layout, vendor: VendorRepository): TerraformStack {
-  const { packages, zooKeeperPackages } = packagesFrom(vendor);
-  const stack = newStack();
-  const network = newNetwork(stack);
-  const machines = { network, operatingSystem, image: MachineImage.ami("ami-1") };
-  const nodes = new NodeGroup(stack, "Node", { ...machines, members: [{ hostname: "node-1" }] });
-  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds: [71], packages: zooKeeperPackages });
-  const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, cluster: "booted" });
-  const agents =
-    agentHost === "node-1" ? nodes : new NodeGroup(stack, "AgentNode", { ...machines, members: [{ hostname: agentHost }] });
-  new MesosAgentPool(stack, "Agents", { nodes: agents, masters, packages, attributes: { disk: "ssd" } });
-  return stack;
-}
 
 /** Every file that was planned is there as planned, and directories that are read file by file hold nothing else. */
 async function expectFilesAsPlanned(machine: Machine): Promise<void> {
@@ -175,27 +100,6 @@ describeMachines("a synthesized machine", () => {
       });
       expect((await agent.services())[layout.agentService].active).toBe("active");
     });
-  });
-});
-
-describeMachines("an agent on a kernel that cannot limit its tasks", () => {
-  test("does not start", async () => {
-    const layout: Layout = { ...LAYOUTS["clusterd's packages on Debian 12"], agentHost: "agent-1" };
-    const vendor = await vendorRepository(layout.vendor);
-    const vpc = plannedVpc(cluster(layout, vendor));
-    const machines = vpc.machines.filter(({ hostname }) => hostname === "agent-1");
-    // The bench's cgroup v2 has no controllers.
-    const bench = await Bench.start({ ...vpc, machines }, { vendor, cgroupVersion: 2 });
-    try {
-      await bench.powerOn();
-      const [agent] = bench.machines;
-      expect((await agent.cloudInit()).errors).toEqual([]);
-      await agent.settled();
-      const services = await agent.services();
-      expect(services).toMatchObject({ "mesos-cgroups": { active: "failed" }, "mesos-agent": { active: "inactive" } });
-    } finally {
-      await bench.stop();
-    }
   });
 });
 
