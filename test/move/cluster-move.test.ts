@@ -9,6 +9,8 @@ import { newNetwork, newStack } from "../support/cluster";
 import { newHosts } from "../support/hosts";
 import { pythonPath, PYTHONS } from "../support/pythons";
 
+const { ClusterMove } = mesos;
+
 const OLD = {
   operatingSystem: mesos.OperatingSystem.UBUNTU_22_04,
   domainName: "example.internal",
@@ -32,7 +34,7 @@ function moved(move?: MoveStage, props: Partial<mesos.ClusterMoveProps> = {}, be
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds: [4, 5, 6] });
   const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
   new mesos.MesosAgentPool(stack, "Agents", { masters, size: 2 });
-  new mesos.ClusterMove(stack, "Move", { masters, from: [OLD], ...props });
+  new ClusterMove(stack, "Move", { masters, from: [OLD], ...props });
   // Components can also come after the move.
   new mesos.MarathonService(stack, "Marathon", { masters });
   return { cluster: mesos.SynthesizedCluster.fromStack(stack), json: JSON.parse(Testing.synth(stack)) };
