@@ -116,7 +116,7 @@ export class AwsMachines {
       throw new ConfigurationError(this.nodes.node.path, {
         what: "Secret.fromFile() needs existing hosts or your own `image`, because new machines lack the file",
         got: file.path,
-        fix: "use Secret.fromParameter(), or set `image` to one that has the file",
+        fix: "use Secret.fromParameter(), which `secrets` of a ClusterMove can fill from the old hosts, or set `image` to one that has the file",
       });
     }
   }
