@@ -88,7 +88,7 @@ test("every construct is made with scope, id and props of its own name", () => {
 test("what can be handed to another construct has an interface, and an import by attributes where it can run elsewhere", () => {
   const imports = Object.fromEntries(types.map((type) => [type.name, (type.methods ?? []).map(({ name }) => name)]));
   const machines = ["NodeGroup", "NodePool", "ExistingHosts"];
-  // No property has the type of metrics, custom frameworks, builders, pods, mirrors, contents, or settings of a running cluster.
+  // No property has the type of metrics, custom frameworks, builders, pods, mirrors, contents, moves, or settings of a running cluster.
   const told = ["MesosRoleWeight", "MesosQuota", "MesosReservation", "MesosMaintenance", "MesosLoggingLevel"];
   for (const { name, interfaces } of constructs.filter(
     ({ name }) =>
@@ -98,6 +98,7 @@ test("what can be handed to another construct has an interface, and an import by
         "MesosMetrics",
         "MesosFramework",
         "ArchiveBuilder",
+        "ClusterMove",
         "MachineContent",
         "MachineDefaults",
         "MarathonPod",

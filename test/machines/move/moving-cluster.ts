@@ -130,10 +130,13 @@ export class MovingCluster {
   private async follow(): Promise<void> {
     const text = this.stateText;
     const isLocked = existsSync(join(this.project.folder, `.terraform.${STACK}.tfstate.lock.info`));
-    if (text === this.followed || isLocked || !text.includes('"aws_instance"')) {
+    if (text === this.followed || isLocked) {
       return;
     }
     this.followed = text;
+    if (!text.includes('"aws_instance"')) {
+      return this.old.bench.disconnect(NEW_NETWORK);
+    }
     type Resource = { mode: string; type: string; name: string; instances: Array<{ index_key?: string; attributes: never }> };
     const state = (JSON.parse(text).resources as Resource[]).flatMap(({ type, name, instances }) =>
       instances.map(({ index_key: index, attributes: values }): AppliedResource => ({ type, name, index, values })),

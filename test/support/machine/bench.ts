@@ -68,8 +68,8 @@ export class Bench {
     return new Bench(name, child, pid, found.words, vpc, { ...options, image });
   }
 
-  private readonly all: Machine[] = [];
-  private readonly vpcs: Vpc[] = [];
+  private all: Machine[] = [];
+  private vpcs: Vpc[] = [];
   private readonly container: Container;
 
   private constructor(
@@ -121,6 +121,16 @@ export class Bench {
     this.all.push(...added);
     this.container.update();
     return added;
+  }
+
+  /** Removes a network, and terminates its machines. */
+  public async disconnect(cidrBlock: string): Promise<void> {
+    const own = this.vpcs.filter((vpc) => vpc.cidrBlock === cidrBlock).flatMap(({ machines }) => machines);
+    const gone = this.all.filter((machine) => own.some(({ privateIp }) => privateIp === machine.privateIp));
+    await Promise.all(gone.map((machine) => machine.terminate()));
+    this.all = this.all.filter((machine) => !gone.includes(machine));
+    this.vpcs = this.vpcs.filter((vpc) => vpc.cidrBlock !== cidrBlock);
+    this.container.update();
   }
 
   public machine(hostname: string): Machine {

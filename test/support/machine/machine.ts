@@ -108,12 +108,17 @@ export class Machine {
     userData = this.userData,
     newVolumes: Readonly<Record<string, Omit<Volume, "sizeMiB">>> = {},
   ): Promise<void> {
-    await this.cutPower();
-    await this.must([`${SCRIPTS}/discard.sh`, this.hostname]);
+    await this.terminate();
     const volumes = this.current.volumes.map((old) => ({ sizeMiB: old.sizeMiB, ...(newVolumes[old.id] ?? old) }));
     this.incarnation++;
     this.change({ userData, volumes });
     await this.powerOn();
+  }
+
+  /** Cuts the power, and deletes the root disk. */
+  public async terminate(): Promise<void> {
+    await this.cutPower();
+    await this.must([`${SCRIPTS}/discard.sh`, this.hostname]);
   }
 
   /** Keeps the current content of a volume, with which `replace()` can fill a new one. */
