@@ -5,9 +5,9 @@ from typing import List
 from programs.api.agents import agents_named, drain_state, has_tasks
 from programs.api.aliases import Json
 from programs.api.marathon_tasks import applications_in
-from programs.api.mesos_client import ApiError, MesosClient, RetryableError
-from programs.api.step import read_input
-from programs.cli.report import MAX_REPORTED, report
+from programs.api.mesos_client import MesosClient
+from programs.cli.mesos_report import report_from_mesos
+from programs.cli.report import MAX_REPORTED
 from programs.shared.daemon_settings import address_of_pid
 
 
@@ -44,13 +44,7 @@ def workload_of(mesos):
 
 def main():
     # type: () -> None
-    mesos = MesosClient(read_input())
-    try:
-        report(workload_of(mesos))
-    except RetryableError as error:
-        mesos.fail(str(error))
-    except ApiError as error:
-        mesos.fail(error.describe())
+    report_from_mesos(workload_of)
 
 
 if __name__ == "__main__":

@@ -14,9 +14,9 @@ from typing import Any, Callable, Dict, List, Optional
 
 from programs.api.agents import drain_state
 from programs.api.aliases import Json
-from programs.api.mesos_client import ApiError, MesosClient, RetryableError, agent_address
-from programs.api.step import read_input
-from programs.cli.report import MAX_REPORTED, in_parallel, report
+from programs.api.mesos_client import MesosClient, RetryableError, agent_address
+from programs.cli.mesos_report import report_from_mesos
+from programs.cli.report import MAX_REPORTED, in_parallel
 from programs.shared.operator_drains import is_held
 
 
@@ -109,13 +109,7 @@ def mesos_status(mesos):
 
 def main():
     # type: () -> None
-    mesos = MesosClient(read_input())
-    try:
-        report(mesos_status(mesos))
-    except RetryableError as error:
-        mesos.fail(str(error))
-    except ApiError as error:
-        mesos.fail(error.describe())
+    report_from_mesos(mesos_status)
 
 
 if __name__ == "__main__":
