@@ -36,7 +36,8 @@ function inOrder(resources) {
   const visit = (address) => {
     if (resources.has(address) && !ordered.has(address)) {
       const words = JSON.stringify(resources.get(address).config).match(/(data\.)?\w+\.[\w-]+/g);
-      words?.forEach(visit);
+      // An error message can name its own resource.
+      words?.filter((word) => word !== address).forEach(visit);
       ordered.set(address, resources.get(address));
     }
   };
