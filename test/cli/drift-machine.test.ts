@@ -5,6 +5,7 @@ import { withLongOutput } from "../../lib/cli/cluster/long-output";
 import { DeployedMachine, DeployedMachines } from "../../lib/cli/commands/drift/deployed-machines";
 import { comparingScript, repairingScript } from "../../lib/cli/commands/drift/machine-script";
 import { parseReport } from "../../lib/cli/health/reports";
+import { pythonProgram } from "../../lib/core/program";
 import { rolloutTriggers } from "../../lib/machine/machine-contents";
 import { MachineFile, MachineFragment } from "../../lib/machine/machine-fragment";
 import { placeholder } from "../../lib/machine/placeholders";
@@ -12,9 +13,10 @@ import { describeUnless } from "../support/describe-unless";
 import { describing } from "../support/descriptions";
 import { machineOf } from "../support/one-machine";
 import { MachineDrift } from "../support/operations/drifting";
+import { pythonPath, PYTHONS } from "../support/pythons";
 import { missingForSandbox, Sandbox } from "../support/sandbox";
 import { file, MARATHON, MASTER, OS, scriptOf, text } from "../support/sandbox/changed";
-import { temporaryFolder } from "../support/tools";
+import { output, temporaryFolder } from "../support/tools";
 
 function machineWith(kind: string): ClusterMachine {
   const nodes = { kind, operatingSystem: String(OS) };
@@ -79,6 +81,28 @@ describe("the state", () => {
     ["a volume that the code has dropped", () => withFiles(file("/a", placeholder("volume:logs"))), "lacks its volume logs"],
   ])("of %s is not guessed", (_, triggers, reason) => {
     expect(() => inStep(triggers())).toThrow(reason);
+  });
+});
+
+describe.each(PYTHONS)("with %s, the changed lines of a file", (python) => {
+  const program = `__name__ = "imported"\n${pythonProgram("cli.drift.machine")}\nprint("; ".join(changed_lines(*sys.argv[1:])))`;
+
+  test.each([
+    [
+      "password: |\n  a\n\n  other\nport: 2",
+      "password: |\n  a\n\n  hunter\nport: 1",
+      'line 4: "  (secret)" -> "  (secret)"; line 5: "port: 2" -> "port: 1"',
+    ],
+    [
+      "users:",
+      "users:\n- token:\n    hunter\n  name: ada",
+      'line 2: none -> "- token:"; line 2: none -> "    (secret)"; line 2: none -> "  name: ada"',
+    ],
+    ["serve --password \\\n1234", "serve --password \\\nhunter", 'line 2: "(secret)" -> "(secret)"'],
+    ["password: hunter\nlogin hunter", "password: hunter\nlogin", 'line 2: "login (hidden)" -> "login"'],
+    ["old:\n  hunter", "password:\n  hunter\n  again", 'line 1: "(hidden)" -> "password:"; line 3: none -> "  (secret)"'],
+  ])("hide the password in %j", (running, deployed, shown) => {
+    expect(output(pythonPath(python), ["-c", program, running, deployed]).trim()).toBe(shown);
   });
 });
 

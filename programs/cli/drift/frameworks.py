@@ -25,7 +25,7 @@ def changes_of(step, config, field, rules, current, compare):
     """`compare` gets the input of a deployment, whose `field` has the definition."""
     deployed = []  # type: List[str]
     with_texts(redact([config[field], config.get("schedule"), rules]), deployed.append)
-    known = known_words(" ".join(deployed))
+    known = known_words("\n".join(deployed))
     step.insert_secrets(config[field])
     config[field] = step.keep_values(config[field], current)
     step.mask.learn(current)

@@ -22,7 +22,7 @@ import sys
 import unicodedata
 from typing import Any, Dict, Iterator, List, Optional
 
-from programs.cli.drift.redaction import is_secret_name, known_words, redacted, with_known_words
+from programs.cli.drift.redaction import is_secret_name, known_words, redacted, with_known_words, without_continued_secrets
 from programs.cli.report import report
 
 MAX_TEXT_BYTES = 1 << 20
@@ -78,11 +78,12 @@ def quoted_line(line):
 def changed_lines(running, deployed):
     # type: (str, str) -> List[str]
     old, new = running.splitlines(), deployed.splitlines()
+    shown_old, shown_new = without_continued_secrets(old), without_continued_secrets(new)
     changes, known = [], known_words(deployed)
     for action, old_start, old_end, new_start, new_end in difflib.SequenceMatcher(None, old, new).get_opcodes():
         for offset in range(0 if action == "equal" else max(old_end - old_start, new_end - new_start)):
-            before = with_known_words(old[old_start + offset], known) if old_start + offset < old_end else None
-            after = new[new_start + offset] if new_start + offset < new_end else None
+            before = with_known_words(shown_old[old_start + offset], known) if old_start + offset < old_end else None
+            after = shown_new[new_start + offset] if new_start + offset < new_end else None
             place = "line %d: " % (min(old_start + offset, old_end) + 1) if max(len(old), len(new)) > 1 else ""
             changes.append("%s%s -> %s" % (place, quoted_line(before), quoted_line(after)))
     rest = len(changes) - MAX_CHANGED_LINES

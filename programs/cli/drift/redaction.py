@@ -5,7 +5,7 @@ words of the deployment. Those can include a password too, which `redacted()` hi
 """
 
 import re
-from typing import Set
+from typing import List, Optional, Set
 
 HIDDEN = "(hidden)"
 # Any short number is known, and these words too. They include the defaults that only the code of a comparison has.
@@ -23,6 +23,7 @@ NAMED_VALUE = re.compile(
     r"""(\\"(?:(?!\\").)*(?:\\")?|"(?:\\.|[^"\\])*"?|'[^']*'?|[^\s=:,>](?:(?!\s--?[a-z]).)*)""" % (SECRET_NAME, NOT_A_VALUE),
     re.I,
 )
+SECRET_KEY = re.compile(r"""([\s-]*)["']?[\w.-]*%s[\w.-]*["']?\s*[:=]""" % SECRET_NAME, re.I)
 LOGIN_IN_URL = re.compile(r"(://)(?:[^\s/:]*:\S*|[^\s/]+)@")
 PEM_BODY = re.compile(r"[A-Za-z0-9+/]{60,}={0,2}")
 
@@ -35,7 +36,9 @@ def shape_of(word):
 
 def known_words(deployed):
     # type: (str) -> Set[str]
-    return {shape_of(word) for word in deployed.split() + COMMON_WORDS.split()}
+    """A deployed password is not among them, so that it stays hidden where somebody has copied it to."""
+    public = " ".join(redacted(line) for line in without_continued_secrets(deployed.splitlines()))
+    return {shape_of(word) for word in public.split() + COMMON_WORDS.split()}
 
 
 def with_known_words(text, known):
@@ -49,6 +52,23 @@ def redacted(text):
     # type: (str) -> str
     text = LOGIN_IN_URL.sub(r"\1(secret)@", text)
     return NAMED_VALUE.sub(r"\1(secret)", PEM_BODY.sub(hide_unless_path, text))
+
+
+def without_continued_secrets(lines):
+    # type: (List[str]) -> List[str]
+    """Hides the lines that continue a secret value: those indented below its key, as in YAML, and those after a backslash."""
+    shown, is_continued = [], False
+    key_column = None  # type: Optional[int]
+    for line in lines:
+        text = line.lstrip()
+        column = len(line) - len(text)
+        is_value = is_continued or (key_column is not None and column > key_column)
+        if text and not is_value:
+            key = SECRET_KEY.match(line)
+            key_column = len(key.group(1)) if key else None
+        is_continued = line.endswith("\\") and (is_value or redacted(line).endswith("(secret)"))
+        shown.append(line[:column] + "(secret)" if text and is_value else line)
+    return shown
 
 
 def hide_unless_path(match):
