@@ -10,6 +10,8 @@ const CONDA_VERSION = "1.14.9";
 /** Terraform, or OpenTofu in its place. */
 export interface TerraformProgram {
   readonly command: string;
+  /** Such as `Terraform 1.7.5`. */
+  readonly release: string;
   /** Such as `linux_amd64`. */
   readonly platform: string;
   /** The registry that a source such as `hashicorp/aws` refers to. */
@@ -50,5 +52,6 @@ function inspect(command: string): TerraformProgram | undefined {
   if (version === undefined || !gte(version, OLDEST_VERSION)) {
     return undefined;
   }
-  return { command, platform, registry: name === "OpenTofu" ? "registry.opentofu.org" : "registry.terraform.io" };
+  const registry = name === "OpenTofu" ? "registry.opentofu.org" : "registry.terraform.io";
+  return { command, release: `${name} ${version}`, platform, registry };
 }

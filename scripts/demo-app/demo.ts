@@ -58,11 +58,14 @@ async function synthesize(): Promise<string[]> {
     existsSync(resolve(EXAMPLE, word)) ? JSON.stringify(resolve(EXAMPLE, word)) : word,
   );
   // The demo uses the Terraform that it finds, whichever version the app names.
-  const context = { ...settings.context, "mesos-constructs:terraformVersion": undefined };
+  const hasTerraform = missingFor(terraformProgram).length === 0;
+  const context = {
+    ...settings.context,
+    ...(hasTerraform && { "mesos-constructs:terraformVersion": terraformProgram().release }),
+  };
   writeFileSync(join(DEPLOYMENT, "cdktf.json"), JSON.stringify({ ...settings, app, context, output: undefined }));
   announce(`Synthesizing ${NAME}: ${cli.name} synth`, process.stdout);
-  // The library asks Terraform for its version, but also works without it.
-  const terraform = missingFor(terraformProgram).length === 0 ? terraformEnvironment([]) : process.env;
+  const terraform = hasTerraform ? terraformEnvironment([]) : process.env;
   await cli.run({ ...terraform, ...UNATTENDED }, "synth");
   return stackTexts(DEPLOYMENT);
 }
