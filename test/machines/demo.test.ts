@@ -1,5 +1,15 @@
+import { readFileSync } from "fs";
+import { join } from "path";
+import { PROJECT } from "../../embedded-aws/folders";
 import { demo } from "../support/demo";
 import { describeMachines } from "../support/machine";
+
+/** The lines of the README's transcript, up to their ellipses. */
+const TRANSCRIPT = (
+  /^\$ scripts\/demo --boot\n([^`]+)\n```/m.exec(readFileSync(join(PROJECT, "README.md"), "utf8")) as string[]
+)[1]
+  .split("\n")
+  .map((line) => line.replace(/….*/, ""));
 
 describeMachines("scripts/demo --boot", () => {
   test("shows a task that survives a rolling update and a lost leader, and says which Mesos ran", async () => {
@@ -8,7 +18,7 @@ describeMachines("scripts/demo --boot", () => {
     expect(status === 0 ? "" : `${output}\n${errors.join("\n")}`).toBe("");
     expect(output).toContain("privileged container");
     expect(output).toMatch(/^UI of mesos +http:\/\/\S+\.localhost:/m);
-    expect(output).toContain("The cluster is healthy.");
+    expect(TRANSCRIPT.filter((line) => !output.includes(`\n${line}`))).toEqual([]);
     expect(output.match(/runs with "gc_delay"/g)).toHaveLength(3);
     const [first, updated, last] = [...output.matchAll(/^(\S+) leads, .* as (process \d+ on \S+)\.$/gm)];
     expect([updated[2], last[2]]).toEqual([first[2], first[2]]);
