@@ -16,7 +16,8 @@ const SHOP = {
   mem: 64,
   instances: 2,
   constraints: [["hostname", "UNIQUE"]],
-  healthChecks: [{ protocol: "MESOS_HTTP", path: "/", intervalSeconds: 5, delaySeconds: 1 }],
+  // Without `portIndex` and `portDefinitions`, real Marathon accepts the check, and never runs it.
+  healthChecks: [{ protocol: "MESOS_HTTP", path: "/", portIndex: 0, intervalSeconds: 5, delaySeconds: 1 }],
 };
 
 const VOTER_FILES = "cat /etc/zookeeper/conf/zoo.cfg /etc/mesos-master/quorum";
@@ -75,7 +76,9 @@ describeMachines("an adopted cluster that moves into AWS", () => {
     const [first] = old.masters;
     const url = `http://${first.privateIp}:8080/v2/apps`;
     await first.run(`curl -sSf -u admin:${PASSWORDS.ADMIN_PASSWORD} --json '${JSON.stringify({ id: "/shop", ...SHOP })}' ${url}`);
-    await eventually(300, async () => expect(await askMarathon(old, "/v2/deployments")).toEqual([]));
+    await old.bench.keepingLogs("the application /shop", () =>
+      eventually(300, async () => expect(await askMarathon(old, "/v2/deployments")).toEqual([])),
+    );
     await project.adopt(`admin@${first.privateIp}`);
     project.install();
     adopted = project.read("main.ts");
