@@ -128,8 +128,9 @@ class Agent:
 
     def _session_lost(self):
         log.warning("lost the ZooKeeper session; no leader is known until it is back")
-        self.masters.leader = None
+        # In this order, the observer announces a leader again that it has found in between.
         self._leader(None)
+        self.masters.leader = None
 
     def _leader(self, info):
         self.leader, self.registered = info, False
@@ -156,7 +157,10 @@ class Agent:
                 self.registered = False
 
     def ask(self, path, body=None):
-        where = self.leader["address"]
+        leader = self.leader
+        if leader is None:
+            raise OSError("no leading master is known")
+        where = leader["address"]
         return httpd.call((where["ip"], where["port"]), path, body, tls=self.tls)
 
     def _register(self):
