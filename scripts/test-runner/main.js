@@ -14,8 +14,8 @@ const OPTIONS = { ci: { type: "boolean" }, all: { type: "boolean" }, shard: { ty
 /** The budgets on two idle cores, from the start of `scripts/test`. */
 const MOST_MINUTES = { quick: 5, ci: 45, full: Infinity };
 
-/** Quick tests only compute. The others wait half of the time for Terraform or for machines. */
-const WORKERS_PER_CORE = { quick: 1, ci: 2, full: 2 };
+/** Quick tests only compute, and a cluster of `full` keeps a core busy. The tests of `ci` wait half of the time for Terraform or for machines. */
+const WORKERS_PER_CORE = { quick: 1, ci: 2, full: 1 };
 
 async function main() {
   const { values, positionals } = parseArgs({ options: OPTIONS, allowPositionals: true });

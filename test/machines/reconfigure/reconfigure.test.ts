@@ -49,10 +49,10 @@ describeMachines("mesos-constructs reconfigure", () => {
   async function interruptAt(hostname: string): Promise<void> {
     const wrapper = project.start("local", "run", "--", "mesos-constructs", "reconfigure", "--yes");
     const exit = once(wrapper, "exit");
-    await eventually(900, async () => {
-      const files = await Promise.all(["mesos-1", "mesos-3"].map((each) => on(each, "cat /etc/zookeeper/conf/zoo.cfg")));
-      expect(files.join()).toContain(hostname);
-    });
+    // The machines wait themselves, because a connection every few seconds would slow down the command.
+    const wait = `timeout 1800 sh -c 'until grep -qs ${hostname} /etc/zookeeper/conf/zoo.cfg; do sleep 2; done'`;
+    const ended = exit.then(() => Promise.reject(new Error(`reconfigure ended before it added ${hostname}`)));
+    await Promise.race([on("mesos-1", wait), on("mesos-3", wait), ended]);
     process.kill(Number(output("pgrep", ["-P", String(wrapper.pid)])), "SIGKILL");
     await exit;
   }
@@ -113,7 +113,7 @@ describeMachines("mesos-constructs reconfigure", () => {
     const starts = await agentStarts();
     await interruptAt("mesos-4");
     // As on a different computer, the killed run's Terraform holds the lock.
-    await eventually(900, async () => expect(await refusal()).toContain("a change of the voters is not finished"));
+    await eventually(1800, async () => expect(await refusal()).toContain("a change of the voters is not finished"));
     expect((await attempt("mesos-constructs", "status")).stdout).toContain(
       "a change of voters is at the step with mesos-1, mesos-2, mesos-3, mesos-4",
     );
