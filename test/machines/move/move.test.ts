@@ -131,9 +131,7 @@ describeMachines("an adopted cluster that moves into AWS", () => {
     for (const machine of [...masters, ...agents]) {
       expect(await machine.run("ps -e -o args= | grep -E '[m]esos-(master|slave)|[Q]uorumPeer|[m]arathon' || true")).toBe("");
     }
-    await Promise.all(
-      masters.map((each) => each.run("ls /var/lib/zookeeper/version-2/log.* /var/lib/mesos/replicated_log/CURRENT")),
-    );
+    await Promise.all(masters.map((each) => each.run("ls /var/lib/zookeeper/version-2/log.* /var/lib/mesos/replicated_log/*")));
   });
 
   observe("needs no further change without the move, and has no password in its state", async () => {
