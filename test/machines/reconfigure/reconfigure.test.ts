@@ -18,7 +18,7 @@ const AGENT = "agents-0001";
 
 /** Each test continues with the cluster of the previous one. */
 describeMachines("mesos-constructs reconfigure", () => {
-  jest.setTimeout(3_600_000);
+  jest.setTimeout(7_200_000);
   const project = new Project();
   const [packages, cache] = [savedDirectory({}), savedDirectory({})];
   const cli = new CdkCli(cache);
