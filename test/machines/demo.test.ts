@@ -18,6 +18,7 @@ describeMachines("scripts/demo --boot", () => {
     expect(status === 0 ? "" : `${output}\n${errors.join("\n")}`).toBe("");
     expect(output).toContain("privileged container");
     expect(output).toMatch(/^UI of mesos +http:\/\/\S+\.localhost:/m);
+    expect(output).toContain("The cluster is healthy.");
     expect(TRANSCRIPT.filter((line) => !output.includes(`\n${line}`))).toEqual([]);
     expect(output.match(/runs with "gc_delay"/g)).toHaveLength(3);
     const [first, updated, last] = [...output.matchAll(/^(\S+) leads, .* as (process \d+ on \S+)\.$/gm)];

@@ -131,7 +131,8 @@ describeMachines("an adopted cluster that moves into AWS", () => {
     for (const machine of [...masters, ...agents]) {
       expect(await machine.run("ps -e -o args= | grep -E '[m]esos-(master|slave)|[Q]uorumPeer|[m]arathon' || true")).toBe("");
     }
-    await Promise.all(masters.map((each) => each.run("ls /var/lib/zookeeper/version-2/log.* /var/lib/mesos/replicated_log/*")));
+    const registry = `/var/lib/mesos/replicated_log/${process.env.MESOS_DEBS ? "CURRENT" : "registry.json"}`;
+    await Promise.all(masters.map((each) => each.run(`ls /var/lib/zookeeper/version-2/log.* ${registry}`)));
   });
 
   observe("needs no further change without the move, and has no password in its state", async () => {

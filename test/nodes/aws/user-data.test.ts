@@ -148,11 +148,11 @@ describe("Terraform compresses user data", () => {
     applied = appliedOutputs({ address: "255.255.255.255" }, { machines: templates }).machines;
   });
 
-  test.each(machines.map(([kind], index) => [kind, index] as const))("below the limit of EC2: %s", (_, index) => {
+  test.each(machines.map(([kind], index) => [kind, index] as const))("below the limit of EC2: %s", (kind, index) => {
     const bytes = Buffer.from(applied[index], "base64");
     expect(bytes.length).toBeLessThanOrEqual(LIMIT);
     // Builds of Node.js with the system's zlib overestimate hexadecimal digits by a sixth, which is the safe side.
-    expect(bytes.length).toBeGreaterThan(LIMIT * 0.85);
+    expect(bytes.length).toBeGreaterThan(LIMIT * (kind === "hexadecimal digits" ? 0.85 : 0.9));
     const text = gunzipSync(bytes).toString("utf8");
     expect(text).toMatch(/^#cloud-config\n/);
     expect(text).toContain("- path: /etc/a\n");
