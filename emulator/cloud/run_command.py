@@ -3,6 +3,7 @@
 import json
 import threading
 import time
+import traceback
 import uuid
 from collections import defaultdict
 
@@ -42,8 +43,18 @@ def send_command(call: Json) -> Json:
     command = str(uuid.uuid4())
     for each in call["InstanceIds"]:
         invocations[command, each] = {"Status": "Pending", "StandardOutputContent": "", "StandardErrorContent": ""}
-        threading.Thread(target=run, args=(command, fleet.machines[each], call["Parameters"]), daemon=True).start()
+        threading.Thread(target=run_or_fail, args=(command, fleet.machines[each], call["Parameters"]), daemon=True).start()
     return {"Command": {"CommandId": command}}
+
+
+def run_or_fail(command: str, machine: LocalInstance, parameters: Json) -> None:
+    """Without a final status, the caller would wait for the command's whole timeout."""
+    try:
+        run(command, machine, parameters)
+    except Exception as error:
+        traceback.print_exc()
+        failure = {"Status": "Failed", "ResponseCode": -1, "StandardErrorContent": f"the emulator failed: {error!r}"}
+        invocations[command, machine.id].update(failure)
 
 
 def run(command: str, machine: LocalInstance, parameters: Json) -> None:

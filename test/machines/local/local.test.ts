@@ -7,6 +7,7 @@ import { CdkCli } from "../../../scripts/demo-app/cdk-cli";
 import { eventually } from "../../support/eventually";
 import { describeMachines, repacked } from "../../support/machine";
 import { engine } from "../../support/machine/container";
+import { localUp } from "../../support/machine/local-up";
 import { mesosDebs } from "../../support/machine/mesos-debs";
 import { Project } from "../../support/project";
 import { output } from "../../support/tools";
@@ -64,7 +65,7 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
     await once(killed, "exit");
     const container = () => docker("ps", "--all", "--quiet", `--filter=name=${workspaces()[0]}`);
     const first = await container();
-    overview = await local("up", "--yes", "--packages", packages);
+    overview = await localUp(project, packages);
     expect(await container()).not.toContain(first);
     expect(overview).toContain("Pools with scaling keep their size");
     expect(overview.match(/eu-central-1[abc] +running/g)).toHaveLength(4);
@@ -110,6 +111,17 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
     expect(await ask("--noproxy '*' mesos-2.mesos.corp.example.com:31000")).toBe("000");
     expect(await ask("-x proxy.corp.example:3128 -d x https://shop.corp.invalid/orders")).toMatch(/^Only downloads.*\n403$/);
     expect(await ask("-x proxy.corp.example:3128 --noproxy '' http://127.0.0.1:4566/")).toMatch(/belongs to this computer\n502$/);
+  });
+
+  test("ends a command of Systems Manager that the emulator cannot run", async () => {
+    const aws = async (...args: string[]) => (await local("run", "--", "aws", ...args, "--output=text")).trim();
+    const instance = (await on("mesos-1", "cat /var/lib/cloud/data/instance-id")).trim();
+    const document = ["--document-name=AWS-RunShellScript", "--parameters=commands=true,executionTimeout=soon"];
+    const id = await aws("ssm", "send-command", `--instance-ids=${instance}`, ...document, "--query=Command.CommandId");
+    const invocation = [`--instance-id=${instance}`, `--command-id=${id}`, "--query=[Status,StandardErrorContent]"];
+    await eventually(60, async () =>
+      expect(await aws("ssm", "get-command-invocation", ...invocation)).toMatch(/^Failed\tthe emulator failed: .*'soon'/),
+    );
   });
 
   test("cuts off a zone, and the power of a machine", async () => {

@@ -6,6 +6,7 @@ import { terraformEnvironment } from "../../../embedded-aws/terraform-environmen
 import { CdkCli } from "../../../scripts/demo-app/cdk-cli";
 import { eventually } from "../../support/eventually";
 import { describeMachines, Machine } from "../../support/machine";
+import { localUp } from "../../support/machine/local-up";
 import { mesosDebs } from "../../support/machine/mesos-debs";
 import { Project } from "../../support/project";
 import { output } from "../../support/tools";
@@ -80,8 +81,7 @@ describeMachines("mesos-constructs reconfigure", () => {
     want([1, 2, 3]);
     cpSync(mesosDebs(), packages, { recursive: true });
     [DCOS_INSTALLER ?? []].flat().forEach((path) => cpSync(path, join(packages, "dcos_generate_config.sh")));
-    const { status, stderr } = await project.run("local", "up", "--yes", "--packages", packages);
-    expect(status === 0 ? "" : stderr).toBe("");
+    await localUp(project, packages);
     await command("status", "--wait");
     await on(AGENT, "apt-get install -qy python3-kazoo");
     const client = { run: (script: string) => on(AGENT, script) } as Machine;
