@@ -123,6 +123,7 @@ const CI = [
   ...inFolder("nodes/updates", ["quorum-guard", "rollout"]),
   "packages/mesos-archive",
   ...inFolder("remote", ["cluster-setting", "private-key", "systems-manager-command", "terraform-template"]),
+  "programs/record",
   "scheduler/scheduler",
   "settings/pass-through",
   ...inFolder("testing", ["cluster-text", "descriptions", "settings", "synthesized-cluster"]),

@@ -131,7 +131,7 @@ class Daemon(object):
             try:
                 read(znodes)
             finally:
-                znodes.close()
+                znodes.session.close()
         except EnvironmentError as error:
             self.host.gaps.append("cannot list %s in ZooKeeper: %s" % (subject, error))
 

@@ -6,8 +6,9 @@ import re
 from typing import Any, Dict, List
 
 from programs.shared.hiding import MARKER, Hider
+from programs.shared.processes import text_in
 from programs.update.adopted.file_plan import FLAG_FILE, Action  # noqa: F401
-from programs.update.adopted.staged import Staged, text_in  # noqa: F401
+from programs.update.adopted.staged import Staged  # noqa: F401
 
 # A variable, or a property of Java. Without quotes, its value ends only with its line.
 ASSIGNMENT = re.compile(r"(?m)^((?:export )?[ \t]*([\w.-]+)[ \t]*[=: \t][ \t]*)(.*)")

@@ -6,7 +6,8 @@ import re
 import stat
 from typing import Iterator, Tuple
 
-from programs.update.adopted.staged import Staged, text_in
+from programs.shared.processes import text_in
+from programs.update.adopted.staged import Staged
 from programs.update.adopted.zookeeper_refusals import zookeeper_directories, zookeeper_user
 
 # A verb, its object, and the reason.

@@ -7,8 +7,9 @@ from programs.api.comparison import NotCompared
 from programs.api.job_comparison import job_requests
 from programs.api.marathon_comparison import definition_changes
 from programs.api.secret_env import ComparingStep, complete_definition
-from programs.update.adopted.processes import Process, options_in, zk_url_refusals
-from programs.update.adopted.staged import Staged, text_in
+from programs.shared.processes import Process, options_in, text_in
+from programs.update.adopted.staged import Staged
+from programs.update.adopted.zk_url_refusals import zk_url_refusals
 from programs.update.probes import Check, port_of
 
 Options = Dict[str, str]

@@ -14,11 +14,11 @@ import time
 from typing import Iterator, List
 
 from programs.api.step import log
+from programs.shared.processes import Process, listeners  # noqa: F401
 from programs.update.adopted.file_diffs import file_diffs
 from programs.update.adopted.file_plan import planned_actions
 from programs.update.adopted.framework_refusals import definition_refusals, framework_refusals
 from programs.update.adopted.mesos_refusals import agent_refusals, master_refusals
-from programs.update.adopted.processes import Process, listeners  # noqa: F401
 from programs.update.adopted.staged import Staged
 from programs.update.adopted.zookeeper_refusals import zookeeper_directories, zookeeper_refusals, zookeeper_user
 from programs.update.check_errors import CheckError, describe_error

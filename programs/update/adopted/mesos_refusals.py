@@ -8,9 +8,10 @@ from typing import Any, Callable, Dict, Iterator, List, Optional, Set, Tuple
 
 from programs.shared.agent_info import first_conflict, registration_for
 from programs.shared.daemon_settings import address_of_pid, read_credentials, without_scheme
+from programs.shared.processes import Process, options_in, text_in
 from programs.shared.work_dir import file_system_megabytes
-from programs.update.adopted.processes import Process, address_of, options_in, zk_url_refusals
-from programs.update.adopted.staged import Staged, assignments_in, text_in
+from programs.update.adopted.staged import Staged, assignments_in
+from programs.update.adopted.zk_url_refusals import address_of, zk_url_refusals
 from programs.update.check_errors import AccessDenied
 from programs.update.probes import Check, get_json, host_of
 

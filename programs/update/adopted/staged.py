@@ -1,23 +1,14 @@
 """What an update script has staged in its folder: the files and the secrets that the host will have."""
 
-import io
 import json
 import os
 import re
 from typing import Any, Dict, List, Optional
 
 from programs.installed.write_host_secrets import secret_contents, with_host_files
+from programs.shared.processes import text_in
 
 SECRETS_DESCRIPTION = "/etc/mesos-constructs/secrets.json"
-
-
-def text_in(path):
-    # type: (str) -> Optional[str]
-    try:
-        with io.open(path, encoding="utf-8", errors="replace") as file:
-            return file.read()
-    except EnvironmentError:
-        return None
 
 
 def assignments_in(text):

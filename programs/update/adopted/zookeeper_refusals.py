@@ -7,8 +7,9 @@ import re
 import stat
 from typing import Dict, Iterator, List, Set
 
-from programs.update.adopted.processes import Process, address_of
-from programs.update.adopted.staged import Staged, assignments_in, text_in
+from programs.shared.processes import Process, text_in
+from programs.update.adopted.staged import Staged, assignments_in
+from programs.update.adopted.zk_url_refusals import address_of
 
 ZOOKEEPER_CONF = "/etc/zookeeper/conf/"
 ZOOKEEPER_LOGS = "/var/log/zookeeper"

@@ -41,6 +41,7 @@ export class MadeUpServers {
   public zookeeper(words: Readonly<Record<string, string>>, znodes: Readonly<Record<string, string>>): Promise<number> {
     const int = (value: number) => Buffer.from((value >>> 0).toString(16).padStart(8, "0"), "hex");
     const sized = (...parts: Buffer[]) => Buffer.concat([int(Buffer.concat(parts).length), ...parts]);
+    const stat = Buffer.alloc(68);
     const reply = (operation: number, path: string) => {
       const folder = path.replace(/\/?$/, "/");
       const inner = Object.keys(znodes).filter((each) => each.startsWith(folder));
@@ -48,7 +49,7 @@ export class MadeUpServers {
       if (operation === 8 && children.length > 0) {
         return [int(0), int(children.length), ...children.map((name) => sized(Buffer.from(name)))];
       }
-      return operation === 4 && path in znodes ? [int(0), sized(Buffer.from(znodes[path]))] : [int(-101)];
+      return operation === 4 && path in znodes ? [int(0), sized(Buffer.from(znodes[path])), stat] : [int(-101)];
     };
     return this.start(
       createServer((socket) => {

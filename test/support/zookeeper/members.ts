@@ -18,7 +18,7 @@ import { settingsOf } from "../unit-file";
 /** A server that runs for seconds gains nothing from the optimizing compiler or from parallel garbage collection. */
 const SHORT_LIFE = "-XX:TieredStopAtLevel=1 -XX:ActiveProcessorCount=1";
 
-const CLIENT_PORT = 21_810;
+export const CLIENT_PORT = 21_810;
 const OS = OperatingSystem.DEBIAN_12;
 
 /** Missing prerequisites of the members, which run Debian 12's ZooKeeper server. */
@@ -57,7 +57,7 @@ export class Member {
   public constructor(
     private readonly folder: string,
     model: ZooKeeperModel,
-    private readonly address: string,
+    public readonly address: string,
   ) {
     const machine = zooKeeperRole("Zk", OS, model).configure({ hostname: address, fqdn: address, privateIp: address });
     this.write(machine);
@@ -90,6 +90,16 @@ export class Member {
   /** Reads one of the member's configuration files. */
   public configuration(name: string): string {
     return readFileSync(this.here(`/etc/zookeeper/conf/${name}`), "utf8");
+  }
+
+  /** Runs an action while the member accepts connections, but answers nothing. */
+  public async whileFrozen<T>(action: () => Promise<T>): Promise<T> {
+    this.server.kill("SIGSTOP");
+    try {
+      return await action();
+    } finally {
+      this.server.kill("SIGCONT");
+    }
   }
 
   public stop(): Promise<void> {
