@@ -80,7 +80,7 @@ const CI = [
   ...inFolder("core", ["error-output", "every-mistake", "old-pythons", "tags", "trials"]),
   ...inFolder("custom-framework", ["health", "roles"]),
   ...inFolder("iam", ["backup", "machines", "operator"]),
-  ...inFolder("in-place-update", ["adoption", "health-members", "health-mesos", "health-zookeeper"]),
+  ...inFolder("in-place-update", ["adoption", "health-members", "health-mesos", "health-silence", "health-zookeeper"]),
   ...inFolder("machine", ["s3-copy", "secret-files", "secrets-at-later-boots"]),
   ...inFolder("marathon/applications", [
     "applied",

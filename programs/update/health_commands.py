@@ -6,9 +6,10 @@ import sys
 import time
 from typing import Any, Callable, Dict, List, Optional, Set
 
-from programs.update.check_errors import AccessDenied, CheckError, PermanentError, StartError, describe_error
+from programs.update.check_errors import CheckError, PermanentError, StartError, describe_error
 from programs.update.mesos_health import MasterService
 from programs.update.probes import Check
+from programs.update.restart_check import RestartCheck
 from programs.update.service import Service
 from programs.update.service_kinds import service_for
 
@@ -43,31 +44,6 @@ def goes_last(service, checks, record):
         return service.leads()
     except CheckError:
         return False
-
-
-class RestartCheck(object):
-    """Restarting a service that is not serving cannot harm its cluster. It must fail three times in a row to count as such."""
-
-    def __init__(self, service):
-        # type: (Service) -> None
-        self.service = service
-        self.failures = 0
-
-    def attempt(self):
-        # type: () -> None
-        if self.service.unit()["ActiveState"] != "active":
-            return
-        try:
-            self.service.serves()
-        except AccessDenied:
-            raise
-        except CheckError:
-            self.failures += 1
-            if self.failures == 3:
-                return
-            raise
-        self.failures = 0
-        self.service.check_can_restart()
 
 
 def attempt_for(command, service, params, record):
@@ -108,7 +84,7 @@ def wait_until_passed(command, attempt, service, hostname, seconds):
             break
         time.sleep(1)
     line = "%s %s: %s" % (subject, FAILURE_MESSAGES[command].format(seconds), failure)
-    if command != "wait" or not service.quorum_impossible():
+    if command != "wait" or not service.needs_stopped_members():
         sys.exit(line)
     # Failing here would prevent the update from starting the other members.
     sys.stdout.write("mesos-constructs: %s; continuing, because too few other members are running for a quorum\n" % line)

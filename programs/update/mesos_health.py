@@ -8,8 +8,8 @@ from typing import Any, Dict, List
 
 from programs.shared.operator_drains import is_held
 from programs.shared.work_dir import IDENTITY_RECORD, file_system_megabytes
-from programs.update.check_errors import AccessDenied, CheckError, PermanentError
-from programs.update.probes import Check, get_json, host_of, listens, port_of, probe_url
+from programs.update.check_errors import AccessDenied, CheckError, NotServing, PermanentError
+from programs.update.probes import Check, get_json, host_of, port_of, port_state, probe_url
 from programs.update.service import Service
 
 
@@ -54,7 +54,7 @@ class MasterService(Service):
         path, name = "/metrics/snapshot", "registrar/log/recovered"
         value = get_json(self.check, url, path).get(name)
         if value != 1:
-            raise CheckError("GET %s%s: %s is %s" % (url, path, name, json.dumps(value)))
+            raise NotServing("GET %s%s: %s is %s" % (url, path, name, json.dumps(value)))
 
     def is_elected(self, url):
         # type: (str) -> bool
@@ -74,9 +74,14 @@ class MasterService(Service):
         # type: () -> bool
         return self.is_elected(self.check["url"])
 
-    def runs(self, other):
-        # type: (str) -> bool
-        return listens(host_of(other), port_of(other))
+    def port_state_of(self, member):
+        # type: (str) -> str
+        return port_state(host_of(member), port_of(member))
+
+    def role_of(self, member):
+        # type: (str) -> str
+        self.recovered(member)
+        return "leader" if self.is_elected(member) else "follower"
 
     def healthy(self):
         # type: () -> None
@@ -108,7 +113,7 @@ class MasterService(Service):
                 "change `quorum` and the masters in separate applies" % (quorum, 2 * quorum - 1, len(members), ", ".join(members))
             )
         for url in self.removed(before):
-            if self.runs(url):
+            if not self.is_gone(url):
                 raise CheckError("%s was removed from the masters but is still running; stop its Mesos master" % url)
 
     def check_agents(self, hostnames):

@@ -10,7 +10,7 @@ from typing import Any, Dict, Optional, Tuple
 
 from programs.shared.daemon_tls import wrap_for_daemon
 from programs.shared.http_client import OpenResponse, basic_authorization, first_line_of, format_request
-from programs.update.check_errors import TIMEOUT_SECONDS, AccessDenied, CheckError, describe_error
+from programs.update.check_errors import TIMEOUT_SECONDS, AccessDenied, CheckError, NotServing, failed_request
 
 Check = Dict[str, Any]
 
@@ -28,13 +28,14 @@ def port_of(url):
     return int(url.split(":")[-1])
 
 
-def listens(host, port):
-    # type: (str, int) -> bool
+def port_state(host, port):
+    # type: (str, int) -> str
+    """One of open, closed (the host refuses the connection), and silent."""
     try:
         socket.create_connection((host, port), TIMEOUT_SECONDS).close()
-    except Exception:
-        return False
-    return True
+    except Exception as error:
+        return "closed" if isinstance(failed_request("", error), NotServing) else "silent"
+    return "open"
 
 
 def exchange(host, port, data, tls=None):
@@ -80,7 +81,7 @@ def probe_url(check, url, path, body=""):
     except Exception as error:
         if is_switching and is_secure:
             return probe_url(check, "http://" + authority, path, body)
-        raise CheckError(prefix + describe_error(error))
+        raise failed_request(prefix, error)
     try:
         response = OpenResponse(io.BytesIO(answer))
     except ValueError as error:

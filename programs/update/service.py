@@ -2,15 +2,19 @@
 
 import re
 import subprocess
+import sys
+import time
 from typing import Any, Callable, Dict, List
 
-from programs.update.check_errors import CheckError, StartError
+from programs.update.check_errors import CheckError, NotServing, StartError
 from programs.update.probes import Check, host_of
 
 # A misconfigured process exits within this time.
 MIN_UPTIME_SECONDS = 10
 # Exit statuses for a missing library (127) and a missing program (203).
 CANNOT_RUN = ["127", "203"]
+# A deleted machine never answers again, but a short outage of the network ends between these probes.
+SILENT_PROBES, SILENT_PAUSE_SECONDS = 3, 10
 
 
 def output_lines(command):
@@ -86,16 +90,45 @@ class Service(object):
         # type: () -> bool
         return False
 
-    def runs(self, other):
-        # type: (str) -> bool
-        """Whether another member is running, healthy or not."""
-        return True
+    def port_state_of(self, member):
+        # type: (str) -> str
+        """Whether a member accepts connections, healthy or not. See `port_state`."""
+        return "open"
 
-    def quorum_impossible(self):
+    def role_of(self, member):
+        # type: (str) -> str
+        """Either leader or follower. Fails if the member does not say that it votes."""
+        raise CheckError("%s has no quorum" % self.name)
+
+    def state_of(self, member):
+        # type: (str) -> str
+        """One of leader, follower, waiting (it says that it does not vote), down (it refuses connections), and unknown."""
+        port = self.port_state_of(member)
+        if port != "open":
+            return "down" if port == "closed" else "unknown"
+        try:
+            return self.role_of(member)
+        except NotServing:
+            return "waiting"
+        except CheckError:
+            return "unknown"
+
+    def needs_stopped_members(self):
         # type: () -> bool
-        """Whether too few members are running for a quorum, even with this one."""
-        running = [other for other in self.others if self.runs(other)]
-        return bool(self.others) and 1 + len(running) < self.check.get("quorum", 1)
+        """Whether too few members run for a quorum, and the update can start another one. A silent member may be running."""
+        ports = [self.port_state_of(other) for other in self.others]
+        return "closed" in ports and 1 + ports.count("open") < self.check.get("quorum", 1)
+
+    def is_gone(self, removed):
+        # type: (str) -> bool
+        """Whether a removed member has stopped, or stays as silent as a deleted machine."""
+        for probe in range(SILENT_PROBES):
+            time.sleep(SILENT_PAUSE_SECONDS if probe else 0)
+            port = self.port_state_of(removed)
+            if port != "silent":
+                return port == "closed"
+        sys.stdout.write("mesos-constructs: the removed member %s does not answer, so it counts as deleted\n" % host_of(removed))
+        return True
 
     def removed(self, before):
         # type: (Check) -> List[str]

@@ -5,8 +5,8 @@ import re
 from typing import Dict, List, Optional, Tuple
 
 from programs.shared.http_client import first_line_of
-from programs.update.check_errors import CheckError, PermanentError, describe_error
-from programs.update.probes import Check, exchange, listens
+from programs.update.check_errors import CheckError, NoAnswer, NotServing, PermanentError, failed_request
+from programs.update.probes import Check, exchange, port_state
 from programs.update.service import Service
 
 
@@ -30,16 +30,20 @@ class ZooKeeperService(Service):
         try:
             return prefix, exchange(host, self.check["port"], word.encode("ascii"))
         except Exception as error:
-            raise CheckError(prefix + describe_error(error))
+            raise failed_request(prefix, error)
 
     def mode(self, host):
         # type: (str) -> str
         prefix, answer = self.four_letter_word(host, "srvr")
         found = re.search(r"(?m)^Mode: ([A-Za-z0-9_]+)", answer.decode("latin-1"))
         mode = found.group(1) if found else ""
-        if mode not in (["leader", "follower"] if self.others else ["leader", "standalone"]):
-            raise CheckError(prefix + ("Mode: " + mode if mode else first_line_of(answer)))
-        return mode
+        if mode in (["leader", "follower"] if self.others else ["leader", "standalone"]):
+            return mode
+        problem = prefix + ("Mode: " + mode if mode else first_line_of(answer))
+        if mode or b"not currently serving requests" in answer:
+            raise NotServing(problem)
+        # A member that votes also closes the connection if this address has too many.
+        raise CheckError(problem) if answer else NoAnswer(problem)
 
     def leader(self, modes_of_others):
         # type: (Dict[str, str]) -> str
@@ -70,9 +74,13 @@ class ZooKeeperService(Service):
         # type: () -> bool
         return self.mode(self.check["host"]) == "leader"
 
-    def runs(self, other):
-        # type: (str) -> bool
-        return listens(other, self.check["port"])
+    def port_state_of(self, member):
+        # type: (str) -> str
+        return port_state(member, self.check["port"])
+
+    def role_of(self, member):
+        # type: (str) -> str
+        return self.mode(member).replace("standalone", "leader")
 
     def healthy(self):
         # type: () -> None
@@ -125,5 +133,5 @@ class ZooKeeperService(Service):
             )
         # Members that still count a removed voter could wait for it forever.
         for other in self.removed(before):
-            if other not in before.get("leaving", []) and self.runs(other):
+            if other not in before.get("leaving", []) and not self.is_gone(other):
                 raise CheckError("%s is still a voting member; add it to `leaving` and apply before you remove it" % other)

@@ -39,7 +39,7 @@ def service_states(checks):
             "name": service.name,
             "problem": answers.get((service, None), "its health check did not finish"),
             # A member that does not answer in time can still vote.
-            "members": {host_of(member): answers.get((service, member), "waiting") for member in members_of(service)},
+            "members": {host_of(member): answers.get((service, member), "unknown") for member in members_of(service)},
         }
         for service in services
     ]  # type: List[Dict[str, Any]]

@@ -1,8 +1,8 @@
 """The state of a local service, and of the members of its quorum."""
 
-from typing import Any, List, Optional
+from typing import List, Optional
 
-from programs.update.check_errors import CheckError, describe_error
+from programs.update.check_errors import describe_error
 from programs.update.mesos_health import AgentService, MasterService
 from programs.update.service import Service
 from programs.update.zookeeper_health import ZooKeeperService
@@ -18,17 +18,8 @@ def members_of(service):
 
 
 def member_state(service, member):
-    # type: (Any, str) -> str
-    """One of leader, follower, waiting (it runs, but does not vote), and down."""
-    if not service.runs(member):
-        return "down"
-    try:
-        if isinstance(service, ZooKeeperService):
-            return service.mode(member).replace("standalone", "leader")
-        service.recovered(member)
-        return "leader" if service.is_elected(member) else "follower"
-    except CheckError:
-        return "waiting"
+    # type: (Service, str) -> str
+    return service.state_of(member)
 
 
 def problem_of(service):

@@ -21,17 +21,31 @@ export interface HealthRun {
   readonly agents?: string;
   /** The previous health checks, for the command `change`. */
   readonly before?: readonly HealthCheck[];
+  /** How many connections time out, by host. */
+  readonly timeouts?: Readonly<Record<string, number>>;
 }
 
 /** A unit that has been active for a long time. */
 const ACTIVE = { ActiveState: "active", SubState: "running", ExecMainStatus: "0", ExecMainStartTimestampMonotonic: "1000000" };
+
+/** A prelude for Python programs, with which the first connections to some hosts time out at once. */
+export function timingOut(timeouts: Readonly<Record<string, number>>): string {
+  return `import socket
+def time_out_first(address, seconds, left=${JSON.stringify(timeouts)}, connect=socket.create_connection):
+    left[address[0]] = left.get(address[0], 0) - 1
+    if left[address[0]] >= 0:
+        raise socket.timeout("timed out")
+    return connect(address, seconds)
+socket.create_connection = time_out_first
+`;
+}
 
 /** Runs the health program with a fake systemd. Returns its error line, or its output (normally empty) if it succeeds. */
 export async function health(
   command: string,
   checks: readonly HealthCheck[],
   service: string,
-  { python = "python3", seconds = 0, realTime = false, unit, log = "", agents, before }: HealthRun = {},
+  { python = "python3", seconds = 0, realTime = false, unit, log = "", agents, before, timeouts }: HealthRun = {},
 ): Promise<string> {
   const folder = mkdtempSync(join(tmpdir(), "mesos-constructs-"));
   try {
@@ -39,7 +53,7 @@ export async function health(
     writeFileSync(join(folder, "systemctl"), `#!/bin/sh\ncat <<'END'\n${said.join("\n")}\nEND\n`, { mode: 0o755 });
     writeFileSync(join(folder, "journalctl"), `#!/bin/sh\necho '${log}'\n`, { mode: 0o755 });
     const program = join(folder, "health.py");
-    writeFileSync(program, `${realTime ? "" : FAKE_CLOCK}${healthProgram()}`);
+    writeFileSync(program, `${realTime ? "" : FAKE_CLOCK}${timeouts ? timingOut(timeouts) : ""}${healthProgram()}`);
     const record = join(folder, "health.json");
     if (before !== undefined) {
       writeFileSync(record, healthChecks({ hostname: "machine-1", health: before }));
