@@ -9,5 +9,8 @@ export class Failure extends Error {
   }
 }
 
+/** Why a command must wait, and what the user can do if it lasts. */
+export type Obstacle = Pick<Failure, "what" | "fix">;
+
 /** Programs on machines use this advice instead of "apply again" if a command runs them. */
 export const TRY_AGAIN = "try again";

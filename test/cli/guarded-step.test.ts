@@ -10,7 +10,7 @@ import {
 } from "../../lib";
 import { Cluster } from "../../lib/cli/cluster/cluster";
 import { ClusterHealth } from "../../lib/cli/health/cluster-health";
-import { FailureSummary } from "../../lib/cli/rolling/failure-summary";
+import { Operation } from "../../lib/cli/operation/operation";
 import { Guard } from "../../lib/cli/rolling/guard";
 import { DEFAULT_OUTPUT } from "../../lib/cli/stacks/stacks";
 import { newNetwork } from "../support/cluster";
@@ -71,7 +71,7 @@ describe("an application", () => {
     const counts = shrinking({ healthy: 29, wanted: 30 });
     await replace(...WORKERS);
     expect(await replace(...WORKERS)).toMatch(
-      /^exit 1\n[^]*19 of 30 instances are healthy, and 29 were before; .* delete \S+unfinished-replacements.json/,
+      /^exit 1\n[^]*19 of 30 instances are healthy, and 29 were before; .* with --accept-loss \/web if it cannot recover/,
     );
     expect(cluster.events).toEqual(ALL_ENDED.slice(0, 1));
     counts.healthy = 29;
@@ -198,13 +198,17 @@ describe("on machines that voters share with agents", () => {
         answersToLose = 1;
       },
     };
-    const repair = async (summary: FailureSummary) => {
-      const health = await ClusterHealth.of(await Cluster.find({ output: DEFAULT_OUTPUT }, []), { checkpoints: true });
-      const guard = await Guard.start(health, summary);
-      await guard.step([health.cluster.machines[1]], action);
-      await guard.finish();
+    const repair = async () => {
+      const found = await Cluster.find({ output: DEFAULT_OUTPUT }, []);
+      const operation = await Operation.open(found, { name: "repair" });
+      const health = await ClusterHealth.of(found, { checkpoints: true });
+      await operation.run(async () => {
+        const guard = await Guard.start(health, operation);
+        await guard.step([found.machines[1]], action);
+        await guard.finish();
+      });
     };
-    COMMANDS.push(() => new Command("repair").action(() => FailureSummary.keep(repair)));
+    COMMANDS.push(() => new Command("repair").action(repair));
     expect(await cluster.run("repair")).toMatchObject({ status: 0 });
     expect(cluster.events).toContain("undrain node-2");
   });

@@ -2,12 +2,14 @@ import { Cluster, DeployedStack, Nodes } from "../../lib/cli/cluster/cluster";
 import { ClusterMachine } from "../../lib/cli/cluster/cluster-machine";
 import { Change } from "../../lib/cli/cluster/plan";
 import { replaceInstances } from "../../lib/cli/commands/replace/applying";
-import { Entry, ResumeFile } from "../../lib/cli/commands/replace/resume-file";
+import { Entry, Replacements } from "../../lib/cli/commands/replace/replacements";
 import { select } from "../../lib/cli/commands/replace/selection";
 import { replaceAuthority } from "../../lib/cli/commands/rotate/new-authority";
 import { ClusterHealth } from "../../lib/cli/health/cluster-health";
 import { NoAnswer } from "../../lib/cli/health/reading";
 import { MEMBER_STATES, MemberState } from "../../lib/cli/health/reports";
+import { Obligations } from "../../lib/cli/operation/obligations";
+import { Operation } from "../../lib/cli/operation/operation";
 import { replacement } from "../../lib/cli/rolling/impact";
 import { Batch, batchesOf } from "../../lib/cli/rolling/order";
 import { refusalOf } from "../../lib/cli/rolling/refusals";
@@ -193,7 +195,7 @@ describe("the selection", () => {
   /** What `replace` does with a machine that has the instance i-2. By default, an unfinished run has replaced i-1. */
   async function outcome(args: string, situation: Situation): Promise<string> {
     const { entry, awaitsUpdateStep = true, isBroken, power = "running", isStray, hasAccess = true } = situation;
-    const terraform = { withPlan: async () => ({ changes: [], state: new Map() }) };
+    const terraform = { directory: "/nonexistent", withPlan: async () => ({ changes: [], state: new Map() }) };
     const stack = { repeatedSteps: [], terraform, readState: async () => undefined };
     const fields = { stack, isChosen: true, access: hasAccess ? {} : undefined, newInstance: async () => ({}) };
     const nodes = newNodes("n", 1, "other", fields);
@@ -204,12 +206,14 @@ describe("the selection", () => {
     const health = healthOf([nodes], {}, { reports, instances, powerOf: () => power });
     const recorded = { nodes: "", instanceId: "i-1", volumes: { a: "vol-a", b: "vol-b" }, ...entry };
     jest
-      .spyOn(ResumeFile.prototype, "entryOf")
+      .spyOn(Replacements.prototype, "entryOf")
       .mockReturnValue("entry" in situation && entry === undefined ? undefined : recorded);
     jest.spyOn(ClusterHealth, "of").mockResolvedValue(health);
     jest.spyOn(libraryGlobals.process.stderr, "write").mockReturnValue(true);
     const [name, ...named] = args.split(" ");
-    const { reasons, resumed, abandoned, notes } = await select(health.cluster, name === "" ? [] : [name], named);
+    const operation = { obligations: new Obligations() } as Operation;
+    operation.obligations.beginStep([machine]);
+    const { reasons, resumed, abandoned, notes } = await select(health.cluster, operation, name === "" ? [] : [name], named);
     const found = { replaces: reasons.has(machine), resumes: resumed.length, repairs: abandoned.length, skips: notes.length };
     return (
       Object.entries(found)

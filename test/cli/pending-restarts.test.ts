@@ -75,7 +75,10 @@ describe.each(PYTHONS)("with %s", (python) => {
     expect(runs(["touch -d '25 hours ago' /var/lib/mesos-constructs/unfinished/reboot"]).reboot?.age).toBeGreaterThanOrEqual(
       25 * 3600,
     );
-    expect(runs([marks.finish])).toMatchObject({ reboot: { request: "a1", stage: "finished" } });
+    // Version 0.2.0 wrote this at the end of a run.
+    expect(runs(["echo a1 finished > /var/lib/mesos-constructs/unfinished/reboot"])).toMatchObject({
+      reboot: { request: "a1", stage: "finished" },
+    });
     expect(runs([marks.remove])).toEqual({});
   });
 

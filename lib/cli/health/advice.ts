@@ -53,7 +53,9 @@ export function quorumsWork(health: ClusterHealth): boolean {
 /** The advice for a running service that may only suffer from an election, or from the loss of other machines. Undefined if there is neither. */
 export function forSurvivor(health: ClusterHealth, machine: ClusterMachine): Advice | undefined {
   const lost = visibleQuorums(health).flatMap(({ members }) =>
-    [...members].flatMap(([member, state]) => (member !== machine && (state ?? "down") === "down" ? member : [])),
+    [...members].flatMap(([member, state]) =>
+      member !== machine && ["down", "unknown"].includes(state ?? "unknown") ? member : [],
+    ),
   );
   const wait = health.cluster.command("status --wait");
   if (lost.length > 0) {

@@ -6,6 +6,7 @@ import { PoolMember } from "../cluster/scaling-pool";
 import { unfinishedRestores } from "../cluster/unfinished-restores";
 import { groupsOf } from "../collections";
 import { Failure } from "../failure";
+import { minuteText } from "../operation/messages";
 import {
   Advice,
   commandFor,
@@ -243,8 +244,7 @@ function agentProblems(health: ClusterHealth, machine: ClusterMachine, allowsDra
 }
 
 function describeDrain({ by, time }: OperatorDrain, isDraining: boolean): string {
-  const minute = new Date(time * 1000).toISOString().slice(0, 16).replace("T", " ");
-  return `the agent was drained by ${by} at ${minute} UTC${isDraining ? ", and its tasks are still ending" : ""}`;
+  return `the agent was drained by ${by} at ${minuteText(time)}${isDraining ? ", and its tasks are still ending" : ""}`;
 }
 
 /** Whether Terraform lost the instance that has the machine's interface, because it was killed. */

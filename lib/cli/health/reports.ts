@@ -7,8 +7,14 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { clientOn } from "../cluster/frameworks";
 import { runProgram } from "../cluster/remote";
 
-/** From best to worst. A waiting member runs, but does not vote. */
-export const MEMBER_STATES = ["leader", "follower", "waiting", "down"] as const;
+/**
+ * The states of a ZooKeeper member or a master. If machines disagree about a member, the first of their states counts.
+ *
+ * - `waiting`: it has answered that it does not vote
+ * - `down`: its machine is off, or has refused the connection
+ * - `unknown`: it has not answered, so it can vote, and it can be down
+ */
+export const MEMBER_STATES = ["leader", "follower", "waiting", "down", "unknown"] as const;
 
 export type MemberState = (typeof MEMBER_STATES)[number];
 

@@ -6,39 +6,33 @@ import { CONNECTIONS, machineFailure } from "../cluster/update-script";
 import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { RunProgress } from "../health/reports";
-import { FailureSummary } from "../rolling/failure-summary";
+import { Operation, RESUME_SECONDS } from "../operation/operation";
+import { isRepair } from "../rolling/approach";
 import { Guard } from "../rolling/guard";
 import { Batch, batchesOf, byNodes } from "../rolling/order";
 import { checkSteps } from "../rolling/plan";
 import { isUp } from "../rolling/waiting";
 import { mapConcurrently } from "../subprocess/subprocess";
 import { confirm } from "../terminal/confirm";
-import { printError } from "../terminal/output";
 import { withReminders } from "../terminal/progress";
+import { MachineAction } from "./machine-action";
+import { PendingWork } from "./pending-work";
 import { planLines } from "./plan-text";
-import { Procedure } from "./procedure";
-import { Survey } from "./survey";
 
-/** This long after the last step of a run, the same command is a new request. */
-const RESUME_SECONDS = 24 * 3600;
-
-/** Takes machines through the guarded step, and continues where an earlier run of the same procedure has stopped. */
+/** Takes machines through the guarded step, and skips those that an earlier run of the same operation has finished. */
 export class RollingRun {
-  /** The progress of the same request on each machine. Empty if that run was abandoned. */
-  private readonly earlier: ReadonlyMap<ClusterMachine, RunProgress>;
+  /** Whether a run of version 0.2.0 has finished all machines, and was interrupted while it removed its marks. */
   private readonly hasFinished: boolean;
 
+  /** @param oldMarkName what a run of version 0.2.0 with the same command line has written into its marks */
   public constructor(
+    private readonly operation: Operation,
     private readonly health: ClusterHealth,
-    private readonly survey: Survey,
-    private readonly procedure: Procedure,
+    private readonly work: PendingWork,
+    private readonly action: MachineAction,
+    private readonly oldMarkName: string,
   ) {
-    const same = [...survey.keys()].flatMap((machine) => {
-      const progress = this.progressOf(machine);
-      return progress?.request === procedure.marksOf(machine).request ? [[machine, progress] as const] : [];
-    });
-    this.earlier = new Map(same.some(([, { age }]) => age < RESUME_SECONDS) ? same : []);
-    this.hasFinished = [...this.earlier.values()].some(({ stage }) => stage === "finished");
+    this.hasFinished = [...work.keys()].some((machine) => this.ownProgressOf(machine)?.stage === "finished");
   }
 
   /** Whether any earlier run has begun with the machine, and must repeat it. */
@@ -46,10 +40,10 @@ export class RollingRun {
     return this.progressOf(machine)?.stage === "begun";
   }
 
-  /** Whether an interrupted run of the same request is through with the machine. */
+  /** Whether an earlier run of this operation is through with the machine. */
   public isDone(machine: ClusterMachine): boolean {
-    const canWait = this.procedure.verify !== undefined || isUp(this.health, machine);
-    return this.hasFinished || (this.earlier.get(machine)?.stage === "done" && canWait);
+    const canWait = this.action.verify !== undefined || isUp(this.health, machine);
+    return this.hasFinished || (this.ownProgressOf(machine)?.stage === "done" && canWait);
   }
 
   /**
@@ -59,100 +53,92 @@ export class RollingRun {
    * @param notes further lines of the plan
    */
   public async run(reasons: ReadonlyMap<ClusterMachine, string>, notes: readonly string[], yes?: boolean): Promise<Batch> {
-    const { health, survey } = this;
-    const { findLeaders, impactOn, state } = this.procedure;
+    const { operation, health, work } = this;
+    const { findLeaders, impactOn, state } = this.action;
     const machines = [...reasons.keys()];
-    const resumed = [...survey.keys()].filter((machine) => !reasons.has(machine) && this.progressOf(machine) !== undefined);
-    if (machines.length + resumed.length === 0) {
+    const resumed = [...work.keys()].filter((machine) => !reasons.has(machine) && this.isDone(machine));
+    const marked = [...work].filter(([, { isDrained }]) => isDrained).map(([machine]) => machine);
+    if (machines.length + resumed.length + marked.length === 0 && !operation.isResumed) {
       return [];
     }
-    const unfinished = machines.filter((machine) => !(machine instanceof PoolMember) && survey.get(machine)?.isUpdated !== true);
+    const earlier = operation.admit({ isRepair: isRepair(operation, health, machines) });
+    const unfinished = machines.filter((machine) => !(machine instanceof PoolMember) && work.get(machine)?.isUpdated !== true);
     if (unfinished.length > 0) {
       throw new Failure(`the last update of ${namesOf(unfinished)} did not finish`, "deploy the stack first");
     }
     const leadsOf = await findLeaders(health);
     const batches = batchesOf(health, machines, leadsOf);
-    checkSteps(health, batches, impactOn, resumed);
+    const inStep = health.machines.filter((machine) => operation.isResumed && operation.obligations.isInStep(machine));
+    checkSteps(health, batches, impactOn, [...resumed, ...inStep]);
+    const isDrained = (machine: ClusterMachine) => marked.includes(machine) || operation.obligations.drained.has(machine.fqdn);
     const plan = [
+      ...earlier,
       ...(resumed.length > 0 ? [`An earlier run has ${state} ${namesOf(resumed)}. This run checks and finishes that.`] : []),
-      ...planLines(health, { batches, reasons, leadsOf, impactOn, isDrained: (machine) => this.isDrained(machine) }),
+      ...planLines(health, { batches, reasons, leadsOf, impactOn, isDrained }),
       ...notes,
     ];
     await confirm(plan.join("\n"), yes);
-    await FailureSummary.keep((summary) => this.carryOut(machines, resumed, summary));
+    await operation.run(() => this.carryOut(machines, resumed, marked));
     return resumed;
   }
 
-  private async carryOut(machines: Batch, resumed: Batch, summary: FailureSummary): Promise<void> {
-    const { state, impactOn, findLeaders, prepare, run } = this.procedure;
-    const guard = await Guard.start(this.health, summary);
-    const all = [...resumed, ...machines];
+  private async carryOut(machines: Batch, resumed: Batch, marked: Batch): Promise<void> {
+    const { state, impactOn, handsOver, findLeaders, prepare, run, untouched } = this.action;
+    const { summary } = this.operation;
+    const guard = await Guard.start(this.health, this.operation);
     summary.note(machines, `not ${state}`);
-    guard.takeOver(
-      all.filter((machine) => this.isDrained(machine)),
-      { areMarked: true },
-    );
-    await this.verify(resumed, summary);
+    guard.takeOver(marked, { areMarked: true });
+    await this.verify(resumed);
     for (const batch of byNodes(resumed)) {
       await guard.resume(batch, { state });
     }
-    // Unlike `Guard.batches()`, this asks for the procedure's own leaders before each step.
-    for (let remaining = machines; remaining.length > 0;) {
-      const [batch] = batchesOf(guard.health, remaining, await findLeaders(guard.health));
-      remaining = remaining.filter((machine) => !batch.includes(machine));
-      const progress = `${machines.length - remaining.length} of ${machines.length}`;
+    for await (const { batch, progress } of guard.batches(machines, findLeaders)) {
       await guard.step(batch, {
         state,
         impactOn,
+        handsOver,
         prepare: prepare && (() => prepare(batch, summary)),
-        run: (before) => run(batch, before, progress, summary),
+        run: () => run(batch, progress, summary),
+        untouched: untouched && (() => untouched(batch)),
       });
     }
     await guard.finish();
-    await this.removeMarks(all.filter((machine) => guard.health.mayRun(machine)));
+    // The next run of the same command line would skip these machines.
+    const withOldMarks = resumed.filter((machine) => this.progressOf(machine)?.request === this.oldMarkName);
+    await mapConcurrently(withOldMarks, (machine) => this.removeMark(machine), CONNECTIONS);
   }
 
   /** A machine that stays unhealthy loses its mark, so that the next run takes it again. */
-  private async verify(resumed: Batch, summary: FailureSummary): Promise<void> {
-    const { verify, state } = this.procedure;
+  private async verify(resumed: Batch): Promise<void> {
+    const { verify, state } = this.action;
     if (verify === undefined || resumed.length === 0) {
       return;
     }
     const check = (machine: ClusterMachine) =>
       verify(machine).catch(async (error: Error) => {
-        summary.note([machine], `${state}, but not healthy`);
+        this.operation.summary.note([machine], `${state}, but not healthy`);
         if (!isUp(await this.health.again(), machine)) {
-          await this.changeMark(machine, "remove").catch(() => undefined);
+          await this.removeMark(machine).catch(() => undefined);
         }
         throw error;
       });
     await withReminders(`waiting for the services of ${namesOf(resumed)}`, () => mapConcurrently(resumed, check, CONNECTIONS));
   }
 
-  /** The first machine keeps a mark until the end. Otherwise, the next run would repeat the machines that have lost theirs. */
-  private async removeMarks([first, ...others]: Batch): Promise<void> {
-    if (first === undefined) {
-      return;
-    }
-    await this.changeMark(first, "finish");
-    await withReminders("removing the marks of this run", () =>
-      mapConcurrently(others, (machine) => this.changeMark(machine, "remove"), CONNECTIONS),
-    );
-    // The work is done, and a repeated run would start anew if this has succeeded after all.
-    await this.changeMark(first, "remove").catch(({ message }: Error) => printError(`warning: ${message}`));
-  }
-
-  private async changeMark(machine: ClusterMachine, change: "finish" | "remove"): Promise<void> {
-    await runScript(machine, this.procedure.marksOf(machine)[change], { seconds: 60 }).catch((error: Error) => {
+  private async removeMark(machine: ClusterMachine): Promise<void> {
+    await runScript(machine, this.action.marksOf(machine).remove, { seconds: 60 }).catch((error: Error) => {
       throw machineFailure(machine, error);
     });
   }
 
   private progressOf(machine: ClusterMachine): RunProgress | undefined {
-    return this.survey.get(machine)?.runs[this.procedure.marksOf(machine).name];
+    return this.work.get(machine)?.runs[this.action.marksOf(machine).name];
   }
 
-  private isDrained(machine: ClusterMachine): boolean {
-    return this.survey.get(machine)?.isDrained === true;
+  /** A mark of version 0.2.0 does not say which run has made it, so only its own age can. */
+  private ownProgressOf(machine: ClusterMachine): RunProgress | undefined {
+    const progress = this.progressOf(machine);
+    const isOld = progress?.request === this.oldMarkName && progress.age < RESUME_SECONDS;
+    return isOld || progress?.request === this.operation.id ? progress : undefined;
   }
 }

@@ -1,70 +1,82 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
-import { PoolMember } from "../cluster/scaling-pool";
+import { PoolMember, ScalingPool } from "../cluster/scaling-pool";
 import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { failed } from "../health/problems";
-import { printError } from "../terminal/output";
-import { InstanceCounts, missingInstances } from "./applications";
+import { InstanceCounts } from "../operation/applications";
+import { baselineOf, checkLossNames, machinesAmong, shortfallsOf, withAcceptedLosses } from "../operation/baseline";
+import { FailureSummary } from "../operation/failure-summary";
+import { Operation } from "../operation/operation";
+import { Action, Outcome } from "./action";
+import { Approach, isRepair } from "./approach";
 import { Drains } from "./draining";
-import { FailureSummary } from "./failure-summary";
-import { Impact, needsDrain } from "./impact";
-import { Batch, batchesOf, quorumsOf } from "./order";
-import { refusalOf } from "./refusals";
-import { bootSeconds, isUp, lacksMembers, poll, waitFor, waitForCluster, waitForMachines } from "./waiting";
-
-/** The result of an action. */
-interface Outcome {
-  /** Their state in the summary, such as "replaced". */
-  readonly state: string;
-  /** Runs if they do not become healthy. */
-  readonly onUnhealthy?: () => void;
-}
-
-/** What a command does to a batch. */
-export interface Action extends Outcome {
-  readonly impactOn: (machine: ClusterMachine) => Impact;
-  /** Runs after the checks, and before the first change. */
-  readonly onBegin?: (before: ClusterHealth) => void;
-  /** Work that needs a drained agent, but disturbs no voter. The step checks the quorum again after it. */
-  readonly prepare?: () => Promise<void>;
-  /** @param drained the machines whose agents this run or an earlier one has drained */
-  readonly run: (before: ClusterHealth, drained: Batch) => Promise<void>;
-}
+import { guardedCall, lacksZooKeeper } from "./guarded-call";
+import { Batch, batchesOf, LeadsOf, quorumsOf } from "./order";
+import { Return } from "./return";
+import { bootSeconds, isUp, obstacleOf, waitFor, waitForBaseline } from "./waiting";
 
 /**
- * Commands stop services and machines through `step()`. The exceptions are outages that the user confirms, which are `interrupt()` and `restore`,
- * and the renewal of a whole pool, which Terraform's step guards.
+ * Takes batches of machines through a change, within an operation. `Approach` is the first half of a step, up to the action, and `Return` the
+ * second half.
  */
 export class Guard {
   /** @param confirmed the cluster as the user's plan showed it. The drains of that plan happen, whatever the masters say later */
-  public static async start(confirmed: ClusterHealth, summary: FailureSummary): Promise<Guard> {
-    return new Guard(confirmed, await confirmed.again(), summary);
+  public static async start(confirmed: ClusterHealth, operation: Operation): Promise<Guard> {
+    const guard = new Guard(confirmed, await confirmed.again(), operation);
+    guard.setBaseline();
+    return guard;
   }
 
   private readonly drains: Drains;
+  private readonly return: Return;
 
   private constructor(
     private readonly confirmed: ClusterHealth,
     /** The cluster after the last step. */
     public health: ClusterHealth,
-    public readonly summary: FailureSummary,
+    public readonly operation: Operation,
   ) {
-    this.drains = new Drains(summary);
+    this.drains = new Drains(operation);
+    this.return = new Return(operation, this.drains);
   }
 
-  /** Takes over the agents that an earlier run can have drained. It has left a mark on their machines, or in its own records. */
+  public get summary(): FailureSummary {
+    return this.operation.summary;
+  }
+
+  /**
+   * Takes over the agents that a command without a record can have drained, such as one of version 0.2.0.
+   *
+   * @param areMarked whether it has left a mark on their machines
+   */
   public takeOver(machines: Batch, { areMarked }: { areMarked: boolean }): void {
-    this.drains.note(this.health, machines);
-    if (areMarked) {
-      machines.forEach((machine) => this.drains.marked.add(machine));
-    }
+    this.drains.takeOver(this.health, machines, areMarked);
   }
 
-  /** The batches, with the progress in words. Each is chosen after the previous step, because leaders change and machines fail. */
-  public *batches(machines: Batch): Generator<{ batch: Batch; progress: string }> {
+  /** Adds the instances that applications had before a run without a record to the baseline. */
+  public requireInstances(instances: InstanceCounts): void {
+    const { obligations } = this.operation;
+    const baseline = obligations.baseline ?? baselineOf(this.health);
+    obligations.baseline = { ...baseline, instances: { ...baseline.instances, ...instances } };
+    this.setBaseline();
+  }
+
+  /**
+   * The batches, with the progress in words. Each is chosen after the previous step, because leaders change and machines fail. The machines of
+   * an unfinished step come first, unless other machines are broken.
+   */
+  public async *batches(
+    machines: Batch,
+    findLeaders?: (health: ClusterHealth) => Promise<LeadsOf>,
+  ): AsyncGenerator<{ batch: Batch; progress: string }> {
     for (let remaining = machines; remaining.length > 0;) {
-      const [batch] = batchesOf(this.health, remaining);
+      const { health } = this;
+      const leadsOf = await findLeaders?.(health);
+      const [usual] = batchesOf(health, remaining, leadsOf);
+      const unfinished = remaining.filter((machine) => this.operation.obligations.isInStep(machine));
+      const isUrgent = usual.every((machine) => !isUp(health, machine));
+      const [batch] = isUrgent || unfinished.length === 0 ? [usual] : batchesOf(health, unfinished, leadsOf);
       remaining = remaining.filter((machine) => !batch.includes(machine));
       yield { batch, progress: `${machines.length - remaining.length} of ${machines.length}` };
     }
@@ -73,18 +85,12 @@ export class Guard {
   /** Waits until an action is safe, drains, runs it, reactivates, and waits until the cluster is as healthy as before. */
   public async step(batch: Batch, action: Action): Promise<void> {
     const { impactOn } = action;
-    const before = await this.waitUntilSafe(batch, action);
-    await this.drains.reactivate(
-      before,
-      [...this.drains.overdue].filter((agent) => !batch.includes(agent)),
-    );
-    action.onBegin?.(before);
-    const agents = batch.filter((machine) => this.mustDrain(before, machine, impactOn(machine)));
-    await this.drains.drain(before, agents, batch, impactOn);
-    const drained = batch.filter((machine) => agents.includes(machine) || this.drains.marked.has(machine));
-    await action.prepare?.();
-    const hasWaited = agents.length > 0 || action.prepare !== undefined;
-    await action.run(hasWaited ? await this.checkAfterDrain(batch, agents, action) : before, drained);
+    const { operation, drains } = this;
+    if (!isRepair(operation, this.health, batch, action)) {
+      this.health = await this.return.settle(this.health, batch);
+    }
+    const revert = (machines: Batch) => this.revert(machines);
+    const { before, drained } = await new Approach(operation, drains, this.confirmed, batch, action, revert).run();
 
     const replaced = batch.filter((machine) => impactOn(machine).replaced !== undefined && !(machine instanceof PoolMember));
     const changed = batch.filter((machine) => impactOn(machine).replaced !== undefined || before.mayRun(machine));
@@ -93,37 +99,66 @@ export class Guard {
     );
     // A restart need not cure the problems that a machine had before.
     const starting = returning.filter((machine) => replaced.includes(machine) || isUp(before, machine));
-    await this.bringBack(returning, starting, action);
+    await this.return.bringBack(before, returning, starting, action);
     this.summary.note(changed, action.state);
-    this.health = await waitForCluster(before, batch);
+    this.health = await waitForBaseline(before, baselineOf(before), batch);
+    await this.endStep(batch);
   }
 
   /** Runs an action without checks and drains, for an outage that the user has confirmed. Then it waits like `step()`. */
   public async interrupt(machines: Batch, action: Outcome & Pick<Action, "run">): Promise<void> {
-    await action.run(this.health, []);
-    await this.bringBack(
-      machines.filter((machine) => this.drains.marked.has(machine)),
-      machines,
-      action,
-    );
-    this.health = await waitForCluster(this.health, machines);
+    const { operation } = this;
+    const voters = machines.filter((machine) => quorumsOf(this.health, machine).length > 0);
+    const conditions = {
+      read: () => this.health.again(),
+      obstacleIn: () => undefined,
+      onSafe: () => operation.beginStep(voters),
+      lacksQuorum: lacksZooKeeper,
+      seconds: bootSeconds(machines[0]),
+    };
+    const before = await guardedCall(operation, conditions, async (health) => {
+      await action.run(health, []);
+      return health;
+    });
+    const drained = machines.filter((machine) => this.drains.owns(machine));
+    await this.return.bringBack(before, drained, machines, action);
+    this.health = await waitForBaseline(before, baselineOf(before), machines);
+    await this.endStep(machines);
+  }
+
+  /**
+   * Lets Terraform's own step renew a whole pool, while the cluster meets the baseline. That step sees only the health checks that Mesos runs,
+   * so this waits for the applications again afterwards.
+   *
+   * @param check throws an error if the renewal cannot begin
+   */
+  public async delegate(pool: ScalingPool, check: (health: ClusterHealth) => void, apply: () => Promise<void>): Promise<void> {
+    const { operation } = this;
+    const baseline = operation.obligations.baseline ?? baselineOf(this.health);
+    const conditions = {
+      read: () => this.health.again(),
+      obstacleIn: (health: ClusterHealth) => {
+        check(health);
+        return obstacleOf(shortfallsOf(baseline, health), { canAcceptLoss: true });
+      },
+      onSafe: () => operation.beginStep([]),
+      seconds: bootSeconds(pool),
+    };
+    await guardedCall(operation, conditions, () => operation.deploying(apply));
+    this.health = await waitForBaseline(this.health, baseline, []);
   }
 
   /** Completes the step of an earlier run, which has replaced, rebooted, or restarted these machines. */
   public async resume(batch: Batch, outcome: Outcome): Promise<void> {
-    await this.bringBack(batch, batch, outcome);
-    this.health = await waitForCluster(this.health, batch);
+    await this.return.bringBack(this.health, batch, batch, outcome);
+    this.health = await waitForBaseline(this.health, baselineOf(this.health), batch);
+    await this.endStep(batch);
   }
 
-  /** Waits until applications have the instances that they had before the unfinished steps of earlier runs. */
-  public async resumeWaiting(counts: readonly InstanceCounts[], seconds: number): Promise<void> {
-    this.health = await waitFor(this.health, [], (health) => counts.flatMap((each) => missingInstances(each, health)), seconds);
-  }
-
-  /** Reverts the drains of a step whose action did not happen. It waits for the `starting` machines first. */
-  public async revert(machines: Batch, starting: Batch): Promise<void> {
+  /** Undoes a step whose action did not happen: it starts the services that the step has stopped, and reactivates its agents. */
+  public async revert(machines: Batch): Promise<void> {
     if (machines.length > 0) {
-      await this.drains.reactivate(await waitForMachines(this.health, starting), machines);
+      await this.return.undo(this.health, machines);
       this.health = await this.health.again();
     }
   }
@@ -138,69 +173,45 @@ export class Guard {
       this.health = await waitFor(this.health, agents, problemsIn);
     }
     await this.drains.release(this.health, agents);
+    this.health = await this.health.again();
   }
 
-  /** Makes a last attempt to reactivate agents. Throws an error if one stays drained. */
+  /** Meets all obligations of the operation, or throws an error. A guest answers only for the agents that it has drained itself. */
   public async finish(): Promise<void> {
-    const { drained } = this.summary;
-    await this.revert([...drained], []);
-    if (drained.size > 0) {
+    const { operation, drains } = this;
+    if (!operation.isGuest) {
+      this.health = await this.return.settle(this.health);
+    }
+    const left = this.health.machines.filter((agent) => drains.owns(agent) && (!operation.isGuest || drains.hasDrained(agent)));
+    if (left.length > 0) {
       throw new Failure(
-        `cannot reactivate ${namesOf([...drained])}, because no master lists these agents`,
-        `repair the cluster with the help of ${this.health.cluster.command("status")}, and run this command again`,
+        `cannot reactivate ${namesOf(left)}, because no master lists these agents`,
+        `repair the cluster with the help of ${this.health.cluster.command("status")}. Then run this command again, with ` +
+          `--accept-loss ${left[0].hostname} if it cannot recover`,
       );
     }
   }
 
-  private async waitUntilSafe(batch: Batch, { impactOn }: Action): Promise<ClusterHealth> {
-    const obstacleIn = (health: ClusterHealth) => {
-      const refusal = refusalOf(health, batch, impactOn, { confirmed: this.confirmed });
-      return refusal && { what: `the next step: ${refusal.what}`, fix: refusal.fix };
-    };
-    // A voter needs a current view of its quorum and its leader.
-    if (quorumsOf(this.health, batch[0]).length > 0 || obstacleIn(this.health) !== undefined) {
-      this.health = await poll(() => this.health.again(), obstacleIn, bootSeconds(batch[0]));
-    }
-    return this.health;
+  /** Keeps the baseline of an earlier run, except for the losses that the user has accepted. */
+  private setBaseline(): void {
+    const { health, operation } = this;
+    const { obligations, acceptedLosses } = operation;
+    checkLossNames(health, acceptedLosses);
+    obligations.baseline = withAcceptedLosses(obligations.baseline ?? baselineOf(health), health, acceptedLosses);
+    const lost = machinesAmong(health, acceptedLosses).filter((machine) => !isUp(health, machine));
+    obligations.endStep(lost);
+    lost.filter((machine) => !isListed(health, machine)).forEach(({ fqdn }) => obligations.drained.delete(fqdn));
+    operation.avoid((machine) => health.isOff(machine));
   }
 
-  /** A voter can have failed during the drain. If the step then gives up, its agents return to work. */
-  private async checkAfterDrain(batch: Batch, agents: Batch, action: Action): Promise<ClusterHealth> {
-    try {
-      return await this.waitUntilSafe(batch, action);
-    } catch (error) {
-      await this.revert(agents, []).catch(({ message }: Error) => printError(message));
-      throw error;
-    }
+  private async endStep(batch: Batch): Promise<void> {
+    const { operation, health } = this;
+    operation.endStep(batch);
+    operation.avoid((machine) => health.isOff(machine));
+    await operation.save();
   }
+}
 
-  /** The confirmed drains, and those that have become necessary since. */
-  private mustDrain(before: ClusterHealth, machine: ClusterMachine, impact: Impact): boolean {
-    const isMarked = this.drains.marked.has(machine);
-    const state = before.agentState(machine);
-    // A different run has drained it, and will reactivate it.
-    const isTaken = state === "drained" && !before.isDraining(machine) && !before.isHeld(machine) && !isMarked;
-    const isLeftAlone = impact.replaced === undefined && (before.isOff(machine) || (isTaken && impact.staysDrained !== true));
-    // The step gets here without the masters only for a machine that is off, or that they need for their own repair.
-    return (
-      state !== "unknown" && !isLeftAlone && [this.confirmed, before].some((each) => needsDrain(each, machine, impact, isMarked))
-    );
-  }
-
-  /** Waits until the `starting` machines are healthy, and reactivates agents. */
-  private async bringBack(agents: Batch, starting: Batch, { state, onUnhealthy }: Outcome): Promise<void> {
-    if (agents.length + starting.length === 0) {
-      return;
-    }
-    this.summary.note(starting, `${state}, but not healthy yet`);
-    const health = await waitForMachines(this.health, starting, agents).catch((error) => {
-      onUnhealthy?.();
-      throw error;
-    });
-    if (starting.length > 0 && lacksMembers(health)) {
-      printError(`${namesOf(starting)} runs, but too many other members are down for a quorum`);
-    }
-    this.summary.note([...agents, ...starting], state);
-    await this.drains.reactivate(health, agents);
-  }
+function isListed(health: ClusterHealth, machine: ClusterMachine): boolean {
+  return ["active", "drained", "unknown"].includes(health.agentState(machine) ?? "");
 }

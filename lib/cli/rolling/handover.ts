@@ -8,51 +8,69 @@ import { areAsked, Quorum, ClusterHealth } from "../health/cluster-health";
 import { failed, Problem } from "../health/problems";
 import { ifAnswered, NoAnswer, readingOf } from "../health/reading";
 import { askMachine } from "../health/reports";
+import { FailureSummary } from "../operation/failure-summary";
 import { printError } from "../terminal/output";
 import { withReminders } from "../terminal/progress";
 import { leadersOn, quorumsOf } from "./order";
-import { waitFor } from "./waiting";
 
 /** systemd kills a service that has not stopped after 90 seconds. */
 const SECONDS_TO_STOP = 300;
 
 /** The cluster can be without a leader during this time, so it is much shorter than the time for a boot. */
-const SECONDS_TO_ELECT = 180;
+export const SECONDS_TO_ELECT = 180;
 
 /**
- * Stops the services of a machine that is about to end, and waits until other machines lead. The clients of a machine that just disappears
+ * Stops the services of a machine that is about to end, so that other machines lead by then. The clients of a machine that just disappears
  * notice that only after a timeout, which can cost the masters their session in ZooKeeper.
- *
- * @param onStop gets all stopped services before each further stop
  */
-export async function handOver(
-  before: ClusterHealth,
-  machine: ClusterMachine,
-  onStop: (services: string[]) => void,
-): Promise<void> {
-  const checks = areAsked(machine.nodes) && !before.isOff(machine) ? await runningChecks(before, machine) : [];
-  const all = checks.filter(({ kind }) => kind !== "mesos-agent").map(({ service }) => service);
-  const zooKeeper = checks.filter(({ kind }) => kind === "zookeeper").map(({ service }) => service);
-  const clients = all.filter((service) => !zooKeeper.includes(service));
-  const led = leadersOn(before, machine);
-  // Masters and frameworks hold their elections in ZooKeeper, so it must not hold its own at the same time.
-  const rounds = led.some((name) => name !== "ZooKeeper") ? [clients, zooKeeper] : [[...clients, ...zooKeeper]];
-  const stopped: string[] = [];
-  for (const services of rounds.filter(({ length }) => length > 0)) {
-    stopped.push(...services);
-    onStop([...stopped]);
-    await control(machine, "stop", services).catch((error: Failure) => {
+export class Handover {
+  public static async of(health: ClusterHealth, machine: ClusterMachine): Promise<Handover> {
+    const checks = areAsked(machine.nodes) && !health.isOff(machine) ? await runningChecks(health, machine) : [];
+    return new Handover(
+      machine,
+      checks.filter(({ kind }) => kind !== "mesos-agent"),
+    );
+  }
+
+  private readonly stopped: string[] = [];
+  /** The cluster before the first stop. */
+  private before?: ClusterHealth;
+
+  private constructor(
+    public readonly machine: ClusterMachine,
+    private readonly checks: readonly HealthCheck[],
+  ) {}
+
+  /** The services of the next stop. Empty at the end. */
+  public nextServices(health: ClusterHealth): string[] {
+    const running = this.checks.filter(({ service }) => !this.stopped.includes(service));
+    const zooKeeper = running.filter(({ kind }) => kind === "zookeeper").map(({ service }) => service);
+    const clients = running.filter(({ kind }) => kind !== "zookeeper").map(({ service }) => service);
+    // Masters and frameworks hold their elections in ZooKeeper, so it must not hold its own at the same time.
+    const leadsClient = leadersOn(health, this.machine).some((name) => name !== "ZooKeeper");
+    return leadsClient && clients.length > 0 ? clients : [...clients, ...zooKeeper];
+  }
+
+  public async stopNext(health: ClusterHealth, summary: FailureSummary): Promise<void> {
+    const { machine } = this;
+    const services = this.nextServices(health);
+    const before = (this.before ??= health);
+    this.stopped.push(...services);
+    summary.note([machine], `${this.stopped.join(", ")} stopped`);
+    await stopServices(machine, services).catch((error: Failure) => {
       // A broken machine must stay replaceable.
-      if (led.length > 0) {
+      if (leadersOn(before, machine).length > 0) {
         throw error;
       }
       printError(`${error.what}; continuing, because it leads nothing`);
     });
-    const problemsIn = (health: ClusterHealth) => {
-      checkOtherMembers(before, health, machine);
-      return missingLeaders(before, health, machine, stopped);
-    };
-    await waitFor(before, [machine], problemsIn, SECONDS_TO_ELECT);
+  }
+
+  /** The services that have no new leader yet. Throws an error if a quorum needs the machine back. */
+  public problemsIn(health: ClusterHealth): Problem[] {
+    const { before = health, machine, stopped } = this;
+    checkOtherMembers(before, health, machine);
+    return missingLeaders(before, health, machine, stopped);
   }
 }
 
@@ -60,7 +78,7 @@ export function stopServices(machine: ClusterMachine, services: readonly string[
   return control(machine, "stop", services);
 }
 
-/** Starts the services of an instance that was not replaced after all. */
+/** Starts services in the reverse order of their stops. */
 export function startServices(machine: ClusterMachine, services: readonly string[]): Promise<void> {
   return control(machine, "start", [...services].reverse());
 }
@@ -83,7 +101,7 @@ function canSpare({ leader, voting, needed }: Quorum, machine: ClusterMachine): 
 function checkOtherMembers(before: ClusterHealth, { cluster, quorums }: ClusterHealth, machine: ClusterMachine): void {
   quorums.forEach(({ name, members, needed }, index) => {
     const others = [...members.keys()].filter((member) => member !== machine);
-    const down = others.filter((member) => members.get(member) === "down");
+    const down = others.filter((member) => ["down", "unknown"].includes(members.get(member) ?? "unknown"));
     if (members.has(machine) && canSpare(before.quorums[index], machine) && others.length - down.length < needed) {
       throw new Failure(
         `the quorum of ${name} needs ${machine.hostname}, because ${namesOf(down)} failed during the handover`,

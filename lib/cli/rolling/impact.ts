@@ -30,18 +30,20 @@ export function canEndTasks(health: ClusterHealth, machine: ClusterMachine, impa
   return disturbsAgent(machine, impact) && (impact.endsTasks !== undefined || !allUseCheckpoints);
 }
 
-/** Whether the machine is a member of a quorum that is lost. The masters may answer only after its repair. */
+/** Whether the machine is a member of a quorum that is known to be lost. The masters may answer only after its repair. */
 export function hasLostQuorum(health: ClusterHealth, machine: ClusterMachine): boolean {
-  return quorumsOf(health, machine).some(({ voting, needed }) => voting.length < needed);
+  return quorumsOf(health, machine).some(
+    ({ members, needed }) => [...members.values()].filter((state) => state !== "down" && state !== "waiting").length < needed,
+  );
 }
 
 /**
  * Whether the guarded step drains the agent of a machine. Plans use this too. If an operator has drained the agent, the step waits until its tasks
  * have ended, and afterwards renews that drain if the agent has a new ID.
  *
- * @param isMarked whether an earlier run has drained the agent
+ * @param isOwn whether the operation has drained the agent already
  */
-export function needsDrain(health: ClusterHealth, machine: ClusterMachine, impact: Impact, isMarked: boolean): boolean {
+export function needsDrain(health: ClusterHealth, machine: ClusterMachine, impact: Impact, isOwn: boolean): boolean {
   const state = health.agentState(machine);
   if (impact.staysDrained === true) {
     return state !== undefined;
@@ -55,5 +57,5 @@ export function needsDrain(health: ClusterHealth, machine: ClusterMachine, impac
     return state === "active" || state === "drained" || !health.isOff(machine);
   }
   const mayHaveTasks = state === "active" || health.isDraining(machine);
-  return state === "unknown" ? !hasLostQuorum(health, machine) : mayHaveTasks || health.isHeld(machine) || isMarked;
+  return state === "unknown" ? !hasLostQuorum(health, machine) : mayHaveTasks || health.isHeld(machine) || isOwn;
 }

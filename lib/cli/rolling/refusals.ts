@@ -38,19 +38,35 @@ export function refusalOf(
   // Voters change one at a time.
   const [first] = batch;
   return (
-    forLostData(health, first, impactOn(first)) ??
-    forQuorums(health, first, impactOn(first), earlier) ??
+    voterRefusalOf(health, first, impactOn(first), earlier) ??
+    forAgentsAway(health, confirmed, ending) ??
     forMasters(health, agents, impactOn(first), earlier) ??
     forMarathons(health, ending, impactOn(first), earlier) ??
     forGroup(health, first)
   );
 }
 
+/** The reason why a step would cost a quorum or acknowledged writes. */
+export function voterRefusalOf(
+  health: ClusterHealth,
+  machine: ClusterMachine,
+  impact: Impact,
+  earlier: Batch = [],
+): Failure | undefined {
+  return forLostData(health, machine, impact) ?? forQuorums(health, machine, impact, earlier);
+}
+
+/** An agent that has lost its connection since the plan keeps its tasks, and cannot end them. It soon returns, or the masters give it up. */
+function forAgentsAway(health: ClusterHealth, confirmed: ClusterHealth, agents: Batch): Failure | undefined {
+  const away = agents.filter((agent) => confirmed.agentState(agent) === "active" && health.agentState(agent) === "inactive");
+  return away.length === 0 ? undefined : unprotected(health, away, "the masters have lost their connection to it");
+}
+
 /** Until the restore, a step can only bring back a survivor that is down, and only while no empty member runs. */
 function forLostData(health: ClusterHealth, machine: ClusterMachine, { replaced, restarts = [] }: Impact): Failure | undefined {
   const loss = dataLosses(health).find((each) => {
     const { service, members } = each.quorum;
-    const isDown = each.survivors.includes(machine) && (members.get(machine) ?? "down") === "down";
+    const isDown = each.survivors.includes(machine) && members.get(machine) === "down";
     const isDisturbed = members.has(machine) && (replaced !== undefined || restarts.includes(service));
     return isDisturbed && (!isDown || runsEmpty(health, each) || replaced?.volumes.includes(service) === true);
   });
@@ -73,7 +89,11 @@ function forQuorums(health: ClusterHealth, machine: ClusterMachine, impact: Impa
       continue;
     }
     const needsAll = others.length < needed;
-    const repair = () => `first repair ${namesOf(absent)}, for example with ${replacing(health, absent)}`;
+    const silent = [machine, ...absent].filter((member) => (members.get(member) ?? "unknown") === "unknown");
+    const repair = () =>
+      silent.length > 0
+        ? `${namesOf(silent)} does not answer and can still vote, so wait for it, or stop its machine if it is broken`
+        : `first repair ${namesOf(absent)}, for example with ${replacing(health, absent)}`;
     const loss = `${hostname} would cost the quorum of ${name}, which needs ${needed} of ${members.size} members`;
     const state = members.get(machine);
     if (replaced !== undefined && [...replaced.volumes, ...goneVolumes(health, machine)].includes(service)) {
@@ -88,7 +108,7 @@ function forQuorums(health: ClusterHealth, machine: ClusterMachine, impact: Impa
         needsAll ? `add members, or accept an outage with ${byTerraform(machine)}` : repair(),
       );
     }
-    // A restart is short, so a quorum that needs every member accepts it. A member that does not vote has nothing to lose.
+    // A restart is short, so a quorum that needs every member accepts it. A member that is known not to vote has nothing to lose.
     if (restarts.includes(service) && !needsAll && state !== "down" && state !== "waiting") {
       return new Failure(`restarting ${service} on ${loss}`, repair());
     }

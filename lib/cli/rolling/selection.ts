@@ -4,12 +4,12 @@ import { machinesNamed } from "../cluster/names";
 import { ClusterHealth } from "../health/cluster-health";
 import { connectionFailure } from "../health/problems";
 import { required } from "../health/reading";
+import { OperationOptions } from "../operation/options";
 import { StackOptions } from "../stacks/stacks";
 
 /** The options of the commands that take machines. */
-export interface MachineOptions extends StackOptions {
+export interface MachineOptions extends StackOptions, OperationOptions {
   readonly stack?: readonly string[];
-  readonly yes?: boolean;
 }
 
 export const MACHINE_NAMES = "host names, or ranges such as agents-0001..agents-0010";
@@ -18,10 +18,15 @@ export const repeatable = (value: string, previous: readonly string[] = []) => [
 
 export const STACK_OPTION = ["--stack <name>", "only the machines of this stack; can be repeated", repeatable] as const;
 
-/** Reads the cluster of the chosen stacks. Throws an error if no machine answers. */
-export async function reachCluster({ stack = [], ...options }: MachineOptions): Promise<ClusterHealth> {
+/** Finds the cluster of the chosen stacks. Throws an error if it has no `access`. */
+export async function findCluster({ stack = [], ...options }: MachineOptions): Promise<Cluster> {
   const cluster = await Cluster.find(options, stack);
   cluster.requireAccess();
+  return cluster;
+}
+
+/** Reads the cluster's health. Throws an error if no machine answers. */
+export async function reachCluster(cluster: Cluster): Promise<ClusterHealth> {
   const health = await ClusterHealth.of(cluster, { checkpoints: true });
   const unreached = connectionFailure(health);
   if (unreached !== undefined) {

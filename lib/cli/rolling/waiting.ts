@@ -1,11 +1,11 @@
 import { setTimeout } from "node:timers/promises";
 import { ClusterMachine } from "../cluster/cluster-machine";
-import { Failure } from "../failure";
+import { Failure, Obstacle } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
-import { failed, healthProblems, listProblems, machineProblems, Problem } from "../health/problems";
-import { ifAnswered, NoAnswer } from "../health/reading";
+import { failed, listProblems, machineProblems, Problem } from "../health/problems";
+import { NoAnswer } from "../health/reading";
+import { Baseline, lossNameOf, shortfallsOf } from "../operation/baseline";
 import { printError } from "../terminal/output";
-import { instanceCounts, missingInstances } from "./applications";
 import { Batch } from "./order";
 
 const PAUSE_MILLISECONDS = 5000;
@@ -53,43 +53,28 @@ export function waitForMachines(before: ClusterHealth, starting: Batch, agents: 
   );
 }
 
-/** Waits until everything that was healthy before a step is healthy again: other machines, agents, and the instances of applications. */
-export function waitForCluster(before: ClusterHealth, batch: Batch): Promise<ClusterHealth> {
-  const known = new Set(healthProblems(before).map(({ subject }) => subject));
-  const counts = instanceCounts(before);
-  const isNew = (health: ClusterHealth, subject: Problem["subject"]) => {
-    if (typeof subject === "string") {
-      return !known.has(subject);
-    }
-    // Masters that answer again also report the agents that were drained all along.
-    const mayBeDrained = before.agentState(subject) === "unknown";
-    return !(mayBeDrained && isUp(health, subject)) && (!known.has(subject) || hasWorsened(before, health, subject));
+interface Exceptions {
+  /** The subjects to wait for. */
+  readonly only?: (subject: Problem["subject"]) => boolean;
+  readonly allowsDrained?: boolean;
+}
+
+/** Waits until everything that was healthy in a baseline is healthy again: machines, agents, and the instances of applications. */
+export function waitForBaseline(
+  last: ClusterHealth,
+  baseline: Baseline,
+  batch: Batch,
+  { only = () => true, allowsDrained = false }: Exceptions = {},
+): Promise<ClusterHealth> {
+  const obstacleIn = (health: ClusterHealth) => {
+    const isOnlyDrained = (subject: Problem["subject"]) => typeof subject !== "string" && isUp(health, subject);
+    const problems = shortfallsOf(baseline, health).filter(
+      ({ subject }) => only(subject) && !(allowsDrained && isOnlyDrained(subject)),
+    );
+    return obstacleOf(problems, { canAcceptLoss: true });
   };
-  return waitFor(before, batch, (health) => [
-    ...healthProblems(health).filter(
-      ({ severity, subject, layer }) => severity === "failed" && layer !== "application" && isNew(health, subject),
-    ),
-    ...silentGroups(before, health),
-    ...missingInstances(counts, health),
-  ]);
-}
-
-/** Whether a machine has lost its agent, or a service that was healthy. */
-function hasWorsened(before: ClusterHealth, health: ClusterHealth, machine: ClusterMachine): boolean {
-  const { services = [] } = ifAnswered(before.reportOf(machine)) ?? {};
-  return (
-    (before.agentState(machine) === "active" && health.lacksAgent(machine)) ||
-    (health.reports.has(machine) && services.some(({ name, problem }) => problem === null && !health.runs(machine, name)))
-  );
-}
-
-/** The groups whose machines can no longer be checked. */
-function silentGroups(before: ClusterHealth, { cluster, groups }: ClusterHealth): Problem[] {
-  return [...groups].flatMap(([pool, group]) =>
-    group instanceof NoAnswer && !(before.groupOf(pool) instanceof NoAnswer)
-      ? failed(pool.name, `no answer: ${group.error.message}`, () => cluster.command("status"))
-      : [],
-  );
+  const seconds = Math.max(...(batch.length > 0 ? batch : last.cluster.allNodes.map((nodes) => ({ nodes }))).map(bootSeconds));
+  return poll(() => last.again(withFixedNames(batch)), obstacleIn, seconds);
 }
 
 /** Reads the cluster's health until it has none of some problems, and returns it. The default limit is the time for a boot of the batch. */
@@ -99,12 +84,24 @@ export function waitFor(
   problemsIn: (health: ClusterHealth) => Problem[] | Promise<Problem[]>,
   seconds = Math.max(0, ...batch.map(bootSeconds)),
 ): Promise<ClusterHealth> {
-  const replaced = batch.filter(({ nodes }) => nodes.kind !== "scaling");
-  const obstacleIn = async (health: ClusterHealth) => {
-    const [first] = listProblems(await problemsIn(health));
-    return first && { what: `${first.subject}: ${first.what}`, fix: `${asAdvice(first.next)}. Then run this command again` };
-  };
-  return poll(() => last.again(replaced), obstacleIn, seconds);
+  const obstacleIn = async (health: ClusterHealth) => obstacleOf(await problemsIn(health));
+  return poll(() => last.again(withFixedNames(batch)), obstacleIn, seconds);
+}
+
+/** The machines that keep their names if they get a new instance. */
+function withFixedNames(batch: Batch): Batch {
+  return batch.filter(({ nodes }) => nodes.kind !== "scaling");
+}
+
+/** The first of some problems, with its advice. */
+export function obstacleOf(problems: readonly Problem[], { canAcceptLoss = false } = {}): Obstacle | undefined {
+  const [first] = listProblems(problems);
+  if (first === undefined) {
+    return undefined;
+  }
+  const name = canAcceptLoss ? lossNameOf(first) : undefined;
+  const alternative = name === undefined ? "" : `, with --accept-loss ${name} if it cannot recover`;
+  return { what: `${first.subject}: ${first.what}`, fix: `${asAdvice(first.next)}. Then run this command again${alternative}` };
 }
 
 /** The next step of a problem is a command, or a sentence. */
@@ -112,12 +109,10 @@ function asAdvice(next: string): string {
   return /^(if|first) /.test(next) ? next : `run ${next}`;
 }
 
-type Obstacle = Pick<Failure, "what" | "fix"> | undefined;
-
 /** Reads the cluster's health until it has no obstacle, and returns it. Throws an error at the time limit. */
 export async function poll<Health = ClusterHealth>(
   read: () => Promise<Health>,
-  obstacleIn: (health: Health) => Obstacle | Promise<Obstacle>,
+  obstacleIn: (health: Health) => Obstacle | undefined | Promise<Obstacle | undefined>,
   seconds: number,
 ): Promise<Health> {
   const end = Date.now() + seconds * 1000;

@@ -192,6 +192,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
       volumes: [{ name: "mesos-master", props: props.workDirVolume ?? {}, defaultSize: Size.gibibytes(10) }],
       connectsTo: [props.zooKeeper._nodes],
     });
+    nodes._machines.services.push({ kind: "masters", zooKeeper: props.zooKeeper._nodes?._machines.manifestPath });
     this._api = mastersApi(model, security, props.flags);
     const needsOperator = nodes._machines.access !== undefined && this._api.requiresLogin;
     checkLater(this, () => ({ errors: mastersErrors(this._security, needsOperator) }));

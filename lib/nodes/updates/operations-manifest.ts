@@ -77,12 +77,19 @@ export interface MachineManifest {
 }
 
 /** A service that commands need more of than its health check. */
-export type ServiceManifest = (AgentsManifest | FrameworkManifest | TraefikManifest) & {
+export type ServiceManifest = (MastersManifest | AgentsManifest | FrameworkManifest | TraefikManifest) & {
   /** Its machines, if it does not run on all. */
   readonly hostnames?: readonly string[];
 };
 
 export type FrameworkManifest = MarathonManifest | MetronomeManifest;
+
+export interface MastersManifest {
+  readonly kind: "masters";
+  readonly masters?: undefined;
+  /** Construct path of the nodes of their ZooKeeper, which has the lock of commands. Undefined for an imported ensemble. */
+  readonly zooKeeper?: string;
+}
 
 export interface AgentsManifest {
   readonly kind: "agents";

@@ -27,7 +27,7 @@ Rebooted node-1, node-2, agents-0002.
   expect(cluster.events).toEqual([
     ...["stop marathon mesos-master zookeeper on node-2", "reboot node-2"],
     ...["stop marathon mesos-master on node-1", "stop zookeeper on node-1", "reboot node-1"],
-    ...["mark agents-0002", "drain agents-0002", "reboot agents-0002", "undrain agents-0002", "unmark agents-0002"],
+    ...["drain agents-0002", "reboot agents-0002", "undrain agents-0002"],
   ]);
   expect((await cluster.run("reboot")).stdout).toBe("No machine needs a reboot.\n");
 });

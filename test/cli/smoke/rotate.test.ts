@@ -26,8 +26,5 @@ test("brings a changed secret to the master, and then to a drained agent", async
 
   expect(await cluster.run("rotate", "--yes")).toMatchObject({ status: 0 });
   expect(machines.map((machine) => secrets.filesOf(machine).authority)).toEqual([changed, changed]);
-  expect(cluster.events).toEqual([
-    "restart zk-1",
-    ...["mark", "drain", "restart", "undrain", "unmark"].map((event) => `${event} agents-0001`),
-  ]);
+  expect(cluster.events).toEqual(["restart zk-1", ...["drain", "restart", "undrain"].map((event) => `${event} agents-0001`)]);
 });

@@ -1,4 +1,4 @@
-import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { readdirSync, readFileSync, rmSync } from "fs";
 import { join } from "path";
 import { deflateSync, gunzipSync, gzipSync } from "zlib";
 import { TerraformStack } from "cdktf";
@@ -11,6 +11,7 @@ import { Ended, Project } from "../project";
 import { FakeGroup } from "./fake-group";
 import { FakeMachine } from "./fake-machine";
 import { changeAgents, recordOperator, runPatchScript } from "./fake-patching";
+import { FakeRecord } from "./fake-record";
 import { machineReport, marathonReport, mesosReport } from "./fake-reports";
 import { FakeSecrets } from "./fake-secrets";
 import { FakeTerraform } from "./fake-terraform";
@@ -35,6 +36,7 @@ export class FakeCluster {
   /** Agents that only the masters know. */
   public otherAgents: FakeMachine[] = [];
   public secrets = new FakeSecrets();
+  public operation = new FakeRecord();
   public terraform = this.newTerraform();
   /** The preferred leader of each service. */
   public leaders: Record<string, string> = {};
@@ -85,7 +87,6 @@ export class FakeCluster {
 
   private stops: Array<() => void> = [];
   private runner?: InProcess;
-  private afterRun?: () => void;
   private manifests: Array<[stack: string, manifests: NodesManifest[]]> = [];
   private readonly longOutputs: string[] = [];
   private readonly invocations: Array<Record<string, string>> = [];
@@ -125,6 +126,7 @@ export class FakeCluster {
     const defaults = {
       otherAgents: [],
       secrets: new FakeSecrets(),
+      operation: new FakeRecord(),
       leaders: {},
       listedApplications: [],
       unhealthyApplications: [],
@@ -146,19 +148,15 @@ export class FakeCluster {
   /** Runs a command that changes the cluster. This is much cheaper than `project.run()`, but works only with SSH. */
   public async run(...args: readonly string[]): Promise<Ended> {
     this.runner ??= Object.assign(new InProcess(this.project.folder, this.programs), { onPause: () => this.onPause() });
-    this.afterRun = undefined;
-    return this.runner.run(args).finally(() => this.afterRun?.());
+    return this.runner.run(args);
   }
 
   /** Interrupts the command of `run()`. */
   public interrupt(): void {
-    const { resumeFile } = this;
-    const content = existsSync(resumeFile) ? readFileSync(resumeFile) : undefined;
-    this.afterRun = () => (content === undefined ? rmSync(resumeFile, { force: true }) : writeFileSync(resumeFile, content));
     this.runner?.interrupt();
   }
 
-  /** The file in which `replace` records its progress. */
+  /** The file in which `replace` of version 0.2.0 recorded its progress. */
   public get resumeFile(): string {
     return join(this.project.folder, "cdktf.out/stacks/mesos/unfinished-replacements.json");
   }
@@ -199,6 +197,13 @@ export class FakeCluster {
 
   public get all(): FakeMachine[] {
     return [...this.machines, ...(this.terraform.group?.members ?? []), ...this.otherAgents];
+  }
+
+  /** Whether ZooKeeper has a quorum. One that the stack imports always has. */
+  private get hasZooKeeper(): boolean {
+    const members = this.machines.filter(({ checks }) => checks.some(({ kind }) => kind === "zookeeper"));
+    const running = members.filter((member) => member.runs("zookeeper"));
+    return members.length === 0 || (running.length > members.length / 2 && !this.electing.has("zookeeper"));
   }
 
   private get snapshots() {
@@ -328,6 +333,9 @@ export class FakeCluster {
     }
     const [, json] = /^PROGRAM\n(.*)\nINPUT/m.exec(script) ?? [];
     const input = JSON.parse(json);
+    if ("healthRecord" in input) {
+      return encoded(this.operation.answer(input, this.hasZooKeeper));
+    }
     const command = (["drain", "undrain"] as const).find((each) => script.includes(agentsProgram(each)));
     if (command !== undefined) {
       return changeAgents(this, command, input);
@@ -375,10 +383,9 @@ export class FakeCluster {
   }
 
   private async rotateOn(machine: FakeMachine, script: string): Promise<string> {
-    const [, marking] = /^(touch|rm -f) \/var\/lib\/mesos-constructs\/drained$/m.exec(script) ?? [];
-    if (marking !== undefined) {
-      this.secrets.drained[marking === "touch" ? "add" : "delete"](machine);
-      await this.record(`${marking === "touch" ? "mark" : "unmark"} ${machine.hostname}`);
+    if (/^rm -f \/var\/lib\/mesos-constructs\/drained$/m.test(script)) {
+      this.secrets.drained.delete(machine);
+      await this.record(`unmark ${machine.hostname}`);
     }
     if (/^restart_marked$/m.test(script)) {
       this.secrets.restart(machine);

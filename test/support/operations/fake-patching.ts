@@ -75,11 +75,12 @@ export function runPatchScript(cluster: FakeCluster, machine: FakeMachine, scrip
     Reflect.deleteProperty(machine.patches.runs, ended);
     return Promise.resolve("");
   }
-  const [, request, finished] =
-    /^echo (\w+) finished > '?\/var\/lib\/mesos-constructs\/unfinished\/([\w-]+)'?$/m.exec(script) ?? [];
-  if (finished !== undefined) {
-    machine.patches.runs[finished] = { request, stage: "finished", age: 0 };
-    return Promise.resolve("");
+  if (script.includes("echo canceled")) {
+    const isPending = machine.patches.runs.reboot?.stage === "begun";
+    if (isPending) {
+      delete machine.patches.runs.reboot;
+    }
+    return Promise.resolve(isPending ? "canceled\n" : "");
   }
   if (/^\[ -e \/run\/mesos-constructs-reboot \]/m.test(script)) {
     return reboot(cluster, machine);

@@ -4,12 +4,15 @@ import { namesOf, rangesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { agentsOf, ClusterHealth } from "../../health/cluster-health";
 import { NoAnswer } from "../../health/reading";
-import { FailureSummary } from "../../rolling/failure-summary";
+import { giveUp } from "../../operation/give-up";
+import { Operation } from "../../operation/operation";
+import { stackWords, withOperationOptions } from "../../operation/options";
+import { isRepair } from "../../rolling/approach";
 import { Guard } from "../../rolling/guard";
 import { Impact } from "../../rolling/impact";
 import { Batch, batchesOf } from "../../rolling/order";
 import { checkSteps } from "../../rolling/plan";
-import { chosenMachines, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
+import { chosenMachines, findCluster, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { columns, print } from "../../terminal/output";
 import { forgetOperator, recordOperator } from "./operator-record";
@@ -17,7 +20,7 @@ import { forgetOperator, recordOperator } from "./operator-record";
 const DRAIN: Impact = { endsTasks: "an operator takes it out of service", staysDrained: true };
 
 export function drainCommand(): Command {
-  return new Command("drain")
+  const command = new Command("drain")
     .summary("move the tasks off agents, and keep new tasks away")
     .description(
       "Drains agents in batches, and waits until Marathon's applications have as many healthy instances as before. The agents then get no " +
@@ -27,14 +30,22 @@ export function drainCommand(): Command {
     .argument("<machines...>", MACHINE_NAMES)
     .option("--undo", "reactivate the agents")
     .option(...STACK_OPTION)
-    .option(...YES_OPTION)
-    .action(async (names: string[], _, command: Command) => {
-      const { undo = false, yes, ...options } = command.optsWithGlobals<MachineOptions & { undo?: boolean }>();
-      const health = await reachCluster(options);
-      const agents = chosenMachines(health, names);
-      agents.forEach((agent) => checkAgent(health, agent, undo));
-      await (undo ? reactivate : drain)(health, agents, yes);
-    });
+    .option(...YES_OPTION);
+  return withOperationOptions(command).action(async (names: string[]) => {
+    const { undo = false, ...options } = command.optsWithGlobals<MachineOptions & { undo?: boolean }>();
+    const cluster = await findCluster(options);
+    if (options.giveUp === true) {
+      return giveUp(cluster, "drain", options, {
+        remains: ["The agents that it has drained stay drained until `drain --undo`."],
+      });
+    }
+    const words = [...(undo ? ["--undo"] : []), ...names, ...stackWords(options.stack)];
+    const operation = await Operation.open(cluster, { name: "drain", words }, options);
+    const health = await reachCluster(cluster);
+    const agents = chosenMachines(health, names);
+    agents.forEach((agent) => checkAgent(health, agent, undo));
+    await (undo ? reactivate : drain)(operation, health, agents, options.yes);
+  });
 }
 
 /** Throws an error unless the masters can drain or reactivate the agent. */
@@ -60,15 +71,17 @@ function checkAgent(health: ClusterHealth, machine: ClusterMachine, undo: boolea
   }
 }
 
-async function drain(confirmed: ClusterHealth, agents: Batch, yes?: boolean): Promise<void> {
+async function drain(operation: Operation, confirmed: ClusterHealth, agents: Batch, yes?: boolean): Promise<void> {
+  const earlier = operation.admit({ isRepair: isRepair(operation, confirmed, agents) });
   const batches = batchesOf(confirmed, agents);
   checkSteps(confirmed, batches, () => DRAIN);
   const undo = confirmed.cluster.command(["drain --undo", ...rangesOf(agents)].join(" "), agents[0].nodes.stack);
-  await confirm([...drainPlan(confirmed, batches), `The agents get no tasks until you run ${undo}`].join("\n"), yes);
-  await FailureSummary.keep(async (summary) => {
-    const guard = await Guard.start(confirmed, summary);
+  await confirm([...earlier, ...drainPlan(confirmed, batches), `The agents get no tasks until you run ${undo}`].join("\n"), yes);
+  await operation.run(async () => {
+    const guard = await Guard.start(confirmed, operation);
+    const { summary } = operation;
     await recordOperator(guard.health, agents);
-    for (const { batch } of guard.batches(agents)) {
+    for await (const { batch } of guard.batches(agents)) {
       await guard.step(batch, {
         state: "drained",
         impactOn: () => DRAIN,
@@ -87,6 +100,7 @@ async function drain(confirmed: ClusterHealth, agents: Batch, yes?: boolean): Pr
       );
     }
     await recordOperator(health, agents);
+    await guard.finish();
   });
   print(`Drained ${namesOf(agents)}.`);
 }
@@ -107,21 +121,31 @@ function drainPlan(health: ClusterHealth, batches: readonly Batch[]): string[] {
   ];
 }
 
-async function reactivate(confirmed: ClusterHealth, agents: Batch, yes?: boolean): Promise<void> {
+async function reactivate(operation: Operation, confirmed: ClusterHealth, agents: Batch, yes?: boolean): Promise<void> {
   const active = agents.filter((agent) => confirmed.agentState(agent) === "active");
+  const isTemporary = (agent: ClusterMachine) => confirmed.agentState(agent) === "drained" && !confirmed.isHeld(agent);
+  const foreign = agents.filter((agent) => isTemporary(agent) && !operation.obligations.drained.has(agent.fqdn));
   const plan = [
+    ...operation.admit({ isRepair: true }),
+    ...(foreign.length > 0
+      ? [
+          `A deployment can have drained ${namesOf(foreign)}. Continue only if it no longer runs, because its update can end tasks.`,
+        ]
+      : []),
     ...(active.length > 0 ? [`Already active: ${namesOf(active)}.`] : []),
     ...(active.length < agents.length
       ? [`This reactivates ${namesOf(agents.filter((agent) => !active.includes(agent)))}. Running tasks stay where they are.`]
       : []),
   ];
   await confirm(plan.join("\n"), yes === true || active.length === agents.length);
-  await FailureSummary.keep(async (summary) => {
-    const guard = await Guard.start(confirmed, summary);
+  await operation.run(async () => {
+    const guard = await Guard.start(confirmed, operation);
+    const { summary } = operation;
     summary.note(agents, "possibly still drained");
     await guard.release(agents);
     summary.note(agents, "active");
     await forgetOperator(guard.health, agents);
+    await guard.finish();
   });
   print(`${namesOf(agents)} ${agents.length === 1 ? "is" : "are"} active.`);
 }

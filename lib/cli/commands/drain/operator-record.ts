@@ -1,4 +1,3 @@
-import { hostname, userInfo } from "node:os";
 import { agentsProgram } from "../../../mesos/operator-api/programs";
 import { runProgram } from "../../cluster/remote";
 import { groupsOf } from "../../collections";
@@ -6,25 +5,17 @@ import { Failure, TRY_AGAIN } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { NoAnswer, readingOf } from "../../health/reading";
 import { mastersInput } from "../../health/reports";
+import { operatorName } from "../../operation/operator";
 import { Batch } from "../../rolling/order";
 import { printError } from "../../terminal/output";
 
 /** Records on each master who drains the agents, because Mesos has no place for that. A call after the drain confirms the entries. */
 export function recordOperator(health: ClusterHealth, agents: Batch): Promise<void> {
-  return changeRecords(health, agents, `${userName()}@${hostname()}`);
+  return changeRecords(health, agents, operatorName());
 }
 
 export function forgetOperator(health: ClusterHealth, agents: Batch): Promise<void> {
   return changeRecords(health, agents, undefined);
-}
-
-/** A container's user can lack a name. */
-function userName(): string {
-  try {
-    return userInfo().username;
-  } catch {
-    return process.env.USER ?? "unknown";
-  }
 }
 
 /** One master is enough. An entry counts only while Mesos confirms the drain. */

@@ -4,7 +4,11 @@ import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { connectionFailure } from "../../health/problems";
-import { FailureSummary } from "../../rolling/failure-summary";
+import { giveUp } from "../../operation/give-up";
+import { Operation } from "../../operation/operation";
+import { OperationOptions, withOperationOptions } from "../../operation/options";
+import { isRepair } from "../../rolling/approach";
+import { Guard } from "../../rolling/guard";
 import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
@@ -18,14 +22,13 @@ import { compareSettings, repairSettings, subjectText } from "./settings";
 
 const HAS_DRIFT = 2;
 
-interface DriftOptions extends StackOptions {
+interface DriftOptions extends StackOptions, OperationOptions {
   readonly json?: boolean;
   readonly repair?: boolean;
-  readonly yes?: boolean;
 }
 
 export function driftCommand(): Command {
-  return new Command("drift")
+  const drift = new Command("drift")
     .summary("show what has changed in a running cluster since its last deployment, and restore it")
     .description(
       "Compares a running cluster with Terraform's state: applications, groups, pods, jobs, quotas, weights, reservations, and the files, " +
@@ -35,38 +38,46 @@ export function driftCommand(): Command {
     .argument(...STACKS_ARGUMENT)
     .option("--json", "print JSON instead of text; with --repair, of the cluster after the repair")
     .option("--repair", "restore the deployed state like a rolling update; removes nothing that the library did not create")
-    .option(...YES_OPTION)
-    .action(async (names: string[], _, command: Command) => {
-      const { json = false, repair = false, yes = false, ...options } = command.optsWithGlobals<DriftOptions>();
-      if (yes && !repair) {
-        throw new Failure("--yes has no effect without --repair", "add --repair, or remove --yes");
-      }
-      const read = stackReader(options);
-      const cluster = await Cluster.find(options, names, read);
-      cluster.requireAccess();
-      const others = deployingStacks(cluster, read([], {}));
-      await mapConcurrently(others, (stack) => stack.readState());
-      const stacks = [...cluster.stacks, ...others];
-      const deployed = deployedSettings(cluster, stacks, names);
-      const first = await compare(cluster, deployed);
-      const canRepair = first.machines.repairs.length + first.settings.repairs.length > 0;
-      if (!repair || !canRepair) {
-        const words = ["drift --repair", ...names].join(" ");
-        report(first.findings, json, canRepair ? `To restore the deployed state, run ${cluster.command(words)}` : undefined);
-        return;
-      }
-      const show = json ? printError : print;
-      show(`${findingsText(first.findings)}\n`);
-      await checkMachineRepairs(first.health, first.machines.repairs);
-      await confirm(planOf(first), yes, show);
-      await FailureSummary.keep((summary) => restore(first, deployed, stacks, summary));
-      const { findings } = await compare(cluster, deployed);
-      report(
-        findings,
-        json,
-        findings.differences.length + findings.unchecked.length === 0 ? "The cluster is as it was deployed." : undefined,
-      );
-    });
+    .option(...YES_OPTION);
+  return withOperationOptions(drift).action((names: string[], _, command: Command) =>
+    findDrift(names, command.optsWithGlobals<DriftOptions>()),
+  );
+}
+
+async function findDrift(names: readonly string[], { json = false, repair = false, ...options }: DriftOptions): Promise<void> {
+  const given = Object.entries({ "--yes": options.yes, "--accept-loss": options.acceptLoss, "--give-up": options.giveUp });
+  const [needless] = given.find(([, value]) => value !== undefined) ?? [];
+  if (needless !== undefined && !repair) {
+    throw new Failure(`${needless} has no effect without --repair`, `add --repair, or remove ${needless}`);
+  }
+  const read = stackReader(options);
+  const cluster = await Cluster.find(options, names, read);
+  cluster.requireAccess();
+  if (options.giveUp === true) {
+    return giveUp(cluster, "drift", options);
+  }
+  const operation = repair ? await Operation.open(cluster, { name: "drift", words: ["--repair", ...names] }, options) : undefined;
+  const others = deployingStacks(cluster, read([], {}));
+  await mapConcurrently(others, (stack) => stack.readState());
+  const stacks = [...cluster.stacks, ...others];
+  const deployed = deployedSettings(cluster, stacks, names);
+  const first = await compare(cluster, deployed);
+  const canRepair = first.machines.repairs.length + first.settings.repairs.length > 0;
+  if (operation === undefined || !(canRepair || operation.isResumed)) {
+    const words = ["drift --repair", ...names].join(" ");
+    report(first.findings, json, canRepair ? `To restore the deployed state, run ${cluster.command(words)}` : undefined);
+    return;
+  }
+  const show = json ? printError : print;
+  show(`${findingsText(first.findings)}\n`);
+  const machines = first.machines.repairs.map(({ machine }) => machine);
+  const earlier = operation.admit({ isRepair: isRepair(operation, first.health, machines) });
+  await checkMachineRepairs(first.health, first.machines.repairs);
+  await confirm([...earlier, ...(canRepair ? [planOf(first)] : [])].join("\n"), options.yes, show);
+  await operation.run(() => restore(first, deployed, stacks, operation));
+  const { findings } = await compare(cluster, deployed);
+  const isRestored = findings.differences.length + findings.unchecked.length === 0;
+  report(findings, json, isRestored ? "The cluster is as it was deployed." : undefined);
 }
 
 type Comparison = Awaited<ReturnType<typeof compare>>;
@@ -101,11 +112,12 @@ async function restore(
   { health, machines, settings }: Comparison,
   deployed: DeployedSettings,
   stacks: readonly DeployedStack[],
-  summary: FailureSummary,
+  operation: Operation,
 ): Promise<void> {
   const { cluster } = health;
   await checkStates(stacks);
-  await repairMachines(health, machines.repairs, summary);
+  const guard = await Guard.start(health, operation);
+  await repairMachines(guard, machines.repairs);
   if (settings.repairs.length > 0) {
     // The question and the machines can have taken long. Somebody can have added to a group since.
     const current = await ClusterHealth.of(cluster);
@@ -117,9 +129,10 @@ async function restore(
     await repairSettings(
       current,
       repairs.filter(({ definition }) => steps.has(definition.step)),
-      summary,
+      operation,
     );
   }
+  await guard.finish();
 }
 
 /** A repair from an old state would undo a deployment. */

@@ -3,7 +3,6 @@ import { namesOf } from "../../cluster/names";
 import { runScript } from "../../cluster/remote";
 import { CONNECTIONS, healthSecondsOf, machineFailure } from "../../cluster/update-script";
 import { ClusterHealth } from "../../health/cluster-health";
-import { FailureSummary } from "../../rolling/failure-summary";
 import { Guard } from "../../rolling/guard";
 import { canEndTasks, needsDrain } from "../../rolling/impact";
 import { batchesOf } from "../../rolling/order";
@@ -43,39 +42,26 @@ export function machinePlan(health: ClusterHealth, repairs: readonly MachineRepa
   });
 }
 
-/**
- * Repairs machines in the order of a rolling update, and with its health checks.
- *
- * @param confirmed the cluster as the user's plan showed it
- */
-export async function repairMachines(
-  confirmed: ClusterHealth,
-  repairs: readonly MachineRepair[],
-  summary: FailureSummary,
-): Promise<void> {
-  if (repairs.length === 0) {
-    return;
-  }
+/** Repairs machines in the order of a rolling update, and with its health checks. */
+export async function repairMachines(guard: Guard, repairs: readonly MachineRepair[]): Promise<void> {
   const byMachine = new Map(repairs.map((repair) => [repair.machine, repair]));
   const repairOf = (machine: ClusterMachine) => byMachine.get(machine) as MachineRepair;
-  const guard = await Guard.start(confirmed, summary);
   guard.takeOver(
     repairs.flatMap(({ machine, isDrained }) => (isDrained ? machine : [])),
     { areMarked: true },
   );
-  for (const { batch, progress } of guard.batches([...byMachine.keys()])) {
+  for await (const { batch, progress } of guard.batches([...byMachine.keys()])) {
     await guard.step(batch, {
       state: "repaired",
       impactOn: repairOf,
       run: async (_, drained) => {
-        summary.note(batch, "partly repaired, and its services can be down");
+        guard.summary.note(batch, "partly repaired, and its services can be down");
         await withReminders(`repairing ${namesOf(batch)} (${progress})`, () =>
           mapConcurrently(batch, (machine) => repairMachine(repairOf(machine), drained.includes(machine)), CONNECTIONS),
         );
       },
     });
   }
-  await guard.finish();
 }
 
 async function repairMachine({ machine, deployed, differences, restarts }: MachineRepair, isDrained: boolean): Promise<void> {

@@ -7,7 +7,7 @@ import { runProgram, runScript, systemOf } from "../../cluster/remote";
 import { Failure, TRY_AGAIN } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { mastersInput, parseReport } from "../../health/reports";
-import { FailureSummary } from "../../rolling/failure-summary";
+import { Operation } from "../../operation/operation";
 import { withReminders } from "../../terminal/progress";
 import { Definition, Removal, rulesOf } from "./definitions";
 import { DeployedDefinition, DeployedSettings, Service } from "./deployed-settings";
@@ -161,14 +161,16 @@ function inOrder(repairs: readonly SettingRepair[]): SettingRepair[] {
 export async function repairSettings(
   health: ClusterHealth,
   repairs: readonly SettingRepair[],
-  summary: FailureSummary,
+  operation: Operation,
 ): Promise<void> {
+  const { summary } = operation;
   for (const [index, { service, definition }] of repairs.entries()) {
     const subject = subjectText(definition);
     const [machine] = machinesOf(health, service);
     const input = () => ({ ...clientOf(health, service, machine), ...definition.input, again: TRY_AGAIN });
     // Its progress shows the values that it replaces, and Systems Manager would store them.
     const script = `exec > /dev/null\n${scriptFor({ program: definition.program, input }, systemOf(machine))}`;
+    await operation.confirm();
     summary.note(subject, "sent again, and possibly not healthy");
     await withReminders(`restoring the ${subject} (${index + 1} of ${repairs.length})`, () =>
       runScript(machine, script, { seconds: Number(definition.input.seconds) + 120 }),

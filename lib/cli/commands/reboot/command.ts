@@ -5,13 +5,16 @@ import { PoolMember } from "../../cluster/scaling-pool";
 import { Failure } from "../../failure";
 import { commandFor } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
-import { requestOf } from "../../patching/marks";
+import { giveUp } from "../../operation/give-up";
+import { Operation } from "../../operation/operation";
+import { stackWords, withOperationOptions } from "../../operation/options";
+import { oldMarkName } from "../../patching/marks";
+import { findPendingWork, reachable, requireAll, withoutLosses } from "../../patching/pending-work";
 import { RollingRun } from "../../patching/rolling-run";
-import { reachable, requireAll, survey } from "../../patching/survey";
-import { chosenMachines, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
+import { chosenMachines, findCluster, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
 import { YES_OPTION } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
-import { rebootProcedure } from "./procedure";
+import { rebootAction } from "./action";
 import { findUpdates, Updates } from "./updates";
 
 interface RebootOptions extends MachineOptions {
@@ -20,7 +23,7 @@ interface RebootOptions extends MachineOptions {
 }
 
 export function rebootCommand(): Command {
-  return new Command("reboot")
+  const reboot = new Command("reboot")
     .summary("reboot machines without losing the quorum or tasks, and optionally install updates")
     .description(
       "Reboots voters one at a time with the leader last, and agents drained and in batches. A leader hands over before its reboot. Each " +
@@ -31,41 +34,60 @@ export function rebootCommand(): Command {
     .option("--all", "reboot every machine")
     .option("--upgrade", "first install the updates of all packages, except those of the stack's services")
     .option(...STACK_OPTION)
-    .option(...YES_OPTION)
-    .action(async (names: string[], _, command: Command) => {
-      const { all = false, upgrade = false, yes, ...options } = command.optsWithGlobals<RebootOptions>();
-      if (all && names.length > 0) {
-        throw new Failure(`--all takes no machines, got ${shortList(names)}`, "omit one of them");
-      }
-      const health = await reachCluster(options);
-      const notes: string[] = [];
-      const chosen = reachable(health, fixedMachines(health, names, notes), names.length > 0, notes);
-      const { found, silent } = await survey(health, chosen, names.length > 0);
-      const machines = [...found.keys()];
-      const updates = upgrade ? await findUpdates(machines) : new Map<ClusterMachine, Updates>();
-      const run = new RollingRun(health, found, rebootProcedure(upgrade, requestOf(names, all, options.stack)));
-      const reasonsFor = (machine: ClusterMachine) => {
-        const [needed, count = 0] = [found.get(machine)?.reboot, updates.get(machine)?.count];
-        const own = [...(count > 0 ? [`${count} ${count === 1 ? "update" : "updates"}`] : []), ...(needed ? [needed] : [])];
-        const isRequested = (all || names.length > 0) && !run.isDone(machine);
-        return own.join(", ") || (run.isBegun(machine) ? "an earlier run has begun" : isRequested ? "requested" : undefined);
-      };
-      const reasons = new Map(
-        machines.flatMap((machine) => {
-          const reason = reasonsFor(machine);
-          return reason === undefined ? [] : [[machine, reason] as const];
-        }),
-      );
-      notes.push(...heldBack(updates));
-      const resumed = await run.run(reasons, notes, yes);
-      const rebooted = machines.filter((machine) => reasons.has(machine) || resumed.includes(machine));
-      const result =
-        rebooted.length > 0
-          ? `Rebooted ${namesOf(rebooted)}.`
-          : `No ${notes.length + silent.length > 0 ? "other " : ""}machine needs a reboot.`;
-      print([...(rebooted.length > 0 ? [] : notes), result].join("\n"));
-      requireAll(silent);
-    });
+    .option(...YES_OPTION);
+  return withOperationOptions(reboot).action((names: string[], _, command: Command) =>
+    rebootMachines(names, command.optsWithGlobals<RebootOptions>()),
+  );
+}
+
+async function rebootMachines(
+  names: readonly string[],
+  { all = false, upgrade = false, ...options }: RebootOptions,
+): Promise<void> {
+  if (all && names.length > 0) {
+    throw new Failure(`--all takes no machines, got ${shortList(names)}`, "omit one of them");
+  }
+  const cluster = await findCluster(options);
+  if (options.giveUp === true) {
+    return giveUp(cluster, "reboot", options);
+  }
+  const words = [...names, ...(all ? ["--all"] : []), ...(upgrade ? ["--upgrade"] : []), ...stackWords(options.stack)];
+  const subject = [[...names].sort(), all, options.stack];
+  const operation = await Operation.open(cluster, { name: "reboot", words, subject }, options);
+  const health = await reachCluster(cluster);
+  const notes: string[] = [];
+  const wanted = withoutLosses(health, fixedMachines(health, names, notes), operation.acceptedLosses, notes);
+  const { found, silent } = await findPendingWork(health, reachable(health, wanted, names.length > 0, notes), names.length > 0);
+  const machines = [...found.keys()];
+  const updates = upgrade ? await findUpdates(machines) : new Map<ClusterMachine, Updates>();
+  const run = new RollingRun(
+    operation,
+    health,
+    found,
+    rebootAction(upgrade, operation.id),
+    oldMarkName(names, all, options.stack),
+  );
+  const reasonsFor = (machine: ClusterMachine) => {
+    const [needed, count = 0] = [found.get(machine)?.reboot, updates.get(machine)?.count];
+    const own = [...(count > 0 ? [`${count} ${count === 1 ? "update" : "updates"}`] : []), ...(needed ? [needed] : [])];
+    const isRequested = (all || names.length > 0) && !run.isDone(machine);
+    return own.join(", ") || (run.isBegun(machine) ? "an earlier run has begun" : isRequested ? "requested" : undefined);
+  };
+  const reasons = new Map(
+    machines.flatMap((machine) => {
+      const reason = reasonsFor(machine);
+      return reason === undefined ? [] : [[machine, reason] as const];
+    }),
+  );
+  notes.push(...heldBack(updates));
+  const resumed = await run.run(reasons, notes, options.yes);
+  const rebooted = machines.filter((machine) => reasons.has(machine) || resumed.includes(machine));
+  const result =
+    rebooted.length > 0
+      ? `Rebooted ${namesOf(rebooted)}.`
+      : `No ${notes.length + silent.length > 0 ? "other " : ""}machine needs a reboot.`;
+  print([...(rebooted.length > 0 ? [] : notes), result].join("\n"));
+  requireAll(silent);
 }
 
 /** The machines of an Auto Scaling group hold no data, and the group could end one that is down. */

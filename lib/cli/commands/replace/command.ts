@@ -3,30 +3,31 @@ import { Cluster } from "../../cluster/cluster";
 import { namesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { connectionFailure } from "../../health/problems";
-import { FailureSummary } from "../../rolling/failure-summary";
+import { giveUp } from "../../operation/give-up";
+import { Operation } from "../../operation/operation";
+import { stackWords, withOperationOptions } from "../../operation/options";
+import { isRepair } from "../../rolling/approach";
 import { Guard } from "../../rolling/guard";
+import { lacksZooKeeper } from "../../rolling/guarded-call";
 import { replacement } from "../../rolling/impact";
 import { batchesOf } from "../../rolling/order";
 import { checkSteps } from "../../rolling/plan";
+import { MachineOptions, repeatable, STACK_OPTION } from "../../rolling/selection";
 import { finish } from "../../rolling/update-steps";
-import { StackOptions } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
 import { FixedMachines } from "./fixed-machines";
+import { takeOverOldRun } from "./old-runs";
 import { planText } from "./plan-text";
 import { checkCanReplace, renewPool, replacePoolMachines } from "./pools";
 import { select, Selection } from "./selection";
 
-interface ReplaceOptions extends StackOptions {
-  readonly stack?: readonly string[];
+interface ReplaceOptions extends MachineOptions {
   readonly volume?: readonly string[];
-  readonly yes?: boolean;
 }
 
-const repeatable = (value: string, previous: readonly string[] = []) => [...previous, value];
-
 export function replaceCommand(): Command {
-  return new Command("replace")
+  const replace = new Command("replace")
     .summary("replace outdated or named machines without losing the quorum")
     .description(
       "Replaces instances with Terraform: voters one at a time with the leader last, and agents drained and in batches. A leader hands over before " +
@@ -40,51 +41,67 @@ export function replaceCommand(): Command {
       "[machines...]",
       "host names, ranges such as agents-0001..agents-0010, or instance IDs in a pool with scaling, but no pool names (default: all machines and pools with an old image, type, or key)",
     )
-    .option("--stack <name>", "only the machines of this stack; can be repeated", repeatable)
+    .option(...STACK_OPTION)
     .option(
       "--volume <name>",
       "also replace this data volume of one machine with an empty one, such as zookeeper; can be repeated",
       repeatable,
     )
-    .option(...YES_OPTION)
-    .action(async (names: string[], _, command: Command) => {
-      const { stack = [], volume: volumes = [], yes, ...options } = command.optsWithGlobals<ReplaceOptions>();
-      const cluster = await Cluster.find(options, stack);
-      // An Auto Scaling group checks its new machines itself.
-      if (cluster.pools.length === 0) {
-        cluster.requireAccess();
-      }
-      const selection = await select(cluster, names, volumes);
-      const { health, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes } = selection;
-      if ([...reasons, ...resumed, ...abandoned, ...poolMachines, ...refilling, ...renewals].length === 0) {
-        print([...notes, `No ${notes.length > 0 ? "other " : ""}machine needs to be replaced.`].join("\n"));
-        return;
-      }
-      const unreached = connectionFailure(health, resumed);
-      if (unreached !== undefined) {
-        throw unreached;
-      }
-      const batches = batchesOf(health, [...reasons.keys()]);
-      const first = [...abandoned, ...resumed];
-      checkSteps(health, batches, () => replacement(volumes), first);
-      if (batches.length + first.length === 0) {
-        [...poolMachines.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(health, pool));
-      }
-      await confirm(planText(selection, batches), yes);
-      await FailureSummary.keep((summary) => replaceAll(selection, summary));
-    });
+    .option(...YES_OPTION);
+  return withOperationOptions(replace).action((names: string[], _, command: Command) =>
+    replaceMachines(names, command.optsWithGlobals<ReplaceOptions>()),
+  );
 }
 
-async function replaceAll(selection: Selection, summary: FailureSummary): Promise<void> {
-  const { resumeFile, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals } = selection;
+async function replaceMachines(
+  names: readonly string[],
+  { stack = [], volume: volumes = [], ...options }: ReplaceOptions,
+): Promise<void> {
+  const cluster = await Cluster.find(options, stack);
+  // An Auto Scaling group checks its new machines itself.
+  if (cluster.pools.length === 0) {
+    cluster.requireAccess();
+  }
+  if (options.giveUp === true) {
+    return giveUp(cluster, "replace", options, { remains: ["The next deployment runs the update steps of the new machines."] });
+  }
+  const words = [...names, ...volumes.flatMap((volume) => ["--volume", volume]), ...stackWords(stack)];
+  const operation = await Operation.open(cluster, { name: "replace", words }, options);
+  const selection = await select(cluster, operation, names, volumes);
+  const { health, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes } = selection;
+  const hasWork = [...reasons, ...resumed, ...abandoned, ...poolMachines, ...refilling, ...renewals].length > 0;
+  if (!hasWork && !operation.isResumed) {
+    print([...notes, `No ${notes.length > 0 ? "other " : ""}machine needs to be replaced.`].join("\n"));
+    return;
+  }
+  const unreached = connectionFailure(health, resumed);
+  if (unreached !== undefined) {
+    throw unreached;
+  }
+  const machines = [...reasons.keys(), ...poolMachines];
+  const earlier = operation.admit({ isRepair: renewals.size === 0 && isRepair(operation, health, machines) });
+  const batches = batchesOf(health, [...reasons.keys()]);
+  const first = [...abandoned, ...resumed];
+  checkSteps(health, batches, () => replacement(volumes), first);
+  if (batches.length + first.length === 0) {
+    [...poolMachines.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(health, pool));
+  }
+  await confirm([...earlier, planText(selection, batches)].filter(Boolean).join("\n"), options.yes);
+  await operation.run(() => replaceAll(selection, operation));
+}
+
+async function replaceAll(selection: Selection, operation: Operation): Promise<void> {
+  const { replacements, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals } = selection;
   const { cluster } = selection.health;
+  const { summary } = operation;
   summary.note(poolMachines, "not replaced");
   renewals.forEach((_, { name }) => summary.note(name, "not replaced"));
-  const guard = await Guard.start(selection.health, summary);
+  const guard = await Guard.start(selection.health, operation);
+  await takeOverOldRun(guard, selection);
   await new FixedMachines(selection, guard).replace();
-  await guard.finish();
-  resumeFile.end(abandoned);
   await replacePoolMachines(guard, selection);
+  await guard.finish();
+  replacements.end(abandoned);
 
   const count = reasons.size + poolMachines.length;
   [
@@ -99,13 +116,16 @@ async function replaceAll(selection: Selection, summary: FailureSummary): Promis
   for (const stack of stacks) {
     const own = replaced.filter(({ nodes }) => nodes.stack === stack);
     const remainder = await finish(guard.health, stack, async (apply) => {
-      resumeFile.amend(own, { stage: "updating" });
+      replacements.amend(own, { stage: "updating" });
       summary.note(own, "replaced; after the update steps have finished, naming a machine replaces it again");
-      await apply().catch((error) => {
-        // Only a deployment repeats a failed step.
-        resumeFile.end(own);
-        throw error;
-      });
+      const applyOnce = () =>
+        apply().catch((error) => {
+          // Only a deployment repeats a failed step, so the operation must not keep it out.
+          replacements.end(own);
+          operation.end();
+          throw error;
+        });
+      await operation.deploying(applyOnce, (voters) => lacksZooKeeper(guard.health, voters));
     });
     if (remainder !== undefined) {
       print(remainder);
@@ -113,7 +133,7 @@ async function replaceAll(selection: Selection, summary: FailureSummary): Promis
     for (const [pool, renewal] of [...renewals].filter(([{ nodes }]) => nodes.stack === stack)) {
       // The group depends on the update steps of the masters.
       if (remainder === undefined) {
-        await renewPool(cluster, pool, renewal, summary);
+        await renewPool(guard, pool, renewal);
         print(`Replaced the old machines of ${pool.name}.`);
       } else {
         waiting.push(pool.name);
@@ -122,11 +142,13 @@ async function replaceAll(selection: Selection, summary: FailureSummary): Promis
   }
   // A deployment can have completed other runs.
   const completed = cluster.machines.filter(
-    (machine) => !machine.awaitsUpdateStep && resumeFile.entryOf(machine)?.instanceId !== machine.instanceId,
+    (machine) => !machine.awaitsUpdateStep && replacements.entryOf(machine)?.instanceId !== machine.instanceId,
   );
-  resumeFile.end([...replaced, ...completed]);
-  new Set([...poolMachines.map(({ pool }) => pool), ...refilling]).forEach(({ nodes }) => resumeFile.endAll(nodes));
+  replacements.end([...replaced, ...completed]);
+  new Set([...poolMachines.map(({ pool }) => pool), ...refilling]).forEach(({ nodes }) => replacements.endAll(nodes));
+  replacements.removeOldFiles();
   if (waiting.length > 0) {
+    operation.end();
     throw new Failure(
       `did not replace the machines of ${waiting.join(", ")}, because the update steps of other machines must run first`,
       "deploy the stack, and run this command again",

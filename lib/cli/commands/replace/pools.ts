@@ -7,14 +7,12 @@ import { Failure } from "../../failure";
 import { agentsOf, ClusterHealth } from "../../health/cluster-health";
 import { failed } from "../../health/problems";
 import { NoAnswer, required } from "../../health/reading";
-import { instanceCounts } from "../../rolling/applications";
-import { FailureSummary } from "../../rolling/failure-summary";
 import { Guard } from "../../rolling/guard";
 import { replacement } from "../../rolling/impact";
 import { bootSeconds, waitFor } from "../../rolling/waiting";
 import { printError } from "../../terminal/output";
 import { withReminders } from "../../terminal/progress";
-import { ResumeFile, resumeFileOf } from "./resume-file";
+import { Replacements } from "./replacements";
 import type { Selection } from "./selection";
 
 const REPLACING_PROCESSES = ["Launch", "Terminate", "InstanceRefresh"];
@@ -80,26 +78,22 @@ export function checkCanReplace(health: ClusterHealth, pool: ScalingPool): void 
 }
 
 /** Terminates the named machines in batches, and waits until their groups have replaced them. */
-export async function replacePoolMachines(guard: Guard, { poolMachines, refilling, resumeFile }: Selection): Promise<void> {
+export async function replacePoolMachines(guard: Guard, { poolMachines, refilling, replacements }: Selection): Promise<void> {
   for (const pool of refilling) {
-    await waitForReplacements(guard.health, pool, []);
+    guard.health = await waitForReplacements(guard.health, pool, []);
   }
-  for (const pool of new Set([...refilling, ...poolMachines.map((member) => member.pool)])) {
-    await waitForEarlierRuns(guard, pool, poolMachines, resumeFile);
-  }
-  for (const { batch, progress } of guard.batches(poolMachines)) {
+  const suspects = poolMachines.filter((member) => isFromUnfinishedBatch(member, replacements));
+  for await (const { batch, progress } of guard.batches(poolMachines)) {
     const members = batch as readonly PoolMember[];
     const [{ pool }] = members;
     await guard.step(batch, {
       state: "replaced",
       impactOn: () => replacement(),
+      isRepair: members.every((member) => suspects.includes(member)),
       onBegin: (before) => {
         checkCanReplace(before, pool);
-        resumeFile.begin(batch);
-        resumeFile.amend(batch.slice(0, 1), {
-          instances: instanceCounts(before),
-          members: before.runningIn(pool).map(({ instanceId }) => String(instanceId)),
-        });
+        replacements.begin(batch);
+        replacements.amend(batch.slice(0, 1), { members: before.runningIn(pool).map(({ instanceId }) => instanceId) });
       },
       run: async (before) => {
         printError(`terminating ${namesOf(batch)}`);
@@ -110,31 +104,15 @@ export async function replacePoolMachines(guard: Guard, { poolMachines, refillin
         await waitForReplacements(before, pool, members);
       },
     });
-    resumeFile.amend(batch, { instances: undefined, members: undefined });
+    replacements.amend(batch, { members: undefined });
     printError(`replaced ${namesOf(batch)} (${progress})`);
   }
 }
 
-/** Waits for the applications that an earlier run has left short, unless the user replaces only that run's new machines, which can be the cause. */
-async function waitForEarlierRuns(
-  guard: Guard,
-  pool: ScalingPool,
-  named: readonly PoolMember[],
-  resumeFile: ResumeFile,
-): Promise<void> {
-  const { stack, path } = pool.nodes;
-  const ids = named.filter((member) => member.pool === pool).map(({ instanceId }) => String(instanceId));
-  const counts = Object.values(resumeFile.entriesOf(stack))
-    .filter(({ nodes, members = [] }) => nodes === path && (ids.length === 0 || ids.some((id) => members.includes(id))))
-    .map(({ instances = {} }) => instances);
-  await guard.resumeWaiting(counts, bootSeconds(pool)).catch((error) => {
-    throw error instanceof Failure
-      ? new Failure(
-          error.what,
-          `repair the application, or delete ${resumeFileOf(stack)} to accept it as it is. Then run this command again`,
-        )
-      : error;
-  });
+/** Whether the machine is the replacement in a batch from which the applications have not recovered. It can be the cause. */
+function isFromUnfinishedBatch({ nodes, instanceId }: PoolMember, replacements: Replacements): boolean {
+  const earlier = replacements.entriesOf(nodes).flatMap(([, { members }]) => (members === undefined ? [] : [members]));
+  return earlier.length > 0 && earlier.every((members) => !members.includes(instanceId));
 }
 
 /** A machine is in service only after its agent has registered, so this needs no `access`. */
@@ -168,12 +146,9 @@ export interface Renewal {
 }
 
 /** Lets the pool's step in Terraform replace its outdated machines, with a saved plan that changes nothing else. */
-export async function renewPool(
-  cluster: Cluster,
-  pool: ScalingPool,
-  { hasNewImage }: Renewal,
-  summary: FailureSummary,
-): Promise<void> {
+export async function renewPool(guard: Guard, pool: ScalingPool, { hasNewImage }: Renewal): Promise<void> {
+  const { summary } = guard;
+  const { cluster } = guard.health;
   const { name, addresses, manifest, nodes } = pool;
   const replaced = hasNewImage ? [manifest.configuration] : manifest.steps;
   const flags = [
@@ -190,10 +165,15 @@ export async function renewPool(
         `deploy ${nodes.stack.name} first, or undo these changes`,
       );
     }
-    checkCanReplace(await ClusterHealth.of(cluster), pool);
-    summary.note(name, "has old and new machines");
-    await withReminders(`Terraform replaces the machines of ${name}`, apply);
+    await guard.delegate(
+      pool,
+      (health) => checkCanReplace(health, pool),
+      async () => {
+        summary.note(name, "has old and new machines");
+        await withReminders(`Terraform replaces the machines of ${name}`, apply);
+        summary.note(name, "replaced");
+        await nodes.stack.readState();
+      },
+    );
   });
-  summary.note(name, "replaced");
-  await nodes.stack.readState();
 }

@@ -8,16 +8,17 @@ import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { isStray, machineProblems } from "../../health/problems";
 import { required } from "../../health/reading";
+import { Operation } from "../../operation/operation";
 import { isUp } from "../../rolling/waiting";
 import { otherVersion } from "../../stacks/manifests";
 import { withReminders } from "../../terminal/progress";
 import { isPoolMachineName, poolMachinesNamed, rejectPoolNames, Renewal } from "./pools";
-import { ResumeFile } from "./resume-file";
+import { Replacements } from "./replacements";
 
-/** The work of one run. It comes from the state, the resume file, and the running cluster, so a run continues where the previous one stopped. */
+/** The work of one run. It comes from the state, the record of the operation, and the running cluster, so a run continues where the previous one stopped. */
 export interface Selection {
   readonly health: ClusterHealth;
-  readonly resumeFile: ResumeFile;
+  readonly replacements: Replacements;
   /** Names of the data volumes that are replaced too. */
   readonly volumes: readonly string[];
   readonly stacks: readonly DeployedStack[];
@@ -38,7 +39,12 @@ export interface Selection {
 }
 
 /** @param names host names, ranges, or instance IDs, or none for all outdated machines */
-export async function select(cluster: Cluster, names: readonly string[], volumes: readonly string[]): Promise<Selection> {
+export async function select(
+  cluster: Cluster,
+  operation: Operation,
+  names: readonly string[],
+  volumes: readonly string[],
+): Promise<Selection> {
   checkRestores(cluster);
   await rejectPoolNames(cluster, names);
   const chosen = cluster.machines.filter(({ nodes }) => nodes.isChosen);
@@ -55,21 +61,21 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   checkNamed(named, volumes);
   const candidates = names.length > 0 ? named : chosen.filter(({ nodes }) => nodes.kind !== "hosts");
   const pools = names.length > 0 ? [] : chosenPools;
-  const resumeFile = new ResumeFile();
-  const begun = chosen.filter((machine) => resumeFile.entryOf(machine) !== undefined);
+  const replacements = new Replacements(cluster, operation);
+  const begun = chosen.filter((machine) => replacements.entryOf(machine) !== undefined);
   const stacks = [...new Set([...candidates, ...begun, ...pools].map(({ nodes }) => nodes.stack))];
   const notUpdated = begun.filter((machine) => !isUpdated(machine));
   const { outdated, pending } = await compare(cluster, stacks);
   // If the update steps were complete before this command started, a name is a new request.
   const hasWaited = notUpdated.some(isUpdated);
   const isUnfinished = (machine: ClusterMachine) =>
-    machine.awaitsUpdateStep || (resumeFile.entryOf(machine)?.stage === "updating" && (hasWaited || !named.includes(machine)));
+    machine.awaitsUpdateStep || (replacements.entryOf(machine)?.stage === "updating" && (hasWaited || !named.includes(machine)));
   const awaitingUpdate = chosen.filter(({ nodes, awaitsUpdateStep }) => awaitsUpdateStep && stacks.includes(nodes.stack));
   const health = await ClusterHealth.of(cluster, { replaced: awaitingUpdate });
   const done = new Set(
     begun
       .filter(isUnfinished)
-      .filter((machine) => wasReplaced(health, machine, resumeFile, named.includes(machine) ? volumes : [])),
+      .filter((machine) => wasReplaced(health, machine, replacements, named.includes(machine) ? volumes : [])),
   );
   const reasonOf = (machine: ClusterMachine) => {
     if (volumes.length > 0 && !done.has(machine)) {
@@ -102,7 +108,7 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
     );
   }
   const { poolMachines, missing } = poolMachinesNamed(health, namesInPools);
-  const terminatedIn = (name: string) => chosenPools.filter((pool) => wasTerminated(pool, name, resumeFile));
+  const terminatedIn = (name: string) => chosenPools.filter((pool) => wasTerminated(pool, name, replacements));
   const unknown = missing.filter((name) => terminatedIn(name).length === 0);
   if (unknown.length > 0 && unknown.length === names.length) {
     throw new Failure(
@@ -125,12 +131,16 @@ export async function select(cluster: Cluster, names: readonly string[], volumes
   const resumed = chosen.filter(
     (machine) => !reasons.has(machine) && (done.has(machine) || (names.length === 0 && awaitingUpdate.includes(machine))),
   );
-  const abandoned = begun.filter(
-    (machine) =>
-      !reasons.has(machine) && resumeFile.entryOf(machine)?.instanceId === machine.instanceId && !health.isOff(machine),
-  );
+  const isDisturbed = (machine: ClusterMachine) =>
+    operation.obligations.isInStep(machine) || replacements.oldEntries.has(machine.fqdn);
+  const abandoned = begun
+    .filter(isDisturbed)
+    .filter(
+      (machine) =>
+        !reasons.has(machine) && replacements.entryOf(machine)?.instanceId === machine.instanceId && !health.isOff(machine),
+    );
   const renewals = new Map(pools.flatMap((pool) => renewalOf(health, pool, outdated.get(pool), pending)));
-  return { health, resumeFile, volumes, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes };
+  return { health, replacements, volumes, stacks, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes };
 }
 
 /** Terraform removes a step from the state before it repeats the step. */
@@ -142,10 +152,10 @@ function isUpdated({ step, awaitsUpdateStep }: ClusterMachine): boolean {
 function wasReplaced(
   health: ClusterHealth,
   machine: ClusterMachine,
-  resumeFile: ResumeFile,
+  replacements: Replacements,
   volumes: readonly string[],
 ): boolean {
-  const { instanceId, volumes: old = {}, stage } = resumeFile.entryOf(machine) ?? {};
+  const { instanceId, volumes: old = {}, stage } = replacements.entryOf(machine) ?? {};
   return (
     machine.instanceId !== instanceId &&
     machine.volumes.every(({ name, id }) => !volumes.includes(name) || id !== old[name]) &&
@@ -153,10 +163,8 @@ function wasReplaced(
   );
 }
 
-function wasTerminated({ nodes }: ScalingPool, name: string, resumeFile: ResumeFile): boolean {
-  return Object.entries(resumeFile.entriesOf(nodes.stack)).some(
-    ([fqdn, entry]) => entry.nodes === nodes.path && [fqdn, fqdn.split(".")[0], entry.instanceId].includes(name),
-  );
+function wasTerminated({ nodes }: ScalingPool, name: string, replacements: Replacements): boolean {
+  return replacements.entriesOf(nodes).some(([fqdn, entry]) => [fqdn, fqdn.split(".")[0], entry.instanceId].includes(name));
 }
 
 /** @param image the difference in words, if there is a newer one */

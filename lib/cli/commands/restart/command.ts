@@ -8,13 +8,16 @@ import { CONNECTIONS, healthSecondsOf, machineFailure, scriptWithRecords, SECOND
 import { Failure } from "../../failure";
 import { commandFor } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
-import { requestOf, RunMarks } from "../../patching/marks";
-import { Procedure } from "../../patching/procedure";
+import { giveUp } from "../../operation/give-up";
+import { Operation } from "../../operation/operation";
+import { stackWords, withOperationOptions } from "../../operation/options";
+import { MachineAction } from "../../patching/machine-action";
+import { oldMarkName, RunMarks } from "../../patching/marks";
+import { findPendingWork, reachable, requireAll, withoutLosses } from "../../patching/pending-work";
 import { RollingRun } from "../../patching/rolling-run";
-import { reachable, requireAll, survey } from "../../patching/survey";
 import { canEndTasks, Impact } from "../../rolling/impact";
 import { Batch } from "../../rolling/order";
-import { chosenMachines, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
+import { chosenMachines, findCluster, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { YES_OPTION } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
@@ -22,7 +25,7 @@ import { withReminders } from "../../terminal/progress";
 import { leadersOf } from "./leaders";
 
 export function restartCommand(): Command {
-  return new Command("restart")
+  const restart = new Command("restart")
     .summary("restart a service on its machines without losing the quorum or tasks")
     .description(
       "Restarts a service on one voter or one batch of agents at a time, with the leader last. It first drains the agents whose tasks would " +
@@ -32,26 +35,37 @@ export function restartCommand(): Command {
     .argument("<service>", "a service that the stack starts, such as zookeeper, mesos-master, mesos-agent, marathon, or docker")
     .argument("[machines...]", `${MACHINE_NAMES} (default: all machines of the service)`)
     .option(...STACK_OPTION)
-    .option(...YES_OPTION)
-    .action(async (service: string, names: string[], _, command: Command) => {
-      const { yes, ...options } = command.optsWithGlobals<MachineOptions>();
-      const health = await reachCluster(options);
-      const notes: string[] = [];
-      const machines = reachable(health, machinesOf(health, service, names), names.length > 0, notes);
-      if (machines.length === 0) {
-        throw new Failure(`cannot reach any machine of ${service}`, "start its machines, or set their `access` and deploy");
-      }
-      const procedure = restartOf(service, machines, requestOf(names, options.stack));
-      checkPools(health, machines, procedure);
-      const { found, silent } = await survey(health, machines, names.length > 0);
-      const run = new RollingRun(health, found, procedure);
-      const isStale = (machine: ClusterMachine) => found.get(machine)?.services.includes(unitOf(machine, service) ?? "") === true;
-      const reasonOf = (machine: ClusterMachine) => (isStale(machine) ? "replaced libraries" : "requested");
-      const remaining = [...found.keys()].filter((machine) => isStale(machine) || !run.isDone(machine));
-      await run.run(new Map(remaining.map((machine) => [machine, reasonOf(machine)])), notes, yes);
-      print(`Restarted ${service} on ${namesOf([...found.keys()])}.`);
-      requireAll(silent);
-    });
+    .option(...YES_OPTION);
+  return withOperationOptions(restart).action((service: string, names: string[], _, command: Command) =>
+    restartService(service, names, command.optsWithGlobals<MachineOptions>()),
+  );
+}
+
+async function restartService(service: string, names: readonly string[], options: MachineOptions): Promise<void> {
+  const cluster = await findCluster(options);
+  if (options.giveUp === true) {
+    return giveUp(cluster, "restart", options);
+  }
+  const words = [service, ...names, ...stackWords(options.stack)];
+  const subject = [service, [...names].sort(), options.stack];
+  const operation = await Operation.open(cluster, { name: "restart", words, subject }, options);
+  const health = await reachCluster(cluster);
+  const notes: string[] = [];
+  const wanted = withoutLosses(health, machinesOf(health, service, names), operation.acceptedLosses, notes);
+  const machines = reachable(health, wanted, names.length > 0, notes);
+  if (machines.length === 0 && !operation.isResumed) {
+    throw new Failure(`cannot reach any machine of ${service}`, "start its machines, or set their `access` and deploy");
+  }
+  const action = restartOf(service, machines, operation.id);
+  checkPools(health, machines, action);
+  const { found, silent } = await findPendingWork(health, machines, names.length > 0);
+  const run = new RollingRun(operation, health, found, action, oldMarkName(names, options.stack));
+  const isStale = (machine: ClusterMachine) => found.get(machine)?.services.includes(unitOf(machine, service) ?? "") === true;
+  const reasonOf = (machine: ClusterMachine) => (isStale(machine) ? "replaced libraries" : "requested");
+  const remaining = [...found.keys()].filter((machine) => isStale(machine) || !run.isDone(machine));
+  await run.run(new Map(remaining.map((machine) => [machine, reasonOf(machine)])), notes, options.yes);
+  print(`Restarted ${service} on ${namesOf([...found.keys()]) || "no machine"}.`);
+  requireAll(silent);
 }
 
 /** The machine's name for a service. Mesosphere's packages call the agent `mesos-slave`. */
@@ -71,7 +85,7 @@ function machinesOf(health: ClusterHealth, service: string, names: readonly stri
   return chosen.filter((machine) => !others.includes(machine));
 }
 
-function checkPools(health: ClusterHealth, machines: Batch, { impactOn }: Procedure): void {
+function checkPools(health: ClusterHealth, machines: Batch, { impactOn }: MachineAction): void {
   const exposed = machines.filter((each) => each instanceof PoolMember && canEndTasks(health, each, impactOn(each)));
   if (exposed.length > 0) {
     throw new Failure(
@@ -81,11 +95,11 @@ function checkPools(health: ClusterHealth, machines: Batch, { impactOn }: Proced
   }
 }
 
-function restartOf(service: string, machines: Batch, request: string): Procedure {
+function restartOf(service: string, machines: Batch, operationId: string): MachineAction {
   const unitOn = (machine: ClusterMachine) => String(unitOf(machine, service));
   // An update removes this file when the service is healthy again, and so does the function `restart`.
   const marksOf = (machine: ClusterMachine) =>
-    new RunMarks(`restart-${unitOn(machine)}`, `/var/lib/mesos-constructs/restart/${unitOn(machine)}`, request);
+    new RunMarks(`restart-${unitOn(machine)}`, `/var/lib/mesos-constructs/restart/${unitOn(machine)}`, operationId);
   const impactOn = (machine: ClusterMachine): Impact => ({
     restarts: [unitOn(machine)],
     ...(service === "docker" && { endsTasks: "Docker restarts" }),
@@ -109,7 +123,7 @@ function restartOf(service: string, machines: Batch, request: string): Procedure
     state: "restarted",
     impactOn,
     findLeaders: (health) => leadersOf(health, service, machines),
-    run: async (batch, _, progress, summary) => {
+    run: async (batch, progress, summary) => {
       summary.note(batch, `restarting ${service}, which can be down`);
       await withReminders(`restarting ${service} on ${namesOf(batch)} (${progress})`, () =>
         mapConcurrently(batch, restart, CONNECTIONS),

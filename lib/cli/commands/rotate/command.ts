@@ -1,10 +1,15 @@
 import { Command } from "commander";
+import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf, shortList } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { connectionFailure } from "../../health/problems";
-import { FailureSummary } from "../../rolling/failure-summary";
+import { giveUp } from "../../operation/give-up";
+import { Operation } from "../../operation/operation";
+import { OperationOptions, withOperationOptions } from "../../operation/options";
+import { isRepair } from "../../rolling/approach";
+import { lacksZooKeeper } from "../../rolling/guarded-call";
 import { StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { print, printError } from "../../terminal/output";
@@ -17,18 +22,17 @@ import { rollOut, staleMachines } from "./rollout";
 import { RunningMachines } from "./running-machines";
 import { checkComplete, checkNoNewAgents, checkPools, findScope } from "./scope";
 
-interface RotateOptions extends StackOptions {
+interface RotateOptions extends StackOptions, OperationOptions {
   readonly certificates?: boolean;
   readonly authority?: boolean;
   readonly aclsChanged?: boolean;
-  readonly yes?: boolean;
 }
 
 const WAITS_FOR_TASKS = 2;
 const YEAR = 365 * 86_400_000;
 
 export function rotateCommand(): Command {
-  return new Command("rotate")
+  const command = new Command("rotate")
     .summary("renew certificates, and bring changed secrets to running machines")
     .description(
       "Renews the certificates of a closed cluster that expire within a year, and makes machines fetch their secrets again. Restarts the " +
@@ -41,13 +45,22 @@ export function rotateCommand(): Command {
     .option("--certificates", "renew all certificates now, with new keys for masters, agents, and schedulers")
     .option("--authority", "also replace the authority, with tls/authority-next and tls/authority-next-key if they exist")
     .option("--acls-changed", "confirm that the ACLs of the znodes allow a new ZooKeeper password")
-    .option(...YES_OPTION)
-    .action((names: string[], _, command: Command) => rotate(names, command.optsWithGlobals<RotateOptions>()));
+    .option(...YES_OPTION);
+  return withOperationOptions(command).action(async (names: string[]) => {
+    const options = command.optsWithGlobals<RotateOptions>();
+    if (options.giveUp === true) {
+      const remains = [
+        "Machines can have different secrets until the next `rotate`, which also continues a change of the authority.",
+      ];
+      return giveUp(await Cluster.find(options, names), "rotate", options, { remains });
+    }
+    return rotate(names, options);
+  });
 }
 
 async function rotate(
   names: readonly string[],
-  { certificates = false, authority = false, aclsChanged = false, yes, ...options }: RotateOptions,
+  { certificates = false, authority = false, aclsChanged = false, ...options }: RotateOptions,
 ): Promise<void> {
   const { cluster, stored } = await findScope(options, names);
   cluster.requireAccess();
@@ -58,6 +71,9 @@ async function rotate(
       "store your new certificates, and run the command without this option",
     );
   }
+  const flags = Object.entries({ "--certificates": certificates, "--authority": authority, "--acls-changed": aclsChanged });
+  const words = [...names, ...flags.filter(([, isSet]) => isSet).map(([flag]) => flag)];
+  const operation = await Operation.open(cluster, { name: "rotate", words }, options);
   const health = await ClusterHealth.of(cluster, { checkpoints: true });
   const changesAuthority = stored !== undefined && (authority || stored.isChanging);
   if (changesAuthority) {
@@ -84,17 +100,20 @@ async function rotate(
       ? [`The authority expires on ${stored.authorityExpires.toISOString().slice(0, 10)}. Replace it with --authority.`]
       : []),
   ];
-  if (changing.length + staleMachines(first).length === 0) {
+  if (changing.length + staleMachines(first).length === 0 && !operation.isResumed) {
     print([...notes, "All machines have the current secrets, and no certificate is due."].join("\n"));
     return;
   }
   const goals = [
+    ...operation.admit({ isRepair: isRepair(operation, health, changing.length > 0 ? [...first.keys()] : staleMachines(first)) }),
     ...(renewed.length > 0 ? [`Renews ${renewed.length} of ${stored?.all.length} certificates.`] : []),
     ...(changesAuthority ? authorityPlan(stored) : []),
   ];
-  await confirm([...goals, ...(await restartPlan(health, first, new Set(changing))), ...notes].join("\n"), yes);
+  await confirm([...goals, ...(await restartPlan(health, first, new Set(changing))), ...notes].join("\n"), options.yes);
 
-  await FailureSummary.keep(async (summary) => {
+  await operation.run(async () => {
+    const { summary } = operation;
+    const confirmLock = () => operation.confirm((voters) => lacksZooKeeper(health, voters));
     const updated = new Set<ClusterMachine>();
     const install = async (reports: Reports) => {
       checkChanges(reports, aclsChanged);
@@ -103,9 +122,10 @@ async function rotate(
       if (unplanned.length > 0) {
         throw new Failure(`${shortList(unplanned)} changed since the plan`, "run the command again");
       }
-      (await rollOut(health, reports, summary)).forEach((machine) => updated.add(machine));
+      (await rollOut(health, reports, operation)).forEach((machine) => updated.add(machine));
     };
     const fleet: Fleet = {
+      confirmLock,
       inspect: () => machines.inspect(),
       update: async () => {
         await install(await machines.inspect());
@@ -116,6 +136,7 @@ async function rotate(
       },
     };
     if (renewed.length > 0) {
+      await confirmLock();
       summary.note("the stored certificates", "partly renewed; a machine that boots before the next run can get a wrong key");
       await withReminders("renewing the certificates", async () => stored?.renew(renewed, certificates));
       summary.note("the stored certificates", "renewed");

@@ -9,6 +9,8 @@ export interface Fleet {
   inspect(): Promise<Reports>;
   /** Brings the stored secrets to all machines. Changes nothing if they have them. */
   update(): Promise<void>;
+  /** Throws an error unless this run still holds the cluster's lock. It comes before each change of the stored certificates. */
+  confirmLock(): Promise<void>;
 }
 
 /**
@@ -24,11 +26,13 @@ export async function replaceAuthority(
 ): Promise<Map<ClusterMachine, readonly string[]>> {
   if (!stored.isChanging) {
     onStep("step 1 of 3: storing the new authority");
+    await fleet.confirmLock();
     await stored.begin();
   }
   if (stored.trustsBoth && stored.hasExpired) {
     // No service can become healthy with an expired authority, and no executor can reconnect.
     onStep("steps 1 and 2 of 3: installing the new authority and its certificates");
+    await fleet.confirmLock();
     await stored.move(stored.old);
     await fleet.update();
   } else if (stored.trustsBoth) {
@@ -40,6 +44,7 @@ export async function replaceAuthority(
     // All machines of a pool with `scaling` share this certificate.
     const files = held.flatMap(([, report]) => report.files.filter(({ path }) => AGENT_CERTIFICATE.test(path)));
     const kept = new Set(files.flatMap(({ secrets }) => secrets.map(({ name }) => name)));
+    await fleet.confirmLock();
     await stored.move(stored.old.filter((name) => !kept.has(name)));
     await fleet.update();
 
@@ -54,8 +59,10 @@ export async function replaceAuthority(
     }
   }
   onStep("step 3 of 3: removing the old authority");
+  await fleet.confirmLock();
   await stored.dropOld();
   await fleet.update();
+  await fleet.confirmLock();
   await stored.finish();
   return new Map();
 }

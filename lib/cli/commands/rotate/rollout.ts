@@ -3,7 +3,7 @@ import { namesOf } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { certificatesOf } from "../../health/disks-and-certificates";
-import { FailureSummary } from "../../rolling/failure-summary";
+import { Operation } from "../../operation/operation";
 import { Guard } from "../../rolling/guard";
 import { withReminders } from "../../terminal/progress";
 import { Reports, restartAtOnce, update, writeFiles } from "./machine-secrets";
@@ -39,21 +39,21 @@ export function interruptionBy(health: ClusterHealth, reports: Reports): string 
  *
  * @param confirmed the cluster as the user's plan showed it
  */
-export async function rollOut(confirmed: ClusterHealth, reports: Reports, summary: FailureSummary): Promise<ClusterMachine[]> {
+export async function rollOut(confirmed: ClusterHealth, reports: Reports, operation: Operation): Promise<ClusterMachine[]> {
   const stale = staleMachines(reports);
-  if (stale.length === 0) {
+  if (stale.length === 0 && !operation.isResumed) {
     return [];
   }
-  const guard = await Guard.start(confirmed, summary);
+  const guard = await Guard.start(confirmed, operation);
   guard.takeOver(
     stale.filter((machine) => reports.get(machine)?.isDrained),
     { areMarked: true },
   );
-  const interruption = interruptionBy(guard.health, reports);
+  const interruption = stale.length === 0 ? undefined : interruptionBy(guard.health, reports);
   if (interruption !== undefined && interruptionBy(confirmed, reports) === undefined) {
     throw new Failure(`the services must restart together, because ${interruption}`, "run the command again to confirm that");
   }
-  summary.note(stale, "without the stored secrets");
+  operation.summary.note(stale, "without the stored secrets");
   const updated = await (interruption === undefined ? restartInBatches : restartTogether)(guard, stale, reports);
   await guard.finish();
   return updated;
@@ -61,7 +61,7 @@ export async function rollOut(confirmed: ClusterHealth, reports: Reports, summar
 
 async function restartInBatches(guard: Guard, stale: readonly ClusterMachine[], reports: Reports): Promise<ClusterMachine[]> {
   const updated: ClusterMachine[] = [];
-  for (const { batch, progress } of guard.batches(stale)) {
+  for await (const { batch, progress } of guard.batches(stale)) {
     const services = servicesOf(reports, batch);
     await guard.step(batch, {
       state: UPDATED,

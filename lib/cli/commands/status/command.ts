@@ -11,6 +11,7 @@ import { visibleJson } from "../../terminal/escape";
 import { print, printError } from "../../terminal/output";
 import { sampleAgents } from "./agent-sample";
 import { moveScreen, moveStatusOf } from "./move";
+import { operationsOf } from "./operation";
 import { pendingRestarts } from "./pending-restarts";
 import { capacityProblems, groupWarnings } from "./pool-problems";
 import { isLostInEc2, recoveryOf } from "./recovery";
@@ -72,11 +73,15 @@ export function statusCommand(): Command {
         }
         throw unreached;
       }
-      const [ofGroups, sample] = await Promise.all([groupWarnings(health), sampleAgents(health, allAgents)]);
+      const [ofGroups, sample, held] = await Promise.all([
+        groupWarnings(health),
+        sampleAgents(health, allAgents),
+        operationsOf(health),
+      ]);
       const restarts = pendingRestarts(health, sample.reports);
       const disks = [...disksOf(health), ...sample.disks];
       const problems = [
-        ...[...found, ...upkeepProblems(health, disks), ...sample.problems, ...ofGroups],
+        ...[...found, ...held.problems, ...upkeepProblems(health, disks), ...sample.problems, ...ofGroups],
         ...[...pending.problems(health), ...restarts.problems, ...backup.problems],
       ];
       const status = statusOf(
@@ -84,6 +89,7 @@ export function statusCommand(): Command {
         problems,
         disks,
         {
+          operations: held.operations.length > 0 ? held.operations : undefined,
           pendingChanges: pending.changes,
           pendingRestarts: restarts.summary,
           lastBackup: backup.time,

@@ -129,6 +129,7 @@ function summary(status: Status, unchecked: Unchecked): string[][] {
         ? "unknown"
         : `${leading(leader)}, ${applications - unhealthyCount} of ${applications} applications healthy`,
     ]),
+    ...(status.operations ?? []).map(({ description }) => ["Operation", description]),
     versionRow(status),
     ["Pending changes", String(pendingChanges?.length ?? "unknown").replace(/^0$/, "none")],
     ...(pendingRestarts === undefined ? [] : [["Pending reboots", describeRestarts(pendingRestarts)]]),

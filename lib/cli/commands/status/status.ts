@@ -7,6 +7,7 @@ import { ListedProblem, listProblems, Problem } from "../../health/problems";
 import { ifAnswered } from "../../health/reading";
 import { Stack } from "../../stacks/stacks";
 import { applicationsOf, ListedApplication } from "./applications";
+import type { OperationStatus } from "./operation";
 import { RestartSummary } from "./pending-restarts";
 import type { Recovery } from "./recovery";
 
@@ -48,6 +49,8 @@ export interface Status {
   }>;
   /** The version of the library that deployed each stack. Version 0.1.0 recorded none. */
   readonly stacks: ReadonlyArray<{ readonly name: string; readonly deployedWith?: string }>;
+  /** The command or the steps of a deployment that hold the cluster, and an operation that has stopped. */
+  readonly operations?: readonly OperationStatus[];
   readonly pendingChanges?: readonly string[];
   readonly pendingRestarts?: RestartSummary;
   readonly lastBackup?: Date;
@@ -61,7 +64,7 @@ export function statusOf(
   health: ClusterHealth,
   problems: readonly Problem[],
   disks: readonly Disk[],
-  others: Pick<Status, "pendingChanges" | "pendingRestarts" | "lastBackup" | "recovery">,
+  others: Pick<Status, "operations" | "pendingChanges" | "pendingRestarts" | "lastBackup" | "recovery">,
   stacks: readonly Stack[] = [],
 ): Status {
   const { nodes, pools } = health.cluster;

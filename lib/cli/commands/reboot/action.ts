@@ -4,15 +4,11 @@ import { namesOf } from "../../cluster/names";
 import { awsCommand, runScript, systemOf } from "../../cluster/remote";
 import { CONNECTIONS, machineFailure, scriptWithRecords, SECONDS_TO_LOCK } from "../../cluster/update-script";
 import { Failure } from "../../failure";
-import { ClusterHealth } from "../../health/cluster-health";
+import { MachineAction } from "../../patching/machine-action";
 import { RunMarks } from "../../patching/marks";
-import { Procedure } from "../../patching/procedure";
-import { FailureSummary } from "../../rolling/failure-summary";
-import { handOver, startServices } from "../../rolling/handover";
 import { Batch, leadersOn } from "../../rolling/order";
 import { bootSeconds } from "../../rolling/waiting";
 import { mapConcurrently } from "../../subprocess/subprocess";
-import { printError } from "../../terminal/output";
 import { withReminders } from "../../terminal/progress";
 import { installUpdates } from "./updates";
 
@@ -21,12 +17,13 @@ const PENDING_FILE = "/run/mesos-constructs-reboot";
 
 const PAUSE_MILLISECONDS = 5000;
 
-export function rebootProcedure(upgrade: boolean, request: string): Procedure {
-  const marks = new RunMarks("reboot", PENDING_FILE, request);
+export function rebootAction(upgrade: boolean, operationId: string): MachineAction {
+  const marks = new RunMarks("reboot", PENDING_FILE, operationId);
   return {
     marksOf: () => marks,
     state: "rebooted",
     impactOn: ({ started }) => ({ restarts: started, endsTasks: "its machine reboots" }),
+    handsOver: true,
     findLeaders: (health) => Promise.resolve((machine) => leadersOn(health, machine)),
     prepare: async (batch, summary) => {
       await onEach(batch, (machine) => runLocked(machine, marks.begin));
@@ -36,14 +33,15 @@ export function rebootProcedure(upgrade: boolean, request: string): Procedure {
         summary.note(batch, "updated, but not rebooted");
       }
     },
-    run: async (batch, before, progress, summary) => {
-      for (const machine of batch) {
-        await handOverOrResume(before, machine, summary);
-      }
+    run: async (batch, progress, summary) => {
       summary.note(batch, "rebooting");
       await withReminders(`rebooting ${namesOf(batch)} (${progress})`, () => rebootAll(batch));
       summary.note(batch, "rebooted, but not healthy yet");
       await withReminders(`waiting for the services of ${namesOf(batch)}`, () => onEach(batch, waitForServices));
+    },
+    untouched: async (batch) => {
+      const answers = await mapConcurrently(batch, (machine) => cancelReboot(machine, marks), CONNECTIONS);
+      return batch.filter((_, index) => answers[index]);
     },
     verify: waitForServices,
   };
@@ -61,23 +59,14 @@ function runLocked(machine: ClusterMachine, commands: readonly string[]): Promis
   });
 }
 
-/** Hands over, and starts the services again if that fails. */
-async function handOverOrResume(before: ClusterHealth, machine: ClusterMachine, summary: FailureSummary): Promise<void> {
-  let stopped: readonly string[] = [];
-  try {
-    await handOver(before, machine, (services) => {
-      stopped = services;
-      summary.note([machine], `${services.join(", ")} stopped`);
-    });
-  } catch (error) {
-    if (stopped.length > 0) {
-      await startServices(machine, stopped).then(
-        () => summary.note([machine], "not rebooted"),
-        ({ message }: Error) => printError(message),
-      );
-    }
-    throw error;
-  }
+/** Returns whether the machine has not rebooted, and no longer will. Without its marks, it ignores a request that arrives late. */
+function cancelReboot(machine: ClusterMachine, marks: RunMarks): Promise<boolean> {
+  const isStopping = '[ "$(systemctl is-system-running 2> /dev/null)" = stopping ]';
+  const script = `if [ ! -e ${PENDING_FILE} ] || ${isStopping}; then exit; fi\n${marks.remove} && rm ${PENDING_FILE} && echo canceled`;
+  return runScript(machine, script, { seconds: 60 }).then(
+    (output) => /^canceled\s*$/m.test(output),
+    () => false,
+  );
 }
 
 /** Repeats its request until each machine answers from a new boot. */

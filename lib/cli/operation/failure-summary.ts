@@ -4,13 +4,17 @@ import { printError } from "../terminal/output";
 
 /** What a run has done to the cluster so far. Commands note a change before they make it, because it can take effect although it fails. */
 export class FailureSummary {
+  private readonly states = new Map<ClusterMachine | string, string>();
+
+  /** @param drained returns the names of the agents that the operation must still reactivate, or nothing */
+  public constructor(private readonly drained: () => string) {}
+
   /** Runs an action that changes the cluster. If it fails or is interrupted, prints the state in which it leaves the cluster. */
-  public static async keep(action: (summary: FailureSummary) => Promise<void>): Promise<void> {
-    const summary = new FailureSummary();
-    const report = () => printError(summary.text);
+  public async printedOnFailure<Result>(action: () => Promise<Result>): Promise<Result> {
+    const report = () => printError(this.text);
     process.on("exit", report);
     try {
-      await action(summary);
+      return await action();
     } catch (error) {
       report();
       throw error;
@@ -18,11 +22,6 @@ export class FailureSummary {
       process.off("exit", report);
     }
   }
-
-  /** The agents that the run must still reactivate. */
-  public readonly drained = new Set<ClusterMachine>();
-
-  private readonly states = new Map<ClusterMachine | string, string>();
 
   /** Replaces the state of machines, or of something with a name. */
   public note(subjects: readonly ClusterMachine[] | string, state: string): void {
@@ -37,7 +36,7 @@ export class FailureSummary {
       ...[...new Set(this.states.values())]
         .map((state) => ({ state, machines: machinesIn(state) }))
         .flatMap(({ state, machines }) => (machines.length > 0 ? `${namesOf(machines)}: ${state}` : [])),
-      ...(this.drained.size > 0 ? [`${namesOf([...this.drained])}: drained, and without new tasks until the next run`] : []),
+      ...(this.drained() === "" ? [] : [`${this.drained()}: drained, and without new tasks until the next run`]),
     ];
     return lines.length === 0
       ? "This run changed nothing."

@@ -6,11 +6,13 @@ import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { ifAnswered, NoAnswer, readingOf } from "../health/reading";
 import { askMachine, PendingRestarts } from "../health/reports";
+import { machinesAmong } from "../operation/baseline";
 import { Batch } from "../rolling/order";
+import { isUp } from "../rolling/waiting";
 import { mapConcurrently } from "../subprocess/subprocess";
 import { withReminders } from "../terminal/progress";
 
-export type Survey = ReadonlyMap<ClusterMachine, PendingRestarts>;
+export type PendingWork = ReadonlyMap<ClusterMachine, PendingRestarts>;
 
 /**
  * The machines that a command can work on. Throws an error if the user has named a different one.
@@ -37,14 +39,27 @@ export function reachable(health: ClusterHealth, machines: Batch, areNamed: bool
 }
 
 /**
+ * Leaves out the broken machines whose loss the user has accepted.
+ *
+ * @param notes gets a line for them
+ */
+export function withoutLosses(health: ClusterHealth, machines: Batch, accepted: readonly string[], notes: string[]): Batch {
+  const lost = machinesAmong(health, accepted).filter((machine) => machines.includes(machine) && !isUp(health, machine));
+  if (lost.length > 0) {
+    notes.push(`Skipping ${namesOf(lost)}, whose loss you have accepted.`);
+  }
+  return machines.filter((machine) => !lost.includes(machine));
+}
+
+/**
  * Asks each machine. One that does not answer stops the command, because it can be in the middle of an earlier run. The exceptions are `silent`:
  * agents that the user has not named, and that the masters have lost too.
  */
-export async function survey(
+export async function findPendingWork(
   health: ClusterHealth,
   machines: Batch,
   areNamed: boolean,
-): Promise<{ found: Survey; silent: Batch }> {
+): Promise<{ found: PendingWork; silent: Batch }> {
   const isLost = (machine: ClusterMachine) =>
     machine.checks.every(({ kind }) => kind === "mesos-agent" || kind === "process") &&
     ["not registered", "inactive"].includes(health.agentState(machine) ?? "");

@@ -1,0 +1,77 @@
+import { ClusterHealth } from "../../health/cluster-health";
+import { notChecked, Problem, warning } from "../../health/problems";
+import { NoAnswer } from "../../health/reading";
+import { describeClaim, describeHolder, describeStopped, finishOrGiveUp } from "../../operation/messages";
+import { liveHolderOf, RecordStore, StoredRecord } from "../../operation/record";
+import { storesOf } from "../../operation/stores";
+import { ZooKeeperRecord } from "../../operation/zookeeper-record";
+import { lacksZooKeeper } from "../../rolling/guarded-call";
+
+/** A command that runs or has stopped, or a step of a deployment. */
+export interface OperationStatus {
+  readonly state: "running" | "stopped";
+  /** The words after `mesos-constructs`. Omitted for a deployment. */
+  readonly command?: string;
+  /** The user and the computer, or the machine on which a deployment runs its step. */
+  readonly by: string;
+  readonly since: Date;
+  /** The machines of its unfinished step, by host name with the domain. */
+  readonly machines: readonly string[];
+  /** All of this in a sentence. */
+  readonly description: string;
+}
+
+interface Found {
+  readonly operations: OperationStatus[];
+  readonly problems: Problem[];
+}
+
+/** Reads who holds the cluster. Without a quorum, there is no record to read, and `status` reports that loss instead. */
+export async function operationsOf(health: ClusterHealth): Promise<Found> {
+  const found: Found = { operations: [], problems: [] };
+  for (const store of storesOf(health.cluster).filter((each) => canAnswer(health, each))) {
+    if (store instanceof ZooKeeperRecord) {
+      store.avoid((machine) => health.reportOf(machine) instanceof NoAnswer);
+    }
+    const stored = await store.read();
+    if (stored instanceof NoAnswer) {
+      found.problems.push(notChecked("the running operation", stored.error));
+      continue;
+    }
+    found.operations.push(...operationsIn(stored));
+    const { operation } = stored.record ?? {};
+    if (operation !== undefined && liveHolderOf(stored) === undefined) {
+      found.problems.push(warning("operation", describeStopped(operation), () => finishOrGiveUp(health.cluster, operation)));
+    }
+  }
+  return found;
+}
+
+function canAnswer(health: ClusterHealth, { voters }: RecordStore): boolean {
+  if (voters === undefined) {
+    return true;
+  }
+  return !lacksZooKeeper(health, voters) && voters.some((voter) => !(health.reportOf(voter) instanceof NoAnswer));
+}
+
+function operationsIn(stored: StoredRecord): OperationStatus[] {
+  const holder = liveHolderOf(stored);
+  const { operation } = stored.record ?? {};
+  const machines = operation?.step.map(({ machine }) => machine) ?? [];
+  const dateOf = (time: number) => new Date(time * 1000);
+  const operations: OperationStatus[] = [];
+  if (holder !== undefined) {
+    const { command, by, since } = holder;
+    operations.push({ state: "running", command, by, since: dateOf(since), machines, description: describeHolder(holder) });
+  }
+  // A repair can run while a different operation has stopped.
+  if (operation !== undefined && operation.command !== holder?.command) {
+    const { command, by, since } = operation;
+    operations.push({ state: "stopped", command, by, since: dateOf(since), machines, description: describeStopped(operation) });
+  }
+  for (const claim of stored.claims) {
+    const { host, since } = claim;
+    operations.push({ state: "running", by: host, since: dateOf(since), machines: [], description: describeClaim(claim) });
+  }
+  return operations;
+}

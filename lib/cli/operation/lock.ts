@@ -1,0 +1,151 @@
+import { setTimeout } from "node:timers/promises";
+import { Cluster } from "../cluster/cluster";
+import { Failure } from "../failure";
+import { NoAnswer, Reading } from "../health/reading";
+import { printError } from "../terminal/output";
+import { ClusterHeld, describeClaim, describeHolder } from "./messages";
+import { Claim, LEASE_SECONDS, liveHolderOf, OperationRecord, RecordStore, StoredRecord, UnfinishedOperation } from "./record";
+
+const PAUSE_MILLISECONDS = 5000;
+
+/** A deployment that waits for the lock has a claim only for a moment. */
+const READINGS_OF_A_CLAIM = 3;
+
+/** This run has lost the lock, so it must change nothing more. */
+export class LockLost extends Failure {}
+
+/**
+ * The lock in one store. Only the version of the record decides who holds it. The lease merely says when a different run may try to take it,
+ * so a wrong clock or a sleeping computer cannot result in two holders.
+ */
+export class Lock {
+  /** Increases whenever somebody else can have changed the cluster: before this run took the lock, after a late renewal, and during a claim. */
+  public interruptions = 0;
+  /** The claims at the last write. */
+  public claims: readonly Claim[] = [];
+
+  /** Undefined until the store has answered. */
+  private version?: number;
+  /** The JSON of the last record that this run has written. */
+  private written?: string;
+  /** Whether this run has sent a write, which can have taken effect even without an answer. */
+  private hasTried = false;
+  private renewed = -Infinity;
+  private loss?: LockLost;
+
+  /** @param onOperation gets the unfinished operation when the store answers for the first time */
+  public constructor(
+    private readonly cluster: Cluster,
+    public readonly store: RecordStore,
+    private readonly run: string,
+    private readonly onOperation: (operation: UnfinishedOperation) => void,
+  ) {}
+
+  /** Reads the record without changing it. Throws an error if a different command or a deployment is at work. */
+  public async inspect(): Promise<NoAnswer | undefined> {
+    const stored = await this.readWhenFree();
+    if (stored instanceof NoAnswer) {
+      return stored;
+    }
+    if (stored.record?.operation !== undefined) {
+      this.onOperation(stored.record.operation);
+    }
+    this.version = stored.version;
+    return undefined;
+  }
+
+  /**
+   * Takes or renews the lock by writing the record. Throws an error if a different run has written since the last call.
+   *
+   * @param recordOf is called after `onOperation`
+   */
+  public async write(recordOf: () => OperationRecord): Promise<NoAnswer | undefined> {
+    if (this.loss !== undefined) {
+      throw this.loss;
+    }
+    const silence = this.version === undefined ? await this.inspect() : undefined;
+    if (silence !== undefined) {
+      return silence;
+    }
+    const record = recordOf();
+    const json = JSON.stringify(record);
+    const started = Date.now();
+    this.hasTried = true;
+    let stored = await this.store.write(Number(this.version), json === this.written ? undefined : record);
+    // An earlier write of this run has taken effect, although its answer was lost.
+    if (!(stored instanceof NoAnswer) && !stored.isWritten && stored.record?.holder?.run === this.run) {
+      this.version = stored.version;
+      stored = await this.store.write(stored.version, record);
+    }
+    if (stored instanceof NoAnswer) {
+      return stored;
+    }
+    if (!stored.isWritten) {
+      return this.onConflict(stored);
+    }
+    const isLate = Date.now() - this.renewed >= LEASE_SECONDS * 1000;
+    if (isLate || this.claims.length + stored.claims.length > 0) {
+      this.interruptions++;
+    }
+    this.version = stored.version;
+    this.claims = stored.claims;
+    this.written = json;
+    this.renewed = started;
+    return undefined;
+  }
+
+  /** Does nothing if this run has never written, or if a different run has the lock by now. */
+  public async release(record: OperationRecord): Promise<NoAnswer | undefined> {
+    if (!this.hasTried) {
+      return undefined;
+    }
+    return this.write(() => record).catch((error) => (error instanceof LockLost ? undefined : Promise.reject(error)));
+  }
+
+  private onConflict(stored: StoredRecord): NoAnswer {
+    if (stored.record?.holder?.run === this.run) {
+      return new NoAnswer(new Error("an earlier write of this run has arrived late"));
+    }
+    const holder = liveHolderOf(stored);
+    const change = this.written !== undefined ? "this run has lost its lock on the cluster" : "a different run has come first";
+    const { what, fix } =
+      holder === undefined
+        ? { what: change, fix: `check the cluster with ${this.cluster.command("status")}, and run this command again` }
+        : new ClusterHeld(this.cluster, `${change}: ${describeHolder(holder)}`);
+    this.loss = new LockLost(what, fix);
+    throw this.loss;
+  }
+
+  /** A holder that renews its lease is alive. One that does not has crashed, and this waits until its lease has ended. */
+  private async readWhenFree(): Promise<Reading<StoredRecord>> {
+    const first = await this.store.read();
+    const end = Date.now() + LEASE_SECONDS * 1000;
+    let stored = first;
+    for (let readings = 1; !(stored instanceof NoAnswer || first instanceof NoAnswer); readings++) {
+      // The age comes from the clocks of two machines, so it can be wrong.
+      const hasExpired = Date.now() > end && stored.version === first.version;
+      const holder = hasExpired || stored.record?.holder?.run === this.run ? undefined : liveHolderOf(stored);
+      const [claim] = stored.claims;
+      if (holder === undefined && claim === undefined) {
+        return stored;
+      }
+      if (holder !== undefined && stored.version !== first.version) {
+        throw new ClusterHeld(this.cluster, describeHolder(holder));
+      }
+      if (holder === undefined && readings >= READINGS_OF_A_CLAIM) {
+        throw new ClusterHeld(this.cluster, describeClaim(claim));
+      }
+      if (holder !== undefined && readings === 1) {
+        printError(`${describeHolder(holder)}; waiting up to ${LEASE_SECONDS} seconds to see whether it still runs`);
+      }
+      await setTimeout(PAUSE_MILLISECONDS);
+      const next = await this.store.read();
+      // The holder may be restarting ZooKeeper, so silence does not mean that it has gone.
+      if (next instanceof NoAnswer) {
+        throw new ClusterHeld(this.cluster, holder === undefined ? describeClaim(claim) : describeHolder(holder));
+      }
+      stored = next;
+    }
+    return stored;
+  }
+}

@@ -1,0 +1,48 @@
+import { Cluster } from "../cluster/cluster";
+import { shortList } from "../cluster/names";
+import { Failure } from "../failure";
+import { Claim, Holder, Origin, UnfinishedOperation } from "./record";
+import { UNKNOWN_COMMAND } from "./untrusted";
+
+/** A time in seconds since 1970, such as "2026-12-28 09:15 UTC". */
+export function minuteText(time: number): string {
+  return `${new Date(time * 1000).toISOString().slice(0, 16).replace("T", " ")} UTC`;
+}
+
+/** @param fqdns host names with the domain */
+export function hostnamesOf(fqdns: readonly string[]): string {
+  return shortList(fqdns.map((fqdn) => fqdn.split(".")[0]));
+}
+
+function quoted({ command }: Origin): string {
+  return command === UNKNOWN_COMMAND ? command : `\`${command}\``;
+}
+
+export function describeHolder(holder: Holder): string {
+  return `${holder.by} has held the cluster since ${minuteText(holder.since)} for ${quoted(holder)}`;
+}
+
+export function describeClaim({ host, what, since }: Claim): string {
+  return `a deployment has held the cluster since ${minuteText(since)} for ${what} on ${host}`;
+}
+
+export function describeStopped(operation: UnfinishedOperation): string {
+  const machines = operation.step.map(({ machine }) => machine);
+  const place = machines.length === 0 ? "between two steps" : `at ${hostnamesOf(machines)}`;
+  return `${quoted(operation)}, which ${operation.by} began at ${minuteText(operation.since)}, has stopped ${place}`;
+}
+
+/** How to end an operation that has stopped. */
+export function finishOrGiveUp(cluster: Cluster, { command }: Origin): string {
+  if (command === UNKNOWN_COMMAND) {
+    return `give it up with ${cluster.command("reboot --give-up")}`;
+  }
+  return `finish it with ${cluster.command(command)}, or give it up by adding --give-up`;
+}
+
+/** A command or a deployment is at work. */
+export class ClusterHeld extends Failure {
+  public constructor(cluster: Cluster, what: string) {
+    super(what, `wait until ${cluster.command("status")} shows no running operation, and run this command again`);
+  }
+}

@@ -1,0 +1,29 @@
+import { Command } from "commander";
+
+/** The options of all commands that hold the cluster's lock. */
+export interface OperationOptions {
+  readonly giveUp?: boolean;
+  readonly acceptLoss?: readonly string[];
+  readonly yes?: boolean;
+}
+
+export const GIVE_UP_OPTION = [
+  "--give-up",
+  "end the unfinished operation of this command without finishing it, and list what that leaves behind",
+] as const;
+
+/** Adds `--give-up` and `--accept-loss`. */
+export function withOperationOptions(command: Command): Command {
+  return command
+    .option(
+      "--accept-loss <name>",
+      "continue although this application or machine is less healthy than before the operation; can be repeated",
+      (name: string, previous: readonly string[] = []) => [...previous, name],
+    )
+    .option(...GIVE_UP_OPTION);
+}
+
+/** The options that choose stacks, as words of a `Request`. */
+export function stackWords(stacks: readonly string[] = []): string[] {
+  return stacks.flatMap((stack) => ["--stack", stack]);
+}

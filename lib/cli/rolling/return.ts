@@ -1,0 +1,120 @@
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { namesOf } from "../cluster/names";
+import { Failure } from "../failure";
+import { ClusterHealth } from "../health/cluster-health";
+import { Baseline, baselineOf, shortfallsOf } from "../operation/baseline";
+import { hostnamesOf } from "../operation/messages";
+import { Operation } from "../operation/operation";
+import { printError } from "../terminal/output";
+import { Outcome } from "./action";
+import { Drains } from "./draining";
+import { startServices } from "./handover";
+import { Batch } from "./order";
+import { lacksMembers, waitForBaseline, waitForMachines } from "./waiting";
+
+/** The second half of a guarded step, which returns machines to the cluster. It also completes or undoes the steps of earlier runs. */
+export class Return {
+  public constructor(
+    private readonly operation: Operation,
+    private readonly drains: Drains,
+  ) {}
+
+  /** Waits until the `starting` machines are healthy, and reactivates agents. */
+  public async bringBack(before: ClusterHealth, agents: Batch, starting: Batch, { state, onUnhealthy }: Outcome): Promise<void> {
+    const { summary } = this.operation;
+    if (agents.length + starting.length === 0) {
+      return;
+    }
+    summary.note(starting, `${state}, but not healthy yet`);
+    const health = await waitForMachines(before, starting, agents).catch((error) => {
+      onUnhealthy?.();
+      throw error;
+    });
+    if (starting.length > 0 && lacksMembers(health)) {
+      printError(`${namesOf(starting)} runs, but too many other members are down for a quorum`);
+    }
+    summary.note([...agents, ...starting], state);
+    await this.drains.reactivate(health, agents);
+  }
+
+  /** Starts the services that a step has stopped, waits for the machines that were healthy before, and reactivates their agents. */
+  public async undo(last: ClusterHealth, machines: Batch): Promise<void> {
+    const { operation, drains } = this;
+    const { flawed } = this.baselineOr(last);
+    const started = await this.startStoppedServices(last, machines);
+    const starting = started.filter(({ fqdn }) => !Object.hasOwn(flawed, fqdn));
+    const agents = machines.filter((machine) => drains.owns(machine));
+    if (agents.length + starting.length > 0) {
+      await drains.reactivate(await waitForMachines(last, starting, agents), agents);
+    }
+    operation.endStep(machines.filter((machine) => !drains.owns(machine)));
+  }
+
+  /**
+   * Ends every unfinished step, and waits until the cluster meets the operation's baseline. Returns the cluster's health at that time.
+   *
+   * @param next the batch of the next step, which can repair its own machines
+   */
+  public async settle(last: ClusterHealth, next: Batch = []): Promise<ClusterHealth> {
+    const { operation, drains } = this;
+    const { obligations } = operation;
+    const baseline = this.baselineOr(last);
+    this.checkAllKnown(last);
+    const others = last.machines.filter((machine) => !next.includes(machine));
+    const unfinished = others.filter((machine) => obligations.isInStep(machine) || drains.owns(machine));
+    const isOther = (subject: ClusterMachine | string) => !next.some((machine) => machine === subject);
+    let health = last;
+    if (unfinished.length > 0) {
+      await this.startStoppedServices(health, unfinished);
+      const isUnfinished = (subject: ClusterMachine | string) => unfinished.some((machine) => machine === subject);
+      health = await waitForBaseline(health, baseline, unfinished, { only: isUnfinished, allowsDrained: true });
+      await drains.reactivate(
+        health,
+        unfinished.filter((machine) => drains.owns(machine)),
+      );
+    }
+    if (unfinished.length > 0 || shortfallsOf(baseline, health).some(({ subject }) => isOther(subject))) {
+      health = await waitForBaseline(health, baseline, unfinished, { only: isOther });
+    }
+    operation.endStep(unfinished);
+    // These have left their Auto Scaling groups.
+    for (const { machine, isTemporary } of obligations.step.values()) {
+      if (isTemporary && !next.some(({ fqdn }) => fqdn === machine)) {
+        obligations.step.delete(machine);
+      }
+    }
+    return health;
+  }
+
+  private baselineOr(health: ClusterHealth): Baseline {
+    return this.operation.obligations.baseline ?? baselineOf(health);
+  }
+
+  /** Returns the machines that had such services. A stopped voter can be the reason why the lock does not answer, so this does not wait for it. */
+  private async startStoppedServices(health: ClusterHealth, machines: Batch): Promise<Batch> {
+    const { obligations, summary } = this.operation;
+    const stopped = machines.filter((machine) => obligations.stoppedOn(machine).length > 0 && health.mayRun(machine));
+    for (const machine of stopped) {
+      await startServices(machine, obligations.stoppedOn(machine));
+      obligations.setStopped(machine, []);
+      summary.note([machine], "its services were started again");
+    }
+    return stopped;
+  }
+
+  /** A run that cannot see a machine of the unfinished step must not forget it. */
+  private checkAllKnown({ cluster }: ClusterHealth): void {
+    const { step, drained } = this.operation.obligations;
+    const known = new Set(cluster.machines.map(({ fqdn }) => fqdn));
+    const fixed = [...step.values()].filter(({ isTemporary }) => !isTemporary).map(({ machine }) => machine);
+    const unknown = [...new Set([...fixed, ...drained])].filter(
+      (name) => !known.has(name) && step.get(name)?.isTemporary !== true,
+    );
+    if (unknown.length > 0) {
+      throw new Failure(
+        `the operation has an unfinished step on ${hostnamesOf(unknown)}, which the chosen stacks do not have`,
+        "choose its stack too, or add --give-up if the machine no longer exists",
+      );
+    }
+  }
+}
