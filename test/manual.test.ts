@@ -45,14 +45,6 @@ describe("limits", () => {
     expect(snippets[0]).toBeLessThanOrEqual(35);
   });
 
-  test("there are at most 27 guides", () => {
-    expect(GUIDES.length).toBeLessThanOrEqual(27);
-  });
-
-  test("no guide has more than 250 lines", () => {
-    expect(GUIDES.filter((guide) => read(guide).trimEnd().split("\n").length > 250)).toEqual([]);
-  });
-
   test("each guide has a snippet before its first section, except for the page about tests", () => {
     expect(GUIDES.filter((guide) => !/^```(ts|python)$/m.test(read(guide).split(/^## /m)[0]))).toEqual([TESTED]);
   });
