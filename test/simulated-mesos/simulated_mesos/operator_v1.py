@@ -1,4 +1,5 @@
 """POST /api/v1: the calls that operators need."""
+import threading
 import time
 
 from . import log, resources, shapes, values
@@ -161,8 +162,9 @@ class V1:
         self.master.save()
         if agent_id in self.master.agents:
             self.master.agents[agent_id]["drain_start"] = time.time()
-        self.master.drain(agent_id)
-        self.master.check_drain(agent_id)
+            # Mesos answers without waiting for the agent, which can be disconnected. An unreachable one stays DRAINING until it returns.
+            threading.Thread(target=self.master.drain, args=(agent_id,), daemon=True).start()
+            self.master.check_drain(agent_id)
         if argument.get("mark_gone"):
             return self._gone(agent_id)
         return Answer(200)
