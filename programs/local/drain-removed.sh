@@ -17,7 +17,21 @@ drain_removed_agents() {
   if grep -qsF "$ID" "$DESTROY_FILE-$PPID"; then return; fi
   step="'terraform_data.${RESOURCE}[\"$INSTANCE_KEY\"]'"
   addresses=
-  [ -z "$GROUP" ] || addresses=$(IF_FAILED='' /bin/sh -c "$GROUP_ADDRESSES") || keep_machines "$step"
-  # shellcheck disable=SC2086
-  call_remote $addresses || keep_machines "$step"
+  add_new_addresses
+  while :; do
+    # shellcheck disable=SC2086
+    call_remote $addresses || keep_machines "$step"
+    # The group can have launched machines during the drain, and they can have got the moved tasks.
+    before=$addresses
+    add_new_addresses
+    [ "$addresses" != "$before" ] || return 0
+  done
+}
+
+add_new_addresses() {
+  [ -n "$GROUP" ] || return 0
+  running=$(IF_FAILED='' /bin/sh -c "$GROUP_ADDRESSES") || keep_machines "$step"
+  for address in $running; do
+    case "$addresses " in *" $address "*) ;; *) addresses="$addresses $address" ;; esac
+  done
 }
