@@ -80,7 +80,7 @@ const CI = [
   ...inFolder("core", ["error-output", "every-mistake", "old-pythons", "tags", "trials"]),
   ...inFolder("custom-framework", ["health", "roles"]),
   ...inFolder("iam", ["backup", "machines", "operator"]),
-  ...inFolder("in-place-update", ["adoption", "health-members", "health-mesos", "health-silence", "health-zookeeper"]),
+  ...inFolder("in-place-update", ["adoption", "claim", "health-members", "health-mesos", "health-silence", "health-zookeeper"]),
   ...inFolder("machine", ["s3-copy", "secret-files", "secrets-at-later-boots"]),
   ...inFolder("marathon/applications", [
     "applied",
@@ -123,6 +123,7 @@ const CI = [
   ...inFolder("nodes/updates", ["quorum-guard", "rollout"]),
   "packages/mesos-archive",
   ...inFolder("remote", ["cluster-setting", "private-key", "systems-manager-command", "terraform-template"]),
+  "programs/claims",
   "programs/record",
   "scheduler/scheduler",
   "settings/pass-through",

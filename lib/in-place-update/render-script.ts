@@ -1,5 +1,5 @@
 import { LONG_TEXT } from "../core/long-text";
-import { program } from "../core/program";
+import { program, pythonProgram } from "../core/program";
 import { dataVolumeUnit, mountCommand, volumeDevice } from "../machine/data-volume";
 import { shellQuote } from "../machine/formats";
 import { allPackages, keyDownloads, machineFiles, namesOf, sysctlCommands } from "../machine/machine-contents";
@@ -11,7 +11,7 @@ import { UNITS } from "../machine/restart-triggers";
 import { S3_COPY } from "../machine/s3-downloads";
 import { inlineFiles, runObject, StoredFiles } from "../machine/stored-files";
 import { adoptionCommands, adoptionLibrary } from "./adoption";
-import { joinCommands, keyCommands, putFile, shellFunction, table } from "./commands";
+import { heredoc, joinCommands, keyCommands, putFile, shellFunction, table } from "./commands";
 import { downloadCommands, downloadFunctions, downloadLine } from "./downloads";
 import { healthChecks, healthProgram, stageHealthProgram } from "./health";
 import { ScriptMachine, ScriptOptions, scriptVariables, updateLibrary, upstartCommands } from "./preamble";
@@ -42,7 +42,12 @@ export function renderScript(machine: MachineConfig, options: ScriptOptions = {}
 
 /** The parts of a machine's script that other machines can have too: the library's programs, and long files such as installed programs. */
 export function commonParts(machine: MachineConfig, { definitions = "" }: ScriptOptions): string[] {
-  const programs = [...libraries(machine), ...upstartCommands(machine.operatingSystem), healthProgram()];
+  const programs = [
+    ...libraries(machine),
+    ...upstartCommands(machine.operatingSystem),
+    healthProgram(),
+    ...claimProgram(machine),
+  ];
   const files = machineFiles(machine).flatMap(({ content }) => (content.length < LONG_TEXT ? [] : content));
   return [definitions, ...programs, ...files].map((text) => text.trimEnd());
 }
@@ -53,11 +58,20 @@ function scriptMachine(machine: MachineConfig): ScriptMachine {
     operatingSystem: machine.operatingSystem,
     started: inRestartOrder(namesOf(machine.services, "started")),
     masked: namesOf(machine.services, "masked"),
-    voters: machine.health.flatMap((check) => ("members" in check ? [check.service] : [])),
+    voters: votersOf(machine),
     exclusive: pathsOf(machine.directories.filter(({ purge }) => purge === true)),
     adopted: machine.adoption && machine.health.map(({ service }) => service),
     hasMirror: mirroredPackages(machine).length > 0,
   };
+}
+
+function votersOf({ health }: MachineConfig): string[] {
+  return health.flatMap((check) => ("members" in check ? [check.service] : []));
+}
+
+/** The program that claims the cluster before a restart. Only machines with a voter need it. */
+function claimProgram(machine: MachineConfig): string[] {
+  return votersOf(machine).length === 0 ? [] : [pythonProgram("update.claim")];
 }
 
 /** The shell functions that this machine needs. */
@@ -91,6 +105,7 @@ function stagingCommands(machine: MachineConfig, stored?: StoredFiles): string[]
     table("$NEW/inputs", inputLines(machine)),
     table("$NEW/health.json", [healthChecks(machine)]),
     stageHealthProgram(),
+    ...claimProgram(machine).map((text) => heredoc('cat > "$NEW/claim.py"', text)),
   ];
 }
 

@@ -40,9 +40,10 @@ is_adopted() {
   [ -n "$ADOPTED" ]
 }
 
-# Removes temporary masks and reports the failed step. The report comes last, because the connection may be closed.
+# Removes temporary masks and the claim, and reports the failed step. The report comes last, because the connection may be closed.
 on_exit() {
   remove_temporary_masks
+  release_claim
   rm -rf "$NEW"
   [ "$1" -eq 0 ] || log "stopped while $step${fix:+. $fix}" >&2
 }

@@ -102,8 +102,40 @@ schedule_restarts() {
 # check_can_restart SERVICE: waits until the cluster has a quorum without this service
 check_can_restart() {
   [ -z "$FIRST" ] || return 0
+  claim_restart "$1"
+  check_quorum "$1"
+  # ZooKeeper can have returned during the check, and a command with it.
+  if [ -n "$lacks_claim" ]; then
+    claim_restart "$1"
+    [ -n "$lacks_claim" ] || check_quorum "$1"
+  fi
+}
+
+check_quorum() {
   step="checking whether $1 can restart"
   "$PYTHON" "$NEW/health.py" can-restart "$1" "$HEALTH_SECONDS" < "$NEW/health.json"
+}
+
+# claim_restart SERVICE: waits until no command holds the cluster, and keeps commands out. Commands run the other modes under their own lock.
+claim_restart() {
+  lacks_claim=
+  if [ "$MODE" != update ] || ! is_among "$1" "$VOTERS" || ! is_active "$1"; then return 0; fi
+  step="claiming the cluster for the restart of $1"
+  : > "$NEW/claimed"
+  # The lease covers the check of the quorum, and the stop of the service. After that, commands see a missing voter.
+  claim take "$1" $((HEALTH_SECONDS + 300)) || {
+    [ $? -eq 3 ] || exit 1
+    lacks_claim=yes
+  }
+}
+
+release_claim() {
+  [ ! -e "$NEW/claimed" ] || claim release || true
+}
+
+# claim ACTION [SERVICE SECONDS]: runs programs/update/claim.py
+claim() {
+  "$PYTHON" "$NEW/claim.py" "$HOST" "$STATE/health.json" "$@" < "$NEW/health.json"
 }
 
 # Stops services that are no longer in the configuration.
