@@ -6,7 +6,7 @@ from typing import List, Optional
 
 from programs.api.aliases import Change, Json
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError, agent_address, used_resources
-from programs.shared.operator_drains import TEMPORARY_MARK
+from programs.shared.operator_drains import TEMPORARY_MARK, is_held
 
 # After a leader change, running agents reregister within about a minute.
 REREGISTER_SECONDS = 120
@@ -63,6 +63,12 @@ def query_agent(mesos, agent, path):
 def drain_state(agent):
     # type: (Json) -> Optional[str]
     return agent.get("drain_info", {}).get("state")
+
+
+def is_disconnected(agent):
+    # type: (Json) -> bool
+    """Such an agent keeps its tasks, and can return at any time. The masters stop listing it once it is unreachable."""
+    return not agent["active"] and "drain_info" not in agent and not is_held(agent)
 
 
 def has_tasks(mesos, agent):

@@ -3,22 +3,26 @@
 Mesos 1.9 and later can drain agents, which the input `drains` says. With older masters, an immediate maintenance window asks
 frameworks to move their tasks. The command `replace` has no `identity`, and drains all agents for its own `reason`. With `held`, the
 drain is an operator's: no later step reverts it, so this program waits for the applications itself.
+
+A `reason` also applies to disconnected agents, which would otherwise return and take tasks. The wait for such an agent ends when it has
+returned and ended its tasks, or when the masters have marked it as unreachable.
 """
 
 import functools
 import time
 from typing import Dict, List, Optional, Set
 
-from programs.api.agents import Registration, agents_named, drain_state, has_tasks, send_drain
+from programs.api.agents import Registration, agents_named, drain_state, has_tasks, is_disconnected, send_drain
 from programs.api.aliases import Change, Json
+from programs.api.claiming_client import ClaimingClient
 from programs.api.ended_tasks import can_differ, last_updates, record_update, restart_reasons
 from programs.api.held_agents import begin_update
 from programs.api.job_runs import JobGrace, JobsRunning, job_runs, wait_for_jobs
-from programs.api.mesos_client import MesosClient, RetryableError, agent_address, listing, used_resources
+from programs.api.mesos_client import RetryableError, agent_address, listing, used_resources
 from programs.api.new_ids import new_id_reason
 from programs.api.paused_agents import PausedAgents
 from programs.api.reconcile import one_request, reconcile
-from programs.api.recovery import Recovering, admit, check_recovery, wait_for_applications
+from programs.api.recovery import Recovering, Shortfall, admit, check_recovery, forget_accepted, wait_for_applications  # noqa: F401
 from programs.api.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_start, write_windows
 from programs.api.step import read_input
 from programs.shared.operator_drains import is_held
@@ -35,7 +39,7 @@ def update_window(agent, now, grace):
 
 class Drain(object):
     def __init__(self, mesos, hostnames):
-        # type: (MesosClient, List[str]) -> None
+        # type: (ClaimingClient, List[str]) -> None
         self.mesos = mesos
         self.params = mesos.params
         self.hostnames = hostnames
@@ -56,6 +60,7 @@ class Drain(object):
             # type: () -> None
             reconcile(self.mesos, self._plan, lock_file=None if self.params["drains"] else schedule_lock())
 
+        forget_accepted(self.mesos)
         with self.paused.resumed_at_the_end():
             wait_for_jobs(lambda: wait_for_applications(self.mesos, attempt, lambda: len(self.admitted)))
         record_update(self.restarts, self.hostnames, False)
@@ -72,16 +77,19 @@ class Drain(object):
         known, missing = self.paused.recognize(agents_named(self.hostnames, listed["slaves"])), listed.get("recovered_slaves", [])
         if not self.holds:
             begin_update(self.hostnames, known)
-        if not missing:
+        # Only an agent itself can tell whether it keeps its ID.
+        silent = [agent for agent in known if is_disconnected(agent)] if "identity" in self.params else []
+        if not missing and not silent:
             self.registration = Registration()
-        self.registration.wait_for(
-            [each for each in agents_named(self.hostnames, missing) if self._may_change(each, "identity", "docker")]
-        )
-        frameworks = self._find_reasons([agent for agent in known if agent["active"] or "drain_info" in agent or is_held(agent)])
+        awaited = agents_named(self.hostnames, missing) + [agent for agent in silent if used_resources(agent)]
+        self.registration.wait_for([each for each in awaited if self._may_change(each, "identity", "docker")])
+        frameworks = self._find_reasons([agent for agent in known if agent not in silent])
         changing = [agent for agent in known if self.reasons.get(agent["id"])]
+        if self._needs_claim(known, changing) and self.mesos.claim_drain(self.hostnames):
+            return self._plan()
         self.admitted.update(agent["id"] for agent in changing if drain_state(agent) or not used_resources(agent))
         candidates = [agent for agent in changing if agent["id"] not in self.admitted]
-        holding = []  # type: List[str]
+        holding = []  # type: List[Shortfall]
         if candidates:
             # The master knows only the tasks of registered agents.
             self.registration.wait_for(missing)
@@ -102,6 +110,12 @@ class Drain(object):
             advice = "Draining %s would stop the last healthy instances; if no other agent can run new ones, lower batchSize. "
             raise Recovering(holding, advice % held)
         return changes
+
+    def _needs_claim(self, known, changing):
+        # type: (List[Json], List[Json]) -> bool
+        """A temporary drain counts too, because a command would reactivate that agent during its update."""
+        has_pause = any("paused" in agent for agent in known)
+        return has_pause or not all(drain_state(agent) and is_held(agent) for agent in changing)
 
     def _find_reasons(self, agents):
         # type: (List[Json]) -> Json
@@ -171,7 +185,9 @@ def is_adoption(params):
 def drain_batch(params):
     # type: (Json) -> None
     if not is_adoption(params):
-        Drain(MesosClient(params), params["agents"].split()).run()
+        mesos = ClaimingClient(params)
+        with mesos.released_at_the_end():
+            Drain(mesos, params["agents"].split()).run()
 
 
 if __name__ == "__main__":

@@ -5,12 +5,12 @@ their IDs. With it, the next attempt or the step that reactivates agents can end
 """
 
 import contextlib
-import signal
 import sys
 from typing import Iterator, List, NoReturn
 
 from programs.api.agents import agents_named, drain_state, reactivation
 from programs.api.aliases import Json
+from programs.api.claiming_client import ClaimingClient  # noqa: F401
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
 from programs.api.records import locked_record
 
@@ -29,7 +29,7 @@ class OptionalCalls(MesosClient):
 
 class PausedAgents(object):
     def __init__(self, mesos, hostnames):
-        # type: (MesosClient, List[str]) -> None
+        # type: (ClaimingClient, List[str]) -> None
         self.mesos = mesos
         self.hostnames = hostnames
         self.can_pause = mesos.params["drains"]
@@ -62,7 +62,7 @@ class PausedAgents(object):
     def resume(self, agents):
         # type: (List[Json]) -> None
         for agent in agents:
-            if "paused" in agent:
+            if "paused" in agent and self.mesos.may_reactivate(agent["hostname"]):
                 _, send_call = reactivation(self.mesos, agent)
                 send_call()
                 with locked_record(PAUSE_RECORD) as record:
@@ -71,9 +71,6 @@ class PausedAgents(object):
     @contextlib.contextmanager
     def resumed_at_the_end(self):
         # type: () -> Iterator[None]
-        for number in (signal.SIGHUP, signal.SIGTERM):
-            if signal.getsignal(number) == signal.SIG_DFL:
-                signal.signal(number, lambda received, _: sys.exit(128 + received))
         try:
             yield
         finally:
@@ -95,4 +92,4 @@ class PausedAgents(object):
     def _recorded(self):
         # type: () -> List[str]
         with locked_record(PAUSE_RECORD) as record:
-            return [name for name in record.values() if name in self.hostnames]
+            return [name for name in record.values() if name in self.hostnames and self.mesos.may_reactivate(name)]

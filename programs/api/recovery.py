@@ -9,10 +9,13 @@ until the application has as many healthy instances as before. An entry has thes
 - `drained`: host names by agent ID, or the name of their Auto Scaling group. Instances on these agents do not count, unless
   the ID is also in `back`
 - `changes`: by Auto Scaling group, the configuration whose rollout last ended instances
+
+The input `accepted` lists the paths of applications whose loss the operator has accepted. They get no entry.
 """
 
 import socket
 import time
+from collections import namedtuple
 from typing import Any, Callable, Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
@@ -24,8 +27,25 @@ from programs.api.records import locked_record
 RECOVERY_RECORD = "/var/lib/mesos-constructs/recovering-applications.json"
 
 
+# An application that has fewer healthy instances than before.
+Shortfall = namedtuple("Shortfall", ["path", "description"])
+
+
 class Recovering(Exception):
-    """Applications are not healthy yet. The arguments are their descriptions, and further advice."""
+    """Applications are not healthy yet. The arguments are their shortfalls, and further advice."""
+
+
+def path_in(key):
+    # type: (str) -> str
+    return key.rpartition(" ")[2]
+
+
+def forget_accepted(mesos):
+    # type: (MesosClient) -> None
+    with locked_record(RECOVERY_RECORD) as record:
+        for key in list(record):
+            if path_in(key) in mesos.params.get("accepted", []):
+                del record[key]
 
 
 def settle_time(mesos):
@@ -40,10 +60,12 @@ def serving(application, entry):
     return [each for each in healthy if each not in entry["drained"] or each in entry["back"]]
 
 
-def describe_recovery(application, entry):
-    # type: (Optional[Application], Json) -> str
+def shortfall_of(key, application, entry):
+    # type: (str, Optional[Application], Json) -> Shortfall
     text = "%s has %d of %d healthy instances" % (entry["name"], len(serving(application, entry)), entry["wanted"])
-    return text if application is None or application.connected else text + ", and its Marathon is not connected"
+    if application is not None and not application.connected:
+        text += ", and its Marathon is not connected"
+    return Shortfall(path_in(key), text)
 
 
 def forget_recovered(record, applications, frameworks):
@@ -88,16 +110,15 @@ def note_drain(entry, agent, healthy, group, change):
 
 
 def admit(mesos, candidates, frameworks, group=None, change=None):
-    # type: (MesosClient, List[Json], Json, Optional[str], Optional[str]) -> Tuple[List[str], List[str]]
-    """Returns the IDs of the agents that can be drained now, and descriptions of the applications that hold the other agents
-    back.
-    """
+    # type: (MesosClient, List[Json], Json, Optional[str], Optional[str]) -> Tuple[List[str], List[Shortfall]]
+    """Returns the IDs of the agents that can be drained now, and the applications that hold the other agents back."""
     admitted, holding, stopping, unchecked = [], set(), [], set()
     visible = {task["slave_id"] for _, task in running_tasks(frameworks)}
     applications = applications_in(frameworks, settle_time(mesos))
     with locked_record(RECOVERY_RECORD) as record:
         forget_recovered(record, applications, frameworks)
-        entries = {key: record.get(key) or new_entry(application) for key, application in applications.items()}
+        watched = [key for key in applications if path_in(key) not in mesos.params.get("accepted", [])]
+        entries = {key: record.get(key) or new_entry(applications[key]) for key in watched}
         places = {key: serving(applications[key], entry) for key, entry in entries.items()}
         for agent in sorted(candidates, key=lambda each: each["hostname"]):
             here = [key for key in places if agent["id"] in places[key]]
@@ -130,7 +151,7 @@ def admit(mesos, candidates, frameworks, group=None, change=None):
             "Mesos runs no health check for these applications, so new instances count as healthy after %d seconds: %s"
             % (settle_time(mesos), listing(unchecked))
         )
-    return admitted, [describe_recovery(applications[key], entries[key]) for key in holding]
+    return admitted, [shortfall_of(key, applications[key], entries[key]) for key in holding]
 
 
 def check_recovery(mesos, names, active, change=None):
@@ -152,7 +173,17 @@ def check_recovery(mesos, names, active, change=None):
         forget_recovered(record, applications, frameworks)
         remaining = [key for key in own if key in record and not is_inherited(own[key], names[0], change)]
     if remaining:
-        raise Recovering([describe_recovery(applications.get(key), own[key]) for key in remaining], "")
+        raise Recovering([shortfall_of(key, applications.get(key), own[key]) for key in remaining], "")
+
+
+def recovery_advice(mesos, waiting):
+    # type: (MesosClient, List[Shortfall]) -> str
+    own = mesos.params.get("advice")
+    fix = own or "Repair the applications or raise healthTimeout of the agents' access, and %s" % mesos.again
+    if mesos.params.get("isCommand"):
+        options = " ".join("--accept-loss " + path for path in sorted({each.path for each in waiting}))
+        return "%s. To continue without them, add `%s`" % (fix, options) if waiting else fix
+    return own or "%s. To continue without them, first run `sudo rm %s` on %s" % (fix, RECOVERY_RECORD, socket.gethostname())
 
 
 def wait_for_applications(mesos, attempt, stage=lambda: 0):
@@ -160,24 +191,20 @@ def wait_for_applications(mesos, attempt, stage=lambda: 0):
     """Repeats a function while it raises Recovering. The timeout starts again when stage() changes."""
     seconds, logged, advice = mesos.params["healthSeconds"], None, ""
     starts = {}  # type: Dict[int, float]
-    waiting = []  # type: List[str]
+    waiting = []  # type: List[Shortfall]
     while True:
         try:
             return attempt()
         except Recovering as error:
             waiting, advice = error.args
-            reason = listing(waiting)
+            reason = listing(each.description for each in waiting)
         except RetryableError as error:
-            reason = listing(waiting + [str(error)])
+            reason = listing([each.description for each in waiting] + [str(error)])
         except ApiError as error:
             mesos.fail("%s; %s" % (error.describe(), SEE_LOG))
         if reason != logged:
             announce("waiting: " + reason)
         logged = reason
         if time.time() > starts.setdefault(stage(), time.time()) + seconds:
-            fix = mesos.params.get("advice") or (
-                "Repair the applications or raise healthTimeout of the agents' access, and %s. "
-                "To continue without them, first run `sudo rm %s` on %s" % (mesos.again, RECOVERY_RECORD, socket.gethostname())
-            )
-            mesos.fail("%s; timed out after %d seconds. %s%s" % (reason, seconds, advice, fix))
+            mesos.fail("%s; timed out after %d seconds. %s%s" % (reason, seconds, advice, recovery_advice(mesos, waiting)))
         time.sleep(3)

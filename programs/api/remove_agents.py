@@ -14,9 +14,9 @@ from typing import List, Set
 
 from programs.api.agents import Registration, agents_named, drain_state
 from programs.api.aliases import Json
-from programs.api.mesos_client import MesosClient, agent_address, announce, listing, used_resources
-from programs.api.recovery import wait_for_applications
-from programs.api.shrink import ADVICE, drain_in_batches, pool_hostnames
+from programs.api.claiming_client import ClaimingClient
+from programs.api.mesos_client import agent_address, announce, listing, used_resources
+from programs.api.shrink import ADVICE, drain_in_batches, pool_hostnames, registered_agents
 from programs.api.step import read_input
 
 # Terraform creates the new machines during this program, and their first boot installs packages.
@@ -29,33 +29,27 @@ def hostnames_of(agents):
 
 
 class Removal(object):
-    def __init__(self, mesos, staying):
-        # type: (MesosClient, List[Json]) -> None
+    def __init__(self, mesos, staying, addresses):
+        # type: (ClaimingClient, List[Json], List[str]) -> None
         self.mesos = mesos
         self.deployed = mesos.params["agents"]
         self.staying = staying
+        self.addresses = addresses
         self.registration = Registration()
 
-    def run(self, addresses):
-        # type: (List[str]) -> None
-        agents = self._registered()
-        kept = {name for each in self.staying if each["owner"] == self.deployed["owner"] for name in hostnames_of(each)}
-        leaving = [name for name in hostnames_of(self.deployed) if name not in kept]
-        leaving += sorted(agent["hostname"] for agent in agents if agent_address(agent)[0] in addresses)
-        if any(agent["active"] and used_resources(agent) and not drain_state(agent) for agent in agents_named(leaving, agents)):
+    def run(self):
+        # type: () -> None
+        agents = registered_agents(self.mesos, self.registration)
+        leaving = self._leaving_among(agents)
+        if any(used_resources(agent) and not drain_state(agent) for agent in agents_named(leaving, agents)):
             self._wait_for_new_agents({agent["hostname"] for agent in agents}, set(leaving))
-        drain_in_batches(self.mesos, leaving, self.mesos.params.get("batchSize") or len(leaving) // 10 or 1)
+        drain_in_batches(self.mesos, self._leaving_among, self.mesos.params.get("batchSize") or len(leaving) // 10 or 1)
 
-    def _registered(self):
-        # type: () -> List[Json]
-        def attempt():
-            # type: () -> List[Json]
-            listed = self.mesos.call_leader("GET", "/slaves")
-            # The master knows only the addresses of registered agents.
-            self.registration.wait_for(listed.get("recovered_slaves", []))
-            return listed["slaves"]
-
-        return wait_for_applications(self.mesos, attempt)
+    def _leaving_among(self, agents):
+        # type: (List[Json]) -> List[str]
+        kept = {name for each in self.staying if each["owner"] == self.deployed["owner"] for name in hostnames_of(each)}
+        named = [name for name in hostnames_of(self.deployed) if name not in kept]
+        return named + sorted(agent["hostname"] for agent in agents if agent_address(agent)[0] in self.addresses)
 
     def _is_blocked(self, agents, registered):
         # type: (Json, Set[str]) -> bool
@@ -88,15 +82,16 @@ class Removal(object):
                 announce("waiting for agents to register: " + missing)
             logged = missing
             time.sleep(5)
-            registered = {agent["hostname"] for agent in self._registered()}
+            registered = {agent["hostname"] for agent in registered_agents(self.mesos, self.registration)}
 
 
 def remove_agents():
     # type: () -> None
     given = read_input()
     advice = ADVICE + ", in an apply that still has these agents. Add machines to other pools in such an apply too"
-    mesos = MesosClient(dict(given["deployed"], reason="it leaves the stack", advice=advice))
-    Removal(mesos, given["staying"]).run(sys.argv[1:])
+    mesos = ClaimingClient(dict(given["deployed"], reason="it leaves the stack", advice=advice))
+    with mesos.released_at_the_end():
+        Removal(mesos, given["staying"], sys.argv[1:]).run()
 
 
 if __name__ == "__main__":

@@ -13,14 +13,15 @@ from typing import List
 
 from programs.api.agents import Registration
 from programs.api.aliases import Json
-from programs.api.mesos_client import MesosClient, agent_address, used_resources
+from programs.api.claiming_client import ClaimingClient
+from programs.api.mesos_client import agent_address, used_resources
 from programs.api.recovery import Recovering, admit, check_recovery, wait_for_applications
 from programs.api.step import read_input
 
 
 class Renewal(object):
     def __init__(self, mesos, change, addresses):
-        # type: (MesosClient, str, List[str]) -> None
+        # type: (ClaimingClient, str, List[str]) -> None
         self.mesos = mesos
         self.group = mesos.params["agents"]
         self.change = change
@@ -30,6 +31,9 @@ class Renewal(object):
     def choose(self):
         # type: () -> List[str]
         agents = self._recovered_agents()
+        leaving = [agent["hostname"] for agent in agents if agent_address(agent)[0] in self.addresses]
+        if leaving and self.mesos.claim_drain(leaving):
+            return self.choose()
         first, _, substitutes = " ".join(self.addresses).partition(" or ")
         try:
             return self._choose_from(agents, first.split())
@@ -70,12 +74,14 @@ class Renewal(object):
 
 def main():
     # type: () -> None
-    mesos = MesosClient(read_input())
+    mesos = ClaimingClient(read_input())
     renewal = Renewal(mesos, sys.argv[1], sys.argv[2:])
     if renewal.change == "cancel":
         wait_for_applications(mesos, renewal.cancel)
     else:
-        print(" ".join(["admitted:"] + wait_for_applications(mesos, renewal.choose)))
+        with mesos.released_at_the_end():
+            admitted = wait_for_applications(mesos, renewal.choose)
+        print(" ".join(["admitted:"] + admitted))
 
 
 if __name__ == "__main__":

@@ -5,13 +5,14 @@ The input describes the pool of the last apply, and the argument is its new size
 
 import functools
 import sys
-from typing import List
+from typing import Callable, List
 
-from programs.api.agents import agents_named, drain_state, reactivation
+from programs.api.agents import Registration, agents_named, drain_state, reactivation
 from programs.api.aliases import Json
+from programs.api.claiming_client import ClaimingClient
 from programs.api.drain import Drain
 from programs.api.held_agents import forget_held
-from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce  # noqa: F401
 from programs.api.recovery import Recovering, check_recovery, wait_for_applications
 from programs.api.step import read_input
 from programs.shared.operator_drains import is_held
@@ -20,11 +21,11 @@ ADVICE = "Scale down the applications that do not fit, repair them, or raise hea
 
 
 def reactivate(mesos, hostnames):
-    # type: (MesosClient, List[str]) -> None
+    # type: (ClaimingClient, List[str]) -> None
     """After a failure, the machines stay, and can be the only ones with room for the applications."""
     try:
         listed = agents_named(hostnames, mesos.call_leader("GET", "/slaves")["slaves"])
-        agents = [agent for agent in listed if not is_held(agent)]
+        agents = [agent for agent in listed if not is_held(agent) and mesos.may_reactivate(agent["hostname"])]
         # Masters refuse to reactivate an agent before its tasks have ended.
         for agent in agents:
             if drain_state(agent) == "DRAINING":
@@ -46,25 +47,51 @@ def pool_hostnames(pool):
     return ["%s-%04d.%s" % (pool["prefix"], number, pool["domain"]) for number in range(1, pool["size"] + 1)]
 
 
-def drain_in_batches(mesos, hostnames, batch_size):
-    # type: (MesosClient, List[str], int) -> None
-    for start in range(0, len(hostnames), batch_size):
-        end = start + batch_size
-        try:
-            Drain(mesos, hostnames[start:end]).run()
-            wait_for_applications(mesos, functools.partial(check_recovery, mesos, hostnames[start:end], []))
-        except SystemExit:
-            reactivate(mesos, hostnames[:end])
-            raise
+def registered_agents(mesos, registration):
+    # type: (MesosClient, Registration) -> List[Json]
+    def attempt():
+        # type: () -> List[Json]
+        listed = mesos.call_leader("GET", "/slaves")
+        # The master knows only the addresses and the tasks of registered agents.
+        registration.wait_for(listed.get("recovered_slaves", []))
+        return listed["slaves"]
+
+    return wait_for_applications(mesos, attempt)
+
+
+def drain_in_batches(mesos, leaving_among, batch_size):
+    # type: (ClaimingClient, Callable[[List[Json]], List[str]], int) -> None
+    """Ends when one reading shows a drain on every leaving agent. An agent that was away during its batch can have returned since.
+
+    `leaving_among` gets the registered agents, and returns the host names that leave, registered or not.
+    """
+    registration = Registration()
+    pending = leaving = leaving_among(registered_agents(mesos, registration))
+    begun = []  # type: List[str]
+    try:
+        while pending:
+            for start in range(0, len(pending), batch_size):
+                batch = pending[start : start + batch_size]
+                begun += batch
+                Drain(mesos, batch).run()
+                wait_for_applications(mesos, functools.partial(check_recovery, mesos, batch, []))
+            agents = registered_agents(mesos, registration)
+            leaving = leaving_among(agents)
+            pending = sorted(agent["hostname"] for agent in agents_named(leaving, agents) if not drain_state(agent))
+    except SystemExit:
+        # An earlier run can have drained agents of later batches.
+        reactivate(mesos, begun + leaving)
+        raise
     # A later machine can get the same name and address.
-    forget_held(hostnames)
+    forget_held(begun)
 
 
 def main():
     # type: () -> None
     pool, size = read_input(), int(sys.argv[1])
-    mesos = MesosClient(dict(pool, reason="the pool shrinks", advice=ADVICE))
-    drain_in_batches(mesos, pool_hostnames(pool)[size:], pool["batchSize"])
+    mesos = ClaimingClient(dict(pool, reason="the pool shrinks", advice=ADVICE))
+    with mesos.released_at_the_end():
+        drain_in_batches(mesos, lambda agents: pool_hostnames(pool)[size:], pool["batchSize"])
 
 
 if __name__ == "__main__":

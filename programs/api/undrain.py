@@ -1,6 +1,6 @@
 """Reactivates the `agents` after their update, removes their maintenance window, and waits for Marathon's applications.
 
-Agents that an operator has drained stay drained, unless the input has `held`.
+Agents that an operator has drained stay drained, unless the input has `held`. A deployment also leaves those of an operation alone.
 """
 
 import functools
@@ -9,12 +9,13 @@ from typing import Dict, List
 
 from programs.api.agents import AgentQueryError, agents_named, drain_state, has_tasks, query_agent, reactivation, send_drain
 from programs.api.aliases import Change, Json
+from programs.api.claiming_client import ClaimingClient
 from programs.api.ended_tasks import record_update
 from programs.api.held_agents import end_update, lost_their_drain
-from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce, listing
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce, listing  # noqa: F401
 from programs.api.paused_agents import PausedAgents
 from programs.api.reconcile import reconcile
-from programs.api.recovery import check_recovery, wait_for_applications
+from programs.api.recovery import check_recovery, forget_accepted, wait_for_applications
 from programs.api.schedule import UPDATE_MARK, read_windows, schedule_lock, window_mark, write_windows
 from programs.api.step import read_input
 from programs.shared.operator_drains import is_held
@@ -70,7 +71,7 @@ def plan_window_removal(mesos, hostnames):
 
 class Undrain(object):
     def __init__(self, mesos, hostnames):
-        # type: (MesosClient, List[str]) -> None
+        # type: (ClaimingClient, List[str]) -> None
         self.mesos = mesos
         self.hostnames = hostnames
         self.keeps_held = not mesos.params.get("held")
@@ -81,10 +82,15 @@ class Undrain(object):
         # type: () -> None
         mesos = self.mesos
         record_update(mesos.params.get("restarts"), self.hostnames, True)
+        forget_accepted(mesos)
         reconcile(mesos, self._plan, lock_file=None if mesos.params["drains"] else schedule_lock())
         end_update(self.known)
         active = [agent for agent in self.known if agent["active"]]
-        held = set(self.hostnames) - {agent["hostname"] for agent in active}
+        inactive = set(self.hostnames) - {agent["hostname"] for agent in active}
+        owned = {name for name in inactive if mesos.belongs_to_command(name)}
+        if owned:
+            announce("these agents stay drained until the operation that `status` shows reactivates them: %s" % listing(owned))
+        held = inactive - owned
         if held:
             announce("these agents stay drained until an operator runs `drain --undo`: %s" % listing(held))
         wait_for_applications(mesos, lambda: check_recovery(mesos, self.hostnames, [agent["id"] for agent in active]))
@@ -94,8 +100,12 @@ class Undrain(object):
         mesos = self.mesos
         self.known = agents_named(self.hostnames, mesos.call_leader("GET", "/slaves")["slaves"])
         paused = [agent for agent in PausedAgents(mesos, self.hostnames).recognize(self.known) if "paused" in agent]
-        if paused:
-            return [reactivation(mesos, agent) for agent in paused]
+        drained = [agent for agent in self.known if drain_state(agent) and not is_held(agent)]
+        if (paused or drained) and mesos.claim_reactivation(self.hostnames):
+            return self._plan()
+        resumed = [reactivation(mesos, agent) for agent in paused if not mesos.belongs_to_command(agent["hostname"])]
+        if resumed:
+            return resumed
         changes, missing, draining = self._plan_new_ids(), [], []
         for name in self.hostnames:
             own = agents_named([name], self.known)
@@ -103,6 +113,8 @@ class Undrain(object):
                 continue
             current = [agent for agent in own if (drain_state(agent) or is_held(agent)) and has_same_id(mesos, agent)]
             if self.keeps_held and any(map(is_held, current)):
+                continue
+            if current and mesos.belongs_to_command(name):
                 continue
             missing.append("%s is %s the leading master" % (name, "inactive on" if own else "not registered with"))
             changes += [reactivation(mesos, agent) for agent in current if drain_state(agent) != "DRAINING"]
@@ -114,7 +126,15 @@ class Undrain(object):
             finish_drain(mesos, agent, self.draining_since.setdefault(agent["id"], time.time()))
         if missing:
             raise RetryableError(", ".join(missing))
-        return [] if mesos.params["drains"] else plan_window_removal(mesos, self.hostnames)
+        return [] if mesos.params["drains"] else self._plan_windows()
+
+    def _plan_windows(self):
+        # type: () -> List[Change]
+        mesos = self.mesos
+        changes = plan_window_removal(mesos, [name for name in self.hostnames if not mesos.belongs_to_command(name)])
+        if changes and mesos.claim_reactivation(self.hostnames):
+            return self._plan_windows()
+        return changes
 
     def _plan_new_ids(self):
         # type: () -> List[Change]
@@ -126,7 +146,9 @@ class Undrain(object):
 def main():
     # type: () -> None
     params = read_input()
-    Undrain(MesosClient(params), params["agents"].split()).run()
+    mesos = ClaimingClient(params)
+    with mesos.released_at_the_end():
+        Undrain(mesos, params["agents"].split()).run()
 
 
 if __name__ == "__main__":

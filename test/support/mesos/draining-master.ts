@@ -89,6 +89,9 @@ export class DrainingMaster {
   /** How many polls it takes until the agents have registered again after a change of leader. */
   public asksUntilBack = 0;
 
+  /** Called before each request for the list of agents. */
+  public beforeLook: () => void | Promise<void> = () => undefined;
+
   /** Returns the response of /frameworks. `leaving` has the host names of the agents that were asked to end their tasks. */
   public listFrameworks: (leaving: ReadonlySet<string>) => object | undefined = () => ({
     frameworks: [
@@ -105,6 +108,7 @@ export class DrainingMaster {
   private readonly leaving = new Set<string>();
   /** Agents whose tasks have ended. */
   private readonly emptied = new Set<string>();
+  private readonly disconnected = new Set<ShownAgent>();
   private readonly ports = new Map<string, number>();
 
   private constructor() {}
@@ -115,6 +119,18 @@ export class DrainingMaster {
 
   public get windows(): Window[] {
     return (JSON.parse(this.schedule) as { windows: Window[] }).windows;
+  }
+
+  /** The agent keeps its tasks, and learns of a drain only when it returns. */
+  public disconnect(agent: ShownAgent): void {
+    this.disconnected.add(agent);
+    agent.active = false;
+  }
+
+  public reconnect(agent: ShownAgent): void {
+    this.disconnected.delete(agent);
+    agent.active = agent.deactivated !== true;
+    this.askToLeave();
   }
 
   public async stop(): Promise<void> {
@@ -151,7 +167,7 @@ export class DrainingMaster {
       case "GET_HEALTH":
         return [200, '{"healthy":true}'];
       case "GET /slaves":
-        return [200, JSON.stringify(this.slaves())];
+        return [200, JSON.stringify(await this.slaves())];
       case "GET /state-summary":
         return [200, JSON.stringify({ frameworks: this.frameworks() })];
       case "GET /frameworks": {
@@ -221,8 +237,9 @@ export class DrainingMaster {
     return this.framework === "removed" ? [] : [shown];
   }
 
-  private slaves(): object {
+  private async slaves(): Promise<object> {
     this.looks++;
+    await this.beforeLook();
     if (--this.asksUntilBack >= 0) {
       return { slaves: [], recovered_slaves: this.agents };
     }
@@ -239,7 +256,7 @@ export class DrainingMaster {
     if (this.leaving.size < this.toldBeforeTasksEnd) {
       return;
     }
-    for (const agent of this.agents.filter(({ hostname }) => this.leaving.has(hostname))) {
+    for (const agent of this.agents.filter((each) => this.leaving.has(each.hostname) && !this.disconnected.has(each))) {
       this.emptied.add(agent.hostname);
       agent.used_resources = this.keepsResources ? agent.used_resources : {};
       if (this.framework === "running") {

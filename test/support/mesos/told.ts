@@ -115,7 +115,7 @@ export async function runHere(
   const folder = mkdtempSync(join(tmpdir(), "told-"));
   try {
     // Only root can create files in these folders.
-    const moved = program.replace(/"\/(run|var\/lib\/mesos-constructs)\//g, `"${files ?? folder}/`);
+    const moved = program.replace(/"\/(run|var\/lib\/mesos-constructs|etc\/mesos)\//g, `"${files ?? folder}/`);
     writeFileSync(join(folder, "program"), `${realTime ? "" : FAKE_CLOCK}${moved}`);
     const child = spawn(pythonPath(python), [join(folder, "program"), ...args], {
       stdio: "pipe",

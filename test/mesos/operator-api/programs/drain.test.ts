@@ -122,6 +122,19 @@ describe("masters that can drain", () => {
     expect(await run(stepsOf({ flags }).drain)).toEqual({ status: 0, lines: ["agents: nothing to change"] });
   });
 
+  test("wait for a disconnected agent with tasks, which can need a drain", async () => {
+    await start({ [FIRST]: AGENT });
+    master.disconnect(master.agents[0]);
+    master.beforeLook = () => void (master.looks === 5 && master.reconnect(master.agents[0]));
+    expect(await run(stepsOf(OTHER_PORT).drain)).toEqual({ status: 0, lines: [`draining ${FIRST}: ${REASON}`] });
+  });
+
+  test("update an agent that stays disconnected, because the update can be its repair", async () => {
+    await start({ [FIRST]: AGENT });
+    master.disconnect(master.agents[0]);
+    expect(await run(stepsOf(OTHER_PORT).drain, { seconds: 600 })).toEqual({ status: 0, lines: ["agents: nothing to change"] });
+  });
+
   test("report an agent that does not return", async () => {
     await start({ [FIRST]: { active: false } });
     const { status, lines } = await run(stepsOf({}).undrain, { seconds: 3 });

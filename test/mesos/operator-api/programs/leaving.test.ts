@@ -43,9 +43,9 @@ afterEach(async () => {
 });
 
 function run(command: "renew" | "shrink" | "remove_agents", args: string[], told: object, python?: string) {
-  const input = () => ({ masters: { scheme: "http" }, what: "agents", healthSeconds: 30, ...told });
+  const input = () => ({ masters: { scheme: "http" }, what: "agents", healthSeconds: 30 });
   const script = scriptFor({ program: agentsProgram(command), input }, OperatingSystem.DEBIAN_12);
-  return runHere(script, master.port, { python, files, args });
+  return runHere(script, master.port, { python, files, args, told });
 }
 
 const hasRecord = () => existsSync(join(files, "recovering-applications.json"));
@@ -149,10 +149,38 @@ describe("before a pool shrinks, a master", () => {
     expect(lines).toContain(`${host(3)} is still draining, and gets no tasks until you run \`drain --undo\``);
   });
 
-  test("skips dead machines", async () => {
-    master.agents.pop();
-    master.agents[2].active = false;
+  test("skips machines that the masters do not list", async () => {
+    master.agents.splice(2);
     expect([(await shrink()).status, master.calls]).toEqual([0, []]);
+  });
+
+  test("drains a disconnected agent, and waits until it has returned and ended its tasks", async () => {
+    const agent = master.agents[2];
+    instances = [];
+    master.disconnect(agent);
+    master.beforeLook = () => void (master.looks === 20 && master.reconnect(agent));
+    const { status } = await run("shrink", ["2"], { ...pool, seconds: 600 });
+    expect({ status, drain: agent.drain_info?.state, tasks: agent.used_resources }).toEqual({
+      status: 0,
+      drain: "DRAINED",
+      tasks: {},
+    });
+  });
+
+  test("waits for a dead machine only until the masters have marked it as unreachable", async () => {
+    instances = [];
+    master.disconnect(master.agents[2]);
+    master.beforeLook = () => void (master.looks === 20 && master.agents.splice(2, 1));
+    const { status } = await run("shrink", ["2"], { ...pool, seconds: 600 });
+    expect({ status, drained: drained() }).toEqual({ status: 0, drained: [host(4)] });
+  });
+
+  test("drains an unreachable agent that returns during a later batch", async () => {
+    instances = [];
+    const [away] = master.agents.splice(2, 1);
+    master.beforeLook = () => void (master.calls.length > 0 && !master.agents.includes(away) && master.agents.push(away));
+    const { status } = await shrink();
+    expect({ status, drained: drained() }).toEqual({ status: 0, drained: [host(4), host(3)] });
   });
 });
 
@@ -173,12 +201,11 @@ describe("before agents leave the stack, a master", () => {
   /** Lets agents register after some requests for the list. */
   function registerLater(...hostnames: string[]): void {
     const [model] = master.agents;
-    const timer = setInterval(() => {
-      if (master.looks >= 2) {
-        clearInterval(timer);
+    master.beforeLook = () => {
+      if (master.looks === 3) {
         master.agents.push(...hostnames.map((hostname) => ({ ...model, id: hostname, hostname, address: address(99) })));
       }
-    }, 1);
+    };
   }
 
   test.each(PYTHONS)("drains only the members that have left a group, with %s", async (python) => {
@@ -212,15 +239,22 @@ describe("before agents leave the stack, a master", () => {
     expect([status, lines.slice(1)]).toEqual([0, [expect.stringMatching(/^warning: .* 600 seconds.*0009/), ...draining(1)]]);
   });
 
-  test("neither waits nor drains for agents that are drained or dead", async () => {
+  test("neither waits nor drains for agents that are drained or unreachable", async () => {
     Object.assign(master.agents[0], { active: false, used_resources: {}, drain_info: { state: "DRAINED" } });
-    master.agents[1].active = false;
+    master.agents.splice(1, 1);
     expect([await remove(group("a", 1, 2), [group("b", 9)]), master.calls]).toEqual([{ status: 0, lines: [] }, []]);
   });
 
   test("finds the agents of a pool with scaling by their addresses", async () => {
     const args = [2, 1, 9].map(address);
     const result = await remove({ owner: "a", group: "workers.invalid", minimum: 3 }, [], { args, batchSize: 0 });
+    expect(result).toEqual({ status: 0, lines: draining(1, 2) });
+  });
+
+  test("drains a machine of a pool with scaling that registers during the drain", async () => {
+    const [late] = master.agents.splice(1, 1);
+    master.beforeLook = () => void (master.calls.length > 0 && !master.agents.includes(late) && master.agents.push(late));
+    const result = await remove({ owner: "a", group: "workers.invalid", minimum: 2 }, [], { args: [1, 2].map(address) });
     expect(result).toEqual({ status: 0, lines: draining(1, 2) });
   });
 
