@@ -3,8 +3,8 @@ import manifest from "../../package.json";
 /** The version of the library and its command. */
 export const VERSION: string = manifest.version;
 
-/** Increases if the commands of the previous format would misread a state, or the files on its machines. */
-export const FORMAT = 1;
+/** Increases if the commands of the previous format would misread a state or the files on its machines, or ignore the cluster's lock. */
+export const FORMAT = 2;
 
 /** The name of the Terraform output with a `VersionRecord`. */
 export const VERSION_OUTPUT = "mesos_constructs";

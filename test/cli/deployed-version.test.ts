@@ -3,7 +3,7 @@ import { join } from "path";
 import { App, Testing } from "cdktf";
 import { terraformProgram } from "../../embedded-aws/terraform";
 import { SynthesizedCluster } from "../../lib";
-import { FORMAT } from "../../lib/core/version";
+import { FORMAT, VersionRecord } from "../../lib/core/version";
 import { version } from "../../package.json";
 import { newStack } from "../support/cluster";
 import { FakeCluster } from "../support/operations/fake-cluster";
@@ -65,6 +65,19 @@ test.each(["status", "drift", "drain --yes agents-0001", "reboot --yes node-1", 
     });
   },
 );
+
+test("a deployment records a format that the commands of 0.2.0 refuse, because they would ignore the lock", () => {
+  const newestOfThatVersion = 1;
+  cluster.deploy(deployed());
+  const { mesos_constructs: recorded } = appliedRecord() as { mesos_constructs: { value: VersionRecord } };
+  expect(recorded.value.format).toBeGreaterThan(newestOfThatVersion);
+});
+
+test("commands accept a cluster that 0.2.0 has deployed", async () => {
+  cluster.deploy(deployed());
+  record("mesos", { version: "0.2.0", format: 1 });
+  expect((await cluster.status()).stacks).toEqual([{ name: "mesos", deployedWith: "0.2.0" }]);
+});
 
 test("only the record has the version, so a new one runs no step", () => {
   const stack = newStack("mesos", Testing.app({ stubVersion: false }));
