@@ -87,6 +87,13 @@ describe("the manual's policy for deployments", () => {
     expect(await wrongDecisions([DEPLOY_POLICY], { allowed })).toEqual([]);
   });
 
+  test("allows the lock of `restore`", async () => {
+    const lock = arn("ssm", "parameter/mesos-constructs/restore/mesos.example.internal/mesos");
+    const allowed = callsIn("lib/cli/operation").map(([action]): Call => [action, lock]);
+    expect(allowed.map(([action]) => action).sort()).toEqual(["ssm:DeleteParameter", "ssm:GetParameters", "ssm:PutParameter"]);
+    expect(await wrongDecisions([DEPLOY_POLICY], { allowed })).toEqual([]);
+  });
+
   test("allows no other secrets, buckets, or services of roles", async () => {
     const denied: Call[] = [
       ["ssm:GetParameter", arn("ssm", "parameter/platform/tls/authority-key")],

@@ -18,7 +18,7 @@ export class ClusterLock {
   private isRenewing = false;
 
   public constructor(
-    public readonly locks: readonly Lock[],
+    public locks: readonly Lock[],
     private readonly recordOf: () => OperationRecord,
   ) {}
 

@@ -41,6 +41,10 @@ export class Lock {
     private readonly onOperation: (operation: UnfinishedOperation) => void,
   ) {}
 
+  public get hasAnswered(): boolean {
+    return this.version !== undefined;
+  }
+
   /** Reads the record without changing it. Throws an error if a different command or a deployment is at work. */
   public async inspect(): Promise<NoAnswer | undefined> {
     const stored = await this.readWhenFree();

@@ -191,6 +191,13 @@ export class Operation {
     this.zooKeepers.forEach((store) => store.avoid(isAvoided));
   }
 
+  /** Stops using the locks of some ZooKeepers, which then expire. Only a run that has a lock in a different store may do this. */
+  public leaveZooKeepers(isLeft: (zooKeeper: { voters: readonly ClusterMachine[]; hasAnswered: boolean }) => boolean): void {
+    this.lock.locks = this.lock.locks.filter(
+      ({ store: { voters }, hasAnswered }) => voters === undefined || !isLeft({ voters, hasAnswered }),
+    );
+  }
+
   private get zooKeepers(): ZooKeeperRecord[] {
     return this.lock.locks.map(({ store }) => store).filter((store) => store instanceof ZooKeeperRecord);
   }

@@ -14,6 +14,6 @@ export interface MoreStores {
 /** The places that have the record of a cluster. */
 export function storesOf(cluster: Cluster, { machines, stores = [] }: MoreStores = {}): RecordStore[] {
   const zooKeepers = machines === undefined ? ZooKeeperRecord.allOf(cluster) : [new ZooKeeperRecord(machines)];
-  const all = [...stores, ...zooKeepers];
+  const all = [...stores, ...zooKeepers.filter(({ voters }) => voters.length > 0)];
   return all.length > 0 ? all : cluster.stacks.map((stack) => new FileRecord(stack));
 }

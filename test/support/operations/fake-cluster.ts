@@ -10,6 +10,7 @@ import { FakeProgram, installFake, Invocation } from "../fake-programs";
 import { Ended, Project } from "../project";
 import { FakeGroup } from "./fake-group";
 import { FakeMachine } from "./fake-machine";
+import { FakeParameters } from "./fake-parameters";
 import { changeAgents, recordOperator, runPatchScript } from "./fake-patching";
 import { FakeRecord } from "./fake-record";
 import { machineReport, marathonReport, mesosReport } from "./fake-reports";
@@ -37,6 +38,7 @@ export class FakeCluster {
   public otherAgents: FakeMachine[] = [];
   public secrets = new FakeSecrets();
   public operation = new FakeRecord();
+  public parameters = new FakeParameters();
   public terraform = this.newTerraform();
   /** The preferred leader of each service. */
   public leaders: Record<string, string> = {};
@@ -81,7 +83,7 @@ export class FakeCluster {
   /** `run()` also sees later changes. */
   public readonly programs: Record<string, FakeProgram> = {
     terraform: (invocation) => this.terraform.run(invocation),
-    aws: (invocation) => this.awsOutput?.(invocation.args) ?? this.aws(invocation),
+    aws: (invocation) => this.awsOutput?.(invocation.args) ?? this.parameters.output(invocation.args) ?? this.aws(invocation),
     ssh: (invocation) => this.ssh(invocation),
   };
 
@@ -127,6 +129,7 @@ export class FakeCluster {
       otherAgents: [],
       secrets: new FakeSecrets(),
       operation: new FakeRecord(),
+      parameters: new FakeParameters(),
       leaders: {},
       listedApplications: [],
       unhealthyApplications: [],
