@@ -73,7 +73,7 @@ test.each(["a failure", "an interruption"])("restore completes after %s at any e
     });
     const first = await cluster.run("restore", "--yes", "--force");
     expect([first.status, events]).toEqual([1, EVENTS.slice(0, position + 1)]);
-    expect(first.stderr).toMatch(/zk-1, zk-2, zk-3 (may be|are) terminated/);
+    expect(first.stderr).toMatch(/zk-1, zk-2, zk-3: terminated/);
     expect(await cluster.run("restore", "--yes", "--force")).toMatchObject({
       status: 0,
       stdout: expect.stringMatching(/Deploy the stack now.*\n.* drift --repair\n/),

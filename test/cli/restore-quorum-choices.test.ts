@@ -154,6 +154,11 @@ describe("three voters", () => {
   });
 
   describe("that run empty", () => {
+    const CAUSES = [
+      "Masters on mesos/Node: node-2, node-3 have lost their data",
+      "ZooKeeper on mesos/Node: node-2, node-3 may run without the cluster's data",
+    ];
+
     function startEmptyAlone(): void {
       startEmpty(volumes);
       NODES.slice(1).forEach((name) => Object.assign(volumes.of(name, "zookeeper"), { created: DAY, began: DAY + 60_000 }));
@@ -163,19 +168,20 @@ describe("three voters", () => {
       startEmptyAlone();
       cluster.machine("node-1").power = power;
       const { recovery, problems } = await statusOf(cluster);
-      expect(recovery?.causes).toEqual(Array(2).fill(expect.stringContaining("node-2, node-3 have lost their data")));
+      expect(recovery?.causes).toEqual(CAUSES);
       expect(JSON.stringify(problems)).not.toMatch(/start-instances|constructs replace|--lost-quorum/);
       await expectRefusal("replace node-1", /could destroy the last data/);
-      expect(await followStatus(cluster)).toEqual([RESTORE]);
+      await expectRefusal(RESTORE, /it is only a guess/);
+      expect(await succeed(`${RESTORE} --survivor node-1`)).toContain("works, and this discards the data of node-2, node-3.");
       expect(positions()).toEqual(Array(6).fill(DATA));
     });
 
-    test("are a loss beside a survivor that hangs", async () => {
+    test("are suspected beside a survivor that hangs", async () => {
       startEmptyAlone();
       cluster.machine("node-1").isReachable = false;
       SERVICES.forEach((service) => cluster.machine("node-1").stopped.add(service));
-      expect((await statusOf(cluster)).recovery?.causes).toEqual(Array(2).fill(expect.stringContaining("have lost their data")));
-      expect(await stepsOf(cluster)).toEqual([`${RESTORE} --survivor node-1`, WAIT]);
+      expect((await statusOf(cluster)).recovery?.causes).toEqual(CAUSES);
+      expect(await stepsOf(cluster)).toEqual([expect.stringMatching(/^Check whether .* --survivor node-1`$/), WAIT]);
     });
 
     test.each([
@@ -212,8 +218,11 @@ describe("three voters", () => {
     expect((await stepsOf(cluster))[0]).toMatch(/^Repair your connection/);
     volumes.destroy("node-2", "node-3");
     expect((await statusOf(cluster)).recovery?.causes[2]).toMatch(/^cannot reach any machine, such as node-1/);
+    expect(await stepsOf(cluster)).toEqual([expect.stringMatching(/^Repair your conn/), `${RESTORE} --survivor node-1`, WAIT]);
+    await expectRefusal(`${RESTORE} --survivor node-1`, /cannot reach any machine.* add --force/);
     cluster.onEvent = (event) => void (cluster.machine("node-1").isReachable ||= event === "stop-instances node-1");
-    expect(await followStatus(cluster)).toEqual([`${RESTORE} --survivor node-1`]);
+    await succeed(`${RESTORE} --survivor node-1 --force`);
+    expect(positions()).toEqual(Array(6).fill(DATA));
   });
 
   test("continue with the same command if their instances could not be created", async () => {

@@ -166,18 +166,45 @@ describe("for a deployed component", () => {
   });
 
   test.each([
-    ["wait", "zk-1, zk-2, zk-3 may be terminated or still running. No volume was deleted."],
-    ["state rm", "zk-1, zk-2, zk-3 are terminated, and their old volumes may still be in the stack."],
+    ["wait", "zk-1, zk-2, zk-3: terminated, or still running"],
+    ["state rm", "zk-1, zk-2, zk-3: terminated, and their old volumes may still be in the stack"],
   ])("stops if %s fails, and says what it has left", async (step, state) => {
     failing = step;
     const { status, stdout, stderr } = await cluster.run("restore", "--yes");
     expect([status, stdout.includes("Deploy the stack now"), changes]).toEqual([1, false, STEPS.slice(0, STEPS.indexOf(step))]);
-    expect(stderr).toContain(`refused; correct this, and run the command again\n${state}`);
+    expect(stderr).toContain(state);
+    expect(stderr).toContain("refused; correct this, and run the command again\nNo volume was deleted.");
   });
 
   test("changes nothing if an apply has replaced a member since the plan", async () => {
     cluster.terraform.before = ({ args }) => void (args[0] === "plan" && (cluster.machine("zk-2").instanceId = "i-new"));
     const { status, stderr } = await cluster.run("restore", "--yes");
     expect([status, changes, stderr]).toEqual([1, [], expect.stringContaining("was replaced in the meantime")]);
+  });
+
+  test("keeps a volume that an apply has created while the machines were terminating", async () => {
+    const { awsOutput } = cluster;
+    cluster.awsOutput = (args) => {
+      if (args[1] === "wait") {
+        cluster.machine("zk-2").volumeIds.zookeeper = "vol-new";
+      }
+      return awsOutput?.(args);
+    };
+    expect(await cluster.run("restore", "--yes")).toMatchObject({ status: 1, stderr: expect.stringContaining("was replaced") });
+    expect(changes).toEqual(["terminate-instances", "wait"]);
+  });
+
+  test("holds both locks while it terminates the machines, and leaves no parameter", async () => {
+    const { awsOutput } = cluster;
+    let held: object | undefined;
+    cluster.awsOutput = (args) => {
+      if (args[1] === "terminate-instances") {
+        held = { parameters: cluster.parameters.versions.size, record: cluster.operation.record };
+      }
+      return awsOutput?.(args);
+    };
+    expect(await cluster.run("restore", "--yes")).toMatchObject({ status: 0, stderr: expect.not.stringContaining("warning") });
+    expect(held).toEqual({ parameters: 1, record: { holder: expect.objectContaining({ command: "restore mesos" }) } });
+    expect(cluster.parameters.versions.size).toBe(0);
   });
 });

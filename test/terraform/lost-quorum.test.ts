@@ -54,6 +54,7 @@ describeWithAws("an ensemble that has lost two of three volumes", (aws) => {
     const [snapshot] = /snap-\w+/.exec(stdout) ?? [];
     const [first, ...others] = await valuesOf("aws_ebs_volume");
     expect([first.id, ...others.map(({ snapshot_id: id }) => id)]).toEqual([survivor.id, snapshot, snapshot]);
+    expect(stderr).not.toContain("cannot release");
     expect(aws().machines()).toHaveLength(3);
     expect((await terraform.changes()).filter(({ address }) => address.startsWith("aws_"))).toEqual([]);
   });

@@ -3,16 +3,17 @@ import { awsFor } from "../aws/instances";
 import { namesOf, shortList } from "../cluster/names";
 import { clusterOf, Snapshot, timeText, UNTAGGED } from "../cluster/snapshots";
 import { ClusterHealth, Quorum } from "../health/cluster-health";
-import { DataLoss, newestSurvivor, subjectOf, volumeTags } from "../health/lost-data";
-import { dataOf } from "../health/voter-data";
+import { Loss, subjectOf } from "../health/lost-data";
+import { newestSurvivor } from "../health/lost-members";
+import { dataOf, volumeTags } from "../health/voter-data";
 import { Stack } from "../stacks/stacks";
 import { Component, componentsOf } from "./components";
 import { SearchOptions, snapshotsOf } from "./find";
 import { matchingSet, ONE_RUN } from "./matching";
 
 /** The snapshots of a quorum that has lost its data, newest first. */
-export interface Backups {
-  readonly loss: DataLoss;
+export interface Backups<Kind extends Loss = Loss> {
+  readonly loss: Kind;
   readonly stack: Stack;
   readonly component: Component;
   /** With those of other clusters that have the same names. */
@@ -26,7 +27,11 @@ export interface Backup {
   readonly member?: string;
 }
 
-export async function backupsOf(loss: DataLoss, stacks: readonly Stack[], options: SearchOptions = {}): Promise<Backups> {
+export async function backupsOf<Kind extends Loss>(
+  loss: Kind,
+  stacks: readonly Stack[],
+  options: SearchOptions = {},
+): Promise<Backups<Kind>> {
   const { service, nodes, members } = loss.quorum;
   const machines = [...members.keys()];
   const [stack] = stacks.filter(({ directory }) => directory === nodes.stack.terraform.directory);

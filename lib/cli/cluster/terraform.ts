@@ -14,6 +14,7 @@ import { State, StateJson, stateOf, valueOf } from "./state";
 
 const UNATTENDED = { TF_IN_AUTOMATION: "1", TF_INPUT: "0" };
 const LOCK_MINUTES = 20;
+const STATE_IS_LOCKED = "Error acquiring the state lock";
 
 /** A failure quotes this many characters of Terraform's errors. */
 export const MAX_ERROR_LENGTH = 2000;
@@ -58,6 +59,19 @@ export class Terraform {
   /** Removes resources from the state without destroying them. */
   public async forget(addresses: readonly string[]): Promise<void> {
     await this.read(["state", "rm", `-lock-timeout=${LOCK_MINUTES}m`, ...addresses]);
+  }
+
+  /** Like `forget()`, for a caller whose checks would be outdated after a wait for the lock. */
+  public async forgetUnlessLocked(addresses: readonly string[]): Promise<"forgotten" | "locked"> {
+    try {
+      await this.read(["state", "rm", ...addresses]);
+      return "forgotten";
+    } catch (error) {
+      if ((error as Error).message.includes(STATE_IS_LOCKED)) {
+        return "locked";
+      }
+      throw error;
+    }
   }
 
   /** Evaluates an expression with the state and the variables. This locks the state for a moment. */
@@ -152,7 +166,7 @@ export class Terraform {
       await this.init();
       errors = await run();
     }
-    if (errors?.includes("Error acquiring the state lock") === true) {
+    if (errors?.includes(STATE_IS_LOCKED) === true) {
       const [id, who] = holderOfLock(errors);
       printError(
         `waiting up to ${LOCK_MINUTES} minutes for ${who ?? "a different run of Terraform"} to unlock the state` +

@@ -1,50 +1,143 @@
+// Whether a quorum has lost its data. Only proof or the user's word lets `restore` destroy members, and no answer is neither.
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { historyOf } from "../cluster/state";
 import { unfinishedRestores } from "../cluster/unfinished-restores";
 import type { ClusterHealth, Quorum } from "./cluster-health";
 import { ifAnswered, NoAnswer } from "./reading";
-import { newEnsemble, positionOf } from "./voter-data";
+import { beginningsOf, isRestoring, isSeenWorking, mayBeNew, positionOf, volumeOf } from "./voter-data";
 
-/** `restore --lost-quorum` creates volumes with this tag, and removes it after it has created their instances. */
-export const RESTORING_TAG = "mesos-constructs:restoring";
+export const HOSTS_GUIDE = "docs/recovery.md#a-lost-quorum-on-existing-hosts";
 
-/** A quorum whose members cannot recover by themselves, because too few have their data. */
-export interface DataLoss {
+/** One apply usually creates the volumes of an ensemble within this time. */
+const ONE_APPLY = 30 * 60_000;
+
+/** A quorum that cannot recover by itself, because too few members have their data. */
+export interface Loss {
   readonly quorum: Quorum;
-  /** `restoring` if a restore has created the volumes of the lost members, and has not finished. */
-  readonly stage: "lost" | "restoring";
   /** The members that have their data, or a volume that could not be read. */
   readonly survivors: readonly ClusterMachine[];
   readonly lost: readonly ClusterMachine[];
 }
 
-export function dataLosses(health: ClusterHealth): DataLoss[] {
-  return health.quorums.flatMap((quorum): DataLoss | [] => {
-    const { members, voting, needed, service, nodes } = quorum;
-    if (unfinishedRestores(nodes).length > 0) {
-      return [];
-    }
-    const all = [...members.keys()];
-    const without = (machines: readonly ClusterMachine[]) => all.filter((machine) => !machines.includes(machine));
-    const position = (machine: ClusterMachine) => positionOf(health, machine, service);
-    const hasData = (machine: ClusterMachine) => voting.includes(machine) || Array.isArray(position(machine));
-    // The first deployment can have stopped before it created all volumes.
-    const hasRun = all.some((machine) => machine.step !== undefined || hasData(machine));
-    const gone = all.filter((machine) => hasRun && goneVolumes(health, machine).includes(service));
-    const restored = without(gone).filter((machine) => isRestoring(machine, service));
-    // The volume of one member of a backup is no source for the others.
-    const unused = restored.filter((machine) => !hasData(machine));
-    const empty = [...all.filter((machine) => position(machine) === null), ...newEnsemble(health, quorum)];
-    const lost = all.filter((machine) => [gone, unused, empty].some((list) => list.includes(machine)));
-    const survivors = without(lost);
-    // The members of a new cluster are empty too.
-    const hadData = gone.length > 0 || survivors.some((machine) => hasData(machine) || wasHealthy(health, machine));
-    if (voting.length < all.length && survivors.length < needed && hadData && lost.length > unused.length) {
-      return { quorum, stage: "lost", survivors, lost };
-    }
-    return restored.length > 0 ? { quorum, stage: "restoring", survivors: without(restored), lost: restored } : [];
-  });
+/** EC2, Terraform's state, or the members' disks show the loss. */
+export interface ProvenLoss extends Loss {
+  readonly kind: "proven";
+}
+
+/** A guess. The members in `lost` work, and can have the newest data. It protects the survivors, and destroys nothing. */
+export interface SuspectedLoss extends Loss {
+  readonly kind: "suspected";
+  readonly reason: string;
+}
+
+/** The user has named the data to keep, with `--survivor` or `--backup`. */
+export interface DeclaredLoss extends Loss {
+  readonly kind: "declared";
+}
+
+/** A restore has created the volumes of the members in `lost`, and has not finished. */
+export interface UnfinishedRestore extends Loss {
+  readonly kind: "restoring";
+}
+
+/** What a reading of the cluster can show. */
+export type Finding = ProvenLoss | SuspectedLoss | UnfinishedRestore;
+
+/** A loss for which `restore` may replace volumes and terminate members. */
+export type CertainLoss = ProvenLoss | DeclaredLoss;
+
+/** What `restore` works on. */
+export type DataLoss = CertainLoss | UnfinishedRestore;
+
+export function isCertain(loss: DataLoss | Finding): loss is CertainLoss {
+  return loss.kind === "proven" || loss.kind === "declared";
+}
+
+export function dataLosses(health: ClusterHealth): Finding[] {
+  return health.quorums
+    .filter(({ nodes }) => unfinishedRestores(nodes).length === 0)
+    .flatMap((quorum) => provenLoss(health, quorum) ?? suspectedLoss(health, quorum) ?? unfinishedRestore(health, quorum) ?? []);
+}
+
+/** Divides the members of a quorum. All that are not lost count as survivors. */
+export function lossOf(quorum: Quorum, lost: readonly ClusterMachine[]): Loss {
+  const all = membersIn(quorum);
+  return { quorum, survivors: all.filter((each) => !lost.includes(each)), lost: all.filter((each) => lost.includes(each)) };
+}
+
+function provenLoss(health: ClusterHealth, quorum: Quorum): ProvenLoss | undefined {
+  const { service, needed, voting, members } = quorum;
+  const gone = withoutVolume(health, quorum);
+  const empty = membersIn(quorum).filter((machine) => positionOf(health, machine, service) === null);
+  const isOneEnsemble = sharesBeginning(health, quorum);
+  const withoutData = [...gone, ...empty, ...(isOneEnsemble ? [] : behindAnAbsentMember(health, quorum))];
+  // The volume of one member of a backup is no source for the others.
+  const unused = withRestoredVolume(health, quorum).filter((machine) => hasNeverRun(health, machine, service));
+  const loss = lossOf(quorum, [...withoutData, ...unused]);
+  // The members of a new cluster are empty too.
+  const hadData = gone.length > 0 || loss.survivors.some((each) => showsData(health, quorum, each) || wasHealthy(health, each));
+  const isLost = withoutData.length > 0 && hadData && loss.survivors.length < needed && voting.length < members.size;
+  return isLost ? { kind: "proven", ...loss } : undefined;
+}
+
+function suspectedLoss(health: ClusterHealth, quorum: Quorum): SuspectedLoss | undefined {
+  const { voting, members, service } = quorum;
+  if (!isSeenWorking(quorum) || voting.length === members.size) {
+    return undefined;
+  }
+  const empty = membersIn(quorum).filter((machine) => positionOf(health, machine, service) === null);
+  const loss = lossOf(quorum, [...voting, ...withoutVolume(health, quorum), ...empty]);
+  const reason = reasonToSuspect(health, loss);
+  return reason === undefined ? undefined : { kind: "suspected", ...loss, reason };
+}
+
+function reasonToSuspect(health: ClusterHealth, { quorum, survivors }: Loss): string | undefined {
+  const { voting, service } = quorum;
+  const names = namesOf(voting);
+  if (voting.every((machine) => goneVolumes(health, machine).includes(service))) {
+    return `${names} vote, but Terraform's state lacks their volumes, as after an interrupted restore`;
+  }
+  if (behindAnAbsentMember(health, quorum).length > 0) {
+    return `${names} have an earlier epoch than a member of the same ensemble, as after a start from old snapshots`;
+  }
+  if (!sharesBeginning(health, quorum) && beganOnNewerVolumes(health, quorum, survivors)) {
+    return `${names} began their ensemble on volumes that are newer than that of ${namesOf(survivors)}. A first deployment that was interrupted looks the same`;
+  }
+  return undefined;
+}
+
+function unfinishedRestore(health: ClusterHealth, quorum: Quorum): UnfinishedRestore | undefined {
+  const restored = withRestoredVolume(health, quorum);
+  return restored.length === 0 ? undefined : { kind: "restoring", ...lossOf(quorum, restored) };
+}
+
+const membersIn = ({ members }: Quorum) => [...members.keys()];
+
+/** The members whose volume is gone. A voter of a working quorum has its volume, even if the state lacks it. */
+function withoutVolume(health: ClusterHealth, quorum: Quorum): ClusterMachine[] {
+  const all = membersIn(quorum);
+  // The first deployment can have stopped before it created all volumes.
+  if (!all.some((machine) => machine.step !== undefined || showsData(health, quorum, machine))) {
+    return [];
+  }
+  const working = isSeenWorking(quorum) ? quorum.voting : [];
+  return all.filter((machine) => goneVolumes(health, machine).includes(quorum.service) && !working.includes(machine));
+}
+
+function withRestoredVolume(health: ClusterHealth, quorum: Quorum): ClusterMachine[] {
+  const { service } = quorum;
+  return membersIn(quorum).filter((machine) => isRestoring(machine, service) && !goneVolumes(health, machine).includes(service));
+}
+
+/** Whether no instance has had a member's volume. A member that is stopped or silent can have written to it. */
+function hasNeverRun(health: ClusterHealth, machine: ClusterMachine, service: string): boolean {
+  const { id, attachment = "" } = volumeOf(machine, service) ?? {};
+  return health.powerOf(machine) === "terminated" && machine.nodes.stack.state.get(attachment)?.volume_id !== id;
+}
+
+function showsData(health: ClusterHealth, { voting, service }: Quorum, machine: ClusterMachine): boolean {
+  return voting.includes(machine) || Array.isArray(positionOf(health, machine, service));
 }
 
 /** Whether a machine that is off or silent has passed the health check of an update. */
@@ -53,9 +146,49 @@ function wasHealthy(health: ClusterHealth, machine: ClusterMachine): boolean {
   return health.reportOf(machine) instanceof NoAnswer && step !== undefined && !historyOf(step).isTainted && !awaitsUpdateStep;
 }
 
-/** Whether members without data run. They can overwrite a survivor that starts. */
-export function runsEmpty(health: ClusterHealth, { stage, lost }: DataLoss): boolean {
-  return stage === "lost" && lost.some((machine) => !health.isOff(machine));
+/**
+ * The members of a working ensemble that has an earlier epoch than a member outside of it. Each election raises the epoch of a majority, so these
+ * members have started again without their data.
+ */
+function behindAnAbsentMember(health: ClusterHealth, quorum: Quorum): ClusterMachine[] {
+  const { name, service, voting } = quorum;
+  const epochOf = (machine: ClusterMachine) => positionOf(health, machine, service)?.at(0);
+  const epochs = voting.flatMap((machine) => epochOf(machine) ?? []);
+  if (name !== "ZooKeeper" || !isSeenWorking(quorum) || epochs.length === 0) {
+    return [];
+  }
+  const epoch = Math.max(...epochs);
+  if (!membersIn(quorum).some((machine) => (epochOf(machine) ?? 0) > epoch)) {
+    return [];
+  }
+  return membersIn(quorum).filter((machine) => voting.includes(machine) || (epochOf(machine) ?? Infinity) <= epoch);
+}
+
+/** Whether all members outside of the quorum report the same first transaction as its voters, which makes them one ensemble. */
+function sharesBeginning(health: ClusterHealth, quorum: Quorum): boolean {
+  const { voting, service } = quorum;
+  const ofVoters = beginningsOf(health, voting, service);
+  return membersIn(quorum)
+    .filter((machine) => !voting.includes(machine))
+    .every((machine) => beginningsOf(health, [machine], service).some((time) => ofVoters.includes(time)));
+}
+
+/** A member that has copied its data has a first transaction from before its volume. After one apply, all volumes have one age. */
+function beganOnNewerVolumes(health: ClusterHealth, quorum: Quorum, absent: readonly ClusterMachine[]): boolean {
+  const { voting, service } = quorum;
+  const createdOf = (machine: ClusterMachine) =>
+    ifAnswered(health.volumeTimes)?.get(String(volumeOf(machine, service)?.id)) ?? NaN;
+  const created = Math.min(...voting.map(createdOf));
+  return (
+    mayBeNew(health, quorum) &&
+    beginningsOf(health, voting, service).every((time) => time > created) &&
+    absent.some((machine) => createdOf(machine) < created - ONE_APPLY)
+  );
+}
+
+/** Whether members that lack the data, or can lack it, run. They can overwrite a survivor that starts. */
+export function runsEmpty(health: ClusterHealth, { kind, lost }: DataLoss | Finding): boolean {
+  return kind !== "restoring" && lost.some((machine) => !health.isOff(machine));
 }
 
 /** The names of a machine's data volumes that Terraform would have to create. */
@@ -63,43 +196,15 @@ export function goneVolumes({ missingVolumes }: ClusterHealth, { volumes }: Clus
   return volumes.filter(({ id }) => id === undefined || ifAnswered(missingVolumes)?.has(id) === true).map(({ name }) => name);
 }
 
-/** The tags of a member's volume in the state. */
-export function volumeTags({ volumes, nodes }: ClusterMachine, service: string): Readonly<Record<string, string>> | undefined {
-  const { volume = "" } = volumes.find(({ name }) => name === service) ?? {};
-  return (nodes.stack.state.get(volume)?.tags as Record<string, string> | null | undefined) ?? undefined;
-}
-
-export function isRestoring(machine: ClusterMachine, service: string): boolean {
-  return RESTORING_TAG in (volumeTags(machine, service) ?? {});
-}
-
-/** The survivor with the newest data. Undefined if there is none, or if the data of one of several is unknown. */
-export function newestSurvivor(health: ClusterHealth, { quorum, survivors }: DataLoss): ClusterMachine | undefined {
-  const position = (machine: ClusterMachine) => positionOf(health, machine, quorum.service) ?? [];
-  if (survivors.length > 1 && survivors.some((machine) => position(machine).length === 0)) {
-    return undefined;
+export function describeLoss({ kind, lost }: Finding): string {
+  switch (kind) {
+    case "proven":
+      return `${namesOf(lost)} ${lost.length === 1 ? "has lost its" : "have lost their"} data`;
+    case "suspected":
+      return `${namesOf(lost)} may run without the cluster's data`;
+    case "restoring":
+      return "the restore is not finished";
   }
-  const newerFirst = (a: ClusterMachine, b: ClusterMachine) =>
-    position(b)
-      .map((value, index) => value - position(a)[index])
-      .find(Boolean) ?? 0;
-  return [...survivors].sort(newerFirst).at(0);
-}
-
-/** The members that run with their volume, and do not answer. A restore ends or stops them only if the user names the survivor. */
-export function silentMembers(health: ClusterHealth, { quorum: { members, service }, stage }: DataLoss): ClusterMachine[] {
-  return [...members.keys()].filter(
-    (machine) =>
-      stage === "lost" && health.reports.get(machine) instanceof NoAnswer && !goneVolumes(health, machine).includes(service),
-  );
-}
-
-export function describeLoss({ stage, lost }: DataLoss): string {
-  return stage === "restoring"
-    ? "the restore is not finished"
-    : `${namesOf(lost)} ${lost.length === 1 ? "has lost its" : "have lost their"} data`;
 }
 
 export const subjectOf = ({ name, nodes }: Quorum) => `${name} on ${nodes.path}`;
-
-export const HOSTS_GUIDE = "docs/recovery.md#a-lost-quorum-on-existing-hosts";

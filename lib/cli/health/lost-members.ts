@@ -2,16 +2,38 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { timeText } from "../cluster/snapshots";
 import { ClusterHealth } from "./cluster-health";
-import { DataLoss, goneVolumes } from "./lost-data";
+import { DataLoss, goneVolumes, isCertain, Loss } from "./lost-data";
 import { isStray } from "./problems";
+import { NoAnswer } from "./reading";
+import { positionOf } from "./voter-data";
 
-export function membersOf(losses: readonly DataLoss[]): ClusterMachine[] {
+/** The survivor with the newest data. Undefined if there is none, or if the data of one of several is unknown. */
+export function newestSurvivor(health: ClusterHealth, { quorum, survivors }: Loss): ClusterMachine | undefined {
+  const position = (machine: ClusterMachine) => positionOf(health, machine, quorum.service) ?? [];
+  if (survivors.length > 1 && survivors.some((machine) => position(machine).length === 0)) {
+    return undefined;
+  }
+  const newerFirst = (a: ClusterMachine, b: ClusterMachine) =>
+    position(b)
+      .map((value, index) => value - position(a)[index])
+      .find(Boolean) ?? 0;
+  return [...survivors].sort(newerFirst).at(0);
+}
+
+/** The members that run with their volume, and do not answer. A restore terminates or stops them only if the user names the survivor. */
+export function silentMembers(health: ClusterHealth, { quorum: { members, service } }: Loss): ClusterMachine[] {
+  return [...members.keys()].filter(
+    (machine) => health.reports.get(machine) instanceof NoAnswer && !goneVolumes(health, machine).includes(service),
+  );
+}
+
+export function membersOf(losses: readonly Loss[]): ClusterMachine[] {
   return [...new Set(losses.flatMap(({ quorum }) => [...quorum.members.keys()]))];
 }
 
 /** The members that get new volumes, and those whose instance Terraform has lost. */
 export function toTerminate(health: ClusterHealth, losses: readonly DataLoss[]): ClusterMachine[] {
-  const lost = losses.flatMap((loss) => (loss.stage === "lost" ? loss.lost : []));
+  const lost = losses.filter(isCertain).flatMap((loss) => loss.lost);
   return membersOf(losses).filter(
     (machine) => health.instanceOf(machine) !== undefined && (isStray(health, machine) || lost.includes(machine)),
   );

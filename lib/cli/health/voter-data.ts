@@ -1,10 +1,11 @@
+// What is known about the data of a quorum's members. lost-data.ts draws the conclusions.
 import { ClusterMachine } from "../cluster/cluster-machine";
 import type { ClusterHealth, Quorum } from "./cluster-health";
 import { ifAnswered } from "./reading";
 import { VoterData } from "./reports";
 
-/** One apply creates the volumes of an ensemble within this time. */
-const ONE_APPLY = 30 * 60_000;
+/** `restore --lost-quorum` creates volumes with this tag, and removes it after it has created their instances. */
+export const RESTORING_TAG = "mesos-constructs:restoring";
 
 /** Undefined if it is unknown. The directory of a booting machine is empty until it has its volume. */
 export function dataOf(health: ClusterHealth, machine: ClusterMachine, service: string): VoterData | undefined {
@@ -17,42 +18,37 @@ export function positionOf(health: ClusterHealth, machine: ClusterMachine, servi
   return dataOf(health, machine, service)?.position;
 }
 
-/** The ZooKeeper members that started empty, and elected one of them. */
-export function newEnsemble(health: ClusterHealth, quorum: Quorum): ClusterMachine[] {
-  const { name, service, members, voting, needed } = quorum;
-  if (name !== "ZooKeeper" || voting.length < needed) {
-    return [];
-  }
-  const epochOf = (machine: ClusterMachine) => positionOf(health, machine, service)?.at(0);
-  const epochs = voting.flatMap((machine) => epochOf(machine) ?? []);
-  const epoch = Math.max(...epochs);
-  const all = [...members.keys()];
-  // Each election raises the epoch of a majority, so otherwise no member has a later epoch than a working quorum.
-  if (epochs.length > 0 && all.some((machine) => (epochOf(machine) ?? 0) > epoch)) {
-    return all.filter((machine) => voting.includes(machine) || (epochOf(machine) ?? Infinity) <= epoch);
-  }
-  return beganOnNewVolumes(health, quorum) ? [...voting] : [];
+/** Whether enough members are known to vote. Otherwise, the quorum can still work: see `unknownMembers()`. */
+export function isSeenWorking({ voting, needed }: Quorum): boolean {
+  return voting.length >= needed;
 }
 
-/** Whether only the ages of the volumes can show that the voters started empty while a member was away. */
+/** The members whose state nobody knows. They can vote, and they can have data. */
+export function unknownMembers({ members }: Quorum): ClusterMachine[] {
+  return [...members].flatMap(([machine, state = "unknown"]) => (state === "unknown" ? machine : []));
+}
+
+/** The times of the first transaction that some members report. */
+export function beginningsOf(health: ClusterHealth, machines: readonly ClusterMachine[], service: string): number[] {
+  return machines.flatMap((machine) => dataOf(health, machine, service)?.began ?? []);
+}
+
+/** Whether an ensemble works without one of its members, and is so young that it still has its first log. */
 export function mayBeNew(health: ClusterHealth, quorum: Quorum): boolean {
-  const { members, voting, needed } = quorum;
-  return voting.length >= needed && voting.length < members.size && beginningsOf(health, quorum).length > 0;
-}
-
-function beginningsOf(health: ClusterHealth, { voting, service }: Quorum): number[] {
-  return voting.flatMap((machine) => dataOf(health, machine, service)?.began ?? []);
-}
-
-/** A member that has copied its data has a first transaction from before its volume. After a first deployment, all volumes have one age. */
-function beganOnNewVolumes(health: ClusterHealth, quorum: Quorum): boolean {
   const { members, voting, service } = quorum;
-  const createdOf = ({ volumes }: ClusterMachine) =>
-    ifAnswered(health.volumeTimes)?.get(String(volumes.find(({ name }) => name === service)?.id)) ?? NaN;
-  const created = Math.min(...voting.map(createdOf));
-  return (
-    mayBeNew(health, quorum) &&
-    beginningsOf(health, quorum).every((time) => time > created) &&
-    [...members.keys()].some((machine) => createdOf(machine) < created - ONE_APPLY)
-  );
+  return isSeenWorking(quorum) && voting.length < members.size && beginningsOf(health, voting, service).length > 0;
+}
+
+export function volumeOf({ volumes }: ClusterMachine, service: string): ClusterMachine["volumes"][number] | undefined {
+  return volumes.find(({ name }) => name === service);
+}
+
+/** The tags of a member's volume in the state. */
+export function volumeTags(machine: ClusterMachine, service: string): Readonly<Record<string, string>> | undefined {
+  const { volume = "" } = volumeOf(machine, service) ?? {};
+  return (machine.nodes.stack.state.get(volume)?.tags as Record<string, string> | null | undefined) ?? undefined;
+}
+
+export function isRestoring(machine: ClusterMachine, service: string): boolean {
+  return RESTORING_TAG in (volumeTags(machine, service) ?? {});
 }

@@ -34,9 +34,13 @@ export class FakeVolumes {
   public readonly mistakes: string[] = [];
   /** The machines that have not mounted their volumes yet. */
   public readonly booting = new Set<string>();
+  /** The machines that are cut off from the other members, whose probes time out. */
+  public readonly silent = new Set<string>();
 
   /** The volumes whose tags the last plan resets. */
   private retagged: Content[] = [];
+  /** The IDs of volumes that have left the state, by host name and name. A running machine still has them. */
+  private readonly forgotten = new Map<string, string>();
 
   public constructor(private readonly cluster: FakeCluster) {
     for (const { fqdn, volumeIds } of cluster.machines) {
@@ -78,6 +82,13 @@ export class FakeVolumes {
     }
   }
 
+  /** Removes a volume from Terraform's state. */
+  public forget(hostname: string, name: string): void {
+    const { volumeIds } = this.cluster.machine(hostname);
+    this.forgotten.set(`${hostname} ${name}`, volumeIds[name]);
+    Reflect.deleteProperty(volumeIds, name);
+  }
+
   /** Takes a scheduled snapshot of these volumes on all machines. */
   public backUp(...names: readonly string[]): void {
     for (const volumeId of this.cluster.machines.flatMap(({ volumeIds }) => names.flatMap((name) => volumeIds[name] ?? []))) {
@@ -89,15 +100,21 @@ export class FakeVolumes {
     return this.cluster.machines.filter(({ checks }) => checks.some((check) => check.service === service));
   }
 
-  private positionOf({ volumeIds, hostname }: FakeMachine, service: string): Position {
-    return this.booting.has(hostname) ? null : (this.volumes.get(volumeIds[service])?.position ?? null);
+  private contentOf({ volumeIds, hostname }: FakeMachine, service: string): Content | undefined {
+    return this.volumes.get(volumeIds[service] ?? this.forgotten.get(`${hostname} ${service}`));
+  }
+
+  private positionOf(machine: FakeMachine, service: string): Position {
+    return this.booting.has(machine.hostname) ? null : (this.contentOf(machine, service)?.position ?? null);
   }
 
   /** Empty masters wait for a quorum with data, and a ZooKeeper member refuses a quorum with an earlier epoch. */
   private votersOf(service: string): FakeMachine[] {
     const members = this.membersOf(service);
     const needed = Math.floor(members.length / 2) + 1;
-    const running = members.filter((member) => member.runs(service) && !this.booting.has(member.hostname));
+    const running = members.filter(
+      (member) => member.runs(service) && !this.booting.has(member.hostname) && !this.silent.has(member.hostname),
+    );
     const withData = running.filter((member) => this.positionOf(member, service) !== null);
     if (service === "mesos-master") {
       return withData.length >= needed || (withData.length === 0 && running.length === members.length) ? running : withData;
@@ -116,12 +133,15 @@ export class FakeVolumes {
         const [members, voters] = [this.membersOf(name), this.votersOf(name)];
         const hasQuorum = voters.length > members.length / 2;
         const stateOf = (member: FakeMachine): MemberState => {
+          if (this.silent.has(member.hostname) && member !== machine && member.power === "running") {
+            return "unknown";
+          }
           if (voters.includes(member)) {
             return hasQuorum && member === voters[0] ? "leader" : "follower";
           }
           return member.runs(name) && !this.booting.has(member.hostname) ? "waiting" : "down";
         };
-        const { written = Date.now(), began } = this.volumes.get(machine.volumeIds[name]) ?? {};
+        const { written = Date.now(), began } = this.contentOf(machine, name) ?? {};
         const data = { isMounted: !this.booting.has(machine.hostname), position: this.positionOf(machine, name), written, began };
         return {
           name,
@@ -196,7 +216,7 @@ export class FakeVolumes {
       await this.cluster.record("forget");
       this.all
         .filter(({ address }) => args.includes(address))
-        .forEach(({ machine, name }) => Reflect.deleteProperty(machine.volumeIds, name));
+        .forEach(({ machine, name }) => this.forget(machine.hostname, name));
       return "";
     }
     for (const { address, id, content } of this.all) {

@@ -5,6 +5,7 @@ import { AwsCli } from "../../aws/aws-cli";
 import { checkLocation, locationOf } from "../../aws/location";
 import { Component, componentsOf, copyWarnings, passwordWarnings } from "../../backups/components";
 import { findSnapshots, isSearch, programText, SearchOptions } from "../../backups/find";
+import { Cluster } from "../../cluster/cluster";
 import { clusterOf } from "../../cluster/snapshots";
 import { State } from "../../cluster/state";
 import { Terraform } from "../../cluster/terraform";
@@ -12,14 +13,16 @@ import { Failure } from "../../failure";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
-import { withReminders } from "../../terminal/progress";
+import { withReminders, withStateOnFailure } from "../../terminal/progress";
 import { checkedChoice, checkOrigin, isRestored } from "./checks";
+import { giveUpRestore, openRestore } from "./locks";
 import { restoreLostQuorum } from "./lost-quorum";
-import { checkUnchanged, OldMembers } from "./old-members";
+import { OldMembers } from "./old-members";
 import { SourceOptions } from "./sources";
 
 interface RestoreOptions extends StackOptions, SourceOptions {
   readonly lostQuorum?: boolean;
+  readonly giveUp?: boolean;
   readonly yes?: boolean;
 }
 
@@ -68,11 +71,15 @@ export function restoreCommand(): Command {
     .option("--member <name>", "give all members the snapshot of this old member, such as zk-2; can be repeated", repeatable)
     .option(
       "--force",
-      "replace the data with snapshots of a different cluster, with the same snapshots again, or with --empty despite a backup",
+      "replace the data with snapshots of a different cluster, with the same snapshots again, or with --empty despite a backup; with --lost-quorum, also take members that do not answer for down",
     )
+    .option("--give-up", "take the lock from a restore that still runs, which then stops before its next change")
     .option(...YES_OPTION)
     .action(async (names: string[], _, command: Command) => {
       const options = command.optsWithGlobals<RestoreOptions>();
+      if (options.giveUp === true) {
+        return giveUpRestore(await Cluster.find(options, names), options);
+      }
       if (options.lostQuorum === true) {
         return restoreLostQuorum(options, names);
       }
@@ -147,11 +154,8 @@ async function search({ stack, components, aws }: Target, state: State, options:
   );
 }
 
-async function prepare(
-  { stack, components, aws, terraform }: Target,
-  state: State,
-  { yes, force = false }: RestoreOptions,
-): Promise<void> {
+async function prepare({ stack, components, aws, terraform }: Target, state: State, options: RestoreOptions): Promise<void> {
+  const { yes, force = false } = options;
   const pending = components.filter(
     (component) => component.snapshotIds !== undefined && (force || !isRestored(component, state)),
   );
@@ -169,13 +173,20 @@ async function prepare(
   const warnings = [...copyWarnings(choices), ...(await passwordWarnings(stack, aws, choices))];
   const old = await OldMembers.of(aws, choices, state);
   if (old.exist) {
+    const cluster = await Cluster.find(options, [stack.name]);
+    const operation = await openRestore(cluster, [stack.name]);
+    const unfinished = operation.admit({ isRepair: true });
     // A stack that cannot be planned could not bring the machines back. With a missing volume, the plan refuses its snapshot.
     if (choices.every(({ component }) => Object.values(component.resources).every((address) => state.has(address)))) {
       await withReminders("checking the stack", () => terraform.preview());
     }
-    await confirm([...old.plan, ...warnings].join("\n"), yes);
-    checkUnchanged(choices, state, await terraform.state());
-    await old.terminateAndSetVolumesAside(terraform);
+    await confirm([...old.plan, ...warnings, ...unfinished].join("\n"), yes);
+    await operation.run(async () => {
+      await operation.confirm();
+      await withStateOnFailure("No volume was deleted. Run the same command again before you deploy the stack.", () =>
+        old.terminateAndSetVolumesAside(operation, terraform, cluster.machines, state),
+      );
+    });
   } else {
     warnings.forEach(print);
   }

@@ -4,21 +4,27 @@ import { namesOf } from "../../cluster/names";
 import { checkSameStage } from "../../cluster/stage-records";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
-import { DataLoss, subjectOf } from "../../health/lost-data";
-import { membersOf, otherLosses } from "../../health/lost-members";
+import { DataLoss } from "../../health/lost-data";
+import { membersOf, otherLosses, toCreate } from "../../health/lost-members";
 import { machineProblems } from "../../health/problems";
+import { describeStopped } from "../../operation/messages";
+import { Operation } from "../../operation/operation";
+import { ParameterRecord } from "../../operation/parameter-record";
+import { UNKNOWN_COMMAND } from "../../operation/untrusted";
 import { finish } from "../../rolling/update-steps";
 import { waitFor, waitForMachines } from "../../rolling/waiting";
 import { StackOptions, stackReader } from "../../stacks/stacks";
 import { confirm } from "../../terminal/confirm";
 import { print, printError } from "../../terminal/output";
 import { withStateOnFailure } from "../../terminal/progress";
+import { openRestore } from "./locks";
 import { checkPlans, createInstances, createVolumes } from "./new-members";
 import { lossesIn } from "./quorum-losses";
 import { planText } from "./quorum-plan";
+import { readAgain, RestoreGuard } from "./restore-guard";
 import { retireLostMembers } from "./retirement";
 import { Source, SourceOptions, sourcesOf } from "./sources";
-import { snapshotOf, startSurvivors, stopSurvivors } from "./survivors";
+import { snapshotOf, startSurvivors, Stopped, stopSurvivors, undoStops } from "./survivors";
 
 /** Agents wait up to a minute between two attempts to register. */
 const SECONDS_TO_REGISTER = 180;
@@ -34,9 +40,12 @@ export async function restoreLostQuorum(
   const read = stackReader(options);
   const cluster = await Cluster.find(options, names, read);
   checkSameStage(cluster);
+  const words = [...names, "--lost-quorum"];
+  const stores = ParameterRecord.allOf(cluster);
+  const operation = await openRestore(cluster, words, stores);
+  const unfinished = operation.admit({ isRepair: true });
   const look = async () => {
-    await Promise.all(cluster.stacks.map((stack) => stack.readState()));
-    const health = await ClusterHealth.of(cluster);
+    const health = await readAgain({ cluster });
     return { health, losses: lossesIn(health, options) };
   };
   const first = await look();
@@ -44,48 +53,62 @@ export async function restoreLostQuorum(
   await checkPlans(cluster, first.losses);
   const { health, losses } = first.losses.length === 0 ? first : await look();
   if (losses.length === 0) {
+    if (stores.some(({ exists }) => exists)) {
+      // Taking the lock of a killed run, and releasing it, deletes the parameter.
+      await operation.run(async () => {});
+    }
     print(`No quorum has lost its data, so nothing was changed. For other problems, run ${cluster.command("status")}`);
     return;
   }
+  const guard = new RestoreGuard(operation, health, losses, options);
   const sources = await sourcesOf(health, losses, options, read([], {}));
   const others = otherLosses(health, losses);
-  await confirm(planText(health, losses, sources), options.yes);
-  if (options.yes !== true && summaryOf(await look()) !== summaryOf({ health, losses })) {
-    throw new Failure("nothing was changed, because the members have changed in the meantime", "run the command again");
-  }
-  const again = "The restore is not finished, and no volume was deleted. Run the same command again before you deploy the stack.";
-  await withStateOnFailure(again, () => restore(health, losses, sources));
-  others.forEach(print);
   const members = membersOf(losses);
-  await withStateOnFailure(
-    `${namesOf(members)} have their volumes and instances. Continue with ${cluster.command("status")}`,
-    () => complete(health, members),
-  );
+  await confirm([planText(health, losses, sources), ...unfinished].join("\n"), options.yes);
+  const restored = `${namesOf(members)} have their volumes and instances. Continue with ${cluster.command("status")}`;
+  const running = await operation.run(async () => {
+    await operation.confirm();
+    const again =
+      "The restore is not finished, and no volume was deleted. Run the same command again before you deploy the stack.";
+    await withStateOnFailure(again, () => restore(guard, sources));
+    others.forEach(print);
+    return withStateOnFailure(restored, () => waitForMembers(health, members));
+  });
+  if (running !== undefined) {
+    await withStateOnFailure(restored, () => runUpdateSteps(running, members, words));
+  }
   if (losses.some(({ survivors }) => survivors.length === 0)) {
     print(`To bring back newer applications, jobs, and settings, run ${cluster.command("drift --repair")}`);
   }
 }
 
-async function restore(health: ClusterHealth, losses: readonly DataLoss[], sources: readonly Source[]): Promise<void> {
-  // A running ensemble of empty members could overwrite the survivors.
-  await stopSurvivors(health, sources);
-  const snapshotIds = new Map<DataLoss, ReadonlyMap<string, string>>();
-  for (const { loss, survivor, snapshots = new Map() } of sources) {
-    const id = survivor && (await snapshotOf(survivor, loss.quorum.service));
-    snapshotIds.set(loss, id === undefined ? snapshots : new Map(loss.lost.map(({ hostname }) => [hostname, id])));
+async function restore(guard: RestoreGuard, sources: readonly Source[]): Promise<void> {
+  const missing = toCreate(guard.planned, guard.losses);
+  const stopped: Stopped = new Map();
+  try {
+    // A running ensemble of empty members could overwrite the survivors.
+    await stopSurvivors(guard, sources, stopped);
+    const snapshotIds = new Map<DataLoss, ReadonlyMap<string, string>>();
+    for (const { loss, survivor, snapshots = new Map() } of sources) {
+      const id = survivor && (await snapshotOf(survivor, loss.quorum.service));
+      snapshotIds.set(loss, id === undefined ? snapshots : new Map(loss.lost.map(({ hostname }) => [hostname, id])));
+    }
+    const terminated = await retireLostMembers(guard);
+    await createVolumes(guard, snapshotIds);
+    await startSurvivors(guard, terminated, stopped);
+  } catch (error) {
+    await undoStops(guard, stopped).catch(({ message }: Error) => printError(`cannot start the survivors again: ${message}`));
+    throw error;
   }
-  const terminated = await retireLostMembers(health, losses);
-  await createVolumes(health.cluster, snapshotIds);
-  await startSurvivors(health, losses, terminated);
-  await createInstances(health, losses);
+  await createInstances(guard, missing);
 }
 
-/** Waits for the members, and runs the update steps of the new machines. */
-async function complete(before: ClusterHealth, members: readonly ClusterMachine[]): Promise<void> {
-  const reachable = members.filter(({ nodes }) => nodes.access !== undefined);
+/** Returns the health after the members and the agents are back. Undefined if the command cannot check them. */
+async function waitForMembers(before: ClusterHealth, members: readonly ClusterMachine[]): Promise<ClusterHealth | undefined> {
+  const reachable = members.filter(hasAccess);
   if (reachable.length === 0) {
     print(`${namesOf(members)} start with their data. Without \`access\`, this command cannot check them. Deploy the stack now.`);
-    return;
+    return undefined;
   }
   const started = await waitForMachines(before, reachable);
   print(`${namesOf(reachable)} run again.`);
@@ -93,19 +116,38 @@ async function complete(before: ClusterHealth, members: readonly ClusterMachine[
     health.cluster.machines
       .filter((machine) => health.lacksAgent(machine) && !health.isOff(machine))
       .flatMap((machine) => machineProblems(health, machine, { allowsDrained: true }));
-  const health = await waitFor(started, [], missingAgents, SECONDS_TO_REGISTER).catch((error: Error) => {
+  return waitFor(started, [], missingAgents, SECONDS_TO_REGISTER).catch((error: Error) => {
     printError(error instanceof Failure ? error.what : error.message);
     return started.again();
   });
-  for (const stack of new Set(reachable.map(({ nodes }) => nodes.stack))) {
-    const remainder = await finish(health, stack, (apply) => apply());
-    if (remainder !== undefined) {
-      print(remainder);
-    }
-  }
 }
 
-function summaryOf({ health, losses }: { health: ClusterHealth; losses: readonly DataLoss[] }): string {
-  const instances = (machines: readonly ClusterMachine[]) => machines.map((each) => [each.fqdn, health.instanceOf(each)?.id]);
-  return JSON.stringify(losses.map(({ quorum, survivors, lost }) => [subjectOf(quorum), instances(survivors), instances(lost)]));
+/** Runs the update steps of the new machines, under the lock of the restored ZooKeeper. */
+async function runUpdateSteps(
+  health: ClusterHealth,
+  members: readonly ClusterMachine[],
+  words: readonly string[],
+): Promise<void> {
+  const { cluster } = health;
+  const operation = await Operation.open(cluster, { name: "restore", words });
+  operation.admit({ isRepair: true });
+  const { earlier } = operation;
+  if (earlier !== undefined) {
+    const giveUp = cluster.command(`${earlier.command === UNKNOWN_COMMAND ? "reboot" : earlier.command} --give-up`);
+    print(
+      `ZooKeeper has the record of an operation, which can be as old as the restored data: ${describeStopped(earlier)}. ` +
+        `It blocks other commands. Unless you want to finish it, run ${giveUp}`,
+    );
+  }
+  await operation.run(async () => {
+    operation.summary.note(members, "restored");
+    for (const stack of new Set(members.filter(hasAccess).map(({ nodes }) => nodes.stack))) {
+      const remainder = await finish(health, stack, (apply) => operation.deploying(apply));
+      if (remainder !== undefined) {
+        print(remainder);
+      }
+    }
+  });
 }
+
+const hasAccess = ({ nodes }: ClusterMachine) => nodes.access !== undefined;

@@ -6,10 +6,11 @@ import { namesOf, shortList } from "../../cluster/names";
 import { describeChange, Plan } from "../../cluster/plan";
 import { groupsOf } from "../../collections";
 import { Failure } from "../../failure";
-import { ClusterHealth } from "../../health/cluster-health";
-import { DataLoss, isRestoring, RESTORING_TAG } from "../../health/lost-data";
-import { membersOf, toCreate } from "../../health/lost-members";
+import { DataLoss } from "../../health/lost-data";
+import { membersOf } from "../../health/lost-members";
+import { isRestoring, RESTORING_TAG } from "../../health/voter-data";
 import { withReminders } from "../../terminal/progress";
+import { RestoreGuard } from "./restore-guard";
 
 /** Terraform merges a file with this ending into the stack. A saved plan no longer needs it. */
 const OVERRIDE_FILE = "lost-quorum_override.tf.json";
@@ -32,12 +33,15 @@ export async function checkPlans(cluster: Cluster, losses: readonly DataLoss[]):
  * @param snapshotIds by host name. A member without one gets an empty volume
  */
 export async function createVolumes(
-  cluster: Cluster,
+  guard: RestoreGuard,
   snapshotIds: ReadonlyMap<DataLoss, ReadonlyMap<string, string>>,
 ): Promise<void> {
+  const { cluster } = guard.planned;
   const all = [...snapshotIds].flatMap(([{ quorum, lost }, ids]) =>
-    lost.flatMap(({ nodes: { stack }, hostname, volumes }) =>
-      volumes.flatMap(({ name, volume }) => (name === quorum.service ? { stack, volume, snapshotId: ids.get(hostname) } : [])),
+    lost.flatMap((machine) =>
+      machine.volumes
+        .filter(({ name }) => name === quorum.service)
+        .map(({ volume }) => ({ machine, stack: machine.nodes.stack, volume, snapshotId: ids.get(machine.hostname) })),
     ),
   );
   for (const volumes of groupsOf(all, ({ stack }) => stack.name)) {
@@ -48,9 +52,15 @@ export async function createVolumes(
       if (kept !== undefined) {
         throw new Failure(`${kept} was created in the meantime`, "run the command again");
       }
-      await withReminders("Terraform creates the volumes", apply);
+      await guard.whileLostMembersAreOff(() => {
+        guard.operation.summary.note(`the state of ${stack.name}`, "can have new volumes for the lost members");
+        return withReminders("Terraform creates the volumes", apply);
+      });
     });
     await stack.readState();
+    for (const { machine, volume } of volumes) {
+      guard.expectVolume(machine, volume, stack.state.get(volume)?.id as string | undefined);
+    }
   }
 }
 
@@ -58,21 +68,29 @@ export async function createVolumes(
 export const restoredVolumes = (machine: ClusterMachine) => machine.volumes.filter(({ name }) => isRestoring(machine, name));
 
 /** Creates the missing instances together. The new volumes keep their tag until that has succeeded, so that the next run continues. */
-export async function createInstances(health: ClusterHealth, losses: readonly DataLoss[]): Promise<void> {
-  const { cluster } = health;
-  const missing = toCreate(health, losses);
+export async function createInstances(guard: RestoreGuard, missing: readonly ClusterMachine[]): Promise<void> {
+  const { operation, planned, losses } = guard;
+  const { cluster } = planned;
   const unfinished = membersOf(losses).filter((machine) => missing.includes(machine) || restoredVolumes(machine).length > 0);
   for (const machines of byStack(unfinished)) {
     const { stack } = machines[0].nodes;
     await withRestoringTag(cluster, stack, machines.flatMap(restoredVolumes), machines.flatMap(resourcesOf), (apply) =>
-      withReminders(`Terraform creates ${namesOf(machines)}`, apply),
+      guard.whileLostMembersAreOff(() => {
+        operation.summary.note(machines, "restored volumes, and possibly no instance yet");
+        return withReminders(`Terraform creates ${namesOf(machines)}`, apply);
+      }),
     );
     await stack.readState();
+    guard.finish(machines);
+    operation.summary.note(machines, "restored volumes, and an instance");
   }
   for (const machines of byStack(unfinished.filter((machine) => restoredVolumes(machine).length > 0))) {
     const { stack } = machines[0].nodes;
     const targets = machines.flatMap(restoredVolumes).map(({ volume }) => volume);
-    await withCheckedPlan(cluster, stack, targets, (apply) => withReminders("Terraform marks the volumes as restored", apply));
+    await withCheckedPlan(cluster, stack, targets, async (apply) => {
+      await operation.confirm();
+      await withReminders("Terraform marks the volumes as restored", apply);
+    });
     await stack.readState();
   }
 }

@@ -1,12 +1,17 @@
-import { BACKUP_TAG } from "../../../core/backup-tag";
 import { AwsCli } from "../../aws/aws-cli";
 import { changeInstances } from "../../aws/instances";
 import { Choice, timesOf } from "../../backups/components";
+import { ClusterMachine } from "../../cluster/cluster-machine";
 import { timeText } from "../../cluster/snapshots";
 import { State } from "../../cluster/state";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
-import { withReminders, withStateOnFailure } from "../../terminal/progress";
+import { Operation } from "../../operation/operation";
+import { guardedCall } from "../../rolling/guarded-call";
+import { withReminders } from "../../terminal/progress";
+import { leaveZooKeepersOn } from "./locks";
+import { forgetWhenUnlocked, markAsReplaced } from "./old-volumes";
+import { SECONDS_TO_ANSWER } from "./restore-guard";
 
 /** The machines and volumes that keep an apply from restoring components. */
 export class OldMembers {
@@ -60,44 +65,59 @@ export class OldMembers {
   /**
    * Terminates all instances together, and takes their volumes out of the stack. The state changes last, so that a second run completes an
    * interrupted one.
+   *
+   * @param planned the state that the user's plan has shown
    */
-  public async terminateAndSetVolumesAside(terraform: Terraform): Promise<void> {
+  public async terminateAndSetVolumesAside(
+    operation: Operation,
+    terraform: Terraform,
+    machines: readonly ClusterMachine[],
+    planned: State,
+  ): Promise<void> {
     const names = this.hostnames.join(", ");
-    const again = "No volume was deleted. Run the same command again before you deploy the stack.";
+    const conditions = {
+      read: () => terraform.state(),
+      obstacleIn: (state: State) => this.checkUnchanged(planned, state),
+      seconds: SECONDS_TO_ANSWER,
+    };
+    const guarded = <Result>(state: string, call: () => Promise<Result>) =>
+      guardedCall(operation, conditions, () => {
+        operation.summary.note(names, state);
+        return call();
+      });
     if (this.instances.length > 0) {
       // A restored member would copy the data of a member that still runs.
-      await withStateOnFailure(`${names} may be terminated or still running. ${again}`, () =>
-        withReminders("terminating the machines", () => changeInstances(this.aws, "terminate", this.instances)),
-      );
+      await guarded("terminated, or still running", () => {
+        leaveZooKeepersOn(
+          operation,
+          machines.filter(({ instanceId }) => this.instances.includes(String(instanceId))),
+        );
+        return withReminders("terminating the machines", () => changeInstances(this.aws, "terminate", this.instances));
+      });
     }
-    await withStateOnFailure(`${names} are terminated, and their old volumes may still be in the stack. ${again}`, async () => {
+    const isTerminated = "terminated, and their old volumes may still be in the stack";
+    await guarded(isTerminated, async () => {
       for (const { id, name } of this.volumes) {
         await markAsReplaced(this.aws, id, name);
       }
-      if (this.addresses.length > 0) {
-        await terraform.forget(this.addresses);
-      }
     });
+    if (this.addresses.length > 0) {
+      await forgetWhenUnlocked(() => guarded(isTerminated, () => terraform.forgetUnlessLocked(this.addresses)));
+    }
+  }
+
+  /** Throws an error if an apply has replaced an instance or a volume. The new one would survive the restore, or leave the stack unseen. */
+  private checkUnchanged(before: State, now: State): undefined {
+    const changed = this.choices
+      .flatMap(({ component }) => [...component.instances, ...Object.values(component.resources)])
+      .find((address) => before.get(address)?.id !== now.get(address)?.id);
+    if (changed !== undefined) {
+      throw new Failure(`the restore has stopped, because ${changed} was replaced in the meantime`, "run the command again");
+    }
+    return undefined;
   }
 
   private get hostnames(): string[] {
     return [...new Set(this.choices.flatMap(({ component }) => component.hostnames))];
-  }
-}
-
-/** Keeps a volume that leaves the stack out of later backups. */
-export async function markAsReplaced(aws: AwsCli, id: string, name: string): Promise<void> {
-  const tags = [{ Key: "Name", Value: `${name}, replaced ${timeText(Date.now())}` }];
-  await aws.output(() => ["ec2", "create-tags", "--resources", id, "--tags", JSON.stringify(tags)]);
-  await aws.output(() => ["ec2", "delete-tags", "--resources", id, "--tags", `Key=${BACKUP_TAG}`]);
-}
-
-/** Throws an error if an apply has replaced an instance or a volume. The new one would survive the restore. */
-export function checkUnchanged(choices: readonly Choice[], before: State, now: State): void {
-  const changed = choices
-    .flatMap(({ component }) => [...component.instances, ...Object.values(component.resources)])
-    .find((address) => before.get(address)?.id !== now.get(address)?.id);
-  if (changed !== undefined) {
-    throw new Failure(`nothing was changed, because ${changed} was replaced in the meantime`, "run the command again");
   }
 }

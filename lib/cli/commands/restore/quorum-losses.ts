@@ -1,92 +1,178 @@
+// Adds the user's word to the findings of health/lost-data.ts.
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { checkRestores } from "../../cluster/unfinished-restores";
 import { Failure } from "../../failure";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
-import { DataLoss, dataLosses, goneVolumes, HOSTS_GUIDE, silentMembers, subjectOf } from "../../health/lost-data";
+import {
+  CertainLoss,
+  DataLoss,
+  dataLosses,
+  DeclaredLoss,
+  describeLoss,
+  Finding,
+  goneVolumes,
+  HOSTS_GUIDE,
+  isCertain,
+  Loss,
+  lossOf,
+  subjectOf,
+} from "../../health/lost-data";
+import { silentMembers } from "../../health/lost-members";
 import { connectionFailure } from "../../health/problems";
 import { NoAnswer, required } from "../../health/reading";
-import { positionOf } from "../../health/voter-data";
+import { isSeenWorking, positionOf, unknownMembers } from "../../health/voter-data";
 
 export interface LossOptions {
   /** The members whose data all others get. */
   readonly survivor?: readonly string[];
   /** The services that return to a backup, even if members have survived. */
   readonly backup?: readonly string[];
+  /** Among other things, the user's word that members which do not answer are down. */
+  readonly force?: boolean;
 }
 
 export function isNamed({ hostname, fqdn }: ClusterMachine, { survivor = [] }: LossOptions): boolean {
   return survivor.includes(hostname) || survivor.includes(fqdn);
 }
 
-/** The losses that the machines and EC2 show, with the user's choice of survivors. Without such a loss, the user can declare one. */
+/** The losses that are proven, or that the user has declared. Throws an error if a guess or a missing answer leaves that open. */
 export function lossesIn(health: ClusterHealth, options: LossOptions): DataLoss[] {
   checkRestores(health.cluster);
-  required(health.instances);
-  required(health.missingVolumes);
-  required(health.volumeTimes);
+  [health.instances, health.missingVolumes, health.volumeTimes].forEach(required);
   const quorums = health.quorums.filter(({ nodes }) => nodes.isChosen);
-  const found = dataLosses(health).filter(({ quorum }) => quorums.includes(quorum));
-  const unreached = connectionFailure(health);
-  if (unreached !== undefined && found.length === 0 && options.survivor === undefined) {
-    throw unreached;
-  }
   const voters = [...new Set(quorums.flatMap(({ members }) => [...members.keys()]))];
-  const unknown = options.survivor?.find((name) => !voters.some((machine) => isNamed(machine, { survivor: [name] })));
-  if (unknown !== undefined) {
-    throw new Failure(`--survivor must be a ZooKeeper member or a master, got ${unknown}`, `use one of ${namesOf(voters)}`);
+  const misnamed = options.survivor?.find((name) => !voters.some((machine) => isNamed(machine, { survivor: [name] })));
+  if (misnamed !== undefined) {
+    throw new Failure(`--survivor must be a ZooKeeper member or a master, got ${misnamed}`, `use one of ${namesOf(voters)}`);
   }
   const named = voters.filter((machine) => isNamed(machine, options));
-  const open = found.length > 0 ? found : quorums.flatMap((quorum) => declaredIn(health, quorum, named));
-  named.forEach((machine) => checkSurvivor(open, machine));
-  open.forEach(checkLoss);
-  const chosen = open.map((loss) => withChoice(loss, named, options));
-  const unread =
-    open.length === 0 ? voters : open.filter((loss) => chosen.includes(loss)).flatMap((loss) => silentMembers(health, loss));
-  for (const machine of unread) {
+  const findings = dataLosses(health).filter(({ quorum }) => quorums.includes(quorum));
+  const losses =
+    findings.length > 0
+      ? decide(health, findings, named, options)
+      : quorums.flatMap((quorum) => declaredIn(health, quorum, named, options));
+  if (losses.length === 0) {
+    const unanswered = connectionFailure(health) ?? unreadData(health, voters);
+    if (unanswered !== undefined) {
+      throw unanswered;
+    }
+  }
+  losses.forEach(checkRestorable);
+  const [doubt] = losses.filter(isCertain).flatMap((loss) => doubtAbout(health, loss, options) ?? []);
+  if (doubt !== undefined) {
+    throw doubt;
+  }
+  return losses;
+}
+
+/** Returns an error if missing answers can hide a working quorum, or newer data. */
+export function doubtAbout(health: ClusterHealth, loss: CertainLoss, { force }: LossOptions): Failure | undefined {
+  const { quorum } = loss;
+  const unreached = connectionFailure(health);
+  if (unreached !== undefined && force !== true) {
+    return new Failure(unreached.what, `${unreached.fix}. If the running machines hang instead, add --force`);
+  }
+  const unknown = unknownMembers(quorum);
+  if (!isSeenWorking(quorum) && quorum.voting.length + unknown.length >= quorum.needed && force !== true) {
+    return new Failure(
+      `${subjectOf(quorum)} can still have its quorum, because there is no answer from ${namesOf(unknown)}`,
+      "check the network between the members, and add --force only if you know that the quorum is lost",
+    );
+  }
+  return loss.kind === "proven" ? unreadData(health, silentMembers(health, loss)) : undefined;
+}
+
+function unreadData(health: ClusterHealth, machines: readonly ClusterMachine[]): Failure | undefined {
+  for (const machine of machines) {
     const report = health.reports.get(machine);
     if (report instanceof NoAnswer) {
-      throw new Failure(
+      return new Failure(
         `cannot read the data of ${machine.hostname}: ${report.error.message}`,
         `run the command again, or follow the steps of ${health.cluster.command("status")}`,
       );
     }
   }
-  return chosen;
+  return undefined;
 }
 
-/** The loss of a quorum that is down, if the user names one of its members. */
-function declaredIn(health: ClusterHealth, quorum: Quorum, named: readonly ClusterMachine[]): DataLoss | [] {
-  const { members, voting, needed, service } = quorum;
+/** Applies the user's choice to each finding. To name a voter of a working quorum as a survivor rejects the suspicion against it. */
+function decide(
+  health: ClusterHealth,
+  findings: readonly Finding[],
+  named: readonly ClusterMachine[],
+  options: LossOptions,
+): DataLoss[] {
+  const trusted = ({ kind, quorum }: Finding) => named.filter((each) => kind === "suspected" && quorum.voting.includes(each));
+  const open = findings.filter((finding) => trusted(finding).length === 0);
+  const sources = named.filter((machine) => !findings.flatMap(trusted).includes(machine));
+  sources.forEach((machine) => checkSurvivor(open, machine));
+  return open.map((finding) => {
+    switch (finding.kind) {
+      case "restoring":
+        return finding;
+      case "proven":
+        return choiceFor(finding, sources, options) ?? finding;
+      case "suspected": {
+        const choice = choiceFor(finding, sources, options);
+        if (choice === undefined) {
+          throw new Failure(
+            `nothing was changed, because it is only a guess that ${describeLoss(finding)}`,
+            `decide with the steps of ${health.cluster.command("status")}`,
+          );
+        }
+        return choice;
+      }
+    }
+  });
+}
+
+/** The loss of a quorum that is not seen to work, if the user names some of its members. */
+function declaredIn(
+  health: ClusterHealth,
+  quorum: Quorum,
+  named: readonly ClusterMachine[],
+  options: LossOptions,
+): DeclaredLoss | [] {
+  const { members, service } = quorum;
   const all = [...members.keys()];
-  const lost = all.filter((each) => goneVolumes(health, each).includes(service) || positionOf(health, each, service) === null);
-  const isDeclared =
-    voting.length < needed && named.some((each) => members.has(each)) && all.some((each) => !named.includes(each));
-  return isDeclared ? { quorum, stage: "lost", survivors: all.filter((each) => !lost.includes(each)), lost } : [];
+  const own = all.filter((machine) => named.includes(machine));
+  if (isSeenWorking(quorum) || own.length === 0 || own.length === all.length) {
+    return [];
+  }
+  const empty = all.filter((each) => goneVolumes(health, each).includes(service) || positionOf(health, each, service) === null);
+  const choice = choiceFor(lossOf(quorum, empty), own, options);
+  if (choice === undefined) {
+    throw hasLostData(own[0], quorum);
+  }
+  return choice;
 }
 
-/** Returns the same loss if the user has chosen nothing for it. */
-function withChoice(loss: DataLoss, named: readonly ClusterMachine[], { backup = [] }: LossOptions): DataLoss {
-  const { quorum, stage } = loss;
-  const isDiscarded = backup.includes(quorum.service);
-  const survivors = loss.survivors.filter((machine) => !isDiscarded && named.includes(machine));
-  return stage === "lost" && (isDiscarded || survivors.length > 0)
-    ? { ...loss, survivors, lost: [...quorum.members.keys()].filter((machine) => !survivors.includes(machine)) }
-    : loss;
+/** Undefined if the user has chosen nothing for this quorum. */
+function choiceFor(loss: Loss, named: readonly ClusterMachine[], { backup = [] }: LossOptions): DeclaredLoss | undefined {
+  const { quorum } = loss;
+  const all = [...quorum.members.keys()];
+  if (backup.includes(quorum.service)) {
+    return { kind: "declared", ...lossOf(quorum, all) };
+  }
+  const kept = loss.survivors.filter((machine) => named.includes(machine));
+  const others = all.filter((machine) => !kept.includes(machine));
+  return kept.length === 0 ? undefined : { kind: "declared", ...lossOf(quorum, others) };
 }
 
 /** A machine can have kept the data of only one of its services. */
-function checkSurvivor(losses: readonly DataLoss[], machine: ClusterMachine): void {
-  const own = losses.filter(({ quorum }) => quorum.members.has(machine));
-  if (own.length > 0 && own.every(({ stage, lost }) => stage === "lost" && lost.includes(machine))) {
-    throw new Failure(
-      `--survivor ${machine.hostname} has lost the data of ${own[0].quorum.service}`,
-      "name a different member, or omit --survivor",
-    );
+function checkSurvivor(findings: readonly Finding[], machine: ClusterMachine): void {
+  const own = findings.filter(({ quorum }) => quorum.members.has(machine));
+  if (own.length > 0 && own.every(({ kind, lost }) => kind !== "restoring" && lost.includes(machine))) {
+    throw hasLostData(machine, own[0].quorum);
   }
 }
 
-function checkLoss({ quorum }: DataLoss): void {
+function hasLostData({ hostname }: ClusterMachine, { service }: Quorum): Failure {
+  return new Failure(`--survivor ${hostname} has lost the data of ${service}`, "name a different member, or omit --survivor");
+}
+
+function checkRestorable({ quorum }: Loss): void {
   const { nodes, service } = quorum;
   if (nodes.kind === "hosts") {
     throw new Failure(`${subjectOf(quorum)} runs on existing hosts, which have no volumes to restore`, `follow ${HOSTS_GUIDE}`);

@@ -1,8 +1,9 @@
 import { namesOf } from "../../cluster/names";
 import { ClusterHealth } from "../../health/cluster-health";
-import { DataLoss, goneVolumes, subjectOf } from "../../health/lost-data";
+import { CertainLoss, DataLoss, goneVolumes, subjectOf } from "../../health/lost-data";
 import { otherLosses, toCreate, toTerminate } from "../../health/lost-members";
 import { isStray } from "../../health/problems";
+import { isSeenWorking, unknownMembers } from "../../health/voter-data";
 import { Source } from "./sources";
 
 /** What the user of `restore --lost-quorum` confirms. */
@@ -20,9 +21,10 @@ export function planText(health: ClusterHealth, losses: readonly DataLoss[], sou
   const costs = [...sources.map(({ cost }) => cost), ...otherLosses(health, losses)];
   const ifAny = (list: readonly unknown[], ...lines: string[]) => (list.length === 0 ? [] : lines);
   return [
-    ...losses.flatMap(({ quorum, stage }) =>
-      stage === "restoring" ? `${subjectOf(quorum)}: an earlier run has created the volumes. This run finishes the restore.` : [],
+    ...losses.flatMap(({ quorum, kind }) =>
+      kind === "restoring" ? `${subjectOf(quorum)}: an earlier run has created the volumes. This run finishes the restore.` : [],
     ),
+    ...sources.flatMap(({ loss }) => warningsAbout(loss)),
     ...sources.flatMap(({ plan }) => plan),
     ...ifAny(living, `This terminates ${namesOf(living)} together, so that none returns with different data.`),
     ...ifAny(strays, `This terminates the instances of ${namesOf(strays)} that are not in Terraform's state.`),
@@ -34,4 +36,17 @@ export function planText(health: ClusterHealth, losses: readonly DataLoss[], sou
     ...ifAny(kept, "These volumes leave the stack, and stay in your account until you delete them:", ...kept),
     ...ifAny(costs, "What can be lost:", ...costs.map((cost) => `  ${cost}`)),
   ].join("\n");
+}
+
+/** What speaks against the loss, or is unknown. */
+function warningsAbout({ kind, quorum }: CertainLoss): string[] {
+  const unknown = unknownMembers(quorum);
+  const warnings: string[] = [];
+  if (kind === "declared" && isSeenWorking(quorum)) {
+    warnings.push(`Warning: ${subjectOf(quorum)} works, and this discards the data of ${namesOf(quorum.voting)}.`);
+  }
+  if (unknown.length > 0) {
+    warnings.push(`Warning: there is no answer from ${namesOf(unknown)}, where ${quorum.service} can still work.`);
+  }
+  return warnings;
 }

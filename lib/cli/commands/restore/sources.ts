@@ -8,7 +8,8 @@ import { timeText } from "../../cluster/snapshots";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { lossWithBackup, lossWithoutData, lossWithSurvivor } from "../../health/losses";
-import { DataLoss, newestSurvivor, runsEmpty, subjectOf } from "../../health/lost-data";
+import { CertainLoss, DataLoss, isCertain, runsEmpty, subjectOf } from "../../health/lost-data";
+import { newestSurvivor } from "../../health/lost-members";
 import { NoAnswer } from "../../health/reading";
 import { Stack } from "../../stacks/stacks";
 import { isNamed, LossOptions } from "./quorum-losses";
@@ -16,12 +17,11 @@ import { isNamed, LossOptions } from "./quorum-losses";
 export interface SourceOptions extends SearchOptions, LossOptions {
   /** The services that start without data. */
   readonly empty?: readonly string[];
-  readonly force?: boolean;
 }
 
 /** The data that lost members get: a survivor's, that of a backup, or none. */
 export interface Source {
-  readonly loss: DataLoss;
+  readonly loss: CertainLoss;
   readonly survivor?: ClusterMachine;
   /** The IDs of a backup's snapshots, by host name. */
   readonly snapshots?: ReadonlyMap<string, string>;
@@ -38,12 +38,12 @@ export async function sourcesOf(
   options: SourceOptions,
   stacks: readonly Stack[],
 ): Promise<Source[]> {
-  const all = await Promise.all(losses.filter(({ stage }) => stage === "lost").map((loss) => backupsOf(loss, stacks, options)));
+  const all = await Promise.all(losses.filter(isCertain).map((loss) => backupsOf(loss, stacks, options)));
   const emptied = (options.empty ?? []).flatMap((service) => toEmpty(all, service, options));
   const restored = all.filter((each) => each.loss.survivors.length === 0 && !emptied.includes(each));
   const surviving = all.find(({ loss }) => loss.survivors.length > 0)?.loss;
   // The options can be those of an interrupted run.
-  const isRepeated = losses.some(({ stage }) => stage === "restoring");
+  const isRepeated = losses.some(({ kind }) => kind === "restoring");
   if (isSearch(options) && restored.length === 0 && !isRepeated) {
     throw new Failure(
       "the options that choose snapshots have no effect, because no quorum returns to a backup",
@@ -58,13 +58,13 @@ export async function sourcesOf(
   }
   const sources: Source[] = [];
   for (const each of all) {
-    sources.push(
-      restored.includes(each)
-        ? await fromBackup(health, each, options)
-        : emptied.includes(each)
-          ? withoutData(each)
-          : fromSurvivor(health, each, options),
-    );
+    if (restored.includes(each)) {
+      sources.push(await fromBackup(health, each, options));
+    } else if (emptied.includes(each)) {
+      sources.push(withoutData(each));
+    } else {
+      sources.push(fromSurvivor(health, each, options));
+    }
   }
   return sources;
 }
@@ -92,7 +92,7 @@ function toEmpty(all: readonly Backups[], service: string, { force }: SourceOpti
   return total;
 }
 
-function withoutData({ loss, all }: Backups): Source {
+function withoutData({ loss, all }: Backups<CertainLoss>): Source {
   const unused = all.length === 0 ? "" : ` They do not get the existing snapshots, such as ${describeSnapshots(all)}.`;
   return {
     loss,
@@ -101,7 +101,7 @@ function withoutData({ loss, all }: Backups): Source {
   };
 }
 
-function fromSurvivor(health: ClusterHealth, backups: Backups, options: SourceOptions): Source {
+function fromSurvivor(health: ClusterHealth, backups: Backups<CertainLoss>, options: SourceOptions): Source {
   const { loss } = backups;
   const { quorum, survivors, lost } = loss;
   const survivor = newestSurvivor(health, loss);
@@ -135,7 +135,7 @@ function fromSurvivor(health: ClusterHealth, backups: Backups, options: SourceOp
   };
 }
 
-async function fromBackup(health: ClusterHealth, backups: Backups, options: SourceOptions): Promise<Source> {
+async function fromBackup(health: ClusterHealth, backups: Backups<CertainLoss>, options: SourceOptions): Promise<Source> {
   const { loss, stack, component, all, own } = backups;
   const { quorum, lost } = loss;
   const { service } = quorum;

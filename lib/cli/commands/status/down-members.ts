@@ -5,6 +5,7 @@ import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { goneVolumes } from "../../health/lost-data";
 import { isStray, listProblems, machineProblems, replacing } from "../../health/problems";
 import { NoAnswer } from "../../health/reading";
+import { unknownMembers } from "../../health/voter-data";
 import { bootSeconds } from "../../rolling/waiting";
 
 export interface Step {
@@ -13,16 +14,32 @@ export interface Step {
   readonly command?: string;
   /** The facts for that judgment. */
   readonly facts?: readonly string[];
-  /** The commands of which you run one. */
+  /** The commands of which you run at most one. */
   readonly choices?: ReadonlyArray<{ readonly when: string; readonly command: string }>;
 }
 
-/** Without `access`, only EC2 knows something about a member. */
-export function downIn(health: ClusterHealth, { members, nodes }: Quorum): ClusterMachine[] {
-  const isSilent = (machine: ClusterMachine) => nodes.access !== undefined && isUnreachable(health, machine);
-  return [...members].flatMap(([machine, state]) =>
-    state === "down" || (state === undefined && isSilent(machine)) ? machine : [],
-  );
+/** The members whose instance is off, or that refuse connections. */
+export function downIn({ members }: Quorum): ClusterMachine[] {
+  return [...members].flatMap(([machine, state]) => (state === "down" ? machine : []));
+}
+
+/** The members that were asked, and did not answer. They can be working. */
+export function silentIn(health: ClusterHealth, quorum: Quorum): ClusterMachine[] {
+  return unknownMembers(quorum).filter((machine) => quorum.members.get(machine) === "unknown" || isUnreachable(health, machine));
+}
+
+/** Only the user can tell a machine that hangs from a broken network. A stopped instance is known to be down. */
+export function checkSilent(health: ClusterHealth, machines: readonly ClusterMachine[]): Step[] {
+  if (machines.length === 0) {
+    return [];
+  }
+  const what = `Find out why there is no answer from ${namesOf(machines)}. If the cause is the network or a high load, correct that.`;
+  const ids = machines.flatMap((machine) => health.instanceOf(machine)?.id ?? []);
+  if (ids.length === 0) {
+    return [{ what }];
+  }
+  const command = awsCommand(machines[0], `ec2 stop-instances --instance-ids ${ids.join(" ")}`);
+  return [{ what, choices: [{ when: "If the machines hang, stop them, and run `status` again", command }] }];
 }
 
 function isUnreachable({ reports }: ClusterHealth, machine: ClusterMachine): boolean {

@@ -1,22 +1,29 @@
 import { Backups, backupsOf, rivalIn, usableIn } from "../../backups/quorum-backups";
-import { Nodes } from "../../cluster/cluster";
+import { Cluster, Nodes } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { lossWithBackup, lossWithoutData, lossWithSurvivor } from "../../health/losses";
-import { DataLoss, dataLosses, describeLoss, HOSTS_GUIDE, newestSurvivor, runsEmpty, subjectOf } from "../../health/lost-data";
-import { otherLosses } from "../../health/lost-members";
+import { dataLosses, describeLoss, Finding, HOSTS_GUIDE, runsEmpty, subjectOf } from "../../health/lost-data";
+import { newestSurvivor, otherLosses } from "../../health/lost-members";
 import { connectionFailure } from "../../health/problems";
 import { ifAnswered, NoAnswer, readingOf } from "../../health/reading";
 import { positionOf } from "../../health/voter-data";
+import { describeHolder } from "../../operation/messages";
+import { ParameterRecord } from "../../operation/parameter-record";
+import { liveHolderOf } from "../../operation/record";
 import { Stack } from "../../stacks/stacks";
-import { bringBack, downIn, Step } from "./down-members";
+import { bringBack, checkSilent, downIn, silentIn, Step } from "./down-members";
 import { restoreStep } from "./restore-step";
 
 /** The way out of a lost quorum. */
 export interface Recovery {
+  /** False if the quorums can be working: members only do not answer, or a loss of data is only suspected. */
+  readonly isCertain: boolean;
   readonly causes: readonly string[];
+  /** Who runs `restore` at the moment, and since when. */
+  readonly runningRestore?: string;
   /** What the steps can lose. Empty if the members keep their data. */
   readonly losses: readonly string[];
   readonly steps: readonly Step[];
@@ -28,13 +35,12 @@ export function isLostInEc2(health: ClusterHealth): boolean {
   return dataLosses(health).length > 0 || health.quorums.some(isOff);
 }
 
-/** Undefined unless a majority is down or has lost its data. */
+/** Undefined unless a majority is down, does not answer, or can have lost its data. */
 export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]): Promise<Recovery | undefined> {
   const { cluster, quorums, missingVolumes } = health;
   const losses = dataLosses(health);
   const down = quorums.filter(
-    (quorum) =>
-      !losses.some((loss) => loss.quorum === quorum) && quorum.members.size - downIn(health, quorum).length < quorum.needed,
+    (quorum) => !losses.some((loss) => loss.quorum === quorum) && needs(quorum, [...downIn(quorum), ...silentIn(health, quorum)]),
   );
   if (losses.length + down.length === 0) {
     return undefined;
@@ -42,54 +48,65 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
   const unreached = connectionFailure(health);
   const causes = [
     ...losses.map((loss) => `${subjectOf(loss.quorum)}: ${describeLoss(loss)}`),
-    ...down.map((quorum) => {
-      const machines = downIn(health, quorum);
-      return `${subjectOf(quorum)}: ${namesOf(machines)} ${machines.length === 1 ? "is" : "are"} down`;
-    }),
+    ...down.map((quorum) => `${subjectOf(quorum)}: ${describeAbsence(health, quorum)}`),
     ...(unreached === undefined ? [] : [unreached.message]),
   ];
+  const isCertain = losses.some(({ kind }) => kind !== "suspected") || down.some((quorum) => needs(quorum, downIn(quorum)));
   const silent = [health.instances, missingVolumes].find((reading) => reading instanceof NoAnswer);
   if (silent !== undefined) {
     const what = `The steps depend on the instances and volumes, and EC2 does not answer: ${silent.error.message}`;
-    return { causes, losses: ["Unknown."], steps: [{ what, command: cluster.command("status") }] };
+    return { isCertain, causes, losses: ["Unknown."], steps: [{ what, command: cluster.command("status") }] };
   }
   const inAws = losses.filter(({ quorum }) => !isOnHosts(quorum));
   // If the listing fails, `restore` repeats it.
   const listed = await Promise.all(
-    inAws.filter(({ stage }) => stage === "lost").map((loss) => readingOf(backupsOf(loss, stacks))),
+    inAws.filter(({ kind }) => kind !== "restoring").map((loss) => readingOf(backupsOf(loss, stacks))),
   );
   const backups = listed.flatMap((reading) => ifAnswered(reading) ?? []);
   const steps = cluster.nodes.flatMap((nodes) => {
     const isOwn = (quorum: Quorum) => quorum.nodes === nodes;
     return stepsFor(health, nodes, down.filter(isOwn), losses, backups);
   });
-  // `replace` refuses to start if it reaches no running machine.
+  // `replace` and `restore` refuse to start if they reach no running machine.
   const reconnect = {
     what: "Repair your connection. If the running machines hang instead, stop their instances, and run `status` again.",
   };
   const repair = { what: "Bring back newer applications, jobs, and settings.", command: cluster.command("drift --repair") };
   return {
+    isCertain,
     causes,
+    runningRestore: await runningRestore(cluster),
     losses: [
-      ...losses.flatMap((loss) => lossOf(health, loss, backups)),
-      ...otherLosses(health, inAws),
+      ...losses.flatMap((loss) => costOf(health, loss, backups)),
+      ...otherLosses(
+        health,
+        inAws.filter((loss) => loss.kind !== "suspected"),
+      ),
       ...down.flatMap(unknownOnHosts),
     ],
     steps: [
-      ...(unreached === undefined || losses.length > 0 ? [] : [reconnect]),
+      ...(unreached === undefined ? [] : [reconnect]),
       // One restore repairs all quorums of its stack.
       ...steps.filter((step, index) => steps.findIndex((other) => JSON.stringify(other) === JSON.stringify(step)) === index),
       { what: "Wait until the cluster is healthy.", command: cluster.command("status --wait") },
-      ...(losses.some(({ survivors }) => survivors.length === 0) ? [repair] : []),
+      ...(losses.some(({ kind, survivors }) => kind !== "suspected" && survivors.length === 0) ? [repair] : []),
     ],
   };
 }
 
-export function recoveryLines({ causes, losses, steps }: Recovery): string[] {
+/** Undefined also if the Parameter Store does not answer. `restore` itself refuses to run without it. */
+async function runningRestore(cluster: Cluster): Promise<string | undefined> {
+  const readings = await Promise.all(ParameterRecord.allOf(cluster).map((store) => store.read()));
+  const [holder] = readings.flatMap((reading) => (reading instanceof NoAnswer ? [] : (liveHolderOf(reading) ?? [])));
+  return holder && describeHolder(holder);
+}
+
+export function recoveryLines({ isCertain, runningRestore: running, causes, losses, steps }: Recovery): string[] {
   return [
-    "A quorum is lost. Running tasks keep running, but none can start.",
+    isCertain ? "A quorum is lost. Running tasks keep running, but none can start." : "A quorum may be lost.",
     ...causes.map((cause) => `  ${cause}`),
     ...(losses.length === 0 ? ["The steps lose no data."] : ["What can be lost:", ...losses.map((loss) => `  ${loss}`)]),
+    ...(running === undefined ? [] : [`A restore is running: ${running}. Follow the steps only if it has stopped.`]),
     "Steps:",
     ...steps.flatMap(({ what, command, facts = [], choices = [] }, index) => [
       `  ${index + 1}. ${what}`,
@@ -100,15 +117,30 @@ export function recoveryLines({ causes, losses, steps }: Recovery): string[] {
   ];
 }
 
+/** Whether the other members are too few for a quorum. */
+const needs = ({ members, needed }: Quorum, absent: readonly ClusterMachine[]) => members.size - absent.length < needed;
+
+function describeAbsence(health: ClusterHealth, quorum: Quorum): string {
+  const describe = (machines: readonly ClusterMachine[], ofOne: string, ofSeveral: string) =>
+    machines.length === 0 ? [] : [`${namesOf(machines)} ${machines.length === 1 ? ofOne : ofSeveral}`];
+  return [
+    ...describe(downIn(quorum), "is down", "are down"),
+    ...describe(silentIn(health, quorum), "does not answer", "do not answer"),
+  ].join(", and ");
+}
+
 const isOnHosts = ({ nodes }: Quorum) => nodes.kind === "hosts";
 
 const unknownOnHosts = (quorum: Quorum) =>
   isOnHosts(quorum) ? `${quorum.name}: nothing, unless these hosts have lost their disks.` : [];
 
-function lossOf(health: ClusterHealth, loss: DataLoss, all: readonly Backups[]): string[] {
-  const { quorum, stage, survivors } = loss;
-  if (stage === "restoring") {
+function costOf(health: ClusterHealth, loss: Finding, all: readonly Backups[]): string[] {
+  const { quorum, kind, survivors } = loss;
+  if (kind === "restoring") {
     return [`${quorum.name}: changes that the restored volumes lack.`];
+  }
+  if (kind === "suspected") {
+    return [`${quorum.name}: with a restore, all changes that only ${namesOf(quorum.voting)} have.`];
   }
   const backups = all.find((each) => each.loss === loss);
   if (survivors.length > 0) {
@@ -126,13 +158,14 @@ function stepsFor(
   health: ClusterHealth,
   nodes: Nodes,
   down: readonly Quorum[],
-  all: readonly DataLoss[],
-  backups: readonly Backups[],
+  all: readonly Finding[],
+  backups: ReadonlyArray<Backups<Finding>>,
 ): Step[] {
   const losses = all.filter(({ quorum }) => quorum.nodes === nodes);
-  const machines = [...new Set(down.flatMap((quorum) => downIn(health, quorum)))];
+  const machines = [...new Set(down.flatMap(downIn))];
+  const silent = [...new Set(down.flatMap((quorum) => silentIn(health, quorum)))].filter((each) => !machines.includes(each));
   if (nodes.kind === "hosts") {
-    return stepsForHosts(health, machines, losses);
+    return [...stepsForHosts(health, machines, losses), ...checkSilent(health, silent)];
   }
   if (machines.length > 0 && unfinishedRestores(nodes).length > 0) {
     return [{ what: "Create the volumes from `snapshotIds`, and the machines.", command: `cdktn deploy ${nodes.stack.name}` }];
@@ -141,7 +174,7 @@ function stepsFor(
   const others = machines.filter((machine) => !losses.some(({ quorum }) => quorum.members.has(machine)));
   const first = bringBack(health, [...new Set([...others, ...losses.flatMap((loss) => toCompare(health, loss, all))])]);
   if (losses.length === 0) {
-    return first;
+    return [...first, ...checkSilent(health, silent)];
   }
   const ofStack = all.filter(({ quorum }) => quorum.nodes.stack === nodes.stack && !isOnHosts(quorum));
   const undecided = ofStack.filter((loss) => isUndecided(health, loss) && toCompare(health, loss, all).length === 0);
@@ -156,12 +189,12 @@ function stepsFor(
   ];
 }
 
-function isUndecided(health: ClusterHealth, loss: DataLoss): boolean {
-  return loss.stage === "lost" && loss.survivors.length > 1 && newestSurvivor(health, loss) === undefined;
+function isUndecided(health: ClusterHealth, loss: Finding): boolean {
+  return loss.kind !== "restoring" && loss.survivors.length > 1 && newestSurvivor(health, loss) === undefined;
 }
 
 /** The survivors that must run, so that the restore finds the newest. None if starting them could cost data. */
-function toCompare(health: ClusterHealth, loss: DataLoss, all: readonly DataLoss[]): ClusterMachine[] {
+function toCompare(health: ClusterHealth, loss: Finding, all: readonly Finding[]): ClusterMachine[] {
   const { service, nodes } = loss.quorum;
   const unread = loss.survivors.filter((machine) => positionOf(health, machine, service) === undefined);
   const isRisky = all.some(
@@ -170,12 +203,16 @@ function toCompare(health: ClusterHealth, loss: DataLoss, all: readonly DataLoss
   return isUndecided(health, loss) && nodes.access !== undefined && !isRisky ? unread : [];
 }
 
-function stepsForHosts(health: ClusterHealth, down: readonly ClusterMachine[], losses: readonly DataLoss[]): Step[] {
+function stepsForHosts(health: ClusterHealth, down: readonly ClusterMachine[], losses: readonly Finding[]): Step[] {
   const start = `Start ${namesOf(down)} and their services. If their disks are lost, follow ${HOSTS_GUIDE} instead.`;
   return [
     ...losses.map((loss) => {
       const source = newestSurvivor(health, loss)?.hostname ?? (loss.survivors.length > 0 ? "the newest member" : "your backup");
-      return { what: `Copy the data of ${loss.quorum.service} from ${source} to ${namesOf(loss.lost)}, as in ${HOSTS_GUIDE}.` };
+      const copy = `the data of ${loss.quorum.service} from ${source} to ${namesOf(loss.lost)}, as in ${HOSTS_GUIDE}.`;
+      if (loss.kind === "suspected") {
+        return { what: `Only if applications, jobs, or settings are missing, copy ${copy}`, facts: [`${loss.reason}.`] };
+      }
+      return { what: `Copy ${copy}` };
     }),
     ...(down.length === 0 ? [] : [{ what: start }]),
   ];
