@@ -36,7 +36,7 @@ export interface MarathonApi extends FrameworkApi, MarathonCapabilities {
 /** The API of a Marathon that this app defines, with the text that imports it. `undefined` without `access` to its machines. */
 export function marathonApi(
   service: MarathonService,
-  { apiPorts, serviceName, kept, packages: { version } }: MarathonModel,
+  { apiPorts, serviceName, frameworkName, kept, packages: { version } }: MarathonModel,
   { allowedSecrets, authentication, httpCredentials, options = {} }: MarathonServiceProps,
   isClosed: boolean,
 ): (MarathonApi & { readonly deploymentTarget: string }) | undefined {
@@ -49,6 +49,7 @@ export function marathonApi(
     kind: "marathon",
     masters: service.masters._nodes?._machines.manifestPath,
     service: serviceName,
+    frameworkName,
     client,
     version,
     servicePorts: servicePortsOf(options).map(String),

@@ -21,7 +21,7 @@ export interface MetronomeApi extends FrameworkApi {
 /** The API of a Metronome that this app defines, with the text that imports it. `undefined` without `access` to its machines. */
 export function metronomeApi(
   service: MetronomeService,
-  { tls, serviceName, version }: MetronomeModel,
+  { tls, serviceName, frameworkName, version }: MetronomeModel,
   { allowedSecrets, authentication, options = {} }: MetronomeServiceProps,
 ): (MetronomeApi & { readonly deploymentTarget: string }) | undefined {
   const client = {
@@ -32,6 +32,7 @@ export function metronomeApi(
     kind: "metronome",
     masters: service.masters._nodes?._machines.manifestPath,
     service: serviceName,
+    frameworkName,
     client,
     version,
   });

@@ -35,6 +35,8 @@ export interface NodesManifest {
   readonly restorable?: readonly RestorableVolumes[];
   /** Terraform addresses of the parameters that record the voters of ZooKeeper and of the masters. */
   readonly voterRecords?: readonly string[];
+  /** The version of the ZooKeeper whose voters these records have. */
+  readonly zooKeeperVersion?: string;
   readonly operations: OperationsManifest;
 }
 
@@ -67,7 +69,7 @@ export function addManifest(
   needs: () => {
     readonly software: SoftwareList;
     readonly secrets: readonly SecretReference[];
-    readonly volumes?: Pick<NodesManifest, "backup" | "restorable" | "voterRecords">;
+    readonly volumes?: Pick<NodesManifest, "backup" | "restorable" | "voterRecords" | "zooKeeperVersion">;
     readonly operations: OperationsManifest;
   },
 ): void {

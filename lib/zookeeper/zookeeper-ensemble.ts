@@ -308,7 +308,12 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     };
     const component = { nodes, role, service: "zookeeper" };
     this.readiness = new ReadinessProbe(this, component);
-    new QuorumGuard(this, { ...component, members: memberIds(voters), leaving: memberIds(leaving) });
+    new QuorumGuard(this, {
+      ...component,
+      members: memberIds(voters),
+      leaving: memberIds(leaving),
+      zooKeeperVersion: this._version,
+    });
     nodes._machines.add({
       role,
       serialUpdates: "members of ZooKeeper",

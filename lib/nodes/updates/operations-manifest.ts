@@ -105,6 +105,8 @@ export interface MarathonManifest {
   readonly masters?: string;
   /** Name of the systemd service. */
   readonly service: string;
+  /** The name with which it registers in Mesos. */
+  readonly frameworkName: string;
   /** Input of `programs/api/framework_client.py`. */
   readonly client: { readonly endpoints: readonly string[] };
   readonly version: string;

@@ -27,6 +27,8 @@ export interface QuorumGuardProps {
   readonly leaving?: readonly string[];
   /** Quorum of the masters. Without it, the quorum is a majority, and members can only change one at a time. */
   readonly quorum?: number;
+  /** `reconfigure` adds no members to some versions of ZooKeeper. */
+  readonly zooKeeperVersion?: string;
 }
 
 /**
@@ -51,7 +53,7 @@ export class QuorumGuard extends Construct {
   }
 
   private checkInPlan(path: string, props: QuorumGuardProps, zoneId: string): void {
-    const { nodes, members, quorum } = props;
+    const { nodes, members, quorum, zooKeeperVersion } = props;
     // Like host names, the name of the parameter is unique in its zone.
     const folder = `/mesos-constructs/${zoneId}/${path.replace(/[^\w.-]/g, "-")}`;
     const holder = registerUnique(this, "members", folder);
@@ -98,7 +100,7 @@ export class QuorumGuard extends Construct {
     });
     addDependency(record, nodes._machines.lastSteps);
     const voters = members.map((member) => member.split(" ")[0]);
-    nodes._machines.aws?.volumes.membersRecords.set(path, { resource: record, lookup, voters });
+    nodes._machines.aws?.volumes.membersRecords.set(path, { resource: record, lookup, voters, zooKeeperVersion });
   }
 
   private checkOnHost({ nodes, role, service, members, quorum }: QuorumGuardProps): void {

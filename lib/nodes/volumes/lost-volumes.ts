@@ -9,6 +9,8 @@ export interface MembersRecord {
   readonly lookup: DataAwsSsmParametersByPath;
   /** Host names. Leaving members have no vote. */
   readonly voters: readonly string[];
+  /** Undefined for masters. */
+  readonly zooKeeperVersion?: string;
 }
 
 /** An ID would be unknown in the plan. This argument is never set: it is null for a planned volume, and false after the provider has read one. */

@@ -36,7 +36,7 @@ export class MachineVolumes {
   ) {}
 
   /** The part of the manifest that `status` and `restore` read. */
-  public get manifest(): Pick<NodesManifest, "backup" | "restorable" | "voterRecords"> {
+  public get manifest(): Pick<NodesManifest, "backup" | "restorable" | "voterRecords" | "zooKeeperVersion"> {
     const restorable = this.components.map(({ path, request, volumes }) => ({
       path,
       name: request.name,
@@ -46,6 +46,7 @@ export class MachineVolumes {
     const voterRecords = [...this.membersRecords.values()].map(({ resource }) => terraformAddress(resource));
     return {
       voterRecords: voterRecords.length === 0 ? undefined : voterRecords,
+      zooKeeperVersion: [...this.membersRecords.values()].flatMap(({ zooKeeperVersion }) => zooKeeperVersion ?? [])[0],
       backup: this.backup && { tag: BACKUP_TAG, intervalHours: this.backup.intervalHours },
       restorable: restorable.length === 0 ? undefined : restorable,
     };
