@@ -182,7 +182,7 @@ export interface ResourceChange {
 }
 
 /** Collects garbage less often than by default. Without any collection, the kernel's work for new memory would cost more than that saves. */
-const LESS_TO_COLLECT = { GOGC: "400", GOMEMLIMIT: "1GiB" };
+export const LESS_TO_COLLECT = { GOGC: "400", GOMEMLIMIT: "1GiB" };
 
 function differing({ before, after, after_unknown: unknown }: Change): string[] {
   if (before === null || after === null) {

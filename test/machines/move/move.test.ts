@@ -62,7 +62,7 @@ describeMachines("an adopted cluster that moves into AWS", () => {
     });
   }
 
-  /** Kills the command as soon as it has printed a line. */
+  /** Kills the command as soon as it has printed a line. The next run waits until its lease has ended, which takes 90 seconds. */
   async function killedAt(line: string): Promise<void> {
     const run = reconfigure();
     await Promise.race([run, eventually(1800, async () => expect(moving.running?.output).toContain(line))]);
@@ -111,7 +111,7 @@ describeMachines("an adopted cluster that moves into AWS", () => {
     expect(output).toMatch(/not finished: the new voters join[^]*ZooKeeper +node-1 +new/);
     write(reverted(adopted));
     expect(await ends(1, moving.terraform("plan"))).toContain("a move of the cluster is not finished");
-    expect(await ends(0, reconfigure())).toContain("Only the old hosts vote.");
+    expect(await ends(0, reconfigure())).toMatch(/This run continues it\..*Only the old hosts vote\./);
     expect(await voterFiles()).toEqual(before.files);
     await ends(0, moving.terraform("apply", "-auto-approve"));
     expect(moving.stateText).not.toContain('"aws_instance"');
@@ -120,7 +120,7 @@ describeMachines("an adopted cluster that moves into AWS", () => {
   observe("moves everything, although it is killed, and keeps the framework's ID and its applications", async () => {
     write(goal(adopted, moving));
     await killedAt("Masters: set the quorum to 4.");
-    expect(await ends(0, reconfigure())).toContain("The cluster has moved.");
+    expect(await ends(0, reconfigure())).toMatch(/This run continues it\..*The cluster has moved\./);
     const names = NEW_VOTERS.map(({ hostname }) => hostname);
     const agents = Object.fromEntries(NEW_AGENTS.map((name) => [name, {}]));
     expect(await workloadOf(new Cluster(moving.old.bench, { ensemble: names, masters: names, agents }))).toEqual(before.workload);

@@ -1,5 +1,5 @@
 import { once } from "events";
-import { cpSync, readdirSync, rmSync, symlinkSync, writeFileSync } from "fs";
+import { cpSync, symlinkSync, writeFileSync } from "fs";
 import { join } from "path";
 import { PROJECT } from "../../../embedded-aws/folders";
 import { terraformEnvironment } from "../../../embedded-aws/terraform-environment";
@@ -9,6 +9,7 @@ import { describeMachines, Machine } from "../../support/machine";
 import { localUp } from "../../support/machine/local-up";
 import { mesosDebs } from "../../support/machine/mesos-debs";
 import { Project } from "../../support/project";
+import { LESS_TO_COLLECT } from "../../support/terraform";
 import { output } from "../../support/tools";
 import { savedDirectory } from "../../support/user-files";
 import { printFigure } from "../figures";
@@ -17,9 +18,12 @@ import { Watcher, writeToZooKeeper, Written } from "../watchers";
 const { DCOS_INSTALLER } = process.env;
 const AGENT = "agents-0001";
 
-/** Each test continues with the cluster of the previous one. */
+/**
+ * A rename, which grows ZooKeeper and the masters to four voters, and shrinks them to three. Each test continues with the cluster of the
+ * previous one. Other sizes, reverts, and failing voters need no machines, and are in test/cli/reconfigure and test/simulation.
+ */
 describeMachines("mesos-constructs reconfigure", () => {
-  jest.setTimeout(7_200_000);
+  jest.setTimeout(3_600_000);
   const project = new Project();
   const [packages, cache] = [savedDirectory({}), savedDirectory({})];
   const cli = new CdkCli(cache);
@@ -75,7 +79,10 @@ describeMachines("mesos-constructs reconfigure", () => {
   }
 
   beforeAll(async () => {
-    Object.assign(project.environment, terraformEnvironment(), cli.variables, { XDG_CACHE_HOME: cache, CI: "true" });
+    Object.assign(project.environment, terraformEnvironment(), LESS_TO_COLLECT, cli.variables, {
+      XDG_CACHE_HOME: cache,
+      CI: "true",
+    });
     symlinkSync(join(PROJECT, "node_modules"), join(project.folder, "node_modules"));
     write("cdktf.json", { language: "typescript", app: `tsx ${join(__dirname, "app.ts")}` });
     want([1, 2, 3]);
@@ -96,63 +103,32 @@ describeMachines("mesos-constructs reconfigure", () => {
     project.remove();
   });
 
-  test("a deployment refuses five voters, and the command shows its steps", async () => {
-    want([1, 2, 3, 4, 5]);
+  test("a deployment refuses a renamed voter, and the command needs its certificate", async () => {
+    want([1, 4, 3], [1, 4, 3]);
     expect(await refusal()).toContain("mesos-constructs reconfigure");
     expect((await attempt("mesos-constructs", "reconfigure")).stderr).toContain("create-secrets first");
     await command("create-secrets");
-    const { status, stdout } = await attempt("mesos-constructs", "reconfigure");
-    expect([status, stdout]).toEqual([
-      1,
-      expect.stringMatching(/quorum to 3\n.*add mesos-4\n.*add mesos-5, restart ZooKeeper's clients/),
-    ]);
-    expect(stdout).not.toContain("other changes");
   });
 
-  test("continues after it was killed, without its files, and restarts the agent once", async () => {
-    const starts = await agentStarts();
-    await interruptAt("mesos-4");
-    // As on a different computer, the killed run's Terraform holds the lock.
-    await eventually(1800, async () => expect(await refusal()).toContain("a change of the voters is not finished"));
-    expect((await attempt("mesos-constructs", "status")).stdout).toContain(
-      "a change of voters is at the step with mesos-1, mesos-2, mesos-3, mesos-4",
-    );
-    expect((await attempt("mesos-constructs", "replace", "mesos-1", "--yes")).stderr).toContain("reconfigure");
-    const [workspace] = readdirSync(join(cache, "mesos-constructs"));
-    rmSync(join(cache, "mesos-constructs", workspace, "project/cdktf.out"), { recursive: true });
-    expect(await command("reconfigure", "--yes")).toContain("finish the step of the previous run");
-    await expectVoters([1, 2, 3, 4, 5], 3);
-    expect(await agentStarts()).toBe(starts + 1);
-  });
-
-  test("asks before it stops the server of a foreign client, and goes back to three", async () => {
+  test("continues after it was killed, asks about a foreign client, and restarts the agent once", async () => {
     const starts = await agentStarts();
     const client = `from kazoo.client import KazooClient; import time; KazooClient("192.0.2.7:2181").start(); time.sleep(9999)`;
     await on(
-      "mesos-5",
+      "mesos-2",
       `apt-get install -qy python3-kazoo; ip address add 192.0.2.7/32 dev lo; systemd-run python3 -c '${client}'`,
     );
-    want([1, 2, 3]);
-    const text = await command("reconfigure", "--yes");
-    expect(text).toContain("are not in the stack, and keep their lists: 192.0.2.7.");
-    expect(text).toMatch(/last server of ZooKeeper's clients on 192.0.2.7[^]*Next: delete mesos-5/);
-    await expectVoters([1, 2, 3], 2);
+    await interruptAt("mesos-4");
+    // The killed run's Terraform keeps running, and holds the cluster while it restarts a voter.
+    const { status, stdout, stderr } = await eventually(900, async () => {
+      const ended = await attempt("mesos-constructs", "reconfigure", "--yes");
+      expect(ended.stderr).not.toContain("a deployment has held the cluster");
+      return ended;
+    });
+    expect(status === 0 ? "" : `${stdout.slice(-5000)}${stderr}`).toBe("");
+    expect(stdout).toMatch(/This run continues it[^]*finish the step of the previous run/);
+    expect(stdout).toMatch(/last server of ZooKeeper's clients on [^\n]*192.0.2.7[^]*Next: delete mesos-2/);
+    await expectVoters([1, 4, 3], 2);
     expect(await agentStarts()).toBe(starts + 1);
-  });
-
-  test("goes back from a rename after a revert, and then renames", async () => {
-    want([1, 3, 6]);
-    expect((await attempt("mesos-constructs", "reconfigure", "--yes")).stderr).toContain("myIds: [1, 3, 4]");
-    want([1, 3, 6], [1, 3, 4]);
-    await run(cli.name, "synth");
-    await command("create-secrets");
-    await interruptAt("mesos-6");
-    want([1, 2, 3]);
-    await command("reconfigure", "--yes");
-    await expectVoters([1, 2, 3], 2);
-    want([1, 3, 6], [1, 3, 4]);
-    await command("reconfigure", "--yes");
-    await expectVoters([1, 3, 6], 2);
   });
 
   test("has lost no acknowledged write", async () => {
