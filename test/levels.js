@@ -60,6 +60,8 @@ const CI = [
     "replace",
     "replace-progress",
     "reconfigure/move",
+    "reconfigure/move-faults",
+    "reconfigure/resize",
     "restore",
     "restore-faults",
     "restore-quorum",

@@ -52,7 +52,7 @@ export interface MoveStage {
   /** The IPv4 blocks for which the security groups get rules. */
   readonly oldAddresses: Readonly<Record<OldRole, readonly string[]>>;
   /** Construct paths of the nodes whose machines boot without starting their daemons. */
-  readonly held?: readonly string[];
+  readonly withoutDaemons?: readonly string[];
   /** The members of ZooKeeper on old hosts that still vote. */
   readonly oldMembers?: ReadonlyArray<{ readonly hostname: string; readonly fqdn: string; readonly myId: number }>;
 }

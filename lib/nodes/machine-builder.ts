@@ -192,7 +192,7 @@ export class MachineBuilder {
 
 /** Applies the first deployment of a move to the machines of some nodes. */
 export function holdIfMoving(nodes: IConstruct, builders: readonly MachineBuilder[]): void {
-  if (stagesIn(nodes)?.move?.held?.includes(nodes.node.path) === true) {
+  if (stagesIn(nodes)?.move?.withoutDaemons?.includes(nodes.node.path) === true) {
     builders.forEach((builder) => builder.hold());
   }
 }

@@ -1,8 +1,8 @@
 import { execFileSync } from "child_process";
 import { App, TerraformStack, Testing } from "cdktf";
 import * as mesos from "../../lib";
-import { infrastructureOf } from "../../lib/cli/commands/reconfigure/move/targets";
 import { moveLocalOf } from "../../lib/cli/move/machines";
+import { infrastructureOf } from "../../lib/cli/move/targets";
 import { pythonProgram } from "../../lib/core/program";
 import { MoveStage, STAGES_CONTEXT } from "../../lib/core/stages";
 import { newNetwork, newStack } from "../support/cluster";
@@ -93,7 +93,7 @@ test("gives each old host the connections of the component that it ran, and no o
 });
 
 test("creates the new machines without a running daemon, and without a rolling update", () => {
-  const { cluster, json } = moved({ ...STAGE, held: ["test/Nodes", "test/Agents/Nodes"] });
+  const { cluster, json } = moved({ ...STAGE, withoutDaemons: ["test/Nodes", "test/Agents/Nodes"] });
   const started = cluster.machines.flatMap(({ services }) =>
     Object.keys(services).filter((name) => services[name] === "started"),
   );

@@ -7,6 +7,7 @@ import { Failure } from "../failure";
 import { MemberState } from "../health/reports";
 import { bootSeconds } from "../rolling/waiting";
 import { mapConcurrently } from "../subprocess/subprocess";
+import { Votes } from "../voters/votes";
 import { askOn, runOn } from "./programs";
 import { Member, VoterKind, VoterSet } from "./progress";
 
@@ -24,7 +25,7 @@ export interface VoterState {
 /** By host name. */
 export type VoterStates = ReadonlyMap<string, VoterState>;
 
-/** The old and the new machines of ZooKeeper or of the masters. The command changes them itself, because Terraform no longer has the old ones. */
+/** The old and the new machines of ZooKeeper or of the masters. */
 export class Voters {
   private readonly members: ReadonlyMap<string, Member>;
 
@@ -59,13 +60,14 @@ export class Voters {
     return new Map(await mapConcurrently(hostnames, async (name) => [name, await ask(name)] as const, 10));
   }
 
-  /** Why the next step must wait. A member votes only after it has caught up. */
-  public obstacleIn(states: VoterStates): string | undefined {
-    const [name, absent] = [...states].find(([, { state, problem }]) => !isVoting(state) || problem !== null) ?? [];
-    const text = absent
-      ? `no vote from ${name}: ${absent.problem ?? absent.state}`
-      : leadersIn(states).length !== 1 && "no leader";
-    return text ? `${VOTER_NAMES[this.kind]}: ${text}` : undefined;
+  /** A voter on a machine that does not answer can still vote. */
+  public votesIn(states: VoterStates): Votes {
+    const entries = [...states];
+    return {
+      name: VOTER_NAMES[this.kind],
+      states: new Map(entries.map(([name, { state }]) => [name, state === "unreachable" ? "unknown" : state])),
+      problems: new Map(entries.flatMap(([name, { problem }]) => (problem === null ? [] : [[name, problem]]))),
+    };
   }
 
   /**
@@ -131,12 +133,4 @@ export class Voters {
   private membersIn({ machines }: Stage): Member[] {
     return machines.map((hostname) => this.members.get(hostname) as Member);
   }
-}
-
-function isVoting(state: VoterState["state"]): boolean {
-  return state === "leader" || state === "follower";
-}
-
-export function leadersIn(states: VoterStates): string[] {
-  return [...states].flatMap(([name, { state }]) => (state === "leader" ? name : []));
 }

@@ -7,6 +7,7 @@ import subprocess
 import sys
 from typing import Any, Dict, List, Optional
 
+from programs.cli.move.units import is_stopped_for_good
 from programs.cli.report import report
 from programs.cli.start_times import read_or_empty
 from programs.cli.status.voter_data import ZOO_CFG
@@ -66,6 +67,7 @@ def main():
     checks = json.loads(record)["checks"]
     survey = {
         "checks": checks,
+        "stopped": [check["service"] for check in checks if is_stopped_for_good(check["service"])],
         "versions": {check["service"]: version_of(check) for check in checks},
         "servers": dict(re.findall(r"(?m)^server\.(\d+) *= *(.*?) *$", contents(ZOO_CFG))),
         "hasSecretConfig": '{"path":"%s"' % ZOO_CFG in contents("/etc/mesos-constructs/secrets.json"),

@@ -21,6 +21,11 @@ def is_active(service):
     return subprocess.call(["systemctl", "--quiet", "is-active", service + ".service"]) == 0
 
 
+def is_stopped_for_good(service):
+    # type: (str) -> bool
+    return is_masked(service) and not is_active(service)
+
+
 def stop_for_good(service):
     # type: (str) -> None
     """An upgrade of its package would start a service that is only disabled."""

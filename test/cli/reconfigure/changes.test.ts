@@ -1,10 +1,19 @@
 import { App, Testing } from "cdktf";
-import { MachineAccess, MesosAgentPool, MesosMasters, NodeGroup, SynthesizedCluster, ZooKeeperEnsemble } from "../../../lib";
+import {
+  MachineAccess,
+  MesosAgentPool,
+  MesosMasters,
+  NodeGroup,
+  SynthesizedCluster,
+  ZooKeeperEnsemble,
+  ZooKeeperPackages,
+} from "../../../lib";
 import { Cluster } from "../../../lib/cli/cluster/cluster";
 import { checkSameStage, stageRecordsOf } from "../../../lib/cli/cluster/stage-records";
-import { changeOf } from "../../../lib/cli/commands/reconfigure/changes";
+import { changeOf, VoterChange } from "../../../lib/cli/commands/reconfigure/changes";
 import { manifestsOf } from "../../../lib/cli/stacks/manifests";
 import { Stack } from "../../../lib/cli/stacks/stacks";
+import { stagesTo } from "../../../lib/cli/voters/steps";
 import { DESCRIPTION_KEY } from "../../../lib/core/description-key";
 import { Stage, Stages, STAGES_CONTEXT } from "../../../lib/core/stages";
 import { newNetwork, newStack } from "../../support/cluster";
@@ -17,13 +26,16 @@ interface Program {
   readonly hasMasters?: boolean;
   readonly leaving?: string[];
   readonly stages?: Stages;
+  readonly version?: string;
 }
 
-function synthesized({ numbers, myIds, hasMasters = true, leaving, stages }: Program) {
+function synthesized({ numbers, myIds, hasMasters = true, leaving, stages, version }: Program) {
   const stack = newStack("test", new App({ context: { [STAGES_CONTEXT]: stages } }));
   const members = numbers.map((number) => ({ hostname: `m${number}` }));
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), members, access: MachineAccess.systemsManager() });
-  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds, leaving, allowEvenSize: true });
+  const archive = { url: "https://example.com/zookeeper.tar.gz", sha256: "a".repeat(64) };
+  const packages = version === undefined ? undefined : ZooKeeperPackages.archive({ version, ...archive });
+  const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, myIds, leaving, packages, allowEvenSize: true });
   if (hasMasters) {
     new MesosAgentPool(stack, "Agents", { masters: new MesosMasters(stack, "Masters", { nodes, zooKeeper }), size: 1 });
   }
@@ -95,7 +107,7 @@ test.each<[Program, Program, string]>([
     { numbers: [1], hasMasters: false },
     "ZooKeeper cannot go from 3 to 1 members without downtime",
   ],
-  [{ numbers: [1, 2, 3] }, { numbers: [1, 4, 3] }, "list them as m1, m3, m4"],
+  [{ numbers: [1, 2, 3] }, { numbers: [3, 4, 1], myIds: [3, 4, 1] }, "list them as m1, m3, m4"],
   [{ numbers: [1, 2, 3] }, { numbers: [1, 3, 6] }, "set `myIds: [1, 3, 4]`"],
   [{ numbers: [1, 2, 3, 4, 5] }, { numbers: [1, 3, 5] }, "set `myIds: [1, 3, 5]`"],
   [{ numbers: [1, 2, 3, 4, 5] }, { numbers: [6, 7, 8, 9, 10] }, "at most 9 together, got 10"],
@@ -104,4 +116,17 @@ test.each<[Program, Program, string]>([
   [{ numbers: [1, 2, 3, 4, 5], leaving: ["m5"] }, { numbers: [1, 2, 3] }, "ZooKeeper and the masters have different voters"],
 ])("refuses a change without safe steps: %#", (from, to, message) => {
   expect(() => change(from, to)).toThrow(message);
+});
+
+test("adds no member to a ZooKeeper that would stop its writes, but lets it shrink", () => {
+  const [three, five] = [{ numbers: [1, 2, 3] }, { numbers: [1, 2, 3, 4, 5] }];
+  expect(() => change(three, { ...five, version: "3.5.8" })).toThrow("upgrade the ensemble's `packages` to 3.5.9 or later");
+  expect(() => change(three, { ...five, version: "3.6.1" })).toThrow("to 3.6.2 or later");
+  expect(change(three, { ...five, version: "3.5.9" })).toBeDefined();
+  expect(change(five, { ...three, version: "3.5.8" })).toBeDefined();
+});
+
+test("a revert can bring back a member from the middle", () => {
+  const found = change({ numbers: [1, 3, 6], myIds: [1, 3, 4] }, { numbers: [1, 2, 3] }) as VoterChange;
+  expect(stagesTo(found.goal, found.now).map(({ machines }) => machines.join())).toContain("m1,m2,m3,m6");
 });

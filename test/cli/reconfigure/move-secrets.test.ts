@@ -1,5 +1,5 @@
 import { AwsCli } from "../../../lib/cli/aws/aws-cli";
-import { secretCopyOf } from "../../../lib/cli/commands/reconfigure/move/secrets";
+import { secretCopyOf } from "../../../lib/cli/move/secrets";
 import { ParameterStore } from "../../../lib/cli/secrets/parameter-store";
 
 const move = { path: "mesos/Move", secrets: [{ parameter: "/agent", path: "/etc/mesos/credential", kmsKeyArn: "key" }] };

@@ -11,7 +11,7 @@ afterEach(() => jest.restoreAllMocks());
 
 test("shows its steps, and changes nothing without a confirmation", async () => {
   const world = worldOf();
-  await expect(world.reconfigure(false)).rejects.toThrow("add --yes");
+  await expect(world.reconfigure({})).rejects.toThrow("add --yes");
   expect(world.events).toEqual([]);
   expect(world.printed).toMatchInlineSnapshot(`
    "mesos/Move: from old-1, old-2, old-3 to new-1, new-2, new-3
@@ -92,14 +92,11 @@ test("no interruption allows two quorums or loses the majority, and a later run 
       world.isMoved = true;
       return world.reconfigure();
     });
+    expect(JSON.stringify([...world.state])).not.toContain("moving");
     if (world.isMoved) {
-      expect([world.running.size, world.voters.join().includes("old"), world.events.at(-1)]).toEqual([
-        2 * sizes[1],
-        false,
-        "finish",
-      ]);
+      expect(world.voters).toEqual(Array(2 * sizes[1]).fill(expect.not.stringContaining("old")));
     } else {
-      expect([world.voters, JSON.stringify([...world.state]).includes("moving")]).toEqual([before, false]);
+      expect(world.voters).toEqual(before);
     }
   };
   await fc.assert(fc.asyncProperty(fc.tuple(size, size), fc.boolean(), failures, fc.boolean(), run), {
@@ -118,7 +115,7 @@ test.each([0, 5])(
         .catch(() => {});
     await interrupted(at);
     world.beforeStart = () => interrupted(40);
-    await expect(world.reconfigure()).rejects.toThrow("a different run");
+    await expect(world.reconfigure()).rejects.toThrow("a different run has come first");
     expect(world.events).toHaveLength(40);
   },
 );
@@ -158,15 +155,16 @@ test.each<[Layout, object, string]>([
   [{ sizes: [1, 3] }, {}, "ZooKeeper cannot move from 1 to 3 machines without downtime, because"],
   [{ ...THREE, myIds: [3, 4, 5] }, {}, "set `myIds: [4, 5, 6]`"],
   [{ ...THREE, clientPort: 2182 }, {}, "ZooKeeper must keep port 2181, got port 2182"],
+  [{ ...THREE, zooKeeperVersion: "3.6.1" }, {}, "(ZOOKEEPER-3829); upgrade the ensemble's `packages` to 3.6.2 or later"],
   [THREE, { hasSecretConfig: true }, "zoo.cfg of old-1 must have no secret"],
   [THREE, { versions: { zookeeper: "3.4.5" } }, "zookeeper 3.4.5 on old-1 cannot run beside 3.8"],
   [THREE, { versions: { zookeeper: "3.9.1" } }, "zookeeper 3.9.1 on old-1 cannot run beside 3.8"],
   [THREE, { versions: { "mesos-master": "1.9.0" } }, "mesos-master 1.9.0 on old-1 cannot run beside 1.11"],
   [THREE, { versions: { marathon: "1.8.222" } }, "marathon 1.8.222 on old-1 cannot run beside 1.11.24"],
   [THREE, { checks: [] }, "from must have all old voters, and lacks old-1"],
-])("refuses %j with %j before the first step", async (layout, survey, message) => {
+])("refuses %j with %j before the first step", async (layout, report, message) => {
   const world = worldOf(layout);
-  world.surveys.set("old-1", { ...world.surveys.get("old-1"), ...survey } as never);
+  world.reports.set("old-1", { ...world.reports.get("old-1"), ...report } as never);
   await expect(world.reconfigure()).rejects.toThrow(message);
   expect(world.events).toEqual([]);
 });

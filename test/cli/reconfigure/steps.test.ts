@@ -1,6 +1,6 @@
 import fc from "fast-check";
-import { planText } from "../../../lib/cli/commands/reconfigure/plan-text";
-import { nextStage, onlyIn, stagesTo } from "../../../lib/cli/commands/reconfigure/steps";
+import { planText } from "../../../lib/cli/commands/reconfigure/plan";
+import { nextStage, onlyIn, stagesTo, withoutRemoval } from "../../../lib/cli/voters/steps";
 import { Stage } from "../../../lib/core/stages";
 import { canSplit, Quorum } from "../../support/membership/quorums";
 
@@ -72,6 +72,38 @@ test("no step allows two disjoint quorums or loses the majority, also if the goa
       }
       expect(now).toEqual(stageOf(kind, last));
       expect(nextStage(stageOf(kind, last), now)).toBeUndefined();
+    }),
+    SEEDED,
+  );
+});
+
+test("a revert drops a removal that has not happened, and is safe with the settings of both earlier stages", () => {
+  fc.assert(
+    fc.property(fc.constantFrom(...KINDS), NUMBERS, NUMBERS, (kind, first, last) => {
+      const start = stageOf(kind, first);
+      const stages = [start, ...stagesTo(stageOf(kind, last), start)];
+      for (const [index, recorded] of stages.slice(1).entries()) {
+        const before = stages[index];
+        const kept = withoutRemoval(start, recorded, before.machines);
+        expect(onlyIn(kept ?? recorded, recorded).sort()).toEqual(onlyIn(before, recorded).sort());
+        if (kept !== undefined) {
+          expectSafe(before, kept);
+          expectSafe(recorded, kept);
+          expect(stagesTo(start, kept).at(-1) ?? kept).toEqual(start);
+        }
+      }
+    }),
+    SEEDED,
+  );
+});
+
+test("no step reverses the order of two machines, wherever the goal has its new ones", () => {
+  fc.assert(
+    fc.property(fc.constantFrom(...KINDS), NUMBERS, NUMBERS, (kind, first, last) => {
+      const [start, goal] = [first, last].map((numbers) => stageOf(kind, [...numbers].sort()));
+      const stages = [start, ...stagesTo(goal, start)];
+      const common = (stage: Stage, other: Stage) => stage.machines.filter((name) => other.machines.includes(name));
+      stages.slice(1).forEach((next, index) => expect(common(next, stages[index])).toEqual(common(stages[index], next)));
     }),
     SEEDED,
   );

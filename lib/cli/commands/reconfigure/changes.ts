@@ -6,6 +6,7 @@ import { MAX_VOTERS } from "../../../zookeeper/members";
 import { stageRecordsIn } from "../../cluster/stage-records";
 import { State, triggersOf } from "../../cluster/state";
 import { Failure } from "../../failure";
+import { checkCanJoin } from "../../voters/zookeeper-versions";
 
 /** A group whose voters differ from those of the program. */
 export interface VoterChange {
@@ -67,6 +68,11 @@ export function changeOf(manifest: NodesManifest, stack: string, state: State): 
   checkPossible(change);
   checkOrder(change);
   checkIds(change);
+  // The step of an earlier run can have added a member that the others do not count yet.
+  const counted = records.flatMap(({ members }: MembersRecord) => members.map((member) => member.split(" ")[0]));
+  if (goal.machines.some((name) => !now.machines.includes(name) || !counted.includes(name))) {
+    checkCanJoin(path, manifest.zooKeeperVersion);
+  }
   return change;
 }
 
@@ -127,13 +133,13 @@ function checkPossible({ path, now, goal }: VoterChange): void {
   }
 }
 
-/** New machines are updated last. Terraform finds a cycle in a plan that reverses the order of two update steps. */
+/** Terraform finds a cycle in a plan that reverses the order of two update steps. */
 function checkOrder({ path, now, goal }: VoterChange): void {
-  const order = [...new Set([...now.machines, ...goal.machines])].filter((name) => goal.machines.includes(name));
-  if (order.join() !== goal.machines.join()) {
+  const staying = now.machines.filter((name) => goal.machines.includes(name));
+  if (staying.join() !== goal.machines.filter((name) => staying.includes(name)).join()) {
     throw new Failure(
-      `[${path}] members must keep their order, with new ones at the end, got ${goal.machines.join(", ")}`,
-      `list them as ${order.join(", ")}`,
+      `[${path}] members that stay must keep their order, got ${goal.machines.join(", ")}`,
+      `list them as ${[...new Set([...staying, ...goal.machines])].join(", ")}`,
     );
   }
 }

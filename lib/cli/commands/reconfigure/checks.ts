@@ -1,32 +1,14 @@
 import { isDeepStrictEqual } from "node:util";
-import { COMMAND } from "../../../core/command";
-import { awsOf } from "../../aws/account";
 import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { shortList } from "../../cluster/names";
 import { describeChange } from "../../cluster/plan";
 import { isRecord } from "../../cluster/stage-records";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
-import { secretsOf } from "../../secrets/generated";
-import { ParameterStore } from "../../secrets/parameter-store";
 import { manifestsOf } from "../../stacks/manifests";
 import { Stack } from "../../stacks/stacks";
-import { nameOf } from "./app";
+import { nameOf } from "../../voters/app";
 import { VoterChange } from "./changes";
-
-/** A new machine of a closed cluster would wait for its certificate. */
-export async function checkSecrets(stacks: readonly Stack[]): Promise<void> {
-  for (const stack of stacks) {
-    const names = [...secretsOf(stack.json).keys()];
-    const missing = names.length === 0 ? [] : await new ParameterStore(awsOf(stack)).missing(names);
-    if (missing.length > 0) {
-      throw new Failure(
-        `the parameters ${shortList(missing)} do not exist`,
-        `run cdktn synth and ${COMMAND} create-secrets first`,
-      );
-    }
-  }
-}
 
 /** The deployed stacks that have the voters, or that differ because of them. */
 export async function affectedStacks(

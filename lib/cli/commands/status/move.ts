@@ -7,6 +7,7 @@ import { readProgress, VOTER_KINDS } from "../../move/progress";
 import { VOTER_NAMES, Voters } from "../../move/voters";
 import { StackReader } from "../../stacks/stacks";
 import { columns } from "../../terminal/output";
+import { missingVote } from "../../voters/votes";
 
 /** The output of `status --json` while a cluster moves. */
 export interface MoveStatus {
@@ -66,7 +67,7 @@ async function readMove(cluster: Cluster, read: StackReader): Promise<MoveStatus
       const states = await voters.states(set.stage);
       const isNew = (hostname: string) => set.new.some((member) => member.hostname === hostname);
       rows.push(...[...states].map(([name, { state }]) => ({ quorum: VOTER_NAMES[kind], name, state, isNew: isNew(name) })));
-      healthy &&= voters.obstacleIn(states) === undefined;
+      healthy &&= missingVote(set.stage, voters.votesIn(states)) === undefined;
     }
   }
   return { healthy, move: { phase: PHASES[progress.phase], voters: rows } };

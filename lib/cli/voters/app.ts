@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
-import { Stages, STAGES_CONTEXT } from "../../../core/stages";
-import { Failure } from "../../failure";
-import { parseJson } from "../../parse-json";
-import { manifestsOf } from "../../stacks/manifests";
-import { readStacks, Stack, StackOptions } from "../../stacks/stacks";
-import { tryProcess } from "../../subprocess/subprocess";
-import { namedIfSlow } from "../../terminal/progress";
+import { Stages, STAGES_CONTEXT } from "../../core/stages";
+import { Failure } from "../failure";
+import { parseJson } from "../parse-json";
+import { manifestsOf } from "../stacks/manifests";
+import { readStacks, Stack, StackOptions } from "../stacks/stacks";
+import { tryProcess } from "../subprocess/subprocess";
+import { namedIfSlow } from "../terminal/progress";
 
 /** The name of a stack, without the alias of its provider. */
 export function nameOf({ directory = "" }: Stack): string {

@@ -1,17 +1,17 @@
-import { ClusterMachine } from "../../cluster/cluster-machine";
-import { runScript } from "../../cluster/remote";
-import { ClusterHealth } from "../../health/cluster-health";
-import { mapConcurrently } from "../../subprocess/subprocess";
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { runScript } from "../cluster/remote";
+import { mapConcurrently } from "../subprocess/subprocess";
 
 const ESTABLISHED = "01";
 const IPV4_IN_IPV6 = "0000000000000000FFFF0000";
 
-/** The addresses outside the cluster that are connected to ZooKeeper on these machines. It asks the kernel, because `cons` is usually off. */
-export async function otherClientsOf(
-  cluster: Pick<ClusterHealth, "machines">,
-  members: readonly ClusterMachine[],
-): Promise<string[]> {
-  const known = new Set(cluster.machines.map(({ address }) => address));
+/**
+ * The addresses that are connected to ZooKeeper on these machines. It asks the kernel, because `cons` is usually off.
+ *
+ * @param ignored machines whose connections do not count
+ */
+export async function clientsOf(members: readonly ClusterMachine[], ignored: readonly ClusterMachine[] = []): Promise<string[]> {
+  const known = new Set(ignored.map(({ address }) => address));
   const answers = await mapConcurrently(members, (machine) => {
     const [port] = machine.checks.flatMap((check) => (check.kind === "zookeeper" ? check.port : []));
     const ending = port.toString(16).toUpperCase().padStart(4, "0");

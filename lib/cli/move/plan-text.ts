@@ -1,9 +1,15 @@
-import type { MoveManifest } from "../../../../move/manifest";
-import { shortList } from "../../../cluster/names";
-import { VOTER_KINDS } from "../../../move/progress";
-import { tableOf } from "../plan-text";
-import { hostsWith, OldHost, servicesOf } from "./survey";
-import { VoterSteps } from "./voter-steps";
+import { Stage, toleratedFailures } from "../../core/stages";
+import type { MoveManifest } from "../../move/manifest";
+import { shortList } from "../cluster/names";
+import { tableOf, UNFINISHED_STEP } from "../voters/plan-text";
+import { stagesTo } from "../voters/steps";
+import { joiningGoals, leavingGoals, MoveGoal } from "./goals";
+import { hostsWith, OldHost, servicesOf } from "./old-hosts";
+import { Progress, VOTER_KINDS, VoterKind } from "./progress";
+import { moveStepText } from "./voter-editor";
+
+/** Host names. */
+export type Leaders = Partial<Record<VoterKind, readonly string[]>>;
 
 export interface MoveDetails {
   /** The step that copies secrets. */
@@ -19,13 +25,14 @@ export interface MoveDetails {
 export function moveText(
   { path }: MoveManifest,
   hosts: readonly OldHost[],
-  steps: VoterSteps,
-  leaders: Parameters<VoterSteps["rows"]>[1],
+  progress: Progress,
+  leaders: Leaders,
   { secrets, others, notes, stacks, isResumed }: MoveDetails,
 ): string {
-  const { progress } = steps;
   const { phase, newNodes } = progress;
-  const [joining, leaving] = phase === "voters" ? steps.rows(["voters", "leaving"], leaders) : [[], ...steps.rows(["leaving"])];
+  const first = phase === "voters" ? joiningGoals(progress) : [];
+  const joining = voterRows(progress, first, leaders);
+  const leaving = voterRows(progress, [...first, ...leavingGoals(progress)], leaders).slice(joining.length);
   const names = (members: ReadonlyArray<{ hostname: string }>) =>
     shortList([...new Set(members.map(({ hostname }) => hostname))]);
   const agents = hostsWith("agents", hosts).map(({ machine }) => machine);
@@ -38,10 +45,7 @@ export function moveText(
     ...tableOf([
       ...rowsIf(true, secrets),
       ...rowsIf(phase === "voters", "create the new machines without starting their daemons, and test their connections"),
-      ...rowsIf(
-        isResumed && newNodes.length > 0 && (phase === "voters" || phase === "leaving"),
-        "finish the step of the previous run",
-      ),
+      ...rowsIf(isResumed && newNodes.length > 0 && (phase === "voters" || phase === "leaving"), UNFINISHED_STEP),
       ...joining,
       ...rowsIf(
         phase !== "leaving",
@@ -57,4 +61,19 @@ export function moveText(
       : [`These services do not move, and the command asks again before it stops them: ${shortList(others)}.`]),
     ...notes,
   ].join("\n");
+}
+
+/** The steps from the recorded stages through the goals, each with the number of voters that can fail after it. */
+export function voterRows(progress: Progress, goals: readonly MoveGoal[], leaders: Leaders = {}): string[][] {
+  const reached = new Map(VOTER_KINDS.map((kind) => [kind, progress[kind]?.stage]));
+  const rows: string[][] = [];
+  for (const { kind, goal } of goals) {
+    let now = reached.get(kind) as Stage;
+    for (const next of stagesTo(goal, now, leaders[kind])) {
+      rows.push([String(toleratedFailures(next)), moveStepText(kind, now, next)]);
+      now = next;
+    }
+    reached.set(kind, now);
+  }
+  return rows;
 }

@@ -1,8 +1,10 @@
 import { isDeepStrictEqual } from "node:util";
-import { Stage, toleratedFailures } from "../../../core/stages";
-import { columns } from "../../terminal/output";
-import { VoterChange } from "./changes";
+import { Stage } from "../../core/stages";
+import { columns } from "../terminal/output";
 import { onlyIn } from "./steps";
+
+/** The first row of a plan that continues an interrupted run. */
+export const UNFINISHED_STEP = "finish the step of the previous run, as far as the goal still needs it";
 
 /**
  * What the step to `next` does.
@@ -24,16 +26,6 @@ export function stepText(now: Stage, next: Stage, removal = "delete"): string {
     !isDeepStrictEqual(before?.listed, after?.listed) && "restart ZooKeeper's clients with their new list",
   ];
   return parts.filter(Boolean).join(", ");
-}
-
-/** The steps of one group, with the number of voters that can fail after each. */
-export function planText({ path, now, goal, begunIn }: VoterChange, stages: readonly Stage[]): string {
-  const steps = stages.map((stage, index) => [stepText(stages[index - 1] ?? now, stage), stage] as const);
-  const all = [...(begunIn === undefined ? [] : [["finish the step of the previous run", now] as const]), ...steps];
-  return [
-    `${path}: from ${now.machines.join(", ")} to ${goal.machines.join(", ")}`,
-    ...tableOf(all.map(([text, stage]) => [String(toleratedFailures(stage)), text])),
-  ].join("\n");
 }
 
 /** @param rows the spare voters and the action of each step */

@@ -1,13 +1,13 @@
-import type { HealthCheck, MesosMasterHealth, ZooKeeperHealth } from "../../../../machine/health-check";
-import type { MoveManifest } from "../../../../move/manifest";
-import type { NodesManifest } from "../../../../nodes/manifest";
-import { ELECTION_PORT, QUORUM_PORT } from "../../../../zookeeper/members";
-import { shortList } from "../../../cluster/names";
-import { Failure } from "../../../failure";
-import { Member, Progress, VoterKind, VoterSet } from "../../../move/progress";
-import { CHECK_KINDS, VOTER_NAMES } from "../../../move/voters";
-import { stageWith } from "./order";
-import { hostsWith, OldHost } from "./survey";
+import type { HealthCheck, MesosMasterHealth, ZooKeeperHealth } from "../../machine/health-check";
+import type { MoveManifest } from "../../move/manifest";
+import type { NodesManifest } from "../../nodes/manifest";
+import { ELECTION_PORT, QUORUM_PORT } from "../../zookeeper/members";
+import { shortList } from "../cluster/names";
+import { Failure } from "../failure";
+import { stageWith } from "./goals";
+import { hostsWith, OldHost } from "./old-hosts";
+import { Member, Progress, VoterKind, VoterSet } from "./progress";
+import { CHECK_KINDS, VOTER_NAMES } from "./voters";
 
 type VoterHealth = ZooKeeperHealth | MesosMasterHealth;
 

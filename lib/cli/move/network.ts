@@ -1,16 +1,16 @@
-import type { ConnectionEnd, MoveManifest } from "../../../../move/manifest";
-import { ClusterMachine } from "../../../cluster/cluster-machine";
-import { shortList } from "../../../cluster/names";
-import { runScript } from "../../../cluster/remote";
-import { CONNECTIONS } from "../../../cluster/update-script";
-import { getOrCreate } from "../../../collections";
-import { Failure } from "../../../failure";
-import { NoAnswer, readingOf } from "../../../health/reading";
-import { askOn, runOn } from "../../../move/programs";
-import { Progress } from "../../../move/progress";
-import { bootSeconds, poll } from "../../../rolling/waiting";
-import { mapConcurrently } from "../../../subprocess/subprocess";
-import { OldHost, servicesOf } from "./survey";
+import type { ConnectionEnd, MoveManifest } from "../../move/manifest";
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { shortList } from "../cluster/names";
+import { runScript } from "../cluster/remote";
+import { CONNECTIONS } from "../cluster/update-script";
+import { getOrCreate } from "../collections";
+import { Failure } from "../failure";
+import { NoAnswer, readingOf } from "../health/reading";
+import { bootSeconds, poll } from "../rolling/waiting";
+import { mapConcurrently } from "../subprocess/subprocess";
+import { OldHost, servicesOf } from "./old-hosts";
+import { askOn, runOn } from "./programs";
+import { Progress } from "./progress";
 
 /** The machines of a pool are alike, so one for each zone stands for all. */
 const SAMPLE = 3;

@@ -1,11 +1,11 @@
 import { isUtf8 } from "node:buffer";
-import type { CopiedSecret, MoveManifest } from "../../../../move/manifest";
-import { awsOf, checkedLocation } from "../../../aws/account";
-import { shortList } from "../../../cluster/names";
-import { Failure } from "../../../failure";
-import { ParameterStore } from "../../../secrets/parameter-store";
-import { Stack } from "../../../stacks/stacks";
-import { OldHost } from "./survey";
+import type { CopiedSecret, MoveManifest } from "../../move/manifest";
+import { awsOf, checkedLocation } from "../aws/account";
+import { shortList } from "../cluster/names";
+import { Failure } from "../failure";
+import { ParameterStore } from "../secrets/parameter-store";
+import { Stack } from "../stacks/stacks";
+import { OldHost } from "./old-hosts";
 
 /** The copy of the old hosts' secrets into the Parameter Store. The values pass only through this process. */
 export interface SecretCopy {

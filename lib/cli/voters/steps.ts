@@ -1,5 +1,5 @@
-import { Stage } from "../../../core/stages";
-import { quorumOf } from "../../../zookeeper/members";
+import { Stage } from "../../core/stages";
+import { quorumOf } from "../../zookeeper/members";
 
 /** The stages from `now` to `goal`, which is the last one. Each takes one deployment. */
 export function stagesTo(goal: Stage, now: Stage, leaders: readonly string[] = []): Stage[] {
@@ -43,13 +43,50 @@ export function nextStage(goal: Stage, now: Stage, leaders: readonly string[] = 
   return rest(now) === rest(goal) ? undefined : goal;
 }
 
-/** ZooKeeper takes one new voter at a time. Masters must stay fewer than twice their quorum. */
+/**
+ * The stage that keeps the voters which `now` was about to remove, if the goal wants them again. Undefined if there are none. `now` can be
+ * applied in part, so the result's quorums also overlap with those of the stage before it.
+ *
+ * @param voting the machines that still vote
+ */
+export function withoutRemoval(goal: Stage, now: Stage, voting: readonly string[]): Stage | undefined {
+  const kept = onlyIn(goal, now)
+    .filter((name) => voting.includes(name))
+    .slice(0, roomIn(now));
+  if (kept.length === 0) {
+    return undefined;
+  }
+  const stage = withMachines(goal, now, inserted(goal, now, kept));
+  if (now.zooKeeper?.leaving === undefined || stage.zooKeeper === undefined) {
+    return stage;
+  }
+  // Some members have already taken the vote from the next one, and two votes must not return in one step.
+  return { ...stage, zooKeeper: { ...stage.zooKeeper, listed: now.zooKeeper.listed, leaving: kept[0] } };
+}
+
+/** The number of machines that can join in one step. ZooKeeper takes one at a time, and masters must stay fewer than twice their quorum. */
+function roomIn({ machines, zooKeeper, quorum }: Stage): number {
+  const forMasters = quorum === undefined ? Infinity : 2 * quorum - 1 - machines.length;
+  return Math.min(forMasters, zooKeeper === undefined ? Infinity : 1);
+}
+
 function grown(goal: Stage, now: Stage, missing: readonly string[]): Stage {
-  const room = now.quorum === undefined ? 1 : 2 * now.quorum - 1 - now.machines.length;
+  const room = roomIn(now);
   if (room === 0) {
     return { ...now, quorum: (now.quorum ?? 0) + 1 };
   }
-  return withMachines(goal, now, [...now.machines, ...missing.slice(0, now.zooKeeper === undefined ? room : 1)]);
+  return withMachines(goal, now, inserted(goal, now, missing.slice(0, room)));
+}
+
+/** New machines get their place in the goal's order at once, because Terraform finds a cycle in a plan that reverses two update steps. */
+function inserted(goal: Stage, now: Stage, added: readonly string[]): string[] {
+  const machines = [...now.machines];
+  for (const name of added) {
+    const successors = goal.machines.slice(goal.machines.indexOf(name) + 1);
+    const position = machines.findIndex((each) => successors.includes(each));
+    machines.splice(position < 0 ? machines.length : position, 0, name);
+  }
+  return machines;
 }
 
 /** A new list restarts all clients, so they get only that of the goal, as soon as all its members vote. */
@@ -58,9 +95,10 @@ function withMachines(goal: Stage, now: Stage, machines: readonly string[], leav
     return { ...now, machines };
   }
   const ids = { ...goal.zooKeeper?.ids, ...now.zooKeeper.ids };
+  const isComplete = goal.machines.every((name) => machines.includes(name));
   const zooKeeper = {
     ids: Object.fromEntries(machines.map((name) => [name, ids[name]])),
-    listed: goal.machines.every((name) => machines.includes(name)) ? goal.machines : now.zooKeeper.listed,
+    listed: isComplete && goal.zooKeeper !== undefined ? goal.zooKeeper.listed : now.zooKeeper.listed,
     ...(leaving === undefined ? {} : { leaving }),
   };
   return { ...now, machines, zooKeeper };

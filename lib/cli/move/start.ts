@@ -1,15 +1,15 @@
-import type { MoveManifest } from "../../../../move/manifest";
-import { DeployedStack } from "../../../cluster/cluster";
-import { moveIn } from "../../../cluster/stage-records";
-import { valueOf } from "../../../cluster/state";
-import { Terraform } from "../../../cluster/terraform";
-import { Failure } from "../../../failure";
-import { Progress, VOTER_KINDS } from "../../../move/progress";
-import { manifestsOf } from "../../../stacks/manifests";
-import { CROSS_STACK, Stack } from "../../../stacks/stacks";
-import { nameOf } from "../app";
+import type { MoveManifest } from "../../move/manifest";
+import { DeployedStack } from "../cluster/cluster";
+import { moveIn } from "../cluster/stage-records";
+import { valueOf } from "../cluster/state";
+import { Terraform } from "../cluster/terraform";
+import { Failure } from "../failure";
+import { manifestsOf } from "../stacks/manifests";
+import { CROSS_STACK, Stack } from "../stacks/stacks";
+import { nameOf } from "../voters/app";
 import { voterSetsOf } from "./members";
-import { hostsWith, OldHost } from "./survey";
+import { hostsWith, OldHost } from "./old-hosts";
+import { Progress, VOTER_KINDS } from "./progress";
 
 /** Whether the state has the voters where the program puts them. The old hosts can be gone then. */
 export function hasMoved(move: MoveManifest, { state }: DeployedStack): boolean {

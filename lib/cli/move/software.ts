@@ -1,8 +1,9 @@
 import { coerce } from "semver";
-import type { MoveManifest } from "../../../../move/manifest";
-import type { NodesManifest } from "../../../../nodes/manifest";
-import { Failure } from "../../../failure";
-import { OldHost, roleOf, servicesOf } from "./survey";
+import type { MoveManifest } from "../../move/manifest";
+import type { NodesManifest } from "../../nodes/manifest";
+import type { FrameworkManifest } from "../../nodes/updates/operations-manifest";
+import { Failure } from "../failure";
+import { OldHost, roleOf, servicesOf } from "./old-hosts";
 
 /** Older members do not understand the elections of ZooKeeper 3.5 and later. */
 const FIRST_COMPATIBLE_ZOOKEEPER = "3.4.6";
@@ -14,7 +15,10 @@ export function checkVersions(move: MoveManifest, hosts: readonly OldHost[], man
   for (const { machine, checks, versions } of hosts) {
     for (const check of checks) {
       const [role, { service }] = [roleOf(check), check];
-      const wanted = role === "zooKeeper" || role === "masters" ? move[role]?.version : frameworks.get(service);
+      const wanted =
+        role === "zooKeeper" || role === "masters"
+          ? move[role]?.version
+          : frameworks.find((each) => each.service === service)?.version;
       const [old, now] = [versions[service], wanted].map((version) => coerce(version));
       if (now !== null && old === null) {
         unknown.add(`Cannot tell the old version of ${service}. It must be ${now.major}.${now.minor}, like the new one.`);
@@ -41,7 +45,7 @@ export function otherServicesIn(move: MoveManifest, hosts: readonly OldHost[], m
   const frameworks = frameworksIn(move, manifests);
   const others = hosts.flatMap((host) =>
     servicesOf("services", host)
-      .filter((service) => !frameworks.has(service))
+      .filter((service) => !frameworks.some((each) => each.service === service))
       .map((service) => `${service} on ${host.machine.hostname}`),
   );
   const jenkins = others.find((text) => text.startsWith("jenkins "));
@@ -54,10 +58,8 @@ export function otherServicesIn(move: MoveManifest, hosts: readonly OldHost[], m
   return others;
 }
 
-/** The versions of the program's Marathons and Metronomes, by service. */
-export function frameworksIn({ masters }: MoveManifest, manifests: readonly NodesManifest[]): Map<string, string> {
+/** The program's Marathons and Metronomes. */
+export function frameworksIn({ masters }: MoveManifest, manifests: readonly NodesManifest[]): FrameworkManifest[] {
   const services = manifests.flatMap(({ operations }) => operations.services);
-  return new Map(
-    services.flatMap((each) => ("version" in each && each.masters === masters.nodes ? [[each.service, each.version]] : [])),
-  );
+  return services.flatMap((each) => ("frameworkName" in each && each.masters === masters.nodes ? each : []));
 }

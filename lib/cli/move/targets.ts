@@ -1,4 +1,4 @@
-import type { StackJson } from "../../../stacks/stacks";
+import type { StackJson } from "../stacks/stacks";
 
 type Block = Readonly<Record<string, unknown>>;
 

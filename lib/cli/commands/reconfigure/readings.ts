@@ -1,0 +1,67 @@
+// What the health of a cluster says about the voters of a resize.
+import { ClusterMachine } from "../../cluster/cluster-machine";
+import { shortList } from "../../cluster/names";
+import { Failure } from "../../failure";
+import { ClusterHealth, Quorum } from "../../health/cluster-health";
+import { ifAnswered } from "../../health/reading";
+import { MEMBER_STATES, MemberState } from "../../health/reports";
+import { Votes } from "../../voters/votes";
+import { VoterChange } from "./changes";
+
+/** The synthesized stage lacks the voters that it removes. Until they are gone, the other members still report those of the goal. */
+export function votesIn(health: ClusterHealth, { path, goal }: VoterChange): Votes[] {
+  return quorumsIn(health, path).map(({ name, service, members, nodes }) => {
+    const views = [...members.keys()].map((machine) => viewOf(health, machine, service) ?? {});
+    const states = new Map<string, MemberState>();
+    for (const hostname of goal.machines) {
+      const state = MEMBER_STATES.find((each) => views.some((view) => view[`${hostname}.${nodes.domainName}`] === each));
+      states.set(hostname, state ?? "unknown");
+    }
+    members.forEach((state, { hostname }) => states.set(hostname, state ?? "unknown"));
+    return { name, states };
+  });
+}
+
+/** The machines of ZooKeeper's members. */
+export function zooKeeperMachinesIn(health: ClusterHealth, path: string): ClusterMachine[] {
+  return quorumsIn(health, path).flatMap(({ name, members }) => (name === "ZooKeeper" ? [...members.keys()] : []));
+}
+
+/** Why the old members must not count these new ones yet. */
+export function newMemberProblem(health: ClusterHealth, path: string, hostnames: readonly string[]): string | undefined {
+  return quorumsIn(health, path).flatMap((quorum) => newMemberProblems(health, quorum, hostnames))[0];
+}
+
+/** A new master catches up by itself. A new member of ZooKeeper can only run, until the others know it. */
+function newMemberProblems(health: ClusterHealth, quorum: Quorum, hostnames: readonly string[]): string[] {
+  const { name, service, members, voting } = quorum;
+  const old = [...members.keys()].filter(({ hostname }) => !hostnames.includes(hostname));
+  return [...members].flatMap(([machine, state]) => {
+    if (old.includes(machine)) {
+      return voting.includes(machine) ? [] : `${name}: no vote from ${machine.hostname}`;
+    }
+    const view = viewOf(health, machine, service);
+    const hasStarted = voting.includes(machine) || (name === "ZooKeeper" && state === "waiting");
+    if (view === undefined || !hasStarted) {
+      return `${name}: ${machine.hostname} has not started`;
+    }
+    const unseen = old.filter(({ fqdn }) => !["leader", "follower"].includes(view[fqdn]));
+    return unseen.length === 0 ? [] : `${name}: ${machine.hostname} does not reach ${shortList(unseen.map(({ fqdn }) => fqdn))}`;
+  });
+}
+
+function quorumsIn({ quorums }: ClusterHealth, path: string): Quorum[] {
+  const own = quorums.filter(({ nodes }) => nodes.path === path);
+  if (own.length === 0) {
+    throw new Failure(`the state has no machines of ${path}`, "check the backend, and run this command again");
+  }
+  return own;
+}
+
+function viewOf(
+  health: ClusterHealth,
+  machine: ClusterMachine,
+  service: string,
+): Readonly<Record<string, MemberState>> | undefined {
+  return ifAnswered(health.reportOf(machine))?.services.find(({ name }) => name === service)?.members;
+}

@@ -1,0 +1,45 @@
+import { Obstacle } from "../failure";
+import { ClusterHealth } from "../health/cluster-health";
+import { listProblems } from "../health/problems";
+import { NoAnswer } from "../health/reading";
+import { missingInstances } from "../operation/applications";
+import { baselineOf, checkLossNames, lossNameOf, withAcceptedLosses } from "../operation/baseline";
+import { Operation } from "../operation/operation";
+
+/** Holds Marathon's applications to their health from before the first drain of a move, however many runs the move takes. */
+export class Applications {
+  private hasAcceptedLosses = false;
+
+  public constructor(private readonly operation: Operation) {}
+
+  /** Why the next agents must keep running. */
+  public obstacleIn(health: ClusterHealth): Obstacle | undefined {
+    for (const { nodes, marathon, report } of health.marathons) {
+      if (report instanceof NoAnswer && nodes.access !== undefined) {
+        return { what: `${marathon.service}: ${report.error.message}`, fix: "repair it, and run this command again" };
+      }
+    }
+    const { obligations, acceptedLosses } = this.operation;
+    if (obligations.baseline === undefined) {
+      return undefined;
+    }
+    // A loss is accepted as it is now. Later drains of this run must not add to it.
+    if (!this.hasAcceptedLosses) {
+      checkLossNames(health, acceptedLosses);
+      obligations.baseline = withAcceptedLosses(obligations.baseline, health, acceptedLosses);
+      this.hasAcceptedLosses = true;
+    }
+    const [problem] = listProblems(missingInstances(obligations.baseline.instances, health));
+    if (problem === undefined) {
+      return undefined;
+    }
+    const fix = `repair it and run this command again, or add --accept-loss ${lossNameOf(problem)}`;
+    return { what: `${problem.subject}: ${problem.what}`, fix };
+  }
+
+  /** The first call stores the health in the operation's record. */
+  public keepBaseline(health: ClusterHealth): void {
+    this.operation.obligations.baseline ??= baselineOf(health);
+    this.hasAcceptedLosses = true;
+  }
+}

@@ -1,0 +1,58 @@
+import { Cluster, DeployedStack } from "../cluster/cluster";
+import { Failure } from "../failure";
+import { Operation } from "../operation/operation";
+import { OperationOptions } from "../operation/options";
+import { confirm } from "../terminal/confirm";
+import { print } from "../terminal/output";
+import { App } from "../voters/app";
+import { tableOf, UNFINISHED_STEP } from "../voters/plan-text";
+import { giveUpChange, REQUEST } from "../voters/request";
+import { VoterLoop } from "../voters/voter-loop";
+import { returningGoals } from "./goals";
+import { restoredNodes } from "./machines";
+import { voterRows } from "./plan-text";
+import { MoveRecord, readProgress, VOTER_KINDS } from "./progress";
+import { withEditors } from "./voter-editor";
+
+/** Returns the votes to the old hosts, which a reverted program has again. The stack itself has not been deployed yet, except for new resources. */
+export async function goBack(
+  app: App,
+  stack: DeployedStack,
+  { places, keeper: name }: { readonly places: readonly string[]; readonly keeper: string },
+  options: OperationOptions,
+): Promise<void> {
+  const refusal = (what: string) => new Failure(what, "put the ClusterMove back into the code, and run this command again");
+  const cluster = await Cluster.find(app.options, [stack.name]);
+  const keeper = cluster.machines.find(({ hostname }) => hostname === name);
+  if (keeper === undefined) {
+    throw refusal(`a move from ${name} is not finished, and cannot go back because the stack no longer has that host`);
+  }
+  if (options.giveUp === true) {
+    return giveUpChange(cluster, options, "move");
+  }
+  const operation = await Operation.open(cluster, REQUEST, options);
+  const notes = operation.admit({ isRepair: false });
+  const record = new MoveRecord(keeper, await readProgress(keeper));
+  const { progress } = record;
+  if (progress.phase !== "voters") {
+    throw refusal("the move cannot go back, because it has begun to deploy the new agents and frameworks");
+  }
+  const created = progress.newNodes.flatMap((nodes) => restoredNodes(nodes, stack).machines);
+  const rows = created.length === 0 ? [] : [["", UNFINISHED_STEP], ...voterRows(progress, returningGoals(progress))];
+  await confirm(
+    [...notes, "Back to the old hosts:", ...tableOf([...rows, ["", "let plans pass again"]])].join("\n"),
+    options.yes,
+  );
+  await operation.run(async () => {
+    const loop = new VoterLoop(operation, options.yes, record);
+    await record.save({});
+    operation.beginStep([]);
+    operation.summary.note("the move", "on its way back, and possibly without a spare voter. Run this command again soon");
+    if (created.length > 0) {
+      await loop.reach(withEditors(returningGoals(progress), record, [...cluster.machines, ...created], VOTER_KINDS));
+      await record.save({ newNodes: [] });
+    }
+    await loop.gateOf([])({}, () => stack.terraform.forget(places));
+  });
+  print("Only the old hosts vote. Deploy the stack to delete the new machines, and keep your AwsProvider until then.");
+}

@@ -1,0 +1,184 @@
+import { App, Testing } from "cdktf";
+import * as mesos from "../../../lib";
+import { Change } from "../../../lib/cli/cluster/plan";
+import { resizeVoters } from "../../../lib/cli/commands/reconfigure/resizing";
+import { OperationOptions } from "../../../lib/cli/operation/options";
+import { manifestsOf, withoutEscapes } from "../../../lib/cli/stacks/manifests";
+import { Stages, STAGES_CONTEXT } from "../../../lib/core/stages";
+import { newNetwork, newStack } from "../cluster";
+import { Check, FakePlan, VoterWorld } from "./voter-world";
+
+/** The user's program. */
+export interface Code {
+  /** The voters are node-1, node-2, and so on. */
+  readonly numbers: number[];
+  /** Whether ZooKeeper has other machines, which do not change. */
+  readonly areOnlyMasters?: boolean;
+}
+
+export const AGENT_ADDRESS = "10.20.2.1";
+
+const DOMAIN = "mesos.example.internal";
+const GROUPS = ["node", "zk", "agent"];
+
+/** A machine of the last synthesis. */
+interface Planned {
+  readonly hostname: string;
+  readonly instance: string;
+  readonly networkInterface: string;
+  readonly checks: readonly Check[];
+}
+
+function addressOf(hostname: string): string {
+  const [group, number] = hostname.split("-");
+  return `10.20.${GROUPS.indexOf(group)}.${number}`;
+}
+
+/** A cluster in AWS whose voters change. */
+export class ResizingWorld extends VoterWorld {
+  /** The instances in EC2, by host name. */
+  public readonly instances = new Map<string, Planned>();
+
+  public constructor(
+    folder: string,
+    public code: Code,
+  ) {
+    super(folder);
+    this.synthesize();
+    this.planned.forEach((machine) => this.boot(machine));
+    this.writeParameters(() => true);
+  }
+
+  public reconfigure(options: OperationOptions = { yes: true }): Promise<void> {
+    const goal = this.synthesize();
+    return resizeVoters(this.app, goal, goal, options);
+  }
+
+  /** Terminates an instance behind Terraform's back. */
+  public terminate(hostname: string): void {
+    this.instances.get(hostname)?.checks.forEach(({ service }) => this.faults.set(`${hostname} ${service}`, "down"));
+    this.instances.delete(hostname);
+  }
+
+  protected programOf(stages?: Stages): string {
+    const { numbers, areOnlyMasters } = this.code;
+    const stack = newStack("mesos", new App({ stackTraces: false, context: { [STAGES_CONTEXT]: stages } }));
+    const network = newNetwork(stack);
+    const access = mesos.MachineAccess.ssh({
+      hostCertificateAuthority: "ssh-ed25519 AAAA",
+      healthTimeout: mesos.Duration.seconds(5),
+    });
+    const groupOf = (id: string, own: number[]) =>
+      new mesos.NodeGroup(stack, id, { network, access, members: own.map((number) => ({ hostname: `${id}-${number}` })) });
+    const nodes = groupOf("node", numbers);
+    const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", {
+      nodes: areOnlyMasters ? groupOf("zk", [1, 2, 3]) : nodes,
+    });
+    const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
+    new mesos.MesosAgentPool(stack, "Agents", { masters, nodes: groupOf("agent", [1]) });
+    return Testing.synth(stack);
+  }
+
+  protected plan(targets: readonly string[]): FakePlan {
+    const { planned } = this;
+    const isTarget = (address: string) => targets.length === 0 || targets.includes(address);
+    const deleted = [...this.instances.values()].filter(
+      ({ hostname, instance }) => isTarget(instance) && !planned.some((each) => each.hostname === hostname),
+    );
+    const changes = deleted.map(({ instance }): Change => ({
+      address: instance,
+      type: "aws_instance",
+      change: { actions: ["delete"], before: {}, after: null },
+    }));
+    const apply = () => {
+      deleted.forEach((machine) => this.change(`delete ${machine.hostname}`, () => this.destroy(machine)));
+      for (const machine of planned.filter(({ hostname, instance }) => isTarget(instance) && !this.instances.has(hostname))) {
+        this.change(`create ${machine.hostname}`, () => this.boot(machine));
+      }
+      if (targets.length === 0) {
+        planned.forEach((machine) => this.update(machine));
+      }
+      if (targets.every((address) => address.startsWith("aws_ssm_parameter."))) {
+        this.change("record", () => this.writeParameters(isTarget));
+      }
+    };
+    return { changes, apply };
+  }
+
+  protected answer(address: string, [program]: readonly string[]): unknown {
+    if (program === "mesos") {
+      return { agents: { [`agent-1.${DOMAIN}`]: "active" }, held: [], frameworks: [], disks: [], certificates: [], silent: 0 };
+    }
+    const own = [...this.running].filter(([key]) => addressOf(key.split(" ")[0]) === address);
+    const services = own.map(([key, check]) => {
+      const names = [key.split(" ")[0], ...check.others.map((other) => /\w+-\d+/.exec(other)?.[0] ?? "")];
+      const members = Object.fromEntries(names.map((name) => [`${name}.${DOMAIN}`, this.stateOf(name, check.service)]));
+      return { name: check.service, problem: this.faults.get(key) ?? null, members };
+    });
+    const restarts = { reboot: null, services: [], runs: {}, isDrained: false, isUpdated: true };
+    return { checks: own.map(([, check]) => check), services, disks: [], certificates: [], restarts, drains: {} };
+  }
+
+  protected aws([, operation]: readonly string[]): unknown {
+    const instances = [...this.instances.keys()].map((name) => ({
+      id: `i-${name}`,
+      state: "running",
+      interfaces: [`eni-${name}`],
+    }));
+    return operation === "describe-instances" ? instances : [];
+  }
+
+  private get planned(): Planned[] {
+    return manifestsOf(this.stack).flatMap(({ resources, operations }) =>
+      operations.machines.map(({ hostname, networkInterface = "", checks }, index) => ({
+        hostname,
+        instance: resources[index],
+        networkInterface,
+        checks: checks.filter((check) => "quorum" in check),
+      })),
+    );
+  }
+
+  private boot(machine: Planned): void {
+    const { hostname, instance, networkInterface, checks } = machine;
+    const arn = `arn:aws:ec2:eu-west-1:123456789012:network-interface/eni-${hostname}`;
+    this.instances.set(hostname, machine);
+    this.state.set(instance, { id: `i-${hostname}` });
+    this.state.set(networkInterface, { id: `eni-${hostname}`, arn, private_ip: addressOf(hostname) });
+    for (const check of checks) {
+      this.running.set(`${hostname} ${check.service}`, check);
+      this.faults.delete(`${hostname} ${check.service}`);
+    }
+  }
+
+  private destroy({ hostname, instance, networkInterface, checks }: Planned): void {
+    this.instances.delete(hostname);
+    this.state.delete(instance);
+    this.state.delete(networkInterface);
+    checks.forEach(({ service }) => this.running.delete(`${hostname} ${service}`));
+  }
+
+  /** An update step. It fails on a machine whose services do not become healthy. */
+  private update({ hostname, checks }: Planned): void {
+    for (const check of checks) {
+      const key = `${hostname} ${check.service}`;
+      if (this.faults.has(key)) {
+        throw new Error(`${key} is not healthy`);
+      }
+      if (JSON.stringify(check) !== JSON.stringify(this.running.get(key))) {
+        this.change(`update ${key}`, () => this.running.set(key, check));
+      }
+    }
+  }
+
+  private writeParameters(isTarget: (address: string) => boolean): void {
+    [...this.state.keys()]
+      .filter((each) => each.startsWith("aws_ssm_parameter.") && isTarget(each))
+      .forEach((each) => this.state.delete(each));
+    for (const [id, { name, value }] of Object.entries(this.stack.json.resource?.aws_ssm_parameter ?? {})) {
+      if (isTarget(`aws_ssm_parameter.${id}`)) {
+        this.state.set(`aws_ssm_parameter.${id}`, { name, value: withoutEscapes(String(value)) });
+      }
+    }
+  }
+}
