@@ -56,6 +56,7 @@ const CI = [
     "lock-plugins",
     "logs",
     "next-steps",
+    "operation",
     "patch-day",
     "replace",
     "replace-progress",

@@ -268,13 +268,13 @@ describe("a repair", () => {
     editFile("agents-0001", "/etc/mesos-slave/attributes/rack", "mesos-agent");
     editFile("agents-0002", "/etc/flag", "mesos-agent");
     editFile("agents-0003", "/etc/docker/daemon.json", "docker");
-    cluster.machine("agents-0003").agent = "drained";
+    Object.assign(cluster.machine("agents-0003"), { agent: "drained", isHeld: true });
     editFile("ip-10-0-1-1", "/etc/flag", "mesos-agent");
     editFile("ip-10-0-1-2", "/etc/docker/daemon.json", "docker");
     expect(await linesOf("--repair", "--yes")).toContain(`    --repair leaves this alone; run ${COMMAND} replace ip-10-0-1-2`);
     expect(cluster.events).toEqual([
-      ...["repair node-2", "repair node-1", "repair agents-0003"],
-      ...["mark agents-0001", "drain agents-0001", "repair agents-0001", "undrain agents-0001", "unmark agents-0001"],
+      ...["repair node-2", "repair node-1", "drain nothing", "repair agents-0003", "undrain nothing"],
+      ...["drain agents-0001", "repair agents-0001", "undrain agents-0001"],
       ...["repair agents-0002", "repair ip-10-0-1-1"],
     ]);
   });
@@ -295,7 +295,7 @@ describe("a repair", () => {
     let questions = 0;
     cluster.losesAnswer = (of) => of === "masters" && ++questions === 2;
     expect(await linesOf("--repair", "--yes")).toContain("  1. drain agents-0001; restore agents-0001; restart docker");
-    expect(cluster.events).toEqual(["mark", "drain", "repair", "undrain", "unmark"].map((event) => `${event} agents-0001`));
+    expect(cluster.events).toEqual(["drain", "repair", "undrain"].map((event) => `${event} agents-0001`));
   });
 
   test("waits for as many healthy instances as before", async () => {

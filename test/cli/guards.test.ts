@@ -257,7 +257,8 @@ describe("a new authority", () => {
     const actions = Object.fromEntries(["begin", "move", "dropOld", "finish"].map((name) => [name, step(name)]));
     const reports = new Map([[{}, { files: [], withOldAuthority: [], withOldCertificate }]]);
     const stored = { isChanging: true, trustsBoth: true, old: [], ...actions, ...progress };
-    await replaceAuthority(stored as never, { inspect: async () => reports as never, update: step("update") }, () => undefined);
+    const fleet = { inspect: async () => reports as never, update: step("update"), confirmLock: async () => undefined };
+    await replaceAuthority(stored as never, fleet, () => undefined);
     return steps.join(" ");
   }
 

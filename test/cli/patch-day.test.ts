@@ -172,7 +172,7 @@ describe("restart", () => {
     cluster.onEvent = (event) => void (event.endsWith("node-3") && broken.add("zookeeper"));
     expect(await run("restart zookeeper")).toMatch(/^exit 1\n[^]*node-3: restarting zookeeper, which can be down/);
     cluster.onEvent = () => void broken.clear();
-    expect(await run("restart zookeeper")).toMatch(/^exit 0\nAn earlier run has restarted node-2\./);
+    expect(await run("restart zookeeper")).toMatch(/^exit 0\n.*has stopped at node-3.*\nAn earlier run has restarted node-2\./);
     expect(cluster.events.map((event) => event.slice(-1)).join("")).toBe("2331");
     // The next run is a new request.
     await run("restart zookeeper");
@@ -256,30 +256,9 @@ describe("reboot", () => {
       expect(await run("reboot --all")).toMatch(/^exit 0/);
       expect(eventsOf(/^reboot/).sort()).toEqual(cluster.machines.map(({ hostname }) => `reboot ${hostname}`).sort());
       expect(await run("status")).toMatch(/^exit 0/);
-      expect(cluster.machines.flatMap(({ patches }) => Object.keys(patches.runs))).toEqual([]);
+      expect(cluster.operation.record).toEqual({});
     },
   );
-
-  test.each([
-    ["a day later", "reboot node-2 node-3", 25 * 3600],
-    ["with different machines", "reboot node-2", 0],
-  ])("a command %s is a new request", async (_, words, age) => {
-    patchesOf("node-3").failingConnections = 0;
-    interruptAt("reboot node-3");
-    await run("reboot node-2 node-3");
-    cluster.machines.forEach(({ patches }) => Object.values(patches.runs).forEach((each) => Object.assign(each, { age })));
-    await run(words);
-    expect(eventsOf(/^reboot node-2/)).toHaveLength(2);
-  });
-
-  test("a failure while the marks are removed does not repeat the reboots", async () => {
-    cluster.onScript = ({ hostname }, script) =>
-      hostname === "agents-0004" && /^rm -f .*unfinished/m.test(script) ? Promise.reject(new Error("lost")) : undefined;
-    expect(await run("reboot --all")).toMatch(/^exit 1/);
-    cluster.onScript = undefined;
-    expect(await run("reboot --all")).toMatch(/^exit 0/);
-    expect(eventsOf(/^reboot/)).toHaveLength(cluster.machines.length);
-  });
 
   test("a machine that stays unhealthy gets a second reboot only after a run has waited for it", async () => {
     const { broken } = cluster.machine("node-2");

@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, writeFileSync } from "fs";
+import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { MachineAccess, MarathonApplication, MarathonService } from "../../lib";
 import type { Change } from "../../lib/cli/cluster/plan";
@@ -136,6 +136,7 @@ describe("with a deployed cluster", () => {
       at("replace node-2", () => cluster.machine("node-2").broken.add("zookeeper"));
       cluster.onPause = () => cluster.interrupt();
       expect(await replace("node-2")).toMatch(/^exit 1\n[^]*node-2: replaced, but not healthy yet\n$/);
+      cluster.onPause = () => undefined;
       expect(await replace(...VOLUME)).toMatch(/^exit 0/);
       expect(replacements()).toEqual(["replace node-2", "replace node-2 with a volume"]);
     });
@@ -159,7 +160,7 @@ describe("with a deployed cluster", () => {
       await replace("node-2");
       machine.updatedId = machine.instanceId;
       await replace("node-2");
-      expect([replacements().length, existsSync(cluster.resumeFile)]).toEqual([2, false]);
+      expect({ count: replacements().length, record: cluster.operation.record }).toEqual({ count: 2, record: {} });
     });
 
     test.each([
@@ -176,7 +177,7 @@ describe("with a deployed cluster", () => {
         cluster.terraform.before = ({ args }) => void (args[0] === "plan" && (machine.updatedId = machine.instanceId));
       }
       expect(await replace("node-2", "--volume", "zookeeper")).toContain(result);
-      expect([replacements().length, existsSync(cluster.resumeFile)]).toEqual([stillRan ? 1 : 2, false]);
+      expect({ count: replacements().length, record: cluster.operation.record }).toEqual({ count: stillRan ? 1 : 2, record: {} });
     });
 
     test.each([
@@ -189,11 +190,11 @@ describe("with a deployed cluster", () => {
       expect(cluster.events.slice(1, 3)).toEqual([expect.stringMatching(repair), `stop ${ALL} on node-3`]);
     });
 
-    test("fails while it cannot reactivate an agent, but repairs the masters first", async () => {
+    test("refuses an agent without the masters, and reactivates it after their repair", async () => {
       at("replace agents-0001", () => cluster.interrupt());
       await replace("agents-0001");
       ["node-1", "node-2"].forEach((name) => (cluster.machine(name).power = "stopped"));
-      expect(await replace("agents-0001")).toMatch(/^exit 1\n[^]*cannot reactivate agents-0001/);
+      expect(await replace("agents-0001")).toMatch(/^exit 1\n[^]*cannot drain agents-0001, because the masters do not answer/);
       expect(await replace("node-1", "node-2")).toMatch(/^exit 0/);
       expect(cluster.machine("agents-0001").agent).toBe("active");
     });

@@ -63,6 +63,7 @@ class World implements Store, Fleet {
   public read = async (names: readonly string[]) => new Map([...this.values].filter(([name]) => names.includes(name)));
   public inspect = async () =>
     reports({ files: [AGENT_FILE], withOldAuthority: this.executors, withOldCertificate: this.executors });
+  public confirmLock = async () => undefined;
   public stored = () => StoredCertificates.read(this, SECRETS, AUTHORITY);
 
   public async write(name: string, value: string, overwrite: boolean): Promise<void> {

@@ -204,7 +204,7 @@ test("drains fixed agents around their restart if a framework uses no checkpoint
   cluster.withoutCheckpoints = ["batch"];
   expect(await rotate("--certificates")).toMatch(/^exit 0/);
   expect(cluster.events.filter((event) => /drain|agents-0001/.test(event))).toEqual([
-    ...["mark", "drain", "restart", "undrain", "unmark"].map((event) => `${event} agents-0001`),
+    ...["drain", "restart", "undrain"].map((event) => `${event} agents-0001`),
   ]);
 });
 
@@ -225,7 +225,7 @@ describe("the guarded step", () => {
     cluster.withoutCheckpoints = ["batch"];
     cluster.losesAnswer = (of) => of === "masters" && ++questions === lost;
     expect(await rotate("--certificates")).toMatch(/^exit 0/);
-    expect(ofAgent()).toEqual(["mark", "drain", "restart", "undrain", "unmark"].map((event) => `${event} agents-0001`));
+    expect(ofAgent()).toEqual(["drain", "restart", "undrain"].map((event) => `${event} agents-0001`));
   });
 
   test("restarts no agent while the masters do not answer", async () => {

@@ -16,15 +16,17 @@ export class Obligations {
   public readonly step = new Map<string, StepMachine>();
   /** The agents to reactivate, by host name with the domain. */
   public readonly drained = new Set<string>();
-  /** A command's own notes, by the name of the command. */
-  public progress: Record<string, unknown> = {};
+  /** A command's own notes. Each key starts with the name of the command. */
+  public readonly progress = new Map<string, unknown>();
 
   /** Adds those of an earlier run. Its baseline is the older one, so it wins. */
-  public inherit({ baseline, step, drained, progress }: Stored): void {
+  public inherit({ baseline, step, drained, progress = {} }: Stored): void {
     this.baseline = baseline ?? this.baseline;
     step.filter(({ machine }) => !this.step.has(machine)).forEach((entry) => this.step.set(entry.machine, entry));
     drained.forEach((agent) => this.drained.add(agent));
-    this.progress = { ...progress, ...this.progress };
+    for (const [key, note] of Object.entries(progress).filter(([key]) => !this.progress.has(key))) {
+      this.progress.set(key, note);
+    }
   }
 
   public isInStep({ fqdn }: ClusterMachine): boolean {
@@ -55,11 +57,16 @@ export class Obligations {
   }
 
   public get stored(): Stored {
-    return { baseline: this.baseline, step: [...this.step.values()], drained: [...this.drained], progress: this.progress };
+    return {
+      baseline: this.baseline,
+      step: [...this.step.values()],
+      drained: [...this.drained],
+      progress: Object.fromEntries(this.progress),
+    };
   }
 
   /** Whether there is anything that a later run must know. */
   public get exist(): boolean {
-    return this.step.size + this.drained.size + Object.keys(this.progress).length > 0;
+    return this.step.size + this.drained.size + this.progress.size > 0;
   }
 }

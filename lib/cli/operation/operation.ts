@@ -118,16 +118,16 @@ export class Operation {
   public async run<Result>(action: () => Promise<Result>): Promise<Result> {
     this.admit({ isRepair: this.isRepair ?? false });
     this.isRunning = true;
-    try {
-      return await this.summary.printedOnFailure(async () => {
+    return this.summary.printedOnFailure(async () => {
+      try {
         await this.lock.take();
         const result = await action();
         this.end();
         return result;
-      });
-    } finally {
-      await this.release();
-    }
+      } finally {
+        await this.release();
+      }
+    });
   }
 
   /** Ends the operation although the run fails, because no repetition can finish it. */

@@ -222,11 +222,17 @@ export class Approach {
       return await work();
     } catch (error) {
       if (!(error instanceof LockLost)) {
-        const revert = async () => this.revert(typeof untouched === "function" ? await untouched() : untouched);
-        await revert().catch(({ message }: Error) => printError(message));
+        await this.undo(untouched).catch(({ message }: Error) => printError(message));
       }
       throw error;
     }
+  }
+
+  private async undo(untouched: Batch | (() => Promise<Batch>)): Promise<void> {
+    const machines = typeof untouched === "function" ? await untouched() : untouched;
+    const stopped = machines.filter((machine) => this.operation.obligations.stoppedOn(machine).length > 0);
+    await this.revert(machines);
+    this.operation.summary.note(stopped, `not ${this.action.state}`);
   }
 }
 

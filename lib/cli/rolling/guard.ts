@@ -87,6 +87,8 @@ export class Guard {
     const { impactOn } = action;
     const { operation, drains } = this;
     if (!isRepair(operation, this.health, batch, action)) {
+      // The machines of a guest can have recovered since its plan.
+      operation.admit({ isRepair: false });
       this.health = await this.return.settle(this.health, batch);
     }
     const revert = (machines: Batch) => this.revert(machines);

@@ -26,7 +26,8 @@ export interface OldEntry extends Entry {
   readonly instances?: InstanceCounts;
 }
 
-const PROGRESS_KEY = "replace";
+/** In the operation's progress, a key has this, and then the host name with the domain. */
+const PREFIX = "replace ";
 
 /**
  * The unfinished replacements, which are part of the operation's record. They tell a repeated command from a new request, which the state cannot.
@@ -36,34 +37,34 @@ export class Replacements {
   /** By host name with the domain. */
   public readonly oldEntries: ReadonlyMap<string, OldEntry>;
 
-  /** By host name with the domain. */
-  private readonly entries: Map<string, Entry>;
+  private readonly progress: Map<string, unknown>;
 
   public constructor(
     private readonly cluster: Cluster,
     private readonly operation: Operation,
   ) {
-    const recorded = Object.entries(fieldsOf(operation.obligations.progress[PROGRESS_KEY]));
+    this.progress = operation.obligations.progress;
     this.oldEntries = new Map(cluster.stacks.flatMap((stack) => Object.entries(readOldFile(oldFileOf(stack)))));
-    this.entries = new Map([...this.oldEntries, ...recorded].map(([name, entry]) => [name, checkedEntry(entry)]));
+    for (const [name, entry] of this.oldEntries) {
+      this.progress.set(PREFIX + name, this.progress.get(PREFIX + name) ?? checkedEntry(entry));
+    }
   }
 
   public entryOf({ fqdn }: ClusterMachine): Entry | undefined {
-    return this.entries.get(fqdn);
+    return this.progress.has(PREFIX + fqdn) ? checkedEntry(this.progress.get(PREFIX + fqdn)) : undefined;
   }
 
   /** The entries of a group or pool, by host name with the domain. */
   public entriesOf({ path }: Nodes): Array<[string, Entry]> {
-    return [...this.entries].filter(([, { nodes }]) => nodes === path);
+    return [...this.progress]
+      .filter(([key]) => key.startsWith(PREFIX))
+      .map(([key, stored]): [string, Entry] => [key.slice(PREFIX.length), checkedEntry(stored)])
+      .filter(([, { nodes }]) => nodes === path);
   }
 
-  /** Moves the entries of version 0.2.0 into the record. Their files stay while the record cannot be written. */
+  /** Removes the files of version 0.2.0 as soon as the record has their entries. */
   public async takeOverOldFiles(): Promise<void> {
-    if (this.oldEntries.size === 0) {
-      return;
-    }
-    this.publish();
-    if ((await this.operation.obstacle()) === undefined) {
+    if (this.oldEntries.size > 0 && (await this.operation.obstacle()) === undefined) {
       this.removeOldFiles();
     }
   }
@@ -74,41 +75,29 @@ export class Replacements {
 
   public begin(machines: readonly ClusterMachine[]): void {
     for (const { fqdn, nodes, instanceId, volumes } of machines) {
-      this.entries.set(fqdn, {
+      const entry: Entry = {
         nodes: nodes.path,
         instanceId,
         volumes: Object.fromEntries(volumes.map(({ name, id }) => [name, id])),
-      });
+      };
+      this.progress.set(PREFIX + fqdn, entry);
     }
-    this.publish();
   }
 
   /** Changes the entries that exist. */
   public amend(machines: readonly ClusterMachine[], change: Pick<Entry, "stage" | "members">): void {
-    for (const { fqdn } of machines) {
-      const entry = this.entries.get(fqdn);
-      if (entry !== undefined) {
-        this.entries.set(fqdn, { ...entry, ...change });
-      }
+    for (const machine of machines.filter((each) => this.entryOf(each) !== undefined)) {
+      this.progress.set(PREFIX + machine.fqdn, { ...this.entryOf(machine), ...change });
     }
-    this.publish();
   }
 
   public end(machines: readonly ClusterMachine[]): void {
-    machines.forEach(({ fqdn }) => this.entries.delete(fqdn));
-    this.publish();
+    machines.forEach(({ fqdn }) => this.progress.delete(PREFIX + fqdn));
   }
 
   /** Ends the entries of a pool with `scaling`, whose machines are gone. */
   public endAll(nodes: Nodes): void {
-    this.entriesOf(nodes).forEach(([name]) => this.entries.delete(name));
-    this.publish();
-  }
-
-  private publish(): void {
-    const { obligations } = this.operation;
-    const { [PROGRESS_KEY]: _, ...others } = obligations.progress;
-    obligations.progress = this.entries.size === 0 ? others : { ...others, [PROGRESS_KEY]: Object.fromEntries(this.entries) };
+    this.entriesOf(nodes).forEach(([name]) => this.progress.delete(PREFIX + name));
   }
 }
 

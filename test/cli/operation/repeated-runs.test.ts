@@ -1,0 +1,218 @@
+import { existsSync, writeFileSync } from "fs";
+import type { MemberState } from "../../../lib/cli/health/reports";
+import { oldMarkName } from "../../../lib/cli/patching/marks";
+import { FakeCluster } from "../../support/operations/fake-cluster";
+import { after, eventsLike, killAfter, run, withOperatedCluster } from "./operated-cluster";
+
+const MONTH = 30 * 24 * 3600;
+
+let cluster: FakeCluster;
+withOperatedCluster((started) => (cluster = started));
+
+describe.each(["reboot --all", "restart docker", "drain agents-0001..agents-0004", "replace agents-0001..agents-0004"])(
+  "if new instances fail their health check, %s",
+  (words) => {
+    let web: { healthy: number; wanted: number };
+
+    beforeEach(() => {
+      web = cluster.applications["/web"] = { healthy: 4, wanted: 4 };
+      const emptied = new Set<string>();
+      cluster.onEvent = (event) => {
+        if (event.startsWith("drain agents")) {
+          web.healthy = 4 - emptied.add(event).size;
+        }
+      };
+    });
+
+    test("takes one instance, however often it is repeated, and also a month later", async () => {
+      for (let count = 0; count < 5; count++) {
+        expect(await run(cluster, words)).toMatch(/^exit 1\n[^]*application \/web: 3 of 4 .* with --accept-loss \/web/);
+        const { operation } = cluster.operation.record;
+        cluster.operation.set({
+          operation: operation && { ...operation, updated: operation.updated - (count === 2 ? MONTH : 0) },
+        });
+      }
+      expect(web.healthy).toBe(3);
+    });
+
+    test("accepts only the loss that has happened, and only by name", async () => {
+      await run(cluster, words);
+      expect(await run(cluster, `${words} --accept-loss /other`)).toMatch(/^exit 1\n[^]*3 of 4/);
+      expect(await run(cluster, `${words} --accept-loss /web`)).toMatch(/^exit 1\n[^]*2 of 4 instances are healthy, and 3 were/);
+    });
+
+    test("continues when the application has recovered", async () => {
+      await run(cluster, words);
+      cluster.onEvent = () => undefined;
+      web.healthy = 4;
+      expect(await run(cluster, words)).toMatch(/^exit 0/);
+    });
+  },
+);
+
+test("drain --undo does not end the wait for an application", async () => {
+  cluster.applications["/web"] = { healthy: 4, wanted: 4 };
+  after(cluster, "drain agents-0001", () => (cluster.applications["/web"].healthy = 3));
+  await run(cluster, "drain agents-0001");
+  expect(await run(cluster, "drain --undo agents-0001")).toMatch(/^exit 1\n[^]*agents-0001: active[^]*3 of 4/);
+  expect(await run(cluster, "drain agents-0002")).toMatch(/^exit 1\n[^]*3 of 4/);
+  expect(cluster.machine("agents-0002").agent).toBe("active");
+});
+
+test("a machine that has failed during the operation holds back the next run, until the user accepts its loss", async () => {
+  const words = "reboot node-2 node-3";
+  after(cluster, "reboot node-2", () => (cluster.machine("agents-0004").power = "stopped"));
+  await run(cluster, words);
+  expect(await run(cluster, words)).toMatch(/^exit 1\n[^]*agents-0004: the instance is stopped.* --accept-loss agents-0004/);
+  expect(await run(cluster, `${words} --accept-loss agents-4`)).toMatch(/^exit 1\n[^]*must name a machine or an application/);
+  expect(eventsLike(cluster, /^reboot/)).toEqual(["reboot node-2"]);
+  expect(await run(cluster, `${words} --accept-loss agents-0004`)).toMatch(/^exit 0/);
+  expect(eventsLike(cluster, /^reboot/)).toEqual(["reboot node-2", "reboot node-3"]);
+});
+
+describe.each([
+  ["reboot --all", /^reboot /, "reboot agents-0003", "reboot node-2"],
+  ["restart docker", /^restart /, "restart docker on agents-0003", "restart docker on agents-0001"],
+])("an abandoned %s", (words, kind, late, early) => {
+  async function expectAllAgain(): Promise<void> {
+    const planned = words.startsWith("reboot")
+      ? cluster.machines
+      : cluster.machines.filter(({ hostname }) => hostname.startsWith("agents"));
+    cluster.events = [];
+    await killAfter(cluster, early, words);
+    expect(await run(cluster, words)).toMatch(/^exit 0/);
+    const done = new Set(eventsLike(cluster, kind).map((event) => event.split(" ").at(-1)));
+    expect(done).toEqual(new Set(planned.map(({ hostname }) => hostname)));
+  }
+
+  test("saves no machine from an interrupted run a month later", async () => {
+    await killAfter(cluster, late, words);
+    const { operation } = cluster.operation.record;
+    cluster.operation.set({ operation: operation && { ...operation, updated: operation.updated - MONTH } }, MONTH);
+    cluster.machines.forEach(({ patches }) => Object.values(patches.runs).forEach((mark) => Object.assign(mark, { age: MONTH })));
+    // The machine of the unfinished step would come first.
+    cluster.operation.set({
+      operation: cluster.operation.record.operation && { ...cluster.operation.record.operation, step: [] },
+    });
+    await expectAllAgain();
+  });
+
+  test("saves no machine from the next run after --give-up", async () => {
+    await killAfter(cluster, late, words);
+    await run(cluster, `${words} --give-up`);
+    await run(cluster, "drain --undo agents-0003");
+    await expectAllAgain();
+  });
+});
+
+describe("just before the action", () => {
+  test("an agent that is active again gets a second drain", async () => {
+    after(cluster, "upgrade agents-0001", () => (cluster.machine("agents-0001").agent = "active"));
+    expect(await run(cluster, "reboot --upgrade agents-0001")).toMatch(/^exit 0/);
+    expect(cluster.events.map((event) => event.split(" ")[0])).toEqual(["drain", "upgrade", "drain", "reboot", "undrain"]);
+  });
+
+  test.each(["reboot agents-0001", "restart docker agents-0001", "replace agents-0001"])(
+    "%s stops at an agent that never stays drained",
+    async (words) => {
+      cluster.onEvent = () => void (cluster.machine("agents-0001").agent = "active");
+      expect(await run(cluster, words)).toMatch(/^exit 1\n[^]*agents-0001 is active again after its drain/);
+      expect(eventsLike(cluster, /^(reboot|restart|replace)/)).toEqual([]);
+    },
+  );
+
+  test("an agent that has lost its connection is drained when it returns", async () => {
+    const agent = cluster.machine("agents-0001");
+    cluster.operation.before = (isWrite) => {
+      if (isWrite) {
+        agent.agent = "inactive";
+        cluster.operation.before = () => undefined;
+      }
+    };
+    cluster.onPause = () => void (agent.agent === "inactive" && (agent.agent = "active"));
+    expect(await run(cluster, "reboot agents-0001")).toMatch(/^exit 0\n[^]*have lost their connection/);
+    expect(cluster.events).toEqual(["drain agents-0001", "reboot agents-0001", "undrain agents-0001"]);
+  });
+});
+
+describe("a voter that does not answer in time", () => {
+  function makeSlow(service: string): void {
+    const { fqdn, address } = cluster.machine("node-2");
+    const withSlowMember = (members: Record<string, MemberState>) =>
+      Object.fromEntries(
+        Object.entries(members).map(([name, state]) => [name, [fqdn, address].includes(name) ? "unknown" : state]),
+      );
+    cluster.amendReport = ({ services }) => ({
+      services: services.map((each) =>
+        each.name === service ? { ...each, members: withSlowMember(each.members) } : each,
+      ) as never,
+    });
+  }
+
+  test.each([
+    ["reboot node-2", "zookeeper"],
+    ["restart zookeeper node-2", "zookeeper"],
+    ["restart mesos-master node-2", "mesos-master"],
+    ["replace node-2", "mesos-master"],
+  ])("can be needed, so %s is refused while a second %s is down", async (words, service) => {
+    makeSlow(service);
+    cluster.machine("node-3").broken.add(service);
+    expect(await run(cluster, words)).toMatch(/^exit 1\n[^]*would cost the quorum .*; node-2 does not answer and can still vote/);
+    expect(cluster.events).toEqual([]);
+  });
+
+  test("is no vote for the others, but can itself be restarted", async () => {
+    makeSlow("zookeeper");
+    expect(await run(cluster, "restart zookeeper node-3")).toMatch(/^exit 1\n.*would cost the quorum/);
+    expect(await run(cluster, "restart zookeeper node-2")).toMatch(/^exit 0/);
+  });
+});
+
+test("a reboot without an effect leaves the voter's services running", async () => {
+  cluster.onScript = (_, script) => (script.includes("setsid") ? Promise.resolve("") : undefined);
+  expect(await run(cluster, "reboot node-2")).toMatch(/^exit 1\n[^]*has had no effect/);
+  expect(cluster.events).toEqual([
+    "stop marathon mesos-master zookeeper on node-2",
+    "start zookeeper mesos-master marathon on node-2",
+  ]);
+  cluster.onScript = undefined;
+  expect(await run(cluster, "reboot node-2")).toMatch(/^exit 0/);
+  expect(eventsLike(cluster, /^reboot/)).toEqual(["reboot node-2"]);
+});
+
+describe("what version 0.2.0 has left unfinished", () => {
+  test("of a reboot is finished, except that an old mark saves no machine", async () => {
+    const request = oldMarkName([], true, undefined);
+    cluster.machine("node-2").patches.runs.reboot = { request, stage: "done", age: MONTH };
+    cluster.machine("node-3").patches.runs.reboot = { request, stage: "done", age: 60 };
+    const agent = Object.assign(cluster.machine("agents-0001"), { agent: "drained" });
+    agent.patches.runs.reboot = { request, stage: "done", age: 10 };
+    cluster.secrets.drained.add(agent);
+    expect(await run(cluster, "reboot --all")).toMatch(/^exit 0/);
+    const rebooted = eventsLike(cluster, /^reboot/).map((event) => event.split(" ")[1]);
+    expect({ rebooted, agent: agent.agent, marked: cluster.secrets.drained.size }).toEqual({
+      rebooted: ["node-2", "node-1", "agents-0002", "agents-0003", "agents-0004"],
+      agent: "active",
+      marked: 0,
+    });
+    await run(cluster, "reboot --all");
+    expect(eventsLike(cluster, /^reboot node-3/)).toHaveLength(1);
+  });
+
+  test("of a replacement is reverted", async () => {
+    const [voter, agent] = [cluster.machine("node-2"), cluster.machine("agents-0001")];
+    const entryOf = ({ manifest, instanceId }: typeof voter) => ({ nodes: manifest.path, instanceId, volumes: {} });
+    voter.stopped.add("marathon");
+    agent.agent = "drained";
+    const entries = {
+      [voter.fqdn]: { ...entryOf(voter), stopped: ["marathon"], wasHealthy: true },
+      [agent.fqdn]: entryOf(agent),
+    };
+    writeFileSync(cluster.resumeFile, JSON.stringify(entries));
+    expect(await run(cluster, "replace")).toMatch(/^exit 0\n[^]*Returned node-2, agents-0001 to the cluster/);
+    expect({ events: cluster.events, hasFile: existsSync(cluster.resumeFile) }).toEqual({
+      events: ["start marathon on node-2", "undrain agents-0001"],
+      hasFile: false,
+    });
+  });
+});
