@@ -22,7 +22,7 @@ const RULE = /^aws_vpc_security_group_\w+_rule\./;
  * - `clients` and `handover`: everything of the program runs, while ZooKeeper's old members still vote
  * - `leaving`, at its end: the program as it is, but plans still fail
  */
-export class MoveStages {
+export class MoveSynthesis {
   /** @param stacks the names of the move's stack, and then of the deployed stacks with its clients */
   public constructor(
     public readonly app: App,
@@ -72,34 +72,34 @@ export class MoveStages {
 /** The deployments of a move. */
 export class Deployments {
   public constructor(
-    private readonly stages: MoveStages,
+    private readonly synthesis: MoveSynthesis,
     private readonly guard: DeploymentGuard,
   ) {}
 
   /** Deploys the stage of the current phase. */
   public async deploy(): Promise<void> {
-    const { phase } = this.stages.record.progress;
-    const all = await this.stages.synthesize(phase);
-    for (const name of this.stages.stacks) {
+    const { phase } = this.synthesis.record.progress;
+    const all = await this.synthesis.synthesize(phase);
+    for (const name of this.synthesis.stacks) {
       const parts = all.filter((stack) => nameOf(stack) === name);
       const targets = phase === "voters" ? this.firstTargetsOf(parts) : undefined;
       if (targets?.length !== 0) {
-        await deploy(this.stages.app, { stack: parts[0], activity: `deploys ${name}`, targets }, this.guard);
+        await deploy(this.synthesis.app, { stack: parts[0], activity: `deploys ${name}`, targets }, this.guard);
       }
     }
   }
 
   /** This is an apply of its own, so that a failed deployment does not look like a finished move. */
   public async removeMarks(): Promise<void> {
-    const { app, stacks, places } = this.stages;
-    const all = await this.stages.synthesize("leaving", { isMarked: false });
+    const { app, stacks, places } = this.synthesis;
+    const all = await this.synthesis.synthesize("leaving", { isMarked: false });
     const [stack] = all.filter((each) => nameOf(each) === stacks[0]);
     await deploy(app, { stack, activity: "ends the move", targets: places }, this.guard);
   }
 
   /** No rolling update may run yet, because it would wait for the daemons. Clients in other stacks must reach the new masters. */
   private firstTargetsOf(parts: readonly Stack[]): string[] {
-    const { stacks, places, record } = this.stages;
+    const { stacks, places, record } = this.synthesis;
     const isOwn = nameOf(parts[0]) === stacks[0];
     const created = parts.flatMap(manifestsOf).filter(({ path }) => record.progress.held.includes(path));
     const infrastructure = infrastructureOf(parts[0].json).filter((address) => isOwn || RULE.test(address));

@@ -70,7 +70,7 @@ export class Move {
   private get deployments(): Deployments {
     const voters = this.withEditors(leavingGoals(this.progress), []).map((each) => each.voters);
     const guard = { operation: this.operation, gate: this.loop.gateOf(voters), machines: this.created };
-    return new Deployments(this.prepared.stages, guard);
+    return new Deployments(this.prepared.synthesis, guard);
   }
 
   /** A later run repeats the first deployment, which creates a lost instance again. */

@@ -13,7 +13,7 @@ import { checkSecrets } from "../voters/secrets";
 import { waitUntilAllVote } from "../voters/voter-loop";
 import { clientsOf } from "../voters/zookeeper-clients";
 import { checkCanJoin } from "../voters/zookeeper-versions";
-import { MoveStages } from "./deployments";
+import { MoveSynthesis } from "./deployments";
 import { joiningGoals } from "./goals";
 import { newMembers } from "./members";
 import { mastersIn, volumesIn, waitForAgents } from "./old-agents";
@@ -42,7 +42,7 @@ export interface PreparedMove extends Pick<WantedMove, "move" | "hosts"> {
   /** Whether an earlier run has written the record. */
   readonly isResumed: boolean;
   readonly record: MoveRecord;
-  readonly stages: MoveStages;
+  readonly synthesis: MoveSynthesis;
   readonly secrets: SecretCopy;
   /** The remaining steps, and what the user must know about them. */
   readonly text: string;
@@ -84,10 +84,10 @@ export async function prepareMove(wanted: WantedMove, record: MoveRecord): Promi
     record.progress = { ...record.progress, frameworks };
   }
   const stacks = [stack.name, ...(await clientStacksOf(stack.name, move, goal))];
-  const stages = new MoveStages(app, move, hosts, stacks, record);
-  notes.push(...(await stages.otherChanges()));
+  const synthesis = new MoveSynthesis(app, move, hosts, stacks, record);
+  notes.push(...(await synthesis.otherChanges()));
   const text = moveText(move, hosts, record.progress, leaders, { secrets: secrets.text, others, notes, stacks, isResumed });
-  return { move, hosts, manifests, isResumed, record, stages, secrets, text };
+  return { move, hosts, manifests, isResumed, record, synthesis, secrets, text };
 }
 
 function checkSameVoters(move: MoveManifest, { progress }: MoveRecord, manifests: readonly NodesManifest[]): void {

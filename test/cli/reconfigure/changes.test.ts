@@ -10,6 +10,7 @@ import {
 } from "../../../lib";
 import { Cluster } from "../../../lib/cli/cluster/cluster";
 import { checkSameStage, stageRecordsOf } from "../../../lib/cli/cluster/stage-records";
+import { stateOf } from "../../../lib/cli/cluster/state";
 import { changeOf, VoterChange } from "../../../lib/cli/commands/reconfigure/changes";
 import { manifestsOf } from "../../../lib/cli/stacks/manifests";
 import { Stack } from "../../../lib/cli/stacks/stacks";
@@ -85,6 +86,19 @@ test("the clients' list keeps its deployed order", () => {
   state.set("null_resource.step", { triggers: { [DESCRIPTION_KEY]: "server.1=m1.a server.4=m6.a server.3=m3.a" } });
   const found = changeOf(synthesized({ numbers: [6, 3, 7], myIds: [4, 3, 7] }).manifest, "test", state);
   expect(found?.now.zooKeeper?.listed).toEqual(["m1", "m6", "m3"]);
+});
+
+test("the masters' update steps keep their deployed order", () => {
+  const order = ["m1", "m4", "m3", "m5", "m2"];
+  const steps = order.map((name, index) => {
+    const dependencies = order.slice(0, index).map((earlier) => `null_resource.${earlier}`);
+    const attributes = { triggers: { "/etc/mesos-master/hostname": `${name}.example.internal` } };
+    return { mode: "managed", type: "null_resource", name, instances: [{ attributes, dependencies }] };
+  });
+  const { state } = synthesized({ numbers: [1, 2, 3, 4, 5] });
+  const { manifest } = synthesized({ numbers: [1, 4, 3], myIds: [1, 4, 3] });
+  const found = changeOf(manifest, "test", new Map([...state, ...stateOf({ resources: steps.reverse() })]));
+  expect(found?.now.machines).toEqual(order);
 });
 
 test("an unfinished change continues at its stage, even if the program has the recorded voters", () => {

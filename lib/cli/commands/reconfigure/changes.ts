@@ -4,7 +4,7 @@ import { Stage } from "../../../core/stages";
 import type { NodesManifest } from "../../../nodes/manifest";
 import { MAX_VOTERS } from "../../../zookeeper/members";
 import { stageRecordsIn } from "../../cluster/stage-records";
-import { State, triggersOf } from "../../cluster/state";
+import { historyOf, State, triggersOf } from "../../cluster/state";
 import { Failure } from "../../failure";
 import { checkCanJoin } from "../../voters/zookeeper-versions";
 
@@ -52,7 +52,7 @@ export function changeOf(manifest: NodesManifest, stack: string, state: State): 
   }
   const [goal, now] = [
     stageOf(path, checks, hostnames),
-    begun?.stage ?? stageOf(path, records, deployedOrder(records, state) ?? hostnames),
+    begun?.stage ?? stageOf(path, records, zooKeeperOrder(records, state) ?? mastersOrder(records, state) ?? hostnames),
   ];
   const change = {
     path,
@@ -70,7 +70,8 @@ export function changeOf(manifest: NodesManifest, stack: string, state: State): 
   checkIds(change);
   // The step of an earlier run can have added a member that the others do not count yet.
   const counted = records.flatMap(({ members }: MembersRecord) => members.map((member) => member.split(" ")[0]));
-  if (goal.machines.some((name) => !now.machines.includes(name) || !counted.includes(name))) {
+  const isMember = (name: string) => now.machines.includes(name) && (counted.includes(name) || name === now.zooKeeper?.leaving);
+  if (!goal.machines.every(isMember)) {
     checkCanJoin(path, manifest.zooKeeperVersion);
   }
   return change;
@@ -81,13 +82,27 @@ function sorted(records: readonly MembersRecord[]): string[] {
 }
 
 /** The records lack the order of ZooKeeper's members, and a different one would restart its clients. Older versions have no descriptions. */
-function deployedOrder(records: readonly MembersRecord[], state: State): string[] | undefined {
+function zooKeeperOrder(records: readonly MembersRecord[], state: State): string[] | undefined {
   const members = records.find(({ quorum }) => quorum === undefined)?.members.map((member) => member.split(" ")) ?? [];
   const positionIn = (text: string, [name, id]: string[]) => text.indexOf(`server.${id}=${name}.`);
   const text = [...state.values()]
     .map((attributes) => String(triggersOf(attributes)[DESCRIPTION_KEY]))
     .find((each) => members.length > 0 && members.every((member) => positionIn(each, member) >= 0));
   return text === undefined ? undefined : members.sort((a, b) => positionIn(text, a) - positionIn(text, b)).map(([name]) => name);
+}
+
+/** No file has the order of the masters, but the state lists the earlier update steps as dependencies of each one. */
+function mastersOrder(records: readonly MembersRecord[], state: State): string[] | undefined {
+  const { members = [] } = records.find(({ quorum }) => quorum !== undefined) ?? {};
+  const steps = [...state].flatMap(([address, attributes]) => {
+    const [name] = String(triggersOf(attributes)["/etc/mesos-master/hostname"]).split(".");
+    return members.includes(name) ? { name, address, dependencies: historyOf(attributes).dependencies } : [];
+  });
+  const order: string[] = [];
+  for (const { name, dependencies } of steps) {
+    order[steps.filter(({ address }) => dependencies.includes(address)).length] = name;
+  }
+  return members.length > 0 && members.every((name) => order.includes(name)) ? order : undefined;
 }
 
 /** @param order counts only if it has all members */
