@@ -89,6 +89,16 @@ describe("no answer is not a lost quorum", () => {
     });
   });
 
+  test("but a silent member whose volume EC2 has lost is no reason for --force", async () => {
+    volumes.destroy(...OTHERS);
+    for (const name of OTHERS) {
+      volumes.silent.add(name);
+      Object.assign(cluster.machine(name), { power: "running", isReachable: false });
+    }
+    after(/^terminate/, () => volumes.silent.clear());
+    expect(await run(RESTORE)).toMatchObject({ status: 0 });
+  });
+
   test("a stopped member with a restored volume counts as a survivor", async () => {
     volumes.of("node-2", "zookeeper").tags["mesos-constructs:restoring"] = "true";
     cluster.machine("node-2").power = "stopped";

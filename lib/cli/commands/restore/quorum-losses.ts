@@ -21,7 +21,7 @@ import {
 import { silentMembers } from "../../health/lost-members";
 import { connectionFailure } from "../../health/problems";
 import { NoAnswer, required } from "../../health/reading";
-import { isSeenWorking, positionOf, unknownMembers } from "../../health/voter-data";
+import { isSeenWorking, positionOf, unknownMembers, volumeOf } from "../../health/voter-data";
 
 export interface LossOptions {
   /** The members whose data all others get. */
@@ -66,14 +66,25 @@ export function lossesIn(health: ClusterHealth, options: LossOptions): DataLoss[
   return losses;
 }
 
+/** The members whose volume EC2 has lost. They cannot vote, even if they do not answer. */
+export function disklessIn(health: ClusterHealth, { members, service }: Quorum): ClusterMachine[] {
+  const missing = required(health.missingVolumes);
+  return [...members.keys()].filter((machine) => missing.has(String(volumeOf(machine, service)?.id)));
+}
+
 /** Returns an error if missing answers can hide a working quorum, or newer data. */
-export function doubtAbout(health: ClusterHealth, loss: CertainLoss, { force }: LossOptions): Failure | undefined {
+export function doubtAbout(
+  health: ClusterHealth,
+  loss: CertainLoss,
+  { force }: LossOptions,
+  diskless: readonly ClusterMachine[] = disklessIn(health, loss.quorum),
+): Failure | undefined {
   const { quorum } = loss;
   const unreached = connectionFailure(health);
   if (unreached !== undefined && force !== true) {
     return new Failure(unreached.what, `${unreached.fix}. If the running machines hang instead, add --force`);
   }
-  const unknown = unknownMembers(quorum);
+  const unknown = unknownMembers(quorum).filter((machine) => !diskless.includes(machine));
   if (!isSeenWorking(quorum) && quorum.voting.length + unknown.length >= quorum.needed && force !== true) {
     return new Failure(
       `${subjectOf(quorum)} can still have its quorum, because there is no answer from ${namesOf(unknown)}`,

@@ -8,7 +8,7 @@ import { NoAnswer } from "../../health/reading";
 import { isSeenWorking, positionOf } from "../../health/voter-data";
 import { Operation } from "../../operation/operation";
 import { guardedCall } from "../../rolling/guarded-call";
-import { doubtAbout, LossOptions } from "./quorum-losses";
+import { disklessIn, doubtAbout, LossOptions } from "./quorum-losses";
 
 /** How long a call waits for missing answers. */
 export const SECONDS_TO_ANSWER = 180;
@@ -28,6 +28,8 @@ export class RestoreGuard {
   private readonly findings: readonly Finding[];
   /** The IDs that the state should have, by the volumes' stacks and Terraform addresses. */
   private readonly volumeIds = new Map<string, string | undefined>();
+  /** EC2 is no longer asked about a volume that has left the state. */
+  private readonly diskless: ReadonlyMap<DataLoss, readonly ClusterMachine[]>;
   private readonly finished = new Set<ClusterMachine>();
 
   /** @param planned the reading of the plan. Nothing may have read the state since */
@@ -38,6 +40,7 @@ export class RestoreGuard {
     private readonly options: LossOptions,
   ) {
     this.findings = dataLosses(planned);
+    this.diskless = new Map(losses.map((loss) => [loss, disklessIn(planned, loss.quorum)]));
     membersOf(losses).forEach((machine) => machine.volumes.forEach(({ volume, id }) => this.expectVolume(machine, volume, id)));
   }
 
@@ -117,7 +120,7 @@ export class RestoreGuard {
         throw this.changed(`the data of ${service} on ${survivor.hostname} has changed`);
       }
     }
-    const doubt = doubtAbout(health, { ...loss, quorum }, this.options);
+    const doubt = doubtAbout(health, { ...loss, quorum }, this.options, this.diskless.get(loss));
     if (doubt !== undefined) {
       return { what: `answers: ${doubt.what}`, fix: doubt.fix };
     }

@@ -22,7 +22,7 @@ export async function retireLostMembers(guard: RestoreGuard): Promise<ClusterMac
     await guard.whileLost(async (health) => {
       leaveZooKeepersOn(operation, living);
       operation.summary.note(living, "terminated, or about to be");
-      for (const machines of byLocation(living.filter((machine) => health.instanceOf(machine) !== undefined))) {
+      for (const machines of byLocation(toTerminate(health, losses).filter((machine) => living.includes(machine)))) {
         const ids = machines.map((machine) => String(health.instanceOf(machine)?.id));
         await withReminders(`terminating ${namesOf(machines)}`, () => changeInstances(awsFor(machines[0]), "terminate", ids));
       }
