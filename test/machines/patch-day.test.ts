@@ -6,6 +6,7 @@ import { lostQuorum } from "./patch-day/lost-quorum";
 import { drain, rebootAll, rebootWhereNeeded, rebootWithUpgrade, restart } from "./patch-day/maintenance";
 import { Platform, startPlatform } from "./patch-day/platform";
 import { Scenario, Session } from "./patch-day/session";
+import { twoOperators } from "./patch-day/two-operators";
 
 /** Eight machines reboot one after the other, and three of them start several JVMs. */
 const TEST_TIMEOUT = 3_600_000;
@@ -40,6 +41,7 @@ function describePlatform(): void {
   observe("reports masters that use a replaced library, and restarts them with one election", restart);
   observe("reports and reboots the machine that needs it", rebootWhereNeeded);
   observe("installs updates before a reboot, but keeps the version of Mesos", rebootWithUpgrade);
+  observe("lets only one of two operators and a deployment stop a voter, also after the first is killed", twoOperators);
   observe("reboots all machines with one election of the masters", rebootAll);
   observe("recovers from the loss of two voters with their volumes, by the steps that status prints", lostQuorum);
 }

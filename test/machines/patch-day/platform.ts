@@ -7,12 +7,12 @@ import { FakeAws } from "../../support/secrets/fake-aws";
 import { generateSecrets } from "../../support/secrets/generated";
 import { awsCertificate } from "../closed-cluster";
 import { BeforeBoot, RunningCluster, RunningClusterProps } from "../running-cluster";
-import { downloads, Settings } from "../shipping-stacks";
+import { downloads } from "../shipping-stacks";
 import { StubServices } from "../stub-services";
-import { AGENTS, platformStack, VOTERS } from "./stack";
+import { AGENTS, PlatformSettings, platformStack, VOTERS } from "./stack";
 
 export interface Platform {
-  readonly running: RunningCluster<Settings>;
+  readonly running: RunningCluster<PlatformSettings>;
   /** The AWS that the machines ask for their secrets. */
   readonly secrets: FakeAws;
   readonly parameters: Readonly<Record<string, string>>;
@@ -38,7 +38,7 @@ export async function startPlatform(folder: string, stackOf = platformStack): Pr
 export async function startWithSecrets(
   folder: string,
   vendor: VendorRepository,
-  stack: RunningClusterProps<Settings>["stack"],
+  stack: RunningClusterProps<PlatformSettings>["stack"],
   parameters: Record<string, string> = {},
 ): Promise<Platform> {
   const secrets = await FakeAws.start();

@@ -30,10 +30,14 @@ export const VOTERS = ["node-1", "node-2", "node-3"];
 export const AGENTS = ["agents-0001", "agents-0002", "agents-0003"];
 export const SHOP = `shop.${PUBLIC_DOMAIN}`;
 
+export interface PlatformSettings extends Settings {
+  readonly maxCompletedFrameworks?: number;
+}
+
 /** A closed platform: three machines with ZooKeeper, a master, and Marathon, two with Traefik, and one more agent than its shop needs. */
 export const platformStack =
   (vendor: VendorRepository, files: ReturnType<typeof downloads>) =>
-  ({ rack }: Settings, { publicKey, access }: SshAccess): TerraformStack => {
+  ({ rack, maxCompletedFrameworks }: PlatformSettings, { publicKey, access }: SshAccess): TerraformStack => {
     const stack = newStack("mesos");
     const network = newNetwork(stack);
     new MachineDefaults(stack, "Defaults", {
@@ -49,7 +53,7 @@ export const platformStack =
     const nodes = new NodeGroup(stack, "Node", { network, ...ssh });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128) });
     const security = ClusterSecurity.closed({ parameters: "/c" });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security });
+    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security, flags: { maxCompletedFrameworks } });
     new MesosAgentPool(stack, "Agents", { masters, packages, size: AGENTS.length, attributes: { rack }, ...ssh });
     const marathon = new MarathonService(stack, "Marathon", {
       masters,

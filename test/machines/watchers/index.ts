@@ -35,6 +35,15 @@ export async function sendRequests(
   return { stop: async () => JSON.parse(await program.end()) };
 }
 
+/** A client on a machine that tries the ports of the voters. It counts the rounds with one missing voter, and lists those with several. */
+export async function watchVoters(
+  on: Machine,
+  voters: ReadonlyArray<Pick<Machine, "privateIp">>,
+): Promise<Watcher<{ oneMissing: number; severalMissing: string[] }>> {
+  const program = await started(on, "watch-voters", [voters.map(({ privateIp }) => privateIp).join(",")]);
+  return { stop: async () => JSON.parse(await program.end()) };
+}
+
 let programs = 0;
 
 /** Starts a program of this folder as a service, with its log and the file that ends it as its last arguments. */
