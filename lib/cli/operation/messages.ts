@@ -23,7 +23,7 @@ export function describeHolder(holder: Holder): string {
 }
 
 export function describeClaim({ host, what, since }: Claim): string {
-  return `a deployment has held the cluster since ${minuteText(since)} for ${what} on ${host}`;
+  return `a deployment has held the cluster since ${minuteText(since)} to ${what} (on ${host})`;
 }
 
 export function describeStopped(operation: UnfinishedOperation): string {

@@ -60,6 +60,7 @@ export interface StepMachine {
 /** A step of a deployment that restarts a voter, or drains or reactivates agents. */
 export interface Claim {
   readonly host: string;
+  /** Such as "restart zookeeper". */
   readonly what: string;
   readonly since: number;
 }

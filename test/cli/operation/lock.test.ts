@@ -6,7 +6,7 @@ import { deployed } from "../deployed-stack";
 import { ADA, after, eventsLike, killAfter, run, withOperatedCluster } from "./operated-cluster";
 
 const HELD_BY_ADA = "ada@laptop has held the cluster since 2026-12-28 09:15 UTC for `reboot node-2`";
-const CLAIM = { host: "node-3", what: "a restart of zookeeper", since: ADA.since };
+const CLAIM = { host: "node-3", what: "restart zookeeper", since: ADA.since };
 
 let cluster: FakeCluster;
 withOperatedCluster((started) => (cluster = started));
@@ -175,9 +175,9 @@ describe("--give-up", () => {
 
 describe("a deployment", () => {
   test("keeps commands out while it has a claim, and status shows it", async () => {
-    const text = "a deployment has held the cluster since 2026-12-28 09:15 UTC for a restart of zookeeper on node-3";
+    const text = "a deployment has held the cluster since 2026-12-28 09:15 UTC to restart zookeeper (on node-3)";
     cluster.operation.claims = [CLAIM];
-    expect(await run(cluster, "reboot node-2")).toMatch(new RegExp(`^exit 1\n.*${text}`));
+    expect(await run(cluster, "reboot node-2")).toContain(`exit 1\nmesos-constructs: ${text}`);
     expect(await run(cluster, "status")).toContain(text);
     expect(cluster.events).toEqual([]);
   });
