@@ -16,7 +16,7 @@ export function healthChecks({ hostname, health }: Pick<MachineConfig, "hostname
  *
  * - `wait SERVICE [SECONDS [FILE]]`: the service is healthy, its `registration` differs from the file, or the time is over and stopped
  *   members are missing for a quorum
- * - `can-restart SERVICE [SECONDS]`: the cluster has a quorum without the service, or there is proof that the service does not contribute to one
+ * - `can-restart SERVICE [SECONDS [RECORD]]`: the cluster has a quorum without the service, or there is proof that the service does not contribute to one
  * - `ready SERVICE [SECONDS]`: all members of the cluster are healthy
  * - `agents mesos-master [SECONDS]`: the leading master has all agents that the input names
  * - `change SERVICE SECONDS FILE`: the members of the cluster can change from those in the file to those in the input

@@ -56,7 +56,7 @@ def attempt_for(command, service, params, record):
     return {
         "wait": service.healthy,
         "ready": service.ready,
-        "can-restart": RestartCheck(service).attempt,
+        "can-restart": RestartCheck(service, lambda: recorded_checks(record, service.name)).attempt,
         "agents": lambda: MasterService(service.name, service.check).check_agents(params["agents"].split()),
         "change": check_change,
     }[command]

@@ -1,6 +1,9 @@
 """Decides whether a restart of a local service can cost its cluster the quorum."""
 
+from typing import Callable, List
+
 from programs.update.check_errors import AccessDenied, CheckError, NoAnswer, NotServing
+from programs.update.probes import Check
 from programs.update.service import Service  # noqa: F401
 
 # A member that fails fewer checks in a row can be in an election.
@@ -10,9 +13,10 @@ FAILURES_OF_BROKEN_MEMBER = 3
 class RestartCheck(object):
     """A member that does not serve has nothing to lose, but that needs proof. Without it, the member can still vote."""
 
-    def __init__(self, service):
-        # type: (Service) -> None
+    def __init__(self, service, recorded_checks):
+        # type: (Service, Callable[[], List[Check]]) -> None
         self.service = service
+        self.recorded_checks = recorded_checks
         self.failures = 0
         self.proofs = 0
 
@@ -35,6 +39,8 @@ class RestartCheck(object):
             return
         self.failures = self.proofs = 0
         self.service.check_can_restart()
+        for before in self.recorded_checks():
+            self.service.check_previous_quorum(before)
 
     def is_expendable(self, error):
         # type: (CheckError) -> bool

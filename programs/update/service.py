@@ -82,6 +82,10 @@ class Service(object):
         # type: () -> None
         """Checks that the cluster has a quorum without this service."""
 
+    def check_previous_quorum(self, before):
+        # type: (Check) -> None
+        """Checks that members with the previous settings have a quorum without this service too."""
+
     def change(self, before):
         # type: (Check) -> None
         """Checks that the change from the previous members is safe."""

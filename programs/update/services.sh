@@ -113,7 +113,7 @@ check_can_restart() {
 
 check_quorum() {
   step="checking whether $1 can restart"
-  "$PYTHON" "$NEW/health.py" can-restart "$1" "$HEALTH_SECONDS" < "$NEW/health.json"
+  health can-restart "$1" "$HEALTH_SECONDS"
 }
 
 # claim_restart SERVICE: waits until no command holds the cluster, and keeps commands out. Commands run the other modes under their own lock.

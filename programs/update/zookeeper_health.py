@@ -99,6 +99,14 @@ class ZooKeeperService(Service):
         # The count of followers can include this member.
         self.check_followers(self.leader(modes), self.minimum)
 
+    def check_previous_quorum(self, before):
+        # type: (Check) -> None
+        """A new voter follows the leader before the others count its vote."""
+        old, new = [set(check["others"]) - set(check.get("leaving", [])) for check in (before, self.check)]
+        if old < new:
+            previous = dict(self.check, others=sorted(old), quorum=(len(old) + 1) // 2 + 1)
+            ZooKeeperService(self.name, previous).check_quorum(self.mode, "previous members", ["is serving", "are serving"])
+
     def check_data_dir(self, before):
         # type: (Check) -> None
         """Without a volume, the data does not follow dataDir. A copy would be outdated."""

@@ -52,13 +52,13 @@ describeUnless(missingForSandbox, "an update of a running machine", () => {
     };
     const script = scriptOf({ ...MASTER, files }, MARATHON);
     expect(asked(script)).toEqual([
-      "can-restart mesos-master 300",
-      "can-restart mesos-master 300",
+      expect.stringMatching(/^can-restart mesos-master 300 \S+\/health\.json$/),
+      expect.stringMatching(/^can-restart mesos-master 300 \S+\/health\.json$/),
       expect.stringMatching(/^wait mesos-master 300 \S+\/health\.json$/),
     ]);
     expect(asked(scriptWith({ healthSeconds: 7 }, { ...MASTER, files }, MARATHON))).toEqual([
-      "can-restart mesos-master 7",
-      "can-restart mesos-master 7",
+      expect.stringMatching(/^can-restart mesos-master 7 \S+\/health\.json$/),
+      expect.stringMatching(/^can-restart mesos-master 7 \S+\/health\.json$/),
       expect.stringMatching(/^wait mesos-master 7 \S+\/health\.json$/),
     ]);
   });

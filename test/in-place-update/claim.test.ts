@@ -25,7 +25,7 @@ function update(script: string, prepare: (machine: Sandbox) => unknown = () => u
     machine.write("/fake/asked", "");
     prepare(machine);
     const { status } = machine.apply(script);
-    const calls = text(machine, "/fake/asked").match(/^(take|release|can-restart).*/gm) ?? [];
+    const calls = text(machine, "/fake/asked").match(/^((take|release).*|can-restart \S+ \d+)/gm) ?? [];
     return { status, calls, setting: text(machine, "/etc/zookeeper") };
   });
 }

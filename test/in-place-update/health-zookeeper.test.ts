@@ -115,6 +115,16 @@ describe("a ZooKeeper member", () => {
     );
   });
 
+  test("cannot restart if only the vote of a new member makes a quorum", async () => {
+    const five = { others: fake.hosts.slice(1), quorum: 3 };
+    const before = [{ ...CHECK, others: fake.hosts.slice(1, 4), quorum: 3 }];
+    await fake.start([follower, member("leader", 3), down, follower, follower]);
+    expect(await ask("can-restart", { before }, five)).toContain(`${mustNot}of the other previous members, only`);
+    await fake.stop();
+    await fake.start([follower, member("leader", 3), follower, follower, down]);
+    expect(await ask("can-restart", { before }, five)).toBe("");
+  });
+
   test("is healthy in standalone mode, and can always restart", async () => {
     const alone = { others: [], quorum: 1 };
     await fake.start([member("standalone")]);

@@ -62,7 +62,12 @@ export function threatToQuorum(disruption: Disruption, stage: Stage, votes: Vote
     return undefined;
   }
   const voting = votersIn([votes]).filter((name) => name !== restarts && !replaces.includes(name));
-  for (const { among, size } of quorumsOf(stage, votes.name)) {
+  const quorums = quorumsOf(stage, votes.name);
+  if (restarts !== undefined && votes.name === "ZooKeeper" && stage.zooKeeper?.leaving === undefined) {
+    // One of the votes can be that of a new member, which the leader does not count yet.
+    quorums.push({ among: stage.machines, size: quorumOf(stage.machines.length - 1) + 1 });
+  }
+  for (const { among, size } of quorums) {
     const others = among.filter((name) => name !== restarts);
     // If the quorum needs every member, a restart pauses it. Otherwise, no member could ever restart.
     const needed = Math.min(size, others.length);
