@@ -8,6 +8,12 @@ import { Attributes, State, valueOf } from "./state";
 
 const PARAMETER = "aws_ssm_parameter";
 
+/** The value of the parameter that `QuorumGuard` writes after each rolling update. Members of ZooKeeper are "HOST ID". */
+export interface MembersRecord {
+  readonly members: readonly string[];
+  readonly quorum?: number;
+}
+
 /** Whether a parameter has the record of a stage. */
 export function isRecord({ name }: Attributes): boolean {
   return String(name).includes("/mesos-constructs/") && String(name).endsWith(STAGE_PARAMETER);
@@ -39,7 +45,30 @@ export function checkSameStage(cluster: Cluster): void {
         `run ${cluster.command("reconfigure")} first, which synthesizes it even if you answer no`,
       );
     }
+    if (deployed.length === 0 && hasDistantVoters(state, resources)) {
+      throw new Failure(
+        "the synthesized stack has different voters than the cluster, so the command would misjudge their quorum",
+        `run ${cluster.command("reconfigure")} first, or revert that change and run cdktn synth`,
+      );
+    }
   }
+}
+
+/** Whether the program's voters are more than one safe apply away. After a failed step by hand, commands must still repair machines. */
+function hasDistantVoters(state: State, resources: StackJson["resource"]): boolean {
+  return Object.entries(resources?.[PARAMETER] ?? {}).some(([id, { name, value }]) => {
+    const stored = state.get(`${PARAMETER}.${id}`)?.value;
+    if (stored === undefined || !/^\/mesos-constructs\/.*\/members$/.test(String(name))) {
+      return false;
+    }
+    const before: MembersRecord = JSON.parse(String(stored));
+    const now: MembersRecord = JSON.parse(String(value));
+    const all = new Set([...before.members, ...now.members]).size;
+    if (before.quorum === undefined || now.quorum === undefined) {
+      return 2 * all - before.members.length - now.members.length > 1;
+    }
+    return all > 2 * Math.min(before.quorum, now.quorum) - 1;
+  });
 }
 
 /** The Terraform addresses that mark an unfinished move, and the host name of the old host with its record. */

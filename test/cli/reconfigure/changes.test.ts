@@ -114,6 +114,15 @@ test("other commands stop no machine with a stack of a different stage", () => {
   expect(check(plain.json.resource)).toThrow("change of voters in test/Nodes; run reconfigure first");
 });
 
+test("other commands stop no machine with a program whose voters are more than one apply away", () => {
+  const { state } = synthesized({ numbers: [1, 2, 3] });
+  const check = (program: Program) => () =>
+    checkSameStage({ stacks: [{ state, resources: synthesized(program).json.resource }], command: String } as unknown as Cluster);
+  expect(check({ numbers: [1, 2, 3, 4], hasMasters: false })).not.toThrow();
+  expect(check({ numbers: [1, 2, 3, 4, 5], hasMasters: false })).toThrow("has different voters than the cluster");
+  expect(check({ numbers: [1, 2, 3, 4] })).toThrow("has different voters than the cluster");
+});
+
 test.each<[Program, Program, string]>([
   [{ numbers: [1] }, { numbers: [1, 2, 3] }, "the masters cannot go from 1 to 3 without downtime"],
   [

@@ -3,7 +3,7 @@ import { DESCRIPTION_KEY } from "../../../core/description-key";
 import { Stage } from "../../../core/stages";
 import type { NodesManifest } from "../../../nodes/manifest";
 import { MAX_VOTERS } from "../../../zookeeper/members";
-import { stageRecordsIn } from "../../cluster/stage-records";
+import { MembersRecord, stageRecordsIn } from "../../cluster/stage-records";
 import { historyOf, State, triggersOf } from "../../cluster/state";
 import { Failure } from "../../failure";
 import { checkCanJoin } from "../../voters/zookeeper-versions";
@@ -19,12 +19,6 @@ export interface VoterChange {
   readonly begunIn?: readonly string[];
   /** The records of the last finished update, by Terraform address. */
   readonly records: ReadonlyMap<string, unknown>;
-}
-
-/** The value of the parameter that `QuorumGuard` writes after each rolling update. Members of ZooKeeper are "HOST ID". */
-interface MembersRecord {
-  readonly members: readonly string[];
-  readonly quorum?: number;
 }
 
 const MANUAL_STEPS = "docs/scaling.md#resize-by-hand";
