@@ -2,9 +2,10 @@ import { Cluster, DeployedStack } from "../cluster/cluster";
 import { Failure } from "../failure";
 import { Operation } from "../operation/operation";
 import { OperationOptions } from "../operation/options";
+import { Stack } from "../stacks/stacks";
 import { confirm } from "../terminal/confirm";
 import { print } from "../terminal/output";
-import { App } from "../voters/app";
+import { App, hasMachines } from "../voters/app";
 import { tableOf, UNFINISHED_STEP } from "../voters/plan-text";
 import { giveUpChange, REQUEST } from "../voters/request";
 import { VoterLoop } from "../voters/voter-loop";
@@ -17,11 +18,16 @@ import { withEditors } from "./voter-editor";
 /** Returns the votes to the old hosts, which a reverted program has again. The stack itself has not been deployed yet, except for new resources. */
 export async function goBack(
   app: App,
+  synthesized: Stack,
   stack: DeployedStack,
   { places, keeper: name }: { readonly places: readonly string[]; readonly keeper: string },
   options: OperationOptions,
 ): Promise<void> {
   const refusal = (what: string) => new Failure(what, "put the ClusterMove back into the code, and run this command again");
+  const tooLate = refusal("the move cannot go back, because it has begun to deploy the new agents and frameworks");
+  if (!hasMachines(synthesized, stack.state)) {
+    throw tooLate;
+  }
   const cluster = await Cluster.find(app.options, [stack.name]);
   const keeper = cluster.machines.find(({ hostname }) => hostname === name);
   if (keeper === undefined) {
@@ -35,7 +41,7 @@ export async function goBack(
   const record = new MoveRecord(keeper, await readProgress(keeper));
   const { progress } = record;
   if (progress.phase !== "voters") {
-    throw refusal("the move cannot go back, because it has begun to deploy the new agents and frameworks");
+    throw tooLate;
   }
   const created = progress.newNodes.flatMap((nodes) => restoredNodes(nodes, stack).machines);
   const rows = created.length === 0 ? [] : [["", UNFINISHED_STEP], ...voterRows(progress, returningGoals(progress))];

@@ -47,7 +47,7 @@ export async function moveCluster(
       return true;
     }
     if (begun !== undefined) {
-      await goBack(app, stack, begun, options);
+      await goBack(app, each, stack, begun, options);
       return true;
     }
   }

@@ -106,7 +106,7 @@ export function obstacleOf(problems: readonly Problem[], { canAcceptLoss = false
 
 /** The next step of a problem is a command, or a sentence. */
 function asAdvice(next: string): string {
-  return /^(if|first) /.test(next) ? next : `run ${next}`;
+  return /^(if|first|follow) /.test(next) ? next : `run ${next}`;
 }
 
 /** Reads the cluster's health until it has no obstacle, and returns it. Throws an error at the time limit. */

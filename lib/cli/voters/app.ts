@@ -2,6 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { Stages, STAGES_CONTEXT } from "../../core/stages";
+import { State } from "../cluster/state";
 import { Failure } from "../failure";
 import { parseJson } from "../parse-json";
 import { manifestsOf } from "../stacks/manifests";
@@ -12,6 +13,11 @@ import { namedIfSlow } from "../terminal/progress";
 /** The name of a stack, without the alias of its provider. */
 export function nameOf({ directory = "" }: Stack): string {
   return basename(directory);
+}
+
+/** Whether a state has any of the stack's fixed machines. */
+export function hasMachines(stack: Stack, state: State): boolean {
+  return manifestsOf(stack).some(({ resources }) => resources.some((address) => state.has(address)));
 }
 
 /** The user's program, which this command synthesizes once for each step. */

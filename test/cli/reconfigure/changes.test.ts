@@ -120,7 +120,7 @@ test("other commands stop no machine with a program whose voters are more than o
     checkSameStage({ stacks: [{ state, resources: synthesized(program).json.resource }], command: String } as unknown as Cluster);
   expect(check({ numbers: [1, 2, 3, 4], hasMasters: false })).not.toThrow();
   expect(check({ numbers: [1, 2, 3, 4, 5], hasMasters: false })).toThrow("has different voters than the cluster");
-  expect(check({ numbers: [1, 2, 3, 4] })).toThrow("has different voters than the cluster");
+  expect(check({ numbers: [4, 5, 6] })).toThrow("has different voters than the cluster");
 });
 
 test.each<[Program, Program, string]>([

@@ -64,6 +64,12 @@ test("restarts no member of ZooKeeper while the others lack the quorum", async (
   await expect(world.reconfigure()).rejects.toThrow(/no vote from new-1, and 3 of .* must vote before old-3 restarts/);
 });
 
+test("does not count on the vote of a new member of ZooKeeper that the leader does not know yet", async () => {
+  const world = newWorld();
+  before(world, /^update new-2 zookeeper/, () => world.faults.set("old-3 zookeeper", "unknown"));
+  await expect(world.reconfigure()).rejects.toThrow(/no vote from old-3, and 4 of .* must vote before old-2 restarts/);
+});
+
 test("starts members without the lock if ZooKeeper has no quorum, and then finishes", async () => {
   const world = await stoppedBefore(/^update old-2 zookeeper/);
   ["old-2", "old-3"].forEach((name) => world.faults.set(`${name} zookeeper`, "down"));
@@ -141,6 +147,12 @@ test.each<[string, (world: MovingWorld) => unknown]>([
   world.afterPlan = () => overtake(world);
   await expect(world.reconfigure()).rejects.toThrow(message);
   expect(world.events).toEqual(["record"]);
+});
+
+test("a revert after the old hosts have left the state says how to continue", async () => {
+  const world = await stoppedBefore(/^drain/);
+  world.isMoved = false;
+  await expect(world.reconfigure()).rejects.toThrow("put the ClusterMove back into the code");
 });
 
 test("--give-up ends only the operation", async () => {

@@ -2,6 +2,7 @@ import { writeFileSync } from "fs";
 import { join } from "path";
 import { Cluster } from "../../../lib/cli/cluster/cluster";
 import { checkSameStage, stageRecordsIn } from "../../../lib/cli/cluster/stage-records";
+import { manifestsOf } from "../../../lib/cli/stacks/manifests";
 import { AGENT_ADDRESS, Code, ResizingWorld } from "../../support/membership/resizing-world";
 import { temporaryFolder } from "../../support/tools";
 
@@ -108,6 +109,15 @@ test("a stopped resize names its voters, and leaves the synthesis that `replace`
     holder: undefined,
     step: ["node-1", "node-2", "node-3", "node-4"],
   });
+});
+
+test("a broken voter prevents the first step, and the other commands then see the deployed voters", async () => {
+  const world = worldOf(THREE, FIVE);
+  world.terminate("node-2");
+  await expect(world.reconfigure()).rejects.toThrow(
+    /must be healthy before the first step, got Masters: no vote from node-2; follow the steps/,
+  );
+  expect(manifestsOf(world.stack).find(({ path }) => path === "mesos/node")?.resources).toHaveLength(3);
 });
 
 test("--give-up ends only the operation, and a later run still finishes the resize", async () => {

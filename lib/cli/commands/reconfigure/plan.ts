@@ -10,8 +10,11 @@ import { membersWith, missingVote, votersIn } from "../../voters/votes";
 import { clientsOf } from "../../voters/zookeeper-clients";
 import { VoterChange } from "./changes";
 import { checkAddresses, otherChanges } from "./checks";
-import { votesIn, zooKeeperMachinesIn } from "./readings";
+import { adviceIn, votesIn, zooKeeperMachinesIn } from "./readings";
 import { Resize } from "./resize";
+
+/** A resize cannot begin. The synthesized stacks then have the deployed voters, because plans with those of the program fail. */
+export class UnhealthyVoters extends Failure {}
 
 /**
  * Checks everything that it can without a change, and returns the text of the plan.
@@ -28,17 +31,16 @@ export async function planOf(
 ): Promise<string> {
   const health = await ClusterHealth.of(cluster);
   const isResumed = resizes[0].change.begunIn !== undefined;
+  resizes.forEach(({ change }) => checkOneGroup(change, cluster));
+  if (!isResumed) {
+    resizes.forEach(({ change }) => checkHealthy(change, health));
+  }
   const deployed = cluster.stacks.filter(({ name }) => stacks.includes(name));
   const texts = await otherChanges(deployed, isResumed);
   for (const resize of resizes) {
     const { change } = resize;
-    checkOneGroup(change, cluster);
     checkAddresses(change, goal, cluster);
     const readings = votesIn(health, change);
-    const [problem] = readings.flatMap((votes) => missingVote(change.now, votes) ?? []);
-    if (problem !== undefined && !isResumed) {
-      throw new Failure(`all voters must be healthy before the first step, got ${problem}`, resize.advice);
-    }
     const kept = withoutRemoval(change.goal, change.now, votersIn(readings));
     const stages = stagesTo(change.goal, kept ?? change.now, membersWith(readings, "leader"));
     // The user's code can depend on the number of machines.
@@ -62,6 +64,13 @@ export function planText({ path, now, goal, begunIn }: VoterChange, stages: read
     `${path}: from ${now.machines.join(", ")} to ${goal.machines.join(", ")}`,
     ...tableOf(all.map(([text, stage]) => [String(toleratedFailures(stage)), text])),
   ].join("\n");
+}
+
+function checkHealthy(change: VoterChange, health: ClusterHealth): void {
+  const [problem] = votesIn(health, change).flatMap((votes) => missingVote(change.now, votes) ?? []);
+  if (problem !== undefined) {
+    throw new UnhealthyVoters(`all voters must be healthy before the first step, got ${problem}`, adviceIn(health, change.path));
+  }
 }
 
 function checkOneGroup({ path, now, begunIn }: VoterChange, { machines }: Cluster): void {

@@ -3,8 +3,10 @@ import { ClusterMachine } from "../../cluster/cluster-machine";
 import { shortList } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
+import { machineProblems } from "../../health/problems";
 import { ifAnswered } from "../../health/reading";
 import { MEMBER_STATES, MemberState } from "../../health/reports";
+import { obstacleOf } from "../../rolling/waiting";
 import { Votes } from "../../voters/votes";
 import { VoterChange } from "./changes";
 
@@ -20,6 +22,15 @@ export function votesIn(health: ClusterHealth, { path, goal }: VoterChange): Vot
     members.forEach((state, { hostname }) => states.set(hostname, state ?? "unknown"));
     return { name, states };
   });
+}
+
+/** How to repair the first voter that does not vote. On a different computer, `status` would not know the machines of this step. */
+export function adviceIn(health: ClusterHealth, path: string): string {
+  const absent = quorumsIn(health, path).flatMap(({ members, voting }) =>
+    [...members.keys()].filter((each) => !voting.includes(each)),
+  );
+  const obstacle = obstacleOf(absent.flatMap((machine) => machineProblems(health, machine)));
+  return obstacle?.fix ?? `find the cause with ${health.cluster.command("status")}, and run this command again`;
 }
 
 /** The machines of ZooKeeper's members. */

@@ -17,7 +17,7 @@ import { onlyIn } from "../../voters/steps";
 import { Gate, StageApplier, VoterLoop } from "../../voters/voter-loop";
 import { Votes } from "../../voters/votes";
 import { VoterChange } from "./changes";
-import { newMemberProblem, votesIn } from "./readings";
+import { adviceIn, newMemberProblem, votesIn } from "./readings";
 
 /** What the resizes of one run share. */
 export interface ResizeContext {
@@ -33,6 +33,7 @@ export class Resize implements StageApplier {
   public isPending: boolean;
   /** Whether the state has a record of `stage`. */
   private isRecorded: boolean;
+  private health?: ClusterHealth;
   private synthesized: readonly Stack[] = [];
 
   /**
@@ -55,7 +56,7 @@ export class Resize implements StageApplier {
   }
 
   public get advice(): string {
-    return `find the cause with ${this.cluster.command("status")}, and run this command again`;
+    return this.health === undefined ? "run this command again" : adviceIn(this.health, this.change.path);
   }
 
   public async run(loop: VoterLoop): Promise<void> {
@@ -102,8 +103,7 @@ export class Resize implements StageApplier {
     await this.create(hostnames, gate);
     const obstacleIn = (health: ClusterHealth) => {
       const what = newMemberProblem(health, this.change.path, hostnames);
-      const fix =
-        "read that machine's boot log. This command then creates the machine again, or goes back if you revert the code";
+      const fix = "run this command again, which creates the new machine anew, or revert the code first to go back";
       return what === undefined ? undefined : { what, fix };
     };
     await poll(() => this.readHealth(), obstacleIn, this.seconds);
@@ -145,7 +145,8 @@ export class Resize implements StageApplier {
 
   private async readHealth(): Promise<ClusterHealth> {
     this.cluster = await Cluster.find(this.context.app.options, this.context.stacks);
-    return ClusterHealth.of(this.cluster);
+    this.health = await ClusterHealth.of(this.cluster);
+    return this.health;
   }
 
   /** Boots machines without running an update step. */

@@ -10,13 +10,13 @@ import { manifestsOf } from "../../stacks/manifests";
 import { Stack } from "../../stacks/stacks";
 import { confirm } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
-import { App, nameOf } from "../../voters/app";
+import { App, hasMachines, nameOf } from "../../voters/app";
 import { giveUpChange, REQUEST } from "../../voters/request";
 import { checkSecrets } from "../../voters/secrets";
 import { VoterLoop } from "../../voters/voter-loop";
 import { changeOf, VoterChange } from "./changes";
 import { affectedStacks } from "./checks";
-import { planOf } from "./plan";
+import { planOf, UnhealthyVoters } from "./plan";
 import { Resize } from "./resize";
 
 type States = ReadonlyMap<Stack, State>;
@@ -46,8 +46,10 @@ export async function resizeVoters(
     await checkSecrets(chosen.filter((stack) => changes.some((change) => change.stack === nameOf(stack))));
     await carryOut(app, goal, changes, options);
   } catch (error) {
-    // The other commands must see the recorded step, so that `replace` can repair one of its voters.
-    await synthesizeRecorded(app, await statesOf(chosen).then(recordsIn, () => records)).catch(() => undefined);
+    // The other commands must see the deployed voters, so that `replace` can repair one. `UnhealthyVoters` has left them synthesized.
+    if (!(error instanceof UnhealthyVoters)) {
+      await synthesizeRecorded(app, await statesOf(chosen).then(recordsIn, () => records)).catch(() => undefined);
+    }
     throw error;
   }
 }
@@ -94,10 +96,6 @@ async function endStoppedOperation(app: App, states: States, options: OperationO
     }
   }
   print("Changed nothing, because the command found no deployed voters in AWS that differ from the program.");
-}
-
-function hasMachines(stack: Stack, state: State): boolean {
-  return manifestsOf(stack).some(({ resources }) => resources.some((address) => state.has(address)));
 }
 
 /** The states of the stacks with machines. */
