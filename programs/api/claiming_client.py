@@ -91,16 +91,16 @@ class ClaimingClient(MesosClient):
         self.is_allowed, self.tried_at = True, time.time()
         return True
 
-    def _other_agents(self, record):
+    def _agents_in_the_way(self, record):
         # type: (OperationRecord) -> List[str]
         if self.drained_names is None:
             return []
-        return [name for name in record.unfinished_agents() if name not in self.drained_names]
+        return record.agents_in_the_way(self.drained_names)
 
     def _take(self, claim):
         # type: (DeploymentClaim) -> None
         try:
-            self.record = claim.take(self._other_agents, announce)
+            self.record = claim.take(self._agents_in_the_way, announce)
         except ClusterBusy as error:
             self.claim, self.is_allowed = None, False
             self.fail("%s, and %s" % (error, self.again))

@@ -58,16 +58,20 @@ class OperationRecord(object):
     def owns(self, fqdn):
         # type: (str) -> bool
         """Whether only the operation may reactivate an agent."""
-        return fqdn in self.drained or fqdn in [each["machine"] for each in self.step]
+        return fqdn in self.drained
 
     def unfinished_voters(self):
         # type: () -> List[str]
         return [each["machine"] for each in self.step if each.get("isVoter")]
 
-    def unfinished_agents(self):
-        # type: () -> List[str]
-        """The record does not name services, so every machine without a vote counts."""
-        return [each["machine"] for each in self.step if not each.get("isVoter") or each["machine"] in self.drained]
+    def agents_in_the_way(self, fqdns):
+        # type: (List[str]) -> List[str]
+        """The machines that keep a deployment from draining these agents. The operation would reactivate its own agents during their update.
+
+        The record does not name services, so every other machine of the step counts unless it votes.
+        """
+        others = [each["machine"] for each in self.step if not each.get("isVoter") and each["machine"] not in fqdns]
+        return sorted(set(others + [name for name in self.drained if isinstance(name, TEXT_TYPES)]))
 
     def obstacle(self, unfinished):
         # type: (List[str]) -> Optional[str]

@@ -183,11 +183,11 @@ describe("with a deployed cluster", () => {
     test.each([
       ["agents-0001", "drain agents-0001", "agents-0001: drained, and without new tasks", "undrain agents-0001"],
       ["node-2", `stop ${ALL} on node-2`, "node-2: marathon, mesos-master, zookeeper stopped", /^start .* on node-2$/],
-    ])("returns %s to the cluster if it replaces other machines", async (name, event, state, repair) => {
+    ])("returns %s to the cluster if it names no machine", async (name, event, state, repair) => {
       at(event, () => cluster.interrupt());
       expect(await replace(name)).toContain(state);
-      expect(await replace("node-3")).toContain(`Returned ${name} to the cluster.\nReplaced 1 machine.`);
-      expect(cluster.events.slice(1, 3)).toEqual([expect.stringMatching(repair), `stop ${ALL} on node-3`]);
+      expect(await replace()).toContain(`Returned ${name} to the cluster.\n`);
+      expect(cluster.events.slice(1)).toEqual([expect.stringMatching(repair)]);
     });
 
     test("refuses an agent without the masters, and reactivates it after their repair", async () => {

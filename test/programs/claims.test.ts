@@ -159,6 +159,11 @@ describeUnless(missingServer, "with a real ZooKeeper", () => {
       expect(await run("drain", { agents: SECOND })).toMatchObject({ status: 0 });
     });
 
+    test("drains no agent that a stopped operation will reactivate", async () => {
+      await setRecord({ operation: { ...stoppedOn(FIRST, false).operation, drained: [FIRST] } });
+      expect((await run("drain")).lines.at(-1)).toContain(`has stopped in a step on ${FIRST}`);
+    });
+
     test("leaves the operation's agents to the command", async () => {
       await setRecord({ holder: { ...RUN, allowsUpdates: true }, operation: { ...RUN, drained: [SECOND] } });
       markDrained();

@@ -96,7 +96,9 @@ function hasWorsened({ flawed, silentMasters }: Baseline, health: ClusterHealth,
     return false;
   }
   const isLost = (part: string) =>
-    part === AGENT ? health.lacksAgent(subject) : health.reports.has(subject) && !health.runs(subject, part);
+    part === AGENT
+      ? health.lacksAgent(subject)
+      : (health.reports.has(subject) || health.isOff(subject)) && !health.runs(subject, part);
   return !hadProblem || flawed[subject.fqdn].some(isLost);
 }
 

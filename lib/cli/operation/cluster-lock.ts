@@ -39,7 +39,9 @@ export class ClusterLock {
     const silent = await this.write();
     for (const [{ store }, { error }] of silent) {
       if (store.voters === undefined || !lacksQuorum(store.voters)) {
-        const fix = error instanceof Failure ? error.fix : `repair it with the help of ${status}, and run this command again`;
+        const alternative = store.voters === undefined ? "" : ", or add --without-lock if nobody else works on the cluster";
+        const fix =
+          error instanceof Failure ? error.fix : `repair it with the help of ${status}, and run this command again${alternative}`;
         return { what: `the lock in ${store.name}: ${error instanceof Failure ? error.what : error.message}`, fix };
       }
     }

@@ -10,7 +10,7 @@ import { confirm } from "../terminal/confirm";
 import { print } from "../terminal/output";
 import { withReminders } from "../terminal/progress";
 import { shortfallsOf } from "./baseline";
-import { describeHolder, describeStopped, finishOrGiveUp, hostnamesOf } from "./messages";
+import { describeHolder, describeStopped, finishOrGiveUp, heldByDeployment, hostnamesOf } from "./messages";
 import { operatorName } from "./operator";
 import { OperationOptions } from "./options";
 import {
@@ -53,6 +53,9 @@ export async function giveUp(
     const holder = liveHolderOf(stored);
     const { operation } = stored.record ?? {};
     const origin = operation ?? holder;
+    if (origin === undefined && stored.claims.length > 0) {
+      throw heldByDeployment(stored.claims[0]);
+    }
     if (origin === undefined) {
       continue;
     }

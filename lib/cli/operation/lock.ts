@@ -3,7 +3,7 @@ import { Cluster } from "../cluster/cluster";
 import { Failure } from "../failure";
 import { NoAnswer, Reading } from "../health/reading";
 import { printError } from "../terminal/output";
-import { ClusterHeld, describeClaim, describeHolder } from "./messages";
+import { ClusterHeld, describeClaim, describeHolder, heldByDeployment } from "./messages";
 import { Claim, LEASE_SECONDS, liveHolderOf, OperationRecord, RecordStore, StoredRecord, UnfinishedOperation } from "./record";
 
 const PAUSE_MILLISECONDS = 5000;
@@ -137,7 +137,7 @@ export class Lock {
         throw new ClusterHeld(this.cluster, describeHolder(holder));
       }
       if (holder === undefined && readings >= READINGS_OF_A_CLAIM) {
-        throw new ClusterHeld(this.cluster, describeClaim(claim));
+        throw heldByDeployment(claim);
       }
       if (holder !== undefined && readings === 1) {
         printError(`${describeHolder(holder)}; waiting up to ${LEASE_SECONDS} seconds to see whether it still runs`);

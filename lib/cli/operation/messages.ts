@@ -46,3 +46,11 @@ export class ClusterHeld extends Failure {
     super(what, `wait until ${cluster.command("status")} shows no running operation, and run this command again`);
   }
 }
+
+/** A step of a deployment is at work, or its machine has died. */
+export function heldByDeployment(claim: Claim): Failure {
+  return new Failure(
+    describeClaim(claim),
+    "run this command again when that step has ended. If its machine has died, that takes at most its healthTimeout and five more minutes",
+  );
+}

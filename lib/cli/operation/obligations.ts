@@ -29,6 +29,15 @@ export class Obligations {
     }
   }
 
+  /** Returns to an earlier value of `stored`. */
+  public restore(stored: Stored): void {
+    this.step.clear();
+    this.drained.clear();
+    this.progress.clear();
+    this.baseline = undefined;
+    this.inherit(stored);
+  }
+
   public isInStep({ fqdn }: ClusterMachine): boolean {
     return this.step.has(fqdn);
   }

@@ -26,6 +26,8 @@ export interface Request {
   readonly words?: readonly string[];
   /** What a later run of the command must also ask for to take over. Omit it if the command finds its remaining work in the cluster. */
   readonly subject?: unknown;
+  /** Whether a repair with the same command ends the operation, whatever its subject, because it also does the rest of the unfinished step. */
+  readonly isEndedByRepair?: boolean;
 }
 
 /**
@@ -41,7 +43,7 @@ export class Operation {
     options: OperationOptions = {},
     more: MoreStores = {},
   ): Promise<Operation> {
-    const operation = new Operation(cluster, request, options.acceptLoss ?? [], storesOf(cluster, more));
+    const operation = new Operation(cluster, request, options, storesOf(cluster, more));
     for (const lock of operation.lock.locks) {
       await lock.inspect();
     }
@@ -60,10 +62,10 @@ export class Operation {
 
   private readonly runId = newId();
   private readonly origin: Origin;
-  private readonly request: string;
+  /** The name of the command, and a digest of its subject. */
+  private readonly digest: string;
   private readonly lock: ClusterLock;
-  /** Undefined until `admit()`. */
-  private isRepair?: boolean;
+  private isRepair = false;
   private isRunning = false;
   private hasEnded = false;
   private allowsUpdates = false;
@@ -72,25 +74,38 @@ export class Operation {
 
   private constructor(
     private readonly cluster: Cluster,
-    { name, words = [], subject }: Request,
-    /** The applications and machines whose loss the user has accepted. */
-    public readonly acceptedLosses: readonly string[],
+    private readonly request: Request,
+    private readonly options: OperationOptions,
     stores: readonly RecordStore[],
   ) {
+    const { name, words = [], subject } = request;
     this.origin = { by: operatorName(), command: [name, ...words].join(" "), since: nowInSeconds() };
-    this.request = subject === undefined ? name : `${name} ${createHash("sha256").update(JSON.stringify(subject)).digest("hex")}`;
+    this.digest = subject === undefined ? name : `${name} ${createHash("sha256").update(JSON.stringify(subject)).digest("hex")}`;
     const locks = stores.map((store) => new Lock(cluster, store, this.runId, (earlier) => this.inherit(earlier)));
     this.lock = new ClusterLock(locks, () => this.record);
   }
 
   /** Whether this run continues an earlier one. It must then run and finish, even if it finds nothing else to do. */
   public get isResumed(): boolean {
-    return this.earlier?.request === this.request;
+    const { earlier, request } = this;
+    return (
+      earlier?.request === this.digest || (request.isEndedByRepair === true && earlier?.request.split(" ")[0] === request.name)
+    );
+  }
+
+  /** The applications and machines whose loss the user has accepted. */
+  public get acceptedLosses(): readonly string[] {
+    return this.options.acceptLoss ?? [];
   }
 
   /** Whether a different operation has stopped, which this run leaves unfinished. */
   public get isGuest(): boolean {
     return this.earlier !== undefined && !this.isResumed;
+  }
+
+  /** Whether the operation has a first step, in this run or in an earlier one. Until then, its baseline follows the cluster. */
+  public get hasBegun(): boolean {
+    return this.earlier !== undefined || this.updated !== undefined || this.obligations.exist;
   }
 
   /** See `ClusterLock.interruptions`. */
@@ -105,18 +120,21 @@ export class Operation {
     if (earlier === undefined) {
       return [];
     }
-    if (this.isResumed) {
+    if (earlier.request === this.digest) {
       return [`${describeStopped(earlier)}. This run continues it.`];
     }
     if (!isRepair) {
       throw new Failure(`a different operation holds the cluster: ${describeStopped(earlier)}`, finishOrGiveUp(cluster, earlier));
+    }
+    if (this.isResumed) {
+      return [`${describeStopped(earlier)}. This run finishes its step and ends it, so its remaining machines need a new run.`];
     }
     return [`${describeStopped(earlier)}. After this run, ${finishOrGiveUp(cluster, earlier)}.`];
   }
 
   /** Holds the lock during an action. The operation ends if the action succeeds. Otherwise, this prints what the run leaves behind. */
   public async run<Result>(action: () => Promise<Result>): Promise<Result> {
-    this.admit({ isRepair: this.isRepair ?? false });
+    this.admit({ isRepair: this.isRepair });
     this.isRunning = true;
     return this.summary.printedOnFailure(async () => {
       try {
@@ -137,7 +155,7 @@ export class Operation {
 
   /** Stores the obligations, and returns the reason to wait unless this run is alone. Throws an error if it has lost the lock. */
   public obstacle(lacksQuorum: LacksQuorum = () => false): Promise<Obstacle | undefined> {
-    return this.lock.confirm(lacksQuorum, this.cluster.command("status"));
+    return this.lock.confirm(this.options.withoutLock === true ? () => true : lacksQuorum, this.cluster.command("status"));
   }
 
   /** Like `obstacle()`, but throws an error instead of waiting. */
@@ -153,14 +171,29 @@ export class Operation {
     await this.lock.write();
   }
 
+  /** Returns a function that takes back all obligations since this call, because the call that they describe has not happened. */
+  public checkpoint(): () => void {
+    const { earlier, updated, obligations } = this;
+    const { stored } = obligations;
+    return () => {
+      this.updated = updated;
+      obligations.restore(stored);
+      if (this.earlier !== undefined && this.earlier !== earlier) {
+        obligations.inherit(this.earlier);
+      }
+    };
+  }
+
   /** Names the machines that the run is about to disturb. The next guarded call stores them before it acts. */
   public beginStep(machines: readonly ClusterMachine[]): void {
     this.updated = nowInSeconds();
     this.obligations.beginStep(machines);
   }
 
+  /** A guest can have repaired only a part of what the other operation has left on a machine, so that step stays unfinished. */
   public endStep(machines: readonly ClusterMachine[]): void {
-    this.obligations.endStep(machines);
+    const foreign = this.isGuest ? (this.earlier?.step ?? []) : [];
+    this.obligations.endStep(machines.filter(({ fqdn }) => !foreign.some(({ machine }) => machine === fqdn)));
   }
 
   /** Lets update steps pass the lock during an apply of this run. Terraform's own lock keeps other deployments of the stack out. */
@@ -211,8 +244,8 @@ export class Operation {
     this.earlier = earlier;
     if (this.isRunning) {
       // A refusal must leave the record as it is, so the store stays unread until this passes.
-      this.admit({ isRepair: this.isRepair === true });
-    } else if (this.isResumed && nowInSeconds() - earlier.updated < RESUME_SECONDS) {
+      this.admit({ isRepair: this.isRepair });
+    } else if (earlier.request === this.digest && nowInSeconds() - earlier.updated < RESUME_SECONDS) {
       this.id = earlier.id;
     }
     this.obligations.inherit(earlier);
@@ -225,8 +258,8 @@ export class Operation {
 
   /** Undefined before the first step, and after the end. */
   private get unfinished(): UnfinishedOperation | undefined {
-    const { earlier, obligations, origin, id, request } = this;
-    if (this.hasEnded || (earlier === undefined && this.updated === undefined && !obligations.exist)) {
+    const { earlier, obligations, origin, id, digest: request } = this;
+    if (this.hasEnded || !this.hasBegun) {
       return undefined;
     }
     if (earlier !== undefined && this.isGuest) {

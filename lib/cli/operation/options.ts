@@ -4,6 +4,7 @@ import { Command } from "commander";
 export interface OperationOptions {
   readonly giveUp?: boolean;
   readonly acceptLoss?: readonly string[];
+  readonly withoutLock?: boolean;
   readonly yes?: boolean;
 }
 
@@ -12,7 +13,7 @@ export const GIVE_UP_OPTION = [
   "end the unfinished operation of this command without finishing it, and list what that leaves behind",
 ] as const;
 
-/** Adds `--give-up` and `--accept-loss`. */
+/** Adds the options of `OperationOptions`, except for `--yes`. */
 export function withOperationOptions(command: Command): Command {
   return command
     .option(
@@ -20,7 +21,11 @@ export function withOperationOptions(command: Command): Command {
       "continue although this application or machine is less healthy than before the operation; can be repeated",
       (name: string, previous: readonly string[] = []) => [...previous, name],
     )
-    .option(...GIVE_UP_OPTION);
+    .option(...GIVE_UP_OPTION)
+    .option(
+      "--without-lock",
+      "continue if ZooKeeper does not answer for the lock; first make sure that nobody else works on the cluster",
+    );
 }
 
 /** The options that choose stacks, as words of a `Request`. */

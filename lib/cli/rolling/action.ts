@@ -17,7 +17,7 @@ export interface Action extends Outcome {
   /** Whether the machines first stop their services, and let other machines lead. */
   readonly handsOver?: boolean;
   /** Whether the machines can be the cause of the operation's damage, although they look healthy. */
-  readonly isRepair?: boolean;
+  readonly isSuspect?: boolean;
   /** Runs after the checks, and before the first change. It can run more than once. */
   readonly onBegin?: (before: ClusterHealth) => void;
   /** Work that needs a drained agent, but disturbs no voter. The step checks all conditions again after it. */

@@ -14,20 +14,11 @@ import { Handover, SECONDS_TO_ELECT } from "./handover";
 import { canEndTasks, needsDrain } from "./impact";
 import { Batch } from "./order";
 import { refusalOf, voterRefusalOf } from "./refusals";
-import { bootSeconds, isUp, obstacleOf } from "./waiting";
+import { needsRepair } from "./repairs";
+import { bootSeconds, obstacleOf } from "./waiting";
 
 /** Something keeps reactivating an agent that is active after this many drains. */
 const MAX_DRAINS = 3;
-
-/** Whether all machines are broken or in the unfinished step, so that the action cannot wait until the cluster has recovered. */
-export function isRepair(
-  { obligations }: Operation,
-  health: ClusterHealth,
-  batch: Batch,
-  action: Pick<Action, "isRepair"> = {},
-): boolean {
-  return action.isRepair === true || batch.every((machine) => obligations.isInStep(machine) || !isUp(health, machine));
-}
 
 /** The first half of a guarded step: the drain, the handover, and the action. A fresh reading and the lock come just before each of them. */
 export class Approach {
@@ -67,40 +58,37 @@ export class Approach {
   private begin(): Promise<ClusterHealth> {
     const { operation, batch, action } = this;
     const { obligations } = operation;
-    // The step's own entry must not make it a repair if the lock asks for a second reading.
-    const unfinished = batch.filter((machine) => obligations.isInStep(machine));
     const obstacleIn = (health: ClusterHealth) => {
       this.drains.checkNoDeployment(health, this.toDrain(health));
-      return this.refusalIn(health) ?? this.shortfallIn(health, unfinished);
+      return this.refusalIn(health) ?? this.shortfallIn(health);
     };
     return this.whenSafe(obstacleIn, (health) => {
-      // The baseline only rises.
-      if (obligations.baseline === undefined || shortfallsOf(obligations.baseline, health).length === 0) {
+      // After the first step, the baseline only rises.
+      if (!operation.hasBegun || obligations.baseline === undefined || shortfallsOf(obligations.baseline, health).length === 0) {
         obligations.baseline = baselineOf(health);
       }
       action.onBegin?.(health);
       operation.beginStep(batch);
       operation.avoid((machine) => batch.includes(machine) || health.isOff(machine));
-      this.drains.claim(health, this.toDrain(health), action.impactOn);
+      this.drains.takeOwnership(health, this.toDrain(health), action.impactOn);
     });
   }
 
   /** The damage that the operation has done so far must be repaired first. A repair waits only if it would take more instances from applications. */
-  private shortfallIn(health: ClusterHealth, unfinished: Batch): Obstacle | undefined {
-    const { batch, action } = this;
-    const { baseline = baselineOf(health) } = this.operation.obligations;
-    const others = batch.filter((machine) => !unfinished.includes(machine));
-    if (action.isRepair === true) {
+  private shortfallIn(health: ClusterHealth): Obstacle | undefined {
+    const { operation, batch, action } = this;
+    const { baseline = baselineOf(health) } = operation.obligations;
+    if (!operation.hasBegun || action.isSuspect === true) {
       return undefined;
     }
-    if (others.some((machine) => isUp(health, machine))) {
+    if (!batch.every((machine) => needsRepair(operation, health, machine))) {
       // A batch can have broken machines beside healthy ones.
       const shortfalls = shortfallsOf(baseline, health).filter(({ subject }) => !batch.some((machine) => machine === subject));
       return obstacleOf(shortfalls, { canAcceptLoss: true });
     }
     const endsTasks = (machine: ClusterMachine) =>
       health.agentState(machine) === "active" && canEndTasks(health, machine, action.impactOn(machine));
-    return obstacleOf(others.some(endsTasks) ? missingInstances(baseline.instances, health) : [], { canAcceptLoss: true });
+    return obstacleOf(batch.some(endsTasks) ? missingInstances(baseline.instances, health) : [], { canAcceptLoss: true });
   }
 
   private refusalIn(health: ClusterHealth): Obstacle | undefined {
@@ -129,7 +117,7 @@ export class Approach {
     const onSafe = (health: ClusterHealth) => {
       const active = this.activeAgents(health);
       if (active.length > 0) {
-        this.drains.claim(health, active, this.action.impactOn);
+        this.drains.takeOwnership(health, active, this.action.impactOn);
       } else {
         this.noteNextStop(health);
       }

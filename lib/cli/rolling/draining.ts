@@ -73,7 +73,7 @@ export class Drains {
   }
 
   /** Notes which of the agents the operation must reactivate. The record must have them before their drain begins. */
-  public claim(health: ClusterHealth, agents: Batch, impactOn: (machine: ClusterMachine) => Impact): void {
+  public takeOwnership(health: ClusterHealth, agents: Batch, impactOn: (machine: ClusterMachine) => Impact): void {
     for (const agent of agents) {
       if (impactOn(agent).staysDrained !== true && !health.isHeld(agent) && !this.isOfDeployment(health, agent)) {
         this.operation.obligations.drained.add(agent.fqdn);

@@ -9,10 +9,11 @@ import { baselineOf, checkLossNames, machinesAmong, shortfallsOf, withAcceptedLo
 import { FailureSummary } from "../operation/failure-summary";
 import { Operation } from "../operation/operation";
 import { Action, Outcome } from "./action";
-import { Approach, isRepair } from "./approach";
+import { Approach } from "./approach";
 import { Drains } from "./draining";
 import { guardedCall, lacksZooKeeper } from "./guarded-call";
 import { Batch, batchesOf, LeadsOf, quorumsOf } from "./order";
+import { isRepair, needsRepair } from "./repairs";
 import { Return } from "./return";
 import { bootSeconds, isUp, obstacleOf, waitFor, waitForBaseline } from "./waiting";
 
@@ -86,16 +87,20 @@ export class Guard {
   public async step(batch: Batch, action: Action): Promise<void> {
     const { impactOn } = action;
     const { operation, drains } = this;
-    if (!isRepair(operation, this.health, batch, action)) {
+    const cannotWait = action.isSuspect === true || batch.every((machine) => needsRepair(operation, this.health, machine));
+    if (operation.isGuest) {
       // The machines of a guest can have recovered since its plan.
-      operation.admit({ isRepair: false });
+      operation.admit({ isRepair: isRepair(operation, this.health, batch) });
+    } else if (operation.hasBegun && !cannotWait) {
       this.health = await this.return.settle(this.health, batch);
     }
     const revert = (machines: Batch) => this.revert(machines);
     const { before, drained } = await new Approach(operation, drains, this.confirmed, batch, action, revert).run();
 
+    // An Auto Scaling group starts the new machines under new names.
     const replaced = batch.filter((machine) => impactOn(machine).replaced !== undefined && !(machine instanceof PoolMember));
     const changed = batch.filter((machine) => impactOn(machine).replaced !== undefined || before.mayRun(machine));
+    // These need their agents reactivated, or the drain of an operator renewed.
     const returning = changed.filter(
       (machine) => replaced.includes(machine) || (drained.includes(machine) && impactOn(machine).staysDrained !== true),
     );

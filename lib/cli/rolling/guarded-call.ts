@@ -13,7 +13,7 @@ export interface Conditions<Reading> {
   readonly obstacleIn: (reading: Reading) => Obstacle | undefined | Promise<Obstacle | undefined>;
   /** How long to wait. */
   readonly seconds: number;
-  /** Notes the obligations that the call creates. They are stored with the lock, before the call. */
+  /** Notes the obligations that the call creates. They are stored with the lock before the call, and taken back if the lock forbids it. */
   readonly onSafe?: (reading: Reading) => void;
   /** Whether the call may happen without the lock of these voters, because their ZooKeeper has no quorum. By default, it may not. */
   readonly lacksQuorum?: (reading: Reading, voters: readonly ClusterMachine[]) => boolean;
@@ -40,9 +40,21 @@ export async function guardedCall<Reading, Result>(
     if (inCluster !== undefined) {
       return { reading, obstacle: inCluster };
     }
+    const takeBack = operation.checkpoint();
     onSafe?.(reading);
-    const ofLock = await operation.obstacle((voters) => lacksQuorum?.(reading, voters) === true);
-    return { reading, obstacle: ofLock ?? (operation.interruptions === interruptions ? undefined : OUTDATED) };
+    const ofLock = await operation
+      .obstacle((voters) => lacksQuorum?.(reading, voters) === true)
+      .catch((error) => {
+        takeBack();
+        throw error;
+      });
+    const obstacle = ofLock ?? (operation.interruptions === interruptions ? undefined : OUTDATED);
+    if (obstacle !== undefined && onSafe !== undefined) {
+      // If the run died now, the record would have a step that has never begun, and agents that a deployment may drain.
+      takeBack();
+      await operation.save();
+    }
+    return { reading, obstacle };
   };
   const checkTwiceIfOutdated = async () => {
     const first = await check();

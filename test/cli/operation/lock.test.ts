@@ -33,6 +33,13 @@ describe("while a command runs", () => {
     expect({ events: cluster.events, record: cluster.operation.record }).toEqual({ events: [], record: { holder: ADA } });
   });
 
+  test("--without-lock still respects a lock that answers", async () => {
+    startAda();
+    expect(await run(cluster, "reboot node-3 --without-lock")).toMatch(
+      new RegExp(`^exit 1\n[^]*mesos-constructs: ${HELD_BY_ADA}`),
+    );
+  });
+
   test("status shows it", async () => {
     startAda();
     expect(await run(cluster, "status")).toMatch(new RegExp(`^exit 0\n[^]*\nOperation +${HELD_BY_ADA}\n`));
@@ -131,6 +138,22 @@ describe("after a crash", () => {
     expect(eventsLike(cluster, /^reboot node-3/)).toHaveLength(1);
   });
 
+  test("a repair of one service does not forget the others that the operation has stopped", async () => {
+    await killAfter(cluster, "stop marathon mesos-master zookeeper on node-2", "replace node-2");
+    expect(await run(cluster, "restart zookeeper node-2")).toMatch(/^exit 0/);
+    expect(await run(cluster, "replace")).toMatch(/^exit 0\n.*its remaining machines need a new run/);
+    expect([...cluster.machine("node-2").stopped]).toEqual([]);
+  });
+
+  test.each([
+    ["replace agents-0001..agents-0004", "replace node-2"],
+    ["drain agents-0001..agents-0004", "drain agents-0003"],
+  ])("%s is not ended by %s", async (first, second) => {
+    await killAfter(cluster, "drain agents-0001", first);
+    expect(await run(cluster, second)).toMatch(/^exit 1\n[^]*a different operation holds the cluster/);
+    expect(cluster.operation.record.operation?.command).toBe(first);
+  });
+
   test("a refused plan leaves no operation", async () => {
     cluster.operation.before = (isWrite) => isWrite && cluster.machine("node-3").broken.add("mesos-master");
     expect(await run(cluster, "reboot node-2")).toMatch(/^exit 1\n[^]*would cost the quorum/);
@@ -207,6 +230,37 @@ describe("a deployment", () => {
     });
   });
 
+  /** The deployment takes its claim while the user reads the plan, drains an agent a moment later, and releases the claim. */
+  function drainJustAfterTheLock(hostname: string): void {
+    const { operation } = cluster;
+    operation.before = (isWrite) => {
+      if (isWrite) {
+        operation.before = () => undefined;
+        operation.claims = [CLAIM];
+      }
+    };
+    cluster.onPause = () => {
+      cluster.onPause = () => undefined;
+      cluster.machine(hostname).agent = "drained";
+      operation.claims = [];
+    };
+  }
+
+  test.each(["reboot agents-0001", "restart docker agents-0001"])(
+    "keeps an agent that it drains while %s waits",
+    async (words) => {
+      drainJustAfterTheLock("agents-0001");
+      expect(await run(cluster, words)).toMatch(/^exit 0/);
+      expect(cluster.machine("agents-0001").agent).toBe("drained");
+    },
+  );
+
+  test("is not blocked by a command that has only waited for it", async () => {
+    drainJustAfterTheLock("agents-0001");
+    expect(await run(cluster, "reboot agents-0003")).toMatch(/^exit 1\n[^]*cannot drain agents-0003/);
+    expect({ events: cluster.events, record: cluster.operation.record }).toEqual({ events: [], record: {} });
+  });
+
   test("passes the lock only while the command itself runs update steps", async () => {
     const allowed: string[] = [];
     cluster.onEvent = (event) => void (cluster.operation.record.holder?.allowsUpdates && allowed.push(event));
@@ -223,6 +277,7 @@ describe("if the record does not answer", () => {
     expect(await run(cluster, "reboot node-2")).toMatch(/^exit 1\n[^]*for the lock in ZooKeeper: node-\d: Connection timed out/);
     expect(cluster.events).toEqual([]);
     expect(await run(cluster, "status")).toContain("the running operation: not checked");
+    expect(await run(cluster, "reboot node-2 --without-lock")).toMatch(/^exit 0/);
   });
 
   test("a command repairs a lost quorum, and takes the lock as soon as that is back", async () => {

@@ -50,12 +50,33 @@ describe.each(["reboot --all", "restart docker", "drain agents-0001..agents-0004
   },
 );
 
+test.each(["reboot agents-0001", "restart docker agents-0001", "replace agents-0001"])(
+  "after a drain without an effect, %s waits for the applications before it drains again",
+  async (words) => {
+    cluster.applications["/web"] = { healthy: 4, wanted: 4 };
+    after(cluster, "drain agents-0001", () => {
+      cluster.machine("agents-0001").agent = "active";
+      throw new Error("timed out");
+    });
+    await run(cluster, words);
+    cluster.applications["/web"].healthy = 1;
+    expect(await run(cluster, words)).toMatch(/^exit 1\n[^]*1 of 4/);
+    expect(cluster.events).toEqual(["drain agents-0001"]);
+  },
+);
+
+test("a machine that had a problem from the start must not go off", async () => {
+  cluster.machine("node-3").broken.add("marathon");
+  after(cluster, "reboot agents-0001", () => (cluster.machine("node-3").power = "stopped"));
+  expect(await run(cluster, "reboot agents-0001 agents-0002")).toMatch(/^exit 1\n[^]*node-3: the instance is stopped/);
+});
+
 test("drain --undo does not end the wait for an application", async () => {
   cluster.applications["/web"] = { healthy: 4, wanted: 4 };
   after(cluster, "drain agents-0001", () => (cluster.applications["/web"].healthy = 3));
   await run(cluster, "drain agents-0001");
   expect(await run(cluster, "drain --undo agents-0001")).toMatch(/^exit 1\n[^]*agents-0001: active[^]*3 of 4/);
-  expect(await run(cluster, "drain agents-0002")).toMatch(/^exit 1\n[^]*3 of 4/);
+  expect(await run(cluster, "drain agents-0002")).toMatch(/^exit 1\n[^]*a different operation holds the cluster/);
   expect(cluster.machine("agents-0002").agent).toBe("active");
 });
 

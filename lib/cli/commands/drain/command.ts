@@ -7,11 +7,11 @@ import { NoAnswer } from "../../health/reading";
 import { giveUp } from "../../operation/give-up";
 import { Operation } from "../../operation/operation";
 import { stackWords, withOperationOptions } from "../../operation/options";
-import { isRepair } from "../../rolling/approach";
 import { Guard } from "../../rolling/guard";
 import { Impact } from "../../rolling/impact";
 import { Batch, batchesOf } from "../../rolling/order";
 import { checkSteps } from "../../rolling/plan";
+import { isRepair } from "../../rolling/repairs";
 import { chosenMachines, findCluster, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { columns, print } from "../../terminal/output";
@@ -40,7 +40,8 @@ export function drainCommand(): Command {
       });
     }
     const words = [...(undo ? ["--undo"] : []), ...names, ...stackWords(options.stack)];
-    const operation = await Operation.open(cluster, { name: "drain", words }, options);
+    const subject = [[...names].sort(), undo, options.stack];
+    const operation = await Operation.open(cluster, { name: "drain", words, subject, isEndedByRepair: true }, options);
     const health = await reachCluster(cluster);
     const agents = chosenMachines(health, names);
     agents.forEach((agent) => checkAgent(health, agent, undo));

@@ -7,8 +7,8 @@ import { connectionFailure } from "../../health/problems";
 import { giveUp } from "../../operation/give-up";
 import { Operation } from "../../operation/operation";
 import { OperationOptions, withOperationOptions } from "../../operation/options";
-import { isRepair } from "../../rolling/approach";
 import { Guard } from "../../rolling/guard";
+import { isRepair } from "../../rolling/repairs";
 import { StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
@@ -45,7 +45,12 @@ export function driftCommand(): Command {
 }
 
 async function findDrift(names: readonly string[], { json = false, repair = false, ...options }: DriftOptions): Promise<void> {
-  const given = Object.entries({ "--yes": options.yes, "--accept-loss": options.acceptLoss, "--give-up": options.giveUp });
+  const given = Object.entries({
+    "--yes": options.yes,
+    "--accept-loss": options.acceptLoss,
+    "--give-up": options.giveUp,
+    "--without-lock": options.withoutLock,
+  });
   const [needless] = given.find(([, value]) => value !== undefined) ?? [];
   if (needless !== undefined && !repair) {
     throw new Failure(`${needless} has no effect without --repair`, `add --repair, or remove ${needless}`);

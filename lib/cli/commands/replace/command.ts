@@ -6,12 +6,12 @@ import { connectionFailure } from "../../health/problems";
 import { giveUp } from "../../operation/give-up";
 import { Operation } from "../../operation/operation";
 import { stackWords, withOperationOptions } from "../../operation/options";
-import { isRepair } from "../../rolling/approach";
 import { Guard } from "../../rolling/guard";
 import { lacksZooKeeper } from "../../rolling/guarded-call";
 import { replacement } from "../../rolling/impact";
 import { batchesOf } from "../../rolling/order";
 import { checkSteps } from "../../rolling/plan";
+import { isRepair } from "../../rolling/repairs";
 import { MachineOptions, repeatable, STACK_OPTION } from "../../rolling/selection";
 import { finish } from "../../rolling/update-steps";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
@@ -19,7 +19,7 @@ import { print } from "../../terminal/output";
 import { FixedMachines } from "./fixed-machines";
 import { takeOverOldRun } from "./old-runs";
 import { planText } from "./plan-text";
-import { checkCanReplace, renewPool, replacePoolMachines } from "./pools";
+import { checkCanReplace, isFromUnfinishedBatch, renewPool, replacePoolMachines } from "./pools";
 import { select, Selection } from "./selection";
 
 interface ReplaceOptions extends MachineOptions {
@@ -66,7 +66,8 @@ async function replaceMachines(
     return giveUp(cluster, "replace", options, { remains: ["The next deployment runs the update steps of the new machines."] });
   }
   const words = [...names, ...volumes.flatMap((volume) => ["--volume", volume]), ...stackWords(stack)];
-  const operation = await Operation.open(cluster, { name: "replace", words }, options);
+  const subject = [[...names].sort(), volumes, stack];
+  const operation = await Operation.open(cluster, { name: "replace", words, subject, isEndedByRepair: true }, options);
   const selection = await select(cluster, operation, names, volumes);
   const { health, reasons, resumed, abandoned, poolMachines, refilling, renewals, notes } = selection;
   const hasWork = [...reasons, ...resumed, ...abandoned, ...poolMachines, ...refilling, ...renewals].length > 0;
@@ -78,7 +79,10 @@ async function replaceMachines(
   if (unreached !== undefined) {
     throw unreached;
   }
-  const machines = [...reasons.keys(), ...poolMachines];
+  const machines = [
+    ...reasons.keys(),
+    ...poolMachines.filter((member) => !isFromUnfinishedBatch(member, selection.replacements)),
+  ];
   const earlier = operation.admit({ isRepair: renewals.size === 0 && isRepair(operation, health, machines) });
   const batches = batchesOf(health, [...reasons.keys()]);
   const first = [...abandoned, ...resumed];

@@ -89,7 +89,7 @@ export async function replacePoolMachines(guard: Guard, { poolMachines, refillin
     await guard.step(batch, {
       state: "replaced",
       impactOn: () => replacement(),
-      isRepair: members.every((member) => suspects.includes(member)),
+      isSuspect: members.every((member) => suspects.includes(member)),
       onBegin: (before) => {
         checkCanReplace(before, pool);
         replacements.begin(batch);
@@ -110,7 +110,7 @@ export async function replacePoolMachines(guard: Guard, { poolMachines, refillin
 }
 
 /** Whether the machine is the replacement in a batch from which the applications have not recovered. It can be the cause. */
-function isFromUnfinishedBatch({ nodes, instanceId }: PoolMember, replacements: Replacements): boolean {
+export function isFromUnfinishedBatch({ nodes, instanceId }: PoolMember, replacements: Replacements): boolean {
   const earlier = replacements.entriesOf(nodes).flatMap(([, { members }]) => (members === undefined ? [] : [members]));
   return earlier.length > 0 && earlier.every((members) => !members.includes(instanceId));
 }
