@@ -250,3 +250,22 @@ describe("a restore reads the cluster again before each change", () => {
     expect([...cluster.machine("node-1").stopped].sort()).toEqual(["mesos-master", "zookeeper"]);
   });
 });
+
+describe("a restore that fails beside a new ensemble", () => {
+  beforeEach(() => {
+    Object.assign(volumes.of("node-1", "zookeeper"), { position: [1, 1, 50], created: 0, began: HOUR });
+    for (const name of OTHERS) {
+      Object.assign(volumes.of(name, "zookeeper"), { position: [1, 1, 9000], created: 48 * HOUR, began: 49 * HOUR });
+    }
+    cluster.machine("node-1").stopped.add("zookeeper");
+  });
+
+  test("does not start the survivor if EC2's silence hides the loss", async () => {
+    const { aws } = cluster.programs;
+    after(/^stop/, () => {
+      cluster.programs.aws = (call) => (call.args[0] === "ec2" ? Promise.reject(new Error("RequestLimitExceeded")) : aws(call));
+    });
+    expect(await run(`${RESTORE} --survivor node-1`)).toMatchObject({ status: 1 });
+    expect(cluster.events).toEqual(["stop zookeeper on node-1"]);
+  });
+});

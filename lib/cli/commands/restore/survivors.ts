@@ -5,6 +5,7 @@ import { ClusterMachine } from "../../cluster/cluster-machine";
 import { runScript } from "../../cluster/remote";
 import { timeText } from "../../cluster/snapshots";
 import { Failure } from "../../failure";
+import { isDown } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
 import { DataLoss, dataLosses } from "../../health/lost-data";
 import { membersOf } from "../../health/lost-members";
@@ -101,22 +102,29 @@ export async function startSurvivors(
 }
 
 /**
- * Starts the survivors again after a failure. They stay stopped beside members that could overwrite their data, and if a different run has the
- * lock. The summary of the operation then lists them as stopped.
+ * Starts the survivors again after a failure. They stay stopped if the run found them so, beside members that could overwrite their data, and if
+ * a different run has the lock. The summary of the operation then lists them as stopped.
  */
 export async function undoStops({ operation, planned, losses }: RestoreGuard, stopped: Stopped): Promise<void> {
   if (stopped.size === 0) {
     return;
   }
   const health = await readAgain(planned);
-  const isHarmless = ({ quorum, lost }: DataLoss) => {
+  // Without EC2's answers, a loss that still exists would not be found.
+  const isComplete = [health.instances, health.missingVolumes, health.volumeTimes].every((each) => !(each instanceof NoAnswer));
+  const cannotOverwrite = ({ quorum, lost }: DataLoss) => {
     const running = lost.filter((machine) => !health.isOff(machine));
     const isFound = dataLosses(health).some((each) => each.kind !== "restoring" && isSameQuorum(each.quorum, quorum));
-    return running.length === 0 || (!isFound && running.every((machine) => !(health.reportOf(machine) instanceof NoAnswer)));
+    const haveRecovered = isComplete && !isFound && running.every((machine) => !(health.reportOf(machine) instanceof NoAnswer));
+    return running.length === 0 || haveRecovered;
   };
   await operation.confirm();
-  for (const [machine, what] of stopped) {
-    if (losses.filter(({ survivors }) => survivors.includes(machine)).every(isHarmless)) {
+  for (const [machine, all] of stopped) {
+    const what = all === "instance" ? all : all.filter((service) => !isDown(planned, machine, service));
+    if (what.length === 0) {
+      continue;
+    }
+    if (losses.filter(({ survivors }) => survivors.includes(machine)).every(cannotOverwrite)) {
       await start(health, machine, what);
       operation.summary.note([machine], "started again");
     } else {
