@@ -9,6 +9,9 @@ export class ClusterMachine {
   /** Terraform address of its instance, or of the step that sets up an existing host. */
   public readonly resource: string;
 
+  /** Each reading of the cluster needs the checks many times. A new machine gets its address later. */
+  private filled?: { readonly address: string; readonly checks: readonly HealthCheck[] };
+
   public constructor(
     public readonly nodes: Nodes,
     private readonly name: string,
@@ -80,9 +83,13 @@ export class ClusterMachine {
     return updated !== undefined && this.instanceId !== undefined && updated !== this.instanceId;
   }
 
-  public get checks(): HealthCheck[] {
-    const text = JSON.stringify(this.manifest.checks);
-    return JSON.parse(text.replace(/<hostname>/g, this.hostname).replace(/<private_ip>/g, this.address));
+  public get checks(): readonly HealthCheck[] {
+    const { hostname, address } = this;
+    if (this.filled?.address !== address) {
+      const text = JSON.stringify(this.manifest.checks);
+      this.filled = { address, checks: JSON.parse(text.replace(/<hostname>/g, hostname).replace(/<private_ip>/g, address)) };
+    }
+    return this.filled.checks;
   }
 
   /** The services that the stack starts on it. */
