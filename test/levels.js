@@ -36,6 +36,7 @@ const CI = [
   "tokens",
   "testing/completeness",
   // These take more than about 3 CPU seconds each.
+  "simulation",
   "in-place-update/agreement",
   "cli/faults",
   "cli/quotas",

@@ -20,6 +20,18 @@ jobs:
       - uses: ./.github/actions/tools
       - run: sudo env "PATH=$PATH" CI=true scripts/test --all
 
+  simulation:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 180
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - run: npm ci
+      - name: Simulate 10,000 new seeds
+        run: SEEDS="${GITHUB_RUN_NUMBER}0000-${GITHUB_RUN_NUMBER}9999" node -r tsx/cjs test/simulation/main.ts
+
   vendors:
     needs: tests
     # A failed test must not hide that a vendor's package is gone.

@@ -1,0 +1,51 @@
+// Runs the seeds in the variable SEEDS, such as 7, 1-1000, or 7,20-30. With a single seed, it prints everything that has happened.
+import { installBoundary } from "./runtime/boundary";
+import { Outcome, simulate } from "./simulate";
+
+const HISTORY_LINES = 40;
+const SEEDS_PER_REPORT = 250;
+
+function seedsIn(text: string): number[] {
+  if (!/^\d+(-\d+)?(,\d+(-\d+)?)*$/.test(text)) {
+    throw new Error(`SEEDS must have numbers or ranges, got "${text}"; write it like 7,20-30`);
+  }
+  return text.split(",").flatMap((range) => {
+    const [first, last = first] = range.split("-").map(Number);
+    return Array.from({ length: last - first + 1 }, (_, index) => first + index);
+  });
+}
+
+function print(lines: readonly string[]): void {
+  process.stdout.write(`${lines.join("\n")}\n`);
+}
+
+function printAll({ history, runs }: Outcome): void {
+  print(runs.flatMap(({ name, line, output }) => [`--- ${name} ${line}`, output]));
+  print(history);
+}
+
+async function main(): Promise<void> {
+  const seeds = seedsIn(process.env.SEEDS ?? "1-100");
+  let failures = 0;
+  installBoundary();
+  for (const [index, seed] of seeds.entries()) {
+    const outcome = await simulate(seed);
+    const { violation, history } = outcome;
+    if (seeds.length === 1) {
+      printAll(outcome);
+    } else if (violation !== undefined) {
+      print(history.slice(-HISTORY_LINES));
+    }
+    if (violation !== undefined) {
+      failures++;
+      print([`Seed ${seed} breaks the rule "${violation.rule}": ${violation.detail}`, ""]);
+    }
+    const count = index + 1;
+    if (count % SEEDS_PER_REPORT === 0 || count === seeds.length) {
+      print([`${count - failures} of ${count} seeds break no rule.`]);
+    }
+  }
+  process.exitCode = failures === 0 ? 0 : 1;
+}
+
+void main();

@@ -1,0 +1,37 @@
+import { setImmediate } from "timers/promises";
+import { Violation } from "./rules/rules";
+import { DAY, START } from "./runtime/clock";
+import { deployFirst, newWorld } from "./story/beginning";
+import { Operators } from "./story/operators";
+import { recover } from "./story/recovery";
+import { Run } from "./story/run";
+
+export interface Outcome {
+  readonly violation?: Violation;
+  readonly history: readonly string[];
+  readonly runs: readonly Run[];
+}
+
+/** The whole life of one cluster: its first deployment, some jobs with faults, and its recovery. */
+export async function simulate(seed: number): Promise<Outcome> {
+  const world = newWorld(seed);
+  const { clock, rules, history } = world;
+  const operators = new Operators(world);
+  let isOver = false;
+  const story = async () => {
+    await deployFirst(world);
+    await operators.work();
+    await recover(world, operators);
+    isOver = true;
+  };
+  story().catch(({ stack }: Error) => rules.violate("the simulation works", String(stack)));
+  const hasHung = () => operators.runs.some(({ status, startedAt }) => status === undefined && clock.now > startedAt + 4 * DAY);
+  await clock.run(() => isOver || rules.violation !== undefined || hasHung() || clock.now > START + 1000 * DAY);
+  if (!isOver) {
+    rules.violate("every command ends", "a command still runs");
+  }
+  const outcome = { violation: rules.violation, history: [...history], runs: [...operators.runs] };
+  operators.runs.forEach(({ process }) => process.end());
+  await setImmediate();
+  return outcome;
+}

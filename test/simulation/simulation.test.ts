@@ -1,0 +1,9 @@
+import { expectToPass } from "../checks/run-check";
+
+/** The nightly workflow tries new seeds. */
+const SAMPLE = "1-100";
+
+// The simulation replaces the clock and the child processes of its whole process.
+test("no seed of the sample breaks a rule", () => {
+  expectToPass("node -r tsx/cjs test/simulation/main.ts", { SEEDS: process.env.SEEDS ?? SAMPLE });
+});
