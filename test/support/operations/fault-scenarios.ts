@@ -40,6 +40,8 @@ export interface Form {
   readonly prepare: () => (knows: boolean) => void;
   /** The names of the agents that it leaves drained. */
   readonly drained?: readonly string[];
+  /** Whether `test/simulation` runs this form, and so injects the faults at its changes. */
+  readonly isSimulated?: boolean;
 }
 
 /** One run of a command with a fault, and a second run if it fails. The cluster needs three voters, `SPARE`, and a pool with `scaling`. */
