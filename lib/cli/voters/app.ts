@@ -17,7 +17,9 @@ export function nameOf({ directory = "" }: Stack): string {
 
 /** Whether a state has any of the stack's fixed machines. */
 export function hasMachines(stack: Stack, state: State): boolean {
-  return manifestsOf(stack).some(({ resources }) => resources.some((address) => state.has(address)));
+  // The address of a pool's machine ends with its key.
+  const deployed = new Set([...state.keys()].map((address) => address.replace(/\[.*/s, "")));
+  return manifestsOf(stack).some(({ resources }) => resources.some((address) => deployed.has(address)));
 }
 
 /** The user's program, which this command synthesizes once for each step. */

@@ -25,7 +25,7 @@ export interface DeploymentGuard {
   readonly gate: Gate;
   /** The voters that must stay. */
   readonly machines: readonly ClusterMachine[];
-  /** Throws an error if the plan must not be applied. */
+  /** Throws an error if the plan must not be applied. It runs right after the gate's last reading. */
   readonly check?: (plan: Plan) => void;
 }
 
@@ -35,8 +35,10 @@ export function deploy(app: App, { stack, activity, targets = [] }: Deployment, 
   const run = () =>
     new Terraform(String(stack.directory)).withPlan(flags, (plan, apply) => {
       checkOwnSynthesis(app, stack);
-      guard.check?.(plan);
-      return guard.gate(disruptionOf(plan, guard.machines), apply);
+      return guard.gate(disruptionOf(plan, guard.machines), () => {
+        guard.check?.(plan);
+        return apply();
+      });
     });
   // The plan can wait for the Terraform of a killed run, whose update steps must pass too. The gate decides what a silent ZooKeeper means.
   const toleratesSilence = () => true;

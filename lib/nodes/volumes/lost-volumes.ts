@@ -21,7 +21,7 @@ export function isPlanned({ fqn }: EbsVolume): string {
 /**
  * Fails a plan that gives a majority empty volumes beside a survivor. Empty ZooKeeper members can overwrite its data, and masters never recover.
  *
- * The condition is on the record, because the targeted plans of `replace` and `restore` do not include it.
+ * The condition is on the record, because the targeted plans of commands do not include it. They have their own checks.
  *
  * @param volumes by host name
  */

@@ -82,6 +82,46 @@ test("creates a lost master again before it deletes others", async () => {
   expect(machineEvents(world)).toEqual(["create node-3", "delete node-4", "delete node-5"]);
 });
 
+describe("voters that are lost during a resize", () => {
+  async function stoppedGrowth(): Promise<ResizingWorld> {
+    const world = worldOf(THREE, FIVE);
+    world.failBefore(/^create node-4/);
+    await expect(world.reconfigure()).rejects.toThrow("interrupted");
+    world.lacksLock = () => world.faults.size > 2;
+    return world;
+  }
+
+  test.each([false, true])("get no empty volumes if they are a majority (EC2 hides the volumes: %s)", async (hidesVolumes) => {
+    const world = Object.assign(await stoppedGrowth(), { hidesVolumes });
+    for (const hostname of ["node-2", "node-3"]) {
+      world.terminate(hostname);
+      world.withoutVolumes.add(hostname);
+    }
+    await expect(world.reconfigure()).rejects.toThrow(
+      hidesVolumes ? "no quorum to copy its data" : "could destroy the last data",
+    );
+    expect(machineEvents(world)).toEqual([]);
+  });
+
+  test("start before an empty one if they have their data", async () => {
+    const world = worldOf({ numbers: [1, 2, 3, 4, 5] }, THREE);
+    world.failBefore(/^update/);
+    await expect(world.reconfigure()).rejects.toThrow("interrupted");
+    ["node-1", "node-2"].forEach((hostname) => world.terminate(hostname));
+    world.withoutVolumes.add("node-1");
+    await world.reconfigure();
+    expect(machineEvents(world).slice(0, 2)).toEqual(["create node-2", "create node-1"]);
+  });
+});
+
+test("keeps a healthy new machine that an interrupted run has not recorded", async () => {
+  const world = worldOf(THREE, FIVE);
+  world.beforeChange = (event) => event === "create node-4" && world.failBefore(/^record/);
+  await expect(world.reconfigure()).rejects.toThrow("interrupted");
+  await world.reconfigure();
+  expect(machineEvents(world)).toEqual(["create node-4", "create node-5"]);
+});
+
 test("a revert keeps the masters that the recorded step has not deleted yet", async () => {
   const world = await stoppedShrink();
   world.code = { ...FIVE, areOnlyMasters: true };
@@ -115,7 +155,7 @@ test("a broken voter prevents the first step, and the other commands then see th
   const world = worldOf(THREE, FIVE);
   world.terminate("node-2");
   await expect(world.reconfigure()).rejects.toThrow(
-    /must be healthy before the first step, got Masters: no vote from node-2; follow the steps/,
+    /must be healthy before the first step, got Masters: no vote from node-2; run .* replace node-2 --output/,
   );
   expect(manifestsOf(world.stack).find(({ path }) => path === "mesos/node")?.resources).toHaveLength(3);
 });

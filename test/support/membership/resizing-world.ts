@@ -26,8 +26,12 @@ interface Planned {
   readonly hostname: string;
   readonly instance: string;
   readonly networkInterface: string;
+  /** Terraform addresses. */
+  readonly volumes: readonly string[];
   readonly checks: readonly Check[];
 }
+
+const idOf = (volume: string) => `vol-${volume}`;
 
 function addressOf(hostname: string): string {
   const [group, number] = hostname.split("-");
@@ -38,6 +42,10 @@ function addressOf(hostname: string): string {
 export class ResizingWorld extends VoterWorld {
   /** The instances in EC2, by host name. */
   public readonly instances = new Map<string, Planned>();
+  /** The machines whose volumes EC2 has lost. */
+  public readonly withoutVolumes = new Set<string>();
+  /** Whether EC2 fails to describe volumes. */
+  public hidesVolumes = false;
 
   public constructor(
     folder: string,
@@ -85,16 +93,23 @@ export class ResizingWorld extends VoterWorld {
     const deleted = [...this.instances.values()].filter(
       ({ hostname, instance }) => isTarget(instance) && !planned.some((each) => each.hostname === hostname),
     );
-    const changes = deleted.map(({ instance }): Change => ({
-      address: instance,
-      type: "aws_instance",
-      change: { actions: ["delete"], before: {}, after: null },
-    }));
+    const created = planned.filter(({ hostname, instance }) => isTarget(instance) && !this.instances.has(hostname));
+    const changeOf =
+      (action: string) =>
+      (address: string): Change => ({
+        address,
+        type: address.split(".")[0],
+        change: { actions: [action], before: {}, after: {} },
+      });
+    const changes = [
+      ...deleted.map(({ instance }) => instance).map(changeOf("delete")),
+      ...created
+        .flatMap(({ hostname, instance, volumes }) => [instance, ...(this.withoutVolumes.has(hostname) ? volumes : [])])
+        .map(changeOf("create")),
+    ];
     const apply = () => {
       deleted.forEach((machine) => this.change(`delete ${machine.hostname}`, () => this.destroy(machine)));
-      for (const machine of planned.filter(({ hostname, instance }) => isTarget(instance) && !this.instances.has(hostname))) {
-        this.change(`create ${machine.hostname}`, () => this.boot(machine));
-      }
+      created.forEach((machine) => this.change(`create ${machine.hostname}`, () => this.boot(machine)));
       if (targets.length === 0) {
         planned.forEach((machine) => this.update(machine));
       }
@@ -113,13 +128,20 @@ export class ResizingWorld extends VoterWorld {
     const services = own.map(([key, check]) => {
       const names = [key.split(" ")[0], ...check.others.map((other) => /\w+-\d+/.exec(other)?.[0] ?? "")];
       const members = Object.fromEntries(names.map((name) => [`${name}.${DOMAIN}`, this.stateOf(name, check.service)]));
-      return { name: check.service, problem: this.faults.get(key) ?? null, members };
+      const data = { isMounted: true, position: [5, 5, 100] };
+      return { name: check.service, problem: this.faults.get(key) ?? null, members, data };
     });
     const restarts = { reboot: null, services: [], runs: {}, isDrained: false, isUpdated: true };
     return { checks: own.map(([, check]) => check), services, disks: [], certificates: [], restarts, drains: {} };
   }
 
   protected aws([, operation]: readonly string[]): unknown {
+    if (operation === "describe-volumes") {
+      if (this.hidesVolumes) {
+        throw new Error("An error occurred (RequestLimitExceeded)");
+      }
+      return this.planned.flatMap(({ hostname, volumes }) => (this.withoutVolumes.has(hostname) ? [] : volumes.map(idOf)));
+    }
     const instances = [...this.instances.keys()].map((name) => ({
       id: `i-${name}`,
       state: "running",
@@ -130,7 +152,8 @@ export class ResizingWorld extends VoterWorld {
 
   private get planned(): Planned[] {
     return manifestsOf(this.stack).flatMap(({ resources, operations }) =>
-      operations.machines.map(({ hostname, networkInterface = "", checks }, index) => ({
+      operations.machines.map(({ hostname, networkInterface = "", checks, volumes }, index) => ({
+        volumes: volumes.map(({ volume }) => volume),
         hostname,
         instance: resources[index],
         networkInterface,
@@ -143,6 +166,8 @@ export class ResizingWorld extends VoterWorld {
     const { hostname, instance, networkInterface, checks } = machine;
     const arn = `arn:aws:ec2:eu-west-1:123456789012:network-interface/eni-${hostname}`;
     this.instances.set(hostname, machine);
+    this.withoutVolumes.delete(hostname);
+    machine.volumes.forEach((volume) => this.state.set(volume, { id: idOf(volume) }));
     this.state.set(instance, { id: `i-${hostname}` });
     this.state.set(networkInterface, { id: `eni-${hostname}`, arn, private_ip: addressOf(hostname) });
     for (const check of checks) {

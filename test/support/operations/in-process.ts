@@ -13,6 +13,7 @@ import { drainCommand } from "../../../lib/cli/commands/drain/command";
 import { driftCommand } from "../../../lib/cli/commands/drift/command";
 import { mirrorCommand } from "../../../lib/cli/commands/mirror/command";
 import { rebootCommand } from "../../../lib/cli/commands/reboot/command";
+import { reconfigureCommand } from "../../../lib/cli/commands/reconfigure/command";
 import { replaceCommand } from "../../../lib/cli/commands/replace/command";
 import { restartCommand } from "../../../lib/cli/commands/restart/command";
 import { restoreCommand } from "../../../lib/cli/commands/restore/command";
@@ -34,6 +35,7 @@ export const COMMANDS = [
   driftCommand,
   mirrorCommand,
   rebootCommand,
+  reconfigureCommand,
   replaceCommand,
   restartCommand,
   restoreCommand,

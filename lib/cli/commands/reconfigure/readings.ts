@@ -29,7 +29,7 @@ export function adviceIn(health: ClusterHealth, path: string): string {
   const absent = quorumsIn(health, path).flatMap(({ members, voting }) =>
     [...members.keys()].filter((each) => !voting.includes(each)),
   );
-  const obstacle = obstacleOf(absent.flatMap((machine) => machineProblems(health, machine)));
+  const obstacle = obstacleOf([...new Set(absent)].flatMap((machine) => machineProblems(health, machine)));
   return obstacle?.fix ?? `find the cause with ${health.cluster.command("status")}, and run this command again`;
 }
 

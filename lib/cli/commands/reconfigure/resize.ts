@@ -10,13 +10,15 @@ import { Operation } from "../../operation/operation";
 import { bootSeconds, poll } from "../../rolling/waiting";
 import { manifestsOf } from "../../stacks/manifests";
 import { Stack } from "../../stacks/stacks";
+import { print } from "../../terminal/output";
 import { App, nameOf } from "../../voters/app";
 import { deploy } from "../../voters/deployment";
 import { stepText } from "../../voters/plan-text";
-import { onlyIn } from "../../voters/steps";
+import { nextStage, onlyIn } from "../../voters/steps";
 import { Gate, StageApplier, VoterLoop } from "../../voters/voter-loop";
 import { Votes } from "../../voters/votes";
 import { VoterChange } from "./changes";
+import { lostVoters, refusalOfPlan, refusalToCreate } from "./lost-voters";
 import { adviceIn, newMemberProblem, votesIn } from "./readings";
 
 /** What the resizes of one run share. */
@@ -68,8 +70,12 @@ export class Resize implements StageApplier {
       path,
       "possibly without a spare voter. Run this command again soon, or revert the code first to go back",
     );
+    const joined = this.isPending ? await this.stageWithJoinedMachines() : undefined;
     await this.synthesize(this.stage);
-    if (!this.isRecorded) {
+    if (joined !== undefined) {
+      print(`Next: keep ${shortList(onlyIn(joined, this.stage))}.`);
+      await this.record(joined, gate);
+    } else if (!this.isRecorded) {
       // From here on, ordinary plans fail.
       await this.writeRecord(this.stage, gate);
     }
@@ -118,12 +124,15 @@ export class Resize implements StageApplier {
   /** Terraform can only create lost instances. On the others, systemd and the update steps start the services. */
   public async start(hostnames: readonly string[], gate: Gate): Promise<void> {
     const health = await this.readHealth();
-    const lost = this.machinesOf(hostnames).filter((machine) => health.powerOf(machine) === "terminated");
-    if (lost.length > 0) {
-      await this.create(
-        lost.map(({ hostname }) => hostname),
-        gate,
-      );
+    const { withData, empty } = lostVoters(health, this.machinesOf(hostnames));
+    const emptyNames = hostnamesOf(empty);
+    if (withData.length > 0) {
+      await this.create(hostnamesOf(withData), gate);
+      const obstacleIn = (now: ClusterHealth) => refusalToCreate(now, this.machinesOf(emptyNames));
+      await poll(() => this.readHealth(), obstacleIn, this.seconds);
+    }
+    if (empty.length > 0) {
+      await this.create(emptyNames, gate);
     }
   }
 
@@ -141,6 +150,20 @@ export class Resize implements StageApplier {
       throw new Failure(`the state has no machines of ${this.change.path}`, "check the backend, and run this command again");
     }
     return nodes;
+  }
+
+  /** A run can have stopped after it booted new machines, and before it recorded them. The recorded stage would delete them, and their tasks. */
+  private async stageWithJoinedMachines(): Promise<Stage | undefined> {
+    const { path, goal } = this.change;
+    const next = nextStage(goal, this.stage) ?? this.stage;
+    const hostnames = onlyIn(next, this.stage);
+    if (hostnames.length === 0) {
+      return undefined;
+    }
+    await this.synthesize(next);
+    const health = await this.readHealth();
+    const exist = this.machinesOf(hostnames).length === hostnames.length;
+    return exist && newMemberProblem(health, path, hostnames) === undefined ? next : undefined;
   }
 
   private async readHealth(): Promise<ClusterHealth> {
@@ -167,13 +190,21 @@ export class Resize implements StageApplier {
 
   private deploy(name: string, activity: string, gate: Gate, targets?: readonly string[]): Promise<void> {
     const { app, operation } = this.context;
-    const check = name === this.change.stack ? (plan: Plan) => this.checkSameVoters(plan) : undefined;
+    const check = name === this.change.stack ? (plan: Plan) => this.checkPlan(plan) : undefined;
     const machines = this.machinesOf(this.stage.machines);
     return deploy(app, { stack: this.stackNamed(name), activity, targets }, { operation, gate, machines, check });
   }
 
   private stackNamed(name: string): Stack {
     return this.synthesized.filter((stack) => nameOf(stack) === name)[0];
+  }
+
+  private checkPlan(plan: Plan): void {
+    this.checkSameVoters(plan);
+    const refusal = this.health && refusalOfPlan(this.health, this.machinesOf(this.stage.machines), plan);
+    if (refusal !== undefined) {
+      throw refusal;
+    }
   }
 
   /** Terraform applies a saved plan only to the state that it was made from, so no other run can come between this check and the apply. */
@@ -187,4 +218,8 @@ export class Resize implements StageApplier {
       throw new Failure(`a different run has changed the voters of ${path}`, "wait for its end, and run this command again");
     }
   }
+}
+
+function hostnamesOf(machines: readonly ClusterMachine[]): string[] {
+  return machines.map(({ hostname }) => hostname);
 }

@@ -1,6 +1,6 @@
 import { StageRecord } from "../../../core/stages";
 import { Cluster } from "../../cluster/cluster";
-import { stageRecordsIn } from "../../cluster/stage-records";
+import { moveIn, stageRecordsIn } from "../../cluster/stage-records";
 import { State } from "../../cluster/state";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
@@ -87,8 +87,10 @@ async function carryOut(
 /** A run can have been killed between its last apply and the end of its operation. */
 async function endStoppedOperation(app: App, states: States, options: OperationOptions): Promise<void> {
   const deployed = [...states].flatMap(([stack, state]) => (hasMachines(stack, state) ? nameOf(stack) : []));
-  if (deployed.length > 0) {
-    const operation = await Operation.open(await Cluster.find(app.options, deployed), REQUEST, options);
+  const cluster = deployed.length > 0 ? await Cluster.find(app.options, deployed) : undefined;
+  // The operation can belong to a stack that the user has not chosen.
+  if (cluster?.stacks.every(({ state }) => stageRecordsIn(state).length === 0 && moveIn(state) === undefined) === true) {
+    const operation = await Operation.open(cluster, REQUEST, options);
     if (operation.isResumed) {
       await operation.run(() => operation.confirm());
       print("The voters are those of the program, so the operation of the previous run has ended.");
