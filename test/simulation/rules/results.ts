@@ -14,7 +14,8 @@ const MAX_AGE = 7 * DAY;
 export function brokenPromiseOf(world: World, run: Run, runs: readonly Run[]): string | undefined {
   const { machines, workload, rules } = world;
   const since = Math.max(beginningOf(run, runs), run.startedAt - MAX_AGE);
-  const named = machines.filter(({ hostname }) => run.words.includes(hostname));
+  const accepted = run.words.filter((_, index) => run.words[index - 1] === "--accept-loss");
+  const named = machines.filter(({ hostname }) => run.words.includes(hostname) && !accepted.includes(hostname));
   const all = (found: readonly Machine[], problem: string) => (found.length > 0 ? `${found[0].hostname} ${problem}` : undefined);
   const undisturbed = machines.filter(({ lastFaultAt }) => lastFaultAt < run.startedAt);
   const isAlone = runs.every((other) => other === run || (other.endedAt ?? Infinity) < run.startedAt);
