@@ -99,7 +99,12 @@ export class Cluster {
         "deploy the stack, or run the command in the project and with the backend that deployed it",
       );
     }
-    return new Cluster(deployed, pools, options.output, new Set(all.map(({ stack }) => stack.directory)).size > 1);
+    const hasSeveralStacks = new Set(all.map(({ stack }) => stack.directory)).size > 1;
+    const absent = found.flatMap((each) => (each instanceof ScalingPool || each.machines.length > 0 ? [] : each.path));
+    const absentVoters = all.flatMap((source) =>
+      absent.includes(source.manifest.path) && areVotingHosts(source) ? source.manifest.path : [],
+    );
+    return new Cluster(deployed, pools, options.output, hasSeveralStacks, absentVoters);
   }
 
   public constructor(
@@ -108,6 +113,8 @@ export class Cluster {
     public readonly pools: readonly ScalingPool[],
     private readonly output = DEFAULT_OUTPUT,
     private readonly hasSeveralStacks = false,
+    /** The paths of existing hosts with voters that the state lacks. An apply removes their steps before it runs them again. */
+    public readonly absentVoters: readonly string[] = [],
   ) {}
 
   /** The command line with which the user runs one of the library's commands for a stack. */
@@ -172,6 +179,11 @@ interface Source {
   /** Name and value of the local. Its texts are still templates. */
   readonly local: string;
   readonly operations: OperationsManifest;
+}
+
+function areVotingHosts({ manifest, operations }: Source): boolean {
+  const kinds = operations.machines.flatMap(({ checks }) => checks.map(({ kind }) => kind));
+  return manifest.kind === "hosts" && (kinds.includes("zookeeper") || kinds.includes("mesos-master"));
 }
 
 function sourcesOf(stack: Stack): Source[] {

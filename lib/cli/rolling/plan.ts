@@ -1,6 +1,8 @@
+import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { checkSameStage } from "../cluster/stage-records";
+import { Failure } from "../failure";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { canEndTasks, Impact, needsDrain } from "./impact";
 import { Batch } from "./order";
@@ -18,6 +20,7 @@ export function checkSteps(
   first: Batch = [],
 ): void {
   checkSameStage(health.cluster);
+  checkVotersKnown(health.cluster);
   for (const [index, batch] of batches.entries()) {
     const refusal = refusalOf(health, batch, impactOn, { earlier: [...first, ...batches.slice(0, index).flat()] });
     if (refusal !== undefined) {
@@ -43,4 +46,14 @@ export function taskRemarks(
     ...(exposed.length > 0 ? [`tasks on ${namesOf(exposed)} can end without a drain`] : []),
     ...(held.length > 0 ? [`${namesOf(held)} ${held.length === 1 ? "stays" : "stay"} drained`] : []),
   ];
+}
+
+/** Without the voters, a command has no lock, and cannot drain. */
+function checkVotersKnown({ absentVoters }: Cluster): void {
+  if (absentVoters.length > 0) {
+    throw new Failure(
+      `the state lacks the hosts of ${absentVoters.join(", ")}, so their deployment is running or has failed`,
+      "wait for it or run cdktn deploy, and run this command again",
+    );
+  }
 }
