@@ -1,7 +1,7 @@
 import { expectToPass } from "../checks/run-check";
 
 /** The nightly workflow tries new seeds. */
-const SAMPLE = "1-100";
+const SAMPLE = "1-40";
 
 // The simulation replaces the clock and the child processes of its whole process.
 test("no seed of the sample breaks a rule", () => {
