@@ -10,7 +10,8 @@ until the application has as many healthy instances as before. An entry has thes
   the ID is also in `back`
 - `changes`: by Auto Scaling group, the configuration whose rollout last ended instances
 
-The input `accepted` lists the paths of applications whose loss the operator has accepted. They get no entry.
+The input `accepted` lists the paths of applications whose loss the operator has accepted. Their old entries are deleted, so the
+instances that they still have are protected like those of any other application.
 """
 
 import socket
@@ -117,8 +118,7 @@ def admit(mesos, candidates, frameworks, group=None, change=None):
     applications = applications_in(frameworks, settle_time(mesos))
     with locked_record(RECOVERY_RECORD) as record:
         forget_recovered(record, applications, frameworks)
-        watched = [key for key in applications if path_in(key) not in mesos.params.get("accepted", [])]
-        entries = {key: record.get(key) or new_entry(applications[key]) for key in watched}
+        entries = {key: record.get(key) or new_entry(applications[key]) for key in applications}
         places = {key: serving(applications[key], entry) for key, entry in entries.items()}
         for agent in sorted(candidates, key=lambda each: each["hostname"]):
             here = [key for key in places if agent["id"] in places[key]]

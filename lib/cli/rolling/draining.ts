@@ -156,7 +156,7 @@ interface Purpose {
   /** Whether the drain is an operator's. */
   readonly held?: boolean;
   readonly advice?: string;
-  /** The IDs of the applications that need not recover. */
+  /** The IDs of the applications that need not recover from earlier drains. */
   readonly accepted?: readonly string[];
 }
 

@@ -26,7 +26,7 @@ export interface DrainInput {
 
 export function drain(session: Session, input: DrainInput): Promise<void> {
   const { world, actor } = session;
-  const { agents: names, held = false, accepted = [] } = input;
+  const { agents: names, held = false } = input;
   return withClaim(session, input, async (claim, waitUntil) => {
     const attempt = async () => {
       if (agentsNamed(session, names).some(({ drain }) => drain?.isHeld !== true)) {
@@ -35,7 +35,7 @@ export function drain(session: Session, input: DrainInput): Promise<void> {
       const agents = agentsNamed(session, names);
       const waiting: string[] = [];
       for (const agent of agents.filter(({ drain }) => drain === undefined || (held && !drain.isHeld))) {
-        const obstacle = agent.drain === undefined ? admit(session, agent, accepted) : undefined;
+        const obstacle = agent.drain === undefined ? admit(session, agent) : undefined;
         if (obstacle === undefined) {
           world.workload.drain(agent, actor, held);
         } else {
@@ -140,9 +140,9 @@ function withoutRecovered(session: Session, record: Partial<RecoveryRecord>): Pa
 }
 
 /** Records the applications that lose instances, or returns why the agent must wait. */
-function admit(session: Session, { machine: { hostname } }: Agent, accepted: readonly string[]): string | undefined {
+function admit(session: Session, { machine: { hostname } }: Agent): string | undefined {
   const record = withoutRecovered(session, session.readRecord<RecoveryRecord>(RECOVERY_RECORD));
-  for (const application of session.world.workload.applications.filter(({ id }) => !accepted.includes(id))) {
+  for (const application of session.world.workload.applications) {
     const { wanted = 0, drained = [], back = [] } = record[application.id] ?? {};
     const places = serving(session, application, record[application.id]);
     if (places.includes(hostname)) {

@@ -112,15 +112,20 @@ describe("after a batch", () => {
     expect(await run(undrain, [FIRST])).toMatchObject({ status: 0 });
   });
 
-  test("tells a command how to accept the loss, and then forgets the application", async () => {
+  test("tells a command how to accept the loss, and then forgets that loss", async () => {
     const asCommand = (script: string, agents: string, accepted: string[] = []) =>
       runHere(script, master.port, { files, told: { agents, healthSeconds: 120, isCommand: true, accepted } });
     await run(drain, [FIRST]);
     const { lines } = await asCommand(undrain, FIRST, ["/shop"]);
     expect(lines.at(-1)).toMatch(/\. To continue without them, add `--accept-loss \/shop\/web`$/);
     expect(await asCommand(undrain, FIRST, ["/shop/web"])).toMatchObject({ status: 0 });
-    expect(await asCommand(drain, SECOND, ["/shop/web"])).toEqual({ status: 0, lines: [draining(SECOND)] });
     expect(existsSync(record())).toBe(false);
+  });
+
+  test("protects the remaining instances of an application with an accepted loss", async () => {
+    const told = { agents: `${FIRST} ${SECOND}`, healthSeconds: 120, seconds: 20, isCommand: true, accepted: ["/shop/web"] };
+    expect(await runHere(drain, master.port, { files, told })).toMatchObject({ status: 1 });
+    expect(drained()).toEqual([FIRST]);
   });
 
   test("waits only for as many healthy instances as before", async () => {
