@@ -122,6 +122,24 @@ test("keeps a healthy new machine that an interrupted run has not recorded", asy
   expect(machineEvents(world)).toEqual(["create node-4", "create node-5"]);
 });
 
+test("a revert deletes no wanted voter because of one missing answer", async () => {
+  const world = worldOf(FIVE, THREE);
+  world.failBefore(/^delete/);
+  await expect(world.reconfigure()).rejects.toThrow("interrupted");
+  world.code = FIVE;
+  world.beforeStart = async () => ["zookeeper", "mesos-master"].forEach((name) => world.faults.set(`node-5 ${name}`, "unknown"));
+  world.afterPlan = () => world.faults.clear();
+  await expect(world.reconfigure()).rejects.toThrow("stopped before the deletion of node-5");
+  await world.reconfigure();
+  expect(machineEvents(world)).toEqual([]);
+});
+
+test("refuses to delete all servers of agents without access", async () => {
+  const world = worldOf({ ...THREE, agentsLackAccess: true }, { numbers: [4, 5, 6], agentsLackAccess: true });
+  await expect(world.reconfigure()).rejects.toThrow("the machines of mesos/agent have no `access`");
+  expect(world.events).toEqual([]);
+});
+
 test("a revert keeps the masters that the recorded step has not deleted yet", async () => {
   const world = await stoppedShrink();
   world.code = { ...FIVE, areOnlyMasters: true };

@@ -14,6 +14,7 @@ export interface Code {
   readonly numbers: number[];
   /** Whether ZooKeeper has other machines, which do not change. */
   readonly areOnlyMasters?: boolean;
+  readonly agentsLackAccess?: boolean;
 }
 
 export const AGENT_ADDRESS = "10.20.2.1";
@@ -69,7 +70,7 @@ export class ResizingWorld extends VoterWorld {
   }
 
   protected programOf(stages?: Stages): string {
-    const { numbers, areOnlyMasters } = this.code;
+    const { numbers, areOnlyMasters, agentsLackAccess } = this.code;
     const stack = newStack("mesos", new App({ stackTraces: false, context: { [STAGES_CONTEXT]: stages } }));
     const network = newNetwork(stack);
     const access = mesos.MachineAccess.ssh({
@@ -77,10 +78,15 @@ export class ResizingWorld extends VoterWorld {
       healthTimeout: mesos.Duration.seconds(5),
     });
     const groupOf = (id: string, own: number[]) =>
-      new mesos.NodeGroup(stack, id, { network, access, members: own.map((number) => ({ hostname: `${id}-${number}` })) });
+      new mesos.NodeGroup(stack, id, {
+        network,
+        access: id === "agent" && agentsLackAccess ? undefined : access,
+        members: own.map((number) => ({ hostname: `${id}-${number}` })),
+      });
     const nodes = groupOf("node", numbers);
     const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", {
       nodes: areOnlyMasters ? groupOf("zk", [1, 2, 3]) : nodes,
+      myIds: areOnlyMasters ? undefined : numbers,
     });
     const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
     new mesos.MesosAgentPool(stack, "Agents", { masters, nodes: groupOf("agent", [1]) });

@@ -1,5 +1,5 @@
 import { isDeepStrictEqual } from "node:util";
-import { Cluster, DeployedStack } from "../../cluster/cluster";
+import { Cluster, DeployedStack, Nodes } from "../../cluster/cluster";
 import { shortList } from "../../cluster/names";
 import { describeChange } from "../../cluster/plan";
 import { isRecord } from "../../cluster/stage-records";
@@ -8,6 +8,7 @@ import { Failure } from "../../failure";
 import { manifestsOf } from "../../stacks/manifests";
 import { Stack } from "../../stacks/stacks";
 import { nameOf } from "../../voters/app";
+import { onlyIn } from "../../voters/steps";
 import { VoterChange } from "./changes";
 
 /** The deployed stacks that have the voters, or that differ because of them. */
@@ -59,4 +60,26 @@ export async function otherChanges(stacks: readonly DeployedStack[], isResumed: 
     );
   }
   return texts;
+}
+
+/** Machines without `access` keep the list of ZooKeeper's members that they booted with. Returns a warning for the plan. */
+export function checkFixedClients({ path, now, goal, begunIn }: VoterChange, { nodes }: Cluster): string[] {
+  const leaving = now.zooKeeper === undefined ? [] : onlyIn(now, goal);
+  const masters = nodes.filter(({ services }) => services.some((each) => each.kind === "masters" && each.zooKeeper === path));
+  const isClient = (each: Nodes) =>
+    masters.includes(each) ||
+    each.services.some((service) => service.kind !== "traefik" && masters.some((own) => own.path === service.masters));
+  const fixed = nodes.filter((each) => each.access === undefined && isClient(each)).map((each) => each.path);
+  if (leaving.length === 0 || fixed.length === 0) {
+    return [];
+  }
+  const problem = `the machines of ${shortList(fixed)} have no \`access\`, so they keep their old list of ZooKeeper's members`;
+  // An unfinished change must stay possible, because ordinary plans fail until its end.
+  if (leaving.length === now.machines.length && begunIn === undefined) {
+    throw new Failure(
+      `[${path}] ${problem}, and this change deletes all of those`,
+      "give them `access` first, or keep one old member until you have replaced these machines",
+    );
+  }
+  return [`Warning: ${problem}. Replace them before the last of those members is deleted.`];
 }

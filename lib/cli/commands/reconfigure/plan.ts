@@ -9,7 +9,7 @@ import { stagesTo, withoutRemoval } from "../../voters/steps";
 import { membersWith, missingVote, votersIn } from "../../voters/votes";
 import { clientsOf } from "../../voters/zookeeper-clients";
 import { VoterChange } from "./changes";
-import { checkAddresses, otherChanges } from "./checks";
+import { checkAddresses, checkFixedClients, otherChanges } from "./checks";
 import { adviceIn, votesIn, zooKeeperMachinesIn } from "./readings";
 import { Resize } from "./resize";
 
@@ -40,6 +40,7 @@ export async function planOf(
   for (const resize of resizes) {
     const { change } = resize;
     checkAddresses(change, goal, cluster);
+    const warnings = checkFixedClients(change, cluster);
     const readings = votesIn(health, change);
     const kept = withoutRemoval(change.goal, change.now, votersIn(readings));
     const stages = stagesTo(change.goal, kept ?? change.now, membersWith(readings, "leader"));
@@ -47,7 +48,7 @@ export async function planOf(
     for (const stage of kept === undefined ? stages : [kept, ...stages]) {
       await resize.synthesize(stage);
     }
-    texts.push(planText({ ...change, now: kept ?? change.now }, stages));
+    texts.push(planText({ ...change, now: kept ?? change.now }, stages), ...warnings);
     const clients = isResumed ? [] : await clientsOf(zooKeeperMachinesIn(health, change.path), health.machines);
     if (clients.length > 0) {
       texts.push(`These clients of ZooKeeper are not in the stack, and keep their lists: ${clients.join(", ")}.`);

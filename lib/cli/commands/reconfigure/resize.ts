@@ -14,9 +14,9 @@ import { print } from "../../terminal/output";
 import { App, nameOf } from "../../voters/app";
 import { deploy } from "../../voters/deployment";
 import { stepText } from "../../voters/plan-text";
-import { nextStage, onlyIn } from "../../voters/steps";
+import { nextStage, onlyIn, withoutRemoval } from "../../voters/steps";
 import { Gate, StageApplier, VoterLoop } from "../../voters/voter-loop";
-import { Votes } from "../../voters/votes";
+import { votersIn, Votes } from "../../voters/votes";
 import { VoterChange } from "./changes";
 import { lostVoters, refusalOfPlan, refusalToCreate } from "./lost-voters";
 import { adviceIn, newMemberProblem, votesIn } from "./readings";
@@ -201,9 +201,24 @@ export class Resize implements StageApplier {
 
   private checkPlan(plan: Plan): void {
     this.checkSameVoters(plan);
+    this.checkNoWantedVoter(plan);
     const refusal = this.health && refusalOfPlan(this.health, this.machinesOf(this.stage.machines), plan);
     if (refusal !== undefined) {
       throw refusal;
+    }
+  }
+
+  /** After a revert, a voter that the recorded stage deletes can have missed the reading that would have kept it. */
+  private checkNoWantedVoter({ changes }: Plan): void {
+    const { change, stage, health } = this;
+    const deletes = changes.some(({ type, change: { actions } }) => type === "aws_instance" && actions.join() === "delete");
+    const kept =
+      deletes && health !== undefined ? withoutRemoval(change.goal, stage, votersIn(votesIn(health, change))) : undefined;
+    if (kept !== undefined) {
+      throw new Failure(
+        `stopped before the deletion of ${shortList(onlyIn(kept, stage))}, which votes again and is in your code`,
+        "run this command again to keep it",
+      );
     }
   }
 
