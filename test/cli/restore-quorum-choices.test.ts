@@ -230,7 +230,7 @@ describe("three voters", () => {
     volumes.destroy(...NODES);
     failAt(/^replace/);
     const command = `${RESTORE} --member node-2`;
-    expect(await run(command)).toMatchObject({ status: 1, stderr: expect.stringContaining("Run the same command again") });
+    expect(await run(command)).toMatchObject({ status: 1, stderr: expect.stringContaining("Before you deploy") });
     expect(await stepsOf(cluster)).toEqual([RESTORE, WAIT, REPAIR]);
     expect(await succeed(command)).toContain(REPAIR);
     expect((await statusOf(cluster)).healthy).toBe(true);

@@ -211,6 +211,40 @@ describe("a restore reads the cluster again before each change", () => {
     expect(OTHERS.map((name) => cluster.machine(name).power)).toEqual(["running", "running"]);
   });
 
+  test("and leaves no proof against the members whose volumes it has taken out of the state", async () => {
+    stopServices(...OTHERS);
+    after(/^forget/, () => startServices(...OTHERS));
+    expect((await run(`${RESTORE} --survivor node-1`)).stderr).not.toContain("same command again");
+    stopServices("node-2");
+    expect(await stepsOf(cluster)).toContainEqual(
+      expect.stringMatching(/^Decide whether to finish.* import .*--survivor node-1/),
+    );
+    expect(await run(RESTORE)).toMatchObject({ status: 1, stderr: expect.stringContaining("only a guess") });
+    expect(OTHERS.map((name) => cluster.machine(name).power)).toEqual(["running", "running"]);
+  });
+
+  test.each(["instance", "service"])(
+    "and starts an empty ZooKeeper only beside a quorum, if a member's %s is stopped",
+    async (what) => {
+      const stale = cluster.machine("node-1");
+      if (what === "instance") {
+        stale.power = "stopped";
+      } else {
+        stale.stopped.add("zookeeper");
+      }
+      volumes.destroy("node-2");
+      volumes.of("node-3", "mesos-master").position = null;
+      const { stdout, stderr } = await run(RESTORE);
+      expect(stdout).toContain("ZooKeeper is empty on node-2");
+      if (what === "service") {
+        expect(stderr).toContain("restart zookeeper node-1");
+        expect(await run("restart zookeeper node-1")).toMatchObject({ status: 0 });
+        expect(await run(RESTORE)).toMatchObject({ status: 0 });
+      }
+      expect({ mistakes: volumes.mistakes, power: cluster.machine("node-2").power }).toEqual({ mistakes: [], power: "running" });
+    },
+  );
+
   test("and stops if its proof has ended", async () => {
     OTHERS.forEach((name) => (volumes.of(name, "mesos-master").position = null));
     after(/^snapshot/, () => (volumes.of("node-2", "mesos-master").position = [5, 5, 200]));

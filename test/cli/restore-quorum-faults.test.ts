@@ -53,7 +53,7 @@ describe.each(Object.keys(LOSSES))("with %s", (loss) => {
       };
       expect(await restore()).toMatchObject({
         status: 1,
-        stderr: expect.stringMatching(/Run the same command again|Continue with/),
+        stderr: expect.stringMatching(/Before you deploy|Continue with/),
       });
       await expectRecovery(volumes);
     }

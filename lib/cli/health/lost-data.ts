@@ -25,9 +25,11 @@ export interface ProvenLoss extends Loss {
   readonly kind: "proven";
 }
 
-/** A guess. The members in `lost` work, and can have the newest data. It protects the survivors, and destroys nothing. */
+/** A guess. It protects the survivors, and destroys nothing. */
 export interface SuspectedLoss extends Loss {
   readonly kind: "suspected";
+  /** The members of `lost` that can have the newest data instead. */
+  readonly doubted: readonly ClusterMachine[];
   readonly reason: string;
 }
 
@@ -66,7 +68,7 @@ export function lossOf(quorum: Quorum, lost: readonly ClusterMachine[]): Loss {
   return { quorum, survivors: all.filter((each) => !lost.includes(each)), lost: all.filter((each) => lost.includes(each)) };
 }
 
-function provenLoss(health: ClusterHealth, quorum: Quorum): ProvenLoss | undefined {
+function provenLoss(health: ClusterHealth, quorum: Quorum): ProvenLoss | SuspectedLoss | undefined {
   const { service, needed, voting, members } = quorum;
   const gone = withoutVolume(health, quorum);
   const empty = membersIn(quorum).filter((machine) => positionOf(health, machine, service) === null);
@@ -78,7 +80,21 @@ function provenLoss(health: ClusterHealth, quorum: Quorum): ProvenLoss | undefin
   // The members of a new cluster are empty too.
   const hadData = gone.length > 0 || loss.survivors.some((each) => showsData(health, quorum, each) || wasHealthy(health, each));
   const isLost = withoutData.length > 0 && hadData && loss.survivors.length < needed && voting.length < members.size;
-  return isLost ? { kind: "proven", ...loss } : undefined;
+  if (!isLost) {
+    return undefined;
+  }
+  const doubted = gone.filter((machine) => isSetAside(health, machine, service));
+  if (doubted.length > 0) {
+    const reason = `Terraform's state lacks the volumes of ${namesOf(doubted)}, as after an interrupted restore, but their instances still have them`;
+    return { kind: "suspected", ...loss, doubted, reason };
+  }
+  return { kind: "proven", ...loss };
+}
+
+/** Whether only the state lacks a member's volume. Its instance can have written to it since. */
+function isSetAside(health: ClusterHealth, machine: ClusterMachine, service: string): boolean {
+  const hasInstance = !["shutting-down", "terminated"].includes(String(health.powerOf(machine)));
+  return volumeOf(machine, service)?.id === undefined && hasInstance && positionOf(health, machine, service) !== null;
 }
 
 function suspectedLoss(health: ClusterHealth, quorum: Quorum): SuspectedLoss | undefined {
@@ -89,7 +105,7 @@ function suspectedLoss(health: ClusterHealth, quorum: Quorum): SuspectedLoss | u
   const empty = membersIn(quorum).filter((machine) => positionOf(health, machine, service) === null);
   const loss = lossOf(quorum, [...voting, ...withoutVolume(health, quorum), ...empty]);
   const reason = reasonToSuspect(health, loss);
-  return reason === undefined ? undefined : { kind: "suspected", ...loss, reason };
+  return reason === undefined ? undefined : { kind: "suspected", ...loss, doubted: voting, reason };
 }
 
 function reasonToSuspect(health: ClusterHealth, { quorum, survivors }: Loss): string | undefined {

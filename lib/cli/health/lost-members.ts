@@ -47,7 +47,15 @@ export function toCreate(health: ClusterHealth, losses: readonly DataLoss[]): Cl
   );
 }
 
-/** The other volumes that the members have lost. Their new instances get empty ones. */
+/** The members that get an empty volume for ZooKeeper, because a different quorum is restored. They can elect a member with old data. */
+export function emptyZooKeepers(health: ClusterHealth, losses: readonly DataLoss[]): ClusterMachine[] {
+  const others = health.quorums.filter((each) => each.name === "ZooKeeper" && !losses.some(({ quorum }) => quorum === each));
+  return toCreate(health, losses).filter((machine) =>
+    others.some(({ members, service }) => members.has(machine) && goneVolumes(health, machine).includes(service)),
+  );
+}
+
+/** The volumes that the members have lost, except for those of quorums. Their new instances get empty ones. */
 export function otherLosses(health: ClusterHealth, losses: readonly DataLoss[]): string[] {
   // Later backups have the empty volume.
   const before = timeText(Date.now());

@@ -68,8 +68,7 @@ export async function restoreLostQuorum(
   const restored = `${namesOf(members)} have their volumes and instances. Continue with ${cluster.command("status")}`;
   const running = await operation.run(async () => {
     await operation.confirm();
-    const again =
-      "The restore is not finished, and no volume was deleted. Run the same command again before you deploy the stack.";
+    const again = `The restore is not finished, and no volume was deleted. Before you deploy, follow the steps of ${cluster.command("status")}`;
     await withStateOnFailure(again, () => restore(guard, sources));
     others.forEach(print);
     return withStateOnFailure(restored, () => waitForMembers(health, members));

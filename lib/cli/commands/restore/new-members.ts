@@ -67,15 +67,17 @@ export async function createVolumes(
 /** The volumes that a restore has created for a machine, until it has finished. */
 export const restoredVolumes = (machine: ClusterMachine) => machine.volumes.filter(({ name }) => isRestoring(machine, name));
 
-/** Creates the missing instances together. The new volumes keep their tag until that has succeeded, so that the next run continues. */
+/** Creates the missing instances, and last those with an empty ZooKeeper. The new volumes keep their tag until that has succeeded, so that the next run continues. */
 export async function createInstances(guard: RestoreGuard, missing: readonly ClusterMachine[]): Promise<void> {
-  const { operation, planned, losses } = guard;
+  const { operation, planned, losses, emptyZooKeepers: empty } = guard;
   const { cluster } = planned;
   const unfinished = membersOf(losses).filter((machine) => missing.includes(machine) || restoredVolumes(machine).length > 0);
-  for (const machines of byStack(unfinished)) {
+  for (const machines of [...byStack(unfinished.filter((machine) => !empty.includes(machine))), ...byStack(empty)]) {
     const { stack } = machines[0].nodes;
+    const guarded = (call: () => Promise<void>) =>
+      empty.includes(machines[0]) ? guard.whileZooKeeperServes(machines, call) : guard.whileLostMembersAreOff(call);
     await withRestoringTag(cluster, stack, machines.flatMap(restoredVolumes), machines.flatMap(resourcesOf), (apply) =>
-      guard.whileLostMembersAreOff(() => {
+      guarded(() => {
         operation.summary.note(machines, "restored volumes, and possibly no instance yet");
         return withReminders(`Terraform creates ${namesOf(machines)}`, apply);
       }),

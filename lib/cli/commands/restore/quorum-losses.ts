@@ -107,14 +107,14 @@ function unreadData(health: ClusterHealth, machines: readonly ClusterMachine[]):
   return undefined;
 }
 
-/** Applies the user's choice to each finding. To name a voter of a working quorum as a survivor rejects the suspicion against it. */
+/** Applies the user's choice to each finding. To name a doubted member as a survivor rejects the suspicion against it. */
 function decide(
   health: ClusterHealth,
   findings: readonly Finding[],
   named: readonly ClusterMachine[],
   options: LossOptions,
 ): DataLoss[] {
-  const trusted = ({ kind, quorum }: Finding) => named.filter((each) => kind === "suspected" && quorum.voting.includes(each));
+  const trusted = (finding: Finding) => named.filter((each) => finding.kind === "suspected" && finding.doubted.includes(each));
   const open = findings.filter((finding) => trusted(finding).length === 0);
   const sources = named.filter((machine) => !findings.flatMap(trusted).includes(machine));
   sources.forEach((machine) => checkSurvivor(open, machine));

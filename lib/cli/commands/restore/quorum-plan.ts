@@ -1,7 +1,7 @@
 import { namesOf } from "../../cluster/names";
 import { ClusterHealth } from "../../health/cluster-health";
 import { CertainLoss, DataLoss, goneVolumes, subjectOf } from "../../health/lost-data";
-import { otherLosses, toCreate, toTerminate } from "../../health/lost-members";
+import { emptyZooKeepers, otherLosses, toCreate, toTerminate } from "../../health/lost-members";
 import { isStray } from "../../health/problems";
 import { isSeenWorking, unknownMembers } from "../../health/voter-data";
 import { Source } from "./sources";
@@ -13,6 +13,7 @@ export function planText(health: ClusterHealth, losses: readonly DataLoss[], sou
   const living = terminated.filter((machine) => !strays.includes(machine));
   const agents = terminated.filter(({ hasAgent }) => hasAgent);
   const created = toCreate(health, losses);
+  const empty = emptyZooKeepers(health, losses);
   const kept = sources.flatMap(({ loss: { quorum, lost } }) =>
     lost
       .filter((machine) => !goneVolumes(health, machine).includes(quorum.service))
@@ -33,6 +34,7 @@ export function planText(health: ClusterHealth, losses: readonly DataLoss[], sou
       created,
       `The new instances of ${namesOf(created)} boot with the synthesized stack, including its undeployed changes.`,
     ),
+    ...ifAny(empty, `ZooKeeper is empty on ${namesOf(empty)}, and starts there only when the other members have their quorum.`),
     ...ifAny(kept, "These volumes leave the stack, and stay in your account until you delete them:", ...kept),
     ...ifAny(costs, "What can be lost:", ...costs.map((cost) => `  ${cost}`)),
   ].join("\n");

@@ -3,11 +3,13 @@ import { namesOf } from "../../cluster/names";
 import { Failure, Obstacle } from "../../failure";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { CertainLoss, DataLoss, dataLosses, Finding, goneVolumes, isCertain, subjectOf } from "../../health/lost-data";
-import { membersOf } from "../../health/lost-members";
+import { emptyZooKeepers, membersOf } from "../../health/lost-members";
 import { NoAnswer } from "../../health/reading";
 import { isSeenWorking, positionOf } from "../../health/voter-data";
 import { Operation } from "../../operation/operation";
 import { guardedCall } from "../../rolling/guarded-call";
+import { quorumsOf } from "../../rolling/order";
+import { bootSeconds } from "../../rolling/waiting";
 import { disklessIn, doubtAbout, LossOptions } from "./quorum-losses";
 
 /** How long a call waits for missing answers. */
@@ -25,6 +27,8 @@ export async function readAgain({ cluster }: Pick<ClusterHealth, "cluster">): Pr
 
 /** Lets `restore --lost-quorum` make a call only while the cluster is as its plan has shown it. A snapshot can take hours. */
 export class RestoreGuard {
+  public readonly emptyZooKeepers: readonly ClusterMachine[];
+
   private readonly findings: readonly Finding[];
   /** The IDs that the state should have, by the volumes' stacks and Terraform addresses. */
   private readonly volumeIds = new Map<string, string | undefined>();
@@ -39,6 +43,7 @@ export class RestoreGuard {
     public readonly losses: readonly DataLoss[],
     private readonly options: LossOptions,
   ) {
+    this.emptyZooKeepers = emptyZooKeepers(planned, losses);
     this.findings = dataLosses(planned);
     this.diskless = new Map(losses.map((loss) => [loss, disklessIn(planned, loss.quorum)]));
     membersOf(losses).forEach((machine) => machine.volumes.forEach(({ volume, id }) => this.expectVolume(machine, volume, id)));
@@ -61,12 +66,35 @@ export class RestoreGuard {
 
   /** For the calls that create volumes and instances, and that start survivors. */
   public whileLostMembersAreOff<Result>(call: Call<Result>): Promise<Result> {
+    return this.guarded((health) => this.runningLostMembers(health), call);
+  }
+
+  /** For the call that creates machines whose ZooKeeper is empty. */
+  public whileZooKeeperServes<Result>(machines: readonly ClusterMachine[], call: Call<Result>): Promise<Result> {
+    const [first] = machines;
+    const { cluster } = this.planned;
+    if (first.nodes.access === undefined) {
+      throw new Failure(
+        `${namesOf(machines)} may start only while ZooKeeper has its quorum, and the command cannot check that without \`access\``,
+        `check it yourself, and then run cdktn deploy ${first.nodes.stack.name}`,
+      );
+    }
     const obstacleIn = (health: ClusterHealth) => {
-      const isLost = (machine: ClusterMachine) => this.certainLosses.some(({ lost }) => lost.includes(machine));
-      const running = this.members.filter((machine) => isLost(machine) && !health.isOff(machine));
-      return running.length === 0 ? undefined : { what: `the end of ${namesOf(running)}`, fix: "run the command again" };
+      const [quorum] = quorumsOf(health, first).filter(({ name }) => name === "ZooKeeper");
+      const absent = [...quorum.members.keys()].filter((each) => !quorum.voting.includes(each) && !machines.includes(each));
+      const restart = cluster.command(`restart ${quorum.service} ${absent.map(({ hostname }) => hostname).join(" ")}`);
+      const what = `the quorum of ZooKeeper, from which ${namesOf(machines)} must copy its data`;
+      return isSeenWorking(quorum)
+        ? this.runningLostMembers(health)
+        : { what, fix: `run ${restart}, and then this command again` };
     };
-    return this.guarded(obstacleIn, call);
+    return this.guarded(obstacleIn, call, bootSeconds(first));
+  }
+
+  private runningLostMembers(health: ClusterHealth): Obstacle | undefined {
+    const isLost = (machine: ClusterMachine) => this.certainLosses.some(({ lost }) => lost.includes(machine));
+    const running = this.members.filter((machine) => isLost(machine) && !health.isOff(machine));
+    return running.length === 0 ? undefined : { what: `the end of ${namesOf(running)}`, fix: "run the command again" };
   }
 
   private get members(): ClusterMachine[] {
@@ -77,7 +105,11 @@ export class RestoreGuard {
     return this.losses.filter(isCertain);
   }
 
-  private guarded<Result>(obstacleIn: (health: ClusterHealth) => Obstacle | undefined, call: Call<Result>): Promise<Result> {
+  private guarded<Result>(
+    obstacleIn: (health: ClusterHealth) => Obstacle | undefined,
+    call: Call<Result>,
+    seconds = SECONDS_TO_ANSWER,
+  ): Promise<Result> {
     const conditions = {
       read: () => readAgain(this.planned),
       obstacleIn: (health: ClusterHealth) => {
@@ -88,7 +120,7 @@ export class RestoreGuard {
         this.members.forEach((machine) => this.checkSameMachine(health, machine));
         return obstacleIn(health);
       },
-      seconds: SECONDS_TO_ANSWER,
+      seconds,
     };
     return guardedCall(this.operation, conditions, call);
   }
@@ -115,8 +147,8 @@ export class RestoreGuard {
     }
     for (const survivor of loss.survivors) {
       const [before, now] = [this.planned, health].map((each) => positionOf(each, survivor, service)?.join() ?? "");
-      const hasMoved = before !== "" && now !== "" && before !== now;
-      if (hasMoved || goneVolumes(health, survivor).includes(service)) {
+      const hasAdvanced = before !== "" && now !== "" && before !== now;
+      if (hasAdvanced || goneVolumes(health, survivor).includes(service)) {
         throw this.changed(`the data of ${service} on ${survivor.hostname} has changed`);
       }
     }

@@ -139,8 +139,8 @@ function costOf(health: ClusterHealth, loss: Finding, all: readonly Backups[]): 
   if (kind === "restoring") {
     return [`${quorum.name}: changes that the restored volumes lack.`];
   }
-  if (kind === "suspected") {
-    return [`${quorum.name}: with a restore, all changes that only ${namesOf(quorum.voting)} have.`];
+  if (loss.kind === "suspected") {
+    return [`${quorum.name}: with a restore, all changes that only ${namesOf(loss.doubted)} have.`];
   }
   const backups = all.find((each) => each.loss === loss);
   if (survivors.length > 0) {

@@ -6,7 +6,7 @@ import { inShell } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
 import { Finding, goneVolumes, Loss, subjectOf, SuspectedLoss } from "../../health/lost-data";
 import { newestSurvivor, silentMembers } from "../../health/lost-members";
-import { volumeOf } from "../../health/voter-data";
+import { isSeenWorking, volumeOf } from "../../health/voter-data";
 import { Step } from "./down-members";
 
 const memberOption = ({ member }: Partial<Backup> = {}) => (member === undefined ? [] : `--member ${member}`);
@@ -32,7 +32,10 @@ export function restoreStep(
   });
   const survivorOption = (loss: Loss) => {
     const name = undecided.includes(loss) ? "NAME" : newestSurvivor(health, loss)?.hostname;
-    return name === undefined ? [] : `--survivor ${name}`;
+    if (name === undefined) {
+      return suspected.some((each) => each === loss) ? `--backup ${loss.quorum.service}` : [];
+    }
+    return `--survivor ${name}`;
   };
   const isDisputed = (loss: Loss) => rivals.some((rival) => rival.loss === loss);
   const needsName = losses.filter(
@@ -53,11 +56,26 @@ export function restoreStep(
   const remarks = total.flatMap(remarksOn);
   const naming = undecided.map(({ survivors }) => `NAME is the one of ${namesOf(survivors)} that was healthy last.`);
   const facts = [...rivals.map(({ comparison }) => `${comparison}.`), ...new Set(naming), ...remarks];
+  const reasons = suspected.map(({ quorum, reason }) => `${subjectOf(quorum)}: ${reason}.`);
+  if (suspected.some(({ quorum }) => !isSeenWorking(quorum))) {
+    return {
+      what: "Decide whether to finish the restore. Until then, do not deploy, and replace no member.",
+      facts: [...reasons, ...facts],
+      choices: [
+        {
+          when: "If these members have served since the restore began",
+          command: keepWorkingMembers(health, suspected[0], losses),
+        },
+        { when: "Otherwise, discard their data", command: withSurvivors },
+        ...(rivals.length > 0 ? [{ when: "If the backup is newer than the survivor", command: withBackups }] : []),
+      ],
+    };
+  }
   if (suspected.length > 0) {
     const forBackup = { when: "If data is missing, and the backup is newer than the survivor", command: withBackups };
     return {
       what: "Check whether the cluster has your applications, jobs, and settings. Until you know, start or replace no member.",
-      facts: [...suspected.map(({ quorum, reason }) => `${subjectOf(quorum)}: ${reason}.`), ...facts],
+      facts: [...reasons, ...facts],
       choices: [
         { when: "If nothing is missing", command: keepWorkingMembers(health, suspected[0], losses) },
         { when: "If data is missing, discard that of the running members", command: withSurvivors },
@@ -95,7 +113,7 @@ function restoreCommand({ cluster }: ClusterHealth, { quorum }: Loss, options: r
 function keepWorkingMembers(health: ClusterHealth, suspected: SuspectedLoss, all: readonly Finding[]): string {
   const { service, nodes, members, voting } = suspected.quorum;
   const terraform = nodes.stack.terraform.command;
-  const forgotten = voting.find((machine) => goneVolumes(health, machine).includes(service));
+  const forgotten = suspected.doubted.find((machine) => goneVolumes(health, machine).includes(service));
   if (forgotten !== undefined) {
     return `${terraform} import '${volumeOf(forgotten, service)?.volume}' VOLUME_ID, and the same for the other members`;
   }
