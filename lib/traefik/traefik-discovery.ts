@@ -193,7 +193,8 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     this.readiness = new ReadinessProbe(this, { nodes, role, service: "traefik" });
     nodes._machines.add({ role, connections: this.machineConnections, connectsTo: [marathon._nodes] });
     const endpoints = nodes.fqdns.map((fqdn) => `http://${fqdn}:${model.apiPort}`);
-    nodes._machines.services.push({ kind: "traefik", port: model.apiPort });
+    const masters = marathon._nodes?._machines.services.find(({ kind }) => kind === "marathon")?.masters;
+    nodes._machines.services.push({ kind: "traefik", masters, port: model.apiPort });
     const more = publicHttps && {
       public_url: `https://${publicHttps.domainName}`,
       public_load_balancer: this.publicLoadBalancerDnsName ?? "",

@@ -1,8 +1,9 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, shortList } from "../cluster/names";
-import { areAsked, ClusterHealth } from "../health/cluster-health";
+import { ClusterHealth } from "../health/cluster-health";
 import { Impact } from "../rolling/impact";
-import { Batch, LeadsOf, quorumsOf } from "../rolling/order";
+import { Batch, LeadsOf } from "../rolling/order";
+import { outagesIn } from "../rolling/outages";
 import { taskRemarks } from "../rolling/plan";
 import { columns } from "../terminal/output";
 
@@ -27,25 +28,11 @@ export function planLines(health: ClusterHealth, { batches, reasons, leadsOf, im
     return [String(index + 1), namesOf(batch), why, remarks.join("; ")];
   });
   const led = [...new Set(batches.flat().flatMap(leadsOf))].join(", ");
-  const outages = batches.flatMap((batch, index) => outagesIn(health, batch, batches.slice(0, index), impactOn(batch[0])));
+  const outages = batches.flatMap((batch, index) => outagesIn(health, batch, batches.slice(0, index).flat(), impactOn(batch[0])));
   const down = [...new Set(outages)].join(", ");
   return [
     ...(rows.length > 0 ? columns([["Step", "Machines", "Reason", ""], ...rows]) : []),
     ...(led === "" ? [] : [`INTERRUPTION: ${led} will have no leader during an election. Tasks keep running.`]),
     ...(down === "" ? [] : [`INTERRUPTION: ${down} will be down, because no other machine can take over.`]),
   ];
-}
-
-/** The services that have no healthy instance outside of a batch, or whose quorum needs every member. */
-function outagesIn(health: ClusterHealth, batch: Batch, earlier: readonly Batch[], { restarts = [] }: Impact): string[] {
-  const [first] = batch;
-  const needsAll = (service: string) =>
-    quorumsOf(health, first).some((quorum) => quorum.service === service && quorum.needed >= quorum.members.size);
-  const willRun = (other: ClusterMachine, service: string) =>
-    other.started.includes(service) &&
-    (!areAsked(other.nodes) || health.runs(other, service) || earlier.some((each) => each.includes(other)));
-  const isAlone = (service: string) => !first.nodes.machines.some((other) => !batch.includes(other) && willRun(other, service));
-  return first.checks
-    .filter(({ kind, service }) => kind !== "mesos-agent" && kind !== "process" && restarts.includes(service))
-    .flatMap(({ service }) => (needsAll(service) || isAlone(service) ? service : []));
 }

@@ -28,12 +28,14 @@ export class Approach {
 
   /**
    * @param confirmed the cluster as the user's plan showed it
+   * @param done the machines of the steps since that plan
    * @param revert returns machines to the cluster if the action does not happen
    */
   public constructor(
     private readonly operation: Operation,
     private readonly drains: Drains,
     private readonly confirmed: ClusterHealth,
+    private readonly done: Batch,
     private readonly batch: Batch,
     private readonly action: Action,
     private readonly revert: (machines: Batch) => Promise<void>,
@@ -57,21 +59,28 @@ export class Approach {
 
   private begin(): Promise<ClusterHealth> {
     const { operation, batch, action } = this;
-    const { obligations } = operation;
     const obstacleIn = (health: ClusterHealth) => {
       this.drains.checkNoDeployment(health, this.toDrain(health));
       return this.refusalIn(health) ?? this.shortfallIn(health);
     };
     return this.whenSafe(obstacleIn, (health) => {
-      // After the first step, the baseline only rises.
-      if (!operation.hasBegun || obligations.baseline === undefined || shortfallsOf(obligations.baseline, health).length === 0) {
-        obligations.baseline = baselineOf(health);
-      }
+      this.updateBaseline(health);
       action.onBegin?.(health);
       operation.beginStep(batch);
       operation.avoid((machine) => batch.includes(machine) || health.isOff(machine));
       this.drains.takeOwnership(health, this.toDrain(health), action.impactOn);
     });
+  }
+
+  /** After the first step, the baseline only rises. A run for some of the stacks does not see all Marathons. */
+  private updateBaseline(health: ClusterHealth): void {
+    const { obligations, hasBegun, isGuest } = this.operation;
+    const [old, now] = [obligations.baseline, baselineOf(health)];
+    if (!hasBegun || old === undefined) {
+      obligations.baseline = now;
+    } else if (!isGuest && shortfallsOf(old, health).length === 0) {
+      obligations.baseline = { ...now, instances: { ...old.instances, ...now.instances } };
+    }
   }
 
   /** The damage that the operation has done so far must be repaired first. A repair waits only if it would take more instances from applications. */
@@ -92,8 +101,8 @@ export class Approach {
   }
 
   private refusalIn(health: ClusterHealth): Obstacle | undefined {
-    const { batch, action, confirmed } = this;
-    const refusal = refusalOf(health, batch, action.impactOn, { confirmed });
+    const { batch, action, confirmed, done } = this;
+    const refusal = refusalOf(health, batch, action.impactOn, { confirmed, done });
     return refusal && { what: `the next step: ${refusal.what}`, fix: refusal.fix };
   }
 
@@ -189,6 +198,7 @@ export class Approach {
     agents.forEach((agent) => this.drained.add(agent));
   }
 
+  /** The caller must act on the result at once. */
   private whenSafe(
     obstacleIn: (health: ClusterHealth) => Obstacle | undefined,
     onSafe: (health: ClusterHealth) => void,

@@ -31,6 +31,8 @@ export class Guard {
 
   private readonly drains: Drains;
   private readonly return: Return;
+  /** The machines whose steps this run has finished. */
+  private readonly done: ClusterMachine[] = [];
 
   private constructor(
     private readonly confirmed: ClusterHealth,
@@ -95,7 +97,7 @@ export class Guard {
       this.health = await this.return.settle(this.health, batch);
     }
     const revert = (machines: Batch) => this.revert(machines);
-    const { before, drained } = await new Approach(operation, drains, this.confirmed, batch, action, revert).run();
+    const { before, drained } = await new Approach(operation, drains, this.confirmed, this.done, batch, action, revert).run();
 
     // An Auto Scaling group starts the new machines under new names.
     const replaced = batch.filter((machine) => impactOn(machine).replaced !== undefined && !(machine instanceof PoolMember));
@@ -213,6 +215,7 @@ export class Guard {
 
   private async endStep(batch: Batch): Promise<void> {
     const { operation, health } = this;
+    this.done.push(...batch);
     operation.endStep(batch);
     operation.avoid((machine) => health.isOff(machine));
     await operation.save();

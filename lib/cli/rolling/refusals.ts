@@ -8,12 +8,15 @@ import { replacing } from "../health/problems";
 import { NoAnswer } from "../health/reading";
 import { canEndTasks, disturbsAgent, hasLostQuorum, Impact } from "./impact";
 import { Batch, quorumsOf } from "./order";
+import { outagesIn } from "./outages";
 
 interface Circumstances {
   /** The machines that will be healthy by the time of the step. */
   readonly earlier?: Batch;
   /** The cluster as the user's plan showed it. */
   readonly confirmed?: ClusterHealth;
+  /** The machines of the steps since that plan, which has counted on them. */
+  readonly done?: Batch;
 }
 
 /** The reason why a step would cost a quorum, acknowledged writes, or tasks. Undefined if it is safe. */
@@ -21,8 +24,9 @@ export function refusalOf(
   health: ClusterHealth,
   batch: Batch,
   impactOn: (machine: ClusterMachine) => Impact,
-  { earlier = [], confirmed = health }: Circumstances = {},
+  circumstances: Circumstances = {},
 ): Failure | undefined {
+  const { earlier = [], confirmed = health } = circumstances;
   // Without this exception, nothing could repair masters that share their machines with agents.
   const repairsMasters = (machine: ClusterMachine) =>
     hasLostQuorum(confirmed, machine) &&
@@ -38,7 +42,8 @@ export function refusalOf(
   // Voters change one at a time.
   const [first] = batch;
   return (
-    voterRefusalOf(health, first, impactOn(first), earlier) ??
+    voterRefusalOf(health, first, impactOn(first), circumstances) ??
+    forNewOutage(health, batch, impactOn(first), circumstances) ??
     forAgentsAway(health, confirmed, ending) ??
     forMasters(health, agents, impactOn(first), earlier) ??
     forMarathons(health, ending, impactOn(first), earlier) ??
@@ -51,9 +56,30 @@ export function voterRefusalOf(
   health: ClusterHealth,
   machine: ClusterMachine,
   impact: Impact,
-  earlier: Batch = [],
+  circumstances: Circumstances = {},
 ): Failure | undefined {
-  return forLostData(health, machine, impact) ?? forQuorums(health, machine, impact, earlier);
+  return forLostData(health, machine, impact) ?? forQuorums(health, machine, impact, circumstances);
+}
+
+/** The other instances of a service such as Traefik can have failed since the plan. */
+function forNewOutage(
+  health: ClusterHealth,
+  batch: Batch,
+  impact: Impact,
+  { confirmed = health, done = [] }: Circumstances,
+): Failure | undefined {
+  const planned = outagesIn(confirmed, batch, done, impact);
+  const hasQuorum = (service: string) => health.quorums.some((quorum) => quorum.service === service);
+  const service = outagesIn(health, batch, [], impact).find(
+    (each) => !planned.includes(each) && !hasQuorum(each) && batch.some((machine) => health.runs(machine, each)),
+  );
+  if (service === undefined) {
+    return undefined;
+  }
+  return new Failure(
+    `${service} is healthy only on ${namesOf(batch)}, and the plan did not say that it would be down`,
+    `repair its other machines with the help of ${health.cluster.command("status")}, and run this command again`,
+  );
 }
 
 /** An agent that has lost its connection since the plan keeps its tasks, and cannot end them. It soon returns, or the masters give it up. */
@@ -79,8 +105,14 @@ function forLostData(health: ClusterHealth, machine: ClusterMachine, { replaced,
   );
 }
 
-function forQuorums(health: ClusterHealth, machine: ClusterMachine, impact: Impact, earlier: Batch): Failure | undefined {
+function forQuorums(
+  health: ClusterHealth,
+  machine: ClusterMachine,
+  impact: Impact,
+  circumstances: Circumstances,
+): Failure | undefined {
   const { hostname } = machine;
+  const { earlier = [], confirmed = health } = circumstances;
   const { replaced, restarts = [] } = impact;
   for (const { name, service, needed, members, voting } of quorumsOf(health, machine)) {
     const others = [...members.keys()].filter((other) => other !== machine);
@@ -108,8 +140,14 @@ function forQuorums(health: ClusterHealth, machine: ClusterMachine, impact: Impa
         needsAll ? `add members, or accept an outage with ${byTerraform(machine)}` : repair(),
       );
     }
-    // A restart is short, so a quorum that needs every member accepts it. A member that is known not to vote has nothing to lose.
-    if (restarts.includes(service) && !needsAll && state !== "down" && state !== "waiting") {
+    // All members wait during an election, so one such reading proves nothing while enough of them run for a quorum.
+    const wasWaiting = quorumsOf(confirmed, machine).some(
+      (before) => before.service === service && ["down", "waiting"].includes(String(before.members.get(machine))),
+    );
+    const canElect = [...members.values()].filter((each) => each !== "down").length >= needed;
+    const hasNothingToLose = state === "down" || (state === "waiting" && (wasWaiting || !canElect));
+    // A restart is short, so a quorum that needs every member accepts it.
+    if (restarts.includes(service) && !needsAll && !hasNothingToLose) {
       return new Failure(`restarting ${service} on ${loss}`, repair());
     }
   }

@@ -120,8 +120,8 @@ export interface MetronomeManifest extends Omit<MarathonManifest, "kind" | "serv
 
 export interface TraefikManifest {
   readonly kind: "traefik";
-  /** Traefik does not connect to masters. */
-  readonly masters?: undefined;
+  /** Construct path of the nodes of its Marathon's masters. Commands share their lock. */
+  readonly masters?: string;
   /** The port of its dashboard. */
   readonly port: number;
 }

@@ -237,3 +237,17 @@ describe("what version 0.2.0 has left unfinished", () => {
     });
   });
 });
+
+test("reboot stops no needed voter because one reading falls into an election", async () => {
+  after(cluster, "upgrade node-2", () => {
+    cluster.machine("node-1").broken.add("zookeeper");
+    cluster.electing.add("zookeeper");
+    cluster.onPause = cluster.operation.before = () => void cluster.electing.clear();
+  });
+  // `record.py` waits for the end of an election.
+  const answer = cluster.operation.answer.bind(cluster.operation);
+  const spy = jest.spyOn(cluster.operation, "answer").mockImplementation((input) => answer(input, true));
+  expect(await run(cluster, "reboot --upgrade node-2")).toContain("would cost the quorum of ZooKeeper");
+  spy.mockRestore();
+  expect(eventsLike(cluster, /^(stop|reboot)/)).toEqual([]);
+});

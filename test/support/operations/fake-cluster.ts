@@ -50,9 +50,9 @@ export class FakeCluster {
   public unhealthyApplications: string[] = [];
   /** Further applications by ID. `old` counts the healthy instances of an earlier version. */
   public applications: Record<string, { healthy: number; wanted: number; old?: number }> = {};
-  /** Whether a question gets no answer. */
   /** Returns changes to what a machine reports. */
   public amendReport: (report: MachineReport, hostname: string) => Partial<MachineReport> = () => ({});
+  /** Whether a question gets no answer. */
   public losesAnswer: (of: "machine" | "masters" | "marathon") => boolean = () => false;
   public frameworks = [{ name: "marathon", id: "1", connected: true }];
   /** Frameworks that have tasks, and no checkpoints. */
