@@ -8,7 +8,7 @@ import { confirm } from "../terminal/confirm";
 import { print } from "../terminal/output";
 import { withReminders } from "../terminal/progress";
 import { App } from "../voters/app";
-import { VoterGoal, VoterLoop } from "../voters/voter-loop";
+import { VoterGoal, VoterLoop, waitUntilAllVote } from "../voters/voter-loop";
 import { Deployments } from "./deployments";
 import { joiningGoals, leavingGoals, MoveGoal } from "./goals";
 import { restoredNodes, storedNodes } from "./machines";
@@ -112,6 +112,8 @@ export class Move {
     }
     await agents.stop();
     await new OldFrameworks(hosts, mastersIn(cluster, move), frameworksIn(move, manifests)).handOver(operation, record);
+    // In the next phase, no deployment creates a lost instance again.
+    await waitUntilAllVote(this.withEditors(leavingGoals(this.progress), []).map(({ voters }) => voters));
     await record.save({ phase: "leaving" });
   }
 

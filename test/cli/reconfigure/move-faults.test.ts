@@ -78,6 +78,13 @@ test("starts members without the lock if ZooKeeper has no quorum, and then finis
   expect({ last: world.events.at(-1), lock: world.lock.record }).toEqual({ last: "finish", lock: {} });
 });
 
+test("stays in a phase with a deployment if a new voter fails during the drains", async () => {
+  const world = newWorld();
+  before(world, /^drain old-agent-2/, () => world.faults.set("new-1 zookeeper", "unknown"));
+  await expect(world.reconfigure()).rejects.toThrow("no vote from new-1");
+  expect(world.record.phase).toBe("handover");
+});
+
 describe("old agents", () => {
   test("a later run drains an agent again that has got tasks since its drain", async () => {
     const world = await stoppedBefore(/^stop old-agent-2/);
