@@ -99,6 +99,10 @@ export class Move {
     print("Next: deploy the new agents and frameworks.");
     await this.deployments.deploy();
     const cluster = await this.find();
+    // No deployment takes care of ZooKeeper's old members.
+    for (const { voters } of this.withEditors(leavingGoals({ zooKeeper: this.progress.zooKeeper }), [])) {
+      await this.loop.regainVotes(voters);
+    }
     const agents = new OldAgents(operation, record, move, cluster, hosts);
     await agents.drain();
     await record.save({ phase: "handover" });

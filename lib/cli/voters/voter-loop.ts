@@ -88,6 +88,12 @@ export class VoterLoop {
     }
   }
 
+  /** Starts the members of the recorded stage that are down, and waits until all vote. */
+  public async regainVotes(voters: StageApplier): Promise<void> {
+    await this.startMembers(voters, await voters.read());
+    await waitUntilAllVote([voters]);
+  }
+
   /** The gate for calls that affect these sets of voters. */
   public gateOf(sets: readonly StageApplier[]): Gate {
     return (disruption, call) => {
@@ -128,11 +134,15 @@ export class VoterLoop {
       await voters.record(kept, gate);
     }
     this.operation.beginStep(voters.machinesOf(voters.stage.machines));
+    await this.startMembers(voters, readings);
+    await voters.apply(gate);
+  }
+
+  private async startMembers(voters: StageApplier, readings: readonly Votes[]): Promise<void> {
     const down = membersWith(readings, "down").filter((name) => voters.stage.machines.includes(name));
     if (down.length > 0) {
-      await voters.start(down, gate);
+      await voters.start(down, this.gateOf([voters]));
     }
-    await voters.apply(gate);
   }
 
   /** The cluster's daemons have their new list by now, so a connection from one of its machines belongs to a task. */

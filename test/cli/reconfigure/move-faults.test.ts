@@ -168,3 +168,13 @@ test("--give-up ends only the operation", async () => {
   expect(world.printed).toMatch(/The record of the move stays.*\n.*Plans of the voters' stack fail until/);
   expect({ lock: world.lock.record, events: world.events }).toEqual({ lock: {}, events: [] });
 });
+
+test("a repeated run starts ZooKeeper's old members before it drains an agent", async () => {
+  const world = new MovingWorld(folder, { sizes: [3, 3] });
+  world.failBefore(/^drain/);
+  await expect(world.reconfigure()).rejects.toThrow("interrupted");
+  world.events.length = 0;
+  world.faults.set("old-2 zookeeper", "down");
+  await world.reconfigure();
+  expect(world.events.find((event) => /^(start|drain)/.test(event))).toBe("start old-2 zookeeper");
+});

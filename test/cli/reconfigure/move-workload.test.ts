@@ -22,13 +22,19 @@ const task = (application: string, number: number, agentId: string) => ({
   state: "TASK_RUNNING",
   slave_id: agentId,
 });
+const DISK = { resources: { disk: 1000 }, unreserved_resources: { disk: 900 } };
 const disks = [{ name: "cpus" }, { name: "disk" }, { name: "disk", disk: { persistence: { id: "db#data" } } }];
 
 const documents = (): Record<string, object> => ({
   "/metrics/snapshot": { "slave/registered": 1, "slave/tasks_running": 2 },
   "/slaves": {
     slaves: [
-      agent("1", "old-1", { reserved_resources_full: { database: disks } }),
+      agent("1", "old-1", {
+        ...DISK,
+        reserved_resources: { database: { disk: 100 } },
+        reserved_resources_full: { database: disks },
+      }),
+      agent("4", "hiding", { ...DISK, reserved_resources: {}, reserved_resources_full: {} }),
       agent("2", "localhost", { used_resources: { cpus: 1 } }),
       agent("earlier", "localhost", { active: false }),
       agent("3", "new-1"),
@@ -59,10 +65,21 @@ const port = (): number => (master.address() as AddressInfo).port;
 beforeAll(() => once(master.listen(0, "127.0.0.1"), "listening"));
 afterAll(() => master.close());
 
-test.each(PYTHONS)("%s reports the old agents' volumes and tasks, and where the schedulers run", async (python) => {
-  const input = { masters: { scheme: "http" }, agents: ["old-1", "localhost", "absent"] };
+function ask(python: string, agents: string[]) {
+  const input = { masters: { scheme: "http" }, agents };
   const script = scriptFor({ program: pythonProgram("cli.move.workload"), input: () => input }, OperatingSystem.DEBIAN_12);
-  const { lines } = await runHere(script, port(), { python });
+  return runHere(script, port(), { python });
+}
+
+test.each(PYTHONS)("%s fails if the ACLs hide a reservation of disk, which can be a volume", async (python) => {
+  expect(await ask(python, ["old-1", "hiding"])).toEqual({
+    status: 1,
+    lines: [expect.stringMatching(/whether hiding .* viewRoles/)],
+  });
+});
+
+test.each(PYTHONS)("%s reports the old agents' volumes and tasks, and where the schedulers run", async (python) => {
+  const { lines } = await ask(python, ["old-1", "localhost", "absent"]);
   expect(parseReport<Workload>(lines.join("\n"))).toEqual({
     agents: { "old-1": { volumes: ["db#data"], hasTasks: false }, localhost: { volumes: [], hasTasks: true } },
     onOneAgent: ["/alone of marathon"],
