@@ -45,6 +45,7 @@ const CI = [
   "cli/restore-quorum-choices",
   "cli/restore-quorum-doubts",
   "cli/restore-quorum-faults",
+  "cli/restore-two-quorums",
   "cli/with-aws",
   "providers",
   "recipes",

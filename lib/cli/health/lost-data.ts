@@ -59,7 +59,7 @@ export function isCertain(loss: DataLoss | Finding): loss is CertainLoss {
 export function dataLosses(health: ClusterHealth): Finding[] {
   return health.quorums
     .filter(({ nodes }) => unfinishedRestores(nodes).length === 0)
-    .flatMap((quorum) => provenLoss(health, quorum) ?? suspectedLoss(health, quorum) ?? unfinishedRestore(health, quorum) ?? []);
+    .flatMap((quorum) => missingData(health, quorum) ?? suspectedLoss(health, quorum) ?? unfinishedRestore(health, quorum) ?? []);
 }
 
 /** Divides the members of a quorum. All that are not lost count as survivors. */
@@ -68,7 +68,8 @@ export function lossOf(quorum: Quorum, lost: readonly ClusterMachine[]): Loss {
   return { quorum, survivors: all.filter((each) => !lost.includes(each)), lost: all.filter((each) => lost.includes(each)) };
 }
 
-function provenLoss(health: ClusterHealth, quorum: Quorum): ProvenLoss | SuspectedLoss | undefined {
+/** The loss of a quorum of which too few members show their data. */
+function missingData(health: ClusterHealth, quorum: Quorum): ProvenLoss | SuspectedLoss | undefined {
   const { service, needed, voting, members } = quorum;
   const gone = withoutVolume(health, quorum);
   const empty = membersIn(quorum).filter((machine) => positionOf(health, machine, service) === null);

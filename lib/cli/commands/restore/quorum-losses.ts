@@ -58,6 +58,13 @@ export function lossesIn(health: ClusterHealth, options: LossOptions): DataLoss[
       throw unanswered;
     }
   }
+  const unused = options.backup?.find((service) => !losses.some(({ quorum }) => quorum.service === service));
+  if (unused !== undefined && losses.length > 0) {
+    throw new Failure(
+      `--backup must name a quorum that has lost its data, got ${unused}`,
+      "omit it, and restore that component afterward without --lost-quorum",
+    );
+  }
   losses.forEach(checkRestorable);
   const [doubt] = losses.filter(isCertain).flatMap((loss) => doubtAbout(health, loss, options) ?? []);
   if (doubt !== undefined) {
@@ -114,7 +121,13 @@ function decide(
   named: readonly ClusterMachine[],
   options: LossOptions,
 ): DataLoss[] {
-  const trusted = (finding: Finding) => named.filter((each) => finding.kind === "suspected" && finding.doubted.includes(each));
+  const isSourceOnlyOf = (finding: Finding, machine: ClusterMachine) =>
+    findings.every((each) => each.survivors.includes(machine) === (each === finding));
+  // A member can be named for a different quorum.
+  const isDiscarded = (finding: Finding) =>
+    options.backup?.includes(finding.quorum.service) === true || named.some((machine) => isSourceOnlyOf(finding, machine));
+  const trusted = (finding: Finding) =>
+    finding.kind === "suspected" && !isDiscarded(finding) ? named.filter((each) => finding.doubted.includes(each)) : [];
   const open = findings.filter((finding) => trusted(finding).length === 0);
   const sources = named.filter((machine) => !findings.flatMap(trusted).includes(machine));
   sources.forEach((machine) => checkSurvivor(open, machine));

@@ -1,0 +1,68 @@
+import { FakeCluster } from "../support/operations/fake-cluster";
+import { FakeVolumes } from "../support/operations/fake-volumes";
+import { deployed } from "./deployed-stack";
+import { RESTORE, SERVICES, statusOf } from "./lost-quorum";
+
+const OTHERS = ["node-2", "node-3"];
+const HOUR = 3600_000;
+let cluster: FakeCluster;
+let volumes: FakeVolumes;
+beforeAll(async () => {
+  cluster = await FakeCluster.start();
+  cluster.deploy(deployed({ agents: { size: 1 }, backup: {} }));
+});
+beforeEach(() => {
+  cluster.reset();
+  volumes = new FakeVolumes(cluster);
+});
+afterAll(() => cluster.stop());
+const run = (command: string) => cluster.run(...command.split(" "), "--yes");
+function after(wanted: RegExp, action: () => void): void {
+  cluster.onEvent = (event) => {
+    if (wanted.test(event)) {
+      cluster.onEvent = () => undefined;
+      action();
+    }
+  };
+}
+
+const choices = async () => (await statusOf(cluster)).recovery?.steps[0].choices ?? [];
+const own = (command = "") => command.replace(/^.*mesos-constructs /, "");
+
+test("status's command to discard an empty ensemble discards it", async () => {
+  Object.assign(volumes.of("node-1", "zookeeper"), { position: [5, 5, 100], created: 0, began: HOUR });
+  volumes.of("node-2", "mesos-master").written = 1;
+  volumes.backUp(...SERVICES);
+  for (const name of OTHERS) {
+    Object.assign(volumes.of(name, "zookeeper"), { position: [1, 1, 900], created: 48 * HOUR, began: 49 * HOUR });
+  }
+  cluster.machine("node-1").power = "stopped";
+  volumes.volumes.delete(cluster.machine("node-1").volumeIds["mesos-master"]);
+  volumes.of("node-3", "mesos-master").position = null;
+  const all = await choices();
+  expect(await run(own(all[1].command))).toMatchObject({ status: 0 });
+  expect(volumes.positions("zookeeper")).toEqual(Array(3).fill([5, 5, 100]));
+});
+
+test("status's command finishes an interrupted --backup zookeeper --survivor node-1", async () => {
+  volumes.of("node-1", "mesos-master").written = 1;
+  volumes.backUp(...SERVICES);
+  volumes.destroy(...OTHERS);
+  after(/^terminate/, () => {
+    throw new Error("RequestLimitExceeded");
+  });
+  await run(`${RESTORE} --backup zookeeper --survivor node-1`);
+  const all = await choices();
+  const second = await run(own(all[1].command));
+  expect(second.status).toBe(0);
+});
+
+test("--backup mesos-master is not ignored beside a loss of ZooKeeper", async () => {
+  volumes.backUp(...SERVICES);
+  OTHERS.forEach((name) => {
+    cluster.machine(name).power = "terminated";
+    volumes.volumes.delete(cluster.machine(name).volumeIds.zookeeper);
+  });
+  const result = await run(`${RESTORE} --backup zookeeper --backup mesos-master`);
+  expect(result).toMatchObject({ status: 1, stderr: expect.stringContaining("has lost its data, got mesos-master") });
+});
