@@ -23,7 +23,15 @@ function newNodes(prefix: string, size: number, kind: string, fields = {}): Node
   const nodes = { machines, services: [], batchSize: 2, access: {}, stack: { terraform: {}, state: new Map() }, ...fields };
   for (let number = 1; number <= size; number++) {
     const hostname = `${prefix}${number}`;
-    machines.push({ hostname, fqdn: `${hostname}.a`, address: `address of ${hostname}`, nodes, checks: [{ kind }], volumes: [] });
+    machines.push({
+      hostname,
+      fqdn: `${hostname}.a`,
+      address: `address of ${hostname}`,
+      nodes,
+      checks: [{ kind }],
+      volumes: [],
+      started: [],
+    });
   }
   return nodes as unknown as Nodes;
 }

@@ -30,6 +30,11 @@ export function baselineOf(health: ClusterHealth): Baseline {
   };
 }
 
+/** Adds the counts of the Marathons that did not answer for a baseline, so that one lost answer cannot hide a loss. */
+export function withCounts(baseline: Baseline, counts: InstanceCounts): Baseline {
+  return { ...baseline, instances: { ...counts, ...baseline.instances } };
+}
+
 /** Everything that is worse than in the baseline: machines, agents, quorums, services, and the instances of applications. */
 export function shortfallsOf(baseline: Baseline, health: ClusterHealth): Problem[] {
   const failures = healthProblems(health).filter(({ severity, layer }) => severity === "failed" && layer !== "application");

@@ -88,9 +88,10 @@ export class Operation {
   /** Whether this run continues an earlier one. It must then run and finish, even if it finds nothing else to do. */
   public get isResumed(): boolean {
     const { earlier, request } = this;
-    return (
-      earlier?.request === this.digest || (request.isEndedByRepair === true && earlier?.request.split(" ")[0] === request.name)
-    );
+    if (earlier === undefined || earlier.request === this.digest) {
+      return earlier !== undefined;
+    }
+    return request.isEndedByRepair === true && earlier.request.split(" ")[0] === request.name && isWithin(this.cluster, earlier);
   }
 
   /** The applications and machines whose loss the user has accepted. */
@@ -278,6 +279,16 @@ export class Operation {
       printError(`warning: cannot release the cluster's lock: ${error.message}; ${advice}`);
     }
   }
+}
+
+/** Whether the chosen stacks have all machines and Marathons that an operation must still check. */
+function isWithin({ machines, nodes }: Cluster, { step, drained, baseline }: UnfinishedOperation): boolean {
+  const known = new Set([...machines.map(({ fqdn }) => fqdn), ...step.flatMap((each) => (each.isTemporary ? each.machine : []))]);
+  const isKnownMarathon = (key: string) => nodes.some(({ path }) => key.startsWith(`${path} `));
+  return (
+    [...step.map(({ machine }) => machine), ...drained].every((name) => known.has(name)) &&
+    Object.keys(baseline?.instances ?? {}).every(isKnownMarathon)
+  );
 }
 
 function newId(): string {

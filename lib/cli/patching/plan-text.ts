@@ -3,7 +3,7 @@ import { namesOf, shortList } from "../cluster/names";
 import { ClusterHealth } from "../health/cluster-health";
 import { Impact } from "../rolling/impact";
 import { Batch, LeadsOf } from "../rolling/order";
-import { outagesIn } from "../rolling/outages";
+import { outageLines } from "../rolling/outages";
 import { taskRemarks } from "../rolling/plan";
 import { columns } from "../terminal/output";
 
@@ -28,11 +28,9 @@ export function planLines(health: ClusterHealth, { batches, reasons, leadsOf, im
     return [String(index + 1), namesOf(batch), why, remarks.join("; ")];
   });
   const led = [...new Set(batches.flat().flatMap(leadsOf))].join(", ");
-  const outages = batches.flatMap((batch, index) => outagesIn(health, batch, batches.slice(0, index).flat(), impactOn(batch[0])));
-  const down = [...new Set(outages)].join(", ");
   return [
     ...(rows.length > 0 ? columns([["Step", "Machines", "Reason", ""], ...rows]) : []),
     ...(led === "" ? [] : [`INTERRUPTION: ${led} will have no leader during an election. Tasks keep running.`]),
-    ...(down === "" ? [] : [`INTERRUPTION: ${down} will be down, because no other machine can take over.`]),
+    ...outageLines(health, batches, impactOn),
   ];
 }

@@ -3,7 +3,7 @@ import { namesOf } from "../cluster/names";
 import { Failure, Obstacle } from "../failure";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { missingInstances } from "../operation/applications";
-import { baselineOf, shortfallsOf } from "../operation/baseline";
+import { baselineOf, shortfallsOf, withCounts } from "../operation/baseline";
 import { LockLost } from "../operation/lock";
 import { Operation } from "../operation/operation";
 import { printError } from "../terminal/output";
@@ -75,12 +75,10 @@ export class Approach {
   /** After the first step, the baseline only rises. A run for some of the stacks does not see all Marathons. */
   private updateBaseline(health: ClusterHealth): void {
     const { obligations, hasBegun, isGuest } = this.operation;
-    const [old, now] = [obligations.baseline, baselineOf(health)];
-    if (!hasBegun || old === undefined) {
-      obligations.baseline = now;
-    } else if (!isGuest && shortfallsOf(old, health).length === 0) {
-      obligations.baseline = { ...now, instances: { ...old.instances, ...now.instances } };
-    }
+    const now = baselineOf(health);
+    const { baseline: old = now } = obligations;
+    const follows = !hasBegun || (!isGuest && shortfallsOf(old, health).length === 0);
+    obligations.baseline = follows ? withCounts(now, old.instances) : withCounts(old, now.instances);
   }
 
   /** The damage that the operation has done so far must be repaired first. A repair waits only if it would take more instances from applications. */

@@ -2,10 +2,11 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { PoolMember, ScalingPool } from "../cluster/scaling-pool";
 import { Failure } from "../failure";
-import { ClusterHealth } from "../health/cluster-health";
-import { failed } from "../health/problems";
-import { InstanceCounts } from "../operation/applications";
-import { baselineOf, checkLossNames, machinesAmong, shortfallsOf, withAcceptedLosses } from "../operation/baseline";
+import { agentsOf, ClusterHealth } from "../health/cluster-health";
+import { failed, Problem } from "../health/problems";
+import { NoAnswer } from "../health/reading";
+import { InstanceCounts, instanceCounts } from "../operation/applications";
+import { baselineOf, checkLossNames, machinesAmong, shortfallsOf, withAcceptedLosses, withCounts } from "../operation/baseline";
 import { FailureSummary } from "../operation/failure-summary";
 import { Operation } from "../operation/operation";
 import { Action, Outcome } from "./action";
@@ -148,13 +149,16 @@ export class Guard {
       read: () => this.health.again(),
       obstacleIn: (health: ClusterHealth) => {
         check(health);
-        return obstacleOf(shortfallsOf(baseline, health), { canAcceptLoss: true });
+        return obstacleOf([...silentMarathons(health, pool), ...shortfallsOf(baseline, health)], { canAcceptLoss: true });
       },
-      onSafe: () => operation.beginStep([]),
+      onSafe: (health: ClusterHealth) => {
+        operation.obligations.baseline = withCounts(baseline, instanceCounts(health));
+        operation.beginStep([]);
+      },
       seconds: bootSeconds(pool),
     };
     await guardedCall(operation, conditions, () => operation.deploying(apply));
-    this.health = await waitForBaseline(this.health, baseline, []);
+    this.health = await waitForBaseline(this.health, operation.obligations.baseline ?? baseline, []);
   }
 
   /** Completes the step of an earlier run, which has replaced, rebooted, or restarted these machines. */
@@ -206,7 +210,8 @@ export class Guard {
     const { health, operation } = this;
     const { obligations, acceptedLosses } = operation;
     checkLossNames(health, acceptedLosses);
-    obligations.baseline = withAcceptedLosses(obligations.baseline ?? baselineOf(health), health, acceptedLosses);
+    const { baseline = withCounts(baselineOf(health), instanceCounts(this.confirmed)) } = obligations;
+    obligations.baseline = withAcceptedLosses(baseline, health, acceptedLosses);
     const lost = machinesAmong(health, acceptedLosses).filter((machine) => !isUp(health, machine));
     obligations.endStep(lost);
     lost.filter((machine) => !isListed(health, machine)).forEach(({ fqdn }) => obligations.drained.delete(fqdn));
@@ -220,6 +225,17 @@ export class Guard {
     operation.avoid((machine) => health.isOff(machine));
     await operation.save();
   }
+}
+
+/** Without their answers, nothing could tell whether the applications on a pool have recovered. */
+function silentMarathons(health: ClusterHealth, pool: ScalingPool): Problem[] {
+  const masters = agentsOf(pool.nodes)?.masters;
+  const status = () => health.cluster.command("status");
+  return health.marathons.flatMap(({ nodes, marathon, report }) =>
+    report instanceof NoAnswer && nodes.access !== undefined && marathon.masters === masters
+      ? failed(marathon.service, `no answer: ${report.error.message}`, status)
+      : [],
+  );
 }
 
 function isListed(health: ClusterHealth, machine: ClusterMachine): boolean {

@@ -25,8 +25,8 @@ const OUTDATED: Obstacle = {
 };
 
 /**
- * The only way in which a command stops, drains, or destroys anything. It waits until a fresh reading allows the call, then proves that the run
- * has held the lock since before that reading, and then makes the call at once.
+ * Guards a call that stops, drains, or destroys something. It waits until a fresh reading allows the call, then proves that the run has held the
+ * lock since before that reading, and then makes the call at once. A caller can also let `call` return the reading, and act at once itself.
  */
 export async function guardedCall<Reading, Result>(
   operation: Operation,

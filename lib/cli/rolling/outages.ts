@@ -3,6 +3,17 @@ import { areAsked, ClusterHealth } from "../health/cluster-health";
 import { Impact } from "./impact";
 import { Batch, quorumsOf } from "./order";
 
+/** The line of a plan that announces the outages of its steps, if they have any. The guard refuses all others. */
+export function outageLines(
+  health: ClusterHealth,
+  batches: readonly Batch[],
+  impactOn: (machine: ClusterMachine) => Impact,
+): string[] {
+  const outages = batches.flatMap((batch, index) => outagesIn(health, batch, batches.slice(0, index).flat(), impactOn(batch[0])));
+  const down = [...new Set(outages)].join(", ");
+  return down === "" ? [] : [`INTERRUPTION: ${down} will be down, because no other machine can take over.`];
+}
+
 /**
  * The services that a step takes down completely: they have no healthy instance outside of its batch, or their quorum needs every member.
  *
@@ -12,8 +23,10 @@ export function outagesIn(health: ClusterHealth, batch: Batch, earlier: Batch, {
   const [first] = batch;
   const needsAll = (service: string) =>
     quorumsOf(health, first).some((quorum) => quorum.service === service && quorum.needed >= quorum.members.size);
+  const runs = (other: ClusterMachine, service: string) =>
+    areAsked(other.nodes) ? health.runs(other, service) : !health.isOff(other);
   const willRun = (other: ClusterMachine, service: string) =>
-    other.started.includes(service) && (!areAsked(other.nodes) || health.runs(other, service) || earlier.includes(other));
+    other.started.includes(service) && (runs(other, service) || earlier.includes(other));
   const isAlone = (service: string) => !first.nodes.machines.some((other) => !batch.includes(other) && willRun(other, service));
   return first.checks
     .filter(({ kind }) => kind !== "mesos-agent" && kind !== "process")

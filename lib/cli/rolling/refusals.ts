@@ -35,9 +35,9 @@ export function refusalOf(
   const agents = batch.filter(
     (machine) => health.mayRun(machine) && disturbsAgent(machine, impactOn(machine)) && !repairsMasters(machine),
   );
-  // The masters have given up the tasks of an agent that is not registered.
+  // The masters have given up the tasks of an agent that is not registered, unless they have only just elected a leader.
   const ending = agents
-    .filter((machine) => health.agentState(machine) !== "not registered")
+    .filter((machine) => [confirmed, health].some((each) => each.agentState(machine) !== "not registered"))
     .filter((machine) => [confirmed, health].some((each) => canEndTasks(each, machine, impactOn(machine))));
   // Voters change one at a time.
   const [first] = batch;
@@ -70,8 +70,10 @@ function forNewOutage(
 ): Failure | undefined {
   const planned = outagesIn(confirmed, batch, done, impact);
   const hasQuorum = (service: string) => health.quorums.some((quorum) => quorum.service === service);
+  const mayServe = (machine: ClusterMachine, service: string) =>
+    !health.isOff(machine) && (health.reportOf(machine) instanceof NoAnswer ? confirmed : health).runs(machine, service);
   const service = outagesIn(health, batch, [], impact).find(
-    (each) => !planned.includes(each) && !hasQuorum(each) && batch.some((machine) => health.runs(machine, each)),
+    (each) => !planned.includes(each) && !hasQuorum(each) && batch.some((machine) => mayServe(machine, each)),
   );
   if (service === undefined) {
     return undefined;

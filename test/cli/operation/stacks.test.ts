@@ -2,7 +2,7 @@ import { App } from "cdktf";
 import * as lib from "../../../lib";
 import { newNetwork, newStack } from "../../support/cluster";
 import { FakeCluster } from "../../support/operations/fake-cluster";
-import { ADA, after, run } from "./operated-cluster";
+import { ADA, after, eventsLike, run } from "./operated-cluster";
 
 let cluster: FakeCluster;
 beforeAll(async () => {
@@ -22,6 +22,7 @@ beforeAll(async () => {
 });
 beforeEach(() => {
   cluster.reset();
+  cluster.onScript = undefined;
   cluster.machines.forEach(({ patches }) => (patches.failingConnections = 0));
 });
 afterAll(() => cluster.stop());
@@ -52,4 +53,59 @@ test("reboot --upgrade does not stop the last Traefik without a warning", async 
   after(cluster, `upgrade ${second.hostname}`, () => first.broken.add("traefik"));
   expect(await run(cluster, `reboot --upgrade ${second.hostname}`)).toContain(`traefik is healthy only on ${second.hostname}`);
   expect(cluster.events).not.toContain(`reboot ${second.hostname}`);
+});
+
+test("one lost answer during the wait does not allow the stop of the last Traefik", async () => {
+  const [first, second] = cluster.machines.filter(({ stack }) => stack === "edge");
+  after(cluster, `upgrade ${second.hostname}`, () => {
+    first.broken.add("traefik");
+    let pauses = 0;
+    cluster.onPause = () => void (second.isReachable = ++pauses !== 2);
+  });
+  expect(await run(cluster, `reboot --upgrade ${second.hostname}`)).toMatch(/^exit 1/);
+  expect(eventsLike(cluster, /^(stop|reboot)/)).toEqual([]);
+});
+
+test("replace warns before it ends the last Traefik", async () => {
+  const [first, second] = cluster.machines.filter(({ stack }) => stack === "edge");
+  first.broken.add("traefik");
+  const output = await run(cluster, `replace ${second.hostname}`);
+  expect(output).toContain("INTERRUPTION: traefik will be down");
+});
+
+test("a failover of the masters just before the first step does not erase the baseline", async () => {
+  const web = (cluster.applications["/web"] = { healthy: 2, wanted: 2 });
+  const agents = cluster.machines.filter(({ hostname }) => hostname.startsWith("agents"));
+  let isFailingOver = false;
+  cluster.operation.before = (isWrite) => {
+    if (isWrite) {
+      cluster.operation.before = () => undefined;
+      // The new leader lists the agents only as recovered_slaves, and Marathon elects a leader.
+      isFailingOver = true;
+      agents.forEach(({ broken }) => broken.add("mesos-agent"));
+    }
+  };
+  cluster.losesAnswer = (of) => isFailingOver && of === "marathon";
+  const recover = () => {
+    isFailingOver = false;
+    agents.forEach(({ broken }) => broken.delete("mesos-agent"));
+  };
+  cluster.onPause = recover;
+  // drain.py waits for recovered agents.
+  cluster.onScript = (_, script) => void (script.includes('"isCommand"') && recover());
+  cluster.onEvent = (event) => void (/^drain agents-000[12]/.test(event) && web.healthy--);
+  expect(await run(cluster, "reboot agents-0001 agents-0002")).toMatch(/^exit 1/);
+  expect(web.healthy).toBe(1);
+});
+
+test("a repair with replace --stack keeps the stopped replace", async () => {
+  const web = (cluster.applications["/web"] = { healthy: 4, wanted: 4 });
+  const zk = cluster.machine("zk-2");
+  after(cluster, "drain agents-0001", () => (web.healthy = 3));
+  await run(cluster, "replace agents-0001..agents-0004");
+  zk.broken.add("zookeeper");
+  await run(cluster, `replace zk-2 --stack ${zk.stack}`);
+  web.healthy = 4;
+  const again = await run(cluster, "replace agents-0001..agents-0004");
+  expect(again).toMatch(/^exit 0/);
 });

@@ -17,7 +17,7 @@ import { print, printError } from "../../terminal/output";
 import { deployedSettings, DeployedSettings, deployingStacks } from "./deployed-settings";
 import { Findings, findingsJson, findingsText, merged } from "./findings";
 import { compareMachines } from "./machines";
-import { checkMachineRepairs, machinePlan, repairMachines } from "./repair-machines";
+import { checkMachineRepairs, machinePlan, outagePlan, repairMachines } from "./repair-machines";
 import { compareSettings, repairSettings, subjectText } from "./settings";
 
 const HAS_DRIFT = 2;
@@ -110,7 +110,8 @@ function planOf({ health, machines, settings }: Comparison): string {
     ...machinePlan(health, machines.repairs),
     ...settings.repairs.map(({ definition }) => `restore the ${subjectText(definition)}`),
   ];
-  return ["Steps:", ...steps.map((step, index) => `  ${index + 1}. ${step}`), ""].join("\n");
+  const numbered = steps.map((step, index) => `  ${index + 1}. ${step}`);
+  return ["Steps:", ...numbered, ...outagePlan(health, machines.repairs), ""].join("\n");
 }
 
 async function restore(

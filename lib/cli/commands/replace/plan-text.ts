@@ -1,7 +1,9 @@
 import { namesOf, shortList } from "../../cluster/names";
 import { agentsOf } from "../../health/cluster-health";
 import { goneVolumes } from "../../health/lost-data";
+import { replacement } from "../../rolling/impact";
 import { Batch, batchesOf, leadersOn, quorumsOf } from "../../rolling/order";
+import { outageLines } from "../../rolling/outages";
 import { columns } from "../../terminal/output";
 import { Selection } from "./selection";
 
@@ -45,6 +47,7 @@ export function planText(
     ...(resumed.length > 0 ? [`An earlier run has replaced ${namesOf(resumed)}. This run checks and finishes that.`] : []),
     ...(rows.length > 0 ? columns([["Step", "Machines", "Reason", ""], ...rows]) : []),
     ...(led.size > 0 ? [`INTERRUPTION: ${[...led].join(", ")} will have no leader during an election. Tasks keep running.`] : []),
+    ...outageLines(health, batches, () => replacement(volumes)),
     ...losses,
     ...notes,
   ].join("\n");

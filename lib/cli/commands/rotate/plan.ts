@@ -4,6 +4,7 @@ import { ClusterHealth } from "../../health/cluster-health";
 import { ifAnswered } from "../../health/reading";
 import { disturbsAgent } from "../../rolling/impact";
 import { batchesOf, leadersOn } from "../../rolling/order";
+import { outageLines } from "../../rolling/outages";
 import { checkRepairs } from "../../rolling/repair-plan";
 import { columns } from "../../terminal/output";
 import { Reports } from "./machine-secrets";
@@ -46,8 +47,9 @@ export async function restartPlan(health: ClusterHealth, reports: Reports, chang
     ]),
   );
   const interruption = interruptionBy(health, reports);
+  const impactOn = (machine: ClusterMachine) => ({ restarts: planned.get(machine)?.services });
   if (interruption === undefined) {
-    await checkRepairs(health, machines, (machine) => ({ restarts: planned.get(machine)?.services }));
+    await checkRepairs(health, machines, impactOn);
   }
   const rows = batchesOf(health, machines).map((batch, index) => {
     const led = leadersOn(health, batch[0]);
@@ -56,17 +58,13 @@ export async function restartPlan(health: ClusterHealth, reports: Reports, chang
   });
   const { all: passwords } = changedPasswords(reports);
   const drained = machines.filter((machine) => reports.get(machine)?.isDrained);
-  const fragile = health.quorums.filter(
-    ({ nodes, members, needed, service }) =>
-      members.size === needed && planned.get(nodes.machines[0])?.services.includes(service),
-  );
   return [
     ...(rows.length > 0 ? columns([["Step", "Machines", "Restarts", ""], ...rows]) : []),
     ...(drained.length > 0 ? [`Reactivates ${namesOf(drained)}, which an earlier run has drained.`] : []),
     ...taskLosses(health, planned),
     ...(passwords.length > 0 ? [`Changed: ${passwords.join(", ")}. Clients outside these machines need the new values.`] : []),
     ...(interruption === undefined
-      ? fragile.map(({ name }) => `INTERRUPTION: the quorum of ${name} needs every member, so each restart interrupts it.`)
+      ? outageLines(health, batchesOf(health, machines), impactOn)
       : [`INTERRUPTION: these services restart together, because ${interruption}. They do not answer until all are back.`]),
   ];
 }
