@@ -1,5 +1,6 @@
 import { basename } from "node:path";
 import { COMMAND } from "../../core/command";
+import type { MoveLocal } from "../../move/manifest";
 import { poolHostname } from "../../network/names";
 import type { ManifestLocal, NodesManifest } from "../../nodes/manifest";
 import type { OperationsManifest } from "../../nodes/updates/operations-manifest";
@@ -94,9 +95,14 @@ export class Cluster {
       .sort((a, b) => rankOf(a) - rankOf(b));
     const pools = found.flatMap((each) => (each instanceof ScalingPool && each.isDeployed ? each : []));
     if (![...deployed, ...pools.map(({ nodes }) => nodes)].some(({ isChosen }) => isChosen)) {
+      const isMoving = all.some(({ stack }) =>
+        Object.values(stack.json.locals ?? {}).some((local) => (local as Partial<MoveLocal> | null)?.mesosConstructsMove),
+      );
       throw new Failure(
         `the state of ${[...stacks.values()].map(({ name }) => name).join(", ")} has no machines`,
-        "deploy the stack, or run the command in the project and with the backend that deployed it",
+        isMoving
+          ? `run ${COMMAND} reconfigure to move the cluster, or revert the code and run cdktn synth to work on the old hosts`
+          : "deploy the stack, or run the command in the project and with the backend that deployed it",
       );
     }
     const hasSeveralStacks = new Set(all.map(({ stack }) => stack.directory)).size > 1;
