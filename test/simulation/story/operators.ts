@@ -1,6 +1,6 @@
 import { isReconfiguring } from "../rules/healthy";
 import { brokenPromiseOf, hasVotersOf, lastingResultOf } from "../rules/results";
-import { DAY, HOUR } from "../runtime/clock";
+import { DAY, HOUR, MINUTE } from "../runtime/clock";
 import { Computer } from "../runtime/computer";
 import type { Architecture, Code } from "../terraform/code";
 import { configurationOf, writeConfiguration } from "../terraform/configuration";
@@ -54,7 +54,11 @@ export class Operators {
       await runByHand(this.world, program, args);
       return undefined;
     }
-    return this.runCommand(line, computer);
+    // Its plan says to continue only if no deployment runs.
+    while (line.startsWith("drain --undo") && this.world.backend.lockedBy !== undefined) {
+      await this.world.clock.sleep(MINUTE);
+    }
+    return this.runCommand(line, this.isFree(computer) ? computer : undefined);
   }
 
   public async runCommand(line: string, computer = this.freeComputer()): Promise<Run> {
