@@ -1,9 +1,11 @@
 import { expectToPass } from "../checks/run-check";
 
 /** The nightly workflow tries new seeds. */
-const SAMPLE = "1-40";
+const SAMPLE = "1-35";
+/** New voters are lost at the end of a move, and a move begins while a restart is unfinished. */
+const PINNED = "693,3599";
 
 // The simulation replaces the clock and the child processes of its whole process.
 test("no seed of the sample breaks a rule", () => {
-  expectToPass("node -r tsx/cjs test/simulation/main.ts", { SEEDS: process.env.SEEDS ?? SAMPLE });
+  expectToPass("node -r tsx/cjs test/simulation/main.ts", { SEEDS: process.env.SEEDS ?? `${SAMPLE},${PINNED}` });
 });

@@ -1,5 +1,7 @@
 import { MoveStage, OldRole } from "../../core/stages";
 import type { MoveManifest } from "../../move/manifest";
+import { ClusterMachine } from "../cluster/cluster-machine";
+import { namesOf } from "../cluster/names";
 import { Change, describeChange } from "../cluster/plan";
 import { Terraform } from "../cluster/terraform";
 import { manifestsOf } from "../stacks/manifests";
@@ -87,6 +89,17 @@ export class Deployments {
         await deploy(this.synthesis.app, { stack: parts[0], activity: `deploys ${name}`, targets }, this.guard);
       }
     }
+  }
+
+  /** Creates the instances of machines with their volumes. They boot without daemons, because no program has the members of the current step. */
+  public async create(machines: readonly ClusterMachine[]): Promise<void> {
+    const { app, stacks } = this.synthesis;
+    const [stack] = (await this.synthesis.synthesize("voters")).filter((each) => nameOf(each) === stacks[0]);
+    const targets = machines.flatMap(({ resource, volumes }) => [
+      resource,
+      ...volumes.flatMap(({ volume, attachment }) => [volume, attachment]),
+    ]);
+    await deploy(app, { stack, activity: `creates ${namesOf(machines)}`, targets }, this.guard);
   }
 
   /** This is an apply of its own, so that a failed deployment does not look like a finished move. */

@@ -1,14 +1,18 @@
 import type { MoveManifest } from "../../move/manifest";
 import { Cluster, DeployedStack } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
-import { shortList } from "../cluster/names";
+import { namesOf, shortList } from "../cluster/names";
 import { Failure } from "../failure";
+import { ClusterHealth } from "../health/cluster-health";
+import { goneVolumes } from "../health/lost-data";
+import { NoAnswer } from "../health/reading";
 import { Operation } from "../operation/operation";
 import { confirm } from "../terminal/confirm";
 import { print } from "../terminal/output";
 import { withReminders } from "../terminal/progress";
 import { App } from "../voters/app";
 import { VoterGoal, VoterLoop, waitUntilAllVote } from "../voters/voter-loop";
+import { membersWith } from "../voters/votes";
 import { Deployments } from "./deployments";
 import { joiningGoals, leavingGoals, MoveGoal } from "./goals";
 import { restoredNodes, storedNodes } from "./machines";
@@ -52,7 +56,7 @@ export class Move {
       await this.moveVoters();
     }
     if (wasLeaving) {
-      await this.find();
+      await this.restoreLostVoters();
     } else {
       await this.moveClients();
     }
@@ -116,9 +120,36 @@ export class Move {
     }
     await agents.stop();
     await new OldFrameworks(hosts, mastersIn(cluster, move), frameworksIn(move, manifests)).handOver(operation, record);
-    // In the next phase, no deployment creates a lost instance again.
+    // Until here, a deployment can repair any machine.
     await waitUntilAllVote(this.withEditors(leavingGoals(this.progress), []).map(({ voters }) => voters));
     await record.save({ phase: "leaving" });
+  }
+
+  /** Creates the lost instances of new voters again. Those with their data start first, so that the others can copy it. */
+  private async restoreLostVoters(): Promise<void> {
+    const health = await ClusterHealth.of(await this.find());
+    const voters = this.created.filter(({ nodes }) => this.progress.newNodes.some(({ path }) => path === nodes.path));
+    const lost = voters.filter((machine) => health.powerOf(machine) === "terminated");
+    const empty = lost.filter((machine) => health.missingVolumes instanceof NoAnswer || goneVolumes(health, machine).length > 0);
+    await this.startVoters(lost.filter((machine) => !empty.includes(machine)));
+    if (empty.length > 0) {
+      checkMajorities(await ClusterHealth.of(await this.find()), empty);
+      await this.startVoters(empty);
+    }
+  }
+
+  /** Creates some instances, and starts all voters that are down. */
+  private async startVoters(lost: readonly ClusterMachine[]): Promise<void> {
+    if (lost.length > 0) {
+      print(`Next: create ${namesOf(lost)} again.`);
+      await this.deployments.create(lost);
+      await this.find();
+      await waitForBoots(withSameNames(this.created, lost));
+    }
+    for (const { voters } of this.withEditors(leavingGoals(this.progress), [])) {
+      const down = membersWith(await voters.read(), "down").filter((name) => voters.stage.machines.includes(name));
+      await voters.start(down, this.loop.gateOf([voters]));
+    }
   }
 
   private withEditors(goals: readonly MoveGoal[], pending: readonly VoterKind[]): VoterGoal[] {
@@ -132,4 +163,21 @@ export class Move {
     this.created = cluster.machines.filter(({ nodes }) => this.progress.held.includes(nodes.path));
     return cluster;
   }
+}
+
+/** A member with an empty volume must join members that have all the data. */
+function checkMajorities({ quorums }: ClusterHealth, empty: readonly ClusterMachine[]): void {
+  for (const { name, members, voting } of quorums) {
+    if (withSameNames([...members.keys()], empty).length > 0 && 2 * voting.length <= members.size) {
+      throw new Failure(
+        `cannot create ${namesOf(empty)} with empty volumes, because most new members of ${name} do not vote`,
+        "repair or restore them under their names and addresses, and run this command again",
+      );
+    }
+  }
+}
+
+/** Each reading of the state has its own objects. */
+function withSameNames(machines: readonly ClusterMachine[], others: readonly ClusterMachine[]): ClusterMachine[] {
+  return machines.filter(({ fqdn }) => others.some((other) => other.fqdn === fqdn));
 }
