@@ -12,8 +12,8 @@ export async function takeOverOldRun(guard: Guard, { replacements, resumed }: Se
       obligations.setStopped(machine, stopped);
     }
   }
-  // A run on a different computer has left no file here. The state still shows its new instances.
-  const drained = [...begun, ...resumed].filter((machine) => !health.isOff(machine));
+  // A run on a different computer has left no file here, but the state shows its new instances. A run with a record has listed its own drains.
+  const drained = [...begun, ...(operation.isResumed ? [] : resumed)].filter((machine) => !health.isOff(machine));
   guard.takeOver(drained, { areMarked: false });
   for (const { instances } of replacements.oldEntries.values()) {
     if (instances !== undefined) {
