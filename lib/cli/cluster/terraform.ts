@@ -32,6 +32,8 @@ export function terraformProgram(): string {
 export class Terraform {
   /** The library's version in the state that was read last. Version 0.1.0 recorded none. */
   public deployedWith?: string;
+  /** The format of that state. */
+  public deployedFormat?: number;
 
   public constructor(public readonly directory: string) {}
 
@@ -53,6 +55,7 @@ export class Terraform {
       );
     }
     this.deployedWith = record?.version;
+    this.deployedFormat = record?.format;
     return stateOf(json);
   }
 

@@ -1,6 +1,9 @@
 import { Guard } from "../../rolling/guard";
 import { Selection } from "./selection";
 
+/** Version 0.2.0 refuses a state in this format, so every run since has recorded its drains. */
+const FORMAT_WITH_LOCK = 2;
+
 /** Makes the operation answer for what a `replace` of version 0.2.0 has left unfinished: stopped services, drained agents, and applications. */
 export async function takeOverOldRun(guard: Guard, { replacements, resumed }: Selection): Promise<void> {
   const { health, operation } = guard;
@@ -12,8 +15,9 @@ export async function takeOverOldRun(guard: Guard, { replacements, resumed }: Se
       obligations.setStopped(machine, stopped);
     }
   }
-  // A run on a different computer has left no file here, but the state shows its new instances. A run with a record has listed its own drains.
-  const drained = [...begun, ...(operation.isResumed ? [] : resumed)].filter((machine) => !health.isOff(machine));
+  // A run on a different computer has left no file here. The state still shows its new instances.
+  const unrecorded = resumed.filter(({ nodes }) => (nodes.stack.terraform.deployedFormat ?? 0) < FORMAT_WITH_LOCK);
+  const drained = [...begun, ...unrecorded].filter((machine) => !health.isOff(machine));
   guard.takeOver(drained, { areMarked: false });
   for (const { instances } of replacements.oldEntries.values()) {
     if (instances !== undefined) {
