@@ -26,7 +26,7 @@ export async function falseDrift(stack: TerraformStack): Promise<{ compared: num
   const synthesized = Synthesized.of(stack);
   const framework = Object.values(synthesized.json.locals as Record<string, Partial<ManifestLocal>>)
     .flatMap((local) => local?.mesosConstructsNodes?.operations.services ?? [])
-    .find(({ kind }) => kind !== "agents") as FrameworkManifest;
+    .find(({ kind }) => kind === "marathon" || kind === "metronome") as FrameworkManifest;
   const rules = rulesOf(framework);
   const settings = { features: ["external_volumes", "gpu_resources", "secrets"], role: "slave_public" };
   const [marathon, metronome] = [new StubMarathon(framework.version, undefined, settings), new StubMetronome(framework.version)];
