@@ -53,7 +53,13 @@ export const platformStack =
     const nodes = new NodeGroup(stack, "Node", { network, ...ssh });
     const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128) });
     const security = ClusterSecurity.closed({ parameters: "/c" });
-    const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper, packages, security, flags: { maxCompletedFrameworks } });
+    const masters = new MesosMasters(stack, "Masters", {
+      nodes,
+      zooKeeper,
+      packages,
+      security,
+      flags: { maxCompletedFrameworks },
+    });
     new MesosAgentPool(stack, "Agents", { masters, packages, size: AGENTS.length, attributes: { rack }, ...ssh });
     const marathon = new MarathonService(stack, "Marathon", {
       masters,

@@ -26,7 +26,10 @@ export const twoOperators: Scenario = (session) =>
     printFigure(`${lost.length} of ${acknowledged} writes were lost; the longest pause took ${longestPause.toFixed(1)} s`);
     expect({ lost, severalMissing }).toEqual({ lost: [], severalMissing: [] });
     expect(Math.min(acknowledged, oneMissing)).toBeGreaterThan(0);
-    expect({ rebooted: await session.rebootedSince(boots), tasks: await session.shopProcesses() }).toEqual({ rebooted: REBOOTED, tasks });
+    expect({ rebooted: await session.rebootedSince(boots), tasks: await session.shopProcesses() }).toEqual({
+      rebooted: REBOOTED,
+      tasks,
+    });
     for (const voter of voters) {
       expect(await voter.run("tr '\\0' '\\n' < /proc/$(systemctl show -p MainPID --value mesos-master)/cmdline")).toContain(
         `max_completed_frameworks=${MAX_COMPLETED_FRAMEWORKS}`,
