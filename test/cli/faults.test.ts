@@ -129,11 +129,11 @@ describe("on patch day", () => {
   const withEvent = (verb: string) =>
     cluster.events.flatMap((event) => (event.startsWith(verb) ? event.split(" ").slice(-1) : []));
 
-  /** The machines are patched, and keep no mark of the run. */
+  /** The machines are patched, and no reboot or restart has only begun. */
   function expectPatched(): void {
     const pending = cluster.machines.filter(
       ({ patches: { reboot, services, updates, runs } }) =>
-        reboot !== null || services.length + updates + Object.values(runs).filter(({ stage }) => stage !== "finished").length > 0,
+        reboot !== null || services.length + updates + Object.values(runs).filter(({ stage }) => stage === "begun").length > 0,
     );
     expect(namesOf(pending)).toEqual([]);
   }

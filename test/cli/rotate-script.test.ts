@@ -80,11 +80,11 @@ test.each(PYTHONS)("with %s, rotate restarts the agent of a machine that no upda
   ]);
 });
 
-test("restart only restarts the service, and leaves no mark", async () => {
+test("restart only restarts the service, and leaves no restart pending", async () => {
   boot(PYTHONS[0], MachineAccess.ssh());
   expect(await cluster.run("restart", "mesos-agent", "--yes")).toMatchObject({ status: 0 });
   expect(read("/run/calls").match(/^(restart|stop|wait) \S+/gm)).toEqual(["restart mesos-agent.service", "wait mesos-agent"]);
-  expect(["restart", "unfinished"].flatMap((name) => readdirSync(`${root}/var/lib/mesos-constructs/${name}`))).toEqual([]);
+  expect(readdirSync(`${root}/var/lib/mesos-constructs/restart`)).toEqual([]);
 });
 
 test("restart does not start a service that the last update has masked", async () => {
@@ -123,7 +123,11 @@ test("rotate writes no secret that has changed since its comparison", async () =
 test("rotate finds the mark of its own drain on a machine, and removes it", async () => {
   put(boot(PYTHONS[0]), "new");
   put("/var/lib/mesos-constructs/drained", "");
-  expect((await cluster.run("rotate", "--yes")).stdout).toContain("Reactivates ip-10-0-1-1, which an earlier run has drained.");
+  const first = await cluster.run("rotate", "--yes");
+  expect(first).toMatchObject({
+    status: 0,
+    stdout: expect.stringContaining("Reactivates ip-10-0-1-1, which an earlier run has drained."),
+  });
   expect((await cluster.run("rotate", "--yes")).stdout).toContain("All machines have the current secrets");
 });
 

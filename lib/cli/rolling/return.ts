@@ -103,9 +103,9 @@ export class Return {
   }
 
   /** A run that cannot see a machine of the unfinished step must not forget it. */
-  private checkAllKnown({ cluster }: ClusterHealth): void {
+  private checkAllKnown({ machines }: ClusterHealth): void {
     const { step, drained } = this.operation.obligations;
-    const known = new Set(cluster.machines.map(({ fqdn }) => fqdn));
+    const known = new Set(machines.map(({ fqdn }) => fqdn));
     const fixed = [...step.values()].filter(({ isTemporary }) => !isTemporary).map(({ machine }) => machine);
     const unknown = [...new Set([...fixed, ...drained])].filter(
       (name) => !known.has(name) && step.get(name)?.isTemporary !== true,
