@@ -121,8 +121,8 @@ time.time = lambda now=time.time(): now
 `;
 }
 
-/** The commands that `status` has sent beyond one for each question: three machines, the masters, Marathon, and ten agents. */
-const furtherParts = () => cluster.requests.filter((request) => request === "aws send-command").length - 15;
+/** The commands that `status` has sent beyond one for each question: three machines, the masters, Marathon, the lock, and ten agents. */
+const furtherParts = () => cluster.requests.filter((request) => request === "aws send-command").length - 16;
 
 /** Runs the real programs against the server. */
 function usePython(python: string): void {
