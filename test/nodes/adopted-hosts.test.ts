@@ -107,6 +107,7 @@ describe("adopted hosts", () => {
     const [servers, workers, ...others] = manifestsOf(synthesized(stack));
     expect(others).toEqual([]);
     expect(servers.operations.services).toMatchObject([
+      { kind: "masters" },
       { kind: "agents", hostnames: ["host-3"], masters: servers.path },
       { kind: "marathon", hostnames: ["host-2"] },
     ]);
@@ -114,9 +115,7 @@ describe("adopted hosts", () => {
   });
 
   test("only the first update skips the drain", async () => {
-    const parts = scriptOf(stack, "Workers/agent/rollout/drain/Resource").split(
-      /(?<= )Drain\(MesosClient\(params\).*\.run\(\)$/m,
-    );
+    const parts = scriptOf(stack, "Workers/agent/rollout/drain/Resource").split(/(?<= )Drain\(mesos, params.*\.run\(\)$/m);
     expect(parts).toHaveLength(2);
     const script = parts.join('print("drains")');
     const [, agent] = /"agent":"(\w+)"/.exec(script) ?? [];
