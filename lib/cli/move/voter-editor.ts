@@ -47,8 +47,10 @@ export class VoterEditor implements StageApplier {
   }
 
   public async read(): Promise<Votes[]> {
-    const { voters } = this;
-    return [voters.votesIn(await voters.states(this.stage, voters.hostnames))];
+    const { voters, stage } = this;
+    // A master's health check rejects a leader that its stage lacks, and the leader leaves last.
+    const checked = this.kind === "masters" ? { ...stage, machines: voters.hostnames } : stage;
+    return [voters.votesIn(await voters.states(checked, voters.hostnames))];
   }
 
   public async join(next: Stage, gate: Gate): Promise<void> {

@@ -61,7 +61,9 @@ export function threatToQuorum(disruption: Disruption, stage: Stage, votes: Vote
   if (isHarmless(disruption, [votes])) {
     return undefined;
   }
-  const voting = votersIn([votes]).filter((name) => name !== restarts && !replaces.includes(name));
+  // A master that is cut off from the others still reports a recovered log. Only its health check shows that it reaches no leader.
+  const isCutOff = (name: string) => votes.name === "Masters" && votes.problems?.has(name) === true;
+  const voting = votersIn([votes]).filter((name) => name !== restarts && !replaces.includes(name) && !isCutOff(name));
   const quorums = quorumsOf(stage, votes.name);
   if (restarts !== undefined && votes.name === "ZooKeeper" && stage.zooKeeper?.leaving === undefined) {
     // One of the votes can be that of a new member, which the leader does not count yet.

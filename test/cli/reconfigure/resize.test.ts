@@ -58,15 +58,20 @@ test("a revert keeps a leaving member of ZooKeeper that has not been deleted yet
   expect({ voters: world.voters, events: machineEvents(world) }).toEqual({ voters: before, events: [] });
 });
 
-test.each(["down", "unknown"] as const)("a repeated run deletes no master while one that stays is %s", async (fault) => {
-  const world = await stoppedShrink();
-  world.faults.set("node-3 mesos-master", fault);
-  await expect(world.reconfigure()).rejects.toThrow("no vote from node-3, and 3 of node-1, node-2, node-3 must vote");
-  expect(machineEvents(world)).toEqual([]);
-  world.faults.clear();
-  await world.reconfigure();
-  expect(machineEvents(world)).toEqual(["delete node-4", "delete node-5"]);
-});
+test.each(["down", "unknown", "cut off"] as const)(
+  "a repeated run deletes no master while one that stays is %s",
+  async (fault) => {
+    const world = await stoppedShrink();
+    world.faults.set("node-3 mesos-master", fault);
+    await expect(world.reconfigure()).rejects.toThrow(
+      `no vote from node-3 (${fault}), and 3 of node-1, node-2, node-3 must vote`,
+    );
+    expect(machineEvents(world)).toEqual([]);
+    world.faults.clear();
+    await world.reconfigure();
+    expect(machineEvents(world)).toEqual(["delete node-4", "delete node-5"]);
+  },
+);
 
 test("deletes no master if one that stays fails while Terraform plans", async () => {
   const world = worldOf({ ...FIVE, areOnlyMasters: true }, { ...THREE, areOnlyMasters: true });

@@ -52,8 +52,8 @@ function shortened(text: string): string {
 export abstract class VoterWorld {
   /** The settings of the voters that have started, by host name and service. */
   public readonly running = new Map<string, Check>();
-  /** The voters that have failed, or whose probes time out, by host name and service. */
-  public readonly faults = new Map<string, "down" | "unknown">();
+  /** The voters that have failed, whose probes time out, or that reach no other voter, by host name and service. */
+  public readonly faults = new Map<string, "down" | "unknown" | "cut off">();
   public readonly state = new Map<string, Attributes>();
   /** The changes so far. */
   public readonly events: string[] = [];
@@ -147,7 +147,11 @@ export abstract class VoterWorld {
       return "down";
     }
     const leader = names.find((name) => !this.faults.has(`${name} ${service}`));
-    return this.faults.get(`${hostname} ${service}`) ?? (hostname === leader ? "leader" : "follower");
+    const fault = this.faults.get(`${hostname} ${service}`);
+    if (fault === "down" || fault === "unknown") {
+      return fault;
+    }
+    return hostname === leader ? "leader" : "follower";
   }
 
   private namesOf(service: string): string[] {

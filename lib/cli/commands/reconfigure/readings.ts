@@ -5,7 +5,7 @@ import { Failure } from "../../failure";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { machineProblems } from "../../health/problems";
 import { ifAnswered } from "../../health/reading";
-import { MEMBER_STATES, MemberState } from "../../health/reports";
+import { MachineReport, MEMBER_STATES, MemberState } from "../../health/reports";
 import { obstacleOf } from "../../rolling/waiting";
 import { Votes } from "../../voters/votes";
 import { VoterChange } from "./changes";
@@ -13,21 +13,28 @@ import { VoterChange } from "./changes";
 /** The synthesized stage lacks the voters that it removes. Until they are gone, the other members still report those of the goal. */
 export function votesIn(health: ClusterHealth, { path, goal }: VoterChange): Votes[] {
   return quorumsIn(health, path).map(({ name, service, members, nodes }) => {
-    const views = [...members.keys()].map((machine) => viewOf(health, machine, service) ?? {});
+    const views = [...members.keys()].map((machine) => serviceOf(health, machine, service)?.members ?? {});
     const states = new Map<string, MemberState>();
     for (const hostname of goal.machines) {
       const state = MEMBER_STATES.find((each) => views.some((view) => view[`${hostname}.${nodes.domainName}`] === each));
       states.set(hostname, state ?? "unknown");
     }
     members.forEach((state, { hostname }) => states.set(hostname, state ?? "unknown"));
-    return { name, states };
+    const problems = new Map<string, string>();
+    for (const machine of members.keys()) {
+      const problem = serviceOf(health, machine, service)?.problem;
+      if (typeof problem === "string") {
+        problems.set(machine.hostname, problem);
+      }
+    }
+    return { name, states, problems };
   });
 }
 
 /** How to repair the first voter that does not vote. On a different computer, `status` would not know the machines of this step. */
 export function adviceIn(health: ClusterHealth, path: string): string {
-  const absent = quorumsIn(health, path).flatMap(({ members, voting }) =>
-    [...members.keys()].filter((each) => !voting.includes(each)),
+  const absent = quorumsIn(health, path).flatMap(({ members, voting, service }) =>
+    [...members.keys()].filter((machine) => !voting.includes(machine) || !health.runs(machine, service)),
   );
   const obstacle = obstacleOf([...new Set(absent)].flatMap((machine) => machineProblems(health, machine)));
   return obstacle?.fix ?? `find the cause with ${health.cluster.command("status")}, and run this command again`;
@@ -51,7 +58,7 @@ function newMemberProblems(health: ClusterHealth, quorum: Quorum, hostnames: rea
     if (old.includes(machine)) {
       return voting.includes(machine) ? [] : `${name}: no vote from ${machine.hostname}`;
     }
-    const view = viewOf(health, machine, service);
+    const view = serviceOf(health, machine, service)?.members;
     const hasStarted = voting.includes(machine) || (name === "ZooKeeper" && state === "waiting");
     if (view === undefined || !hasStarted) {
       return `${name}: ${machine.hostname} has not started`;
@@ -69,10 +76,10 @@ function quorumsIn({ quorums }: ClusterHealth, path: string): Quorum[] {
   return own;
 }
 
-function viewOf(
+function serviceOf(
   health: ClusterHealth,
   machine: ClusterMachine,
   service: string,
-): Readonly<Record<string, MemberState>> | undefined {
-  return ifAnswered(health.reportOf(machine))?.services.find(({ name }) => name === service)?.members;
+): MachineReport["services"][number] | undefined {
+  return ifAnswered(health.reportOf(machine))?.services.find(({ name }) => name === service);
 }
