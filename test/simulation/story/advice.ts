@@ -10,6 +10,7 @@ const OTHER_COMMAND =
 /** The advice that needs an editor. */
 export const RESTORE_MOVE = "put the ClusterMove back";
 export const REVERT = "revert the code";
+export const DEPLOY_REVERTED = "first deploy the reverted code";
 
 /** The simulated operator also reverts a change that needs a newer ZooKeeper. */
 const REASON_TO_REVERT = /revert the code|revert that change|upgrade the ensemble/;
@@ -18,7 +19,7 @@ const REASON_TO_REVERT = /revert the code|revert that change|upgrade the ensembl
 export function commandsIn(text: string): string[] {
   const own = text.match(COMMAND) ?? [];
   return [
-    ...(text.includes(RESTORE_MOVE) ? [RESTORE_MOVE] : []),
+    ...[RESTORE_MOVE, DEPLOY_REVERTED].filter((advice) => text.includes(advice)),
     ...own,
     ...(REASON_TO_REVERT.test(text) ? [REVERT] : []),
     ...(text.match(OTHER_COMMAND) ?? []),

@@ -5,7 +5,7 @@ import { Computer } from "../runtime/computer";
 import type { Architecture, Code } from "../terraform/code";
 import { configurationOf, writeConfiguration } from "../terraform/configuration";
 import { World } from "../world/world";
-import { adviceOf, adviceOfStatus, RESTORE_MOVE, REVERT } from "./advice";
+import { adviceOf, adviceOfStatus, DEPLOY_REVERTED, RESTORE_MOVE, REVERT } from "./advice";
 import { THREE } from "./beginning";
 import { runByHand } from "./by-hand";
 import { Faults } from "./faults";
@@ -49,6 +49,10 @@ export class Operators {
     if (line === RESTORE_MOVE || line === REVERT) {
       this.editCode(line === REVERT ? this.codeBeforeChange : { layout: "moved", voters: THREE });
       return this.runCommand("reconfigure", computer);
+    }
+    if (line === DEPLOY_REVERTED) {
+      this.editCode({ layout: "hosts", voters: THREE });
+      return this.runCommand(DEPLOY, computer);
     }
     if (program === "aws" || program === "ssh") {
       await runByHand(this.world, program, args);
