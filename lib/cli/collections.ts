@@ -12,6 +12,11 @@ export function groupsOf<Item>(items: readonly Item[], keyOf: (item: Item) => un
   return [...groups.values()];
 }
 
+/** Divides items into consecutive parts of a size. The last part can be smaller. */
+export function chunksOf<Item>(items: readonly Item[], size: number): Item[][] {
+  return Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size));
+}
+
 export function largestFirst<Item>(groups: readonly Item[][]): Item[][] {
   return [...groups].sort((a, b) => b.length - a.length);
 }

@@ -34,6 +34,11 @@ export class ClusterMachine {
     return this.nodes.kind === "hosts" ? this.nodes.stack.state.has(this.resource) : this.networkInterface !== undefined;
   }
 
+  /** The Terraform addresses of its instance, its volumes, and their attachments. */
+  public get resources(): string[] {
+    return [this.resource, ...this.volumes.flatMap(({ volume, attachment }) => [volume, attachment])];
+  }
+
   public get address(): string {
     return this.manifest.address ?? String(this.networkInterface?.private_ip);
   }

@@ -98,3 +98,8 @@ export function withReferences<Value>(value: Value, state: State): Value | undef
   const result = mapTexts<Value>(value, evaluate);
   return isComplete ? result : undefined;
 }
+
+/** The addresses of a state's resources, without the keys of `for_each`. */
+export function resourcesIn(state: State): Set<string> {
+  return new Set([...state.keys()].map((address) => address.replace(/\[.*/s, "")));
+}

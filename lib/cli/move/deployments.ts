@@ -95,10 +95,7 @@ export class Deployments {
   public async create(machines: readonly ClusterMachine[]): Promise<void> {
     const { app, stacks } = this.synthesis;
     const [stack] = (await this.synthesis.synthesize("voters")).filter((each) => nameOf(each) === stacks[0]);
-    const targets = machines.flatMap(({ resource, volumes }) => [
-      resource,
-      ...volumes.flatMap(({ volume, attachment }) => [volume, attachment]),
-    ]);
+    const targets = machines.flatMap(({ resources }) => resources);
     await deploy(app, { stack, activity: `creates ${namesOf(machines)}`, targets }, this.guard);
   }
 

@@ -12,7 +12,6 @@ import { print } from "../terminal/output";
 import { withReminders } from "../terminal/progress";
 import { App } from "../voters/app";
 import { VoterGoal, VoterLoop, waitUntilAllVote } from "../voters/voter-loop";
-import { membersWith } from "../voters/votes";
 import { Deployments } from "./deployments";
 import { joiningGoals, leavingGoals, MoveGoal } from "./goals";
 import { restoredNodes, storedNodes } from "./machines";
@@ -120,7 +119,7 @@ export class Move {
     }
     await agents.stop();
     await new OldFrameworks(hosts, mastersIn(cluster, move), frameworksIn(move, manifests)).handOver(operation, record);
-    // Until here, a deployment can repair any machine.
+    // Only the phases before `leaving` can repair any machine with a deployment, so all voters must be healthy now.
     await waitUntilAllVote(this.withEditors(leavingGoals(this.progress), []).map(({ voters }) => voters));
     await record.save({ phase: "leaving" });
   }
@@ -147,8 +146,7 @@ export class Move {
       await waitForBoots(withSameNames(this.created, lost));
     }
     for (const { voters } of this.withEditors(leavingGoals(this.progress), [])) {
-      const down = membersWith(await voters.read(), "down").filter((name) => voters.stage.machines.includes(name));
-      await voters.start(down, this.loop.gateOf([voters]));
+      await this.loop.startMembers(voters, await voters.read());
     }
   }
 

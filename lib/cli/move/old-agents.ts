@@ -3,6 +3,7 @@ import { Cluster } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { shortList } from "../cluster/names";
 import { CONNECTIONS } from "../cluster/update-script";
+import { chunksOf } from "../collections";
 import { Failure, Obstacle, TRY_AGAIN } from "../failure";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { NoAnswer, Reading, required } from "../health/reading";
@@ -55,7 +56,7 @@ export class OldAgents {
         const movable = batch.filter(({ fqdn }) => required(workload).agents[fqdn].volumes.length === 0);
         if (movable.length > 0) {
           const advice = `Add agents or scale down the applications that do not fit, and ${TRY_AGAIN}`;
-          const accepted = this.operation.acceptedLosses.filter((name) => name.startsWith("/"));
+          const accepted = this.operation.acceptedApplications;
           await changeAgents("drain", health, movable, movable, { reason: "the cluster moves", held: true, advice, accepted });
         }
       });
@@ -65,7 +66,7 @@ export class OldAgents {
 
   /** Stops the agents for good. A drain does not last if an agent registers with a new ID, so each is checked just before it stops. */
   public async stop(): Promise<void> {
-    for (const hosts of inGroups(this.hosts, CONNECTIONS)) {
+    for (const hosts of chunksOf(this.hosts, CONNECTIONS)) {
       const conditions = this.conditions(hosts.map(agentName));
       await guardedCall(
         this.operation,
@@ -109,7 +110,7 @@ export class OldAgents {
         this.hosts.filter(({ machine }) => machine.hostname === host.hostname).map((old) => ({ ...host, fqdn: agentName(old) })),
       );
       const { machines } = oldNodes({ ...group, hosts }, this.record.keeper.nodes.stack, undefined, [agents]);
-      return inGroups(machines, group.batchSize);
+      return chunksOf(machines, group.batchSize);
     });
   }
 
@@ -170,8 +171,4 @@ function runningAgents(hosts: readonly OldHost[]): OldHost[] {
 
 function agentName({ checks, machine }: OldHost): string {
   return checks.flatMap((check) => (check.kind === "mesos-agent" ? check.hostname : []))[0] ?? machine.fqdn;
-}
-
-function inGroups<Item>(items: readonly Item[], size: number): Item[][] {
-  return Array.from({ length: Math.ceil(items.length / size) }, (_, index) => items.slice(index * size, (index + 1) * size));
 }

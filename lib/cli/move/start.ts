@@ -1,7 +1,7 @@
 import type { MoveManifest } from "../../move/manifest";
 import { DeployedStack } from "../cluster/cluster";
 import { moveIn } from "../cluster/stage-records";
-import { valueOf } from "../cluster/state";
+import { resourcesIn, valueOf } from "../cluster/state";
 import { Terraform } from "../cluster/terraform";
 import { Failure } from "../failure";
 import { manifestsOf } from "../stacks/manifests";
@@ -28,7 +28,7 @@ export function firstProgress(
 ): Progress {
   const all = goal.flatMap(manifestsOf);
   const sets = voterSetsOf(move, hosts, all);
-  const deployed = new Set([...stack.state.keys()].map((address) => address.replace(/\[.*/, "")));
+  const deployed = resourcesIn(stack.state);
   const inCluster = new Set(move.connections.flatMap(({ from, to }) => [from.nodes, to.nodes]));
   const created = goal
     .filter((each) => nameOf(each) === stack.name)

@@ -30,7 +30,7 @@ export function baselineOf(health: ClusterHealth): Baseline {
   };
 }
 
-/** Adds the counts of the Marathons that did not answer for a baseline, so that one lost answer cannot hide a loss. */
+/** Adds instance counts for the Marathons that a baseline lacks, so that one lost answer of Marathon cannot hide a loss. */
 export function withCounts(baseline: Baseline, counts: InstanceCounts): Baseline {
   return { ...baseline, instances: { ...counts, ...baseline.instances } };
 }

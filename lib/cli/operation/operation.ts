@@ -88,8 +88,11 @@ export class Operation {
   /** Whether this run continues an earlier one. It must then run and finish, even if it finds nothing else to do. */
   public get isResumed(): boolean {
     const { earlier, request } = this;
-    if (earlier === undefined || earlier.request === this.digest) {
-      return earlier !== undefined;
+    if (earlier === undefined) {
+      return false;
+    }
+    if (earlier.request === this.digest) {
+      return true;
     }
     return request.isEndedByRepair === true && earlier.request.split(" ")[0] === request.name && isWithin(this.cluster, earlier);
   }
@@ -97,6 +100,11 @@ export class Operation {
   /** The applications and machines whose loss the user has accepted. */
   public get acceptedLosses(): readonly string[] {
     return this.options.acceptLoss ?? [];
+  }
+
+  /** The IDs of the applications among the accepted losses. */
+  public get acceptedApplications(): string[] {
+    return this.acceptedLosses.filter((name) => name.startsWith("/"));
   }
 
   /** Whether a different operation has stopped, which this run leaves unfinished. */

@@ -8,7 +8,7 @@ export interface OperationOptions {
   readonly yes?: boolean;
 }
 
-export const GIVE_UP_OPTION = [
+const GIVE_UP_OPTION = [
   "--give-up",
   "end the unfinished operation of this command without finishing it, and list what that leaves behind",
 ] as const;

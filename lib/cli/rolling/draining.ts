@@ -89,7 +89,7 @@ export class Drains {
     batch: Batch,
     impactOn: (machine: ClusterMachine) => Impact,
   ): Promise<void> {
-    const accepted = this.acceptedApplications;
+    const accepted = this.operation.acceptedApplications;
     for (const reason of new Set(agents.map((agent) => impactOn(agent).endsTasks))) {
       const own = agents.filter((agent) => impactOn(agent).endsTasks === reason);
       const undo = commandFor(health, "drain --undo", own);
@@ -108,7 +108,9 @@ export class Drains {
     for (const batch of byNodes(machines)) {
       const agents = batch.filter((machine) => isListed(machine) && !this.isOfDeployment(health, machine));
       if (agents.length > 0) {
-        await this.withLock(() => changeAgents("undrain", health, agents, batch, { accepted: this.acceptedApplications }));
+        await this.withLock(() =>
+          changeAgents("undrain", health, agents, batch, { accepted: this.operation.acceptedApplications }),
+        );
       }
       await this.forget(batch.filter((machine) => agents.includes(machine) || health.agentState(machine) === undefined));
     }
@@ -118,14 +120,10 @@ export class Drains {
   public async release(health: ClusterHealth, agents: Batch): Promise<void> {
     for (const batch of byNodes(agents)) {
       await this.withLock(() =>
-        changeAgents("undrain", health, batch, batch, { held: true, accepted: this.acceptedApplications }),
+        changeAgents("undrain", health, batch, batch, { held: true, accepted: this.operation.acceptedApplications }),
       );
       await this.forget(batch);
     }
-  }
-
-  private get acceptedApplications(): string[] {
-    return this.operation.acceptedLosses.filter((name) => name.startsWith("/"));
   }
 
   /** A run that has taken over can be in the middle of a step with the same agents. */

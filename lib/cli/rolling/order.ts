@@ -1,5 +1,6 @@
 import { Nodes } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
+import { chunksOf } from "../collections";
 import { areServers, Quorum, ClusterHealth } from "../health/cluster-health";
 import { machineProblems } from "../health/problems";
 import { ifAnswered } from "../health/reading";
@@ -22,8 +23,7 @@ export function batchesOf(
       .map((machine) => ({ machine, rank: rankOf(health, machine, leadsOf) }))
       .sort((a, b) => a.rank - b.rank)
       .map(({ machine }) => machine);
-    const size = batchSizeOf(health, nodes);
-    return Array.from({ length: Math.ceil(own.length / size) }, (_, index) => own.slice(index * size, (index + 1) * size));
+    return chunksOf(own, batchSizeOf(health, nodes));
   });
 }
 

@@ -1,4 +1,5 @@
 import { AwsCli } from "../aws/aws-cli";
+import { chunksOf } from "../collections";
 import { mapConcurrently } from "../subprocess/subprocess";
 
 /** The limit of `get-parameters`. */
@@ -45,9 +46,7 @@ export class ParameterStore {
   }
 
   private async get(names: readonly string[], decryption: string): Promise<Parameter[]> {
-    const batches = Array.from({ length: Math.ceil(names.length / NAMES_PER_REQUEST) }, (_, index) =>
-      names.slice(index * NAMES_PER_REQUEST, (index + 1) * NAMES_PER_REQUEST),
-    );
+    const batches = chunksOf(names, NAMES_PER_REQUEST);
     const responses = await mapConcurrently(batches, (batch) =>
       this.aws.json<{ Parameters: Parameter[] }>(["ssm", "get-parameters", decryption, "--names", ...batch]),
     );

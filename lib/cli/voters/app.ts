@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { isDeepStrictEqual } from "node:util";
 import { Stages, STAGES_CONTEXT } from "../../core/stages";
-import { State } from "../cluster/state";
+import { resourcesIn, State } from "../cluster/state";
 import { Failure } from "../failure";
 import { parseJson } from "../parse-json";
 import { manifestsOf } from "../stacks/manifests";
@@ -17,8 +17,7 @@ export function nameOf({ directory = "" }: Stack): string {
 
 /** Whether a state has any of the stack's fixed machines. */
 export function hasMachines(stack: Stack, state: State): boolean {
-  // The address of a pool's machine ends with its key.
-  const deployed = new Set([...state.keys()].map((address) => address.replace(/\[.*/s, "")));
+  const deployed = resourcesIn(state);
   return manifestsOf(stack).some(({ resources }) => resources.some((address) => deployed.has(address)));
 }
 

@@ -58,8 +58,7 @@ function checkOwnSynthesis({ options }: App, stack: Stack): void {
 /** The program no longer names a machine that leaves, so each one counts as a voter. Update steps check their own restarts. */
 function disruptionOf({ changes }: Plan, machines: readonly ClusterMachine[]): Disruption {
   const ended = changes.filter(endsMachine).map(({ address }) => address);
-  const isReplaced = ({ resource, volumes }: ClusterMachine) =>
-    [resource, ...volumes.flatMap(({ volume, attachment }) => [volume, attachment])].some((address) => ended.includes(address));
+  const isReplaced = ({ resources }: ClusterMachine) => resources.some((address) => ended.includes(address));
   return { removes: ended.length > 0, replaces: machines.filter(isReplaced).map(({ hostname }) => hostname) };
 }
 

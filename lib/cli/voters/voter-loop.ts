@@ -94,6 +94,14 @@ export class VoterLoop {
     await waitUntilAllVote([voters]);
   }
 
+  /** Starts the members of the recorded stage that the readings show as down. */
+  public async startMembers(voters: StageApplier, readings: readonly Votes[]): Promise<void> {
+    const down = membersWith(readings, "down").filter((name) => voters.stage.machines.includes(name));
+    if (down.length > 0) {
+      await voters.start(down, this.gateOf([voters]));
+    }
+  }
+
   /** The gate for calls that affect these sets of voters. */
   public gateOf(sets: readonly StageApplier[]): Gate {
     return (disruption, call) => {
@@ -136,13 +144,6 @@ export class VoterLoop {
     this.operation.beginStep(voters.machinesOf(voters.stage.machines));
     await this.startMembers(voters, readings);
     await voters.apply(gate);
-  }
-
-  private async startMembers(voters: StageApplier, readings: readonly Votes[]): Promise<void> {
-    const down = membersWith(readings, "down").filter((name) => voters.stage.machines.includes(name));
-    if (down.length > 0) {
-      await voters.start(down, this.gateOf([voters]));
-    }
   }
 
   /** The cluster's daemons have their new list by now, so a connection from one of its machines belongs to a task. */

@@ -130,9 +130,7 @@ const byStack = (machines: readonly ClusterMachine[]) => groupsOf(machines, ({ n
 
 const overrideFileOf = ({ terraform }: DeployedStack) => join(terraform.directory, OVERRIDE_FILE);
 
-function resourcesOf({ resource, volumes }: ClusterMachine): string[] {
-  return [resource, ...volumes.flatMap(({ volume, attachment }) => [volume, attachment])];
-}
+const resourcesOf = ({ resources }: ClusterMachine) => resources;
 
 /** Plans the targets. Throws an error if the plan changes something else, or deletes a volume. */
 function withCheckedPlan(

@@ -123,7 +123,7 @@ function decide(
 ): DataLoss[] {
   const isSourceOnlyOf = (finding: Finding, machine: ClusterMachine) =>
     findings.every((each) => each.survivors.includes(machine) === (each === finding));
-  // A member can be named for a different quorum.
+  // One machine can be a member of both quorums, so `--survivor` discards a quorum's data only if the name cannot mean the other quorum.
   const isDiscarded = (finding: Finding) =>
     options.backup?.includes(finding.quorum.service) === true || named.some((machine) => isSourceOnlyOf(finding, machine));
   const trusted = (finding: Finding) =>
