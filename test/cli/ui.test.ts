@@ -171,13 +171,15 @@ describeUnless(MISSING_CHROMIUM, "in Chromium", () => {
       await page(`location.href = "${address}"`);
       await eventually(60, async () => expect(await page("document.title")).toBe("hello"));
 
-      const count = tasks.services.received.length;
+      // The browser also asks for the first page's icon, at a time of its own choice.
+      const fileReads = () => tasks.services.received.filter(({ url }) => url.pathname === "/files/read").length;
+      expect(fileReads()).toBe(1);
       const neighbor = await browser.open(`http://localhost:${(other.address() as AddressInfo).port}/`);
       await eventually(60, async () => expect(await neighbor("document.title")).toMatch(/^other/));
       const url = new URL(address).origin + AGENT + read;
       const load = `new Promise((done) => document.head.append(Object.assign(document.createElement("script"), { src: "${url}", onload: () => done("loaded"), onerror: () => done("refused") })))`;
       expect(await neighbor(load)).toBe("refused");
-      expect([tasks.services.received.length, cookies.filter(Boolean)]).toEqual([count, []]);
+      expect([fileReads(), cookies.filter(Boolean)]).toEqual([1, []]);
     } finally {
       other.close().closeAllConnections();
       await browser.stop();
