@@ -76,8 +76,7 @@ export class Lock {
     const started = Date.now();
     this.hasTried = true;
     let stored = await this.store.write(Number(this.version), json === this.written ? undefined : record);
-    // An earlier write of this run has taken effect, although its answer was lost.
-    if (!(stored instanceof NoAnswer) && !stored.isWritten && stored.record?.holder?.run === this.run) {
+    if (!(stored instanceof NoAnswer) && !stored.isWritten && this.isHarmlessConflict(stored)) {
       this.version = stored.version;
       stored = await this.store.write(stored.version, record);
     }
@@ -104,6 +103,14 @@ export class Lock {
       return undefined;
     }
     return this.write(() => record).catch((error) => (error instanceof LockLost ? undefined : Promise.reject(error)));
+  }
+
+  /** Whether the version has changed, although no other command has written the record. */
+  private isHarmlessConflict({ version, record }: StoredRecord): boolean {
+    const isOwnLostWrite = record?.holder?.run === this.run;
+    // The first deployment that needs a claim creates an empty record as its parent.
+    const isCreatedEmpty = version === 0 && record?.holder === undefined && record?.operation === undefined;
+    return isOwnLostWrite || isCreatedEmpty;
   }
 
   private onConflict(stored: StoredRecord): NoAnswer {

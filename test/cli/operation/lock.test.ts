@@ -220,6 +220,12 @@ describe("a deployment", () => {
     expect(cluster.events).toEqual([]);
   });
 
+  test("that creates the empty record is not taken for a command that has come first", async () => {
+    const { operation } = cluster;
+    operation.before = (isWrite) => isWrite && operation.version === -1 && operation.set({});
+    expect(await run(cluster, "reboot node-2")).toMatch(/^exit 0/);
+  });
+
   test("keeps the agents that it has drained, and no other agent is drained meanwhile", async () => {
     cluster.machine("agents-0001").agent = "drained";
     expect(await run(cluster, "reboot agents-0001")).toMatch(/^exit 0/);

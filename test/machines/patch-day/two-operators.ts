@@ -43,6 +43,8 @@ async function compete(session: Session, computers: readonly Commands[]): Promis
   const { running } = session.platform;
   const settings = { rack: (await session.agent(AGENTS[0])).attributes.rack, maxCompletedFrameworks: MAX_COMPLETED_FRAMEWORKS };
   const reboots = computers.map(({ start }, index) => start("reboot", REBOOTED[index], "--yes"));
+  // If the deployment came first, it would keep both commands out, and nobody could be killed.
+  await Promise.any(reboots.map(({ prints }) => prints(/^Step +Machines/m)));
   const deployment = running.tryDeploy(settings);
 
   const loser = await Promise.race(reboots.map(({ ended }, index) => ended.then(() => index)));
