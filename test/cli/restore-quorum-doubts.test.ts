@@ -141,11 +141,13 @@ describe("a guess destroys nothing", () => {
     await expectRefusal(RESTORE, /it is only a guess that node-2, node-3 may run without the cluster's data/);
   });
 
-  test("the user can reject it, and restore only the masters", async () => {
+  test("the user can reject it, and restore only the masters when the absent member votes", async () => {
     cluster.machine("node-1").power = "stopped";
     OTHERS.forEach((name) => (volumes.of(name, "mesos-master").position = null));
     expect((await statusOf(cluster)).recovery?.steps[0].choices?.[0].command).toMatch(/--lost-quorum --survivor node-2$/);
-    expect(await run(`${RESTORE} --survivor node-2`)).toMatchObject({ status: 0 });
+    await expectRefusal(`${RESTORE} --survivor node-2`, /could get the data of node-1; first start zookeeper there/);
+    cluster.machine("node-1").power = "running";
+    expect(await run(RESTORE)).toMatchObject({ status: 0 });
     expect(volumes.positions("zookeeper").map((position) => position?.[2])).toEqual([50, 9000, 9000]);
   });
 

@@ -29,7 +29,8 @@ function after(wanted: RegExp, action: () => void): void {
 const choices = async () => (await statusOf(cluster)).recovery?.steps[0].choices ?? [];
 const own = (command = "") => command.replace(/^.*mesos-constructs /, "");
 
-test("status's command to discard an empty ensemble discards it", async () => {
+/** ZooKeeper works on two members, and the stopped node-1 can have better data. The masters have survived only on node-2. */
+function suspectZooKeeperAndLoseMasters(): void {
   Object.assign(volumes.of("node-1", "zookeeper"), { position: [5, 5, 100], created: 0, began: HOUR });
   volumes.of("node-2", "mesos-master").written = 1;
   volumes.backUp(...SERVICES);
@@ -39,6 +40,27 @@ test("status's command to discard an empty ensemble discards it", async () => {
   cluster.machine("node-1").power = "stopped";
   volumes.volumes.delete(cluster.machine("node-1").volumeIds["mesos-master"]);
   volumes.of("node-3", "mesos-master").position = null;
+}
+
+test("the data of a working ZooKeeper that the user keeps cannot lose an election", async () => {
+  suspectZooKeeperAndLoseMasters();
+  const [keep] = await choices();
+  const refused = await run(own(keep.command));
+  expect(refused).toMatchObject({ status: 1, stderr: expect.stringMatching(/data of node-1; .* delete its volume zookeeper/) });
+  expect(cluster.events).toEqual([]);
+
+  cluster.machine("node-1").power = "terminated";
+  volumes.volumes.delete(cluster.machine("node-1").volumeIds.zookeeper);
+  expect(await run(own(keep.command))).toMatchObject({ status: 0 });
+  expect(cluster.events.filter((event) => event.startsWith("replace"))).toEqual([
+    "replace node-3",
+    "replace node-1 with a volume",
+  ]);
+  expect(volumes.positions("zookeeper").slice(1)).toEqual(Array(2).fill([1, 1, 900]));
+});
+
+test("status's command to discard an empty ensemble discards it", async () => {
+  suspectZooKeeperAndLoseMasters();
   const all = await choices();
   expect(await run(own(all[1].command))).toMatchObject({ status: 0 });
   expect(volumes.positions("zookeeper")).toEqual(Array(3).fill([5, 5, 100]));

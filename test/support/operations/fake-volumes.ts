@@ -120,7 +120,10 @@ export class FakeVolumes {
       return withData.length >= needed || (withData.length === 0 && running.length === members.length) ? running : withData;
     }
     const young = running.filter((member) => this.positionOf(member, service)?.[0] === 1);
-    return young.length >= needed ? young : running.length >= needed ? running : [];
+    if (young.length >= needed) {
+      return running.filter((member) => young.includes(member) || !withData.includes(member));
+    }
+    return running.length >= needed ? running : [];
   }
 
   private report({ services }: MachineReport, machine: FakeMachine): Partial<MachineReport> {

@@ -18,7 +18,7 @@ import {
   lossOf,
   subjectOf,
 } from "../../health/lost-data";
-import { silentMembers } from "../../health/lost-members";
+import { silentMembers, toTerminate } from "../../health/lost-members";
 import { connectionFailure } from "../../health/problems";
 import { NoAnswer, required } from "../../health/reading";
 import { isSeenWorking, positionOf, unknownMembers, volumeOf } from "../../health/voter-data";
@@ -123,7 +123,7 @@ function decide(
 ): DataLoss[] {
   const isSourceOnlyOf = (finding: Finding, machine: ClusterMachine) =>
     findings.every((each) => each.survivors.includes(machine) === (each === finding));
-  // One machine can be a member of both quorums, so `--survivor` discards a quorum's data only if the name cannot mean the other quorum.
+  // One machine can be a member of both quorums. If it has survived in only one, its name chooses the data of that quorum.
   const isDiscarded = (finding: Finding) =>
     options.backup?.includes(finding.quorum.service) === true || named.some((machine) => isSourceOnlyOf(finding, machine));
   const trusted = (finding: Finding) =>
@@ -131,24 +131,34 @@ function decide(
   const open = findings.filter((finding) => trusted(finding).length === 0);
   const sources = named.filter((machine) => !findings.flatMap(trusted).includes(machine));
   sources.forEach((machine) => checkSurvivor(open, machine));
-  return open.map((finding) => {
-    switch (finding.kind) {
-      case "restoring":
-        return finding;
-      case "proven":
-        return choiceFor(finding, sources, options) ?? finding;
-      case "suspected": {
-        const choice = choiceFor(finding, sources, options);
-        if (choice === undefined) {
-          throw new Failure(
-            `nothing was changed, because it is only a guess that ${describeLoss(finding)}`,
-            `decide with the steps of ${health.cluster.command("status")}`,
-          );
-        }
-        return choice;
-      }
+  const losses = open.map((finding): DataLoss => {
+    const choice = finding.kind === "restoring" ? undefined : choiceFor(finding, sources, options);
+    if (choice !== undefined) {
+      return choice;
     }
+    if (finding.kind === "suspected") {
+      throw new Failure(
+        `nothing was changed, because it is only a guess that ${describeLoss(finding)}`,
+        `decide with the steps of ${health.cluster.command("status")}`,
+      );
+    }
+    return finding;
   });
+  findings.filter((finding) => !open.includes(finding)).forEach((rejected) => checkKeptData(health, rejected, losses));
+  return losses;
+}
+
+/** The restore of a different quorum can cause an election, which an absent member with other data could win. */
+function checkKeptData(health: ClusterHealth, { quorum, survivors: absent }: Finding, losses: readonly DataLoss[]): void {
+  const terminated = toTerminate(health, losses);
+  const remaining = quorum.voting.filter((machine) => !terminated.includes(machine));
+  const keepsLeader = remaining.length >= quorum.needed && remaining.some((machine) => machine === quorum.leader);
+  if (absent.length > 0 && isSeenWorking(quorum) && !keepsLeader) {
+    throw new Failure(
+      `nothing was changed, because ${subjectOf(quorum)} would hold an election during the restore, and could get the data of ${namesOf(absent)}`,
+      `first start ${quorum.service} there until it votes, or terminate that instance and delete its volume ${quorum.service}`,
+    );
+  }
 }
 
 /** The loss of a quorum that is not seen to work, if the user names some of its members. */
