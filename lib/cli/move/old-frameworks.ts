@@ -75,7 +75,7 @@ export class OldFrameworks {
     }
     const identified = this.idsIn(known, answer).map(({ name }) => name);
     const absent = this.names.filter((name) => !identified.includes(name));
-    const fix = "check that its old instances run and have this `frameworkName`, and run this command again";
+    const fix = "check that one of its old instances runs, leads, and has this `frameworkName`, and run this command again";
     return absent.length === 0
       ? undefined
       : { what: `the framework ${shortList(absent)} to connect, so that its ID is known`, fix };

@@ -122,7 +122,8 @@ export class VoterLoop {
 
   private async begin({ voters, goal }: VoterGoal, next: Stage): Promise<void> {
     if (next.zooKeeper !== undefined && onlyIn(voters.stage, next).length > 0) {
-      await this.askAboutClients(voters, goal);
+      // A client of a member that stays has a server that stays.
+      await this.askAboutClients(voters, onlyIn(voters.stage, goal), goal);
     }
     print(`Next: ${voters.describe(next)}.`);
     // If a new member fails, nobody counts it yet, and the cluster can go back at once.
@@ -143,13 +144,15 @@ export class VoterLoop {
     }
     this.operation.beginStep(voters.machinesOf(voters.stage.machines));
     await this.startMembers(voters, readings);
+    // A client can have connected since an earlier run has asked.
+    const zooKeeper = readings.filter(({ name }) => name === "ZooKeeper");
+    const dropped = votersIn(zooKeeper).filter((name) => ![...voters.stage.machines, ...goal.machines].includes(name));
+    await this.askAboutClients(voters, dropped, goal);
     await voters.apply(gate);
   }
 
   /** The cluster's daemons have their new list by now, so a connection from one of its machines belongs to a task. */
-  private async askAboutClients(voters: StageApplier, goal: Stage): Promise<void> {
-    // A client of a member that stays has a server that stays.
-    const leaving = onlyIn(voters.stage, goal);
+  private async askAboutClients(voters: StageApplier, leaving: readonly string[], goal: Stage): Promise<void> {
     const found = await clientsOf(voters.machinesOf(leaving));
     const clients = found.filter((address) => !this.acceptedClients.has(address));
     if (clients.length === 0) {

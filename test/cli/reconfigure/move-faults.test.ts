@@ -85,6 +85,13 @@ test("stays in a phase with a deployment if a new voter fails during the drains"
   expect(world.record.phase).toBe("handover");
 });
 
+test("a repeated run asks about a client that has connected to the last old member since", async () => {
+  const world = await stoppedBefore(/^stop old-1 zookeeper/);
+  world.clients = ["192.0.2.7"];
+  await world.reconfigure();
+  expect(world.printed).toContain("the last server of ZooKeeper's clients on 192.0.2.7");
+});
+
 describe("old agents", () => {
   test("a later run drains an agent again that has got tasks since its drain", async () => {
     const world = await stoppedBefore(/^stop old-agent-2/);

@@ -139,6 +139,19 @@ test("a revert deletes no wanted voter because of one missing answer", async () 
   expect(machineEvents(world)).toEqual([]);
 });
 
+test("a revert deletes a wanted voter that does not answer only after its instance has stopped", async () => {
+  const world = worldOf(FIVE, THREE);
+  world.failBefore(/^delete/);
+  await expect(world.reconfigure()).rejects.toThrow("interrupted");
+  world.code = FIVE;
+  ["zookeeper", "mesos-master"].forEach((name) => world.faults.set(`node-5 ${name}`, "unknown"));
+  await expect(world.reconfigure()).rejects.toThrow("node-5, which is in your code, does not answer, and can still vote");
+  expect(machineEvents(world)).toEqual([]);
+  world.stoppedInstances.add("node-5");
+  await world.reconfigure();
+  expect(machineEvents(world)).toEqual(["delete node-5", "create node-5"]);
+});
+
 test("refuses to delete all servers of agents without access", async () => {
   const world = worldOf({ ...THREE, agentsLackAccess: true }, { numbers: [4, 5, 6], agentsLackAccess: true });
   await expect(world.reconfigure()).rejects.toThrow("the machines of mesos/agent have no `access`");

@@ -43,6 +43,8 @@ function addressOf(hostname: string): string {
 export class ResizingWorld extends VoterWorld {
   /** The instances in EC2, by host name. */
   public readonly instances = new Map<string, Planned>();
+  /** The host names of the instances that a plan shows as stopped. */
+  public readonly stoppedInstances = new Set<string>();
   /** The machines whose volumes EC2 has lost. */
   public readonly withoutVolumes = new Set<string>();
   /** Whether EC2 fails to describe volumes. */
@@ -101,14 +103,17 @@ export class ResizingWorld extends VoterWorld {
     );
     const created = planned.filter(({ hostname, instance }) => isTarget(instance) && !this.instances.has(hostname));
     const changeOf =
-      (action: string) =>
+      (action: string, before = {}) =>
       (address: string): Change => ({
         address,
         type: address.split(".")[0],
-        change: { actions: [action], before: {}, after: {} },
+        change: { actions: [action], before, after: {} },
       });
     const changes = [
-      ...deleted.map(({ instance }) => instance).map(changeOf("delete")),
+      ...deleted.map(({ instance, hostname }) => {
+        const state = this.stoppedInstances.has(hostname) ? "stopped" : "running";
+        return changeOf("delete", { tags: { Name: `${hostname}.${DOMAIN}` }, instance_state: state })(instance);
+      }),
       ...created
         .flatMap(({ hostname, instance, volumes }) => [instance, ...(this.withoutVolumes.has(hostname) ? volumes : [])])
         .map(changeOf("create")),

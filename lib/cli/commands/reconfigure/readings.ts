@@ -7,7 +7,7 @@ import { machineProblems } from "../../health/problems";
 import { ifAnswered } from "../../health/reading";
 import { MachineReport, MEMBER_STATES, MemberState } from "../../health/reports";
 import { obstacleOf } from "../../rolling/waiting";
-import { Votes } from "../../voters/votes";
+import { membersWith, Votes } from "../../voters/votes";
 import { VoterChange } from "./changes";
 
 /** The synthesized stage lacks the voters that it removes. Until they are gone, the other members still report those of the goal. */
@@ -29,6 +29,14 @@ export function votesIn(health: ClusterHealth, { path, goal }: VoterChange): Vot
     }
     return { name, states, problems };
   });
+}
+
+/** The machines of the goal that the members still count, and that do not answer them. A machine that has never joined is not among these. */
+export function silentVotersIn(health: ClusterHealth, change: VoterChange): string[] {
+  const counted = quorumsIn(health, change.path).flatMap(({ service, members }) =>
+    [...members.keys()].flatMap((machine) => Object.keys(serviceOf(health, machine, service)?.members ?? {})),
+  );
+  return membersWith(votesIn(health, change), "unknown").filter((name) => counted.some((fqdn) => fqdn.startsWith(`${name}.`)));
 }
 
 /** How to repair the first voter that does not vote. On a different computer, `status` would not know the machines of this step. */

@@ -19,7 +19,7 @@ import { Gate, StageApplier, VoterLoop } from "../../voters/voter-loop";
 import { votersIn, Votes } from "../../voters/votes";
 import { VoterChange } from "./changes";
 import { lostVoters, refusalOfPlan, refusalToCreate } from "./lost-voters";
-import { adviceIn, newMemberProblem, votesIn } from "./readings";
+import { adviceIn, newMemberProblem, silentVotersIn, votesIn } from "./readings";
 
 /** What the resizes of one run share. */
 export interface ResizeContext {
@@ -209,15 +209,26 @@ export class Resize implements StageApplier {
   }
 
   /** After a revert, a voter that the recorded stage deletes can have missed the reading that would have kept it. */
-  private checkNoWantedVoter({ changes }: Plan): void {
+  private checkNoWantedVoter(plan: Plan): void {
     const { change, stage, health } = this;
-    const deletes = changes.some(({ type, change: { actions } }) => type === "aws_instance" && actions.join() === "delete");
-    const kept =
-      deletes && health !== undefined ? withoutRemoval(change.goal, stage, votersIn(votesIn(health, change))) : undefined;
-    if (kept !== undefined) {
+    const deleted = deletedInstances(plan);
+    if (health === undefined || deleted.length === 0) {
+      return;
+    }
+    const wantedAmong = (hostnames: readonly string[]) => onlyIn(withoutRemoval(change.goal, stage, hostnames) ?? stage, stage);
+    const voting = wantedAmong(votersIn(votesIn(health, change)));
+    if (voting.length > 0) {
       throw new Failure(
-        `stopped before the deletion of ${shortList(onlyIn(kept, stage))}, which votes again and is in your code`,
+        `stopped before the deletion of ${shortList(voting)}, which votes again and is in your code`,
         "run this command again to keep it",
+      );
+    }
+    const isRunning = (name: string) => deleted.some(({ hostname, isOff }) => hostname === name && !isOff);
+    const silent = wantedAmong(silentVotersIn(health, change).filter(isRunning));
+    if (silent.length > 0) {
+      throw new Failure(
+        `stopped before the deletion of ${shortList(silent)}, which is in your code, does not answer, and can still vote`,
+        "run this command again when it answers. If it is broken, first stop its instance, and the command creates it anew",
       );
     }
   }
@@ -233,6 +244,16 @@ export class Resize implements StageApplier {
       throw new Failure(`a different run has changed the voters of ${path}`, "wait for its end, and run this command again");
     }
   }
+}
+
+/** The stage no longer has these machines, so only the plan knows them. */
+function deletedInstances({ changes }: Plan): Array<{ hostname: string; isOff: boolean }> {
+  return changes
+    .filter(({ type, change: { actions } }) => type === "aws_instance" && actions.join() === "delete")
+    .map(({ change: { before } }) => {
+      const { tags, instance_state: state } = before as { tags?: { Name?: string }; instance_state?: string };
+      return { hostname: String(tags?.Name).split(".")[0], isOff: state === "stopped" || state === "stopping" };
+    });
 }
 
 function hostnamesOf(machines: readonly ClusterMachine[]): string[] {
