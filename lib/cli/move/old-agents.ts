@@ -90,7 +90,10 @@ export class OldAgents {
     return this.record.guarding({
       read: async () => ({ health: await ClusterHealth.of(this.cluster), workload: await readWorkload(masters, names) }),
       obstacleIn: ({ health, workload }) =>
-        this.missingMasters(health) ?? missingAgents(names, workload) ?? this.applications.obstacleIn(health),
+        this.missingMasters(health) ??
+        missingAgents(names, workload) ??
+        this.separateFramework(required(workload)) ??
+        this.applications.obstacleIn(health),
       onSafe: ({ health }) => this.applications.keepBaseline(health),
       seconds: bootSeconds(masters[0]),
     });
@@ -100,6 +103,22 @@ export class OldAgents {
     const answer = masters.find(({ nodes }) => nodes.path === this.move.masters.nodes);
     const report = answer?.report ?? new NoAnswer(new Error("the state has none of their machines"));
     return report instanceof NoAnswer ? silentMasters(report) : undefined;
+  }
+
+  /** A new Marathon with its own framework ID has none of the applications, so its answers would hide what a drain does to them. */
+  private separateFramework({ frameworks }: Workload): Obstacle | undefined {
+    const old = this.record.progress.frameworks;
+    const isNew = (host: string) => this.cluster.machines.some(({ address, fqdn }) => host === address || host === fqdn);
+    const separate = frameworks
+      .filter(({ name, host, isConnected }) => isConnected && isNew(host) && old.some((each) => each.name === name))
+      .find(({ id }) => !old.some((each) => each.id === id));
+    if (separate === undefined) {
+      return undefined;
+    }
+    return {
+      what: `the new instances of ${separate.name} to share the framework ID of the old ones, got ${separate.id}`,
+      fix: "give them the same zkPath, name, role, and principal, and run this command again",
+    };
   }
 
   /** The agents as machines of pools, so that they can be drained like those of the program. */

@@ -146,6 +146,17 @@ describe("Marathon's ID", () => {
     expect(world.events).toEqual([]);
   });
 
+  test("must be shared by the new instances before a drain, because they report on the applications", async () => {
+    const world = await stoppedBefore(/^drain/);
+    world.otherFrameworks = [{ id: "F-2", name: "marathon", host: "10.20.0.1", isConnected: true }];
+    await expect(world.reconfigure()).rejects.toThrow("to share the framework ID of the old ones, got F-2");
+    expect(eventsOf(world, /^drain/)).toEqual([]);
+    // A Marathon that runs as a task can have the same name.
+    world.otherFrameworks = [{ id: "F-2", name: "marathon", host: "10.11.0.1", isConnected: true }];
+    await world.reconfigure();
+    expect(world.events.at(-1)).toBe("finish");
+  });
+
   test("must be taken over, even if version 0.2.0 has not recorded it", async () => {
     const world = await stoppedBefore(/^drain/);
     Object.assign(world, { record: { ...world.record, frameworks: [] }, lock: { version: -1, record: {} }, takesOver: false });

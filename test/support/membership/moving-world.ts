@@ -74,6 +74,8 @@ export class MovingWorld extends VoterWorld {
   /** Whether an old Marathon leads, as long as the old instances run. */
   public hasMarathonLeader = true;
   public takesOver = true;
+  /** The frameworks that the masters list beside the old Marathon. */
+  public otherFrameworks: object[] = [];
   /** The number of readings of the cluster's health in which no master is healthy. */
   public readingsWithoutMasters = 0;
   /** The old agents that register with the new masters. */
@@ -177,7 +179,7 @@ export class MovingWorld extends VoterWorld {
     return {
       agents: Object.fromEntries(registered.map(agentOf)),
       onOneAgent: ["/single of marathon"],
-      frameworks: [{ id: "F-1", name: "marathon", ...scheduler }],
+      frameworks: [{ id: "F-1", name: "marathon", ...scheduler }, ...this.otherFrameworks],
     };
   }
 
