@@ -188,6 +188,19 @@ describe("three voters", () => {
   });
 });
 
+test("status begins with `reconfigure` if the synthesis lacks the step of an unfinished change of voters", async () => {
+  deploy(deployed());
+  const record = { nodes: "mesos/Node", stage: { machines: ["node-1", "node-2", "node-3"], quorum: 3 }, stacks: ["mesos"] };
+  cluster.terraform.state.set("aws_ssm_parameter.stage", {
+    name: "/mesos-constructs/Z1/node/stage",
+    value: JSON.stringify(record),
+  });
+  ["node-2", "node-3"].forEach((name) => (cluster.machine(name).power = "terminated"));
+  const steps = await stepsOf(cluster);
+  cluster.terraform.state.clear();
+  expect(steps).toEqual(["reconfigure", "replace node-2 node-3", "status --wait"]);
+});
+
 test("five voters get the newest data of two survivors, for each service", async () => {
   deploy(deployed({ nodes: 5, agents: { size: 1 } }));
   volumes.destroy("node-3", "node-4", "node-5");

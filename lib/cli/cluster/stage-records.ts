@@ -3,7 +3,7 @@ import { MOVING, STAGE_PARAMETER, StageRecord } from "../../core/stages";
 import { Failure } from "../failure";
 import { withoutEscapes } from "../stacks/manifests";
 import type { StackJson } from "../stacks/stacks";
-import type { Cluster } from "./cluster";
+import type { Cluster, DeployedStack } from "./cluster";
 import { Attributes, State, valueOf } from "./state";
 
 const PARAMETER = "aws_ssm_parameter";
@@ -32,14 +32,20 @@ export function stageRecordsOf(resources: StackJson["resource"]): Map<string, St
   return new Map(found.map(([name, { value }]) => [`${PARAMETER}.${name}`, JSON.parse(withoutEscapes(String(value)))]));
 }
 
+/** Whether the synthesized stack is at a different step of a change of voters than its state. */
+export function lacksCurrentStage({ state, resources }: DeployedStack): boolean {
+  return !isDeepStrictEqual(stageRecordsIn(state), [...stageRecordsOf(resources).values()]);
+}
+
 /** During a change, the program's own voters are not those of the cluster, so no machine may start with them. */
 export function checkSameStage(cluster: Cluster): void {
-  for (const { state, resources } of cluster.stacks) {
+  for (const stack of cluster.stacks) {
+    const { state, resources } = stack;
     if (moveIn(state) !== undefined) {
       throw new Failure("a move of the cluster is not finished", `run ${cluster.command("reconfigure")} first`);
     }
     const deployed = stageRecordsIn(state);
-    if (!isDeepStrictEqual(deployed, [...stageRecordsOf(resources).values()])) {
+    if (lacksCurrentStage(stack)) {
       throw new Failure(
         `the synthesized stack does not have the current step of a change of voters${deployed.map(({ nodes }) => ` in ${nodes}`).join()}`,
         `run ${cluster.command("reconfigure")} first, which synthesizes it even if you answer no`,

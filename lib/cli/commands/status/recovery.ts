@@ -2,6 +2,7 @@ import { Backups, backupsOf, rivalIn, usableIn } from "../../backups/quorum-back
 import { Cluster, Nodes } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
+import { lacksCurrentStage } from "../../cluster/stage-records";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { lossWithBackup, lossWithoutData, lossWithSurvivor } from "../../health/losses";
@@ -71,6 +72,10 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
   const reconnect = {
     what: "Repair your connection. If the running machines hang instead, stop their instances, and run `status` again.",
   };
+  const synthesize = {
+    what: "Synthesize the current step of the change of voters, which the next commands need. Answer no to the question.",
+    command: cluster.command("reconfigure"),
+  };
   const repair = { what: "Bring back newer applications, jobs, and settings.", command: cluster.command("drift --repair") };
   return {
     isCertain,
@@ -86,6 +91,7 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
     ],
     steps: [
       ...(unreached === undefined ? [] : [reconnect]),
+      ...(cluster.stacks.some(lacksCurrentStage) ? [synthesize] : []),
       // One restore repairs all quorums of its stack.
       ...steps.filter((step, index) => steps.findIndex((other) => JSON.stringify(other) === JSON.stringify(step)) === index),
       { what: "Wait until the cluster is healthy.", command: cluster.command("status --wait") },
