@@ -1,6 +1,7 @@
 import { once } from "events";
 import { cpSync, symlinkSync, writeFileSync } from "fs";
 import { join } from "path";
+import { stripVTControlCharacters } from "util";
 import { PROJECT } from "../../../embedded-aws/folders";
 import { terraformEnvironment } from "../../../embedded-aws/terraform-environment";
 import { CdkCli } from "../../../scripts/demo-app/cdk-cli";
@@ -41,7 +42,10 @@ describeMachines("mesos-constructs reconfigure", () => {
   const refusal = async () => {
     const { status, stdout, stderr } = await attempt(cli.name, "deploy", "--auto-approve");
     expect(status).toBe(1);
-    return (stdout + stderr).replace(/(voters)?[\s│]+(?=\S)/g, (match) => (match.includes("\n") ? " " : match));
+    // Terraform wraps its errors, and draws a colored bar before each line.
+    return stripVTControlCharacters(stdout + stderr).replace(/(voters)?[\s│]+(?=\S)/g, (match) =>
+      match.includes("\n") ? " " : match,
+    );
   };
   const agentStarts = async () => Number(await on(AGENT, "journalctl -u mesos-agent | grep -c 'Started mesos-agent'"));
   /** The agent's ID, and the frameworks and processes of its tasks. */
