@@ -80,6 +80,20 @@ describe("with a deployed cluster", () => {
     });
   });
 
+  test("leaves the agent of a new instance drained if a deployment has drained it since", async () => {
+    at("replace agents-0002", () => cluster.interrupt());
+    await replace("agents-0002");
+    // The operation was given up, and a deployment with this version is about to update the agent.
+    cluster.operation.set({});
+    cluster.terraform.outputs.set("mesos", { mesos_constructs: { value: { version: "0.3.0", format: 2 } } });
+    cluster.machine("agents-0002").agent = "drained";
+    cluster.events.length = 0;
+    const output = await replace();
+    cluster.terraform.outputs.clear();
+    expect(output).toContain("An earlier run has replaced agents-0002");
+    expect(cluster.events).not.toContain("undrain agents-0002");
+  });
+
   describe("a deferred update", () => {
     const step = () => cluster.machine("node-1").described.steps.find((address) => address.includes("_leader_")) ?? "";
     const after = (rollout: string) => ({ triggers: { rollout } });

@@ -1,6 +1,8 @@
 // Runs the seeds in the variable SEEDS, such as 7, 1-1000, or 7,20-30. With a single seed, it prints everything that has happened.
+// The variable SCRIPT can name one of `story/scripts.ts`. The seeds then decide only the timing.
 import { installBoundary } from "./runtime/boundary";
 import { Outcome, simulate } from "./simulate";
+import { Script, SCRIPTS } from "./story/scripts";
 
 const HISTORY_LINES = 40;
 const SEEDS_PER_REPORT = 250;
@@ -15,6 +17,13 @@ function seedsIn(text: string): number[] {
   });
 }
 
+function scriptNamed(name: string): Script {
+  if (!Object.hasOwn(SCRIPTS, name)) {
+    throw new Error(`SCRIPT must be one of ${Object.keys(SCRIPTS).join(", ")}, got "${name}"`);
+  }
+  return SCRIPTS[name];
+}
+
 function print(lines: readonly string[]): void {
   process.stdout.write(`${lines.join("\n")}\n`);
 }
@@ -26,10 +35,11 @@ function printAll({ history, runs }: Outcome): void {
 
 async function main(): Promise<void> {
   const seeds = seedsIn(process.env.SEEDS ?? "1-100");
+  const script = process.env.SCRIPT === undefined ? undefined : scriptNamed(process.env.SCRIPT);
   let failures = 0;
   installBoundary();
   for (const [index, seed] of seeds.entries()) {
-    const outcome = await simulate(seed);
+    const outcome = await simulate(seed, script);
     const { violation, history } = outcome;
     if (seeds.length === 1) {
       printAll(outcome);

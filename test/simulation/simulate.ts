@@ -5,6 +5,7 @@ import { deployFirst, newWorld } from "./story/beginning";
 import { Operators } from "./story/operators";
 import { recover } from "./story/recovery";
 import { Run } from "./story/run";
+import { Script } from "./story/scripts";
 
 export interface Outcome {
   readonly violation?: Violation;
@@ -12,15 +13,24 @@ export interface Outcome {
   readonly runs: readonly Run[];
 }
 
-/** The whole life of one cluster: its first deployment, some jobs with faults, and its recovery. */
-export async function simulate(seed: number): Promise<Outcome> {
-  const world = newWorld(seed);
+/**
+ * The whole life of one cluster: its first deployment, some jobs with faults, and its recovery.
+ *
+ * @param script replaces the random cluster, jobs, and faults
+ */
+export async function simulate(seed: number, script?: Script): Promise<Outcome> {
+  const world = newWorld(seed, script?.architecture);
   const { clock, rules, history } = world;
   const operators = new Operators(world);
   let isOver = false;
   const story = async () => {
     await deployFirst(world);
-    await operators.work();
+    if (script === undefined) {
+      await operators.work();
+    } else {
+      operators.faults.stop();
+      await script.play(world, operators);
+    }
     await recover(world, operators);
     isOver = true;
   };

@@ -1,11 +1,16 @@
 import { expectToPass } from "../checks/run-check";
+import { SCRIPTS } from "./story/scripts";
 
 /** The nightly workflow tries new seeds. */
 const SAMPLE = "1-35";
-/** New voters are lost at the end of a move, a move begins during a restart, and a deployment drains an agent during a `replace`. */
-const PINNED = "693,3599,3634";
 
 // The simulation replaces the clock and the child processes of its whole process.
+const SIMULATE = "node -r tsx/cjs test/simulation/main.ts";
+
 test("no seed of the sample breaks a rule", () => {
-  expectToPass("node -r tsx/cjs test/simulation/main.ts", { SEEDS: process.env.SEEDS ?? `${SAMPLE},${PINNED}` });
+  expectToPass(SIMULATE, { SEEDS: process.env.SEEDS ?? SAMPLE });
+});
+
+test.each(Object.keys(SCRIPTS))("the script %s breaks no rule", (name) => {
+  expectToPass(SIMULATE, { SCRIPT: name, SEEDS: "1-2" });
 });

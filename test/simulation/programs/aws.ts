@@ -66,6 +66,9 @@ export async function aws(world: World, actor: Actor, args: readonly string[]): 
     return end < 0 ? rest : rest.slice(0, end);
   };
   await world.clock.sleep(world.random.between(0.5, 3));
+  if (world.cloud.isEc2Silent && args[0] === "ec2" && actor.kind === "command") {
+    throw new ProgramFailure("An error occurred (RequestLimitExceeded)");
+  }
   return JSON.stringify((await operation({ world, actor, args, valuesOf })) ?? {});
 }
 

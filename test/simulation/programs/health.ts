@@ -1,7 +1,7 @@
 // The probes and the health commands of `programs/update`, as one machine sees the cluster.
 import type { HealthCheck, MesosMasterHealth, ZooKeeperHealth } from "../../../lib/machine/health-check";
 import { ProgramFailure } from "../runtime/process";
-import { HEALTH_SECONDS, hostnameIn, Machine, UnitSettings } from "../world/machine";
+import { HEALTH_SECONDS, hostnameIn, Machine, TRAEFIK, UnitSettings } from "../world/machine";
 import { AGENT } from "../world/workload";
 import { World } from "../world/world";
 import { Session } from "./session";
@@ -58,6 +58,9 @@ export function problemOf(session: Session, service: string): string | undefined
   }
   if (machine.isSlow) {
     return "timed out";
+  }
+  if (service === TRAEFIK) {
+    return machine.unit(service).state === "running" ? undefined : "connection refused";
   }
   if (service === "marathon") {
     return machine.isConnected(service) && world.marathonOn(machine).leader !== undefined ? undefined : "GET /v2/leader: 503";

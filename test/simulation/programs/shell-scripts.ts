@@ -1,6 +1,6 @@
 // The shell scripts that commands run on machines. Each is recognized by its last lines.
 import { ProgramFailure } from "../runtime/process";
-import { hostnameIn } from "../world/machine";
+import { hostnameIn, TRAEFIK } from "../world/machine";
 import { AGENT } from "../world/workload";
 import { restart, waitUntilHealthy } from "./health";
 import { Session } from "./session";
@@ -145,13 +145,13 @@ async function installUpdates(session: Session): Promise<string> {
 }
 
 /** The daemon that reads the secret, and the file that an edit changes. */
-function mesosDaemonOf({ machine }: Session): string {
-  return [AGENT, "mesos-master", "zookeeper"].find((service) => machine.units.has(service)) as string;
+function mainDaemonOf({ machine }: Session): string {
+  return [AGENT, "mesos-master", "zookeeper", TRAEFIK].find((service) => machine.units.has(service)) as string;
 }
 
 function compareSecrets(session: Session): object {
   const { hasOldSecret: changed, files } = session.machine;
-  const service = mesosDaemonOf(session);
+  const service = mainDaemonOf(session);
   return {
     files: [
       { path: SECRET_FILE, readers: [service], changed, disjoint: false, secrets: [{ name: "/secret", kind: "pem", changed }] },
@@ -179,7 +179,7 @@ function installSecrets(session: Session, { input }: RegExpExecArray): Promise<s
   const { machine } = session;
   const hasChanged = machine.hasOldSecret && input.includes(SECRET_FILE);
   machine.hasOldSecret &&= !hasChanged;
-  return restartIfMarked(session, mesosDaemonOf(session), hasChanged);
+  return restartIfMarked(session, mainDaemonOf(session), hasChanged);
 }
 
 function compareFiles({ machine }: Session): object {

@@ -1,5 +1,5 @@
-// What a command promises with the exit status 0.
-import { DAY } from "../runtime/clock";
+// What a command promises with its exit status.
+import { DAY, HOUR } from "../runtime/clock";
 import type { Run } from "../story/run";
 import type { Code } from "../terraform/code";
 import { configurationOf } from "../terraform/configuration";
@@ -12,12 +12,13 @@ const MAX_AGE = 7 * DAY;
 
 /** Undefined if a successful run has done what it was asked for, and what it has printed. */
 export function brokenPromiseOf(world: World, run: Run, runs: readonly Run[]): string | undefined {
-  const { machines, workload, rules } = world;
+  const { machines, workload } = world;
   const since = Math.max(beginningOf(run, runs), run.startedAt - MAX_AGE);
   const accepted = run.words.filter((_, index) => run.words[index - 1] === "--accept-loss");
   const named = machines.filter(({ hostname }) => run.words.includes(hostname) && !accepted.includes(hostname));
   const all = (found: readonly Machine[], problem: string) => (found.length > 0 ? `${found[0].hostname} ${problem}` : undefined);
   const undisturbed = machines.filter(({ lastFaultAt }) => lastFaultAt < run.startedAt);
+  const reachable = undisturbed.filter(({ recordedChecks }) => recordedChecks !== undefined);
   const isAlone = runs.every((other) => other === run || (other.endedAt ?? Infinity) < run.startedAt);
   const drained = workload.registered.filter(({ drain }) => drain?.by === run && !drain.isHeld).map(({ machine }) => machine);
   if (drained.length > 0) {
@@ -59,23 +60,29 @@ export function brokenPromiseOf(world: World, run: Run, runs: readonly Run[]): s
     }
     case "rotate":
       return all(
-        undisturbed.filter(({ hasOldSecret, isUp }) => isAlone && isUp && hasOldSecret && isInStack(world, run)),
+        reachable.filter(({ hasOldSecret, isUp }) => isAlone && isUp && hasOldSecret && isInStack(world, run)),
         "has the old secret",
       );
     case "drift":
       return all(
-        undisturbed.filter(({ drifted }) => isAlone && drifted !== undefined && isInStack(world, run)),
+        reachable.filter(({ drifted }) => isAlone && drifted !== undefined && isInStack(world, run)),
         "still differs",
       );
     case "reconfigure":
       return isAlone ? problemOfVoters(world, run) : undefined;
     case "restore":
-      return isAlone && rules.isRestoreDue && undisturbed.length === machines.length && !/nothing was changed/.test(run.output)
-        ? "a quorum still lacks its data"
+      return isAlone && undisturbed.length === machines.length && !/nothing was changed/.test(run.output)
+        ? problemOfRestore(world, run, since)
         : undefined;
     default:
       return undefined;
   }
+}
+
+/** Whether a run has yielded the lock, although it was the only command. A killed command can still send a write. */
+export function blamesNobody(run: Run, runs: readonly Run[]): boolean {
+  const others = runs.filter((other) => other !== run && other.kind === "command");
+  return run.output.includes("has come first") && others.every(({ endedAt = Infinity }) => endedAt < run.startedAt - HOUR);
 }
 
 /** A finished change of the voters stays finished, until the code changes again. */
@@ -101,9 +108,18 @@ function isInStack(world: World, { code }: Run): boolean {
 /** Whether the program has all members of both quorums, and all of its machines are deployed. */
 export function hasVotersOf({ quorums, backend }: World, code: Code): boolean {
   const { machines } = configurationOf(code);
-  const isDeployed = machines.every(({ networkInterface, step }) => backend.resources.has(networkInterface ?? step));
+  const isDeployed = machines.every(({ networkInterface, step }) => backend.resources.has(String(networkInterface ?? step)));
   const isPlanned = ({ hostname }: Machine) => machines.some((machine) => machine.hostname === hostname);
   return isDeployed && quorums.every(({ members }) => members.every(isPlanned));
+}
+
+function problemOfRestore({ rules, quorums }: World, { words }: Run, since: number): string | undefined {
+  if (rules.isRestoreDue) {
+    return "a quorum still lacks its data";
+  }
+  const named = quorums.find(({ service }) => words.join(" ").includes(`--backup ${service}`));
+  const withOldVolume = named?.members.find(({ volumes }) => Number(volumes.get(named.service)?.created) < since);
+  return withOldVolume && `${withOldVolume.hostname} has not returned to the backup`;
 }
 
 function problemOfVoters(world: World, { code, output }: Run): string | undefined {
@@ -123,9 +139,9 @@ function problemOfVoters(world: World, { code, output }: Run): string | undefine
 /** The start of the first run that this one continues. */
 function beginningOf(run: Run, runs: readonly Run[]): number {
   const verbOf = ({ words }: Run) => words[0];
-  const earlier = runs.filter(
-    (other) => verbOf(other) === verbOf(run) && (other.status !== 0 || Number(other.endedAt) >= run.startedAt),
-  );
+  const isUnfinished = ({ status, endedAt, output }: Run) =>
+    status !== 0 || Number(endedAt) >= run.startedAt || output.includes("cannot release the cluster's lock");
+  const earlier = runs.filter((other) => verbOf(other) === verbOf(run) && isUnfinished(other));
   return Math.min(...earlier.map(({ startedAt }) => startedAt));
 }
 

@@ -1,7 +1,10 @@
 // What must hold in the cluster, whichever commands run, and whatever fails.
 import { canSplit } from "../../support/membership/quorums";
+import { LOCK } from "../programs/lock";
 import type { Run } from "../story/run";
-import { Machine, Volume } from "../world/machine";
+import type { Code } from "../terraform/code";
+import { configurationOf } from "../terraform/configuration";
+import { Machine, TRAEFIK, Volume } from "../world/machine";
 import { Data, Quorum } from "../world/quorum";
 import { AGENT, Agent, Application } from "../world/workload";
 import type { Actor, World } from "../world/world";
@@ -9,6 +12,8 @@ import type { Actor, World } from "../world/world";
 /** No command can see a fault that happens between its last reading and its action. */
 const SECONDS_TO_NOTICE = 50;
 const SECONDS_TO_NOTICE_SLOWLY = 150;
+
+const SERVICES_WITHOUT_QUORUM = ["marathon", TRAEFIK];
 
 export interface Violation {
   readonly rule: string;
@@ -28,7 +33,7 @@ export class Rules {
 
   /** The healthy instances that each application has had at least, apart from the drains of commands. */
   private readonly floors = new Map<Application, number>();
-  /** The applications that the drain of a command has taken below their floor. */
+  /** The applications that have fallen below their floor through the drain of a command, or while a command was in a step on an agent. */
   private readonly recovering = new Set<Application>();
 
   public constructor(private readonly world: World) {}
@@ -86,7 +91,9 @@ export class Rules {
     const working = quorums.filter((quorum) => quorum.isPossible && !this.isRestoreDue && !this.hasRecentFault(quorum.members));
     const wholeBefore = quorums.filter((quorum) => needsEveryMember(quorum));
     const sizes = quorums.map(({ members }) => members.length);
+    const serving = SERVICES_WITHOUT_QUORUM.filter((service) => this.isServed(service));
     apply();
+    serving.filter((service) => !this.isServed(service)).forEach((service) => this.checkOutage(actor, service));
     for (const quorum of working.filter(({ isPossible }) => !isPossible)) {
       // The plan announces that a restart pauses a quorum without a spare voter.
       const isRestart = quorum.members.length === sizes[quorums.indexOf(quorum)];
@@ -116,6 +123,8 @@ export class Rules {
       const floor = this.floors.get(application) ?? healthy;
       if (healthy >= floor) {
         this.recovering.delete(application);
+      } else if (this.hasUnfinishedStep) {
+        this.recovering.add(application);
       }
       this.floors.set(application, this.recovering.has(application) ? floor : Math.min(floor, healthy));
     }
@@ -129,6 +138,21 @@ export class Rules {
     if (lastWrite !== quorum.acknowledged && !quorum.mayLoseWrites) {
       const detail = `${leader.hostname} leads ${quorum.name} with write ${lastWrite}, but ${quorum.acknowledged} was acknowledged`;
       this.violate("no acknowledged write is lost", detail);
+    }
+  }
+
+  /** After a revert, a resize may finish a deletion only if it cannot see that the voter works. */
+  public checkDeletion({ name }: Actor, machine: Machine, code: Code): void {
+    const { hostname, units, isSlow, lastSlowAt } = machine;
+    const isWanted = configurationOf(code).machines.some((each) => each.hostname === hostname);
+    const quorums = this.world.quorums.filter(({ service }) => units.has(service));
+    // A new machine that no step has recorded is created anew, as the command says.
+    const isMember = quorums.length > 0 && machine.recordedChecks !== undefined;
+    const isVoting = isMember && quorums.every(({ synchronized }) => synchronized.includes(machine));
+    const worksSince = Math.max(lastSlowAt, ...[...units.values()].map(({ startedAt }) => startedAt));
+    const isEvident = !isSlow && !this.isRecent(worksSince) && !this.hasRecentFault(this.world.machines);
+    if (isWanted && isVoting && isEvident) {
+      this.violate("no wanted voter is deleted", `${name} deletes ${hostname}, which votes and is in its code`);
     }
   }
 
@@ -158,10 +182,10 @@ export class Rules {
   /** A deployment cannot see Marathon's own health checks, so this rule is only for commands. */
   public checkDrain(actor: Actor, agent: Agent): void {
     const { workload } = this.world;
-    for (const application of actor.kind === "command" ? this.recovering : []) {
+    for (const application of actor.kind === "command" && !this.hasRecentFault(this.world.machines) ? this.recovering : []) {
       if (agent.drain === undefined && workload.instancesOf(application, [agent]).some(({ health }) => health === "healthy")) {
         const counts = `${workload.healthyCountOf(application)} of ${this.floors.get(application)} instances`;
-        const detail = `${actor.name} drains ${agent.machine.hostname}, although an earlier drain has left ${application.id} with ${counts}`;
+        const detail = `${actor.name} drains ${agent.machine.hostname}, although ${application.id} has only ${counts}`;
         this.violate("no application gets worse from run to run", detail);
       }
     }
@@ -197,6 +221,22 @@ export class Rules {
     }
   }
 
+  private get hasUnfinishedStep(): boolean {
+    return this.world.zooKeeper.znodes?.get(LOCK)?.text.includes('"isVoter":false') === true;
+  }
+
+  private isServed(service: string): boolean {
+    return this.world.machines.some((machine) => machine.isConnected(service));
+  }
+
+  private checkOutage({ name, kind, output }: Actor, service: string): void {
+    const machines = this.world.machines.filter(({ units }) => units.has(service));
+    const isAnnounced = new RegExp(`INTERRUPTION: .*${service}`).test(output);
+    if (kind === "command" && !isAnnounced && !this.isRestoreDue && !this.hasRecentFault(machines)) {
+      this.violate("no service goes down without a warning", `${name} has stopped the last instance of ${service}`);
+    }
+  }
+
   private allowRestore(): void {
     const lost = this.world.quorums.filter(({ leader }) => leader === undefined);
     lost.forEach((quorum) => (quorum.mayLoseWrites = true));
@@ -221,7 +261,7 @@ export class Rules {
     }
     for (const { hostname, units } of machines) {
       for (const [service, { state, settings }] of units) {
-        if (service !== "zookeeper" && state === "running" && lacksServer(settings.servers)) {
+        if (service !== "zookeeper" && service !== TRAEFIK && state === "running" && lacksServer(settings.servers)) {
           this.violate(rule, `${actor.name} has removed the last ZooKeeper server of ${service} on ${hostname}`);
         }
       }
@@ -229,8 +269,11 @@ export class Rules {
   }
 
   private hasRecentFault(machines: readonly Machine[]): boolean {
-    const seconds = this.areReadingsSlow ? SECONDS_TO_NOTICE_SLOWLY : SECONDS_TO_NOTICE;
-    return machines.some(({ lastFaultAt }) => this.world.clock.now < lastFaultAt + seconds);
+    return machines.some(({ lastFaultAt }) => this.isRecent(lastFaultAt));
+  }
+
+  private isRecent(time: number): boolean {
+    return this.world.clock.now < time + (this.areReadingsSlow ? SECONDS_TO_NOTICE_SLOWLY : SECONDS_TO_NOTICE);
   }
 }
 

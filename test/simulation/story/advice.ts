@@ -2,7 +2,7 @@
 import type { Status } from "../../../lib/cli/commands/status/status";
 import { Run } from "./run";
 
-const ARGUMENT = String.raw`(?:--[a-z-]+|[a-z-]+-\d+(?:\.\.[a-z-]+\d+)?|/[a-z]+|mesos-master|mesos-agent|mesos|zookeeper|marathon)`;
+const ARGUMENT = String.raw`(?:--[a-z-]+|[a-z-]+-\d+(?:\.\.[a-z-]+\d+)?|/[a-z]+|mesos-master|mesos-agent|mesos|zookeeper|marathon|traefik)`;
 const COMMAND = new RegExp(String.raw`(?<=--no-install mesos-constructs )[a-z]+(?: ${ARGUMENT}(?![\w-]))*`, "g");
 const OTHER_COMMAND =
   /aws ec2 [\w -]+? --instance-ids( i-\w+)+|(?<=cdktn )deploy|(?<=; |\. |^)deploy(?= the stack| mesos)|ssh \w+@[\d.]+\d/g;

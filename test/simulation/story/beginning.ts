@@ -16,7 +16,8 @@ export const FIVE = [1, 2, 3, 4, 5];
 const ARCHITECTURES: readonly Architecture[] = [
   { layout: "shared", voters: THREE },
   { layout: "shared", voters: THREE },
-  { layout: "shared", voters: THREE },
+  { layout: "shared", voters: THREE, extra: "traefik" },
+  { layout: "shared", voters: THREE, extra: "pool without access" },
   { layout: "shared", voters: THREE, zooKeeperVersion: "3.5.8" },
   { layout: "shared", voters: FIVE },
   { layout: "apart", voters: THREE },
@@ -26,13 +27,14 @@ const ARCHITECTURES: readonly Architecture[] = [
 
 const FIRST_DEPLOYMENT: Actor = { name: "the first deployment", kind: "fault", isRunning: false, output: "" };
 
-export function newWorld(seed: number): World {
+export function newWorld(seed: number, architecture?: Architecture): World {
   const random = new Random(seed);
   const applications: Application[] = [
     { id: "/web", wanted: random.pick([3, 4, 6]), checkedBy: random.pick(["mesos", "marathon"]), failsToStart: false },
     { id: "/api", wanted: 2, checkedBy: random.pick(["mesos", "marathon"]), failsToStart: false },
   ];
-  const world = new World(random, { ...random.pick(ARCHITECTURES), voterRevision: 0, agentRevision: 0 }, applications);
+  const code = { ...(architecture ?? random.pick(ARCHITECTURES)), voterRevision: 0, agentRevision: 0 };
+  const world = new World(random, code, applications);
   world.hasCheckpoints = random.chance(0.7);
   return world;
 }

@@ -14,7 +14,10 @@ function condition(flag: "isSlow" | "isCutFromCluster" | "isCutFromOperators" | 
     const machine = flag === "isCutFromCluster" ? failingMachineIn(world) : victimIn(world);
     world.rules.areReadingsSlow ||= flag !== "ignoresReboots";
     world.change(FAULT, `${machine.hostname} ${flag}`, () => (machine[flag] = true));
-    return () => world.change(FAULT, `${machine.hostname} no longer ${flag}`, () => (machine[flag] = false));
+    return () => {
+      machine.lastSlowAt = world.clock.now;
+      world.change(FAULT, `${machine.hostname} no longer ${flag}`, () => (machine[flag] = false));
+    };
   };
 }
 
@@ -93,6 +96,26 @@ const FAULTS: Record<string, Fault> = {
     world.change(FAULT, "Marathon's leader gives up", () => world.marathons[0].abdicate(world.random.between(10, 2 * MINUTE)));
     return undefined;
   },
+  /** An overloaded ensemble holds one election after the other. No member fails, so this excuses no action. */
+  zooKeeperElections(world) {
+    let remaining = world.random.pick([1, 5, 20]);
+    const giveUp = () => {
+      if (remaining-- > 0) {
+        world.change(FAULT, "ZooKeeper's leader gives up", () => (world.zooKeeper.leader = undefined));
+        world.clock.after(world.random.between(10, MINUTE), giveUp);
+      }
+    };
+    giveUp();
+    return () => (remaining = 0);
+  },
+  silentEc2(world) {
+    world.note("fault: EC2 does not answer");
+    world.cloud.isEc2Silent = true;
+    return () => {
+      world.note("fault: EC2 answers again");
+      world.cloud.isEc2Silent = false;
+    };
+  },
   kill(world, run) {
     if (run?.kind === "command") {
       const isInterrupt = world.random.chance(0.5);
@@ -135,10 +158,13 @@ const FREQUENCIES = {
   newWork: 1,
   newAgentId: 2,
   marathonElection: 2,
+  zooKeeperElections: 2,
+  silentEc2: 2,
   kill: 4,
   sleep: 2,
   offline: 1,
   failedCall: 2,
+  unreliableCalls: 2,
   rival: 5,
 };
 
@@ -162,6 +188,7 @@ export class Faults implements Disturbances {
   private readonly endings = new Set<() => void>();
   private readonly calms = new Map<Run, number>();
   private failsNextCall = false;
+  private shareOfFailingCalls = 0;
   private lastSeenChange = 0;
 
   /** @param startRival starts a second command, or a deployment */
@@ -202,7 +229,7 @@ export class Faults implements Disturbances {
   }
 
   public afterCall(run: Run): void {
-    if (this.failsNextCall) {
+    if (this.failsNextCall || (this.shareOfFailingCalls > 0 && this.world.random.chance(this.shareOfFailingCalls))) {
       this.failsNextCall = false;
       this.world.note(`fault: a call of ${run.name} fails`);
       throw new ProgramFailure("Connection reset by peer");
@@ -238,6 +265,9 @@ export class Faults implements Disturbances {
       this.startRival(run);
     } else if (kind === "failedCall") {
       this.failsNextCall = true;
+    } else if (kind === "unreliableCalls") {
+      this.shareOfFailingCalls = world.random.between(0.02, 0.2);
+      this.endLater(() => (this.shareOfFailingCalls = 0));
     } else {
       this.endLater(FAULTS[kind](world, run));
     }

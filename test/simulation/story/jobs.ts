@@ -1,4 +1,5 @@
 // What operators want to do. A job prepares its reason, and returns its command line.
+import { TRAEFIK } from "../world/machine";
 import { AGENT } from "../world/workload";
 import { FAULT, World } from "../world/world";
 import { FIVE, THREE } from "./beginning";
@@ -53,7 +54,8 @@ function drain(world: World): string {
 }
 
 function restart(world: World): string {
-  const service = world.random.pick(["zookeeper", "zookeeper", "mesos-master", "mesos-master", "marathon", AGENT]);
+  const proxies = world.code.extra === "traefik" ? [TRAEFIK, TRAEFIK] : [];
+  const service = world.random.pick(["zookeeper", "zookeeper", "mesos-master", "mesos-master", "marathon", AGENT, ...proxies]);
   return world.random.chance(0.5) ? `restart ${service}` : `restart ${service} ${someNames(world, service)}`;
 }
 
@@ -122,7 +124,7 @@ function restore(world: World): string {
     machine.volumes.forEach(({ id }) => world.cloud.volumes.delete(id));
   }
   rules.noteLostVolumes();
-  return spared.length > 0 && random.chance(0.5)
-    ? `restore --lost-quorum --survivor ${spared[0].hostname}`
-    : "restore --lost-quorum";
+  const survivor = spared.length > 0 && random.chance(0.5) ? ` --survivor ${spared[0].hostname}` : "";
+  const backup = random.chance(0.2) ? ` --backup ${random.pick(world.quorums).service}` : "";
+  return `restore --lost-quorum${survivor}${backup}`;
 }

@@ -1,5 +1,5 @@
 import { isReconfiguring } from "../rules/healthy";
-import { brokenPromiseOf, hasVotersOf, lastingResultOf } from "../rules/results";
+import { blamesNobody, brokenPromiseOf, hasVotersOf, lastingResultOf } from "../rules/results";
 import { DAY, HOUR, MINUTE } from "../runtime/clock";
 import { Computer } from "../runtime/computer";
 import type { Architecture, Code } from "../terraform/code";
@@ -78,6 +78,9 @@ export class Operators {
     world.rules.noteStart(run);
     await run.execute();
     world.rules.noteEnd(run);
+    if (blamesNobody(run, this.runs)) {
+      world.rules.violate("a refusal has a reason", `${run.name} yields to a different run, but no other command was at work`);
+    }
     if (run.status === 0) {
       const problem = brokenPromiseOf(world, run, this.runs);
       if (problem !== undefined) {

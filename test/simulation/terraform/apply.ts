@@ -4,7 +4,7 @@ import { Computer } from "../runtime/computer";
 import { ProgramFailure } from "../runtime/process";
 import { Machine, Volume } from "../world/machine";
 import { Actor, World } from "../world/world";
-import { blockOf, PlannedMachine } from "./configuration";
+import { blockOf, isUpdated, PlannedMachine } from "./configuration";
 import { Change, Plan } from "./plan";
 import { Rollout } from "./rollout";
 
@@ -45,7 +45,7 @@ export class Apply {
     const { configuration, changes } = this.plan;
     const { name, kind } = this.actor;
     const actor = { name, kind: kind === "command" ? "deployment" : kind, isRunning: true, output: "" } as const;
-    const machines = configuration.machines.filter(({ step }) => changes.has(step));
+    const machines = configuration.machines.filter(isUpdated).filter(({ step }) => changes.has(step));
     try {
       await new Rollout(this.world, actor, this.computer).run(machines, configuration);
     } finally {
@@ -60,6 +60,9 @@ export class Apply {
     }
     const machine = world.machines.find(({ instanceId = "" }) => instanceId === before?.id);
     if (machine !== undefined) {
+      if (action === "delete") {
+        world.rules.checkDeletion(this.actor, machine, this.plan.configuration.code);
+      }
       world.shutDown(this.actor, machine, "terminated");
     }
     world.cloud.volumes.delete(String(before?.id));

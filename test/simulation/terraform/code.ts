@@ -14,6 +14,8 @@ export interface Architecture {
   readonly voters: readonly number[];
   /** The default is that of the operating system. */
   readonly zooKeeperVersion?: string;
+  /** Two machines with Traefik, or a second pool whose agent has no `access`. */
+  readonly extra?: "traefik" | "pool without access";
 }
 
 export interface Code extends Architecture {
@@ -23,7 +25,8 @@ export interface Code extends Architecture {
   readonly agentRevision: number;
 }
 
-export function defineCluster(stack: TerraformStack, { layout, voters, zooKeeperVersion: version }: Architecture): void {
+export function defineCluster(stack: TerraformStack, architecture: Architecture): void {
+  const { layout, voters, zooKeeperVersion: version, extra } = architecture;
   const healthTimeout = mesos.Duration.seconds(HEALTH_SECONDS);
   const access = mesos.MachineAccess.ssh({ hostCertificateAuthority: "ssh-ed25519 AAAA", healthTimeout });
   const packages =
@@ -58,8 +61,14 @@ export function defineCluster(stack: TerraformStack, { layout, voters, zooKeeper
     myIds: myIdsOf(layout, voters),
   });
   const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
-  new mesos.MarathonService(stack, "Marathon", { masters });
+  const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
   new mesos.MesosAgentPool(stack, "Agents", { masters, size: 3, ...machines });
+  if (extra === "traefik") {
+    new mesos.TraefikDiscovery(stack, "Traefik", { marathon, size: 2, ...machines });
+  }
+  if (extra === "pool without access") {
+    new mesos.MesosAgentPool(stack, "Fixed", { masters, size: 1, image: machines.image });
+  }
   if (layout === "moved") {
     new mesos.ClusterMove(stack, "Move", { masters, from });
   }

@@ -3,7 +3,7 @@ import type { Stages } from "../../../lib/core/stages";
 import type { HealthCheck } from "../../../lib/machine/health-check";
 import type { ManifestLocal, NodesManifest } from "../../../lib/nodes/manifest";
 import { Computer } from "../runtime/computer";
-import { MachineSettings } from "../world/machine";
+import { MachineSettings, SERVICES, TRAEFIK } from "../world/machine";
 import type { Code } from "./code";
 import { Synthesis, synthesize } from "./synthesis";
 
@@ -11,11 +11,18 @@ export const STACK_FOLDER = "cdktf.out/stacks/mesos";
 
 /** A machine of the stack, with the addresses of its resources. An existing host has only a step. */
 export interface PlannedMachine extends MachineSettings {
-  readonly step: string;
+  /** Undefined without `access`. */
+  readonly step?: string;
   readonly instance?: string;
   readonly networkInterface?: string;
   readonly volumes: ReadonlyArray<{ readonly name: string; readonly volume: string; readonly attachment: string }>;
   readonly isWithoutDaemons: boolean;
+}
+
+export type UpdatedMachine = PlannedMachine & { readonly step: string };
+
+export function isUpdated(machine: PlannedMachine): machine is UpdatedMachine {
+  return machine.step !== undefined;
 }
 
 export interface Configuration extends Synthesis {
@@ -34,8 +41,8 @@ export function configurationOf(code: Code, stages?: Stages): Configuration {
   const key = JSON.stringify([code, stages]);
   let configuration = byKey.get(key);
   if (configuration === undefined) {
-    const { layout, voters, zooKeeperVersion } = code;
-    const synthesis = synthesize({ layout, voters, zooKeeperVersion }, stages);
+    const { layout, voters, zooKeeperVersion, extra } = code;
+    const synthesis = synthesize({ layout, voters, zooKeeperVersion, extra }, stages);
     const text = JSON.stringify({ "//": key, ...synthesis });
     configuration = { ...synthesis, text, code, stages, machines: machinesOf(synthesis, code, stages) };
     byKey.set(key, configuration);
@@ -75,14 +82,15 @@ function machinesOf({ locals, servers }: Synthesis, code: Code, stages?: Stages)
       } = operations.machines[position];
       const text = JSON.stringify(templates).replaceAll("<hostname>", hostname).replaceAll("<private_ip>", address);
       const checks: HealthCheck[] = JSON.parse(text);
+      const step = kind === "hosts" ? resources[index] : steps[kind === "pool" ? index : 0];
       return {
         hostname,
         fqdn: `${hostname}.${operations.domainName}`,
         address,
         checks,
-        servers,
+        servers: checks.some(({ service }) => service === TRAEFIK) ? [] : servers,
         revision: checks.some((check) => check.kind === "mesos-agent") ? code.agentRevision : code.voterRevision,
-        step: kind === "hosts" ? resources[index] : own(steps[kind === "pool" ? index : 0]),
+        step: operations.access === undefined ? undefined : own(step),
         instance: kind === "hosts" ? undefined : own(resources[position]),
         networkInterface: networkInterface === undefined ? undefined : own(networkInterface),
         volumes: volumes.map(({ name, volume, attachment }) => ({ name, volume: own(volume), attachment: own(attachment) })),
@@ -91,7 +99,7 @@ function machinesOf({ locals, servers }: Synthesis, code: Code, stages?: Stages)
     }),
   );
   const rankOf = ({ checks }: PlannedMachine) =>
-    ["zookeeper", "mesos-master", "mesos-agent"].findIndex((kind) => checks.some((check) => check.kind === kind));
+    SERVICES.findIndex((service) => checks.some((check) => check.service === service));
   return machines.sort((a, b) => rankOf(a) - rankOf(b));
 }
 
@@ -104,5 +112,5 @@ function hostnamesOf({ pool, operations }: NodesManifest): string[] {
 
 function addressOf(hostname: string): string {
   const [prefix, number] = hostname.split("-");
-  return `10.20.${["zk", "node", "agents"].indexOf(prefix)}.${Number(number)}`;
+  return `10.20.${["zk", "node", "agents", "fixed", "traefik"].indexOf(prefix)}.${Number(number)}`;
 }

@@ -74,9 +74,11 @@ export function makePlan(world: World, configuration: Configuration, options: Pl
         want(attachment, isTarget(attachment), {}, (before) => (isCurrent(before) ? undefined : "replace"));
       }
     }
-    const instanceId = instance === undefined ? undefined : isNew(instance) ? NEW_INSTANCE : prior.get(instance)?.id;
-    const after = stepAttributes(machine, instanceId);
-    want(step, isTarget(step), after, ({ triggers }) => (differs(triggers, after.triggers) ? "replace" : undefined));
+    if (step !== undefined) {
+      const instanceId = instance === undefined ? undefined : isNew(instance) ? NEW_INSTANCE : prior.get(instance)?.id;
+      const after = stepAttributes(machine, instanceId);
+      want(step, isTarget(step), after, ({ triggers }) => (differs(triggers, after.triggers) ? "replace" : undefined));
+    }
   }
   for (const [name, block] of Object.entries(configuration.resource.aws_ssm_parameter ?? {})) {
     const address = `aws_ssm_parameter.${name}`;
@@ -157,7 +159,10 @@ function refreshed({ backend, machines, cloud }: World): Map<string, Attributes>
   const state = new Map(backend.resources);
   for (const [address, attributes] of state) {
     const volume = cloud.volumes.get(String(attributes.id));
-    if (address.startsWith("aws_instance.") && !machines.some(({ instanceId }) => instanceId === attributes.id)) {
+    const machine = machines.find(({ instanceId = "" }) => instanceId === attributes.id);
+    if (machine !== undefined) {
+      state.set(address, { ...attributes, tags: { Name: machine.fqdn }, instance_state: machine.power });
+    } else if (address.startsWith("aws_instance.")) {
       state.delete(address);
     } else if (address.startsWith("aws_ebs_volume.") && volume === undefined) {
       state.delete(address);

@@ -10,7 +10,7 @@ import { ProgramFailure } from "../runtime/process";
 import { digestOf, HEALTH_SECONDS, hostnameIn, Machine, UnitSettings } from "../world/machine";
 import { AGENT } from "../world/workload";
 import { Actor, World } from "../world/world";
-import { Configuration, PlannedMachine } from "./configuration";
+import { Configuration, PlannedMachine, UpdatedMachine } from "./configuration";
 import { stepAttributes } from "./plan";
 import { TAINTED } from "./state";
 
@@ -24,10 +24,10 @@ export class Rollout {
   ) {}
 
   /** Updates the voters one at a time with the leader last, and then the agents. */
-  public async run(machines: readonly PlannedMachine[], { machines: all }: Configuration): Promise<void> {
+  public async run(machines: readonly UpdatedMachine[], { machines: all }: Configuration): Promise<void> {
     const has = ({ checks }: PlannedMachine, service: string) => checks.some((check) => check.service === service);
     const masters = all.filter((machine) => has(machine, "mesos-master"));
-    const deferred: PlannedMachine[] = [];
+    const deferred: UpdatedMachine[] = [];
     for (const machine of machines.filter((each) => !has(each, AGENT))) {
       await this.step(machine, async (session) => {
         if (goesLast(session, machine)) {
@@ -61,14 +61,14 @@ export class Rollout {
     return settings.revision !== wanted.revision || !this.world.hasCheckpoints;
   }
 
-  private step(planned: PlannedMachine, action: (session: Session) => Promise<void>): Promise<void> {
+  private step(planned: UpdatedMachine, action: (session: Session) => Promise<void>): Promise<void> {
     return this.orTaint(planned, async () => {
       const session = await this.connect([planned]);
       await session.locked(() => action(session));
     });
   }
 
-  private async orTaint(planned: PlannedMachine, action: () => Promise<void>): Promise<void> {
+  private async orTaint(planned: UpdatedMachine, action: () => Promise<void>): Promise<void> {
     const { backend } = this.world;
     const attributes = stepAttributes(planned, backend.resources.get(planned.instance ?? "")?.id);
     try {

@@ -17,6 +17,8 @@ export class Cloud {
   public readonly snapshots = new Map<string, Snapshot>();
   /** All versions of each parameter that commands write. */
   public readonly parameters = new Map<string, ReadonlyArray<{ readonly value: string; readonly modified: number }>>();
+  /** Whether the AWS CLI gets errors from EC2. Terraform retries until it gets an answer. */
+  public isEc2Silent = false;
 
   private lastId = 0;
 

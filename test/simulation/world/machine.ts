@@ -4,8 +4,10 @@ import type { Data } from "./quorum";
 /** The `healthTimeout` of all machines. */
 export const HEALTH_SECONDS = 180;
 
+export const TRAEFIK = "traefik";
+
 /** The daemons, in the order of their starts. */
-export const SERVICES = ["zookeeper", "mesos-master", "marathon", "mesos-agent"];
+export const SERVICES = ["zookeeper", "mesos-master", "marathon", "mesos-agent", TRAEFIK];
 
 /** What a deployment puts on a machine. */
 export interface MachineSettings {
@@ -13,7 +15,7 @@ export interface MachineSettings {
   readonly fqdn: string;
   readonly address: string;
   readonly checks: readonly HealthCheck[];
-  /** The host names of the ZooKeeper members that its daemons connect to. */
+  /** The host names of the ZooKeeper members that its daemons connect to. Traefik has none. */
   readonly servers: readonly string[];
   readonly revision: number;
 }
@@ -63,6 +65,8 @@ export class Machine {
   public isCutFromOperators = false;
   public ignoresReboots = false;
   public lastFaultAt = 0;
+  /** The last time at which it stopped being slow or cut off. */
+  public lastSlowAt = 0;
 
   /** The checks of its last complete update. */
   public recordedChecks?: readonly HealthCheck[];
