@@ -273,6 +273,21 @@ export class ClusterHealth {
     return { nodes, from, report: await readingOf(question(from)) };
   }
 
+  /** A machine that commands cannot reach can still vote, so the other members' view counts too. */
+  private statesOf(machines: readonly ClusterMachine[], service: string, kind: keyof typeof QUORUM_NAMES): Quorum["members"] {
+    const reportOf = (machine: ClusterMachine) =>
+      ifAnswered(this.reportOf(machine))?.services.find(({ name }) => name === service);
+    const views = machines.map((machine) => reportOf(machine)?.members ?? {});
+    const hasHealthyMaster = kind === "mesos-master" && machines.some((machine) => reportOf(machine)?.problem === null);
+    const stateOf = (machine: ClusterMachine) => {
+      const state = MEMBER_STATES.find((each) => views.some((view) => (view[machine.fqdn] ?? view[machine.address]) === each));
+      // A master that is cut off still reports a recovered log. Only its health check shows that it does not reach the others' leader.
+      const isCutOff = hasHealthyMaster && state === "follower" && typeof reportOf(machine)?.problem === "string";
+      return isCutOff ? "unknown" : state;
+    };
+    return new Map(machines.map((machine) => [machine, this.isOff(machine) ? "down" : stateOf(machine)]));
+  }
+
   private quorumsOf(nodes: Nodes): Quorum[] {
     const checks = new Map(
       [...nodes.machines].reverse().flatMap((machine) => machine.checks.map((check) => [check.service, check] as const)),
@@ -285,15 +300,7 @@ export class ClusterHealth {
         }
         const { service } = check;
         const machines = nodes.machines.filter((machine) => machine.checks.some((each) => each.service === service));
-        const views = machines.map(
-          (machine) => ifAnswered(this.reportOf(machine))?.services.find(({ name }) => name === service)?.members ?? {},
-        );
-        // A machine that commands cannot reach can still vote, so the other members' view counts too.
-        const stateOf = (machine: ClusterMachine) =>
-          this.isOff(machine)
-            ? "down"
-            : MEMBER_STATES.find((state) => views.some((view) => (view[machine.fqdn] ?? view[machine.address]) === state));
-        const members = new Map(machines.map((machine) => [machine, stateOf(machine)]));
+        const members = this.statesOf(machines, service, check.kind);
         const withState = (...states: MemberState[]) =>
           machines.filter((machine) => states.some((state) => state === members.get(machine)));
         const [leader] = withState("leader");

@@ -189,6 +189,19 @@ describe("a voter that does not answer in time", () => {
   });
 });
 
+test.each(["reboot node-3", "restart mesos-master node-3", "replace node-3"])(
+  "%s does not count on a master that is cut off from the others",
+  async (words) => {
+    cluster.amendReport = ({ services }, hostname) => ({
+      services: services.map((each) =>
+        hostname === "node-2" && each.name === "mesos-master" ? { ...each, problem: "no master leads" } : each,
+      ),
+    });
+    expect(await run(cluster, words)).toMatch(/^exit 1\n[^]*would cost the quorum of Masters/);
+    expect(cluster.events).toEqual([]);
+  },
+);
+
 test("a reboot without an effect leaves the voter's services running", async () => {
   cluster.onScript = (_, script) => (script.includes("setsid") ? Promise.resolve("") : undefined);
   expect(await run(cluster, "reboot node-2")).toMatch(/^exit 1\n[^]*has had no effect/);
