@@ -110,7 +110,7 @@ export class Approach {
     if (action.handsOver === true) {
       this.handovers = await Promise.all(batch.map((machine) => Handover.of(before, machine)));
     }
-    let health = await this.untilDrained();
+    let health = await this.untilDrained(before);
     for (const handover of this.handovers) {
       while (handover.nextServices(health).length > 0) {
         await handover.stopNext(health, this.operation.summary);
@@ -120,8 +120,10 @@ export class Approach {
     return health;
   }
 
-  private async untilDrained(): Promise<ClusterHealth> {
+  private async untilDrained(before: ClusterHealth): Promise<ClusterHealth> {
     const onSafe = (health: ClusterHealth) => {
+      const wasAway = (agent: ClusterMachine) => [before, health].every((each) => each.agentState(agent) === "not registered");
+      this.drains.disown(this.batch.filter(wasAway));
       const active = this.activeAgents(health);
       if (active.length > 0) {
         this.drains.takeOwnership(health, active, this.action.impactOn);

@@ -5,6 +5,7 @@ import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { machineProblems } from "../health/problems";
 import { withReminders } from "../terminal/progress";
+import { isUp } from "./waiting";
 
 /**
  * Runs the rolling update on the new machines of a stack, so that the next plan is empty. It restarts nothing, because they booted with the
@@ -34,7 +35,10 @@ export async function finish(
   }
   const broken = machines.filter((machine) => machineProblems(health, machine).length > 0);
   if (broken.length > 0) {
-    return `The next plan of ${stack.name} has steps for the new machines. Repair ${namesOf(broken)} before you deploy it.`;
+    // A deployment reactivates the agents that it has drained.
+    const toRepair = broken.filter((machine) => !isUp(health, machine));
+    const advice = toRepair.length > 0 ? `Repair ${namesOf(toRepair)} before you deploy it.` : "Deploy it.";
+    return `The next plan of ${stack.name} has steps for the new machines. ${advice}`;
   }
   return stack.terraform.withPlan(["-refresh=false"], async (plan, apply) => {
     if (health.cluster.pendingIn(plan, stack).length > 0) {
