@@ -6,6 +6,8 @@ import type { StackJson } from "../stacks/stacks";
 import type { Cluster, DeployedStack } from "./cluster";
 import { Attributes, State, valueOf } from "./state";
 
+export const MOVE_RECOVERY_GUIDE = "docs/moving.md#recover-lost-volumes";
+
 const PARAMETER = "aws_ssm_parameter";
 
 /** The value of the parameter that `QuorumGuard` writes after each rolling update. Members of ZooKeeper are "HOST ID". */
@@ -42,7 +44,10 @@ export function checkSameStage(cluster: Cluster): void {
   for (const stack of cluster.stacks) {
     const { state, resources } = stack;
     if (moveIn(state) !== undefined) {
-      throw new Failure("a move of the cluster is not finished", `run ${cluster.command("reconfigure")} first`);
+      throw new Failure(
+        "a move of the cluster is not finished",
+        `run ${cluster.command("reconfigure")} first. If most new voters have lost their volumes, follow ${MOVE_RECOVERY_GUIDE}`,
+      );
     }
     const deployed = stageRecordsIn(state);
     if (lacksCurrentStage(stack)) {

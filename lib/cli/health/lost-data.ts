@@ -5,7 +5,7 @@ import { historyOf } from "../cluster/state";
 import { unfinishedRestores } from "../cluster/unfinished-restores";
 import type { ClusterHealth, Quorum } from "./cluster-health";
 import { ifAnswered, NoAnswer } from "./reading";
-import { beginningsOf, isRestoring, isSeenWorking, mayBeNew, positionOf, volumeOf } from "./voter-data";
+import { beginningsOf, hasZooKeeperLeader, isRestoring, isSeenWorking, mayBeNew, positionOf, volumeOf } from "./voter-data";
 
 export const HOSTS_GUIDE = "docs/recovery.md#a-lost-quorum-on-existing-hosts";
 
@@ -81,7 +81,8 @@ function missingData(health: ClusterHealth, quorum: Quorum): ProvenLoss | Suspec
   // The members of a new cluster are empty too.
   const hadData = gone.length > 0 || loss.survivors.some((each) => showsData(health, quorum, each) || wasHealthy(health, each));
   const isLost = withoutData.length > 0 && hadData && loss.survivors.length < needed && voting.length < members.size;
-  if (!isLost) {
+  const isLedBySurvivor = hasZooKeeperLeader(quorum) && loss.survivors.some((machine) => machine === quorum.leader);
+  if (!isLost || isLedBySurvivor) {
     return undefined;
   }
   const doubted = gone.filter((machine) => isSetAside(health, machine, service));

@@ -19,8 +19,16 @@ export function positionOf(health: ClusterHealth, machine: ClusterMachine, servi
 }
 
 /** Whether enough members are known to vote. Otherwise, the quorum can still work: see `unknownMembers()`. */
-export function isSeenWorking({ voting, needed }: Quorum): boolean {
-  return voting.length >= needed;
+export function isSeenWorking(quorum: Quorum): boolean {
+  return quorum.voting.length >= quorum.needed || hasZooKeeperLeader(quorum);
+}
+
+/**
+ * A leader of ZooKeeper proves a quorum, even if the members do not count all machines of the stack yet, as in a change of voters. A master
+ * proves nothing, because it leads until its next write fails.
+ */
+export function hasZooKeeperLeader({ name, leader }: Quorum): boolean {
+  return name === "ZooKeeper" && leader !== undefined;
 }
 
 /** The members whose state nobody knows. They can vote, and they can have data. */

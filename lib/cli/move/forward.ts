@@ -2,6 +2,7 @@ import type { MoveManifest } from "../../move/manifest";
 import { Cluster, DeployedStack } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, shortList } from "../cluster/names";
+import { MOVE_RECOVERY_GUIDE } from "../cluster/stage-records";
 import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { goneVolumes } from "../health/lost-data";
@@ -169,7 +170,7 @@ function checkMajorities({ quorums }: ClusterHealth, empty: readonly ClusterMach
     if (withSameNames([...members.keys()], empty).length > 0 && 2 * voting.length <= members.size) {
       throw new Failure(
         `cannot create ${namesOf(empty)} with empty volumes, because most new members of ${name} do not vote`,
-        "repair or restore them under their names and addresses, and run this command again",
+        `repair the voters that have their volumes, and run this command again. If too few are left, follow ${MOVE_RECOVERY_GUIDE}`,
       );
     }
   }

@@ -6,6 +6,7 @@ import { ClusterHealth } from "../health/cluster-health";
 import { dataLosses, describeLoss, goneVolumes, runsEmpty, subjectOf } from "../health/lost-data";
 import { replacing } from "../health/problems";
 import { NoAnswer } from "../health/reading";
+import { hasZooKeeperLeader } from "../health/voter-data";
 import { canEndTasks, disturbsAgent, hasLostQuorum, Impact } from "./impact";
 import { Batch, quorumsOf } from "./order";
 import { outagesIn } from "./outages";
@@ -116,10 +117,12 @@ function forQuorums(
   const { hostname } = machine;
   const { earlier = [], confirmed = health } = circumstances;
   const { replaced, restarts = [] } = impact;
-  for (const { name, service, needed, members, voting } of quorumsOf(health, machine)) {
+  for (const quorum of quorumsOf(health, machine)) {
+    const { name, service, needed, members, voting } = quorum;
     const others = [...members.keys()].filter((other) => other !== machine);
     const absent = others.filter((other) => !voting.includes(other) && !earlier.includes(other));
-    if (others.length - absent.length >= needed) {
+    const worksWithout = members.get(machine) === "down" && hasZooKeeperLeader(quorum);
+    if (others.length - absent.length >= needed || worksWithout) {
       continue;
     }
     const needsAll = others.length < needed;

@@ -53,9 +53,21 @@ export function zooKeeperMachinesIn(health: ClusterHealth, path: string): Cluste
   return quorumsIn(health, path).flatMap(({ name, members }) => (name === "ZooKeeper" ? [...members.keys()] : []));
 }
 
-/** Why the old members must not count these new ones yet. */
-export function newMemberProblem(health: ClusterHealth, path: string, hostnames: readonly string[]): string | undefined {
-  return quorumsIn(health, path).flatMap((quorum) => newMemberProblems(health, quorum, hostnames))[0];
+/**
+ * Why the old members must not count these new ones yet.
+ *
+ * @param lost the old members that need not vote, because the command creates them again
+ */
+export function newMemberProblem(
+  health: ClusterHealth,
+  path: string,
+  hostnames: readonly string[],
+  lost: readonly ClusterMachine[] = [],
+): string | undefined {
+  return quorumsIn(health, path).flatMap((quorum) => {
+    const members = new Map([...quorum.members].filter(([machine]) => !lost.includes(machine)));
+    return newMemberProblems(health, { ...quorum, members }, hostnames);
+  })[0];
 }
 
 /** A new master catches up by itself. A new member of ZooKeeper can only run, until the others know it. */

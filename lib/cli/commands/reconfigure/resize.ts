@@ -163,7 +163,9 @@ export class Resize implements StageApplier {
     await this.synthesize(next);
     const health = await this.readHealth();
     const exist = this.machinesOf(hostnames).length === hostnames.length;
-    return exist && newMemberProblem(health, path, hostnames) === undefined ? next : undefined;
+    // A new master already counts for the quorum, so an old one can copy its data from it.
+    const { withData, empty } = lostVoters(health, this.machinesOf(this.stage.machines));
+    return exist && newMemberProblem(health, path, hostnames, [...withData, ...empty]) === undefined ? next : undefined;
   }
 
   private async readHealth(): Promise<ClusterHealth> {

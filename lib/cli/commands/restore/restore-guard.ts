@@ -1,10 +1,11 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
+import { stageRecordsIn } from "../../cluster/stage-records";
 import { Failure, Obstacle } from "../../failure";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { CertainLoss, DataLoss, dataLosses, Finding, goneVolumes, isCertain, subjectOf } from "../../health/lost-data";
 import { emptyZooKeepers, membersOf } from "../../health/lost-members";
-import { NoAnswer } from "../../health/reading";
+import { NoAnswer, required } from "../../health/reading";
 import { isSeenWorking, positionOf } from "../../health/voter-data";
 import { Operation } from "../../operation/operation";
 import { guardedCall } from "../../rolling/guarded-call";
@@ -132,7 +133,12 @@ export class RestoreGuard {
     if (instance !== undefined && instance.id !== this.planned.instanceOf(machine)?.id) {
       throw this.changed(`${hostname} has got a new instance`);
     }
-    const replaced = volumes.find(({ volume, id }) => id !== this.volumeIds.get(`${nodes.stack.name} ${volume}`));
+    const replaced = volumes.find(({ volume, id }) => {
+      const expected = this.volumeIds.get(`${nodes.stack.name} ${volume}`);
+      // Each apply of this run drops the volumes from the state that EC2 has lost, also those of a different service.
+      const isDropped = id === undefined && required(this.planned.missingVolumes).has(String(expected));
+      return id !== expected && !isDropped;
+    });
     if (replaced !== undefined) {
       throw this.changed(`the volume ${replaced.name} of ${hostname} has been replaced`);
     }
@@ -148,6 +154,12 @@ export class RestoreGuard {
     for (const survivor of loss.survivors) {
       const [before, now] = [this.planned, health].map((each) => positionOf(each, survivor, service)?.join() ?? "");
       const hasAdvanced = before !== "" && now !== "" && before !== now;
+      if (hasAdvanced && stageRecordsIn(quorum.nodes.stack.state).length > 0) {
+        throw new Failure(
+          `the restore has stopped, because ${subjectOf(quorum)} still accepts writes, probably with a new voter of the unfinished change`,
+          `put the new voters back into the code if you have removed them, and run ${health.cluster.command("reconfigure")}`,
+        );
+      }
       if (hasAdvanced || goneVolumes(health, survivor).includes(service)) {
         throw this.changed(`the data of ${service} on ${survivor.hostname} has changed`);
       }
