@@ -72,7 +72,7 @@ export function brokenPromiseOf(world: World, run: Run, runs: readonly Run[]): s
       return isAlone ? problemOfVoters(world, run) : undefined;
     case "restore":
       return isAlone && undisturbed.length === machines.length && !/nothing was changed/.test(run.output)
-        ? problemOfRestore(world, run, since)
+        ? problemOfRestore(world, run, beginningOf(run, runs))
         : undefined;
     default:
       return undefined;

@@ -280,6 +280,6 @@ export class Rules {
 function needsEveryMember({ members, service }: Quorum): boolean {
   return members.some((member) => {
     const { check } = member.unit(service).settings;
-    return check.kind === "mesos-master" && check.quorum >= check.members.length;
+    return check.kind === "mesos-master" && check.quorum >= Math.min(check.members.length, members.length);
   });
 }

@@ -1,6 +1,7 @@
 // Finds the commands in what a run has printed, as a user would copy them.
+import { MOVE_RECOVERY_GUIDE } from "../../../lib/cli/cluster/stage-records";
 import type { Status } from "../../../lib/cli/commands/status/status";
-import { Run } from "./run";
+import { DEPLOY, Run } from "./run";
 
 const ARGUMENT = String.raw`(?:--[a-z-]+|[a-z-]+-\d+(?:\.\.[a-z-]+\d+)?|/[a-z]+|mesos-master|mesos-agent|mesos|zookeeper|marathon|traefik)`;
 const COMMAND = new RegExp(String.raw`(?<=--no-install mesos-constructs )[a-z]+(?: ${ARGUMENT}(?![\w-]))*`, "g");
@@ -9,6 +10,7 @@ const OTHER_COMMAND =
 
 /** The advice that needs an editor. */
 export const RESTORE_MOVE = "put the ClusterMove back";
+export const RESTORE_VOTERS = "put the new voters back";
 export const REVERT = "revert the code";
 export const DEPLOY_REVERTED = "first deploy the reverted code";
 
@@ -19,7 +21,7 @@ const REASON_TO_REVERT = /revert the code|revert that change|upgrade the ensembl
 export function commandsIn(text: string): string[] {
   const own = text.match(COMMAND) ?? [];
   return [
-    ...[RESTORE_MOVE, DEPLOY_REVERTED].filter((advice) => text.includes(advice)),
+    ...[RESTORE_MOVE, RESTORE_VOTERS, DEPLOY_REVERTED, MOVE_RECOVERY_GUIDE].filter((advice) => text.includes(advice)),
     ...own,
     ...(REASON_TO_REVERT.test(text) ? [REVERT] : []),
     ...(text.match(OTHER_COMMAND) ?? []),
@@ -42,7 +44,9 @@ export function adviceOfStatus(run: Run): string[] {
   const { recovery, problems = [], move }: Partial<Status> & { move?: object } = JSON.parse(run.process.stdout);
   const steps = (recovery?.steps ?? []).map(({ what, command, choices }) => command ?? choices?.[0].command ?? what);
   const texts = [...steps, ...problems.map(({ next }) => next)];
-  return [...texts.flatMap(commandsIn), ...(move === undefined ? [] : ["reconfigure"])].filter(
+  // A machine without `access` gets its new instance from Terraform.
+  const deployments = texts.some((text) => text.startsWith("terraform ")) ? [DEPLOY] : [];
+  return [...texts.flatMap(commandsIn), ...deployments, ...(move === undefined ? [] : ["reconfigure"])].filter(
     (line) => !line.startsWith("status"),
   );
 }

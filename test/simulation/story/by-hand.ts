@@ -1,5 +1,6 @@
 // The advice that an operator follows without a command of this project.
 import { aws } from "../programs/aws";
+import { configurationOf } from "../terraform/configuration";
 import { Actor, World } from "../world/world";
 
 const PERSON: Actor = { name: "the operator", kind: "person", isRunning: false, output: "" };
@@ -17,6 +18,24 @@ export async function runByHand(world: World, program: string, args: readonly st
   for (const service of machine?.units.keys() ?? []) {
     if (machine?.isEnabled(service) === true && !machine.isActive(service)) {
       world.restartService(PERSON, machine, service);
+    }
+  }
+}
+
+/** The manual's steps if most new voters of a move have lost their volumes. */
+export function recoverLostVolumes(world: World): void {
+  const { backend, cloud, quorums } = world;
+  const planned = configurationOf(world.code).machines.flatMap(({ volumes }) => volumes);
+  const volumeAt = (address: string) => cloud.volumes.get(String(backend.resources.get(address)?.id));
+  for (const { service } of quorums) {
+    const addresses = planned.filter(({ name }) => name === service).map(({ volume }) => volume);
+    const lost = addresses.filter((address) => volumeAt(address) === undefined);
+    const [survivor] = addresses.flatMap((address) => volumeAt(address) ?? []);
+    for (const address of 2 * lost.length > addresses.length ? lost : []) {
+      const tags = { Name: `${/node-\d/.exec(address)?.[0]} ${service}` };
+      const { id } = cloud.createVolume(tags, survivor && cloud.createSnapshot(survivor, {}, 0).id);
+      world.note(`${PERSON.name} creates the volume ${tags.Name} from ${survivor?.tags.Name ?? "nothing"}`);
+      backend.set(address, { id, tags });
     }
   }
 }

@@ -168,10 +168,16 @@ const FREQUENCIES = {
   rival: 5,
 };
 
-/** Voters fail more often than agents, because more depends on them. */
-function victimIn(world: World): Machine {
-  const voters = world.quorums.flatMap(({ members }) => members);
-  return world.random.pick([...world.machines, ...voters]);
+/** The machines that a command counts on fail most often, and voters more often than agents. */
+function victimIn({ random, machines, quorums, lastCommand }: World): Machine {
+  const services = machines.filter(({ hostname }) => lastCommand.includes(hostname)).flatMap(({ units }) => [...units.keys()]);
+  const peers = machines.filter(
+    ({ hostname, units }) => !lastCommand.includes(hostname) && services.some((each) => units.has(each)),
+  );
+  if (peers.length > 0 && random.chance(0.5)) {
+    return random.pick(peers);
+  }
+  return random.pick([...machines, ...quorums.flatMap(({ members }) => members)]);
 }
 
 function failingMachineIn(world: World): Machine {

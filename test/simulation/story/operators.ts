@@ -1,3 +1,4 @@
+import { MOVE_RECOVERY_GUIDE } from "../../../lib/cli/cluster/stage-records";
 import { isReconfiguring } from "../rules/healthy";
 import { blamesNobody, brokenPromiseOf, hasVotersOf, lastingResultOf } from "../rules/results";
 import { DAY, HOUR, MINUTE } from "../runtime/clock";
@@ -5,9 +6,9 @@ import { Computer } from "../runtime/computer";
 import type { Architecture, Code } from "../terraform/code";
 import { configurationOf, writeConfiguration } from "../terraform/configuration";
 import { World } from "../world/world";
-import { adviceOf, adviceOfStatus, DEPLOY_REVERTED, RESTORE_MOVE, REVERT } from "./advice";
+import { adviceOf, adviceOfStatus, DEPLOY_REVERTED, RESTORE_MOVE, RESTORE_VOTERS, REVERT } from "./advice";
 import { THREE } from "./beginning";
-import { runByHand } from "./by-hand";
+import { recoverLostVolumes, runByHand } from "./by-hand";
 import { Faults } from "./faults";
 import { pickJob, prepareJob } from "./jobs";
 import { DEPLOY, Run, STATUS } from "./run";
@@ -24,9 +25,12 @@ export class Operators {
   private readonly checkouts = new Map<Computer, Code>();
   private readonly rivals: Array<Promise<unknown>> = [];
   private codeBeforeChange: Architecture;
+  /** The code with which the last change of voters has begun. */
+  private codeOfChange: Architecture;
 
   public constructor(private readonly world: World) {
     this.codeBeforeChange = world.code;
+    this.codeOfChange = world.code;
     this.faults = new Faults(world, (run) => this.rivals.push(this.startRival(run)));
   }
 
@@ -46,13 +50,23 @@ export class Operators {
   /** Runs a command line of this project, or one from its advice. */
   public async run(line: string, computer = this.freeComputer()): Promise<Run | undefined> {
     const [program, ...args] = line.split(" ");
-    if (line === RESTORE_MOVE || line === REVERT) {
-      this.editCode(line === REVERT ? this.codeBeforeChange : { layout: "moved", voters: THREE });
+    const edits: Partial<Record<string, Architecture>> = {
+      [RESTORE_MOVE]: { layout: "moved", voters: THREE },
+      [RESTORE_VOTERS]: this.codeOfChange,
+      [REVERT]: this.codeBeforeChange,
+    };
+    const edit = edits[line];
+    if (edit !== undefined) {
+      this.editCode(edit);
       return this.runCommand("reconfigure", computer);
     }
     if (line === DEPLOY_REVERTED) {
       this.editCode({ layout: "hosts", voters: THREE });
       return this.runCommand(DEPLOY, computer);
+    }
+    if (line === MOVE_RECOVERY_GUIDE) {
+      recoverLostVolumes(this.world);
+      return this.runCommand("reconfigure", computer);
     }
     if (program === "aws" || program === "ssh") {
       await runByHand(this.world, program, args);
@@ -70,6 +84,9 @@ export class Operators {
     const isInteractive = line === DEPLOY || line.startsWith("status") || world.random.chance(0.3);
     const run = new Run(world, `#${this.runs.length + 1}`, computer, isInteractive ? line : `${line} --yes`, this.faults);
     this.runs.push(run);
+    if (line === "reconfigure" && !isReconfiguring(world)) {
+      this.codeOfChange = world.code;
+    }
     // `reconfigure` leaves the stacks of its step behind, which stay until the next synthesis.
     if (line === DEPLOY || this.checkouts.get(computer) !== world.code) {
       this.checkouts.set(computer, world.code);

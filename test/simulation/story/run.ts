@@ -96,6 +96,7 @@ export class Run implements Actor {
   public async execute(): Promise<void> {
     const { world, process } = this;
     world.note(`${this.name} starts on ${this.computer.name}: ${this.line}`);
+    world.lastCommand = this.words;
     const status = this.kind === "deployment" ? await this.deploy() : await current.run(process, () => this.runCommand());
     this.endedAt = world.clock.now;
     if (process.hasEnded) {

@@ -1,8 +1,12 @@
 // Fixed stories, for bugs that seeds have found, and that the fakes of the ordinary tests cannot express. Unlike a seed, a script does not shift.
+import { MINUTE } from "../runtime/clock";
 import type { Architecture } from "../terraform/code";
+import { Machine } from "../world/machine";
+import { AGENT } from "../world/workload";
 import { FAULT, World } from "../world/world";
-import { THREE } from "./beginning";
+import { FIVE, THREE } from "./beginning";
 import { Operators } from "./operators";
+import { DEPLOY } from "./run";
 
 /** The rules apply to a script as to any seed, and the printed advice must then lead to a healthy cluster. */
 export interface Script {
@@ -11,6 +15,7 @@ export interface Script {
 }
 
 const ON_HOSTS: Architecture = { layout: "hosts", voters: THREE };
+const IN_AWS: Architecture = { layout: "shared", voters: THREE };
 
 export const SCRIPTS: Record<string, Script> = {
   "voter-lost-at-the-end-of-a-move": {
@@ -18,9 +23,54 @@ export const SCRIPTS: Record<string, Script> = {
     async play(world, operators) {
       world.code = { ...world.code, layout: "moved" };
       await killAfter(world, operators, "reconfigure", /stops zookeeper on old-\d for good/);
-      for (const machine of world.machines.filter(({ hostname }) => hostname === "node-1")) {
-        world.shutDown(FAULT, machine, "terminated");
+      world.shutDown(FAULT, world.machine("node-1") as Machine, "terminated");
+    },
+  },
+  "majority-lost-in-a-move": {
+    architecture: ON_HOSTS,
+    async play(world, operators) {
+      world.code = { ...world.code, layout: "moved" };
+      await killAfter(world, operators, "reconfigure", /drains old-agent/);
+      destroy(world, "node-2", "node-3");
+    },
+  },
+  "majority-lost-at-the-end-of-a-move": {
+    architecture: ON_HOSTS,
+    async play(world, operators) {
+      world.code = { ...world.code, layout: "moved" };
+      await killAfter(world, operators, "reconfigure", /stops zookeeper on old-\d for good/);
+      destroy(world, "node-2", "node-3");
+    },
+  },
+  "voter-lost-beside-an-unrecorded-one": { architecture: IN_AWS, play: loseVoterBesideNewOne },
+  "revert-beside-an-unrecorded-voter": {
+    architecture: IN_AWS,
+    async play(world, operators) {
+      await loseVoterBesideNewOne(world, operators);
+      world.code = { ...world.code, voters: THREE };
+    },
+  },
+  "new-voters-lost-in-a-rename": {
+    architecture: IN_AWS,
+    async play(world, operators) {
+      world.code = { ...world.code, voters: [4, 5, 6] };
+      await killAfter(world, operators, "reconfigure", /restarts zookeeper .* node-6/);
+      destroy(world, "node-4", "node-5", "node-6");
+      await world.clock.sleep(10 * MINUTE);
+      const { status, output } = await operators.runCommand("restore --lost-quorum");
+      if (status !== 0) {
+        throw new Error(`the first restore has failed: ${output}`);
       }
+    },
+  },
+  "agent-drained-by-a-deployment-is-replaced": {
+    architecture: IN_AWS,
+    async play(world, operators) {
+      const agent = world.machine("agents-0001") as Machine;
+      agent.unit(AGENT).isBroken = true;
+      world.code = { ...world.code, agentRevision: 1 };
+      await operators.runCommand(DEPLOY);
+      await operators.runCommand(`replace ${agent.hostname}`);
     },
   },
   "move-during-an-unfinished-restart": {
@@ -31,6 +81,23 @@ export const SCRIPTS: Record<string, Script> = {
     },
   },
 };
+
+/** The new master completes the quorum of three, although no stage has it yet. */
+async function loseVoterBesideNewOne(world: World, operators: Operators): Promise<void> {
+  world.code = { ...world.code, voters: FIVE };
+  await killAfter(world, operators, "reconfigure", /creates node-4/);
+  await world.clock.sleep(5 * MINUTE);
+  destroy(world, "node-3");
+}
+
+/** Terminates instances, and deletes their volumes. */
+function destroy(world: World, ...hostnames: string[]): void {
+  for (const machine of world.machines.filter(({ hostname }) => hostnames.includes(hostname))) {
+    world.shutDown(FAULT, machine, "terminated");
+    machine.volumes.forEach(({ id }) => world.cloud.volumes.delete(id));
+  }
+  world.rules.noteLostVolumes();
+}
 
 /** Runs a command, and kills it when the history has an event. Throws an error if the command ends before that. */
 async function killAfter(world: World, operators: Operators, line: string, event: RegExp): Promise<void> {

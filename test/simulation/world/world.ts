@@ -37,6 +37,8 @@ export class World {
   /** Without the terminated ones. */
   public machines: Machine[] = [];
   public lastChangeAt = 0;
+  /** The words of the last command that has started. */
+  public lastCommand: readonly string[] = [];
   /** Without checkpoints, the restart of an agent ends its tasks. */
   public hasCheckpoints = true;
   /** The machines whose Marathon has a wrong path in ZooKeeper. */
