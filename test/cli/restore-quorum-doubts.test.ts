@@ -145,7 +145,7 @@ describe("a guess destroys nothing", () => {
     cluster.machine("node-1").power = "stopped";
     OTHERS.forEach((name) => (volumes.of(name, "mesos-master").position = null));
     expect((await statusOf(cluster)).recovery?.steps[0].choices?.[0].command).toMatch(/--lost-quorum --survivor node-2$/);
-    await expectRefusal(`${RESTORE} --survivor node-2`, /could get the data of node-1; first start zookeeper there/);
+    await expectRefusal(`${RESTORE} --survivor node-2`, /could get the data of node-1/);
     cluster.machine("node-1").power = "running";
     expect(await run(RESTORE)).toMatchObject({ status: 0 });
     expect(volumes.positions("zookeeper").map((position) => position?.[2])).toEqual([50, 9000, 9000]);

@@ -198,7 +198,7 @@ test("status begins with `reconfigure` if the synthesis lacks the step of an unf
   ["node-2", "node-3"].forEach((name) => (cluster.machine(name).power = "terminated"));
   const steps = await stepsOf(cluster);
   cluster.terraform.state.clear();
-  expect(steps).toEqual(["reconfigure", "replace node-2 node-3", "status --wait"]);
+  expect(steps).toEqual(["reconfigure", "status"]);
 });
 
 test("five voters get the newest data of two survivors, for each service", async () => {

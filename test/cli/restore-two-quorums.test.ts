@@ -46,7 +46,7 @@ test("the data of a working ZooKeeper that the user keeps cannot lose an electio
   suspectZooKeeperAndLoseMasters();
   const [keep] = await choices();
   const refused = await run(own(keep.command));
-  expect(refused).toMatchObject({ status: 1, stderr: expect.stringMatching(/data of node-1; .* delete its volume zookeeper/) });
+  expect(refused).toMatchObject({ status: 1, stderr: expect.stringMatching(/data of node-1; .* delete that volume/) });
   expect(cluster.events).toEqual([]);
 
   cluster.machine("node-1").power = "terminated";

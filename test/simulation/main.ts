@@ -1,5 +1,5 @@
 // Runs the seeds in the variable SEEDS, such as 7, 1-1000, or 7,20-30. With a single seed, it prints everything that has happened.
-// The variable SCRIPT can name one of `story/scripts.ts`. The seeds then decide only the timing.
+// The variable SCRIPT can name one of `story/scripts.ts`. The seeds then decide only the timing and the applications.
 import { installBoundary } from "./runtime/boundary";
 import { Outcome, simulate } from "./simulate";
 import { Script, SCRIPTS } from "./story/scripts";

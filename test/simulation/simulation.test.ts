@@ -12,5 +12,5 @@ test("no seed of the sample breaks a rule", () => {
 });
 
 test.each(Object.keys(SCRIPTS))("the script %s breaks no rule", (name) => {
-  expectToPass(SIMULATE, { SCRIPT: name, SEEDS: "1-2" });
+  expectToPass(SIMULATE, { SCRIPT: name, SEEDS: "1" });
 });

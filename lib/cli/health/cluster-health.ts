@@ -190,6 +190,11 @@ export class ClusterHealth {
     return ifAnswered(this.reportOf(machine))?.checks ?? machine.checks;
   }
 
+  /** What a machine has reported about one of its services. */
+  public serviceOf(machine: ClusterMachine, service: string): MachineReport["services"][number] | undefined {
+    return ifAnswered(this.reportOf(machine))?.services.find(({ name }) => name === service);
+  }
+
   /** Whether a machine reports a service as healthy. */
   public runs(machine: ClusterMachine, service: string): boolean {
     return (
@@ -275,15 +280,14 @@ export class ClusterHealth {
 
   /** A machine that commands cannot reach can still vote, so the other members' view counts too. */
   private statesOf(machines: readonly ClusterMachine[], service: string, kind: keyof typeof QUORUM_NAMES): Quorum["members"] {
-    const reportOf = (machine: ClusterMachine) =>
-      ifAnswered(this.reportOf(machine))?.services.find(({ name }) => name === service);
-    const views = machines.map((machine) => reportOf(machine)?.members ?? {});
-    const hasHealthyMaster = kind === "mesos-master" && machines.some((machine) => reportOf(machine)?.problem === null);
+    const reports = machines.flatMap((machine) => this.serviceOf(machine, service) ?? []);
     const stateOf = (machine: ClusterMachine) => {
-      const state = MEMBER_STATES.find((each) => views.some((view) => (view[machine.fqdn] ?? view[machine.address]) === each));
-      // A master that is cut off still reports a recovered log. Only its health check shows that it does not reach the others' leader.
-      const isCutOff = hasHealthyMaster && state === "follower" && typeof reportOf(machine)?.problem === "string";
-      return isCutOff ? "unknown" : state;
+      const seenBy = (some: typeof reports) =>
+        MEMBER_STATES.find((state) => some.some(({ members }) => (members[machine.fqdn] ?? members[machine.address]) === state));
+      // A master that is cut off still reports a recovered log, but it is not healthy, and the healthy masters get no answer from it.
+      const isCutOff = kind === "mesos-master" && seenBy(reports.filter(({ problem }) => problem === null)) === "unknown";
+      const state = seenBy(reports);
+      return isCutOff && state === "follower" ? "unknown" : state;
     };
     return new Map(machines.map((machine) => [machine, this.isOff(machine) ? "down" : stateOf(machine)]));
   }

@@ -1,7 +1,6 @@
 // What is known about the data of a quorum's members. lost-data.ts draws the conclusions.
 import { ClusterMachine } from "../cluster/cluster-machine";
 import type { ClusterHealth, Quorum } from "./cluster-health";
-import { ifAnswered } from "./reading";
 import { VoterData } from "./reports";
 
 /** `restore --lost-quorum` creates volumes with this tag, and removes it after it has created their instances. */
@@ -9,7 +8,7 @@ export const RESTORING_TAG = "mesos-constructs:restoring";
 
 /** Undefined if it is unknown. The directory of a booting machine is empty until it has its volume. */
 export function dataOf(health: ClusterHealth, machine: ClusterMachine, service: string): VoterData | undefined {
-  const { data } = ifAnswered(health.reportOf(machine))?.services.find(({ name }) => name === service) ?? {};
+  const { data } = health.serviceOf(machine, service) ?? {};
   return data && (data.isMounted || machine.nodes.kind === "hosts") ? data : undefined;
 }
 
@@ -18,14 +17,14 @@ export function positionOf(health: ClusterHealth, machine: ClusterMachine, servi
   return dataOf(health, machine, service)?.position;
 }
 
-/** Whether enough members are known to vote. Otherwise, the quorum can still work: see `unknownMembers()`. */
+/** Whether enough members are known to vote, or ZooKeeper has a leader. Otherwise, the quorum can still work: see `unknownMembers()`. */
 export function isSeenWorking(quorum: Quorum): boolean {
   return quorum.voting.length >= quorum.needed || hasZooKeeperLeader(quorum);
 }
 
 /**
- * A leader of ZooKeeper proves a quorum, even if the members do not count all machines of the stack yet, as in a change of voters. A master
- * proves nothing, because it leads until its next write fails.
+ * ZooKeeper's leader steps down within seconds if it has no quorum. So it shows that the ensemble works, even if the members do not count all
+ * machines of the stack yet, as in a change of voters. A master leads until its next write fails.
  */
 export function hasZooKeeperLeader({ name, leader }: Quorum): boolean {
   return name === "ZooKeeper" && leader !== undefined;

@@ -2,7 +2,6 @@ import type { MoveManifest } from "../../move/manifest";
 import { Cluster, DeployedStack } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, shortList } from "../cluster/names";
-import { MOVE_RECOVERY_GUIDE } from "../cluster/stage-records";
 import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { goneVolumes } from "../health/lost-data";
@@ -15,6 +14,7 @@ import { App } from "../voters/app";
 import { VoterGoal, VoterLoop, waitUntilAllVote } from "../voters/voter-loop";
 import { Deployments } from "./deployments";
 import { joiningGoals, leavingGoals, MoveGoal } from "./goals";
+import { checkMajorities, checkVolumesLeft } from "./lost-volumes";
 import { restoredNodes, storedNodes } from "./machines";
 import { checkPaths, pathsOf, sampleOf, waitForBoots } from "./network";
 import { mastersIn, OldAgents, waitForAgents } from "./old-agents";
@@ -51,6 +51,9 @@ export class Move {
     // From here on, a run that has read the record earlier fails.
     await (prepared.isResumed ? prepared.record.save({}) : prepared.record.create());
     operation.beginStep([]);
+    if (this.created.some(({ volumes }) => volumes.length > 0)) {
+      checkVolumesLeft(await ClusterHealth.of(await this.find()), this.progress);
+    }
     const wasLeaving = this.progress.phase === "leaving";
     if (this.progress.phase === "voters") {
       await this.moveVoters();
@@ -161,18 +164,6 @@ export class Move {
     const cluster = await Cluster.find(this.app.options, [this.stack.name]);
     this.created = cluster.machines.filter(({ nodes }) => this.progress.held.includes(nodes.path));
     return cluster;
-  }
-}
-
-/** A member with an empty volume must join members that have all the data. */
-function checkMajorities({ quorums }: ClusterHealth, empty: readonly ClusterMachine[]): void {
-  for (const { name, members, voting } of quorums) {
-    if (withSameNames([...members.keys()], empty).length > 0 && 2 * voting.length <= members.size) {
-      throw new Failure(
-        `cannot create ${namesOf(empty)} with empty volumes, because most new members of ${name} do not vote`,
-        `repair the voters that have their volumes, and run this command again. If too few are left, follow ${MOVE_RECOVERY_GUIDE}`,
-      );
-    }
   }
 }
 

@@ -108,9 +108,13 @@ export class OldAgents {
   /** A new Marathon with its own framework ID has none of the applications, so its answers would hide what a drain does to them. */
   private separateFramework({ frameworks }: Workload): Obstacle | undefined {
     const old = this.record.progress.frameworks;
-    const isNew = (host: string) => this.cluster.machines.some(({ address, fqdn }) => host === address || host === fqdn);
+    // A framework that runs as a task can have the same name.
+    const isNew = (name: string, host: string) =>
+      this.cluster.machines
+        .filter(({ nodes }) => nodes.services.some((service) => "frameworkName" in service && service.frameworkName === name))
+        .some(({ address, fqdn, hostname }) => [address, fqdn, hostname].includes(host));
     const separate = frameworks
-      .filter(({ name, host, isConnected }) => isConnected && isNew(host) && old.some((each) => each.name === name))
+      .filter(({ name, host, isConnected }) => isConnected && isNew(name, host) && old.some((each) => each.name === name))
       .find(({ id }) => !old.some((each) => each.id === id));
     if (separate === undefined) {
       return undefined;

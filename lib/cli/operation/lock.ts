@@ -108,9 +108,9 @@ export class Lock {
   /** Whether the version has changed, although no other command has written the record. */
   private isHarmlessConflict({ version, record }: StoredRecord): boolean {
     const isOwnLostWrite = record?.holder?.run === this.run;
-    // The first deployment that needs a claim creates an empty record as its parent.
-    const isCreatedEmpty = version === 0 && record?.holder === undefined && record?.operation === undefined;
-    return isOwnLostWrite || isCreatedEmpty;
+    // A deployment creates an empty record as the parent znode of its claim.
+    const isEmpty = record?.holder === undefined && record?.operation === undefined;
+    return isOwnLostWrite || (this.written === undefined && version === 0 && isEmpty);
   }
 
   private onConflict(stored: StoredRecord): NoAnswer {

@@ -85,7 +85,8 @@ export class Drains {
   /** Drops agents that this run's drain has skipped. If one returns drained, that drain is a deployment's. */
   public disown(agents: Batch): void {
     const { earlier, obligations } = this.operation;
-    agents.filter(({ fqdn }) => earlier?.drained.includes(fqdn) !== true).forEach(({ fqdn }) => obligations.drained.delete(fqdn));
+    const isInherited = (agent: ClusterMachine) => this.marked.has(agent) || earlier?.drained.includes(agent.fqdn) === true;
+    agents.filter((agent) => !isInherited(agent)).forEach(({ fqdn }) => obligations.drained.delete(fqdn));
   }
 
   /** Drains agents of a batch like a rolling update. Unless all tasks end, this skips the agents whose tasks all use checkpoints. */

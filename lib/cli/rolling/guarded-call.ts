@@ -2,6 +2,7 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { Obstacle } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { NoAnswer } from "../health/reading";
+import { hasZooKeeperLeader } from "../health/voter-data";
 import { Operation } from "../operation/operation";
 import { poll } from "./waiting";
 
@@ -77,6 +78,9 @@ export function lacksZooKeeper({ quorums, masters }: ClusterHealth, voters: read
     const isSeen = ({ members }: (typeof own)[number]) =>
       [...members.values()].some((state) => (state ?? "unknown") !== "unknown");
     return own.length > 0 && own.every((quorum) => quorum.leader === undefined && isSilent(quorum) && isSeen(quorum));
+  }
+  if (hasZooKeeperLeader(ensemble)) {
+    return false;
   }
   const states = [...ensemble.members.values()];
   const mayVote = states.filter((state) => state !== "down" && state !== "waiting");

@@ -121,8 +121,9 @@ function forQuorums(
     const { name, service, needed, members, voting } = quorum;
     const others = [...members.keys()].filter((other) => other !== machine);
     const absent = others.filter((other) => !voting.includes(other) && !earlier.includes(other));
-    const worksWithout = members.get(machine) === "down" && hasZooKeeperLeader(quorum);
-    if (others.length - absent.length >= needed || worksWithout) {
+    // During a change of voters, the stack can have more members than ZooKeeper counts.
+    const isDownBesideLeader = members.get(machine) === "down" && hasZooKeeperLeader(quorum);
+    if (others.length - absent.length >= needed || isDownBesideLeader) {
       continue;
     }
     const needsAll = others.length < needed;

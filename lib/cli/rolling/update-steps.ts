@@ -37,7 +37,7 @@ export async function finish(
   if (broken.length > 0) {
     // A deployment reactivates the agents that it has drained.
     const toRepair = broken.filter((machine) => !isUp(health, machine));
-    const advice = toRepair.length > 0 ? `Repair ${namesOf(toRepair)} before you deploy it.` : "Deploy it.";
+    const advice = toRepair.length > 0 ? `Repair ${namesOf(toRepair)} before you deploy it.` : `Deploy ${stack.name}.`;
     return `The next plan of ${stack.name} has steps for the new machines. ${advice}`;
   }
   return stack.terraform.withPlan(["-refresh=false"], async (plan, apply) => {

@@ -144,7 +144,7 @@ export class VoterLoop {
     }
     this.operation.beginStep(voters.machinesOf(voters.stage.machines));
     await this.startMembers(voters, readings);
-    // A client can have connected since an earlier run has asked.
+    // A client can have connected since an earlier run has asked. Only a move still knows the machines that the stage has dropped.
     const zooKeeper = readings.filter(({ name }) => name === "ZooKeeper");
     const dropped = votersIn(zooKeeper).filter((name) => ![...voters.stage.machines, ...goal.machines].includes(name));
     await this.askAboutClients(voters, dropped, goal);

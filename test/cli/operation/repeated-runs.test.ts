@@ -192,10 +192,16 @@ describe("a voter that does not answer in time", () => {
 test.each(["reboot node-3", "restart mesos-master node-3", "replace node-3"])(
   "%s does not count on a master that is cut off from the others",
   async (words) => {
+    const { fqdn } = cluster.machine("node-2");
     cluster.amendReport = ({ services }, hostname) => ({
-      services: services.map((each) =>
-        hostname === "node-2" && each.name === "mesos-master" ? { ...each, problem: "no master leads" } : each,
-      ),
+      services: services.map((each) => {
+        if (each.name !== "mesos-master") {
+          return each;
+        }
+        return hostname === "node-2"
+          ? { ...each, problem: "no master leads" }
+          : { ...each, members: { ...each.members, [fqdn]: "unknown" } };
+      }),
     });
     expect(await run(cluster, words)).toMatch(/^exit 1\n[^]*would cost the quorum of Masters/);
     expect(cluster.events).toEqual([]);

@@ -152,7 +152,7 @@ describe("Marathon's ID", () => {
     await expect(world.reconfigure()).rejects.toThrow("to share the framework ID of the old ones, got F-2");
     expect(eventsOf(world, /^drain/)).toEqual([]);
     // A Marathon that runs as a task can have the same name.
-    world.otherFrameworks = [{ id: "F-2", name: "marathon", host: "10.11.0.1", isConnected: true }];
+    world.otherFrameworks = [{ id: "F-2", name: "marathon", host: "10.21.0.1", isConnected: true }];
     await world.reconfigure();
     expect(world.events.at(-1)).toBe("finish");
   });

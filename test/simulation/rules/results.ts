@@ -80,7 +80,7 @@ export function brokenPromiseOf(world: World, run: Run, runs: readonly Run[]): s
 }
 
 /** Whether a run has yielded the lock, although it was the only command. A killed command can still send a write. */
-export function blamesNobody(run: Run, runs: readonly Run[]): boolean {
+export function yieldsWithoutRival(run: Run, runs: readonly Run[]): boolean {
   const others = runs.filter((other) => other !== run && other.kind === "command");
   return run.output.includes("has come first") && others.every(({ endedAt = Infinity }) => endedAt < run.startedAt - HOUR);
 }

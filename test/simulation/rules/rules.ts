@@ -34,7 +34,7 @@ export class Rules {
   /** The healthy instances that each application has had at least, apart from the drains of commands. */
   private readonly floors = new Map<Application, number>();
   /** The applications that have fallen below their floor through the drain of a command, or while a command was in a step on an agent. */
-  private readonly recovering = new Set<Application>();
+  private readonly recovering = new Map<Application, { readonly faultAt: number }>();
 
   public constructor(private readonly world: World) {}
 
@@ -123,8 +123,8 @@ export class Rules {
       const floor = this.floors.get(application) ?? healthy;
       if (healthy >= floor) {
         this.recovering.delete(application);
-      } else if (this.hasUnfinishedStep) {
-        this.recovering.add(application);
+      } else if (this.hasUnfinishedAgentStep && !this.recovering.has(application)) {
+        this.recovering.set(application, { faultAt: this.world.clock.now });
       }
       this.floors.set(application, this.recovering.has(application) ? floor : Math.min(floor, healthy));
     }
@@ -141,16 +141,16 @@ export class Rules {
     }
   }
 
-  /** After a revert, a resize may finish a deletion only if it cannot see that the voter works. */
+  /** After a revert, a resize may finish a deletion only if the voter does not vote, or has only just begun to. */
   public checkDeletion({ name }: Actor, machine: Machine, code: Code): void {
-    const { hostname, units, isSlow, lastSlowAt } = machine;
+    const { hostname, units } = machine;
     const isWanted = configurationOf(code).machines.some((each) => each.hostname === hostname);
     const quorums = this.world.quorums.filter(({ service }) => units.has(service));
     // A new machine that no step has recorded is created anew, as the command says.
     const isMember = quorums.length > 0 && machine.recordedChecks !== undefined;
     const isVoting = isMember && quorums.every(({ synchronized }) => synchronized.includes(machine));
-    const worksSince = Math.max(lastSlowAt, ...[...units.values()].map(({ startedAt }) => startedAt));
-    const isEvident = !isSlow && !this.isRecent(worksSince) && !this.hasRecentFault(this.world.machines);
+    const worksSince = Math.max(...[...units.values()].map(({ startedAt }) => startedAt));
+    const isEvident = !this.isRecent(worksSince) && !this.hasRecentFault(this.world.machines);
     if (isWanted && isVoting && isEvident) {
       this.violate("no wanted voter is deleted", `${name} deletes ${hostname}, which votes and is in its code`);
     }
@@ -182,8 +182,9 @@ export class Rules {
   /** A deployment cannot see Marathon's own health checks, so this rule is only for commands. */
   public checkDrain(actor: Actor, agent: Agent): void {
     const { workload } = this.world;
-    for (const application of actor.kind === "command" && !this.hasRecentFault(this.world.machines) ? this.recovering : []) {
-      if (agent.drain === undefined && workload.instancesOf(application, [agent]).some(({ health }) => health === "healthy")) {
+    for (const [application, { faultAt }] of actor.kind === "command" ? this.recovering : []) {
+      const endsInstance = workload.instancesOf(application, [agent]).some(({ health }) => health === "healthy");
+      if (agent.drain === undefined && endsInstance && !this.isRecent(faultAt)) {
         const counts = `${workload.healthyCountOf(application)} of ${this.floors.get(application)} instances`;
         const detail = `${actor.name} drains ${agent.machine.hostname}, although ${application.id} has only ${counts}`;
         this.violate("no application gets worse from run to run", detail);
@@ -196,7 +197,7 @@ export class Rules {
     endTasks();
     for (const [application, floor] of actor.kind === "command" ? this.floors : []) {
       if (workload.healthyCountOf(application) < floor) {
-        this.recovering.add(application);
+        this.recovering.set(application, { faultAt: -Infinity });
       }
     }
   }
@@ -221,7 +222,7 @@ export class Rules {
     }
   }
 
-  private get hasUnfinishedStep(): boolean {
+  private get hasUnfinishedAgentStep(): boolean {
     return this.world.zooKeeper.znodes?.get(LOCK)?.text.includes('"isVoter":false') === true;
   }
 

@@ -22,16 +22,17 @@ export async function runByHand(world: World, program: string, args: readonly st
   }
 }
 
-/** The manual's steps if most new voters of a move have lost their volumes. */
+/** The result of the manual's steps for the lost volumes of a move, without a backup. */
 export function recoverLostVolumes(world: World): void {
   const { backend, cloud, quorums } = world;
   const planned = configurationOf(world.code).machines.flatMap(({ volumes }) => volumes);
   const volumeAt = (address: string) => cloud.volumes.get(String(backend.resources.get(address)?.id));
-  for (const { service } of quorums) {
+  for (const { service, leader } of quorums) {
     const addresses = planned.filter(({ name }) => name === service).map(({ volume }) => volume);
     const lost = addresses.filter((address) => volumeAt(address) === undefined);
     const [survivor] = addresses.flatMap((address) => volumeAt(address) ?? []);
-    for (const address of 2 * lost.length > addresses.length ? lost : []) {
+    const isNeeded = leader === undefined || 2 * lost.length > addresses.length;
+    for (const address of isNeeded ? lost : []) {
       const tags = { Name: `${/node-\d/.exec(address)?.[0]} ${service}` };
       const { id } = cloud.createVolume(tags, survivor && cloud.createSnapshot(survivor, {}, 0).id);
       world.note(`${PERSON.name} creates the volume ${tags.Name} from ${survivor?.tags.Name ?? "nothing"}`);

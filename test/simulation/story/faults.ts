@@ -14,10 +14,7 @@ function condition(flag: "isSlow" | "isCutFromCluster" | "isCutFromOperators" | 
     const machine = flag === "isCutFromCluster" ? failingMachineIn(world) : victimIn(world);
     world.rules.areReadingsSlow ||= flag !== "ignoresReboots";
     world.change(FAULT, `${machine.hostname} ${flag}`, () => (machine[flag] = true));
-    return () => {
-      machine.lastSlowAt = world.clock.now;
-      world.change(FAULT, `${machine.hostname} no longer ${flag}`, () => (machine[flag] = false));
-    };
+    return () => world.change(FAULT, `${machine.hostname} no longer ${flag}`, () => (machine[flag] = false));
   };
 }
 

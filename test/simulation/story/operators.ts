@@ -1,6 +1,6 @@
 import { MOVE_RECOVERY_GUIDE } from "../../../lib/cli/cluster/stage-records";
 import { isReconfiguring } from "../rules/healthy";
-import { blamesNobody, brokenPromiseOf, hasVotersOf, lastingResultOf } from "../rules/results";
+import { yieldsWithoutRival, brokenPromiseOf, hasVotersOf, lastingResultOf } from "../rules/results";
 import { DAY, HOUR, MINUTE } from "../runtime/clock";
 import { Computer } from "../runtime/computer";
 import type { Architecture, Code } from "../terraform/code";
@@ -95,7 +95,7 @@ export class Operators {
     world.rules.noteStart(run);
     await run.execute();
     world.rules.noteEnd(run);
-    if (blamesNobody(run, this.runs)) {
+    if (yieldsWithoutRival(run, this.runs)) {
       world.rules.violate("a refusal has a reason", `${run.name} yields to a different run, but no other command was at work`);
     }
     if (run.status === 0) {

@@ -16,32 +16,15 @@ export interface Script {
 
 const ON_HOSTS: Architecture = { layout: "hosts", voters: THREE };
 const IN_AWS: Architecture = { layout: "shared", voters: THREE };
+const OLD_MEMBER_LEAVES = /stops zookeeper on old-\d for good/;
 
 export const SCRIPTS: Record<string, Script> = {
-  "voter-lost-at-the-end-of-a-move": {
-    architecture: ON_HOSTS,
-    async play(world, operators) {
-      world.code = { ...world.code, layout: "moved" };
-      await killAfter(world, operators, "reconfigure", /stops zookeeper on old-\d for good/);
-      world.shutDown(FAULT, world.machine("node-1") as Machine, "terminated");
-    },
-  },
-  "majority-lost-in-a-move": {
-    architecture: ON_HOSTS,
-    async play(world, operators) {
-      world.code = { ...world.code, layout: "moved" };
-      await killAfter(world, operators, "reconfigure", /drains old-agent/);
-      destroy(world, "node-2", "node-3");
-    },
-  },
-  "majority-lost-at-the-end-of-a-move": {
-    architecture: ON_HOSTS,
-    async play(world, operators) {
-      world.code = { ...world.code, layout: "moved" };
-      await killAfter(world, operators, "reconfigure", /stops zookeeper on old-\d for good/);
-      destroy(world, "node-2", "node-3");
-    },
-  },
+  "voter-lost-at-the-end-of-a-move": interruptedMove(OLD_MEMBER_LEAVES, (world) =>
+    world.shutDown(FAULT, world.machine("node-1") as Machine, "terminated"),
+  ),
+  "majority-lost-early-in-a-move": interruptedMove(/stops mesos-master on old-1/, (world) => destroy(world, "node-2", "node-3")),
+  "majority-lost-in-a-move": interruptedMove(/drains old-agent/, (world) => destroy(world, "node-2", "node-3")),
+  "majority-lost-at-the-end-of-a-move": interruptedMove(OLD_MEMBER_LEAVES, (world) => destroy(world, "node-2", "node-3")),
   "voter-lost-beside-an-unrecorded-one": { architecture: IN_AWS, play: loseVoterBesideNewOne },
   "revert-beside-an-unrecorded-voter": {
     architecture: IN_AWS,
@@ -81,6 +64,17 @@ export const SCRIPTS: Record<string, Script> = {
     },
   },
 };
+
+function interruptedMove(event: RegExp, fault: (world: World) => void): Script {
+  return {
+    architecture: ON_HOSTS,
+    async play(world, operators) {
+      world.code = { ...world.code, layout: "moved" };
+      await killAfter(world, operators, "reconfigure", event);
+      fault(world);
+    },
+  };
+}
 
 /** The new master completes the quorum of three, although no stage has it yet. */
 async function loseVoterBesideNewOne(world: World, operators: Operators): Promise<void> {

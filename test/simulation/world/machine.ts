@@ -65,8 +65,6 @@ export class Machine {
   public isCutFromOperators = false;
   public ignoresReboots = false;
   public lastFaultAt = 0;
-  /** The last time at which it stopped being slow or cut off. */
-  public lastSlowAt = 0;
 
   /** The checks of its last complete update. */
   public recordedChecks?: readonly HealthCheck[];

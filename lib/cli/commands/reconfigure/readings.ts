@@ -4,8 +4,7 @@ import { shortList } from "../../cluster/names";
 import { Failure } from "../../failure";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { machineProblems } from "../../health/problems";
-import { ifAnswered } from "../../health/reading";
-import { MachineReport, MEMBER_STATES, MemberState } from "../../health/reports";
+import { MEMBER_STATES, MemberState } from "../../health/reports";
 import { obstacleOf } from "../../rolling/waiting";
 import { membersWith, Votes } from "../../voters/votes";
 import { VoterChange } from "./changes";
@@ -13,7 +12,7 @@ import { VoterChange } from "./changes";
 /** The synthesized stage lacks the voters that it removes. Until they are gone, the other members still report those of the goal. */
 export function votesIn(health: ClusterHealth, { path, goal }: VoterChange): Votes[] {
   return quorumsIn(health, path).map(({ name, service, members, nodes }) => {
-    const views = [...members.keys()].map((machine) => serviceOf(health, machine, service)?.members ?? {});
+    const views = [...members.keys()].map((machine) => health.serviceOf(machine, service)?.members ?? {});
     const states = new Map<string, MemberState>();
     for (const hostname of goal.machines) {
       const state = MEMBER_STATES.find((each) => views.some((view) => view[`${hostname}.${nodes.domainName}`] === each));
@@ -22,7 +21,7 @@ export function votesIn(health: ClusterHealth, { path, goal }: VoterChange): Vot
     members.forEach((state, { hostname }) => states.set(hostname, state ?? "unknown"));
     const problems = new Map<string, string>();
     for (const machine of members.keys()) {
-      const problem = serviceOf(health, machine, service)?.problem;
+      const problem = health.serviceOf(machine, service)?.problem;
       if (typeof problem === "string") {
         problems.set(machine.hostname, problem);
       }
@@ -34,7 +33,7 @@ export function votesIn(health: ClusterHealth, { path, goal }: VoterChange): Vot
 /** The machines of the goal that the members still count, and that do not answer them. A machine that has never joined is not among these. */
 export function silentVotersIn(health: ClusterHealth, change: VoterChange): string[] {
   const counted = quorumsIn(health, change.path).flatMap(({ service, members }) =>
-    [...members.keys()].flatMap((machine) => Object.keys(serviceOf(health, machine, service)?.members ?? {})),
+    [...members.keys()].flatMap((machine) => Object.keys(health.serviceOf(machine, service)?.members ?? {})),
   );
   return membersWith(votesIn(health, change), "unknown").filter((name) => counted.some((fqdn) => fqdn.startsWith(`${name}.`)));
 }
@@ -78,7 +77,7 @@ function newMemberProblems(health: ClusterHealth, quorum: Quorum, hostnames: rea
     if (old.includes(machine)) {
       return voting.includes(machine) ? [] : `${name}: no vote from ${machine.hostname}`;
     }
-    const view = serviceOf(health, machine, service)?.members;
+    const view = health.serviceOf(machine, service)?.members;
     const hasStarted = voting.includes(machine) || (name === "ZooKeeper" && state === "waiting");
     if (view === undefined || !hasStarted) {
       return `${name}: ${machine.hostname} has not started`;
@@ -94,12 +93,4 @@ function quorumsIn({ quorums }: ClusterHealth, path: string): Quorum[] {
     throw new Failure(`the state has no machines of ${path}`, "check the backend, and run this command again");
   }
   return own;
-}
-
-function serviceOf(
-  health: ClusterHealth,
-  machine: ClusterMachine,
-  service: string,
-): MachineReport["services"][number] | undefined {
-  return ifAnswered(health.reportOf(machine))?.services.find(({ name }) => name === service);
 }

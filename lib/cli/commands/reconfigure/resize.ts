@@ -163,7 +163,7 @@ export class Resize implements StageApplier {
     await this.synthesize(next);
     const health = await this.readHealth();
     const exist = this.machinesOf(hostnames).length === hostnames.length;
-    // A new master already counts for the quorum, so an old one can copy its data from it.
+    // Terminated voters need not vote, because the run creates them again. A new master already counts for the quorum that this needs.
     const { withData, empty } = lostVoters(health, this.machinesOf(this.stage.machines));
     return exist && newMemberProblem(health, path, hostnames, [...withData, ...empty]) === undefined ? next : undefined;
   }
@@ -225,12 +225,12 @@ export class Resize implements StageApplier {
         "run this command again to keep it",
       );
     }
-    const isRunning = (name: string) => deleted.some(({ hostname, isOff }) => hostname === name && !isOff);
-    const silent = wantedAmong(silentVotersIn(health, change).filter(isRunning));
+    const isDeletedWhileRunning = (name: string) => deleted.some(({ hostname, isOff }) => hostname === name && !isOff);
+    const silent = wantedAmong(silentVotersIn(health, change).filter(isDeletedWhileRunning));
     if (silent.length > 0) {
       throw new Failure(
         `stopped before the deletion of ${shortList(silent)}, which is in your code, does not answer, and can still vote`,
-        "run this command again when it answers. If it is broken, first stop its instance, and the command creates it anew",
+        "run this command again when it answers. If it is broken, stop its instance first, so that the command can replace it",
       );
     }
   }

@@ -144,19 +144,19 @@ function decide(
     }
     return finding;
   });
-  findings.filter((finding) => !open.includes(finding)).forEach((rejected) => checkKeptData(health, rejected, losses));
+  findings.filter((finding) => !open.includes(finding)).forEach((rejected) => checkNoRiskyElection(health, rejected, losses));
   return losses;
 }
 
 /** The restore of a different quorum can cause an election, which an absent member with other data could win. */
-function checkKeptData(health: ClusterHealth, { quorum, survivors: absent }: Finding, losses: readonly DataLoss[]): void {
+function checkNoRiskyElection(health: ClusterHealth, { quorum, survivors: absent }: Finding, losses: readonly DataLoss[]): void {
   const terminated = toTerminate(health, losses);
   const remaining = quorum.voting.filter((machine) => !terminated.includes(machine));
   const keepsLeader = remaining.length >= quorum.needed && remaining.some((machine) => machine === quorum.leader);
   if (absent.length > 0 && isSeenWorking(quorum) && !keepsLeader) {
     throw new Failure(
       `nothing was changed, because ${subjectOf(quorum)} would hold an election during the restore, and could get the data of ${namesOf(absent)}`,
-      `first start ${quorum.service} there until it votes, or terminate that instance and delete its volume ${quorum.service}`,
+      `take a snapshot of the volume ${quorum.service} of ${namesOf(absent)}, terminate the instance, delete that volume, and run this command again`,
     );
   }
 }

@@ -135,7 +135,7 @@ export class RestoreGuard {
     }
     const replaced = volumes.find(({ volume, id }) => {
       const expected = this.volumeIds.get(`${nodes.stack.name} ${volume}`);
-      // Each apply of this run drops the volumes from the state that EC2 has lost, also those of a different service.
+      // An apply removes lost volumes from the state, even those of other services.
       const isDropped = id === undefined && required(this.planned.missingVolumes).has(String(expected));
       return id !== expected && !isDropped;
     });
@@ -156,7 +156,7 @@ export class RestoreGuard {
       const hasAdvanced = before !== "" && now !== "" && before !== now;
       if (hasAdvanced && stageRecordsIn(quorum.nodes.stack.state).length > 0) {
         throw new Failure(
-          `the restore has stopped, because ${subjectOf(quorum)} still accepts writes, probably with a new voter of the unfinished change`,
+          `the restore has stopped, because the data of ${service} on ${survivor.hostname} has changed, probably because a new voter completes its quorum`,
           `put the new voters back into the code if you have removed them, and run ${health.cluster.command("reconfigure")}`,
         );
       }

@@ -58,6 +58,11 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
     const what = `The steps depend on the instances and volumes, and EC2 does not answer: ${silent.error.message}`;
     return { isCertain, causes, losses: ["Unknown."], steps: [{ what, command: cluster.command("status") }] };
   }
+  if (cluster.stacks.some(lacksCurrentStage)) {
+    const what = "The steps depend on the unfinished change of voters. Synthesize its current step, and decline the plan.";
+    const again = { what: "Get the remaining steps.", command: cluster.command("status") };
+    return { isCertain, causes, losses: ["Unknown."], steps: [{ what, command: cluster.command("reconfigure") }, again] };
+  }
   const inAws = losses.filter(({ quorum }) => !isOnHosts(quorum));
   // If the listing fails, `restore` repeats it.
   const listed = await Promise.all(
@@ -71,10 +76,6 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
   // `replace` and `restore` refuse to start if they reach no running machine.
   const reconnect = {
     what: "Repair your connection. If the running machines hang instead, stop their instances, and run `status` again.",
-  };
-  const synthesize = {
-    what: "Synthesize the current step of the change of voters, which the next commands need. Answer no to the question.",
-    command: cluster.command("reconfigure"),
   };
   const repair = { what: "Bring back newer applications, jobs, and settings.", command: cluster.command("drift --repair") };
   return {
@@ -91,7 +92,6 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
     ],
     steps: [
       ...(unreached === undefined ? [] : [reconnect]),
-      ...(cluster.stacks.some(lacksCurrentStage) ? [synthesize] : []),
       // One restore repairs all quorums of its stack.
       ...steps.filter((step, index) => steps.findIndex((other) => JSON.stringify(other) === JSON.stringify(step)) === index),
       { what: "Wait until the cluster is healthy.", command: cluster.command("status --wait") },
