@@ -42,7 +42,7 @@ export function lacksCurrentStage({ state, resources }: DeployedStack): boolean 
 /** During a change, the program's own voters are not those of the cluster, so no machine may start with them. */
 export function checkSameStage(cluster: Cluster): void {
   for (const stack of cluster.stacks) {
-    const { state, resources } = stack;
+    const { state } = stack;
     if (moveIn(state) !== undefined) {
       throw new Failure(
         "a move of the cluster is not finished",
@@ -56,12 +56,17 @@ export function checkSameStage(cluster: Cluster): void {
         `run ${cluster.command("reconfigure")} first, which synthesizes it even if you answer no`,
       );
     }
-    if (deployed.length === 0 && hasDistantVoters(state, resources)) {
-      throw new Failure(
-        "the synthesized stack has different voters than the cluster, so the command would misjudge their quorum",
-        `run ${cluster.command("reconfigure")} first, or revert that change and run cdktn synth`,
-      );
-    }
+  }
+  checkSameVoters(cluster);
+}
+
+/** Throws an error if the code has changed the voters, and no run of `reconfigure` has begun that change. */
+export function checkSameVoters(cluster: Cluster): void {
+  if (cluster.stacks.some(({ state, resources }) => stageRecordsIn(state).length === 0 && hasDistantVoters(state, resources))) {
+    throw new Failure(
+      "the synthesized stack has different voters than the cluster, so the command would misjudge their quorum",
+      `run ${cluster.command("reconfigure")} first, or revert that change and run cdktn synth`,
+    );
   }
 }
 

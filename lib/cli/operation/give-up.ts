@@ -2,6 +2,7 @@ import { randomBytes } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { Cluster } from "../cluster/cluster";
 import { shortList } from "../cluster/names";
+import { checkSameVoters } from "../cluster/stage-records";
 import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { listProblems } from "../health/problems";
@@ -47,8 +48,13 @@ export async function giveUp(
   if (acceptLoss !== undefined) {
     throw new Failure("--give-up accepts all losses, so --accept-loss has no effect", "omit one of them");
   }
+  const stores = storesOf(cluster, more);
+  if (stores.every(({ voters }) => voters === undefined)) {
+    // If the code has renamed all voters, the command cannot see the record.
+    checkSameVoters(cluster);
+  }
   let count = 0;
-  for (const store of storesOf(cluster, more)) {
+  for (const store of stores) {
     const stored = answerOf(store, await store.read());
     const holder = liveHolderOf(stored);
     const { operation } = stored.record ?? {};

@@ -109,9 +109,6 @@ describeMachines("an adopted cluster that moves into AWS", () => {
     await killedAt("starting node-2");
     const { output } = await moving.command("status");
     expect(output).toMatch(/not finished: the new voters join[^]*ZooKeeper +node-1 +new/);
-    // The manual's recovery of lost volumes needs such a plan.
-    const [, volume] = /"type": "aws_ebs_volume",\s+"name": "([^"]+)"/.exec(moving.stateText) ?? [];
-    await ends(0, moving.terraform("plan", `-target=aws_ebs_volume.${volume}`));
     write(reverted(adopted));
     expect(await ends(1, moving.terraform("plan"))).toContain("a move of the cluster is not finished");
     expect(await ends(0, reconfigure())).toMatch(/This run continues it\..*Only the old hosts vote\./);

@@ -113,8 +113,10 @@ export function hasVotersOf({ quorums, backend }: World, code: Code): boolean {
   return isDeployed && quorums.every(({ members }) => members.every(isPlanned));
 }
 
-function problemOfRestore({ rules, quorums }: World, { words }: Run, since: number): string | undefined {
-  if (rules.isRestoreDue) {
+function problemOfRestore({ rules, quorums, zooKeeper }: World, { words }: Run, since: number): string | undefined {
+  // Restored masters elect no leader while ZooKeeper is down for a different reason, and the command names its members.
+  const isZooKeeperDown = zooKeeper.members.some((member) => member.unit("zookeeper").isBroken || member.isCutFromCluster);
+  if (rules.isRestoreDue && !isZooKeeperDown) {
     return "a quorum still lacks its data";
   }
   const named = quorums.find(({ service }) => words.join(" ").includes(`--backup ${service}`));

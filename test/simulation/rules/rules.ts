@@ -226,8 +226,11 @@ export class Rules {
     return this.world.zooKeeper.znodes?.get(LOCK)?.text.includes('"isVoter":false') === true;
   }
 
+  /** The health check of a Traefik that is cut off still passes, as the manual says. */
   private isServed(service: string): boolean {
-    return this.world.machines.some((machine) => machine.isConnected(service));
+    return this.world.machines.some((machine) =>
+      service === TRAEFIK ? machine.units.get(service)?.state === "running" : machine.isConnected(service),
+    );
   }
 
   private checkOutage({ name, kind, output }: Actor, service: string): void {

@@ -8,6 +8,8 @@ const COMMAND = new RegExp(String.raw`(?<=--no-install mesos-constructs )[a-z]+(
 const OTHER_COMMAND =
   /aws ec2 [\w -]+? --instance-ids( i-\w+)+|(?<=cdktn )deploy|(?<=; |\. |^)deploy(?= the stack| mesos)|ssh \w+@[\d.]+\d/g;
 
+export const SYNTHESIZE = "cdktn synth";
+
 /** The advice that needs an editor. */
 export const RESTORE_MOVE = "put the ClusterMove back";
 export const RESTORE_VOTERS = "put the new voters back";
@@ -46,7 +48,8 @@ export function adviceOfStatus(run: Run): string[] {
   const texts = [...steps, ...problems.map(({ next }) => next)];
   // A machine without `access` gets its new instance from Terraform.
   const deployments = texts.some((text) => text.startsWith("terraform ")) ? [DEPLOY] : [];
-  return [...texts.flatMap(commandsIn), ...deployments, ...(move === undefined ? [] : ["reconfigure"])].filter(
+  const syntheses = texts.filter((text) => text === SYNTHESIZE);
+  return [...syntheses, ...texts.flatMap(commandsIn), ...deployments, ...(move === undefined ? [] : ["reconfigure"])].filter(
     (line) => !line.startsWith("status"),
   );
 }

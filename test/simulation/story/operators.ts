@@ -6,7 +6,7 @@ import { Computer } from "../runtime/computer";
 import type { Architecture, Code } from "../terraform/code";
 import { configurationOf, writeConfiguration } from "../terraform/configuration";
 import { World } from "../world/world";
-import { adviceOf, adviceOfStatus, DEPLOY_REVERTED, RESTORE_MOVE, RESTORE_VOTERS, REVERT } from "./advice";
+import { adviceOf, adviceOfStatus, DEPLOY_REVERTED, RESTORE_MOVE, RESTORE_VOTERS, REVERT, SYNTHESIZE } from "./advice";
 import { THREE } from "./beginning";
 import { recoverLostVolumes, runByHand } from "./by-hand";
 import { Faults } from "./faults";
@@ -64,6 +64,10 @@ export class Operators {
       this.editCode({ layout: "hosts", voters: THREE });
       return this.runCommand(DEPLOY, computer);
     }
+    if (line === SYNTHESIZE) {
+      writeConfiguration(computer, configurationOf(this.world.code));
+      return undefined;
+    }
     if (line === MOVE_RECOVERY_GUIDE) {
       recoverLostVolumes(this.world);
       return this.runCommand("reconfigure", computer);
@@ -110,9 +114,10 @@ export class Operators {
 
   public freeComputer(): Computer {
     const free = this.computers.filter((computer) => this.isFree(computer));
-    if (free.length > 0 && this.world.random.chance(0.7)) {
-      return this.world.random.pick(free);
-    }
+    return free.length > 0 && this.world.random.chance(0.7) ? this.world.random.pick(free) : this.newComputer();
+  }
+
+  public newComputer(): Computer {
     const computer = new Computer(`laptop-${this.computers.length + 1}`);
     computer.write("cdktf.json", JSON.stringify({ app: "node main.js" }));
     this.computers.push(computer);

@@ -1,4 +1,5 @@
 // Fixed stories, for bugs that seeds have found, and that the fakes of the ordinary tests cannot express. Unlike a seed, a script does not shift.
+import assert from "assert";
 import { MINUTE } from "../runtime/clock";
 import type { Architecture } from "../terraform/code";
 import { Machine } from "../world/machine";
@@ -6,7 +7,7 @@ import { AGENT } from "../world/workload";
 import { FAULT, World } from "../world/world";
 import { FIVE, THREE } from "./beginning";
 import { Operators } from "./operators";
-import { DEPLOY } from "./run";
+import { DEPLOY, STATUS } from "./run";
 
 /** The rules apply to a script as to any seed, and the printed advice must then lead to a healthy cluster. */
 export interface Script {
@@ -41,9 +42,7 @@ export const SCRIPTS: Record<string, Script> = {
       destroy(world, "node-4", "node-5", "node-6");
       await world.clock.sleep(10 * MINUTE);
       const { status, output } = await operators.runCommand("restore --lost-quorum");
-      if (status !== 0) {
-        throw new Error(`the first restore has failed: ${output}`);
-      }
+      assert.equal(status, 0, output);
     },
   },
   "agent-drained-by-a-deployment-is-replaced": {
@@ -54,6 +53,28 @@ export const SCRIPTS: Record<string, Script> = {
       world.code = { ...world.code, agentRevision: 1 };
       await operators.runCommand(DEPLOY);
       await operators.runCommand(`replace ${agent.hostname}`);
+    },
+  },
+  "rename-during-an-unfinished-replace": {
+    architecture: IN_AWS,
+    async play(world, operators) {
+      await killAfter(world, operators, "replace node-1", /creates node-1/);
+      world.code = { ...world.code, voters: [4, 5, 6] };
+      await world.clock.sleep(10 * MINUTE);
+      const { output } = await operators.runCommand("replace node-1 --give-up");
+      assert.doesNotMatch(output, /No operation is unfinished/);
+    },
+  },
+  "status-with-the-synthesis-of-an-old-step": {
+    architecture: IN_AWS,
+    async play(world, operators) {
+      world.code = { ...world.code, voters: FIVE };
+      await killAfter(world, operators, "reconfigure", /restarts mesos-master/);
+      await world.clock.sleep(10 * MINUTE);
+      const [{ computer }] = operators.runs;
+      await operators.runCommand("reconfigure", operators.newComputer());
+      const { output } = await operators.runCommand(STATUS, computer);
+      assert.match(output, /cdktn synth/);
     },
   },
   "move-during-an-unfinished-restart": {

@@ -7,7 +7,7 @@ import { outdatedIn } from "../../cluster/outdated";
 import { describeChange } from "../../cluster/plan";
 import { awsCommand } from "../../cluster/remote";
 import { SnapshotJson, tagsOf } from "../../cluster/snapshots";
-import { stageRecordsIn } from "../../cluster/stage-records";
+import { lacksCurrentStage, stageRecordsIn } from "../../cluster/stage-records";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { DISK_PERCENT, forDisk } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
@@ -65,6 +65,12 @@ export async function pendingChanges(
     if (records.length > 0) {
       changes = undefined;
       problems.push(...records.map((record) => warning(record.nodes, stageText(record), () => cluster.command("reconfigure"))));
+      continue;
+    }
+    if (lacksCurrentStage(stack)) {
+      changes = undefined;
+      const what = "it was synthesized for a step of a finished change of voters, so this report can be wrong";
+      problems.push(warning(stack.name, what, () => "cdktn synth"));
       continue;
     }
     try {
