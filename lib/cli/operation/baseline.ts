@@ -1,5 +1,5 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
-import { shortList } from "../cluster/names";
+import { namesOf, shortList } from "../cluster/names";
 import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { failed, healthProblems, ListedProblem, machineProblems, Problem } from "../health/problems";
@@ -70,7 +70,7 @@ export function checkLossNames(health: ClusterHealth, names: readonly string[]):
   if (unknown.length > 0) {
     throw new Failure(
       `--accept-loss must name a machine or an application, got ${shortList(unknown)}`,
-      "use a host name, or an ID such as /web",
+      `use one of ${namesOf(health.machines)}, or an ID such as /web`,
     );
   }
 }
