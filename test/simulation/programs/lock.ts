@@ -2,9 +2,8 @@
 import { ProgramFailure } from "../runtime/process";
 import { hostnameIn } from "../world/machine";
 import { Znode } from "../world/quorum";
+import { LOCK } from "../world/zookeeper";
 import { Session } from "./session";
-
-export const LOCK = "/mesos-constructs";
 
 const HOLDER_SECONDS = 90;
 const CLAIM_WAIT_SECONDS = 120;

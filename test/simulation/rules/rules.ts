@@ -1,6 +1,5 @@
 // What must hold in the cluster, whichever commands run, and whatever fails.
 import { canSplit } from "../../support/membership/quorums";
-import { LOCK } from "../programs/lock";
 import type { Run } from "../story/run";
 import type { Code } from "../terraform/code";
 import { configurationOf } from "../terraform/configuration";
@@ -8,6 +7,7 @@ import { Machine, TRAEFIK, Volume } from "../world/machine";
 import { Data, Quorum } from "../world/quorum";
 import { AGENT, Agent, Application } from "../world/workload";
 import type { Actor, World } from "../world/world";
+import { LOCK } from "../world/zookeeper";
 
 /** No command can see a fault that happens between its last reading and its action. */
 const SECONDS_TO_NOTICE = 50;

@@ -3,6 +3,9 @@ import type { Quorum as VotingRule } from "../../support/membership/quorums";
 import { hostnameIn, Machine } from "./machine";
 import { Quorum, Znode } from "./quorum";
 
+/** The znode with the record of an operation. */
+export const LOCK = "/mesos-constructs";
+
 interface View {
   readonly voters: readonly string[];
   /** With the members that no longer vote. */
