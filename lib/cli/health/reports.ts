@@ -12,7 +12,7 @@ import { runProgram } from "../cluster/remote";
  *
  * - `waiting`: it has answered that it does not vote
  * - `down`: its machine is off, or has refused the connection
- * - `unknown`: it has not answered, so it can vote, and it can be down. That includes a master that answers no healthy master
+ * - `unknown`: it has not answered, so it can vote, and it can be down. A master also has this state if no healthy master can reach it
  */
 export const MEMBER_STATES = ["leader", "follower", "waiting", "down", "unknown"] as const;
 

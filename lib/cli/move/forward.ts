@@ -15,7 +15,7 @@ import { VoterGoal, VoterLoop, waitUntilAllVote } from "../voters/voter-loop";
 import { Deployments } from "./deployments";
 import { joiningGoals, leavingGoals, MoveGoal } from "./goals";
 import { checkMajorities, checkVolumesLeft } from "./lost-volumes";
-import { restoredNodes, storedNodes } from "./machines";
+import { restoredNodes, storedNodes, withSameNames } from "./machines";
 import { checkPaths, pathsOf, sampleOf, waitForBoots } from "./network";
 import { mastersIn, OldAgents, waitForAgents } from "./old-agents";
 import { OldFrameworks } from "./old-frameworks";
@@ -165,9 +165,4 @@ export class Move {
     this.created = cluster.machines.filter(({ nodes }) => this.progress.held.includes(nodes.path));
     return cluster;
   }
-}
-
-/** Each reading of the state has its own objects. */
-function withSameNames(machines: readonly ClusterMachine[], others: readonly ClusterMachine[]): ClusterMachine[] {
-  return machines.filter(({ fqdn }) => others.some((other) => other.fqdn === fqdn));
 }

@@ -1,4 +1,4 @@
-// A move creates lost voters again. `restore` does not work during it, so the user must give data to those that cannot copy it.
+// A move creates lost voters again. `restore` does not work during it, so the user must give data to the voters that cannot copy it from a quorum.
 import { quorumOf } from "../../zookeeper/members";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
@@ -7,6 +7,7 @@ import { Failure } from "../failure";
 import { ClusterHealth } from "../health/cluster-health";
 import { goneVolumes } from "../health/lost-data";
 import { required } from "../health/reading";
+import { withSameNames } from "./machines";
 import { Progress, VOTER_KINDS } from "./progress";
 import { CHECK_KINDS, VOTER_NAMES } from "./voters";
 
@@ -30,8 +31,7 @@ export function checkVolumesLeft(health: ClusterHealth, progress: Progress): voi
 /** A member with an empty volume must join members that have all the data. */
 export function checkMajorities({ quorums }: ClusterHealth, empty: readonly ClusterMachine[]): void {
   for (const { name, members, voting } of quorums) {
-    const hasEmptyMember = [...members.keys()].some(({ fqdn }) => empty.some((each) => each.fqdn === fqdn));
-    if (hasEmptyMember && 2 * voting.length <= members.size) {
+    if (withSameNames([...members.keys()], empty).length > 0 && 2 * voting.length <= members.size) {
       throw new Failure(
         `cannot create ${namesOf(empty)} with empty volumes, because most new members of ${name} do not vote`,
         `repair the voters that have their volumes, and run this command again. If too few are left, follow ${MOVE_RECOVERY_GUIDE}`,

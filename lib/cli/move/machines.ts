@@ -50,3 +50,8 @@ export function restoredNodes(stored: StoredNodes, stack: DeployedStack, more: P
   );
   return nodes;
 }
+
+/** Each reading of the state has its own objects. */
+export function withSameNames(machines: readonly ClusterMachine[], others: readonly ClusterMachine[]): ClusterMachine[] {
+  return machines.filter(({ fqdn }) => others.some((other) => other.fqdn === fqdn));
+}

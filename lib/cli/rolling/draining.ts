@@ -82,7 +82,7 @@ export class Drains {
     }
   }
 
-  /** Drops agents that this run's drain has skipped. If one returns drained, that drain is a deployment's. */
+  /** Removes agents from the operation's drains, because this run has skipped them. If such an agent returns drained, a deployment has drained it. */
   public disown(agents: Batch): void {
     const { earlier, obligations } = this.operation;
     const isInherited = (agent: ClusterMachine) => this.marked.has(agent) || earlier?.drained.includes(agent.fqdn) === true;

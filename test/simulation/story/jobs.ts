@@ -116,15 +116,20 @@ function reconfigure(world: World): string {
 
 /** A majority of a quorum loses its machines and its volumes. */
 function restore(world: World): string {
-  const { random, rules } = world;
+  const { random } = world;
   const { members } = random.pick(world.quorums);
   const spared = Array.from({ length: random.chance(0.8) ? Math.floor(members.length / 2) : 0 }, () => random.pick(members));
-  for (const machine of members.filter((member) => !spared.includes(member))) {
-    world.shutDown(FAULT, machine, "terminated");
-    machine.volumes.forEach(({ id }) => world.cloud.volumes.delete(id));
-  }
-  rules.noteLostVolumes();
+  destroy(world, ...members.filter((member) => !spared.includes(member)).map(({ hostname }) => hostname));
   const survivor = spared.length > 0 && random.chance(0.5) ? ` --survivor ${spared[0].hostname}` : "";
   const backup = random.chance(0.2) ? ` --backup ${random.pick(world.quorums).service}` : "";
   return `restore --lost-quorum${survivor}${backup}`;
+}
+
+/** Terminates instances, and deletes their volumes. */
+export function destroy(world: World, ...hostnames: string[]): void {
+  for (const machine of world.machines.filter(({ hostname }) => hostnames.includes(hostname))) {
+    world.shutDown(FAULT, machine, "terminated");
+    machine.volumes.forEach(({ id }) => world.cloud.volumes.delete(id));
+  }
+  world.rules.noteLostVolumes();
 }

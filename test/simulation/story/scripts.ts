@@ -6,6 +6,7 @@ import { Machine } from "../world/machine";
 import { AGENT } from "../world/workload";
 import { FAULT, World } from "../world/world";
 import { FIVE, THREE } from "./beginning";
+import { destroy } from "./jobs";
 import { Operators } from "./operators";
 import { DEPLOY, STATUS } from "./run";
 
@@ -103,15 +104,6 @@ async function loseVoterBesideNewOne(world: World, operators: Operators): Promis
   await killAfter(world, operators, "reconfigure", /creates node-4/);
   await world.clock.sleep(5 * MINUTE);
   destroy(world, "node-3");
-}
-
-/** Terminates instances, and deletes their volumes. */
-function destroy(world: World, ...hostnames: string[]): void {
-  for (const machine of world.machines.filter(({ hostname }) => hostnames.includes(hostname))) {
-    world.shutDown(FAULT, machine, "terminated");
-    machine.volumes.forEach(({ id }) => world.cloud.volumes.delete(id));
-  }
-  world.rules.noteLostVolumes();
 }
 
 /** Runs a command, and kills it when the history has an event. Throws an error if the command ends before that. */

@@ -163,7 +163,7 @@ export class Resize implements StageApplier {
     await this.synthesize(next);
     const health = await this.readHealth();
     const exist = this.machinesOf(hostnames).length === hostnames.length;
-    // Terminated voters need not vote, because the run creates them again. A new master already counts for the quorum that this needs.
+    // Terminated voters need not vote, because the run creates them again. An empty master then copies its log from a quorum that can include the new master.
     const { withData, empty } = lostVoters(health, this.machinesOf(this.stage.machines));
     return exist && newMemberProblem(health, path, hostnames, [...withData, ...empty]) === undefined ? next : undefined;
   }
