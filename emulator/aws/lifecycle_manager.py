@@ -1,4 +1,4 @@
-"""The part of Data Lifecycle Manager that Terraform uses. It stores policies, and takes no snapshots."""
+"""The part of Data Lifecycle Manager that Terraform and a clean-up use. It stores policies, and takes no snapshots."""
 
 import re
 import secrets
@@ -41,6 +41,11 @@ def create() -> Answer:
     arn = arn_of(policy_id)
     policies[arn] = {"Tags": {}, **request.get_json(force=True), "PolicyId": policy_id, "PolicyArn": arn}
     return {"PolicyId": policy_id}
+
+
+@application.get("/policies")
+def summaries() -> Answer:
+    return {"Policies": [each for arn, each in policies.items() if arn.startswith(arn_of(""))]}
 
 
 @application.route("/policies/<policy_id>", methods=["GET", "PATCH", "DELETE"])
