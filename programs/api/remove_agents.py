@@ -6,6 +6,8 @@ the sets of the current stack. A set has the `owner` of its machines, and one of
 - `fqdns`: named machines
 - `prefix`, `size`, and `domain`: a pool
 - `group` and `minimum`: a pool with `scaling`. If it leaves, the arguments are the addresses of its machines
+
+`volume_losses.py` reads further arguments.
 """
 
 import sys
@@ -18,9 +20,13 @@ from programs.api.claiming_client import ClaimingClient
 from programs.api.mesos_client import agent_address, announce, listing, used_resources
 from programs.api.shrink import ADVICE, drain_in_batches, pool_hostnames, registered_agents
 from programs.api.step import read_input
+from programs.api.volume_losses import VolumeGuard
 
 # Terraform creates the new machines during this program, and their first boot installs packages.
 BOOT_SECONDS = 600
+
+# The `owner` of all existing hosts.
+HOSTS = "hosts"
 
 
 def hostnames_of(agents):
@@ -43,7 +49,9 @@ class Removal(object):
         leaving = self._leaving_among(agents)
         if any(used_resources(agent) and not drain_state(agent) for agent in agents_named(leaving, agents)):
             self._wait_for_new_agents({agent["hostname"] for agent in agents}, set(leaving))
-        drain_in_batches(self.mesos, self._leaving_among, self.mesos.params.get("batchSize") or len(leaving) // 10 or 1)
+        batch_size = self.mesos.params.get("batchSize") or len(leaving) // 10 or 1
+        volumes = VolumeGuard(self.mesos, deletes_disks=self.deployed["owner"] != HOSTS)
+        drain_in_batches(self.mesos, self._leaving_among, batch_size, volumes)
 
     def _leaving_among(self, agents):
         # type: (List[Json]) -> List[str]

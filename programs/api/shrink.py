@@ -1,6 +1,6 @@
 """Drains the agents that a smaller pool loses, in batches, and waits for the applications after each.
 
-The input describes the pool of the last apply, and the argument is its new size. Agents that are not registered need no drain.
+The input describes the pool of the last apply, and the first argument is its new size. `volume_losses.py` reads the others.
 """
 
 import functools
@@ -12,10 +12,10 @@ from programs.api.aliases import Json
 from programs.api.claiming_client import ClaimingClient
 from programs.api.drain import Drain
 from programs.api.held_agents import forget_held
-from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce, listing  # noqa: F401
-from programs.api.persistent_volumes import running_pinned_applications, volumes_of
+from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce  # noqa: F401
 from programs.api.recovery import Recovering, check_recovery, wait_for_applications
 from programs.api.step import read_input
+from programs.api.volume_losses import VolumeGuard
 from programs.shared.operator_drains import is_held
 
 ADVICE = "Scale down the applications that do not fit, repair them, or raise healthTimeout of the agents' access"
@@ -60,22 +60,8 @@ def registered_agents(mesos, registration):
     return wait_for_applications(mesos, attempt)
 
 
-def check_volumes(mesos, agents):
-    # type: (MesosClient, List[Json]) -> None
-    """Fails before any drain if an application could never recover from it. Volumes that no application uses only get a warning."""
-    for agent in agents:
-        running = running_pinned_applications(agent)
-        if running:
-            mesos.fail(
-                "cannot remove %s, because persistent volumes tie %s to it; keep the machine, or copy the data and remove "
-                "the application in an earlier apply" % (agent["hostname"], listing(running))
-            )
-    for agent in filter(volumes_of, agents):
-        announce("warning: %s leaves with its persistent volumes: %s" % (agent["hostname"], listing(volumes_of(agent))))
-
-
-def drain_in_batches(mesos, leaving_among, batch_size):
-    # type: (ClaimingClient, Callable[[List[Json]], List[str]], int) -> None
+def drain_in_batches(mesos, leaving_among, batch_size, volumes):
+    # type: (ClaimingClient, Callable[[List[Json]], List[str]], int, VolumeGuard) -> None
     """Ends when one reading shows a drain on every leaving agent. An agent that was away during its batch can have returned since.
 
     `leaving_among` gets the registered agents, and returns the host names that leave, registered or not.
@@ -85,7 +71,7 @@ def drain_in_batches(mesos, leaving_among, batch_size):
     pending = leaving = leaving_among(agents)
     begun = []  # type: List[str]
     try:
-        check_volumes(mesos, agents_named(leaving, agents))
+        volumes.check_before_drains(leaving, agents, lambda: registered_agents(mesos, registration))
         while pending:
             for start in range(0, len(pending), batch_size):
                 batch = pending[start : start + batch_size]
@@ -95,6 +81,7 @@ def drain_in_batches(mesos, leaving_among, batch_size):
             agents = registered_agents(mesos, registration)
             leaving = leaving_among(agents)
             pending = sorted(agent["hostname"] for agent in agents_named(leaving, agents) if not drain_state(agent))
+        volumes.check_after_drains(leaving, agents)
     except SystemExit:
         # An earlier run can have drained agents of later batches.
         reactivate(mesos, begun + leaving)
@@ -108,7 +95,7 @@ def main():
     pool, size = read_input(), int(sys.argv[1])
     mesos = ClaimingClient(dict(pool, reason="the pool shrinks", advice=ADVICE))
     with mesos.released_at_the_end():
-        drain_in_batches(mesos, lambda agents: pool_hostnames(pool)[size:], pool["batchSize"])
+        drain_in_batches(mesos, lambda agents: pool_hostnames(pool)[size:], pool["batchSize"], VolumeGuard(mesos))
 
 
 if __name__ == "__main__":

@@ -6,9 +6,15 @@ keep_machines() {
   exit 1
 }
 
+# The arguments for programs/api/volume_losses.py. They contain only the characters of host names, because the master's shell reads them.
+accepted_losses() {
+  printf '%s\n' "${MESOS_CONSTRUCTS_ACCEPT_LOSS-}" | tr ', ' '\n\n' | LC_ALL=C sed -n 's/^[A-Za-z0-9.-][A-Za-z0-9.-]*$/accept=&/p' | tr '\n' ' '
+}
+
 # Requires programs/api/shrink.py on a master, and the new SIZE.
 drain_smaller_pool() {
-  call_remote "$SIZE" || keep_machines "terraform_data.$RESOURCE"
+  # shellcheck disable=SC2046
+  call_remote "$SIZE" $(accepted_losses) || keep_machines "terraform_data.$RESOURCE"
 }
 
 # Requires programs/api/remove_agents.py on a master, the INSTANCE_KEY and the ID of this step, and DESTROY_FILE. For a pool with `scaling`, GROUP
@@ -19,8 +25,8 @@ drain_removed_agents() {
   addresses=
   add_new_addresses
   while :; do
-    # shellcheck disable=SC2086
-    call_remote $addresses || keep_machines "$step"
+    # shellcheck disable=SC2046,SC2086
+    call_remote $addresses $(accepted_losses) || keep_machines "$step"
     # The group can have launched machines during the drain, and they can have got the moved tasks.
     before=$addresses
     add_new_addresses

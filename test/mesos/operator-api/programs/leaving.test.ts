@@ -130,14 +130,41 @@ describe("before a pool shrinks, a master", () => {
     expect(lines).toEqual([expect.stringContaining(`cannot remove ${host(4)}, because persistent volumes tie /shop/db to it`)]);
   });
 
-  test("warns about the unused persistent volumes of a removed agent", async () => {
+  test.each<[string, () => unknown, string]>([
+    [
+      "whose database is down",
+      () => Object.assign(master.agents[3], withVolume("db", false)),
+      "has persistent volumes: db#data#",
+    ],
+    ["that is not registered", () => master.agents.pop(), "is not registered, and can have persistent volumes"],
+    [
+      "with hidden reservations",
+      () => Object.assign(master.agents[3], { resources: { disk: 9 }, unreserved_resources: { disk: 5 } }),
+      "has reservations that the ACL viewRoles hides",
+    ],
+  ])("removes an agent %s only if the operator accepts its loss", async (_, prepare, reason) => {
+    instances = [];
+    prepare();
+    const refused = await run("shrink", ["2", "accept=agents-0003"], pool);
+    expect({ status: refused.status, calls: master.calls }).toEqual({ status: 1, calls: [] });
+    expect(refused.lines.at(-1)).toMatch(new RegExp(`${host(4)} ${reason}.* MESOS_CONSTRUCTS_ACCEPT_LOSS=agents-0004$`));
+    const { status, lines } = await run("shrink", ["2", "accept=agents-0004"], pool);
+    expect([status, lines[0]]).toEqual([0, expect.stringContaining(`warning: ${host(4)} leaves, although it ${reason}`)]);
+  });
+
+  test("waits until Marathon has deleted the volume of a removed application", async () => {
     instances = [];
     Object.assign(master.agents[3], withVolume("db", false));
+    master.beforeAgentList = () => void (master.agentListRequests === 3 && (master.agents[3].reserved_resources_full = {}));
+    expect([(await shrink()).status, drained()]).toEqual([0, [host(3), host(4)]]);
+  });
+
+  test("keeps an agent that gets a volume during an earlier batch", async () => {
+    instances = [];
+    master.beforeAgentList = () => void (master.calls.length > 0 && Object.assign(master.agents[3], withVolume("db", false)));
     const { status, lines } = await shrink();
-    expect([status, lines[0]]).toEqual([
-      0,
-      expect.stringContaining(`warning: ${host(4)} leaves with its persistent volumes: db#data#`),
-    ]);
+    expect([status, drained()]).toEqual([1, []]);
+    expect(lines).toContainEqual(expect.stringContaining(`can have data: ${host(4)} has persistent volumes`));
   });
 
   test.each(PYTHONS)("drains the removed agents in batches, and waits after each, with %s", async (python) => {
@@ -176,9 +203,10 @@ describe("before a pool shrinks, a master", () => {
     expect(lines).toContain(`${host(3)} is still draining, and gets no tasks until you run \`drain --undo\``);
   });
 
-  test("skips machines that the masters do not list", async () => {
+  test("drains no dead machine whose loss is accepted", async () => {
     master.agents.splice(2);
-    expect([(await shrink()).status, master.calls]).toEqual([0, []]);
+    const { status } = await run("shrink", ["2", "accept=agents-0003", `accept=${host(4)}`], pool);
+    expect([status, master.calls]).toEqual([0, []]);
   });
 
   test("drains a disconnected agent, and waits until it has returned and ended its tasks", async () => {
@@ -206,7 +234,7 @@ describe("before a pool shrinks, a master", () => {
     instances = [];
     const [away] = master.agents.splice(2, 1);
     master.beforeAgentList = () => void (master.calls.length > 0 && !master.agents.includes(away) && master.agents.push(away));
-    const { status } = await shrink();
+    const { status } = await run("shrink", ["2", "accept=agents-0003"], pool);
     expect({ status, drained: drained() }).toEqual({ status: 0, drained: [host(4), host(3)] });
   });
 });
@@ -215,6 +243,8 @@ describe("before agents leave the stack, a master", () => {
   const group = (owner: string, ...numbers: number[]) => ({ owner, fqdns: numbers.map(host) });
   const pool = (owner: string, prefix: string, size: number) => ({ owner, prefix, size, domain: "invalid" });
   const draining = (...numbers: number[]) => numbers.map((number) => `draining ${host(number)}: it leaves the stack`);
+  const unregistered = (number: number) =>
+    expect.stringContaining(`warning: ${host(number)} leaves, although it is not registered`);
   const drained = () => master.agents.filter(({ drain_info: info }) => info !== undefined).map(({ hostname }) => hostname);
 
   async function remove(agents: object, staying: object[], { args = [] as string[], python = "python3", batchSize = 1 } = {}) {
@@ -243,7 +273,8 @@ describe("before agents leave the stack, a master", () => {
   test("drains machines whose names a different construct takes, without waiting for these names", async () => {
     master.agents.pop();
     instances = [];
-    expect(await remove(group("a", 1, 4), [group("b", 1, 4)])).toEqual({ status: 0, lines: draining(1) });
+    const result = await remove(group("a", 1, 4), [group("b", 1, 4)], { args: ["accept=agents-0004"] });
+    expect(result).toEqual({ status: 0, lines: [unregistered(4), ...draining(1)] });
   });
 
   test.each([
@@ -269,7 +300,13 @@ describe("before agents leave the stack, a master", () => {
   test("neither waits nor drains for agents that are drained or unreachable", async () => {
     Object.assign(master.agents[0], { active: false, used_resources: {}, drain_info: { state: "DRAINED" } });
     master.agents.splice(1, 1);
-    expect([await remove(group("a", 1, 2), [group("b", 9)]), master.calls]).toEqual([{ status: 0, lines: [] }, []]);
+    const result = await remove(group("a", 1, 2), [group("b", 9)], { args: ["accept=agents-0002"] });
+    expect([result, master.calls]).toEqual([{ status: 0, lines: [unregistered(2)] }, []]);
+  });
+
+  test.each(PYTHONS)("keeps an unregistered machine in AWS, but not an existing host, with %s", async (python) => {
+    expect(await remove(group("a", 9), [], { python })).toMatchObject({ status: 1 });
+    expect(await remove(group("hosts", 9), [], { python })).toEqual({ status: 0, lines: [unregistered(9)] });
   });
 
   test("finds the agents of a pool with scaling by their addresses", async () => {
