@@ -34,21 +34,26 @@ function linesFor(health: ClusterHealth, agent: ClusterMachine, impact: Impact):
   const kept = persistentVolumesOn(health, agent).filter((volume) => !lost.includes(volume));
   const owners = (volumes: readonly PersistentVolume[]) => shortList([...new Set(volumes.map(ownerOf))]);
   const end = impact.staysDrained === true || health.isHeld(agent) ? "you run `drain --undo`" : "the agent is active again";
-  const isUnknown = !["active", "drained", "inactive"].includes(health.agentState(agent) ?? "") || hidesVolumesOn(health, agent);
-  const losesDisk = impact.replaced?.volumes.some((name) => name === WORK_VOLUME || isAdditional(name)) === true;
   return [
     kept.length > 0 &&
       `INTERRUPTION: persistent volumes tie ${owners(kept)} to ${hostname}. These tasks cannot move, and are down until ${end}. Their data stays.`,
     lost.length > 0 &&
       `DATA LOSS: ${hostname} loses the persistent volumes of ${owners(lost)}. These tasks cannot move, and stay down until you restore them.`,
-    isUnknown &&
-      losesDisk &&
+    mayLoseUnlistedVolumes(health, agent, impact) &&
       `The masters cannot list the persistent volumes of ${hostname}. If the old volume has any, their applications lose their data.`,
   ].filter((line) => line !== false);
 }
 
 /** Users' volumes, such as `mountDisks`, have the names of their devices. */
 const isAdditional = (name: string) => /^sd[a-z]$/.test(name);
+
+/** Whether a replacement empties a volume of an agent whose persistent volumes the masters cannot list. */
+function mayLoseUnlistedVolumes(health: ClusterHealth, machine: ClusterMachine, { replaced }: Impact): boolean {
+  const isListed =
+    ["active", "drained", "inactive"].includes(health.agentState(machine) ?? "") && !hidesVolumesOn(health, machine);
+  const losesDisk = replaced?.volumes.some((name) => name === WORK_VOLUME || isAdditional(name)) === true;
+  return machine.hasAgent && losesDisk && !isListed;
+}
 
 /** The persistent volumes that a new instance would lack. The masters do not tell which additional volume is behind a disk. */
 function lostVolumes(health: ClusterHealth, machine: ClusterMachine, { replaced }: Impact): readonly PersistentVolume[] {
@@ -64,14 +69,17 @@ function lostVolumes(health: ClusterHealth, machine: ClusterMachine, { replaced 
 
 /**
  * Throws an error if a replacement would delete persistent volumes, unless the user has accepted the loss of each. Their applications must also
- * be down already. Otherwise, the step would wait for instances that cannot return.
+ * be down already. Otherwise, the step would wait for instances that cannot return. For volumes that the masters cannot list, the user
+ * accepts the loss of the machine.
  *
  * @param accepted the values of `--accept-loss`
  */
 export function checkVolumeLosses(health: ClusterHealth, machines: Batch, impact: Impact, accepted: readonly string[]): void {
   for (const machine of machines) {
     const lost = lostVolumes(health, machine, impact);
-    const names = [...new Set(lost.map(({ application }) => application ?? machine.hostname))];
+    const hasUnlisted = mayLoseUnlistedVolumes(health, machine, impact);
+    const owners = lost.map(({ application }) => application ?? machine.hostname);
+    const names = [...new Set([...owners, ...(hasUnlisted ? [machine.hostname] : [])])];
     const isAccepted = (name: string) =>
       accepted.some((each) => (name === machine.hostname ? hasName(machine, each) : each === name));
     const mustDrain =
@@ -82,7 +90,9 @@ export function checkVolumeLosses(health: ClusterHealth, machines: Batch, impact
     if (mustDrain || !names.every(isAccepted)) {
       const drain = mustDrain ? `run ${commandFor(health, "drain", [machine])}, and then ` : "";
       throw new Failure(
-        `replacing ${machine.hostname} would delete the persistent volumes of ${shortList([...new Set(lost.map(ownerOf))])}`,
+        lost.length > 0
+          ? `replacing ${machine.hostname} would delete the persistent volumes of ${shortList([...new Set(lost.map(ownerOf))])}`
+          : `replacing ${machine.hostname} can delete persistent volumes, because the masters cannot list those of its agent`,
         `to give up their data, ${drain}run this command again with ${names.map((name) => `--accept-loss ${name}`).join(" ")}`,
       );
     }

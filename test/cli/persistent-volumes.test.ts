@@ -100,10 +100,15 @@ describe("replace", () => {
     expect(cluster.events).toEqual([]);
   });
 
-  test("says that it cannot see the volumes of a broken agent", async () => {
+  test("empties the volume of an unregistered agent only if you accept the loss of that machine", async () => {
     cluster.machine(AGENT).broken.add("mesos-agent");
-    expect(await run(`replace ${AGENT} --volume mesos-agent`)).toContain(
-      "The masters cannot list the persistent volumes of agents-0001.",
+    const refusal = /^exit 1\n[^]*can delete persistent volumes, because the masters cannot list .* --accept-loss agents-0001\n$/;
+    expect(await run(EMPTY)).toMatch(refusal);
+    expect(await run(`${EMPTY} --accept-loss /db`)).toMatch(refusal);
+    expect(cluster.events).toEqual([]);
+    expect(await run(`replace ${AGENT}`)).toContain("there is no terminal for a confirmation");
+    expect(await run(`${EMPTY} --accept-loss ${AGENT}`)).toMatch(
+      /^exit 0\n[^]*The masters cannot list the persistent volumes of agents-0001\./,
     );
   });
 });
