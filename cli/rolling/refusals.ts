@@ -2,6 +2,7 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { PoolMember } from "../cluster/scaling-pool";
 import { Failure } from "../failure";
+import { commandFor, isNeeded } from "../health/advice";
 import { ClusterHealth, Quorum } from "../health/cluster-health";
 import { dataLosses, describeLoss, goneVolumes, runsEmpty, subjectOf } from "../health/lost-data";
 import { replacing } from "../health/problems";
@@ -151,7 +152,7 @@ function quorumRefusal(
     const repairAdvice = () =>
       silent.length > 0
         ? `${namesOf(silent)} does not answer and can still vote, so wait for it, or stop its machine if it is broken`
-        : `first repair ${namesOf(absent)}, for example with ${replacing(health, absent)}`;
+        : repairOf(health, service, absent);
     const loss = `${hostname} would cost the quorum of ${name}, which needs ${needed} of ${members.size} members`;
     const state = members.get(machine);
     if (replaced !== undefined && [...replaced.volumes, ...goneVolumes(health, machine)].includes(service)) {
@@ -172,6 +173,15 @@ function quorumRefusal(
     }
   }
   return undefined;
+}
+
+/** How members get their votes back. If a different quorum needs their machines, `replace` would refuse those too. */
+function repairOf(health: ClusterHealth, service: string, absent: Batch): string {
+  const spare = absent.filter((machine) => !isNeeded(health, machine));
+  return spare.length > 0
+    ? `first repair ${namesOf(absent)}, for example with ${replacing(health, spare)}`
+    : `first repair ${service} on ${namesOf(absent)}, whose machine a different quorum needs, for example with ` +
+        `${commandFor(health, `restart ${service}`, absent)} (see docs/troubleshooting.md#two-voters-are-broken)`;
 }
 
 /** Whether a member has no vote that its restart could cost. */

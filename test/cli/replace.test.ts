@@ -125,6 +125,17 @@ describe("refusals", () => {
     );
   });
 
+  test("names a repair that works if two machines each have a vote that the other's quorum needs", async () => {
+    deploy();
+    cluster.machine("node-1").broken.add("zookeeper");
+    cluster.machine("node-2").broken.add("mesos-master");
+    expect(await refusal("node-1")).toMatch(/first repair mesos-master on node-2, .* restart mesos-master node-2 \(see docs/);
+    expect(await refusal("node-2")).toMatch(/first repair zookeeper on node-1, .* restart zookeeper node-1 \(see docs/);
+    cluster.onEvent = (event) => void (/^restart.*node-2/.test(event) && cluster.machine("node-2").broken.clear());
+    expect(await cluster.run("restart", "mesos-master", "node-2", "--yes")).toMatchObject({ status: 0 });
+    expect(await cluster.run("replace", "node-1", "--yes")).toMatchObject({ status: 0 });
+  });
+
   test("notices a member that fails during the plan", async () => {
     deploy();
     cluster.terraform.beforeCommand = ({ args }) =>
