@@ -186,6 +186,25 @@ groups:
             Mesos cluster {{ $labels.cluster }}: Prometheus cannot read the metrics of {{ $labels.instance }}. Run `npx
             --no-install mesos-constructs status`. If the machine is healthy, read the target's error in Prometheus.
 
+      # Unlike the alarm, this stays on until the event has passed, or the machine has a new instance.
+      - alert: MesosScheduledEvent
+        expr: max by (cluster, instance) (ec2_scheduled_events{job="mesos"}) > 0
+        labels: { severity: warning, alarm: scheduled-event }
+        annotations:
+          description: >-
+            Mesos cluster {{ $labels.cluster }}: AWS has scheduled the retirement, a reboot, or maintenance of {{ $labels.instance
+            }}. Run `npx --no-install mesos-constructs status`, which names the time and the command.
+
+      - alert: MesosEventsUnknown
+        expr: max by (cluster, instance) (ec2_events_unknown{job="mesos"}) > 0
+        for: 10m
+        labels: { severity: warning }
+        annotations:
+          description: >-
+            Mesos cluster {{ $labels.cluster }}: {{ $labels.instance }} cannot read its scheduled events from the instance
+            metadata. Run `npx --no-install mesos-constructs status`, which asks EC2 for them. The journal of Telegraf on that
+            machine has the reason.
+
       - alert: MesosClustersMixed
         expr: count by (cluster) (mesos_master_elected == 1) > 1
         for: 10m

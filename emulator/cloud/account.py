@@ -60,6 +60,7 @@ def metadata(request: Request) -> Response:
         "placement/region": machine.instance.ec2_backend.region_name,
         "services/domain": "amazonaws.com",
         "autoscaling/target-lifecycle-state": machine.target_state(),
+        "events/maintenance/scheduled": "[]",
         "iam/security-credentials/": "role",
         "iam/security-credentials/role": json.dumps(credentials),
     }.get(request.path.removeprefix("/latest/meta-data/"))

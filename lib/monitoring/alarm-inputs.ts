@@ -9,6 +9,7 @@ import { healthMeasurement, MetricsModel } from "./mesos-metrics-model";
 import { DIRECTORY, inputFile } from "./telegraf-role";
 
 const PROGRAM = "/usr/local/sbin/mesos-workload-health";
+const EVENTS_PROGRAM = "/usr/local/sbin/mesos-scheduled-events";
 
 /** Snap packages are always full, and the others are no disks. */
 const IGNORED_FILE_SYSTEMS = ["aufs", "devtmpfs", "efivarfs", "iso9660", "nsfs", "overlay", "squashfs", "tmpfs"];
@@ -17,6 +18,29 @@ const IGNORED_FILE_SYSTEMS = ["aufs", "devtmpfs", "efivarfs", "iso9660", "nsfs",
 export function diskInputRole(name: string, model: MetricsModel): MachineRole {
   const options = { ignore_fs: IGNORED_FILE_SYSTEMS, fieldinclude: ["used_percent"] };
   return { name, configure: () => ({ files: [inputFile(model, "disk", "disk", options)] }) };
+}
+
+/**
+ * The options of an input `execd` that repeats a command.
+ *
+ * No form of the input `exec` suits every Telegraf: versions before 1.39 refuse a list of words, and 1.45 removes the string. Without a
+ * `version`, a machine can have either, because it keeps the one of its first boot.
+ */
+function repeating({ interval }: MetricsModel, command: string): { command: string[]; data_format: string } {
+  return { command: ["/bin/sh", "-c", `while :; do timeout 25 ${command}; sleep ${interval}; done`], data_format: "influx" };
+}
+
+/** Counts the events that AWS has scheduled for the instance. Prometheus' discovery does not know them, but the instance metadata does. */
+export function eventsInputRole(name: string, os: OperatingSystem, model: MetricsModel): MachineRole {
+  return {
+    name,
+    configure: () => ({
+      files: [
+        { path: EVENTS_PROGRAM, mode: "0755", content: `#!${os._facts.python}\n${pythonProgram("installed.scheduled_events")}` },
+        inputFile(model, "scheduled-events", "execd", repeating(model, EVENTS_PROGRAM)),
+      ],
+    }),
+  };
 }
 
 /** Counts the applications or jobs that fail, because the frameworks' own metrics do not. */
@@ -30,11 +54,8 @@ export function healthInputRole(
   const { caFile, passwordFile, secretFiles } = frameworkAccess(model, framework);
   const settings = `${DIRECTORY}/${serviceName}-health.json`;
   const common = { runs, user: credentials?.user, passwordFile, authority: caFile };
-  // No form of the input `exec` suits every Telegraf: versions before 1.39 refuse a list of words, and 1.45 removes the string. Without a
-  // `version`, a machine can have either, because it keeps the one of its first boot.
   const execd = {
-    command: ["/bin/sh", "-c", `while :; do timeout 25 ${PROGRAM} ${shellQuote(settings)}; sleep ${model.interval}; done`],
-    data_format: "influx",
+    ...repeating(model, `${PROGRAM} ${shellQuote(settings)}`),
     name_override: healthMeasurement(serviceName),
     tags: model.discovery && { framework: serviceName, product: runs === "applications" ? "marathon" : "metronome" },
   };

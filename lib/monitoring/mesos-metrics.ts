@@ -16,7 +16,7 @@ import { INodes } from "../nodes/nodes";
 import { TraefikDiscovery } from "../traefik/traefik-discovery";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
-import { diskInputRole, healthInputRole } from "./alarm-inputs";
+import { diskInputRole, eventsInputRole, healthInputRole } from "./alarm-inputs";
 import { createDashboard } from "./cloudwatch-dashboard";
 import { createAlarms, WatchedCluster } from "./cluster-alarms";
 import { frameworkInputRole, MesosDaemon, mesosInputRole, traefikInputRole, zooKeeperInputRole } from "./input-roles";
@@ -179,6 +179,10 @@ export class MesosMetrics extends Construct {
       this.discovery?.add(nodes);
       if (this.discovery !== undefined || (alarmed && this.model.alarms !== undefined)) {
         nodes._machines.add({ role: diskInputRole(this.node.path, this.model) });
+      }
+      // Auto Scaling replaces a machine with an event by itself.
+      if (this.discovery !== undefined && nodes._machines.aws !== undefined && nodes._machines.scaling === undefined) {
+        nodes._machines.add({ role: eventsInputRole(this.node.path, nodes.operatingSystem, this.model) });
       }
     }
     roles.forEach((role) => nodes._machines.add({ role }));

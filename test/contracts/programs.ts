@@ -109,6 +109,7 @@ export interface Programs {
   "installed.protect_znodes": object;
   "installed.read_only_api": { input: ReadOnlyApiSettings };
   "installed.s3_copy": object;
+  "installed.scheduled_events": object;
   "installed.task_filter": { input: TaskFilterSettings };
   "installed.workload_health": { input: WorkloadHealthSettings };
   "installed.write_host_secrets": { input: readonly SecretFileInput[] };

@@ -15,8 +15,8 @@ const alerts = alertRules().map(({ alert, labels, annotations }) => ({ name: ale
 /** It is a copy of `no-leader`. */
 const REFERENCE_ALARM = "no-elected-master";
 
-/** Only AWS knows its announcements, and the size that a pool should have now. The guide names both exceptions. */
-const ONLY_IN_CLOUDWATCH = ["scheduled-event", "pool-too-small"];
+/** Only Auto Scaling knows the size that a pool should have now. The guide names this exception. */
+const ONLY_IN_CLOUDWATCH = ["pool-too-small"];
 
 test("the alert rules cover exactly the CloudWatch alarms", () => {
   const covered = new Set(alertRules().flatMap(({ labels }) => labels.alarm ?? []));
@@ -63,7 +63,11 @@ describe("the CloudWatch dashboard", () => {
     expect(name).toMatch(/^test-Metrics-\$\{aws_vpc\.\w+\.id\}-\$\{replace\(aws_network_interface\..*, "\.", "-"\)\}$/);
     expect(lifecycle).toEqual({ ignore_changes: ["dashboard_name"] });
     expect([...(graphs ?? []), REFERENCE_ALARM].map((each) => each.replace("test-Traefik", "traefik")).sort()).toEqual(
-      alarms.flatMap((alarm) => ([...ONLY_IN_CLOUDWATCH, "status-check-failed"].includes(alarm.name) ? [] : alarm.name)).sort(),
+      alarms
+        .flatMap((alarm) =>
+          [...ONLY_IN_CLOUDWATCH, "scheduled-event", "status-check-failed"].includes(alarm.name) ? [] : alarm.name,
+        )
+        .sort(),
     );
   });
 

@@ -48,6 +48,14 @@ describe("a closed cluster with clusterName", () => {
     );
   });
 
+  test("reads the scheduled events on the machines that Auto Scaling does not replace", () => {
+    const readers = ({ machines }: SynthesizedCluster) =>
+      machines.filter(({ files }) => files.some(({ path }) => path.endsWith("/scheduled-events.conf"))).map(({ name }) => name);
+
+    expect(readers(cluster)).toEqual(["node-1", "traefik-1"]);
+    expect(readers(SynthesizedCluster.fromStack(monitored({})))).toEqual([]);
+  });
+
   test.each(cluster.machines.map((machine) => [machine.name, machine] as const))("serves HTTPS on %s", (_, machine) => {
     const tables = machine.files.filter(({ path }) => /telegraf\.d\/.*\.conf$/.test(path)).map(({ content }) => parse(content));
     const key = "/etc/mesos/tls/telegraf/key.pem";

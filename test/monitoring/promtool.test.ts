@@ -27,6 +27,8 @@ const LEADER = 'mesos_master_elected{instance="node-1"}';
 const AGENTS = 'mesos_master_slaves_active{instance="node-1"}';
 const REGISTRY = 'mesos_registrar_registry_size_bytes{instance="node-1"}';
 const DISK = 'disk_used_percent{instance="node-1",path="/"}';
+const EVENTS = 'ec2_scheduled_events{instance="node-1"}';
+const EVENTS_UNKNOWN = 'ec2_events_unknown{instance="node-1"}';
 const TRAEFIK = 'traefik_config_reloads_total{traefik="t"}';
 const requests = (code: number, entryPoint = "public") =>
   `traefik_entrypoint_requests_total{traefik="t",entrypoint="${entryPoint}",code="${code}"}`;
@@ -45,6 +47,8 @@ const HEALTHY: Series = {
   [FOLLOWERS]: "2x30",
   'zookeeper_znode_count{instance="node-1"}': "9x30",
   [DISK]: "85x30",
+  [EVENTS]: ZERO,
+  [EVENTS_UNKNOWN]: ZERO,
   [framework("leader", "marathon")]: ONE,
   [framework("leader", "marathon", "node-2")]: ONE,
   [framework("leader", "marathon-batch")]: ONE,
@@ -90,6 +94,8 @@ const CASES: Array<[name: string, changes: Series, alerts: string[]]> = [
   ["requests fail", { [requests(503)]: "0+6x30" }, ["MesosTraefikErrors"]],
   ["Traefik is down", { [TRAEFIK]: undefined }, ["MesosTraefikDown"]],
   ["a machine is down", { 'up{instance="agents-0001"}': ZERO }, ["MesosMachineDown"]],
+  ["AWS has scheduled an event", { [EVENTS]: ONE }, ["MesosScheduledEvent"]],
+  ["the events are unknown", { [EVENTS]: undefined, [EVENTS_UNKNOWN]: ONE }, ["MesosEventsUnknown"]],
 ];
 
 function seriesOf(cluster: string, series: Series) {

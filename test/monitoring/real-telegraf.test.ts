@@ -141,7 +141,9 @@ describeUnless(TELEGRAF === undefined ? ["TELEGRAF"] : [], "the real Telegraf wi
     servers.pop()?.close();
 
     const root = join(folder, `${machine.name}-${isClosed}`);
-    const files = [...machine.files, ...secretFiles(machine)].filter(({ path }) => /telegraf\/|workload-health$/.test(path));
+    const files = [...machine.files, ...secretFiles(machine)].filter(({ path }) =>
+      /telegraf\/|workload-health$|scheduled-events$/.test(path),
+    );
     for (const { path, content } of files) {
       const local = content
         .replace(/"\$\{one\(.*\}"/g, `"${DIMENSION}"`)
@@ -155,7 +157,15 @@ describeUnless(TELEGRAF === undefined ? ["TELEGRAF"] : [], "the real Telegraf wi
     }
     writeFileSync(join(root, "authority.pem"), authority.certificate);
     const fakeAws = { AWS_ACCESS_KEY_ID: "fake", AWS_SECRET_ACCESS_KEY: "fake" };
-    const env = { ...WITHOUT_AWS, ...fakeAws, AWS_ENDPOINT_URL: `http://127.0.0.1:${await listen(cloudWatch)}` };
+    const metadata = createHttpServer(({ method }, response) =>
+      response.end(method === "PUT" ? "token" : '[{"State":"active"}]'),
+    );
+    const env = {
+      ...WITHOUT_AWS,
+      ...fakeAws,
+      AWS_ENDPOINT_URL: `http://127.0.0.1:${await listen(cloudWatch)}`,
+      AWS_EC2_METADATA_SERVICE_ENDPOINT: `http://127.0.0.1:${await listen(metadata)}`,
+    };
     const options = ["--config", `${root}/etc/telegraf/telegraf.conf`, "--config-directory", `${root}/etc/telegraf/telegraf.d`];
     const child = spawn(TELEGRAF ?? "", options, { env, detached: true });
     children.push(child);
@@ -182,7 +192,12 @@ describeUnless(TELEGRAF === undefined ? ["TELEGRAF"] : [], "the real Telegraf wi
       await eventually(60, async () => {
         expect({ names: new Set(sent.map(({ MetricName }) => MetricName)), log: problems() }).toMatchObject({ names: needed });
         expect(namesIn(scrape())).toEqual(
-          expect.arrayContaining(["mesos_master_uptime_secs", "zookeeper_avg_latency", "disk_used_percent"]),
+          expect.arrayContaining([
+            "mesos_master_uptime_secs",
+            "zookeeper_avg_latency",
+            "disk_used_percent",
+            "ec2_scheduled_events",
+          ]),
         );
       });
 

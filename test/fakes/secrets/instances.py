@@ -29,6 +29,7 @@ def metadata(request, role, known_key, own_pages):
     if request.headers.get("X-aws-ec2-metadata-token") != SESSION:
         return Response(status=401)
     pages = {"/latest/meta-data/placement/region": "eu-west-1", "/latest/meta-data/services/domain": "amazonaws.com"}
+    pages["/latest/meta-data/events/maintenance/scheduled"] = "[]"
     pages.update({"/latest/meta-data/" + path: text for path, text in own_pages.items()})
     if role is not None:
         roles = "/latest/meta-data/iam/security-credentials/"
