@@ -2,7 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { DataAwsRoute53Records, Route53Record } from "../core/aws";
 import { ConfigurationError } from "../core/errors";
 import { escapeTemplate } from "../core/template-text";
-import { Fn, ref, TerraformIterator, Token } from "../core/terraform";
+import { Fn, ref, TerraformIterator, TerraformResource, Token } from "../core/terraform";
 import { eachItem, expression } from "../terraform/template";
 import { firstAddressesOf24, reverseName } from "./addresses";
 import type { IClusterNetwork } from "./cluster-network";
@@ -38,6 +38,7 @@ export function sharedPtrRecords(network: IClusterNetwork): Route53Record {
     return present;
   }
   registerWriter(network);
+  announceRemoval(network);
   const count = 'pow(2, max(0, 24 - tonumber(split("/", subnet)[1])))';
   const first = 'cidrhost(format("%s/24", cidrhost(subnet, 256 * i)), 0)';
   const subnets = network.subnetCidrBlocks.map(expression).join(", ");
@@ -88,6 +89,22 @@ function checkOtherCopies(network: IClusterNetwork, id: string, zoneId: string, 
       ],
     },
   });
+}
+
+/**
+ * Makes the plan that removes `sharedPtrDomain` warn, because Terraform prints the triggers that a resource loses. Nothing can refuse that plan:
+ * its stack equals one that never had the property, and such stacks must not change.
+ */
+function announceRemoval(network: IClusterNetwork): void {
+  const { domainName, _sharedPtrDomain: domain = domainName } = network;
+  if (domain === domainName) {
+    return;
+  }
+  const impact =
+    "IMPACT: if this run removes sharedPtrDomain but keeps a closed pool with scaling, TLS to its agents fails, because their " +
+    "certificates lack the new reverse name; keep the property";
+  const notice = new TerraformResource(network as Construct, `${ID}Notice`, { terraformResourceType: "terraform_data" });
+  notice.addOverride("triggers_replace", { [impact]: domain });
 }
 
 /** Rejects a second network with records in the same subnets, unless both agree on the name. Route 53 would refuse them during the apply. */

@@ -103,6 +103,20 @@ test("a deployed cluster that shares its own domain changes only its wildcard re
   expect(after).toBe(before);
 });
 
+test("the state has a warning for the plan that removes sharedPtrDomain, unless that keeps the name", () => {
+  const triggersWith = (attributes: Attributes) => {
+    const network = importNetwork(Testing.app(), "staging", attributes);
+    sharedPtrRecords(network);
+    const notices = Synthesized.of(TerraformStack.of(network)).resources("terraform_data");
+    return Object.values(notices).flatMap((notice) => Object.keys(notice.triggers_replace as object));
+  };
+  expect([SHARED, { sharedPtrDomain: "staging.example.internal" }, {}].map(triggersWith)).toEqual([
+    [expect.stringMatching(/^IMPACT: if this run removes sharedPtrDomain .* TLS to its agents fails/)],
+    [],
+    [],
+  ]);
+});
+
 test("a plan fails only for wildcard records of its subnets with a different name", () => {
   const network = importNetwork(Testing.app(), "staging", SHARED);
   sharedPtrRecords(network);
