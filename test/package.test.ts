@@ -45,6 +45,12 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
     expect(await app.synthesize(ModuleKind.CommonJS)).toContain("aws_instance");
   });
 
+  // The bundler escapes only strings. One character such as an arrow in a regular expression doubles the memory of the whole source.
+  test("has a library of plain ASCII", () => {
+    const lines = readFileSync(join(ROOT, "build/index.js"), "utf8").split("\n");
+    expect(lines.filter((line) => /\P{ASCII}/u.test(line))).toEqual([]);
+  });
+
   test("works in ES modules", async () => {
     expect(await app.synthesize(ModuleKind.ES2022)).toContain("aws_instance");
   });

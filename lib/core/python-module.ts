@@ -19,7 +19,7 @@ export interface PythonModule {
 const STRING_OR_COMMENT = /"""(?:\\[^]|[^\\])*?"""|'''(?:\\[^]|[^\\])*?'''|"(?:\\[^]|[^\\"\n])*"|'(?:\\[^]|[^\\'\n])*'| *#.*/g;
 
 /** Stands for a string while the code around it is examined. */
-const HIDDEN_STRING = /«(\d+)»/g;
+const HIDDEN_STRING = /\u00ab(\d+)\u00bb/g;
 
 const OWN_IMPORT = /^from programs\.([\w.]+) import /;
 const DEFINITION = /^(?:@.*\n)*(?:def|class) (\w+)|^(\w+) = /;
@@ -35,7 +35,7 @@ export function parseModule(name: string, source: string): PythonModule {
   const strings: string[] = [];
   const code = source
     .replace(STRING_OR_COMMENT, (text) => (/^ *#/.test(text) ? "" : `«${strings.push(text) - 1}»`))
-    .replace(/^( *)«(\d+)»$/gm, (line, indent, index) => (strings[index].startsWith('"""') ? `${indent}pass` : line))
+    .replace(/^( *)\u00ab(\d+)\u00bb$/gm, (line, indent, index) => (strings[index].startsWith('"""') ? `${indent}pass` : line))
     .replace(/^\n/gm, "")
     // A docstring leaves `pass` behind only if it was the whole body.
     .replace(/^( *)pass\n(?=\1\S)/gm, "")

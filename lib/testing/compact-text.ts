@@ -54,7 +54,7 @@ export function compacted(text: string): string {
 }
 
 /** Whether a line of the text would read like the notation. Such a line gets a backslash before it. */
-const needsEscape = (line: string) => /^[~\\]|→/.test(line);
+const needsEscape = (line: string) => /^[~\\]/.test(line) || line.includes("→");
 
 /** Writes a heading and its only line as one line, such as `tags: → Name: web`. */
 function joinHeadings(lines: readonly string[]): string[] {

@@ -19,7 +19,7 @@ export const matching = (pattern: RegExp, expected: string): ValueType => ({ exp
 export const TEXT = matching(/^/, "text");
 export const BOOLEAN = matching(/^([01tfTF]|true|false|True|False|TRUE|FALSE)$/, "true or false");
 export const INTEGER = matching(/^\d{1,18}$/, "a whole number");
-export const DURATION = matching(/^(\d{1,9}|((\d+\.?\d*|\.\d+)(ns|us|µs|ms|s|m|h))+)$/, "a duration such as 90s");
+export const DURATION = matching(/^(\d{1,9}|((\d+\.?\d*|\.\d+)(ns|us|\u00b5s|ms|s|m|h))+)$/, "a duration such as 90s");
 
 /** A section that the value `true` turns on with its defaults. */
 export const SWITCH = { "": matching(/^(true|false)$/i, "true or false") };
