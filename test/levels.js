@@ -94,7 +94,7 @@ const CI = [
     "removed-blocks",
     "tags",
   ]),
-  ...inFolder("custom-framework", ["closed", "health", "mesos-framework", "program", "roles"]),
+  ...inFolder("custom-framework", ["closed", "health", "mesos-framework", "program", "references", "roles"]),
   ...inFolder("frameworks", ["dcos-installer", "zk-authentication"]),
   ...inFolder("iam", ["backup", "machines", "operator", "pipeline"]),
   ...inFolder("in-place-update", [

@@ -1,9 +1,9 @@
 import fc from "fast-check";
+import { parse } from "yaml";
 import { Duration, JenkinsAgentMode, JenkinsAgentNetworking, OperatingSystem, Size } from "../../lib";
 import { FIRST_CONFIGURATION } from "../../lib/jenkins/start-scripts";
 import { xmlDocument } from "../../lib/machine/xml";
 import { readXml, XmlNode } from "../support/py-xml";
-import { readByPyYaml } from "../support/py-yaml";
 import { fileOf, fragment, model, pluginsFor } from "./models";
 
 /** Contains a character that XML escapes. */
@@ -30,8 +30,9 @@ const TEMPLATES = [{ label: "off" }, DOCKER];
 
 describe("the configuration as code", () => {
   const yaml = (settings: object = {}) => {
-    const [read] = readByPyYaml([fileOf(fragment(OperatingSystem.UBUNTU_24_04, model(settings)), "/etc/jenkins/jenkins.yaml")]);
-    return (read as { config: { jenkins: { clouds: Array<{ mesos: Record<string, unknown> }> } } }).config;
+    const text = fileOf(fragment(OperatingSystem.UBUNTU_24_04, model(settings)), "/etc/jenkins/jenkins.yaml");
+    // Jenkins reads YAML 1.1, in which `on` and `yes` are booleans unless they have quotes.
+    return parse(text, { version: "1.1" }) as { jenkins: { clouds: Array<{ mesos: Record<string, unknown> }> } };
   };
 
   test("contains all properties, some numbers as strings", () => {
