@@ -3,7 +3,7 @@ import { ClusterMachine } from "./cluster-machine";
 
 const MAX_LISTED = 5;
 
-const INSTANCE_ID = /^i-[\da-f]+$/;
+export const INSTANCE_ID = /^i-[\da-f]+$/;
 
 /** Three or more neighbors in a pool form a group. Each other machine is alone. */
 function groupsOf(machines: readonly ClusterMachine[]): ClusterMachine[][] {
@@ -43,8 +43,10 @@ export function namesOf(machines: readonly ClusterMachine[]): string {
   return shortList(groups.map(nameOf), groups.slice(MAX_LISTED).flat().length);
 }
 
+export type MachineNames = Pick<ClusterMachine, "hostname" | "fqdn" | "instanceId">;
+
 /** Whether the user means this machine. Every argument and option that takes a machine uses this rule. */
-export function hasName({ hostname, fqdn, instanceId }: ClusterMachine, name: string): boolean {
+export function hasName({ hostname, fqdn, instanceId }: MachineNames, name: string): boolean {
   return name === hostname || name === fqdn || name === instanceId;
 }
 

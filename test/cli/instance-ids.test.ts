@@ -47,6 +47,15 @@ test("restore --survivor understands the instance ID like the host name", async 
   expect(await run("restore --lost-quorum --survivor @node-1")).toBe(byName);
 });
 
+test("restore --member understands the instance ID like the host name", async () => {
+  const Tags = [{ Key: "Name", Value: "node-2.mesos.example.internal zookeeper" }];
+  const Snapshots = [{ SnapshotId: "snap-2", VolumeId: "vol-2", StartTime: "2026-03-01T06:00:00Z", VolumeSize: 1, Tags }];
+  cluster.awsOutput = ([, command]) => (command === "describe-snapshots" ? JSON.stringify({ Snapshots }) : undefined);
+  const byName = await run("restore --member node-2");
+  expect(byName).toContain("gets only the data of node-2");
+  expect(await run("restore --member @node-2")).toBe(byName);
+});
+
 test("replace continues with an instance that its earlier runs have terminated, and never replaces the next one", async () => {
   const line = `replace ${idOf("node-2")} --yes`;
   const replacements = () => cluster.events.filter((event) => event === "replace node-2").length;

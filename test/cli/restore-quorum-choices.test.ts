@@ -114,14 +114,17 @@ describe("three voters", () => {
   });
 
   test("get the snapshot of one member if the backup lacks another", async () => {
+    const { instanceId } = cluster.machine("node-1");
     volumes.backUp(...SERVICES);
     deleteSnapshots(/^node-1/);
     volumes.destroy(...NODES);
+    await expectRefusal(`${RESTORE} --member ${instanceId}`, /--member node-1 has no snapshot/);
     await expectRefusal(
       `${RESTORE} --empty zookeeper`,
       /would ignore the backup of ZooKeeper on mesos\/Node, with snap-.*--force/,
     );
     await expectRefusal(`${RESTORE} --member node-1`, /--member node-1 has no snapshot/);
+    await expectRefusal(`${RESTORE} --member i-0fff`, /--member must be a host name or the instance of a deployed machine/);
     expect(await followStatus(cluster)).toEqual([`${RESTORE} --member node-2`]);
     expect(positions()).toEqual(Array(6).fill(DATA));
   });

@@ -17,6 +17,7 @@ import { withReminders, withStateOnFailure } from "../../terminal/progress";
 import { checkedChoice, checkOrigin, isRestored } from "./checks";
 import { giveUpRestore, openRestore } from "./locks";
 import { restoreLostQuorum } from "./lost-quorum";
+import { machinesIn, withMemberHostnames } from "./member-names";
 import { OldMembers } from "./old-members";
 import { SourceOptions } from "./sources";
 
@@ -73,7 +74,11 @@ export function restoreCommand(): Command {
       repeatable,
     )
     .option("--cluster <id>", "the ID of the old cluster's DNS zone, if several clusters had the same names")
-    .option("--member <name>", "give all members the snapshot of this old member, such as zk-2; can be repeated", repeatable)
+    .option(
+      "--member <machine>",
+      "give all members the snapshot of this old member (host name or instance ID), such as zk-2; can be repeated",
+      repeatable,
+    )
     .option(
       "--force",
       "accept snapshots of a different cluster, snapshots that were restored before, and --empty although a backup exists; " +
@@ -113,7 +118,7 @@ export function restoreCommand(): Command {
         if (shouldPrepare) {
           await prepareRestore(target, state, options);
         } else {
-          await printSnapshotIds(target, state, options);
+          await printSnapshotIds(target, state, withMemberHostnames(options, machinesIn(target.stack, state)));
         }
       }
     });

@@ -18,6 +18,7 @@ import { confirm } from "../../terminal/confirm";
 import { print, printError } from "../../terminal/output";
 import { withStateOnFailure } from "../../terminal/progress";
 import { openRestore } from "./locks";
+import { withMemberHostnames } from "./member-names";
 import { checkPlans, createInstances, createVolumes } from "./new-members";
 import { lossesIn } from "./quorum-losses";
 import { planText } from "./quorum-plan";
@@ -40,6 +41,8 @@ export async function restoreLostQuorum(
   const read = stackReader(options);
   const cluster = await Cluster.find(options, names, read);
   checkSameStage(cluster);
+  // Terraform can forget a terminated instance during this run.
+  const sourceOptions = withMemberHostnames(options, cluster.machines);
   const words = [...names, "--lost-quorum"];
   const stores = ParameterRecord.allOf(cluster);
   const operation = await openRestore(cluster, words, stores);
@@ -61,7 +64,7 @@ export async function restoreLostQuorum(
     return;
   }
   const guard = new RestoreGuard(operation, health, losses, options);
-  const sources = await sourcesOf(health, losses, options, read([], {}));
+  const sources = await sourcesOf(health, losses, sourceOptions, read([], {}));
   const otherLossLines = otherLosses(health, losses);
   const members = membersOf(losses);
   await confirm([planText(health, losses, sources), ...operationNotes].join("\n"), options.yes);
