@@ -31,7 +31,11 @@ test.each([
   ["m6i.4xlarge", 624],
   ["c6i.2xlarge", 266.4],
   ["m6i.metal", undefined],
-  ["m6id.large", undefined],
+  ["m6id.2xlarge", 386.4],
+  ["m6idn.2xlarge", 519.2],
+  ["c6id.large", 83.5],
+  ["i4i.2xlarge", 552.4],
+  ["m6in.large", undefined],
   ["t3a.medium", undefined],
   ["constructor", undefined],
 ])("%s costs %s dollars a month", (type, price) => {

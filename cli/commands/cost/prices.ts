@@ -12,6 +12,10 @@ const FAMILIES: Array<[family: string, large: number, sizes: Record<string, numb
   ["t3", 66.6, { nano: 1 / 16, micro: 1 / 8, small: 1 / 4, medium: 1 / 2, large: 1, xlarge: 2, "2xlarge": 4 }],
   ["m6i", 78, SIZES],
   ["c6i", 66.6, SIZES],
+  ["m6id", 96.6, SIZES],
+  ["m6idn", 129.8, SIZES],
+  ["c6id", 83.5, SIZES],
+  ["i4i", 138.1, SIZES],
 ];
 
 const PRICES: ReadonlyMap<string, number> = new Map([
