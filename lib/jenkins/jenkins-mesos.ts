@@ -35,6 +35,7 @@ import { isAtLeast } from "./jenkins-plugins";
 import { jenkinsRole } from "./jenkins-role";
 import { lockedPlugins } from "./locked-plugins";
 import { checkJenkinsSettings } from "./pass-through";
+import { plainHttpWarning } from "./server-tls";
 import {
   ecrWarnings,
   firewallWarnings,
@@ -134,11 +135,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     const managed = managedOptions(model, _machines.builders[0].outbound);
     [...javaOptsWarnings(managed, props.javaOpts), ...permissionWarnings(model)].forEach(({ id, text }) => warn(this, id, text));
     if (masters._security.closed !== undefined && model.tls === undefined) {
-      warn(
-        this,
-        "jenkins-without-tls",
-        "Jenkins takes passwords over plain HTTP, although its cluster is closed; set tls to JenkinsTls.fromCluster()",
-      );
+      warn(this, "jenkins-without-tls", plainHttpWarning(model.version, model.cloud.plugin));
     }
     const library = model.cloud.plugin.isHttp
       ? undefined

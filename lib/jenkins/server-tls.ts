@@ -51,7 +51,7 @@ export function resolveServerTls(
   if (tls === undefined) {
     return undefined;
   }
-  if (!plugin.isHttp || !isAtLeast(version, TLS_SINCE)) {
+  if (upgradesForTls(version, plugin).length > 0) {
     throw new ConfigurationError(path, {
       what: `tls requires Jenkins ${TLS_SINCE} or later with the plugin mesos 2.0, so that build agents can verify the certificate`,
       got: `Jenkins ${version} with the plugin ${plugin.version}`,
@@ -81,6 +81,21 @@ export function resolveServerTls(
   }
   const { certificate, key } = certificateFiles("jenkins");
   return { certificate, key };
+}
+
+/** Returns the versions that `tls` requires and this Jenkins lacks. */
+function upgradesForTls(version: string, plugin: MesosPlugin): string[] {
+  return [
+    ...(isAtLeast(version, TLS_SINCE) ? [] : [`Jenkins ${TLS_SINCE} or later`]),
+    ...(plugin.isHttp ? [] : ["the plugin mesos 2.0"]),
+  ];
+}
+
+/** Returns the warning for a Jenkins without `tls` in a closed cluster. */
+export function plainHttpWarning(version: string, plugin: MesosPlugin): string {
+  const upgrades = upgradesForTls(version, plugin);
+  const firstStep = upgrades.length === 0 ? "" : `upgrade to ${upgrades.join(" with ")}, and then `;
+  return `Jenkins takes passwords over plain HTTP, although its cluster is closed; ${firstStep}set tls to JenkinsTls.fromCluster()`;
 }
 
 /** Returns the options of Jenkins that serve HTTPS on a port. */

@@ -1,8 +1,8 @@
 import { siteOf } from "../../cli/commands/ui/sites";
 import { secretsOf } from "../../cli/secrets/generated";
-import { JenkinsPackages, JenkinsPlugins, JenkinsTls, OperatingSystem } from "../../lib";
+import { JenkinsPackages, JenkinsPlugins, JenkinsTls, NativeJavaLibrary, OperatingSystem } from "../../lib";
 import { Synthesized, warnings } from "../support/cluster";
-import { machineOf, OWN_TLS, withClosedJenkins, withJenkins, withOldJenkins } from "./jenkinses";
+import { machineOf, OWN_TLS, plugin, SHA256, withClosedJenkins, withJenkins, withOldJenkins } from "./jenkinses";
 import { fragment, model } from "./models";
 
 const tls = JenkinsTls.fromCluster();
@@ -12,6 +12,22 @@ test("warns about plain HTTP only in a closed cluster", () => {
     warnings(stack).some((text) => text.includes("set tls to JenkinsTls.fromCluster()")),
   );
   expect(warned).toEqual([true, false, false]);
+});
+
+test.each([
+  ["2.426.3", "2.0", "upgrade to Jenkins 2.440.1 or later, and then set tls"],
+  ["2.440.1", "1.0.0", "upgrade to the plugin mesos 2.0, and then set tls"],
+  ["2.190.3", "1.0.0", "upgrade to Jenkins 2.440.1 or later with the plugin mesos 2.0, and then set tls"],
+  ["2.440.1", "2.0", "is closed; set tls"],
+])("for Jenkins %s with the plugin %s, the warning names the upgrade that tls needs", (version, mesos, advice) => {
+  const { stack } = withClosedJenkins({
+    packages: JenkinsPackages.stable({ version }),
+    plugins: ["mesos", "configuration-as-code", "credentials", "metrics"].map((name) => plugin(name, mesos)),
+    ...(mesos !== "2.0" && {
+      nativeJavaLibrary: NativeJavaLibrary.archive({ url: "https://example.com/a.tgz", sha256: SHA256 }),
+    }),
+  });
+  expect(warnings(stack)).toContainEqual(expect.stringContaining(advice));
 });
 
 test("serves only HTTPS with the cluster's certificate, which needs no new secret", () => {
