@@ -28,13 +28,24 @@ const MANAGED: ReadonlyArray<readonly [key: string, isRefused: (value: unknown) 
   ["jenkins.clouds", (clouds) => [clouds].flat().some(names("mesos")), "remove the cloud mesos, and use agentTemplates"],
   ["jenkins.slaveAgentPort", () => true, "use slaveAgentPort"],
   ["jenkins.securityRealm", names("none"), "use a realm with a login"],
-  ["jenkins.authorizationStrategy", names("unsecured"), "use a strategy that requires a login"],
+  ["jenkins.authorizationStrategy", names("unsecured", "legacy"), "use a strategy that requires a login"],
+  [
+    "jenkins.authorizationStrategy",
+    allowsAnonymousReadByDefault,
+    "set allowAnonymousRead: false in loggedInUsersCanDoAnything, or everyone can read jobs and build logs without a login",
+  ],
   ["unclassified.location.url", () => true, "remove it, and set `https` or `url`"],
 ];
 
 /** The plugin reads the name of an implementation as a text, or as the key of its settings. */
-function names(implementation: string): (value: unknown) => boolean {
-  return (value) => value === implementation || (isPlainObject(value) && implementation in (value as object));
+function names(...implementations: string[]): (value: unknown) => boolean {
+  return (value) => implementations.some((name) => value === name || (isPlainObject(value) && name in (value as object)));
+}
+
+/** The name of this strategy suggests a login, but its default allows everyone to read. A file that asks for that is accepted. */
+function allowsAnonymousReadByDefault(strategy: unknown): boolean {
+  const name = "loggedInUsersCanDoAnything";
+  return names(name)(strategy) && valueAt(strategy, `${name}.allowAnonymousRead`) === undefined;
 }
 
 /**

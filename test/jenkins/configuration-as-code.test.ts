@@ -47,12 +47,20 @@ test.each([
   [["jenkins:\n"], "and the library's file both set jenkins,"],
   [["jenkins: { clouds: [{ mesos: {} }] }"], "use agentTemplates"],
   [["jenkins: { authorizationStrategy: unsecured }"], "use a strategy that requires a login"],
+  [["jenkins: { authorizationStrategy: legacy }"], "use a strategy that requires a login"],
+  [["jenkins: { authorizationStrategy: loggedInUsersCanDoAnything }"], "set allowAnonymousRead: false"],
+  [["jenkins: { authorizationStrategy: { loggedInUsersCanDoAnything: {} } }"], "set allowAnonymousRead: false"],
   [["unclassified: { location: { url: 'https://ci' } }"], "remove it, and set `https` or `url`"],
   [["a: 1\n---\nb: 2\n"], "line 2: invalid YAML (multiple docs)"],
   [["a: *other\n"], "alias without an earlier anchor"],
   [["- a\n"], "must contain a mapping"],
 ])("rejects %j", (texts, message) => {
   expect(() => withJenkins(files(...texts))).toThrow(message);
+});
+
+test.each([false, true])("accepts a file that sets allowAnonymousRead to %s", (value) => {
+  const text = `jenkins: { authorizationStrategy: { loggedInUsersCanDoAnything: { allowAnonymousRead: ${value} } } }`;
+  expect(machineOf(withJenkins(files(text))).file("/etc/jenkins/casc/001.yaml").content).toBe(text);
 });
 
 test.each([
