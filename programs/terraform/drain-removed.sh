@@ -8,11 +8,14 @@ keep_machines() {
 
 # The arguments for programs/api/volume_losses.py. They contain only the characters of host names, because the master's shell reads them.
 accepted_losses() {
-  printf '%s\n' "${MESOS_CONSTRUCTS_ACCEPT_LOSS-}" | tr ', ' '\n\n' | LC_ALL=C sed -n 's/^[A-Za-z0-9.-][A-Za-z0-9.-]*$/accept=&/p' | tr '\n' ' '
+  printf '%s\n' "${MESOS_CONSTRUCTS_ACCEPT_LOSS-}" | tr , ' ' | tr ' ' '\n' |
+    LC_ALL=C sed -n 's/^[A-Za-z0-9.-][A-Za-z0-9.-]*$/accept=&/p' | tr '\n' ' '
 }
 
-# Requires programs/api/shrink.py on a master, and the new SIZE.
+# Requires programs/api/shrink.py on a master, the new SIZE, and DESTROY_FILE.
 drain_smaller_pool() {
+  # A destroy writes this file just before this step. An older file is from an earlier process with the same number.
+  [ -z "$(find "$DESTROY_FILE-$PPID" -mmin -10 2> /dev/null)" ] || return 0
   # shellcheck disable=SC2046
   call_remote "$SIZE" $(accepted_losses) || keep_machines "terraform_data.$RESOURCE"
 }

@@ -14,7 +14,7 @@ import { eachItem, lazyValue, referencesInJson, renderTemplate } from "../../ter
 import type { IMesosMasters } from "../cluster";
 import { AgentSet, agentSetOf, hostSetOf } from "./agent-set";
 import { clusterParts } from "./cluster-barrier";
-import { drainProvisioner, storedAccess } from "./drain-provisioner";
+import { DESTROY_FILE, drainProvisioner, storedAccess } from "./drain-provisioner";
 import type { BatchedDrain } from "./program-inputs";
 import { agentsProgram } from "./programs";
 
@@ -23,9 +23,6 @@ export const GROUP_ADDRESSES = program("terraform/aws-cli.sh", "terraform/group-
 
 /** Part of the addresses in Terraform's state. Host names cannot contain spaces, so this ID is free in a group. */
 const ID = "agent removal";
-
-/** Lists the drains that the running Terraform process must skip. */
-const DESTROY_FILE = ".terraform/mesos-constructs/destroy";
 
 const DRAIN_FIRST = `before they leave the code, run ${COMMAND} drain`;
 

@@ -10,6 +10,9 @@ import { renderTemplate } from "../../terraform/template";
 /** Shell functions for the computer that runs Terraform. */
 export const DRAIN_REMOVED = program("terraform/local-call.sh", "terraform/drain-removed.sh");
 
+/** Lists the drains that the running Terraform process must skip. Only a destroy writes it. */
+export const DESTROY_FILE = ".terraform/mesos-constructs/destroy";
+
 /** A drain that runs before Terraform destroys a `terraform_data`, and the machines that it depends on. */
 export interface DrainCall extends Pick<ProgramCall, "program" | "input"> {
   /** A Terraform expression that is true if the state has agents that the stack lacks. */

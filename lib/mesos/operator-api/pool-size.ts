@@ -6,7 +6,7 @@ import { ManagementHost } from "../../remote/management-host";
 import { addDependency } from "../../terraform/dependencies";
 import { repeatForNewMachines } from "../../terraform/repeated-steps";
 import { lazyValue, referencesInJson, renderTemplate } from "../../terraform/template";
-import { drainProvisioner, storedAccess } from "./drain-provisioner";
+import { DESTROY_FILE, drainProvisioner, storedAccess } from "./drain-provisioner";
 import type { ShrinkInput } from "./program-inputs";
 import { agentsProgram } from "./programs";
 
@@ -21,7 +21,8 @@ export interface PoolSizeProps {
 
 /**
  * Drains the agents that a smaller `size` removes. A new size replaces this resource, and its provisioner compares the size in the state with the
- * one in its own text. In a destroy of the deployed stack, both are the same, so it connects to nothing.
+ * one in its own text. In a destroy of the deployed stack, both are the same, so it connects to nothing. If the code has a smaller size, the
+ * file that `AgentRemoval` writes in a destroy prevents the drain.
  *
  * Unlike `AgentRemoval`, it depends only on its own pool, so other pools can grow during the drain.
  */
@@ -47,7 +48,7 @@ export class PoolSize extends TerraformResource {
       drainProvisioner(this, host, {
         condition: `self.output.size > ${size}`,
         name: "drain_smaller_pool",
-        variables: { SIZE: String(size) },
+        variables: { SIZE: String(size), DESTROY_FILE },
         program: agentsProgram("shrink"),
         input: () => placeholder("input"),
       }),

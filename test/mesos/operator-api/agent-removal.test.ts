@@ -116,6 +116,15 @@ describe("with Terraform", () => {
       expect(run(stackOf({}), "destroy")).toMatchObject(QUIET);
     }));
 
+  test("a destroy drains nothing after a pool has failed to shrink", () =>
+    inFolder((folder) => {
+      const { run, write } = terraformIn(folder);
+      run(stackOf({ Agents: { size: 2 } }));
+      write("broken");
+      expect(run(stackOf({ Agents: { size: 1 } }))).toMatchObject({ status: 1, log: ["drain"] });
+      expect(run(stackOf({ Agents: { size: 1 } }), "destroy")).toMatchObject(QUIET);
+    }));
+
   test("a construct with a new ID and the same host names is drained, unless its machines have moved", () =>
     inFolder((folder) => {
       const { run } = terraformIn(folder);
