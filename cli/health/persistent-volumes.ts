@@ -1,6 +1,6 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
-import { ClusterHealth } from "./cluster-health";
-import { ifAnswered } from "./reading";
+import { agentsOf, ClusterHealth } from "./cluster-health";
+import { ifAnswered, NoAnswer } from "./reading";
 import { PersistentVolume } from "./reports";
 
 /** The persistent volumes that the masters report on a machine. */
@@ -11,6 +11,19 @@ export function persistentVolumesOn(health: ClusterHealth, { nodes, fqdn }: Clus
 /** Whether the masters' ACLs hide reservations on a machine, which can be persistent volumes. */
 export function hidesVolumesOn(health: ClusterHealth, { nodes, fqdn }: ClusterMachine): boolean {
   return ifAnswered(health.mastersOf(nodes)?.report)?.hiddenVolumes?.includes(fqdn) === true;
+}
+
+/** Whether the cluster of an agent uses persistent volumes, or has a Marathon that does not tell. */
+export function mayUseVolumes(health: ClusterHealth, { nodes }: ClusterMachine): boolean {
+  const { volumes = {}, frameworks = [] } = ifAnswered(health.mastersOf(nodes)?.report) ?? {};
+  const marathons = health.marathons.filter(({ marathon }) => marathon.masters === agentsOf(nodes)?.masters);
+  const isOfOtherApp = (name: string) =>
+    /marathon/i.test(name) && !marathons.some(({ marathon }) => marathon.frameworkName === name);
+  return (
+    Object.values(volumes).some((listed) => listed.length > 0) ||
+    marathons.some(({ report }) => report instanceof NoAnswer || report.usesVolumes === true) ||
+    frameworks.some(({ name }) => isOfOtherApp(name))
+  );
 }
 
 /** By the ID of an application, the number of its instances that cannot run, because an operator has drained the agents with their volumes. */

@@ -138,6 +138,8 @@ export interface MarathonReport {
     /** The agent of each instance that is not counted because that agent is missing. */
     readonly missing?: readonly string[];
   }>;
+  /** Whether an application or a pod has a persistent volume, even if it has no instances. */
+  readonly usesVolumes?: boolean;
   /** The oldest running deployments, each with the first of its applications and pods, and their number. */
   readonly deployments?: ReadonlyArray<{ readonly first: string; readonly count: number; readonly minutes: number }>;
 }

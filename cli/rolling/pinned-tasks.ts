@@ -4,7 +4,7 @@ import { Failure } from "../failure";
 import { commandFor } from "../health/advice";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { goneVolumes } from "../health/lost-data";
-import { hidesVolumesOn, persistentVolumesOn } from "../health/persistent-volumes";
+import { hidesVolumesOn, mayUseVolumes, persistentVolumesOn } from "../health/persistent-volumes";
 import { PersistentVolume } from "../health/reports";
 import { Impact } from "./impact";
 import { Batch } from "./order";
@@ -70,14 +70,14 @@ function lostVolumes(health: ClusterHealth, machine: ClusterMachine, { replaced 
 /**
  * Throws an error if a replacement would delete persistent volumes, unless the user has accepted the loss of each. Their applications must also
  * be down already. Otherwise, the step would wait for instances that cannot return. For volumes that the masters cannot list, the user
- * accepts the loss of the machine.
+ * accepts the loss of the machine, unless the cluster uses no volumes.
  *
  * @param accepted the values of `--accept-loss`
  */
 export function checkVolumeLosses(health: ClusterHealth, machines: Batch, impact: Impact, accepted: readonly string[]): void {
   for (const machine of machines) {
     const lost = lostVolumes(health, machine, impact);
-    const hasUnlisted = mayLoseUnlistedVolumes(health, machine, impact);
+    const hasUnlisted = mayLoseUnlistedVolumes(health, machine, impact) && mayUseVolumes(health, machine);
     const owners = lost.map(({ application }) => application ?? machine.hostname);
     const names = [...new Set([...owners, ...(hasUnlisted ? [machine.hostname] : [])])];
     const isAccepted = (name: string) =>

@@ -47,6 +47,13 @@ def running_pinned_applications(agent):
     return applications_of(disks_in(agent.get("used_resources_full", [])))
 
 
+def declaring_volumes(apps, pods):
+    # type: (List[Json], List[Json]) -> List[str]
+    """The paths of the applications and pods with a persistent volume. The arguments are from Marathon's /v2/apps and /v2/pods/::status."""
+    owners = [(app["id"], app.get("container") or {}) for app in apps] + [(pod["id"], pod["spec"]) for pod in pods]
+    return sorted(path for path, owner in owners if any(volume.get("persistent") for volume in owner.get("volumes") or []))
+
+
 def has_hidden_disk(agent):
     # type: (Json) -> bool
     """Whether some disk is reserved for a role that the caller may not view. Mesos omits such reservations without an error."""

@@ -50,7 +50,8 @@ class Removal(object):
         if any(used_resources(agent) and not drain_state(agent) for agent in agents_named(leaving, agents)):
             self._wait_for_new_agents({agent["hostname"] for agent in agents}, set(leaving))
         batch_size = self.mesos.params.get("batchSize") or len(leaving) // 10 or 1
-        volumes = VolumeGuard(self.mesos, deletes_disks=self.deployed["owner"] != HOSTS)
+        # Existing hosts keep their disks, and Auto Scaling can delete those of its machines at any time.
+        volumes = VolumeGuard(self.mesos, needs_consent=self.deployed["owner"] != HOSTS and "group" not in self.deployed)
         drain_in_batches(self.mesos, self._leaving_among, batch_size, volumes)
 
     def _leaving_among(self, agents):

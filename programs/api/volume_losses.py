@@ -9,6 +9,7 @@ from typing import Callable, Dict, List
 
 from programs.api.agents import agents_named
 from programs.api.aliases import Json
+from programs.api.cluster_volumes import sign_of_volumes
 from programs.api.mesos_client import MesosClient, announce, listing
 from programs.api.persistent_volumes import has_hidden_disk, running_pinned_applications, volumes_of
 
@@ -24,62 +25,69 @@ def short_name(hostname):
     return hostname.split(".")[0]
 
 
-def losses_on(agents):
-    # type: (List[Json]) -> Dict[str, str]
-    """By host name, what can be lost with each registered agent."""
-    hidden = {
-        agent["hostname"]: "has reservations that the ACL viewRoles hides, which can be persistent volumes"
-        for agent in filter(has_hidden_disk, agents)
-    }
-    listed = {agent["hostname"]: "has persistent volumes: " + listing(volumes_of(agent)) for agent in filter(volumes_of, agents)}
-    return dict(hidden, **listed)
+def unlisted_among(leaving, agents):
+    # type: (List[str], List[Json]) -> Dict[str, str]
+    """By host name, why the masters cannot list the volumes of a leaving agent."""
+    registered = agents_named(leaving, agents)
+    reasons = dict.fromkeys(set(leaving).difference(agent["hostname"] for agent in registered), "is not registered")
+    for agent in filter(has_hidden_disk, registered):
+        reasons[agent["hostname"]] = "has reservations that the ACL viewRoles hides"
+    return reasons
 
 
 class VolumeGuard(object):
-    def __init__(self, mesos, deletes_disks=True):
+    def __init__(self, mesos, needs_consent=True):
         # type: (MesosClient, bool) -> None
-        """Existing hosts keep their disks."""
         self.mesos = mesos
-        self.deletes_disks = deletes_disks
+        self.needs_consent = needs_consent
         self.accepted = {argument[len(ACCEPT) :] for argument in sys.argv[1:] if argument.startswith(ACCEPT)}
 
     def check_before_drains(self, leaving, agents, read_agents):
         # type: (List[str], List[Json], Callable[[], List[Json]]) -> None
         end = time.time() + SETTLE_SECONDS
+        self._check_running(leaving, agents)
         losses = self._losses_of(leaving, agents)
         if self._unaccepted(losses):
             announce("waiting: " + self._describe(self._unaccepted(losses)))
         while self._unaccepted(losses) and time.time() < end:
             time.sleep(5)
-            losses = self._losses_of(leaving, read_agents())
+            agents = read_agents()
+            self._check_running(leaving, agents)
+            losses = self._losses_of(leaving, agents)
         self._refuse(losses)
         for name in sorted(losses):
             announce("warning: %s leaves, although it %s" % (name, losses[name]))
 
     def check_after_drains(self, leaving, agents):
         # type: (List[str], List[Json]) -> None
-        """A framework can have created a volume since the first check."""
-        self._refuse(losses_on(agents_named(leaving, agents)))
+        """A framework can have created a volume since the first check. That check has decided about agents that have left since."""
+        registered = [agent["hostname"] for agent in agents_named(leaving, agents)]
+        self._refuse(self._losses_of(registered, agents))
 
-    def _losses_of(self, leaving, agents):
-        # type: (List[str], List[Json]) -> Dict[str, str]
+    def _check_running(self, leaving, agents):
+        # type: (List[str], List[Json]) -> None
         """Fails if an application runs on a volume, because it could never recover from the drain."""
-        registered = agents_named(leaving, agents)
-        for agent in registered:
+        for agent in agents_named(leaving, agents):
             running = running_pinned_applications(agent)
             if running:
                 self.mesos.fail(
                     "cannot remove %s, because persistent volumes tie %s to it; keep the machine, or copy the data and remove "
                     "the application in an earlier apply" % (agent["hostname"], listing(running))
                 )
-        losses = losses_on(registered)
-        for name in set(leaving).difference(agent["hostname"] for agent in registered):
-            losses[name] = "is not registered, and can have persistent volumes"
+
+    def _losses_of(self, leaving, agents):
+        # type: (List[str], List[Json]) -> Dict[str, str]
+        """By host name, what can be lost with each leaving agent."""
+        unlisted = unlisted_among(leaving, agents)
+        sign = sign_of_volumes(self.mesos, agents) if unlisted and self.needs_consent else None
+        losses = {name: "%s, and can have persistent volumes (%s)" % (why, sign) for name, why in unlisted.items() if sign}
+        for agent in filter(volumes_of, agents_named(leaving, agents)):
+            losses[agent["hostname"]] = "has persistent volumes: " + listing(volumes_of(agent))
         return losses
 
     def _unaccepted(self, losses):
         # type: (Dict[str, str]) -> Dict[str, str]
-        if not self.deletes_disks:
+        if not self.needs_consent:
             return {}
         return {name: loss for name, loss in losses.items() if self.accepted.isdisjoint([name, short_name(name)])}
 

@@ -111,6 +111,29 @@ describe("replace", () => {
       /^exit 0\n[^]*The masters cannot list the persistent volumes of agents-0001\./,
     );
   });
+
+  describe("with an unregistered agent, and a Marathon without volumes,", () => {
+    const REFUSAL = /^exit 1\n[^]*can delete persistent volumes/;
+
+    beforeEach(() => {
+      cluster.all.forEach((machine) => persistentVolumes.delete(machine));
+      cluster.machine(AGENT).broken.add("mesos-agent");
+    });
+
+    test("needs no consent", async () => {
+      expect(await run(EMPTY)).toMatch(/^exit 0\n/);
+    });
+
+    test("needs consent if a different framework has volumes", async () => {
+      persistentVolumes.set(cluster.machine("agents-0002"), [{ id: "kafka-0", application: null, hasOwnDisk: false }]);
+      expect(await run(EMPTY)).toMatch(REFUSAL);
+    });
+
+    test("needs consent if Marathon does not answer", async () => {
+      cluster.all.forEach(({ broken }) => broken.add("marathon"));
+      expect(await run(EMPTY)).toMatch(REFUSAL);
+    });
+  });
 });
 
 test("status checks the snapshots of agents only with includeAgents", async () => {

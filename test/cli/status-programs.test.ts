@@ -208,15 +208,16 @@ test.each(PYTHONS)(
   },
 );
 
-test("counts the healthy instances of all versions for the guarded step", async () => {
+test("counts the healthy instances of all versions for the guarded step, and reports persistent volumes", async () => {
   const tasksStats = { withOutdatedConfig: { stats: { counts: { running: 2, healthy: 2 } } } };
   const original = { ...DOCUMENTS };
-  const apps = [{ id: "/web", instances: 4, tasksRunning: 4, tasksHealthy: 3, healthChecks: [{}], tasksStats }];
+  const container = { volumes: [{ persistent: { size: 1 } }] };
+  const apps = [{ id: "/web", instances: 4, tasksRunning: 4, tasksHealthy: 3, healthChecks: [{}], tasksStats, container }];
   Object.assign(DOCUMENTS, { "/v2/apps": { apps }, "/v2/pods/::status": [] });
   const running = promisify(execFile)(pythonPath(PYTHONS[0]), ["-c", toServer() + pythonProgram("cli.status.marathon")]);
   running.child.stdin?.end(JSON.stringify({ endpoints: [`http://node-3.${DOMAIN}:8080`], seconds: 0 }));
   const { stdout } = await running.finally(() => Object.assign(DOCUMENTS, original));
-  expect(checkedReport("cli.status.marathon", stdout)).toMatchObject({ listed: [["/web", 1, 4, 3]] });
+  expect(checkedReport("cli.status.marathon", stdout)).toMatchObject({ listed: [["/web", 1, 4, 3]], usesVolumes: true });
 });
 
 test.each(PYTHONS)("%s counts no instance on an agent that a new leader still waits for", async (python) => {

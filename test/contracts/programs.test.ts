@@ -35,9 +35,11 @@ const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   "api.deploy_with_secrets": ["job"],
   "api.job_with_secrets": ["definition", "force", "kind"],
   "api.remove_setting": ["force", "resizes", "resources", "volumes", "weight", "windows"],
-  "api.shrink": ["agents"],
   "cli.drift.marathon": ["schedule"],
   "cli.drift.masters": ["remove"],
+  // These build the input of a client for Marathon themselves. `api.shrink` also shares code that reads `agents`.
+  "api.remove_agents": ["credentials", "endpoints", "path"],
+  "api.shrink": ["agents", "credentials", "endpoints", "path"],
   // The variable has a quota of Mesos, the settings of zoo.cfg, or the input of the health program.
   "cli.adopt.machine": ["role"],
   "cli.move.voter": ["agents", "checks", "dataLogDir"],

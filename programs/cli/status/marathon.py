@@ -10,6 +10,7 @@ from typing import List, Set
 from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient
 from programs.api.marathon_counts import affected, instance_counts, pod_as_application, version_digits
+from programs.api.persistent_volumes import declaring_volumes
 from programs.api.step import Step, read_input
 from programs.cli.report import MAX_REPORTED, report
 
@@ -71,7 +72,8 @@ def marathon_status(client, missing):
     apps = client.get("/v2/apps?embed=apps.counts&embed=apps.taskStats" + ("&embed=apps.tasks" if missing else ""))["apps"]
     healths = [without_tasks_on(missing, app) if missing else application_health(app) for app in apps]
     # Marathon has pods since 1.4.
-    healths += [pod_health(missing, pod, deployments) for pod in client.get("/v2/pods/::status", [])]
+    pods = client.get("/v2/pods/::status", [])
+    healths += [pod_health(missing, pod, deployments) for pod in pods]
     healths.sort(key=lambda item: item["id"])
     unhealthy = [item for item in healths if item["healthy"] < item["wanted"]]
     return {
@@ -80,6 +82,7 @@ def marathon_status(client, missing):
         "listed": [[item["id"], item["healthy"], item["wanted"], item["serving"]] for item in healths],
         "unhealthy": unhealthy[:MAX_REPORTED],
         "unhealthyCount": len(unhealthy),
+        "usesVolumes": bool(declaring_volumes(apps, pods)),
         "deployments": [deployment_summary(item) for item in deployments[:MAX_DEPLOYMENTS]],
     }
 

@@ -80,5 +80,6 @@ export function marathonReport(
     ],
     unhealthy: unhealthy.slice(0, 200),
     unhealthyCount: unhealthy.length,
+    usesVolumes: cluster.all.some((machine) => persistentVolumes.get(machine)?.some(({ application }) => application !== null)),
   };
 }

@@ -1,9 +1,11 @@
 import { existsSync, mkdtempSync, rmSync } from "fs";
+import { Server } from "https";
 import { tmpdir } from "os";
 import { join } from "path";
 import { OperatingSystem } from "../../../../lib";
 import { agentsProgram } from "../../../../lib/mesos/operator-api/programs";
 import { scriptFor } from "../../../../lib/remote/program-call";
+import { startMastersMarathon } from "../../../fakes/marathon/masters-marathon";
 import { DrainingMaster, withVolume } from "../../../fakes/mesos/draining-master";
 import { PYTHONS } from "../../../support/pythons";
 import { runLocally } from "../../../support/setting-scripts";
@@ -18,12 +20,14 @@ let files: string;
 let instances: number[];
 /** Called before each request for the tasks. */
 let beforeTaskList: () => void;
+/** The fields of Marathon in the master's list that differ from the default. */
+let framework: object;
 
 beforeEach(async () => {
   files = mkdtempSync(join(tmpdir(), "leaving-"));
   const agents = [1, 2, 3, 4].map((number) => [host(number), { address: address(number), used_resources: { cpus: 1 } }]);
   master = await DrainingMaster.start(Object.fromEntries(agents));
-  [instances, beforeTaskList] = [[3, 4], () => undefined];
+  [instances, beforeTaskList, framework] = [[3, 4], () => undefined, {}];
   master.listFrameworks = (leaving) => {
     instances = instances.filter((number) => !leaving.has(host(number)));
     beforeTaskList();
@@ -33,7 +37,7 @@ beforeEach(async () => {
       state: "TASK_RUNNING",
       statuses: [{ state: "TASK_RUNNING", timestamp: 1, healthy: true }],
     }));
-    return { frameworks: [{ id: "m", name: "marathon", active: true, tasks }] };
+    return { frameworks: [{ id: "m", name: "marathon", active: true, roles: ["*"], tasks, ...framework }] };
   };
 });
 
@@ -136,7 +140,7 @@ describe("before a pool shrinks, a master", () => {
       () => Object.assign(master.agents[3], withVolume("db", false)),
       "has persistent volumes: db#data#",
     ],
-    ["that is not registered", () => master.agents.pop(), "is not registered, and can have persistent volumes"],
+    ["that is not registered", () => master.agents.pop(), "is not registered, and can have persistent volumes \\(agents-0001"],
     [
       "with hidden reservations",
       () => Object.assign(master.agents[3], { resources: { disk: 9 }, unreserved_resources: { disk: 5 } }),
@@ -144,12 +148,61 @@ describe("before a pool shrinks, a master", () => {
     ],
   ])("removes an agent %s only if the operator accepts its loss", async (_, prepare, reason) => {
     instances = [];
+    Object.assign(master.agents[0], withVolume("other"));
     prepare();
     const refused = await run("shrink", ["2", "accept=agents-0003"], pool);
     expect({ status: refused.status, calls: master.calls }).toEqual({ status: 1, calls: [] });
     expect(refused.lines.at(-1)).toMatch(new RegExp(`${host(4)} ${reason}.* MESOS_CONSTRUCTS_ACCEPT_LOSS=agents-0004$`));
     const { status, lines } = await run("shrink", ["2", "accept=agents-0004"], pool);
-    expect([status, lines[0]]).toEqual([0, expect.stringContaining(`warning: ${host(4)} leaves, although it ${reason}`)]);
+    expect([status, lines[0]]).toEqual([0, expect.stringMatching(`warning: ${host(4)} leaves, although it ${reason}`)]);
+  });
+
+  test("drains an agent with hidden reservations if the cluster uses no volumes", async () => {
+    instances = [];
+    Object.assign(master.agents[3], { resources: { disk: 9 }, unreserved_resources: { disk: 5 } });
+    expect([(await shrink()).status, drained()]).toEqual([0, [host(3), host(4)]]);
+  });
+
+  describe("that has lost the leaving agents", () => {
+    const ALLOWED = { status: 0, lines: [] };
+    const refused = (sign: string) => ({ status: 1, lines: [expect.stringContaining(sign), expect.stringContaining(sign)] });
+    const volumes = [{ persistent: { size: 1 } }];
+    let marathon: Server | undefined;
+
+    beforeEach(() => void master.agents.splice(2));
+    afterEach(() => void marathon?.close());
+
+    test.each<[string, object, object]>([
+      ["needs no consent if Marathon has no role", {}, ALLOWED],
+      ["needs no consent for the role of a different framework", { name: "jenkins", roles: ["builds"], tasks: [] }, ALLOWED],
+      ["needs consent if it cannot ask a Marathon with a role", { roles: ["*", "db"], tasks: [] }, refused("framework marathon")],
+      ["knows a Marathon by its tasks", { name: "services", roles: undefined, role: "db" }, refused("framework services")],
+    ])("%s", async (_, fields, outcome) => {
+      framework = fields;
+      const { status, lines } = await shrink();
+      expect({ status, lines: lines.filter((line) => !line.includes("nothing to change")) }).toEqual(outcome);
+    });
+
+    test.each(PYTHONS)("needs no consent if its Marathon has a role, but no volumes, with %s", async (python) => {
+      framework = { roles: ["db"] };
+      marathon = await startMastersMarathon(files, {});
+      expect((await shrink(python)).status).toBe(0);
+    });
+
+    test.each([
+      ["an application", { "/v2/apps": { apps: [{ id: "/db", container: { volumes } }] } }],
+      ["a pod", { "/v2/pods/::status": [{ id: "/db", spec: { volumes } }] }],
+    ])("needs consent if its Marathon has %s with a volume", async (_, pages) => {
+      marathon = await startMastersMarathon(files, pages);
+      expect(await shrink()).toEqual(refused("/db uses some"));
+    });
+
+    test("needs consent if its Marathon does not answer, unless the masters know that it has no role", async () => {
+      marathon = await startMastersMarathon(files, {}, "outdated");
+      expect((await shrink()).status).toBe(0);
+      master.listFrameworks = () => ({ frameworks: [] });
+      expect(await shrink()).toEqual(refused("rejected the credentials"));
+    });
   });
 
   test("waits until Marathon has deleted the volume of a removed application", async () => {
@@ -205,6 +258,7 @@ describe("before a pool shrinks, a master", () => {
 
   test("drains no dead machine whose loss is accepted", async () => {
     master.agents.splice(2);
+    Object.assign(master.agents[0], withVolume("db"));
     const { status } = await run("shrink", ["2", "accept=agents-0003", `accept=${host(4)}`], pool);
     expect([status, master.calls]).toEqual([0, []]);
   });
@@ -234,7 +288,7 @@ describe("before a pool shrinks, a master", () => {
     instances = [];
     const [away] = master.agents.splice(2, 1);
     master.beforeAgentList = () => void (master.calls.length > 0 && !master.agents.includes(away) && master.agents.push(away));
-    const { status } = await run("shrink", ["2", "accept=agents-0003"], pool);
+    const { status } = await shrink();
     expect({ status, drained: drained() }).toEqual({ status: 0, drained: [host(4), host(3)] });
   });
 });
@@ -243,8 +297,6 @@ describe("before agents leave the stack, a master", () => {
   const group = (owner: string, ...numbers: number[]) => ({ owner, fqdns: numbers.map(host) });
   const pool = (owner: string, prefix: string, size: number) => ({ owner, prefix, size, domain: "invalid" });
   const draining = (...numbers: number[]) => numbers.map((number) => `draining ${host(number)}: it leaves the stack`);
-  const unregistered = (number: number) =>
-    expect.stringContaining(`warning: ${host(number)} leaves, although it is not registered`);
   const drained = () => master.agents.filter(({ drain_info: info }) => info !== undefined).map(({ hostname }) => hostname);
 
   async function remove(agents: object, staying: object[], { args = [] as string[], python = "python3", batchSize = 1 } = {}) {
@@ -273,8 +325,8 @@ describe("before agents leave the stack, a master", () => {
   test("drains machines whose names a different construct takes, without waiting for these names", async () => {
     master.agents.pop();
     instances = [];
-    const result = await remove(group("a", 1, 4), [group("b", 1, 4)], { args: ["accept=agents-0004"] });
-    expect(result).toEqual({ status: 0, lines: [unregistered(4), ...draining(1)] });
+    const result = await remove(group("a", 1, 4), [group("b", 1, 4)]);
+    expect(result).toEqual({ status: 0, lines: draining(1) });
   });
 
   test.each([
@@ -300,13 +352,21 @@ describe("before agents leave the stack, a master", () => {
   test("neither waits nor drains for agents that are drained or unreachable", async () => {
     Object.assign(master.agents[0], { active: false, used_resources: {}, drain_info: { state: "DRAINED" } });
     master.agents.splice(1, 1);
-    const result = await remove(group("a", 1, 2), [group("b", 9)], { args: ["accept=agents-0002"] });
-    expect([result, master.calls]).toEqual([{ status: 0, lines: [unregistered(2)] }, []]);
+    const result = await remove(group("a", 1, 2), [group("b", 9)]);
+    expect([result, master.calls]).toEqual([{ status: 0, lines: [] }, []]);
   });
 
   test.each(PYTHONS)("keeps an unregistered machine in AWS, but not an existing host, with %s", async (python) => {
+    Object.assign(master.agents[0], withVolume("db"));
     expect(await remove(group("a", 9), [], { python })).toMatchObject({ status: 1 });
-    expect(await remove(group("hosts", 9), [], { python })).toEqual({ status: 0, lines: [unregistered(9)] });
+    expect(await remove(group("hosts", 9), [], { python })).toEqual({ status: 0, lines: [] });
+  });
+
+  test("needs no consent for a pool with scaling", async () => {
+    Object.assign(master.agents[0], withVolume("db", false));
+    Object.assign(master.agents[1], { resources: { disk: 9 }, unreserved_resources: { disk: 5 } });
+    const result = await remove({ owner: "a", group: "workers.invalid", minimum: 3 }, [], { args: [1, 2, 9].map(address) });
+    expect([result.status, drained()]).toEqual([0, [host(1), host(2)]]);
   });
 
   test("finds the agents of a pool with scaling by their addresses", async () => {
