@@ -61,6 +61,7 @@ export const WARNING_IDS = [
   "no-docker-engine",
   "no-ecr-access",
   "no-gpu-driver",
+  "no-outbound-rules",
   "no-prometheus-server",
   "no-public-proxy",
   "no-qos-controller",

@@ -338,4 +338,5 @@ class ImportedTraefik extends Construct implements ITraefikDiscovery {
 
 function installDnsmasq(nodes: INodes, path: string, domain: string, addresses: readonly string[]): void {
   nodes._machines.add({ role: dnsmasqRole(path, nodes.operatingSystem, domain, addresses) });
+  nodes._machines.aws?.security.expectOutboundRules();
 }

@@ -1,5 +1,7 @@
 import { Construct } from "constructs";
+import { checkLater } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
+import { WarningDetails } from "../../core/warning-ids";
 import { warn } from "../../core/warnings";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { ComponentSecurityGroup } from "../../network/component-security-group";
@@ -14,9 +16,18 @@ import { MachineOptions } from "../machine-options";
 const DEFAULT_MAX_SECURITY_GROUPS = 5;
 const MAX_SECURITY_GROUPS = 16;
 
+const NO_OUTBOUND_RULES: WarningDetails = {
+  id: "no-outbound-rules",
+  what: "these machines have content but get no security group with outbound rules, which they need to reach packages and Systems Manager",
+  fix: "set securityGroupIds to a group with such rules, or use `connections` of a MachineContent on these machines, which creates one",
+};
+
 /** Security groups of machines: those of their components, the user's own groups, and one for SSH if `sshCidrs` is set. */
 export class NodeSecurityGroups {
   private readonly ids: string[] = [];
+
+  /** The only group that is known to have no outbound rules. */
+  private readonly sshGroupId?: string;
 
   public constructor(
     private readonly scope: Construct,
@@ -35,11 +46,17 @@ export class NodeSecurityGroups {
       const port = Port.tcp(options.access?._ssh?.port ?? SSH_PORT);
       options.sshCidrs?.forEach((cidr) => ssh.connections.allowFromCidr(cidr, port, "SSH of operators"));
       this.add(ssh.connections);
+      this.sshGroupId = ssh.connections.securityGroupId;
     }
   }
 
   public add(connections: Connections): void {
     this.addId(connections.securityGroupId);
+  }
+
+  /** For content that brings no group. Only warns if the machines get none, because a new group would change deployed stacks. */
+  public expectOutboundRules(): void {
+    checkLater(this.scope, () => ({ warnings: this.ids.every((id) => id === this.sshGroupId) ? [NO_OUTBOUND_RULES] : [] }));
   }
 
   public get groupIds(): string[] {

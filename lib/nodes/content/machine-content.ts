@@ -15,9 +15,11 @@ import { contentRole } from "./content-role";
  *
  * New machines get the content at their first boot. With `access`, a rolling update applies changes to running machines, and restarts the units
  * of the changed content. Removing the content stops its units, and deletes its files and downloads. Users, packages, directories, and volumes stay.
+ *
+ * Machines in AWS get their outbound rules from their components. If they run no component, set their `securityGroupIds`, or use `connections`,
+ * which creates a group with these rules. Otherwise, synthesis warns.
  * @example
- * const nodes = new NodeGroup(stack, "Nodes", { network });
- * new MachineContent(stack, "Banner", { nodes, files: [{ path: "/etc/motd", content: "Managed by Terraform\n" }] });
+ * new MachineContent(stack, "Banner", { nodes: pool.nodes, files: [{ path: "/etc/motd", content: "Managed by Terraform\n" }] });
  */
 export class MachineContent extends Construct implements IConnectable {
   /** Machines that have the content. */
@@ -48,6 +50,7 @@ export class MachineContent extends Construct implements IConnectable {
     if (securityGroupId !== undefined) {
       this.addGroup(securityGroupId);
     }
+    machines.aws?.security.expectOutboundRules();
     checkLater(this, () => {
       const findings = machines.builders.map((builder) => contentFindings(path, builder, machines.users !== undefined));
       const errors = findings.flatMap((each) => each.errors);
