@@ -32,6 +32,8 @@ const CI = [
   "testing/completeness",
   // These take more than about 3 CPU seconds each.
   "simulation",
+  "acceptance/platform",
+  "acceptance/shell",
   "cli/status",
   "pipeline-workflow",
   "recipes",
@@ -198,6 +200,7 @@ const CI = [
 
 const FULL = [
   // Machines and applies.
+  "e2e/machines/acceptance",
   "e2e/machines/reconfigure",
   "e2e/machines/move",
   "e2e/machines/patch-day",
@@ -241,6 +244,7 @@ const FULL = [
 const NEEDS_VARIABLES = {
   samples: ["SAMPLES"],
   "monitoring/real-telegraf": ["TELEGRAF"],
+  "e2e/machines/acceptance": ["MESOS_DEBS", "DCOS_INSTALLER", "TELEGRAF"],
   "e2e/machines/database": ["MESOS_DEBS", "DCOS_INSTALLER"],
   "e2e/machines/monitoring": ["MESOS_DEBS", "DCOS_INSTALLER", "TELEGRAF"],
   "e2e/machines/jenkins": ["MESOS_DEBS", "JENKINS_FILES"],

@@ -1,5 +1,5 @@
 import { ChildProcess, execFile, spawn } from "child_process";
-import { cpSync, mkdirSync, openSync, readFileSync, writeFileSync } from "fs";
+import { openSync, readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { promisify } from "util";
 import {
@@ -45,6 +45,7 @@ import { awsCertificate, DOMAIN } from "./closed-cluster";
 import { printFigure } from "./figures";
 import { mirror } from "./mirror";
 import { useRealInstaller } from "./real-installer";
+import { packTelegraf } from "./real-telegraf";
 import { Worker, WORKERS } from "./worker";
 
 const CLUSTER = "production";
@@ -71,13 +72,6 @@ function monitoredStack(vendor: VendorRepository, dcosInstallerUrl: string, trae
   new MesosAgentPool(stack, "Workers", { masters, packages, ...WORKERS });
   new TraefikDiscovery(stack, "Traefik", { marathon, size: 1, privateZone: false, binary: { version: "2.11.2", ...traefik } });
   return stack;
-}
-
-/** Packs the program that TELEGRAF names like the vendor's package. */
-function packTelegraf(fakes: FakeDownloads, folder: string): void {
-  mkdirSync(folder);
-  cpSync(process.env.TELEGRAF ?? "", join(folder, "telegraf"));
-  fakes.package("telegraf", "1.39.3-1", { "usr/bin": { folder } });
 }
 
 interface Sample {

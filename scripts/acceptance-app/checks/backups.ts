@@ -1,0 +1,114 @@
+import { Tags, tagValue } from "../account";
+import { Context } from "../context";
+import { VOTERS } from "../platform/settings";
+import { waitForRelease } from "../requests";
+import { Check, ensure, Unanswered } from "./check";
+import { runJob } from "./operations";
+import { deployment } from "./setup";
+
+interface Policy {
+  readonly PolicyId: string;
+  readonly State: string;
+  readonly StatusMessage?: string;
+  readonly DateCreated: string;
+  readonly Tags?: Tags;
+  readonly PolicyDetails: { readonly TargetTags: ReadonlyArray<{ Key: string; Value: string }> };
+}
+
+interface Snapshot {
+  readonly SnapshotId: string;
+  readonly State: string;
+  readonly StartTime: string;
+  readonly Tags?: Tags;
+}
+
+/** ZooKeeper's and the master's. */
+const VOLUMES = 2 * VOTERS.length;
+
+/** The policy is due each hour, and AWS starts it within a further hour. */
+const FIRST_BACKUP_MINUTES = 135;
+
+async function backupPolicy({ account }: Context): Promise<Policy> {
+  const own = (await account.list<Policy>("dlm get-lifecycle-policies", "Policies")).filter((each) => account.isOwn(each.Tags));
+  ensure(own.length === 1, `the voters need one backup policy, and the run has ${own.length}`);
+  return (await account.call<{ Policy: Policy }>("dlm get-lifecycle-policy", { PolicyId: own[0].PolicyId })).Policy;
+}
+
+function listSnapshots({ account }: Context): Promise<Snapshot[]> {
+  return account.list("ec2 describe-snapshots", "Snapshots", { OwnerIds: ["self"], Filters: account.filters });
+}
+
+/** Takes the snapshots that the policy would take, because nothing can start a policy early. Returns the time of the last one. */
+async function backUpNow(context: Context): Promise<number> {
+  const { account, shell } = context;
+  const [target] = (await backupPolicy(context)).PolicyDetails.TargetTags;
+  const Filters = [...account.filters, { Name: `tag:${target.Key}`, Values: [target.Value] }];
+  const volumes = await account.list<{ VolumeId: string; Tags: Tags }>("ec2 describe-volumes", "Volumes", { Filters });
+  ensure(volumes.length === VOLUMES, `the backup policy selects ${volumes.length} of the voters' ${VOLUMES} volumes`);
+  const taken: Snapshot[] = [];
+  for (const { VolumeId, Tags: tags } of volumes) {
+    const TagSpecifications = [{ ResourceType: "snapshot", Tags: tags }];
+    taken.push(await account.call<Snapshot>("ec2 create-snapshot", { VolumeId, TagSpecifications }));
+  }
+  await shell.waitFor("the snapshots", 20, async () => {
+    const complete = (await listSnapshots(context)).filter(({ State }) => State === "completed");
+    return taken.every(({ SnapshotId }) => complete.some((each) => each.SnapshotId === SnapshotId));
+  });
+  return Math.max(...taken.map(({ StartTime }) => Date.parse(StartTime)));
+}
+
+/** Reads the `snapshotIds` that `restore` prints for a property. */
+function snapshotIdsIn(output: string, property: string): Record<string, string> {
+  const block = new RegExp(`${property}: \\{[^}]*`).exec(output)?.[0] ?? "";
+  const entries = [...block.matchAll(/"([\w-]+)": "(snap-\w+)"/g)].map(([, hostname, id]) => [hostname, id]);
+  ensure(entries.length === VOTERS.length, `restore has not printed a snapshot of each voter for ${property}`, output);
+  return Object.fromEntries(entries);
+}
+
+/** The steps of "Restore a component" in docs/recovery.md. A job that changes after the backup shows which data the cluster has. */
+export const restore: Check = {
+  name: "restore",
+  needs: deployment,
+  async run(context) {
+    const { project } = context;
+    const afterBackup = new Date((await backUpNow(context)) + 2000).toISOString().replace(/\.\d+/, "");
+    await project.deploy({ jobVersion: "second" });
+
+    const found = await project.run("mesos-constructs", "restore", "--before", afterBackup);
+    project.edit({
+      zooKeeperSnapshots: snapshotIdsIn(found, "dataVolume"),
+      masterSnapshots: snapshotIdsIn(found, "workDirVolume"),
+    });
+    await project.run("cdktn", "synth");
+    await project.run("mesos-constructs", "restore", "--yes");
+    await project.deploy();
+    project.edit({ zooKeeperSnapshots: undefined, masterSnapshots: undefined });
+    await project.run("cdktn", "synth");
+    await project.healthyStatus();
+    await runJob(context, "first");
+
+    await project.run("mesos-constructs", "drift", "--repair", "--yes");
+    await runJob(context, "second");
+    await waitForRelease(context, project.settings.release ?? "first");
+    return "the voters returned to a backup, and drift --repair brought back a later change";
+  },
+};
+
+export const scheduledBackup: Check = {
+  name: "scheduled-backup",
+  needs: deployment,
+  emulatorLacks: "its backup policies take no snapshots",
+  async run(context) {
+    const { PolicyId, State, StatusMessage, DateCreated } = await backupPolicy(context);
+    ensure(State === "ENABLED", `the backup policy has the state ${State}`, StatusMessage);
+    const scheduled = (await listSnapshots(context)).filter(
+      (each) => each.State === "completed" && tagValue(each.Tags, "aws:dlm:lifecycle-policy-id") === PolicyId,
+    );
+    const count = new Set(scheduled.map((each) => tagValue(each.Tags, "Name"))).size;
+    if (count < VOLUMES && Date.now() < Date.parse(DateCreated) + FIRST_BACKUP_MINUTES * 60_000) {
+      throw new Unanswered("AWS can take two hours for the first backup, and the run does not wait for it");
+    }
+    ensure(count === VOLUMES, `the policy has backed up ${count} of ${VOLUMES} volumes`);
+    return "the policy has backed up all volumes of the voters";
+  },
+};

@@ -1,0 +1,45 @@
+import { poolSizeMath, ruleWithoutTarget, statusCheckMath } from "./alarms";
+import { restore, scheduledBackup } from "./backups";
+import { Check } from "./check";
+import { dns, instanceData, weightedRecords } from "./names";
+import { emptyPlan, job, logs, reboot, replacement, rollback, rollingUpdate, status } from "./operations";
+import { morePools, poolRemoval, schedule, spotNotice, targetTracking } from "./pools";
+import { failedLaunch, hooks, protectedMachines, refreshOrder, renewal } from "./renewal";
+import { role } from "./role";
+import { deployment, destruction, prerequisites, secrets } from "./setup";
+
+/** The scenario, in its order. */
+export const CHECKS: readonly Check[] = [
+  role,
+  secrets,
+  prerequisites,
+  deployment,
+  status,
+  emptyPlan,
+  logs,
+  job,
+  instanceData,
+  dns,
+  rollingUpdate,
+  rollback,
+  reboot,
+  replacement,
+  restore,
+  renewal,
+  refreshOrder,
+  protectedMachines,
+  hooks,
+  // The pool with a schedule needs over half an hour to wake and to shrink. The next checks use that time.
+  morePools,
+  targetTracking,
+  spotNotice,
+  poolRemoval,
+  failedLaunch,
+  weightedRecords,
+  ruleWithoutTarget,
+  statusCheckMath,
+  schedule,
+  poolSizeMath,
+  scheduledBackup,
+  destruction,
+];

@@ -1,0 +1,97 @@
+/** The checks from an empty account to a running cluster, and back. */
+import type { Finding } from "../../../cli/commands/check/findings";
+import { findResources } from "../clean-up/clean-up";
+import { Context } from "../context";
+import { listMachines } from "../machines";
+import { DEPLOY_OPTIONS } from "../project";
+import { waitForRelease } from "../requests";
+import { Check, ensure, Unanswered } from "./check";
+import { role } from "./role";
+
+const VENDOR_KINDS: ReadonlyArray<Finding["kind"]> = ["key", "index", "package", "download"];
+
+export const secrets: Check = {
+  name: "create-secrets",
+  needs: role,
+  async run(context) {
+    const { options, project } = context;
+    if (options.isLocal) {
+      const packages = options.packages === undefined ? [] : ["--packages", options.packages];
+      await project.runWithoutCluster("mesos-constructs", "local", "up", "--no-deploy", "--yes", ...packages);
+    }
+    await project.run("mesos-constructs", "create-secrets");
+    if (options.allowExpiredKeys) {
+      await mirrorSoftware(context);
+    }
+    return `created the secrets of a closed cluster${options.allowExpiredKeys ? ", and a mirror of the software" : ""}`;
+  },
+};
+
+/** The README's steps for an expired key. The manual's policy covers buckets with this prefix. */
+async function mirrorSoftware({ account, project }: Context): Promise<void> {
+  const Bucket = `mesos-files-${account.run}-mirror`;
+  const location = account.region === "us-east-1" ? {} : { CreateBucketConfiguration: { LocationConstraint: account.region } };
+  await account.call("s3api create-bucket", { Bucket, ...location });
+  await account.call("s3api put-bucket-tagging", { Bucket, Tagging: { TagSet: account.tags } });
+  await project.run("mesos-constructs", "mirror", `s3://${Bucket}/mesos`, "--allow-expired-keys");
+  project.edit({ hasMirror: true });
+  await project.run("cdktn", "synth");
+}
+
+export const prerequisites: Check = {
+  name: "check",
+  needs: secrets,
+  async run({ options, project }) {
+    const { status, stdout, output } = await project.attempt("mesos-constructs", "check", "--json");
+    ensure(stdout.startsWith("{"), `check exited with ${status}, and printed no findings`, output);
+    const { findings }: { findings: Finding[] } = JSON.parse(stdout);
+    const failed = findings.filter(({ result }) => result === "failed");
+    if (options.packages !== undefined && failed.length > 0 && failed.every(({ kind }) => VENDOR_KINDS.includes(kind))) {
+      throw new Unanswered(`${failed.length} of the vendors' files are unavailable, and the machines use --packages instead`);
+    }
+    const lines = failed.map(({ name, detail, fix }) => `${name}: ${detail}; ${fix}`).join("\n");
+    const advice = /expired/.test(lines) && !options.isLocal ? "; for an expired key, add --allow-expired-keys" : "";
+    ensure(status === 0, `${failed.length} of ${findings.length} rows have failed${advice}`, lines);
+    return `${findings.filter(({ result }) => result === "ok").length} of ${findings.length} rows are ok, and none has failed`;
+  },
+};
+
+export const deployment: Check = {
+  name: "deploy",
+  needs: secrets,
+  blockedBy: prerequisites,
+  cluster: "creates",
+  async run(context) {
+    // Until now, the program had all pools, for the sake of the cost, the secrets, and the quotas.
+    await context.project.deploy({ hasSpotPool: false, wakeTime: undefined });
+    await waitForRelease(context, "first");
+    return `${(await listMachines(context.account)).length} machines run, and the application answers through its route`;
+  },
+};
+
+export const destruction: Check = {
+  name: "destroy",
+  needs: deployment,
+  cluster: "destroys",
+  async run({ project, account, shell }) {
+    const attached = [...account.filters, { Name: "status", Values: ["in-use"] }];
+    const volumes = await account.list<{ VolumeId: string }>("ec2 describe-volumes", "Volumes", { Filters: attached });
+    await project.run("cdktn", "destroy", ...DEPLOY_OPTIONS);
+    // AWS can list a deleted resource for a moment.
+    await shell.pause(15);
+    const left = await findResources(account);
+    const unexpected = left.filter(({ kind, id, error }) => {
+      // A restore keeps the old volumes, which are no longer attached.
+      const isOldVolume = kind.name === "volume" && !volumes.some(({ VolumeId }) => VolumeId === id);
+      const isOfScript = /-(mirror|probe)$/.test(id) || kind.name === "experiment template";
+      return error !== undefined || !(isOldVolume || isOfScript || ["snapshot", "secret"].includes(kind.name));
+    });
+    const lines = unexpected.map(({ kind, id, error = "" }) => `${kind.name} ${id} ${error}`);
+    ensure(unexpected.length === 0, "the destroy has left more than the manual says", lines.join("\n"));
+    ensure(
+      left.some(({ kind }) => kind.name === "snapshot"),
+      "the destroy has left no final snapshot with the run's tag",
+    );
+    return "of the cluster, only snapshots, secrets, and the volumes from before a restore remain";
+  },
+};

@@ -1,0 +1,37 @@
+import { Context } from "./context";
+import { listMachines, Machine } from "./machines";
+import { explanationOf } from "./shell";
+
+export interface Log {
+  readonly title: string;
+  readonly text: string;
+}
+
+const MAX_MACHINES = 3;
+
+/** The masters log each request and each offer, which would displace everything else. */
+const READ_LOG = `journalctl --no-pager --no-hostname -n 3000 | grep -avE 'HTTP (GET|POST)|"GET /|[Oo]ffer|ssm-' | tail -n 30
+systemctl --failed --no-legend
+cloud-init status | grep -q done || tail -n 25 /var/log/cloud-init-output.log`;
+
+/** The logs of the machines that the text of a failure names last. If it names none, those of the voters. */
+export async function machineLogs(context: Context, failure: string): Promise<Log[]> {
+  const all = await listMachines(context.account);
+  const lastMention = ({ id, name, ec2Name }: Machine) =>
+    Math.max(...[id, name, ec2Name].filter(Boolean).map((word) => failure.lastIndexOf(word)));
+  const named = all.filter((machine) => lastMention(machine) >= 0).sort((a, b) => lastMention(b) - lastMention(a));
+  const chosen = named.length > 0 ? named : all.filter(({ name }) => name.startsWith("voter"));
+  return Promise.all(chosen.slice(0, MAX_MACHINES).map((machine) => logOf(context, machine)));
+}
+
+async function logOf({ machines, account }: Context, machine: Machine): Promise<Log> {
+  const name = `${machine.name} (${machine.id})`;
+  try {
+    return { title: `Log of ${name}`, text: await machines.run(machine, READ_LOG) };
+  } catch {
+    const text = await account
+      .call<{ Output?: string }>("ec2 get-console-output", { InstanceId: machine.id, Latest: true })
+      .then(({ Output }) => Output || "The console is empty.", explanationOf);
+    return { title: `Console of ${name}, which Systems Manager does not reach`, text };
+  }
+}

@@ -1,0 +1,53 @@
+/** The key of the tag that has the ID of a run. */
+export const RUN_TAG = "mesos-acceptance-run";
+
+export const VOTERS = ["voter-1", "voter-2", "voter-3"];
+export const FIXED_AGENT = "agent-0001";
+export const CLIENT = "client-1";
+
+/** The size of the pool `workers`. It is also the maximum, so each renewal happens in a small and full group. */
+export const WORKERS = 2;
+
+/** The minimum size of the pool `spot`. One of these machines is on-demand. */
+export const SPOT_MACHINES = 2;
+
+/** The release whose health check fails. */
+export const BROKEN_RELEASE = "broken";
+
+export const domainOf = (run: string): string => `${run}.acceptance.internal`;
+export const parametersOf = (run: string): string => `/mesos-acceptance/${run}`;
+
+/** Where a run deploys. It never changes. */
+export interface Place {
+  /** The ID of the run, which is also the name of the stack. */
+  readonly run: string;
+  readonly account: string;
+  readonly region: string;
+  readonly zones: string[];
+  readonly roleArn?: string;
+  readonly usesDebian: boolean;
+}
+
+/** What the checks change between deployments, as a user would edit the program. */
+export interface Edits {
+  readonly hasMirror?: boolean;
+  readonly release?: string;
+  readonly jobVersion?: string;
+  readonly maxCompletedFrameworks?: number;
+  /** The snapshots to restore, by host name. */
+  readonly zooKeeperSnapshots?: Record<string, string>;
+  readonly masterSnapshots?: Record<string, string>;
+  /** An attribute of the pool `workers`. A change renews its machines. */
+  readonly generation?: string;
+  /** Whether new machines of the pool `workers` fail to boot. */
+  readonly breaksWorkers?: boolean;
+  readonly hasWeightedRecords?: boolean;
+  readonly hasSpotPool?: boolean;
+  /** Whether an application fills the pool `spot`. */
+  readonly hasLoad?: boolean;
+  /** When a schedule wakes the pool `batch`, in milliseconds since 1970. Without it, the pool does not exist. */
+  readonly wakeTime?: number;
+}
+
+/** The content of `settings.json`. */
+export type Settings = Place & Edits;

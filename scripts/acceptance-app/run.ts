@@ -1,0 +1,137 @@
+/** The two forms of `scripts/acceptance`. Each returns whether it has succeeded. */
+import { writeFileSync } from "fs";
+import { join } from "path";
+import { Failure } from "../../cli/failure";
+import { confirm } from "../../cli/terminal/confirm";
+import { print, printError } from "../../cli/terminal/output";
+import { SIGNALS } from "../demo-app/cdk-cli";
+import { CHECKS } from "./checks";
+import { cleanUp, findResources, Resource } from "./clean-up/clean-up";
+import { Context, contextOf } from "./context";
+import { machineLogs } from "./machine-logs";
+import { cleanUpCommand, Options, resultFolder } from "./options";
+import { checkAccount, headingOf, prepare } from "./preparation";
+import { Redaction } from "./redaction";
+import { clockTime, leftoverText, Report, reportText, resourceLines } from "./report";
+import { Result, Scenario } from "./scenario";
+import { explanationOf } from "./shell";
+
+/** The time limits of the phases around the checks. */
+const MINUTES = { preparation: 30, logs: 5, cleanUp: 40 };
+
+const INTERRUPTED = "the run was interrupted";
+
+function abortAfter(minutes: number, controller = new AbortController()): AbortSignal {
+  const reason = new Error(`the time limit of ${minutes} minutes has passed`);
+  setTimeout(() => controller.abort(reason), minutes * 60_000).unref();
+  return controller.signal;
+}
+
+export async function runAcceptance(options: Options): Promise<boolean> {
+  printError(`Building and installing the package. The output of all programs is in ${join(resultFolder(options), "log")}`);
+  const heading = await prepareAndConfirm(options);
+  printError(`If this process is killed, remove its remains with:\n  ${cleanUpCommand(options)}`);
+
+  const controller = new AbortController();
+  const interrupt = () => {
+    printError("The run ends after its clean-up. To abandon the clean-up, press Ctrl-\\.");
+    controller.abort(new Error(INTERRUPTED));
+  };
+  SIGNALS.forEach((signal) => process.on(signal, interrupt));
+  const context = contextOf(options, abortAfter(options.timeLimit, controller));
+  const redaction = new Redaction(options.account);
+  const file = join(resultFolder(options), "report.md");
+  let report: Report = { heading, results: [] };
+  let wasStopped: boolean;
+  try {
+    report = { heading, results: await runChecks(context, redaction) };
+    wasStopped = controller.signal.aborted;
+    // The results must survive a clean-up that is killed.
+    writeFileSync(file, reportText(report, redaction));
+  } finally {
+    report = { ...report, left: await removeEverything(options) };
+  }
+  const text = reportText(report, redaction);
+  print(`\n${text}`);
+  writeFileSync(file, text);
+  printError(`This report is also in ${file}`);
+  return !wasStopped && report.left?.length === 0 && report.results.every(({ outcome }) => outcome !== "failed");
+}
+
+/** Returns the heading of the report. */
+async function prepareAndConfirm(options: Options): Promise<string> {
+  const context = contextOf(options, abortAfter(MINUTES.preparation));
+  try {
+    const plan = await prepare(context);
+    const heading = await headingOf(context);
+    await confirm(plan, options.yes, printError);
+    return heading;
+  } catch (error) {
+    context.project.remove();
+    throw error;
+  }
+}
+
+function runChecks(context: Context, redaction: Redaction): Promise<Result[]> {
+  const scenario = new Scenario(CHECKS, context, {
+    onStart: (name) => printError(`${name}: running`),
+    onResult({ name, outcome, detail, seconds }) {
+      if (seconds !== undefined) {
+        printError(`${name}: ${outcome} after ${clockTime(seconds)}; ${redaction.ofSentence(detail)}`);
+      }
+    },
+    async logsFor(failure) {
+      // The logs matter most if the checks have reached their time limit, so they have their own.
+      const reader = contextOf(context.options, abortAfter(MINUTES.logs));
+      await redaction.learnSecrets(reader);
+      return context.shell.signal.reason?.message === INTERRUPTED ? [] : machineLogs(reader, failure);
+    },
+  });
+  return scenario.run();
+}
+
+export async function removeCrashedRun(options: Options): Promise<boolean> {
+  const context = contextOf(options, abortAfter(MINUTES.preparation));
+  if (!options.isLocal) {
+    await checkAccount(context);
+    const found = await findResources(context.account);
+    if (found.length === 0) {
+      print(`Found nothing of ${options.run} in ${options.region}. If you expected resources, check the ID and the region.`);
+      context.project.remove();
+      return true;
+    }
+    await confirm(`This deletes these resources of ${options.run}:\n${resourceLines(found)}`, options.yes, printError);
+  } else if (!context.project.exists) {
+    throw new Failure(`this computer has no local cluster of ${options.run}`, "check the ID");
+  }
+  const left = await removeEverything(options);
+  print(new Redaction(options.account).ofSentence(leftoverText(left)));
+  return left.length === 0;
+}
+
+/** Returns what is left. A local account is cleaned up like a real one, which tests the clean-up, and then its container is removed. */
+async function removeEverything(options: Options): Promise<Resource[]> {
+  printError("Cleaning up");
+  const context = contextOf(options, abortAfter(MINUTES.cleanUp));
+  const { account, shell, project } = context;
+  const left = (await hasAccount(context)) ? await cleanUp(account, shell) : [];
+  if (left.length > 0) {
+    printError(`To try the clean-up again, run:\n  ${cleanUpCommand(options)}`);
+    return left;
+  }
+  if (options.isLocal) {
+    await project.runWithoutCluster("mesos-constructs", "local", "down");
+  }
+  project.remove();
+  return [];
+}
+
+/** The emulated account exists only while its container runs. */
+async function hasAccount({ options, project }: Context): Promise<boolean> {
+  try {
+    await project.awsVariables();
+    return true;
+  } catch (error) {
+    return !(options.isLocal && /has no local cluster|local cluster is not running/.test(explanationOf(error)));
+  }
+}

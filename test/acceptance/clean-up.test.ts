@@ -1,0 +1,40 @@
+import { cleanUp } from "../../scripts/acceptance-app/clean-up/clean-up";
+import { RUN_TAG } from "../../scripts/acceptance-app/platform/settings";
+import { resourceLines } from "../../scripts/acceptance-app/report";
+import { fakeContext, OWN_TAGS, RUN } from "./fake-context";
+
+async function leftAfterCleanUp(aws: Record<string, unknown>): Promise<string> {
+  const { account, shell } = fakeContext({ aws });
+  return resourceLines(await cleanUp(account, shell, 0));
+}
+
+test("deletes only the run's resources, even if AWS ignores its filters", async () => {
+  const deleted = new Set<string>();
+  const remove = (input: object) => deleted.add(Object.values(input)[0]);
+  const own = [
+    `/mesos-acceptance/${RUN}/key`,
+    `/mesos-constructs/Z1/${RUN}-Masters/members`,
+    `/mesos-constructs/restore/a.b/${RUN}`,
+  ];
+  const foreign = [`/mesos-acceptance/${RUN}0/key`, `/notes/${RUN}`, "/mesos-constructs/Z1/production-Masters/members"];
+  const otherRun = [{ Key: RUN_TAG, Value: "run-9999999999" }];
+  await leftAfterCleanUp({
+    "ec2 describe-volumes": {
+      Volumes: [{ VolumeId: "own", Tags: OWN_TAGS }, { VolumeId: "other", Tags: otherRun }, { VolumeId: "plain" }],
+    },
+    "ssm describe-parameters": { Parameters: [...own, ...foreign].map((Name) => ({ Name })) },
+    "ec2 delete-volume": remove,
+    "ssm delete-parameter": remove,
+  });
+  expect([...deleted]).toEqual(["own", ...own]);
+});
+
+test("lists what it could not delete, and what it could not list", async () => {
+  const left = await leftAfterCleanUp({
+    "ec2 describe-volumes": { Volumes: [{ VolumeId: "own", Tags: OWN_TAGS }] },
+    "ec2 describe-vpcs": {},
+  });
+  expect(left).toContain("- volume own: aws ec2 delete-volume exited with 254: AccessDenied");
+  expect(left).toContain("- snapshot (unknown): aws ec2 describe-snapshots exited with 254: AccessDenied");
+  expect(left).toContain("- VPC (unknown): the answer of aws ec2 describe-vpcs lacks Vpcs");
+});

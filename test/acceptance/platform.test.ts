@@ -1,0 +1,46 @@
+import { Testing } from "cdktf";
+import { Platform } from "../../scripts/acceptance-app/platform/stack";
+import { ACCOUNT, RUN } from "./fake-context";
+
+/** If the library creates a new type, teach it to scripts/acceptance-app/clean-up, unless it disappears with one of these. */
+const REMOVED_TYPES = `autoscaling_group autoscaling_policy autoscaling_schedule cloudwatch_event_rule cloudwatch_metric_alarm
+  default_security_group dlm_lifecycle_policy ebs_volume eip iam_instance_profile iam_role iam_role_policy iam_role_policy_attachment
+  instance internet_gateway launch_template nat_gateway network_interface route route53_record route53_zone route_table
+  route_table_association s3_bucket s3_bucket_policy s3_bucket_public_access_block s3_object security_group ssm_parameter subnet
+  volume_attachment vpc vpc_dhcp_options vpc_dhcp_options_association vpc_endpoint vpc_security_group_egress_rule
+  vpc_security_group_ingress_rule`.split(/\s+/);
+
+const place = {
+  run: RUN,
+  account: ACCOUNT,
+  region: "eu-west-1",
+  zones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
+  usesDebian: false,
+};
+const edits = { hasSpotPool: true, hasLoad: true, breaksWorkers: true, hasWeightedRecords: true, wakeTime: 0 };
+const { provider, resource } = JSON.parse(Testing.synth(new Platform(Testing.app(), { ...place, ...edits }), true));
+
+test("can deploy only into its account, and tags everything", () => {
+  expect(provider.aws).toMatchObject([
+    { allowed_account_ids: [ACCOUNT], default_tags: [{ tags: { "mesos-acceptance-run": RUN } }] },
+  ]);
+});
+
+test("has only types of resources that the clean-up removes", () => {
+  const types = Object.keys(resource).filter((type) => type.startsWith("aws_"));
+  expect(types.sort()).toEqual(REMOVED_TYPES.map((type) => `aws_${type}`).sort());
+});
+
+test.each([
+  ["aws_route53_zone", "comment", `^${RUN}$`],
+  ["aws_s3_bucket", "bucket_prefix", `^mesos-files-${RUN}-`],
+  ["aws_iam_role", "name_prefix", `^${RUN}`],
+  ["aws_iam_instance_profile", "name_prefix", `^${RUN}`],
+  ["aws_cloudwatch_metric_alarm", "alarm_name", `^${RUN}`],
+  ["aws_cloudwatch_event_rule", "name_prefix", "^mesos-alarm-"],
+  ["aws_ssm_parameter", "name", `^/mesos-constructs/[^/]+/${RUN}-`],
+])("gives each %s the %s that the clean-up looks for", (type, argument, pattern) => {
+  for (const each of Object.values<Record<string, string>>(resource[type])) {
+    expect(each[argument]).toMatch(new RegExp(pattern));
+  }
+});

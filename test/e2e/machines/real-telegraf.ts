@@ -1,0 +1,10 @@
+import { cpSync, mkdirSync } from "fs";
+import { join } from "path";
+import { FakeDownloads } from "../../fakes/vendors/fake-downloads";
+
+/** Packs the program that TELEGRAF names like the vendor's package. */
+export function packTelegraf(fakes: FakeDownloads, folder: string): void {
+  mkdirSync(folder);
+  cpSync(process.env.TELEGRAF ?? "", join(folder, "telegraf"));
+  fakes.package("telegraf", "1.39.3-1", { "usr/bin": { folder } });
+}
