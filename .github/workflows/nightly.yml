@@ -87,3 +87,56 @@ jobs:
       - name: Print the log of the deployment
         if: ${{ failure() && steps.boot.outcome == 'failure' }}
         run: cat ~/.cache/mesos-constructs/*/deploy.log
+
+  # The condition of a job cannot read secrets. Without this job, "acceptance" would be green although it has done nothing.
+  find-role:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 5
+    env:
+      HAS_ROLE: ${{ secrets.ACCEPTANCE_ADMIN_ROLE != '' }}
+    outputs:
+      exists: ${{ env.HAS_ROLE }}
+    steps:
+      - name: Say that nothing runs on AWS
+        if: env.HAS_ROLE != 'true'
+        run: |
+          message='The acceptance test did NOT run on AWS, because the repository lacks the secret ACCEPTANCE_ADMIN_ROLE.'
+          echo "::warning::$message"
+          echo "$message" >> "$GITHUB_STEP_SUMMARY"
+
+  acceptance:
+    needs: find-role
+    if: needs.find-role.outputs.exists == 'true'
+    runs-on: ubuntu-24.04
+    # Longer than the script's own limits, so that the clean-up can finish.
+    timeout-minutes: 355
+    permissions:
+      contents: read
+      id-token: write
+    env:
+      REGION: eu-west-1
+    steps:
+      - uses: actions/checkout@v4
+        with:
+          persist-credentials: false
+      - uses: ./.github/actions/tools
+      - uses: aws-actions/configure-aws-credentials@v4
+        id: login
+        with:
+          role-to-assume: ${{ secrets.ACCEPTANCE_ADMIN_ROLE }}
+          role-duration-seconds: 21600
+          aws-region: ${{ env.REGION }}
+          mask-aws-account-id: true
+      - name: Deploy, use, and destroy a platform on AWS
+        env:
+          ACCOUNT: ${{ steps.login.outputs.aws-account-id }}
+          ROLE: ${{ secrets.ACCEPTANCE_ROLE }}
+          OPTIONS: ${{ vars.ACCEPTANCE_OPTIONS }}
+        run: |
+          read -ra options <<< "$OPTIONS"
+          exec scripts/acceptance "$ACCOUNT" "${options[@]}" --region "$REGION" ${ROLE:+--role "$ROLE"} --yes >> "$GITHUB_STEP_SUMMARY"
+      - name: Remove the remains of a run that was killed
+        if: ${{ always() && steps.login.outcome == 'success' }}
+        env:
+          ACCOUNT: ${{ steps.login.outputs.aws-account-id }}
+        run: scripts/acceptance "$ACCOUNT" --region "$REGION" --clean-up "$(ls .work/acceptance)" --yes
