@@ -47,8 +47,6 @@ export interface Settings {
   readonly rack: string;
   /** The release of the application `/shop`. The release `broken` listens on its port, but never becomes healthy. */
   readonly shop?: string;
-  /** Whether a broken release of `/shop` rolls back by itself. */
-  readonly rollback?: boolean;
   /** The commands of jobs that run every minute, by ID. */
   readonly jobs?: Readonly<Record<string, string>>;
   /** Adds the quota and the application that `driftAndRepair()` changes. */
@@ -115,7 +113,7 @@ export const platformStack =
   };
 
 function addWorkloads(stack: TerraformStack, marathon: MarathonService, metronome: MetronomeService, settings: Settings): void {
-  const { shop, rollback, jobs = {}, withMistakes } = settings;
+  const { shop, jobs = {}, withMistakes } = settings;
   const secretEnv = { PASSWORD: Secret.fromParameter(PASSWORD_PARAMETER) };
   const small = { cpus: 0.1, mem: Size.mebibytes(64), secretEnv };
   const giveUp = { timeout: Duration.seconds(60) };
@@ -132,7 +130,6 @@ function addWorkloads(stack: TerraformStack, marathon: MarathonService, metronom
         { path: "/health", delay: Duration.seconds(1), interval: Duration.seconds(5), timeout: Duration.seconds(4) },
       ],
       routes: [{ internetFacing: true }],
-      rollback,
       ...(shop === "broken" && { ...giveUp, cmd: "mkdir site && exec python3 -m http.server --directory site $PORT0" }),
     });
   }

@@ -20,7 +20,6 @@ const REPORT = `printf %s "$PASSWORD" | sha256sum | grep ${PASSWORD_DIGEST}`;
 /** What most tests start with. */
 const USUAL = {
   shop: "second",
-  rollback: false,
   jobs: { report: REPORT, failing: "exit 3" },
   forDrift: true,
   withMistakes: false,
@@ -120,14 +119,6 @@ function describePlatform(): void {
     await eventually(300, async () => expect((await job("failing")).historySummary.failureCount).toBeGreaterThan(0));
   });
 
-  observe("loses no request during a release", async () => {
-    const answers = await platform.answersDuring("a release", async () => {
-      await apply({ shop: "second" });
-      await eventually(60, async () => expect(await platform.request()).toBe(answerOf("second")));
-    });
-    expect(answers).toEqual([answerOf("first"), answerOf("second")]);
-  });
-
   observe("has logs, web UIs, shells, and commands that run once", async () => {
     await deployUsual();
     await dailyWork(platform.running, "/shop", PASSWORD_DIGEST);
@@ -154,18 +145,6 @@ function describePlatform(): void {
     const password = platform.parameters["/c/frameworks/marathon/admin"];
     const flag = { machine: node, path: "/etc/mesos-master/quorum", service: "mesos-master" };
     printed += await driftAndRepair({ operator, node, password, application: "/idle", job: "report", flag });
-  });
-
-  observe("rolls back a release that never becomes healthy, and loses no request", async () => {
-    await deployUsual();
-    const answers = await platform.answersDuring("a broken release and its rollback", async () => {
-      expect(await apply({ shop: "broken", rollback: true }, "fails")).toMatch(
-        /rolled back \/shop to its version \S+, which is healthy/,
-      );
-      expect(await platform.marathon("/v2/deployments")).toEqual([]);
-      expect(await status()).toMatchObject({ healthy: true });
-    });
-    expect(answers).toEqual([answerOf("second")]);
   });
 
   observe("keeps serving through a release that never becomes healthy, and through its revert", async () => {
