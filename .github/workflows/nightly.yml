@@ -139,4 +139,8 @@ jobs:
         if: ${{ always() && steps.login.outcome == 'success' }}
         env:
           ACCOUNT: ${{ steps.login.outputs.aws-account-id }}
-        run: scripts/acceptance "$ACCOUNT" --region "$REGION" --clean-up "$(ls .work/acceptance)" --yes
+        run: |
+          shopt -s nullglob
+          for folder in .work/acceptance/*; do
+            scripts/acceptance "$ACCOUNT" --region "$REGION" --clean-up "${folder##*/}" --yes
+          done

@@ -13,6 +13,9 @@ export function tagValue(tags: Tags | undefined, key: string): string | undefine
   return Array.isArray(tags) ? tags.find(({ Key }) => Key === key)?.Value : (tags as Record<string, string> | undefined)?.[key];
 }
 
+/** The answers of these operations stay out of the log. */
+const WITH_SECRETS = ["sts assume-role", "ssm get-parameters-by-path"];
+
 /** The script's own calls to AWS. They use the caller's credentials, so the manual's policy need not allow them. */
 export class Account {
   private variables?: NodeJS.ProcessEnv;
@@ -34,7 +37,10 @@ export class Account {
     this.variables ??= await this.readVariables();
     const options = ["--region", this.region, "--output", "json", "--cli-input-json", JSON.stringify(input)];
     const env = { AWS_RETRY_MODE: "standard", AWS_MAX_ATTEMPTS: "8", ...this.variables, AWS_PAGER: "" };
-    const output = await this.shell.run(["aws", ...operation.split(" "), ...options], { env, isQuiet: true });
+    const output = await this.shell.run(["aws", ...operation.split(" "), ...options], {
+      env,
+      isQuiet: WITH_SECRETS.includes(operation),
+    });
     return JSON.parse(output.trim() || "{}");
   }
 

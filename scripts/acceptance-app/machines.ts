@@ -70,30 +70,31 @@ export class Machines {
   /** Runs a script as root with Systems Manager, and returns its output. The script must succeed. */
   public async run(target: string | Machine, script: string): Promise<string> {
     const [{ id, name }] = typeof target === "string" ? await this.named(target) : [target];
-    const { Command } = await this.account.call<{ Command: { CommandId: string } }>("ssm send-command", {
+    const request = {
       DocumentName: "AWS-RunShellScript",
       InstanceIds: [id],
       Parameters: { commands: [script], executionTimeout: [String(SCRIPT_MINUTES * 60)] },
-    });
+    };
+    const { Command } = await this.shell.waitFor(`Systems Manager to reach ${name}`, 1, () =>
+      this.account.call<{ Command: { CommandId: string } }>("ssm send-command", request).catch(ignoreIfTooEarly),
+    );
     await this.shell.pause(1);
-    const ended = await this.shell.waitFor(`a script on ${name}`, SCRIPT_MINUTES, () => this.resultOf(Command.CommandId, id));
+    const ended = await this.shell.waitFor(`a script on ${name}`, SCRIPT_MINUTES, async () => {
+      const input = { CommandId: Command.CommandId, InstanceId: id };
+      const invocation = await this.account.call<Invocation>("ssm get-command-invocation", input).catch(ignoreIfTooEarly);
+      return invocation && !["Pending", "InProgress", "Delayed"].includes(invocation.Status) && invocation;
+    });
     if (ended.Status !== "Success") {
       const output = `$ ${script}\n${ended.StandardOutputContent}${ended.StandardErrorContent}`;
       throw new FailureWithOutput(`a script on ${name} has the status ${ended.Status}`, output);
     }
     return ended.StandardOutputContent.trim();
   }
+}
 
-  private async resultOf(CommandId: string, InstanceId: string): Promise<Invocation | undefined> {
-    try {
-      const invocation = await this.account.call<Invocation>("ssm get-command-invocation", { CommandId, InstanceId });
-      return ["Pending", "InProgress", "Delayed"].includes(invocation.Status) ? undefined : invocation;
-    } catch (error) {
-      // Systems Manager needs a moment to list a new command.
-      if (explanationOf(error).includes("InvocationDoesNotExist")) {
-        return undefined;
-      }
-      throw error;
-    }
+/** Systems Manager needs a moment to list a new instance, or a new command. */
+function ignoreIfTooEarly(error: unknown): undefined {
+  if (!/InvalidInstanceId|InvocationDoesNotExist/.test(explanationOf(error))) {
+    throw error;
   }
 }

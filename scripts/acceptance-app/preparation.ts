@@ -1,10 +1,12 @@
 /** What happens before the user's confirmation. It changes nothing in the account. */
 import { satisfies } from "semver";
 import { Failure } from "../../cli/failure";
+import { printError } from "../../cli/terminal/output";
 import { version } from "../../package.json";
 import { PROJECT } from "../embedded-aws/folders";
 import { findResources } from "./clean-up/clean-up";
 import { Context } from "./context";
+import { cleanUpCommand } from "./options";
 import { RUN_TAG } from "./platform/settings";
 import { resourceLines } from "./report";
 
@@ -34,6 +36,7 @@ export async function prepare(context: Context): Promise<string> {
     await checkPrograms(context);
     await checkAccount(context);
     await checkListings(context);
+    await warnAboutOtherRuns(context);
   }
   const zones = isLocal ? ["a", "b", "c"].map((letter) => region + letter) : await chooseZones(context);
   await project.create({ run, account, region, zones, roleArn: options.role, usesDebian: options.debian === true });
@@ -67,7 +70,20 @@ async function checkListings({ account }: Context): Promise<void> {
   const unknown = await findResources(account);
   if (unknown.length > 0) {
     throw new Error(
-      `the clean-up could not list these resources; use an administrator's credentials:\n${resourceLines(unknown)}`,
+      `the clean-up could not list these resources; use an administrator's credentials, and a region with these services:\n${resourceLines(unknown)}`,
+    );
+  }
+}
+
+/** Nobody may have noticed that an earlier run was killed. */
+async function warnAboutOtherRuns({ options, account }: Context): Promise<void> {
+  const Filters = [{ Name: "key", Values: [RUN_TAG] }];
+  const tags = await account.list<{ Value: string; ResourceType: string }>("ec2 describe-tags", "Tags", { Filters });
+  // EC2 keeps listing the tags of some other types after their deletion.
+  const lasting = tags.filter(({ ResourceType }) => ["vpc", "volume", "snapshot", "elastic-ip"].includes(ResourceType));
+  for (const run of new Set(lasting.map(({ Value }) => Value))) {
+    printError(
+      `warning: ${run} has resources here. Unless it still runs, remove them with ${cleanUpCommand({ ...options, run })}`,
     );
   }
 }

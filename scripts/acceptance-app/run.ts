@@ -29,15 +29,15 @@ function abortAfter(minutes: number, controller = new AbortController()): AbortS
 
 export async function runAcceptance(options: Options): Promise<boolean> {
   printError(`Building and installing the package. The output of all programs is in ${join(resultFolder(options), "log")}`);
-  const heading = await prepareAndConfirm(options);
-  printError(`If this process is killed, remove its remains with:\n  ${cleanUpCommand(options)}`);
-
   const controller = new AbortController();
   const interrupt = () => {
     printError("The run ends after its clean-up. To abandon the clean-up, press Ctrl-\\.");
     controller.abort(new Error(INTERRUPTED));
   };
   SIGNALS.forEach((signal) => process.on(signal, interrupt));
+  const heading = await prepareAndConfirm(options, controller.signal);
+  printError(`If this process is killed, remove its remains with:\n  ${cleanUpCommand(options)}`);
+
   const context = contextOf(options, abortAfter(options.timeLimit, controller));
   const redaction = new Redaction(options.account);
   const file = join(resultFolder(options), "report.md");
@@ -55,12 +55,13 @@ export async function runAcceptance(options: Options): Promise<boolean> {
   print(`\n${text}`);
   writeFileSync(file, text);
   printError(`This report is also in ${file}`);
-  return !wasStopped && report.left?.length === 0 && report.results.every(({ outcome }) => outcome !== "failed");
+  const outcomes = report.results.map(({ outcome }) => outcome);
+  return !wasStopped && report.left?.length === 0 && outcomes.includes("passed") && !outcomes.includes("failed");
 }
 
 /** Returns the heading of the report. */
-async function prepareAndConfirm(options: Options): Promise<string> {
-  const context = contextOf(options, abortAfter(MINUTES.preparation));
+async function prepareAndConfirm(options: Options, interruption: AbortSignal): Promise<string> {
+  const context = contextOf(options, AbortSignal.any([interruption, abortAfter(MINUTES.preparation)]));
   try {
     const plan = await prepare(context);
     const heading = await headingOf(context);
@@ -74,7 +75,13 @@ async function prepareAndConfirm(options: Options): Promise<string> {
 
 function runChecks(context: Context, redaction: Redaction): Promise<Result[]> {
   const scenario = new Scenario(CHECKS, context, {
-    onStart: (name) => printError(`${name}: running`),
+    async onStart({ name, cluster }) {
+      printError(`${name}: running`);
+      // No machine may get a secret that the report could not hide.
+      if (cluster === "creates") {
+        await redaction.learnSecrets(context);
+      }
+    },
     onResult({ name, outcome, detail, seconds }) {
       if (seconds !== undefined) {
         printError(`${name}: ${outcome} after ${clockTime(seconds)}; ${redaction.ofSentence(detail)}`);
@@ -83,7 +90,6 @@ function runChecks(context: Context, redaction: Redaction): Promise<Result[]> {
     async logsFor(failure) {
       // The logs matter most if the checks have reached their time limit, so they have their own.
       const reader = contextOf(context.options, abortAfter(MINUTES.logs));
-      await redaction.learnSecrets(reader);
       return context.shell.signal.reason?.message === INTERRUPTED ? [] : machineLogs(reader, failure);
     },
   });

@@ -17,7 +17,8 @@ export interface Result {
 }
 
 export interface Observer {
-  onStart(name: string): void;
+  /** An error fails the check. */
+  onStart(check: Check): Promise<void>;
   onResult(result: Result): void;
   /** The logs of the machines, for the text of a failure. */
   logsFor(failure: string): Promise<Log[]>;
@@ -88,8 +89,8 @@ export class Scenario {
     const resultOf = (outcome: Result["outcome"], detail: string): Result => {
       return { name, outcome, detail, requests, seconds: (Date.now() - start) / 1000 };
     };
-    this.observer.onStart(name);
     try {
+      await this.observer.onStart(check);
       if (check.cluster === "destroys") {
         this.cluster = "absent";
       }

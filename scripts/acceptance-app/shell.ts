@@ -35,6 +35,9 @@ export class FailureWithOutput extends Error {
 
 /** Runs programs and waits. When its signal aborts, it kills the running programs, and each method throws the signal's reason. */
 export class Shell {
+  /** The output of the program that has ended last. After a wait in vain, it shows what was read instead. */
+  private lastOutput = "";
+
   public constructor(
     private readonly log: string,
     public readonly signal: AbortSignal,
@@ -68,6 +71,7 @@ export class Shell {
     this.signal.addEventListener("abort", kill);
     const [status] = await once(child, "close").finally(() => this.signal.removeEventListener("abort", kill));
     output = stripVTControlCharacters(output);
+    this.lastOutput = output;
     if (this.signal.aborted) {
       throw new FailureWithOutput(this.signal.reason.message, output);
     }
@@ -92,7 +96,7 @@ export class Shell {
         return result;
       }
       if (Date.now() >= deadline) {
-        throw new Error(`timed out after ${Math.round(minutes)} minutes while waiting for ${goal}`);
+        throw new FailureWithOutput(`timed out while waiting for ${goal}`, this.lastOutput);
       }
       await this.pause();
     }

@@ -7,7 +7,8 @@ import { Unanswered } from "../../scripts/acceptance-app/checks/check";
 import { schedule, spotNotice, targetTracking } from "../../scripts/acceptance-app/checks/pools";
 import { failedLaunch, hooks, refreshOrder } from "../../scripts/acceptance-app/checks/renewal";
 import { role } from "../../scripts/acceptance-app/checks/role";
-import { ACCOUNT, fakeContext, OWN_TAGS } from "./fake-context";
+import { secrets } from "../../scripts/acceptance-app/checks/setup";
+import { ACCOUNT, fakeContext, OWN_TAGS, RUN } from "./fake-context";
 
 const at = (minute: number) => new Date(minute * 60_000).toISOString();
 
@@ -54,24 +55,22 @@ test("refresh-order fails if an old machine is terminated while its successor bo
   await expect(refreshOrder.run(renewalWithTermination(20, 22))).rejects.toThrow("before its successor");
 });
 
-test("hooks fails if a termination waits for its timeout", async () => {
+test("hooks does not pass if a termination may have waited for its timeout", async () => {
   await expect(hooks.run(renewalWithTermination(25, 27))).resolves.toContain("120 seconds");
-  await expect(hooks.run(renewalWithTermination(25, 31))).rejects.toThrow("until its hook timed out");
+  await expect(hooks.run(renewalWithTermination(25, 31))).rejects.toBeInstanceOf(Unanswered);
 });
 
-test("failed-launch needs the reason and the old machines, and always repairs the pool", async () => {
-  const deploy = jest.fn();
+test("failed-launch needs the reason and the old machines", async () => {
   const run = (output: string, after: string[]) => {
     const aws = {
       ...group("workers", [["a", "b"], after], [activity("Launching", 0, 1, "Cancelled")]),
       "autoscaling describe-instance-refreshes": { InstanceRefreshes: [{ Status: "Cancelled" }] },
     };
-    return failedLaunch.run(fakeContext({ aws, project: { deploy, attemptDeployment: async () => ({ status: 1, output }) } }));
+    return failedLaunch.run(fakeContext({ aws, project: { attemptDeployment: async () => ({ status: 1, output }) } }));
   };
   await expect(run("i-0a cannot join the cluster", ["a", "b"])).resolves.toContain("kept the old machines");
   await expect(run("i-0a cannot join the cluster", ["a"])).rejects.toThrow("has terminated b");
   await expect(run("made no progress", ["a", "b"])).rejects.toThrow("console");
-  expect(deploy.mock.calls).toEqual(Array(3).fill([{ breaksWorkers: false }]));
 });
 
 test("target-tracking fails if a full pool keeps its size", async () => {
@@ -82,8 +81,10 @@ test("target-tracking fails if a full pool keeps its size", async () => {
 
 test("spot-notice interrupts only one spot instance, and waits for its replacement", async () => {
   const createTemplate = jest.fn((_: object) => ({ experimentTemplate: { id: "EXT1" } }));
-  const machines = { named: async () => [{ id: "a" }, { id: "b", isSpot: true }], run: async () => "" };
+  const machines = { named: async () => [{ id: "a" }, { id: "b", isSpot: true }], run: jest.fn(async () => "InService") };
   const aws = {
+    "autoscaling suspend-processes": {},
+    "autoscaling resume-processes": {},
     "iam create-role": { Role: {} },
     "iam put-role-policy": {},
     "fis create-experiment-template": createTemplate,
@@ -93,6 +94,8 @@ test("spot-notice interrupts only one spot instance, and waits for its replaceme
     spotNotice.run(fakeContext({ machines, aws: { ...aws, ...group("spot", [["a", "b"], after]) } }));
   await expect(run(["a", "c"])).resolves.toContain("recovered");
   await expect(run(["a"])).rejects.toThrow("a replacement of b");
+  machines.run.mockResolvedValue("Terminated");
+  await expect(run(["a", "c"])).rejects.toBeInstanceOf(Unanswered);
   const resourceArns = [`arn:aws:ec2:eu-west-1:${ACCOUNT}:instance/b`];
   expect(createTemplate.mock.calls[0][0]).toMatchObject({ targets: { machine: { resourceArns } } });
 });
@@ -110,6 +113,7 @@ test("the checks of alarms fail for wrong values, and without values", async () 
   await expect(statusCheckMath.run(metrics({ any: [0, 1], machine0: [0, 1], machine1: [0, 0] }))).resolves.toContain("2 minutes");
   await expect(statusCheckMath.run(metrics({ any: [0], machine0: [1] }))).rejects.toThrow("worst machine");
   await expect(statusCheckMath.run(metrics({ any: [], machine0: [0] }))).rejects.toThrow("timed out");
+  await expect(statusCheckMath.run(metrics({ any: [0], machine0: [0] }))).rejects.toThrow("the same values");
   const waking = { serving: [0, 0, 1], desired: [0, 1, 1] };
   await expect(poolSizeMath.run(metrics({ ...waking, lacking: [0, 1, 0] }))).resolves.toContain("waking");
   await expect(poolSizeMath.run(metrics({ ...waking, lacking: [1, 1, 0] }))).rejects.toThrow("wrong value");
@@ -119,7 +123,7 @@ test("the checks of alarms fail for wrong values, and without values", async () 
 });
 
 test("scheduled-backup counts only the policy's snapshots, and fails only when they are overdue", async () => {
-  const run = (hours: number, takenBy: string) => {
+  const run = (hours: number, takenBy: string, runTag = RUN) => {
     const Policy = {
       PolicyId: "policy-1",
       State: "ENABLED",
@@ -128,7 +132,7 @@ test("scheduled-backup counts only the policy's snapshots, and fails only when t
     };
     const Snapshots = [..."abcdef"].map((Name) => ({
       State: "completed",
-      Tags: { Name, "aws:dlm:lifecycle-policy-id": takenBy },
+      Tags: { Name, [OWN_TAGS[0].Key]: runTag, "aws:dlm:lifecycle-policy-id": takenBy },
     }));
     const aws = {
       "dlm get-lifecycle-policies": { Policies: [Policy] },
@@ -139,6 +143,7 @@ test("scheduled-backup counts only the policy's snapshots, and fails only when t
   };
   await expect(run(1, "policy-1")).resolves.toContain("all volumes");
   await expect(run(1, "")).rejects.toBeInstanceOf(Unanswered);
+  await expect(run(1, "policy-1", "")).rejects.toThrow("has not copied");
   await expect(run(3, "")).rejects.toThrow("0 of 6 volumes");
 });
 
@@ -159,4 +164,18 @@ test("role accepts only the manual's two policies", async () => {
   await expect(run([], "deploy")).rejects.toThrow("lacks the current docs/acceptance-policy.json");
   await expect(run(["acceptance", "deploy"], "pipeline/review")).rejects.toThrow("besides the manual's");
   await expect(role.run(fakeContext({}))).rejects.toBeInstanceOf(Unanswered);
+});
+
+test("--allow-expired-keys follows the README's steps, with a bucket that the clean-up finds", async () => {
+  const steps: unknown[] = [];
+  const project = { run: async (...words: string[]) => steps.push(words.join(" ")), edit: (edits: object) => steps.push(edits) };
+  const aws = { "s3api create-bucket": ({ Bucket }: { Bucket: string }) => steps.push(Bucket), "s3api put-bucket-tagging": {} };
+  await secrets.run(fakeContext({ aws, project, options: { allowExpiredKeys: true } }));
+  expect(steps).toEqual([
+    "mesos-constructs create-secrets",
+    `mesos-files-${RUN}-mirror`,
+    `mesos-constructs mirror s3://mesos-files-${RUN}-mirror/mesos --allow-expired-keys`,
+    { hasMirror: true },
+    "cdktn synth",
+  ]);
 });

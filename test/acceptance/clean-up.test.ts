@@ -38,3 +38,15 @@ test("lists what it could not delete, and what it could not list", async () => {
   expect(left).toContain("- snapshot (unknown): aws ec2 describe-snapshots exited with 254: AccessDenied");
   expect(left).toContain("- VPC (unknown): the answer of aws ec2 describe-vpcs lacks Vpcs");
 });
+
+test("tags the snapshots of its backup policy before it deletes the policy", async () => {
+  const calls: object[] = [];
+  const takenBy = (policy: string) => ({ SnapshotId: `of ${policy}`, Tags: { "aws:dlm:lifecycle-policy-id": policy } });
+  await leftAfterCleanUp({
+    "dlm get-lifecycle-policies": { Policies: [{ PolicyId: "own", Tags: OWN_TAGS }, { PolicyId: "other" }] },
+    "ec2 describe-snapshots": { Snapshots: [takenBy("own"), takenBy("other")] },
+    "ec2 create-tags": (input: object) => calls.push(input),
+    "dlm delete-lifecycle-policy": (input: object) => calls.push(input),
+  });
+  expect(calls).toEqual([{ Resources: ["of own"], Tags: OWN_TAGS }, { PolicyId: "own" }]);
+});

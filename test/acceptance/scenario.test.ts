@@ -11,7 +11,11 @@ const fail = () => Promise.reject(new FailureWithOutput("voter-2 is wrong", "its
 function run(checks: Check[], fakes: Fakes = {}, totals = ["10 0"]) {
   const machines = { run: async () => (totals.length > 1 ? totals.shift() : totals[0]) };
   const logsFor = async (failure: string) => [{ title: "Log", text: failure }];
-  return new Scenario([deploy, ...checks], fakeContext({ machines, ...fakes }), { onStart() {}, onResult() {}, logsFor }).run();
+  return new Scenario([deploy, ...checks], fakeContext({ machines, ...fakes }), {
+    async onStart() {},
+    onResult() {},
+    logsFor,
+  }).run();
 }
 
 async function outcomes(...args: Parameters<typeof run>) {

@@ -8,7 +8,7 @@ import { deployment } from "./setup";
 interface Query {
   readonly Id: string;
   readonly Expression?: string;
-  readonly MetricStat?: object;
+  readonly MetricStat?: { readonly Metric: object; readonly Stat: string };
 }
 
 /** The values of all queries in one minute, by ID. */
@@ -35,12 +35,19 @@ async function evaluate({ account }: Context, queries: readonly Query[]): Promis
   return Object.values(minutes).filter((minute) => Object.keys(minute).length === queries.length);
 }
 
-/** Evaluates the deployed alarm of a kind that has the most metrics. */
-async function evaluateAlarm(context: Context, kind: string): Promise<Minute[]> {
+/**
+ * Evaluates the deployed alarm of a kind that has the most metrics.
+ *
+ * @param otherMetric replaces the name of each metric
+ */
+async function evaluateAlarm(context: Context, kind: string, otherMetric?: string): Promise<Minute[]> {
   const input = { AlarmNamePrefix: `${context.options.run}-Metrics-${kind} ` };
   const alarms = await context.account.list<{ Metrics?: Query[] }>("cloudwatch describe-alarms", "MetricAlarms", input);
   const [queries = []] = alarms.map(({ Metrics = [] }) => Metrics).sort((a, b) => b.length - a.length);
   ensure(queries.length > 0, `no alarm ${kind} has metric math`);
+  if (otherMetric !== undefined) {
+    queries.forEach(({ MetricStat }) => Object.assign(MetricStat?.Metric ?? {}, { MetricName: otherMetric }));
+  }
   return context.shell.waitFor(`values of the alarm ${kind}`, 10, async () => {
     const minutes = await evaluate(context, queries);
     return minutes.length > 0 && minutes;
@@ -52,10 +59,14 @@ export const statusCheckMath: Check = {
   needs: deployment,
   emulatorLacks: NO_METRICS,
   async run(context) {
-    const minutes = await evaluateAlarm(context, "status-check-failed");
-    const wrong = minutes.filter(({ any, ...machines }) => any !== Math.max(...Object.values(machines)));
+    await evaluateAlarm(context, "status-check-failed");
+    // Healthy machines all report 0, for which any formula is right. Their processor loads differ.
+    const minutes = await evaluateAlarm(context, "status-check-failed", "CPUUtilization");
+    const hasDifferences = minutes.some((minute) => new Set(Object.values(minute)).size > 1);
+    ensure(hasDifferences, "all machines of the alarm status-check-failed have the same values", minutes);
+    const wrong = minutes.filter(({ any, ...machines }) => Math.abs(any - Math.max(...Object.values(machines))) > 1e-6);
     ensure(wrong.length === 0, "the alarm status-check-failed does not follow its worst machine", wrong);
-    return `status-check-failed had the value of its worst machine in all ${minutes.length} minutes`;
+    return `status-check-failed has data, and its formula chose the worst machine in all ${minutes.length} minutes`;
   },
 };
 

@@ -1,4 +1,5 @@
 import { Tags, tagValue } from "../account";
+import { backupPolicy, Snapshot, snapshotsOfPolicy } from "../clean-up/backup-policy";
 import { Context } from "../context";
 import { VOTERS } from "../platform/settings";
 import { waitForRelease } from "../requests";
@@ -11,15 +12,7 @@ interface Policy {
   readonly State: string;
   readonly StatusMessage?: string;
   readonly DateCreated: string;
-  readonly Tags?: Tags;
   readonly PolicyDetails: { readonly TargetTags: ReadonlyArray<{ Key: string; Value: string }> };
-}
-
-interface Snapshot {
-  readonly SnapshotId: string;
-  readonly State: string;
-  readonly StartTime: string;
-  readonly Tags?: Tags;
 }
 
 /** ZooKeeper's and the master's. */
@@ -28,10 +21,10 @@ const VOLUMES = 2 * VOTERS.length;
 /** The policy is due each hour, and AWS starts it within a further hour. */
 const FIRST_BACKUP_MINUTES = 135;
 
-async function backupPolicy({ account }: Context): Promise<Policy> {
-  const own = (await account.list<Policy>("dlm get-lifecycle-policies", "Policies")).filter((each) => account.isOwn(each.Tags));
+async function readPolicy({ account }: Context): Promise<Policy> {
+  const own = await backupPolicy.find(account);
   ensure(own.length === 1, `the voters need one backup policy, and the run has ${own.length}`);
-  return (await account.call<{ Policy: Policy }>("dlm get-lifecycle-policy", { PolicyId: own[0].PolicyId })).Policy;
+  return (await account.call<{ Policy: Policy }>("dlm get-lifecycle-policy", { PolicyId: own[0] })).Policy;
 }
 
 function listSnapshots({ account }: Context): Promise<Snapshot[]> {
@@ -41,9 +34,10 @@ function listSnapshots({ account }: Context): Promise<Snapshot[]> {
 /** Takes the snapshots that the policy would take, because nothing can start a policy early. Returns the time of the last one. */
 async function backUpNow(context: Context): Promise<number> {
   const { account, shell } = context;
-  const [target] = (await backupPolicy(context)).PolicyDetails.TargetTags;
+  const [target] = (await readPolicy(context)).PolicyDetails.TargetTags;
   const Filters = [...account.filters, { Name: `tag:${target.Key}`, Values: [target.Value] }];
-  const volumes = await account.list<{ VolumeId: string; Tags: Tags }>("ec2 describe-volumes", "Volumes", { Filters });
+  const listed = await account.list<{ VolumeId: string; Tags: Tags }>("ec2 describe-volumes", "Volumes", { Filters });
+  const volumes = listed.filter((volume) => account.isOwn(volume.Tags));
   ensure(volumes.length === VOLUMES, `the backup policy selects ${volumes.length} of the voters' ${VOLUMES} volumes`);
   const taken: Snapshot[] = [];
   for (const { VolumeId, Tags: tags } of volumes) {
@@ -99,11 +93,11 @@ export const scheduledBackup: Check = {
   needs: deployment,
   emulatorLacks: "its backup policies take no snapshots",
   async run(context) {
-    const { PolicyId, State, StatusMessage, DateCreated } = await backupPolicy(context);
+    const { PolicyId, State, StatusMessage, DateCreated } = await readPolicy(context);
     ensure(State === "ENABLED", `the backup policy has the state ${State}`, StatusMessage);
-    const scheduled = (await listSnapshots(context)).filter(
-      (each) => each.State === "completed" && tagValue(each.Tags, "aws:dlm:lifecycle-policy-id") === PolicyId,
-    );
+    const scheduled = (await snapshotsOfPolicy(context.account, PolicyId)).filter((each) => each.State === "completed");
+    const untagged = scheduled.filter((each) => !context.account.isOwn(each.Tags));
+    ensure(untagged.length === 0, "the policy has not copied the volumes' tags, by which restore finds snapshots", untagged);
     const count = new Set(scheduled.map((each) => tagValue(each.Tags, "Name"))).size;
     if (count < VOLUMES && Date.now() < Date.parse(DateCreated) + FIRST_BACKUP_MINUTES * 60_000) {
       throw new Unanswered("AWS can take two hours for the first backup, and the run does not wait for it");

@@ -31,11 +31,11 @@ export const CHECKS: readonly Check[] = [
   hooks,
   // The pool with a schedule needs over half an hour to wake and to shrink. The next checks use that time.
   morePools,
-  targetTracking,
   spotNotice,
+  targetTracking,
   poolRemoval,
-  failedLaunch,
   weightedRecords,
+  failedLaunch,
   ruleWithoutTarget,
   statusCheckMath,
   schedule,

@@ -2,7 +2,7 @@
 import { Context } from "../context";
 import { Machine } from "../machines";
 import { RUN_TAG, SPOT_MACHINES } from "../platform/settings";
-import { Check, ensure } from "./check";
+import { Check, ensure, Unanswered } from "./check";
 import { activitiesOf, findGroup, groupOf, inService, secondsBetween } from "./groups";
 import { deployment } from "./setup";
 
@@ -32,23 +32,19 @@ export const targetTracking: Check = {
     const { project, shell } = context;
     const size = async () => (await groupOf(context, "spot")).DesiredCapacity;
     ensure((await size()) === SPOT_MACHINES, "the pool spot has grown without tasks");
-    try {
-      await project.deploy({ hasLoad: true });
-      const start = Date.now();
-      await shell.waitFor("the full pool spot to grow", 15, async () => (await size()) > SPOT_MACHINES);
-      return `a full pool grew after ${secondsBetween(start, Date.now())} seconds`;
-    } finally {
-      await project.deploy({ hasLoad: false });
-    }
+    await project.deploy({ hasLoad: true });
+    const start = Date.now();
+    await shell.waitFor("the full pool spot to grow", 15, async () => (await size()) > SPOT_MACHINES);
+    return `a full pool grew after ${secondsBetween(start, Date.now())} seconds`;
   },
 };
 
-/** Succeeds if the agent leaves while the machine has a spot notice, and before its group terminates it. */
+/** Waits for a spot notice, and then until the agent has stopped. Prints what the group intends for the machine. */
 const AWAIT_LEAVING = `token=$(curl -fsS -X PUT -H 'X-aws-ec2-metadata-token-ttl-seconds: 600' http://169.254.169.254/latest/api/token)
 metadata() { curl -fs -H "X-aws-ec2-metadata-token: $token" "http://169.254.169.254/latest/meta-data/$1"; }
-until metadata spot/instance-action; do sleep 2; done
-sleep 20
-journalctl -u mesos-agent-lifecycle | grep 'leaving; the agent gets' && metadata autoscaling/target-lifecycle-state | grep InService`;
+until metadata spot/instance-action > /dev/null; do sleep 2; done
+timeout 60 sh -c 'while pgrep -x "mesos-(agent|slave)" > /dev/null; do sleep 1; done' || { echo 'the agent still runs'; exit 1; }
+metadata autoscaling/target-lifecycle-state`;
 
 export const spotNotice: Check = {
   name: "spot-notice",
@@ -60,16 +56,34 @@ export const spotNotice: Check = {
     const before = await serving();
     const machine = (await machines.named("spot")).find(({ id, isSpot }) => isSpot && before.includes(id));
     ensure(machine, "the pool spot has no spot instance in service");
-    await interrupt(context, machine);
-    await machines.run(machine, AWAIT_LEAVING);
+    const state = await withoutTerminations(context, async () => {
+      await interrupt(context, machine);
+      return machines.run(machine, AWAIT_LEAVING);
+    });
     await shell.waitFor(`a replacement of ${machine.id}`, 20, async () => {
       const now = await serving();
-      return !now.includes(machine.id) && now.length >= SPOT_MACHINES;
+      return !now.includes(machine.id) && now.some((id) => !before.includes(id));
     });
     await project.healthyStatus();
+    if (state !== "InService") {
+      throw new Unanswered("the group has also terminated the machine, so the agent may have left for that reason");
+    }
     return "an agent has left after its spot notice, and the pool has recovered";
   },
 };
+
+/** The group would terminate a machine within seconds of its spot notice, and the agent would leave for that reason too. */
+async function withoutTerminations(context: Context, action: () => Promise<string>): Promise<string> {
+  const { account } = context;
+  const { AutoScalingGroupName } = await groupOf(context, "spot");
+  const processes = { AutoScalingGroupName, ScalingProcesses: ["Terminate", "ReplaceUnhealthy"] };
+  await account.call("autoscaling suspend-processes", processes);
+  try {
+    return await action();
+  } finally {
+    await account.call("autoscaling resume-processes", processes);
+  }
+}
 
 /** Only the Fault Injection Service can send a spot notice. Its role may interrupt only this machine. */
 async function interrupt({ account, options, shell }: Context, { id }: Machine): Promise<void> {
@@ -117,6 +131,10 @@ export const poolRemoval: Check = {
   isRehearsed: true,
   losesNoRequest: true,
   async run(context) {
+    // The pool's drain would wait for an application that can run nowhere else.
+    if (context.project.settings.hasLoad) {
+      await context.project.deploy({ hasLoad: false });
+    }
     await context.project.deploy({ hasSpotPool: false });
     ensure((await findGroup(context, "spot")) === undefined, "the group of the pool spot still exists");
     return "one deployment has removed a pool with onDemandBase";

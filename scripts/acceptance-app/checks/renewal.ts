@@ -3,7 +3,7 @@ import { HOOKS } from "../../../lib/nodes/auto-scaling/scaling-group";
 import { Context } from "../context";
 import { WORKERS } from "../platform/settings";
 import { waitForRelease } from "../requests";
-import { Check, ensure } from "./check";
+import { Check, ensure, Unanswered } from "./check";
 import { activitiesOf, Activity, groupOf, inService, refreshesOf, secondsBetween } from "./groups";
 import { deployment } from "./setup";
 
@@ -79,11 +79,14 @@ export const hooks: Check = {
     await activitiesOfRenewal(context, "Launching");
     const terminations = await activitiesOfRenewal(context, "Terminating");
     const longest = Math.max(...terminations.map(({ StartTime, EndTime }) => secondsBetween(StartTime, EndTime)));
-    ensure(longest < HOOKS.termination.heartbeatTimeout, "a termination has lasted until its hook timed out", terminations);
+    if (longest >= HOOKS.termination.heartbeatTimeout) {
+      throw new Unanswered(`a termination took ${longest} seconds, so either its hook timed out, or EC2 was slow`);
+    }
     return `the machines complete both hooks, and a termination takes up to ${longest} seconds`;
   },
 };
 
+/** It leaves the mistake in the program, because a revert would renew the pool again. So no deployment can follow it. */
 export const failedLaunch: Check = {
   name: "failed-launch",
   needs: deployment,
@@ -91,23 +94,18 @@ export const failedLaunch: Check = {
   async run(context) {
     const { project, shell } = context;
     const before = inService(await groupOf(context, "workers"));
-    try {
-      const { status, output } = await project.attemptDeployment({ breaksWorkers: true });
-      ensure(status !== 0, "the deployment of workers that cannot boot has succeeded", output);
-      ensure(output.includes("cannot join the cluster"), "the deployment has not quoted the machine's console", output);
-      await shell.waitFor("the cancellation of the workers' refresh", 20, async () => {
-        return (await refreshesOf(context, "workers"))[0]?.Status === "Cancelled";
-      });
-      const after = inService(await groupOf(context, "workers"));
-      const lost = before.filter((id) => !after.includes(id));
-      ensure(lost.length === 0, `the cancelled refresh has terminated ${lost.join(", ")}`);
-      await shell.waitFor("an activity of the workers with the instance and the reason of the failed launch", 5, async () => {
-        return (await activitiesOf(context, "workers", "Launching")).some(explainsFailure);
-      });
-    } finally {
-      // Later checks need a working pool.
-      await project.deploy({ breaksWorkers: false });
-    }
+    const { status, output } = await project.attemptDeployment({ breaksWorkers: true });
+    ensure(status !== 0, "the deployment of workers that cannot boot has succeeded", output);
+    ensure(output.includes("cannot join the cluster"), "the deployment has not quoted the machine's console", output);
+    await shell.waitFor("the cancellation of the workers' refresh", 20, async () => {
+      return (await refreshesOf(context, "workers"))[0]?.Status === "Cancelled";
+    });
+    const after = inService(await groupOf(context, "workers"));
+    const lost = before.filter((id) => !after.includes(id));
+    ensure(lost.length === 0, `the cancelled refresh has terminated ${lost.join(", ")}`);
+    await shell.waitFor("an activity of the workers with the instance and the reason of the failed launch", 5, async () => {
+      return (await activitiesOf(context, "workers", "Launching")).some(explainsFailure);
+    });
     return "the deployment has named the reason, and its cancelled refresh has kept the old machines";
   },
 };

@@ -1,5 +1,6 @@
 /** The checks from an empty account to a running cluster, and back. */
 import type { Finding } from "../../../cli/commands/check/findings";
+import { tagScheduledSnapshots } from "../clean-up/backup-policy";
 import { findResources } from "../clean-up/clean-up";
 import { Context } from "../context";
 import { listMachines } from "../machines";
@@ -76,6 +77,7 @@ export const destruction: Check = {
   async run({ project, account, shell }) {
     const attached = [...account.filters, { Name: "status", Values: ["in-use"] }];
     const volumes = await account.list<{ VolumeId: string }>("ec2 describe-volumes", "Volumes", { Filters: attached });
+    await tagScheduledSnapshots(account);
     await project.run("cdktn", "destroy", ...DEPLOY_OPTIONS);
     // AWS can list a deleted resource for a moment.
     await shell.pause(15);

@@ -1,6 +1,7 @@
 import { chunksOf } from "../../../cli/collections";
 import { Account, Tag, Tags } from "../account";
 import { parametersOf } from "../platform/settings";
+import { backupPolicy } from "./backup-policy";
 import { Kind } from "./kind";
 
 export interface RecordSet {
@@ -19,15 +20,6 @@ async function withOwnTag<Item>(account: Account, candidates: Item[], tagsOf: (i
   }
   return own;
 }
-
-const backupPolicy: Kind = {
-  name: "backup policy",
-  async find(account) {
-    const all = await account.list<{ PolicyId: string; Tags?: Tags }>("dlm get-lifecycle-policies", "Policies");
-    return all.filter((policy) => account.isOwn(policy.Tags)).map(({ PolicyId }) => PolicyId);
-  },
-  remove: (account, PolicyId) => account.call("dlm delete-lifecycle-policy", { PolicyId }),
-};
 
 const group: Kind = {
   name: "Auto Scaling group",

@@ -121,6 +121,7 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
     expect(run.stdout).toMatch(/^\| destroy .* not run .* the run was interrupted/m);
     expect(run.stdout).toContain("Nothing of this run is left.");
     expect(run.stdout).not.toContain(ACCOUNT);
+    expect(run.stderr).toContain(`warning: ${firstRun.id} has resources here`);
     expectResources(before);
   });
 
