@@ -56,6 +56,7 @@ from moto.route53 import models as route53_models
 from moto.route53.responses import Route53
 from moto.route53resolver.responses import Route53ResolverResponse
 from moto.s3.responses import S3Response
+from moto.sts.models import AssumedRole
 from werkzeug.serving import make_server
 from werkzeug.wrappers import Response
 from werkzeug.wsgi import get_input_stream
@@ -121,6 +122,12 @@ def answer_once(application: Callable[..., Iterable[bytes]], environ: dict[str, 
 def access_key_ends_with_its_account(_: Callable[..., str], self: responses.BaseResponse) -> str:
     """Tests can share a server this way. moto would search all accounts and partitions for the key, which is slow."""
     return self.get_access_key()[-12:]
+
+
+@repair(AssumedRole, "__init__")
+def key_of_a_role_ends_with_its_account(init: Callable[..., None], self: AssumedRole, *args: Any, **kwargs: Any) -> None:
+    init(self, *args, **kwargs)
+    self.access_key_id = self.access_key_id[:-12] + self.account_id
 
 
 @repair(Route53, "create_hosted_zone")
