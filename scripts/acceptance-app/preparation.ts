@@ -4,6 +4,7 @@ import { Failure } from "../../cli/failure";
 import { printError } from "../../cli/terminal/output";
 import { version } from "../../package.json";
 import { PROJECT } from "../embedded-aws/folders";
+import { Tags, tagValue } from "./account";
 import { findResources } from "./clean-up/clean-up";
 import { Context } from "./context";
 import { cleanUpCommand } from "./options";
@@ -77,11 +78,12 @@ async function checkListings({ account }: Context): Promise<void> {
 
 /** Nobody may have noticed that an earlier run was killed. */
 async function warnAboutOtherRuns({ options, account }: Context): Promise<void> {
-  const Filters = [{ Name: "key", Values: [RUN_TAG] }];
-  const tags = await account.list<{ Value: string; ResourceType: string }>("ec2 describe-tags", "Tags", { Filters });
-  // EC2 keeps listing the tags of some other types after their deletion.
-  const lasting = tags.filter(({ ResourceType }) => ["vpc", "volume", "snapshot", "elastic-ip"].includes(ResourceType));
-  for (const run of new Set(lasting.map(({ Value }) => Value))) {
+  const Filters = [{ Name: "tag-key", Values: [RUN_TAG] }];
+  const resources = [
+    ...(await account.list<{ Tags?: Tags }>("ec2 describe-vpcs", "Vpcs", { Filters })),
+    ...(await account.list<{ Tags?: Tags }>("ec2 describe-snapshots", "Snapshots", { Filters, OwnerIds: ["self"] })),
+  ];
+  for (const run of new Set(resources.flatMap((resource) => tagValue(resource.Tags, RUN_TAG) ?? []))) {
     printError(
       `warning: ${run} has resources here. Unless it still runs, remove them with ${cleanUpCommand({ ...options, run })}`,
     );

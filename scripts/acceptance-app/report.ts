@@ -13,7 +13,7 @@ export interface Report {
 }
 
 const LOG_LINES = 60;
-const LINE_LENGTH = 250;
+const LINE_LENGTH = 500;
 
 export function clockTime(seconds: number): string {
   const whole = Math.round(seconds);

@@ -7,6 +7,10 @@ import { explanationOf, FailureWithOutput } from "./shell";
 /** An `unanswered` check cannot be decided in this kind of run. A check is `not run` if the run has not reached it. */
 export const OUTCOMES = ["passed", "failed", "unanswered", "not run"] as const;
 
+/** Terraform's progress would displace its errors, and names every machine. */
+const PROGRESS_LINE =
+  /^.*: (Still \w+\.{3}|\w+ing( state)?\.{3}|\w+ complete after|Provisioning with|Executing: Suppressed).*$/gm;
+
 export interface Result {
   readonly name: string;
   readonly outcome: (typeof OUTCOMES)[number];
@@ -127,7 +131,7 @@ export class Scenario {
   }
 
   private async logsOf(error: unknown): Promise<Log[]> {
-    const output = error instanceof FailureWithOutput ? error.output.trim() : "";
+    const output = error instanceof FailureWithOutput ? error.output.replace(PROGRESS_LINE, "").trim() : "";
     // The machines that the message names come first, because they are mentioned last.
     const ofMachines = await this.observer
       .logsFor(`${output}\n${(error as Error).message}`)

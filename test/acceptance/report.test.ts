@@ -53,7 +53,7 @@ test.each([
   ["an access key", "ASIAABCDEFGHIJKLMNOP", "ABCDEF"],
   ["an encoded refusal", "Encoded authorization failure message: abc-DEF_123", "DEF_"],
   ["a password without a name", `logging in with ${PASSWORD}`, "f3a9c1"],
-  ["a password at the cut of a long line", `${"x ".repeat(120)}${PASSWORD}`, "f3a9c1"],
+  ["a password at the cut of a long line", `${"x ".repeat(245)}${PASSWORD}`, "f3a9c1"],
 ])("hides %s", async (_, text, part) => {
   expect(await reportOf(text)).not.toContain(part);
 });
