@@ -234,9 +234,13 @@ describeMachines("a real Prometheus and a real Telegraf", () => {
     }
   });
 
-  observe("notices an application without an instance", async () => {
+  observe("fires an alert for an application without an instance", async () => {
+    const start = Date.now();
     await deploy("too-large", 5000);
     await eventually(120, async () => expect(await alerts()).toEqual(["MesosApplicationDown"]));
+    // The start of any application can make this alert pending.
+    await eventually(240, async () => expect(await alerts('{alertstate="firing"}')).toEqual(["MesosApplicationDown"]));
+    printFigure(`the alert fired ${Math.round((Date.now() - start) / 1000)} s after the application's deployment`);
   });
 
   observe("fires an alert when the master stops", async () => {
