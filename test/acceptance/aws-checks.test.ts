@@ -80,7 +80,7 @@ test("target-tracking fails if a full pool keeps its size", async () => {
 });
 
 test("spot-notice interrupts only one spot instance, and waits for its replacement", async () => {
-  const createTemplate = jest.fn((_: object) => ({ experimentTemplate: { id: "EXT1" } }));
+  const createTemplate = jest.fn().mockReturnValue({ experimentTemplate: { id: "EXT1" } });
   const machines = { named: async () => [{ id: "a" }, { id: "b", isSpot: true }], run: jest.fn(async () => "InService") };
   const aws = {
     "autoscaling suspend-processes": {},
