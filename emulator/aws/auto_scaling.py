@@ -157,6 +157,8 @@ def run_instance(group: FakeAutoScalingGroup, data: Record, tags: dict[str, str]
     subnet = ec2.get_subnet(min(group.vpc_zone_identifier.split(","), key=taken.count))
     # Assign addresses from the end of the subnet, because named machines can have fixed addresses at the start.
     used = {interface.private_ip_address for interface in ec2.enis.values()}
+    # A terminated instance can still be shutting down.
+    used |= {instance.private_ip for instance in ec2.all_instances()}
     address = next(str(ip) for ip in reversed(list(ipaddress.ip_network(subnet.cidr_block).hosts())) if str(ip) not in used)
     reservation = ec2.run_instances(
         data["ImageId"],

@@ -339,8 +339,18 @@ def interfaces_outlive_their_instance(terminate, self):
     nics = dict(self.nics)
     for interface in nics.values():
         self.detach_eni(interface)
+        # moto ignores DeleteOnTermination in the template of a group.
+        if auto_scaling.ASG_NAME_TAG in self.ec2_backend.tags[self.id]:
+            self.ec2_backend.enis.pop(interface.id, None)
     self.nics = nics  # a terminated instance still reports its address
     return previous_state
+
+
+@repair(EC2Backend, "delete_nat_gateway")
+def interface_is_deleted_with_its_gateway(delete: Callable[..., Any], self: EC2Backend, gateway_id: str) -> Any:
+    gateway = delete(self, gateway_id)
+    self.enis.pop(gateway._eni.id, None)
+    return gateway
 
 
 @repair(EC2Backend, "describe_images")
