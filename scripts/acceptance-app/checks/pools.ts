@@ -131,13 +131,22 @@ export const poolRemoval: Check = {
   isRehearsed: true,
   losesNoRequest: true,
   async run(context) {
+    const { project } = context;
     // The pool's drain would wait for an application that can run nowhere else.
-    if (context.project.settings.hasLoad) {
-      await context.project.deploy({ hasLoad: false });
+    if (project.settings.hasLoad) {
+      await project.deploy({ hasLoad: false });
     }
-    await context.project.deploy({ hasSpotPool: false });
+    const { status, output } = await project.attemptDeployment({ hasSpotPool: false });
+    if (status !== 0) {
+      ensure(/ValidationError.*OnDemandBaseCapacity/.test(output), "the removal of the pool spot has failed", output);
+      // docs/limits/scaling.md has these steps.
+      await project.deploy({ hasSpotPool: true, onDemandBase: 0 });
+      await project.deploy({ hasSpotPool: false });
+    }
     ensure((await findGroup(context, "spot")) === undefined, "the group of the pool spot still exists");
-    return "one deployment has removed a pool with onDemandBase";
+    return status === 0
+      ? "one deployment has removed a pool with onDemandBase"
+      : "AWS refused to remove a pool with onDemandBase, until a deployment had set the base to 0";
   },
 };
 

@@ -43,6 +43,7 @@ export interface Edits {
   readonly breaksWorkers?: boolean;
   readonly hasWeightedRecords?: boolean;
   readonly hasSpotPool?: boolean;
+  readonly onDemandBase?: number;
   /** Whether an application fills the pool `spot`. */
   readonly hasLoad?: boolean;
   /** When a schedule wakes the pool `batch`, in milliseconds since 1970. Without it, the pool does not exist. */

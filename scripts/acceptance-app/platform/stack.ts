@@ -96,12 +96,12 @@ export class Platform extends TerraformStack {
   }
 
   private addLaterPools(masters: mesos.MesosMasters, marathon: mesos.MarathonService): void {
-    const { hasSpotPool, hasLoad, wakeTime } = this.settings;
+    const { hasSpotPool, onDemandBase = 1, hasLoad, wakeTime } = this.settings;
     if (hasSpotPool) {
       new mesos.MesosAgentPool(this, "Spot", {
         masters,
         scaling: mesos.AgentScaling.between(SPOT_MACHINES, SPOT_MACHINES + 1),
-        capacity: mesos.Capacity.spot({ instanceTypes: ["m6i.large", "m5.large"], onDemandBase: 1 }),
+        capacity: mesos.Capacity.spot({ instanceTypes: ["m6i.large", "m5.large"], onDemandBase }),
         attributes: { purpose: "load" },
       });
     }
