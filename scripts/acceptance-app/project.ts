@@ -54,6 +54,8 @@ export class Project {
   }
 
   public remove(): void {
+    // A project that is half deleted must not count as existing, because its commands no longer work.
+    rmSync(join(this.folder, "settings.json"), { force: true });
     rmSync(this.folder, { recursive: true, force: true, maxRetries: 5 });
   }
 

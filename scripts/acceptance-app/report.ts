@@ -28,11 +28,10 @@ export function reportText({ heading, results, left }: Report, redaction: Redact
   );
   const parts = [
     redaction.ofSentence(heading),
-    ...failures,
-    "### Results",
     tableOf(results, redaction),
     `${counts.join(", ")}.`,
     left === undefined ? "**The clean-up has not finished.**" : redaction.ofSentence(leftoverText(left)),
+    ...failures,
   ];
   return `${parts.join("\n\n")}\n`;
 }

@@ -108,6 +108,7 @@ export async function removeCrashedRun(options: Options): Promise<boolean> {
     }
     await confirm(`This deletes these resources of ${options.run}:\n${resourceLines(found)}`, options.yes, printError);
   } else if (!context.project.exists) {
+    context.project.remove();
     throw new Failure(`this computer has no local cluster of ${options.run}`, "check the ID");
   }
   const left = await removeEverything(options);
@@ -117,7 +118,7 @@ export async function removeCrashedRun(options: Options): Promise<boolean> {
 
 /** Returns what is left. A local account is cleaned up like a real one, which tests the clean-up, and then its container is removed. */
 async function removeEverything(options: Options): Promise<Resource[]> {
-  printError("Cleaning up");
+  printError(`Cleaning up, which can take several minutes. Its calls are in ${join(resultFolder(options), "log")}`);
   const context = contextOf(options, abortAfter(MINUTES.cleanUp));
   const { account, shell, project } = context;
   const left = (await hasAccount(context)) ? await cleanUp(account, shell) : [];
@@ -133,11 +134,14 @@ async function removeEverything(options: Options): Promise<Resource[]> {
 }
 
 /** The emulated account exists only while its container runs. */
-async function hasAccount({ options, project }: Context): Promise<boolean> {
+async function hasAccount({ project }: Context): Promise<boolean> {
   try {
     await project.awsVariables();
     return true;
   } catch (error) {
-    return !(options.isLocal && /has no local cluster|local cluster is not running/.test(explanationOf(error)));
+    if (/has no local cluster|local cluster is not running/.test(explanationOf(error))) {
+      return false;
+    }
+    throw error;
   }
 }

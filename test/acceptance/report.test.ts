@@ -25,15 +25,6 @@ async function reportOf(text: string, detail = text): Promise<string> {
 test("has a row for each check, and keeps text from breaking the table or the log", async () => {
   expect(await reportOf("```\n# title", "a | b\nc")).toBe(`## Run
 
-### reboot
-
-Log:
-
-    \`\`\`
-    # title
-
-### Results
-
 | check   | time | outcome    | failed requests | details |
 | ------- | ---- | ---------- | --------------- | ------- |
 | reboot  | 2:00 | **failed** | 2 of 300        | a \\| b c |
@@ -42,6 +33,13 @@ Log:
 0 passed, 1 failed, 0 unanswered, 1 not run.
 
 Nothing of this run is left.
+
+### reboot
+
+Log:
+
+    \`\`\`
+    # title
 `);
 });
 
