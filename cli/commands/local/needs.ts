@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { escapeRegExp } from "../../../lib/core/regular-expressions";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
 import type { Architecture } from "../../../lib/machine/placeholders";
 import type { NodesManifest } from "../../../lib/nodes/manifest";
@@ -10,7 +11,7 @@ import { resourcesOf } from "../../stacks/resources";
 import { CROSS_STACK, literal, Stack } from "../../stacks/stacks";
 import { checkArchitecture } from "./architecture";
 import { DEBIAN } from "./images";
-import { Block, Configuration, escapeRegExp } from "./redirect";
+import { Block, Configuration } from "./redirect";
 import { Software } from "./software";
 import { StandIns, standInsOf } from "./stand-ins";
 

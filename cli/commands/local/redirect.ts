@@ -1,5 +1,6 @@
 import { join } from "node:path";
 import { LOCAL_CONTEXT } from "../../../lib/core/command";
+import { escapeRegExp } from "../../../lib/core/regular-expressions";
 import type { ManifestLocal } from "../../../lib/nodes/manifest";
 import { Failure } from "../../failure";
 import { CROSS_STACK, StackJson } from "../../stacks/stacks";
@@ -112,10 +113,6 @@ export function refersTo(json: object, address: string): boolean {
 
 export function referencePattern(expression: string): RegExp {
   return new RegExp(`(?<![\\w.-])${escapeRegExp(expression)}(?![\\w-])`, "g");
-}
-
-export function escapeRegExp(text: string): string {
-  return text.replace(/[^\w-]/g, "\\$&");
 }
 
 function connectionThrough({ port, token, sshKey }: Destination, connection: Block): Block {
