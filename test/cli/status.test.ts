@@ -151,6 +151,12 @@ test("counts a failed step as pending", async () => {
   expect((await cluster.status()).pendingChanges).toEqual([`replace ${step}`]);
 });
 
+test("does not claim that nothing is pending while an instance is terminated", async () => {
+  cluster.deploy(deployed());
+  cluster.machine("node-2").power = "terminated";
+  expect((await cluster.run("status")).stdout).toContain("Pending changes: unknown");
+});
+
 test("uses the port and the quorum that the masters run with", async () => {
   cluster.deploy(deployed({ masters: { quorum: 3, port: 6060 } }));
   for (const machine of cluster.machines) {

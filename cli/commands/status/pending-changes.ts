@@ -43,8 +43,11 @@ export class PendingChanges {
       machines[0].nodes.access === undefined
         ? replacing(health, machines)
         : this.cluster.command("replace", machines[0].nodes.stack);
+    // These plans read no resources, so they lack the new instances that a deployment would create.
+    const hasLostInstances = this.cluster.machines.some((machine) => health.powerOf(machine) === "terminated");
+    const areUnknown = hasLostInstances || plans.some(({ changes }) => changes === undefined);
     return {
-      changes: plans.some(({ changes }) => changes === undefined) ? undefined : plans.flatMap(({ changes = [] }) => changes),
+      changes: areUnknown ? undefined : plans.flatMap(({ changes = [] }) => changes),
       problems: [
         ...plans.flatMap(({ problems }) => problems),
         ...plans
