@@ -123,7 +123,7 @@ export function healthProblems(health: ClusterHealth): Problem[] {
   ];
 }
 
-const followSteps = ({ cluster }: ClusterHealth) => `follow the steps of ${cluster.command("status")}`;
+const followSteps = ({ cluster }: ClusterHealth) => `follow the numbered steps in the output of ${cluster.command("status")}`;
 
 /** The command that replaces machines. For fixed machines, it needs `access`. */
 export function replacing(health: ClusterHealth, machines: readonly ClusterMachine[]): string {

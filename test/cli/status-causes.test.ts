@@ -35,7 +35,7 @@ test("names full data volumes first, with the way out, and suggests no replaceme
   amend = ({ disks }) => ({ disks: [...disks, { path: "/var/lib/zookeeper", percent: 100 }] });
   const { failures } = await screen();
   expect(failures[0]).toMatch(
-    /^node-1, node-2, node-3: \/var\/lib\/zookeeper is at least 95% full => .*troubleshooting.md#a-data-volume-is-full.* du -axh /,
+    /^node-1, node-2, node-3: \/var\/lib\/zookeeper is at least 95% full => .*troubleshooting.md#a-disk-is-full.* du -axh /,
   );
   expect(failures).toContainEqual(expect.stringMatching(/: zookeeper is not healthy: .*, and \/var\/lib\/zookeeper is at least/));
   expect(replacements(failures)).toEqual([]);
