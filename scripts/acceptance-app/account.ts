@@ -27,6 +27,11 @@ export class Account {
     private readonly readVariables: () => Promise<NodeJS.ProcessEnv>,
   ) {}
 
+  /** Reads the variables with which the AWS CLI reaches the account, unless they are known. */
+  public async connect(): Promise<void> {
+    this.variables ??= await this.readVariables();
+  }
+
   /**
    * Calls the AWS CLI, which fetches all pages.
    *
@@ -34,12 +39,14 @@ export class Account {
    * @param input as in the API's reference
    */
   public async call<Answer>(operation: string, input: object = {}): Promise<Answer> {
-    this.variables ??= await this.readVariables();
+    await this.connect();
     const options = ["--region", this.region, "--output", "json", "--cli-input-json", JSON.stringify(input)];
     const env = { AWS_RETRY_MODE: "standard", AWS_MAX_ATTEMPTS: "8", ...this.variables, AWS_PAGER: "" };
+    // A listing without a filter has the resources of strangers, which must not end up in the report of a failure.
+    const isUnfiltered = Object.keys(input).length === 0;
     const output = await this.shell.run(["aws", ...operation.split(" "), ...options], {
       env,
-      isQuiet: WITH_SECRETS.includes(operation),
+      isQuiet: isUnfiltered || WITH_SECRETS.includes(operation),
     });
     return JSON.parse(output.trim() || "{}");
   }

@@ -45,7 +45,9 @@ export function acceptanceCommand(): Command {
     .option("--region <name>", `the region (default: ${DEFAULT_REGION}; required with --clean-up)`, region)
     .option("--role <arn>", "deploy and operate as this role, which has only the manual's policies", role)
     .option("--allow-expired-keys", "install from a temporary mirror, because a vendor's signing key has expired")
-    .addOption(new Option("--only <checks...>", "run only these checks, and those that they need").choices(names))
+    .addOption(
+      new Option("--only <checks...>", "run only these checks (separated by spaces), and those that they need").choices(names),
+    )
     .option("--time-limit <minutes>", "stop the checks after this time, and clean up", (text) => Number(minutes(text)), 240)
     .option("--packages <folder>", 'with "local", take packages and downloads from this folder', existingFolder)
     .option("--debian", 'with "local", boot Debian 12 instead of Ubuntu')

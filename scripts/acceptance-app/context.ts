@@ -1,7 +1,6 @@
-import { join } from "path";
 import { Account } from "./account";
 import { Machines } from "./machines";
-import { Options, resultFolder } from "./options";
+import { logFile, Options } from "./options";
 import { Project } from "./project";
 import { Shell } from "./shell";
 
@@ -15,7 +14,7 @@ export interface Context {
 }
 
 export function contextOf(options: Options, signal: AbortSignal): Context {
-  const shell = new Shell(join(resultFolder(options), "log"), signal);
+  const shell = new Shell(logFile(options), signal);
   const project = new Project(options, shell);
   const account = new Account(options.run, options.region, shell, () => project.awsVariables());
   return { options, shell, project, account, machines: new Machines(account, shell) };

@@ -25,6 +25,11 @@ export function resultFolder({ run }: Options): string {
   return join(WORK, "acceptance", run);
 }
 
+/** The output of all programs. */
+export function logFile(options: Options): string {
+  return join(resultFolder(options), "log");
+}
+
 /** It is outside the clone, whose `node_modules` would hide a dependency that the package lacks. */
 export function projectFolder({ run }: Options): string {
   return resolve(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "mesos-acceptance", run);

@@ -111,11 +111,19 @@ export async function headingOf({ options, shell, project }: Context): Promise<s
   const commit = await shell.attempt(["git", "describe", "--always", "--dirty"], { cwd: PROJECT });
   const remotePlace = process.env.AWS_ENDPOINT_URL ? "at the endpoint in AWS_ENDPOINT_URL" : "on AWS";
   const terraform = await project.runWithoutCluster("sh", "-c", '"$TERRAFORM_BINARY_NAME" version');
+  // The role's name and the folder of the packages could identify the user.
+  const flags = [
+    `--time-limit ${options.timeLimit}`,
+    options.role && "--role",
+    options.allowExpiredKeys && "--allow-expired-keys",
+    options.only && `--only ${options.only.join(" ")}`,
+  ];
   return [
     `## Acceptance test ${options.run} ${options.isLocal ? "in the emulated AWS" : remotePlace}`,
     "",
     `- mesos-constructs ${version}, commit ${commit.stdout.trim() || "unknown"}, on ${new Date().toISOString().slice(0, 10)}`,
     `- ${options.debian ? "Debian" : "Ubuntu"} with ${options.packages ? "the files of --packages" : "the vendors' packages"}, in ${options.region}`,
     `- ${terraform.split("\n")[0]} and Node.js ${process.versions.node} on ${process.platform}`,
+    `- started with ${flags.filter(Boolean).join(" ")}`,
   ].join("\n");
 }

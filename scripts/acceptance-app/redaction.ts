@@ -1,5 +1,6 @@
 import { homedir } from "os";
 import { redacted } from "../../cli/commands/review/reading/redaction";
+import { escapeRegExp } from "../../lib/core/regular-expressions";
 import { Context } from "./context";
 import { parametersOf } from "./platform/settings";
 
@@ -45,6 +46,6 @@ export class Redaction {
 
 /** Terraform and cdktn break long lines anywhere, and indent the rest. */
 function evenIfWrapped(text: string): RegExp {
-  const characters = [...text].map((character) => character.replace(/\W/, "\\$&"));
+  const characters = [...text].map(escapeRegExp);
   return new RegExp(characters.join(String.raw`(?:\r?\n[ │]*)?`), "g");
 }

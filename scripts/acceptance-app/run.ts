@@ -8,31 +8,30 @@ import { SIGNALS } from "../demo-app/cdk-cli";
 import { CHECKS } from "./checks";
 import { cleanUp, findResources, Resource } from "./clean-up/clean-up";
 import { Context, contextOf } from "./context";
+import { recordProcess, refuseLiveRun } from "./live-run";
 import { machineLogs } from "./machine-logs";
-import { cleanUpCommand, Options, resultFolder } from "./options";
+import { cleanUpCommand, logFile, Options, resultFolder } from "./options";
 import { checkAccount, headingOf, prepare } from "./preparation";
 import { Redaction } from "./redaction";
 import { clockTime, leftoverText, Report, reportText, resourceLines } from "./report";
 import { Result, Scenario } from "./scenario";
-import { explanationOf } from "./shell";
+import { explanationOf, Interruption } from "./shell";
 
 /** The time limits of the phases around the checks. */
 const MINUTES = { preparation: 30, logs: 5, cleanUp: 40 };
 
-const INTERRUPTED = "the run was interrupted";
-
 function abortAfter(minutes: number, controller = new AbortController()): AbortSignal {
-  const reason = new Error(`the time limit of ${minutes} minutes has passed`);
+  const reason = new Error(`the time limit of ${minutes} ${minutes === 1 ? "minute" : "minutes"} has passed`);
   setTimeout(() => controller.abort(reason), minutes * 60_000).unref();
   return controller.signal;
 }
 
 export async function runAcceptance(options: Options): Promise<boolean> {
-  printError(`Building and installing the package. The output of all programs is in ${join(resultFolder(options), "log")}`);
+  printError(`Building and installing the package. The output of all programs is in ${logFile(options)}`);
   const controller = new AbortController();
   const interrupt = () => {
     printError("The run ends after its clean-up. To abandon the clean-up, press Ctrl-\\.");
-    controller.abort(new Error(INTERRUPTED));
+    controller.abort(new Interruption());
   };
   SIGNALS.forEach((signal) => process.on(signal, interrupt));
   const heading = await prepareAndConfirm(options, controller.signal);
@@ -49,7 +48,11 @@ export async function runAcceptance(options: Options): Promise<boolean> {
     // The results must survive a clean-up that is killed.
     writeFileSync(file, reportText(report, redaction));
   } finally {
-    report = { ...report, left: await removeEverything(options) };
+    try {
+      report = { ...report, left: await removeEverything(options) };
+    } catch (error) {
+      printError(`The clean-up has failed: ${explanationOf(error)}\n${retryAdvice(options)}`);
+    }
   }
   const text = reportText(report, redaction);
   print(`\n${text}`);
@@ -65,7 +68,8 @@ async function prepareAndConfirm(options: Options, interruption: AbortSignal): P
   try {
     const plan = await prepare(context);
     const heading = await headingOf(context);
-    await confirm(plan, options.yes, printError);
+    recordProcess(options);
+    await confirm(plan, options.yes, printError, interruption);
     return heading;
   } catch (error) {
     context.project.remove();
@@ -90,7 +94,7 @@ function runChecks(context: Context, redaction: Redaction): Promise<Result[]> {
     async logsFor(failure) {
       // The logs matter most if the checks have reached their time limit, so they have their own.
       const reader = contextOf(context.options, abortAfter(MINUTES.logs));
-      return context.shell.signal.reason?.message === INTERRUPTED ? [] : machineLogs(reader, failure);
+      return context.shell.signal.reason instanceof Interruption ? [] : machineLogs(reader, failure);
     },
   });
   return scenario.run();
@@ -98,6 +102,7 @@ function runChecks(context: Context, redaction: Redaction): Promise<Result[]> {
 
 export async function removeCrashedRun(options: Options): Promise<boolean> {
   const context = contextOf(options, abortAfter(MINUTES.preparation));
+  await refuseLiveRun(context);
   if (!options.isLocal) {
     await checkAccount(context);
     const found = await findResources(context.account);
@@ -106,7 +111,8 @@ export async function removeCrashedRun(options: Options): Promise<boolean> {
       context.project.remove();
       return true;
     }
-    await confirm(`This deletes these resources of ${options.run}:\n${resourceLines(found)}`, options.yes, printError);
+    const plan = `This deletes these resources, even if ${options.run} is still running on a different computer:`;
+    await confirm(`${plan}\n${resourceLines(found)}`, options.yes, printError);
   } else if (!context.project.exists) {
     context.project.remove();
     throw new Failure(`this computer has no local cluster of ${options.run}`, "check the ID");
@@ -118,12 +124,12 @@ export async function removeCrashedRun(options: Options): Promise<boolean> {
 
 /** Returns what is left. A local account is cleaned up like a real one, which tests the clean-up, and then its container is removed. */
 async function removeEverything(options: Options): Promise<Resource[]> {
-  printError(`Cleaning up, which can take several minutes. Its calls are in ${join(resultFolder(options), "log")}`);
+  printError(`Cleaning up, which can take several minutes. Its calls are in ${logFile(options)}`);
   const context = contextOf(options, abortAfter(MINUTES.cleanUp));
   const { account, shell, project } = context;
   const left = (await hasAccount(context)) ? await cleanUp(account, shell) : [];
   if (left.length > 0) {
-    printError(`To try the clean-up again, run:\n  ${cleanUpCommand(options)}`);
+    printError(retryAdvice(options));
     return left;
   }
   if (options.isLocal) {
@@ -133,10 +139,14 @@ async function removeEverything(options: Options): Promise<Resource[]> {
   return [];
 }
 
+function retryAdvice(options: Options): string {
+  return `To try the clean-up again, run:\n  ${cleanUpCommand(options)}`;
+}
+
 /** The emulated account exists only while its container runs. */
-async function hasAccount({ project }: Context): Promise<boolean> {
+async function hasAccount({ account }: Context): Promise<boolean> {
   try {
-    await project.awsVariables();
+    await account.connect();
     return true;
   } catch (error) {
     if (/has no local cluster|local cluster is not running/.test(explanationOf(error))) {

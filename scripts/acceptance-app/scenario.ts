@@ -2,9 +2,9 @@ import { Check, ensure, Unanswered } from "./checks/check";
 import { Context } from "./context";
 import { Log } from "./machine-logs";
 import { readRequests, Requests, requestsBetween } from "./requests";
-import { explanationOf, FailureWithOutput } from "./shell";
+import { explanationOf, FailureWithOutput, Interruption } from "./shell";
 
-/** An `unanswered` check cannot be decided in this kind of run. A check is `not run` if the run has not reached it. */
+/** An `unanswered` check cannot be decided in this kind of run. A check is `not run` if the run has not reached it, or if Ctrl-C has stopped it. */
 export const OUTCOMES = ["passed", "failed", "unanswered", "not run"] as const;
 
 /** Terraform's progress would displace its errors, and names every machine. */
@@ -113,6 +113,9 @@ export class Scenario {
     } catch (error) {
       requests ??= await this.newRequests().catch(() => undefined);
       const { message } = error as Error;
+      if (error instanceof Interruption) {
+        return resultOf("not run", message);
+      }
       if (error instanceof Unanswered) {
         return resultOf("unanswered", message);
       }

@@ -33,6 +33,13 @@ export class FailureWithOutput extends Error {
   }
 }
 
+/** The reason for stopping after Ctrl-C. Unlike a time limit, it is no sign of a fault. */
+export class Interruption extends Error {
+  public constructor() {
+    super("the run was interrupted");
+  }
+}
+
 /** Runs programs and waits. When its signal aborts, it kills the running programs, and each method throws the signal's reason. */
 export class Shell {
   /** The output of the program that has ended last. After a wait in vain, it shows what was read instead. */
@@ -73,7 +80,8 @@ export class Shell {
     output = stripVTControlCharacters(output);
     this.lastOutput = output;
     if (this.signal.aborted) {
-      throw new FailureWithOutput(this.signal.reason.message, output);
+      const { reason } = this.signal;
+      throw reason instanceof Interruption ? reason : new FailureWithOutput(reason.message, output);
     }
     return { status, stdout, output };
   }

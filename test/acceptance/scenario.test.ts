@@ -1,6 +1,6 @@
 import { Check, Unanswered } from "../../scripts/acceptance-app/checks/check";
 import { Scenario } from "../../scripts/acceptance-app/scenario";
-import { FailureWithOutput } from "../../scripts/acceptance-app/shell";
+import { FailureWithOutput, Interruption } from "../../scripts/acceptance-app/shell";
 import { fakeContext, Fakes } from "./fake-context";
 
 const deploy: Check = { name: "deploy", cluster: "creates", run: async () => "deployed" };
@@ -87,6 +87,10 @@ test("runs the checks of --only with those that they need", async () => {
     optional: "not run",
     wanted: "passed",
   });
+});
+
+test("does not count a check that Ctrl-C stops as failed", async () => {
+  expect(await outcomes([check("stopped", { run: () => Promise.reject(new Interruption()) })])).toEqual({ stopped: "not run" });
 });
 
 test("starts no check after the time limit", async () => {

@@ -1,6 +1,7 @@
 import { spawn } from "child_process";
-import { existsSync, readFileSync } from "fs";
+import { existsSync, readFileSync, writeFileSync } from "fs";
 import { join } from "path";
+import { Account } from "../../scripts/acceptance-app/account";
 import { Shell } from "../../scripts/acceptance-app/shell";
 import { eventually } from "../support/eventually";
 import { temporaryFolder } from "../support/tools";
@@ -34,6 +35,16 @@ test("leaves no command running if the script is killed", async () => {
   script.kill("SIGKILL");
   await expectToEnd(child);
 }, 120_000);
+
+test("shows the last answer after a wait in vain, unless it can list the resources of strangers", async () => {
+  writeFileSync(join(folder, "aws"), "#!/bin/sh\necho []\n", { mode: 0o755 });
+  const shell = new Shell(join(folder, "wait"), new AbortController().signal);
+  const account = new Account("run", "eu-west-1", shell, async () => ({ PATH: `${folder}:${process.env.PATH}` }));
+  const waitWith = (input?: object) =>
+    shell.waitFor("a VPC", 0, () => account.call("ec2 describe-vpcs", input).then(() => false));
+  await expect(waitWith({ Filters: account.filters })).rejects.toMatchObject({ output: "[]\n" });
+  await expect(waitWith()).rejects.toMatchObject({ output: "" });
+});
 
 test("keeps the output of a quiet command out of the log", async () => {
   const log = join(folder, "quiet");

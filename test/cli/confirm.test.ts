@@ -16,3 +16,9 @@ test("a pipeline that gives its job a terminal gets no question", async () => {
   await expect(confirm("plan", false, () => undefined)).rejects.toThrow(/variable CI .*; add --yes/);
   await expect(confirm("plan", true, () => undefined)).resolves.toBeUndefined();
 }, 30_000);
+
+test("a signal ends the question without an agreement", async () => {
+  Object.assign(stdin, { isTTY: true });
+  env.CI = "";
+  await expect(confirm("plan", false, () => undefined, AbortSignal.abort())).rejects.toThrow('answer "yes" to start');
+}, 30_000);

@@ -120,10 +120,22 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
     run.process.kill("SIGINT");
     await run.expectStatus(1);
     expect(run.checks("passed")).toEqual(["role", "create-secrets"]);
+    expect(run.checks("failed")).toEqual([]);
+    expect(run.stdout).toContain("started with --time-limit 240 --role --only destroy");
     expect(run.stdout).toMatch(/^\| destroy .* not run .* the run was interrupted/m);
     expect(run.stdout).toContain("Nothing of this run is left.");
     expect(run.stdout).not.toContain(ACCOUNT);
     expect(run.stderr).toContain(`warning: ${firstRun.id} has resources here`);
+    expectResources(before);
+  });
+
+  test("cleans up and reports at its time limit, and refuses a second clean-up until then", async () => {
+    const before = resources();
+    const run = start("--time-limit", "1");
+    await run.untilLogged(/\] mesos-constructs create-secrets/);
+    await expect(cleanUp(run)).rejects.toThrow(`${run.id} is still running`);
+    await run.expectStatus(1);
+    expect(run.stdout).toMatch(/\*\*failed\*\* .* the time limit of 1 minute has passed[^]*Nothing of this run is left/);
     expectResources(before);
   });
 
