@@ -58,7 +58,8 @@ export class Platform extends TerraformStack {
       security: mesos.ClusterSecurity.closed({ parameters: parametersOf(run) }),
       flags: { maxCompletedFrameworks: settings.maxCompletedFrameworks },
     });
-    const marathon = new mesos.MarathonService(this, "Marathon", { masters });
+    // With this feature, Traefik stops sending requests to a task before the task closes its port.
+    const marathon = new mesos.MarathonService(this, "Marathon", { masters, options: { enableFeatures: ["task_killing"] } });
     const metronome = new mesos.MetronomeService(this, "Metronome", { masters });
     new mesos.TraefikDiscovery(this, "Traefik", { marathon, size: 1, binary: { version: "2.11" }, clientCidrs: [CIDR_BLOCK] });
     new mesos.MesosMetrics(this, "Metrics", {
