@@ -25,7 +25,7 @@ export function forDisk(path: string): Advice {
     const look = inShell(path === "workDir" ? "df -h" : `sudo du -axh -d 3 ${path} | sort -h | tail`)(machines);
     return path === "/" || isBoot(path) || machines[0].volumes.length === 0
       ? look
-      : `free or enlarge the volume (see docs/troubleshooting.md#a-disk-is-full); first find what fills it: ${look}`;
+      : `find what fills the volume, and then make room (see docs/troubleshooting.md#a-disk-is-full): ${look}`;
   };
 }
 

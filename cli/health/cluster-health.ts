@@ -180,6 +180,11 @@ export class ClusterHealth {
     return (this.powerOf(machine) ?? "running") !== "running";
   }
 
+  /** Whether it is known to have no instance, or one that AWS is terminating. */
+  public isTerminated(machine: ClusterMachine): boolean {
+    return ["shutting-down", "terminated"].includes(this.powerOf(machine) ?? "");
+  }
+
   /** Whether AWS confirms that its instance runs no process. A machine that only does not answer can still run tasks. */
   public isPoweredOff(machine: ClusterMachine): boolean {
     return ["stopped", "terminated"].includes(this.powerOf(machine) ?? "");

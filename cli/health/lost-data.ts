@@ -95,7 +95,7 @@ function missingData(health: ClusterHealth, quorum: Quorum): ProvenLoss | Suspec
 
 /** Whether only the state lacks a member's volume. Its instance can have written to it since. */
 function isSetAside(health: ClusterHealth, machine: ClusterMachine, service: string): boolean {
-  const hasInstance = !["shutting-down", "terminated"].includes(String(health.powerOf(machine)));
+  const hasInstance = !health.isTerminated(machine);
   return volumeOf(machine, service)?.id === undefined && hasInstance && positionOf(health, machine, service) !== null;
 }
 

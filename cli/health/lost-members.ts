@@ -42,9 +42,7 @@ export function toTerminate(health: ClusterHealth, losses: readonly DataLoss[]):
 /** The members that need an instance. */
 export function toCreate(health: ClusterHealth, losses: readonly DataLoss[]): ClusterMachine[] {
   const terminated = toTerminate(health, losses);
-  return membersOf(losses).filter(
-    (machine) => terminated.includes(machine) || ["shutting-down", "terminated"].includes(String(health.powerOf(machine))),
-  );
+  return membersOf(losses).filter((machine) => terminated.includes(machine) || health.isTerminated(machine));
 }
 
 /** The members that get an empty volume for ZooKeeper, because a different quorum is restored. They can elect a member with old data. */

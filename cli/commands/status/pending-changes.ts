@@ -43,11 +43,12 @@ export class PendingChanges {
       machines[0].nodes.access === undefined
         ? replacing(health, machines)
         : this.cluster.command("replace", machines[0].nodes.stack);
-    // These plans read no resources, so they lack the new instances that a deployment would create.
-    const hasLostInstances = this.cluster.machines.some((machine) => health.powerOf(machine) === "terminated");
-    const areUnknown = hasLostInstances || plans.some(({ changes }) => changes === undefined);
+    const pending = plans.flatMap(({ changes = [] }) => changes);
+    // These plans do not refresh the state, so they lack the new instances that a deployment would create.
+    const isFalselyEmpty = pending.length === 0 && this.cluster.machines.some((machine) => health.isTerminated(machine));
+    const areUnknown = isFalselyEmpty || plans.some(({ changes }) => changes === undefined);
     return {
-      changes: areUnknown ? undefined : plans.flatMap(({ changes = [] }) => changes),
+      changes: areUnknown ? undefined : pending,
       problems: [
         ...plans.flatMap(({ problems }) => problems),
         ...plans

@@ -56,7 +56,7 @@ export interface Status {
   readonly stacks: ReadonlyArray<{ readonly name: string; readonly deployedWith?: string }>;
   /** The command or the steps of a deployment that hold the cluster, and an operation that has stopped. */
   readonly operations?: readonly OperationStatus[];
-  /** Omitted if a plan has failed, or has not finished within `--plan-timeout`. Also omitted while a fixed machine has no instance. */
+  /** Omitted if a plan has failed, or has not finished within `--plan-timeout`. Never empty while a fixed machine has no instance. */
   readonly pendingChanges?: readonly string[];
   readonly pendingRestarts?: RestartSummary;
   readonly lastBackup?: Date;
