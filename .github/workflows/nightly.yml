@@ -142,5 +142,7 @@ jobs:
         run: |
           shopt -s nullglob
           for folder in .work/acceptance/*; do
+            # A cancelled run can still be cleaning up, but would die with the runner.
+            pkill -KILL -f "^acceptance ${folder##*/}" || true
             scripts/acceptance "$ACCOUNT" --region "$REGION" --clean-up "${folder##*/}" --yes
           done

@@ -1,24 +1,25 @@
-/** Keeps `--clean-up` from deleting a run that is still at work on this computer. */
-import { existsSync, readFileSync, writeFileSync } from "fs";
-import { join } from "path";
+/** Keeps `--clean-up` from deleting a run that is still running on this computer. */
 import { Failure } from "../../cli/failure";
+import { printError } from "../../cli/terminal/output";
 import { Context } from "./context";
-import { Options, projectFolder } from "./options";
+import { Options } from "./options";
 
-const processFile = (options: Options): string => join(projectFolder(options), "process");
-
-export function recordProcess(options: Options): void {
-  writeFileSync(processFile(options), String(process.pid));
+/** What `ps` shows for a run. The nightly workflow finds the process by this title too. */
+export function processTitle({ run }: Options): string {
+  return `acceptance ${run}`;
 }
 
 export async function refuseLiveRun({ options, shell }: Context): Promise<void> {
-  if (!existsSync(processFile(options))) {
-    return;
+  const { status, stdout } = await shell.attempt(["ps", "-A", "-o", "pid=", "-o", "args="], { isQuiet: true });
+  if (status !== 0) {
+    // The machines cost money, so a missing program must not prevent their removal.
+    printError(`warning: cannot check whether ${options.run} is still running, because ps has failed`);
   }
-  const id = readFileSync(processFile(options), "utf8");
-  // After a crash, a different program can have the ID, including this one.
-  const { stdout: commandLine } = await shell.attempt(["ps", "-ww", "-o", "args=", "-p", id], { isQuiet: true });
-  if (id !== String(process.pid) && commandLine.includes("acceptance-app")) {
-    throw new Failure(`${options.run} is still running as process ${id}`, `run "kill ${id}", and it cleans up by itself`);
+  const [, id] = new RegExp(`^ *(\\d+) +${processTitle(options)}`, "m").exec(stdout) ?? [];
+  if (id !== undefined) {
+    throw new Failure(
+      `${options.run} is still running as process ${id}`,
+      `run "kill ${id}", and it cleans up by itself. If it hangs, run "kill -9 ${id}", and repeat this command`,
+    );
   }
 }

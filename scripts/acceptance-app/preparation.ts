@@ -114,7 +114,7 @@ export async function headingOf({ options, shell, project }: Context): Promise<s
   // The role's name and the folder of the packages could identify the user.
   const flags = [
     `--time-limit ${options.timeLimit}`,
-    options.role && "--role",
+    options.role && "--role ARN",
     options.allowExpiredKeys && "--allow-expired-keys",
     options.only && `--only ${options.only.join(" ")}`,
   ];

@@ -8,7 +8,7 @@ import { SIGNALS } from "../demo-app/cdk-cli";
 import { CHECKS } from "./checks";
 import { cleanUp, findResources, Resource } from "./clean-up/clean-up";
 import { Context, contextOf } from "./context";
-import { recordProcess, refuseLiveRun } from "./live-run";
+import { processTitle, refuseLiveRun } from "./live-run";
 import { machineLogs } from "./machine-logs";
 import { cleanUpCommand, logFile, Options, resultFolder } from "./options";
 import { checkAccount, headingOf, prepare } from "./preparation";
@@ -27,6 +27,7 @@ function abortAfter(minutes: number, controller = new AbortController()): AbortS
 }
 
 export async function runAcceptance(options: Options): Promise<boolean> {
+  process.title = processTitle(options);
   printError(`Building and installing the package. The output of all programs is in ${logFile(options)}`);
   const controller = new AbortController();
   const interrupt = () => {
@@ -51,7 +52,7 @@ export async function runAcceptance(options: Options): Promise<boolean> {
     try {
       report = { ...report, left: await removeEverything(options) };
     } catch (error) {
-      printError(`The clean-up has failed: ${explanationOf(error)}\n${retryAdvice(options)}`);
+      printError(`The clean-up has failed: ${redaction.ofOutput(explanationOf(error))}\n${retryAdvice(options)}`);
     }
   }
   const text = reportText(report, redaction);
@@ -68,11 +69,12 @@ async function prepareAndConfirm(options: Options, interruption: AbortSignal): P
   try {
     const plan = await prepare(context);
     const heading = await headingOf(context);
-    recordProcess(options);
     await confirm(plan, options.yes, printError, interruption);
     return heading;
   } catch (error) {
     context.project.remove();
+    // The output of an interrupted build explains nothing.
+    interruption.throwIfAborted();
     throw error;
   }
 }

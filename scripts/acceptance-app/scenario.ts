@@ -111,15 +111,13 @@ export class Scenario {
       }
       return resultOf("passed", seen);
     } catch (error) {
+      const outcome = this.context.shell.signal.reason instanceof Interruption ? "not run" : "failed";
       requests ??= await this.newRequests().catch(() => undefined);
       const { message } = error as Error;
-      if (error instanceof Interruption) {
-        return resultOf("not run", message);
-      }
       if (error instanceof Unanswered) {
         return resultOf("unanswered", message);
       }
-      return { ...resultOf("failed", message), logs: await this.logsOf(error) };
+      return { ...resultOf(outcome, message), logs: await this.logsOf(error) };
     }
   }
 

@@ -14,7 +14,7 @@ export interface Ended {
 export interface CommandOptions {
   readonly cwd?: string;
   readonly env?: NodeJS.ProcessEnv;
-  /** Whether the standard output stays out of the log and of errors, because it can have secrets. */
+  /** Whether the standard output stays out of the log and of errors, because it can have secrets or the data of strangers. */
   readonly isQuiet?: boolean;
 }
 
@@ -80,8 +80,7 @@ export class Shell {
     output = stripVTControlCharacters(output);
     this.lastOutput = output;
     if (this.signal.aborted) {
-      const { reason } = this.signal;
-      throw reason instanceof Interruption ? reason : new FailureWithOutput(reason.message, output);
+      throw new FailureWithOutput(this.signal.reason.message, output);
     }
     return { status, stdout, output };
   }

@@ -1,6 +1,6 @@
 import { spawn } from "child_process";
 import { once } from "events";
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { mkdirSync, rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { print, printError } from "../../cli/terminal/output";
 import { cleanUp } from "../../scripts/acceptance-app/clean-up/clean-up";
@@ -21,12 +21,11 @@ const { options } = fakeContext({ options: { isLocal: true, yes: true } });
 const cache = temporaryFolder();
 const readVariables = jest.spyOn(Project.prototype, "awsVariables");
 const runCommand = jest.spyOn(Project.prototype, "runWithoutCluster");
-const inProject = (name: string) => join(folders.projectFolder(options), name);
 
 beforeEach(() => {
   process.env.XDG_CACHE_HOME = cache;
   [folders.projectFolder(options), folders.resultFolder(options)].forEach((folder) => mkdirSync(folder, { recursive: true }));
-  writeFileSync(inProject("settings.json"), "{}");
+  writeFileSync(join(folders.projectFolder(options), "settings.json"), "{}");
   jest.clearAllMocks();
   jest.mocked(cleanUp).mockResolvedValue([]);
   readVariables.mockResolvedValue({});
@@ -39,7 +38,6 @@ test("prints the results and fails if the clean-up breaks", async () => {
   expect(await runAcceptance(options)).toBe(false);
   expect(print).toHaveBeenCalledWith(expect.stringMatching(/1 passed[^]*The clean-up has not finished/));
   expect(printError).toHaveBeenCalledWith(expect.stringMatching(`podman hangs[^]*--clean-up ${RUN}`));
-  expect(readFileSync(inProject("process"), "utf8")).toBe(String(process.pid));
 });
 
 test("finishes a local clean-up whose container is already gone", async () => {
@@ -50,12 +48,11 @@ test("finishes a local clean-up whose container is already gone", async () => {
 });
 
 test.each([
-  ["acceptance-app/main.js", expect.stringContaining(`${RUN} is still running`), 0],
-  ["a-different-program", true, 1],
-])("cleans up only after the run's process has ended, if its ID belongs to %s", async (program, expected, cleanUps) => {
-  const child = spawn("sh", ["-c", "read line", program]);
+  [RUN, expect.stringContaining(`${RUN} is still running`), 0],
+  ["run-aaaaaaaaaa", true, 1],
+])("waits with the clean-up only for its own run, while %s is running", async (run, expected, cleanUps) => {
+  const child = spawn("sh", [], { argv0: `acceptance ${run}` });
   await once(child, "spawn");
-  writeFileSync(inProject("process"), String(child.pid));
   const result = await removeCrashedRun(options).catch(({ message }) => message);
   child.kill();
   expect(result).toEqual(expected);

@@ -89,8 +89,12 @@ test("runs the checks of --only with those that they need", async () => {
   });
 });
 
-test("does not count a check that Ctrl-C stops as failed", async () => {
-  expect(await outcomes([check("stopped", { run: () => Promise.reject(new Interruption()) })])).toEqual({ stopped: "not run" });
+test("does not count a check that Ctrl-C stops as failed, but keeps its output", async () => {
+  const controller = new AbortController();
+  const interrupted = () => fail().finally(() => controller.abort(new Interruption()));
+  const [, { outcome, logs }] = await run([check("stopped", { run: interrupted })], { signal: controller.signal });
+  expect(outcome).toBe("not run");
+  expect(logs).toContainEqual({ title: "Output", text: "its output" });
 });
 
 test("starts no check after the time limit", async () => {

@@ -121,7 +121,7 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
     await run.expectStatus(1);
     expect(run.checks("passed")).toEqual(["role", "create-secrets"]);
     expect(run.checks("failed")).toEqual([]);
-    expect(run.stdout).toContain("started with --time-limit 240 --role --only destroy");
+    expect(run.stdout).toContain("started with --time-limit 240 --role ARN --only destroy");
     expect(run.stdout).toMatch(/^\| destroy .* not run .* the run was interrupted/m);
     expect(run.stdout).toContain("Nothing of this run is left.");
     expect(run.stdout).not.toContain(ACCOUNT);
