@@ -9,8 +9,15 @@ export interface Log {
 
 const MAX_MACHINES = 3;
 
-/** The masters log each request and each offer, which would displace everything else. */
-const READ_LOG = `journalctl --no-pager --no-hostname -n 3000 | grep -avE 'HTTP (GET|POST)|"GET /|[Oo]ffer|ssm-' | tail -n 30
+/** Requests, offers, port probes, and Java's stack frames would displace everything else. */
+const NOISE = `HTTP (GET|POST)|"GET /|Authorizing principal|Proxying request|[Oo]ffer|ssm-|unexpected eof|:[[:space:]]+at `;
+
+/** Mesos' fatal messages, and systemd's notes. A command can fail minutes after the crash that has caused it. */
+const CRASH = ": F[0-9]{4,8} |Main process exited";
+
+const READ_LOG = `journalctl --no-pager --no-hostname -n 3000 | grep -avE '${NOISE}' | tail -n 30
+echo 'Exits of services in the last 30 minutes:'
+journalctl --no-pager --no-hostname --since=-30min | grep -aE '${CRASH}' | grep -av ssm- | tail -n 10
 systemctl --failed --no-legend
 cloud-init status | grep -q done || tail -n 25 /var/log/cloud-init-output.log`;
 
