@@ -5,6 +5,7 @@ import { withoutLogin } from "../../lib/mirror/software-list";
 import { Failure } from "../failure";
 import { Arguments, LOCAL_SECONDS, tryProcess, withFolder } from "../subprocess/subprocess";
 import { fetchBytes } from "./download";
+import { askForNewKey, verifyAndPin } from "./pins";
 
 /** A primary key or a subkey. */
 export interface Key {
@@ -25,8 +26,6 @@ export interface Signature {
 /** OpenPGP's number of this digest. */
 const SHA1 = "2";
 
-const VERIFY_THE_KEY = "ask the vendor to confirm its key, and set `repository` with RepositoryKey.fromUrl() and its fingerprint";
-
 /** The keys that machines trust for a repository. gpg runs in a temporary folder, so the user's own keys have no effect. */
 export class Keyring {
   /**
@@ -46,15 +45,21 @@ export class Keyring {
     const trusted = primary.filter(({ fingerprint }) => pins?.includes(fingerprint) ?? true);
     if (trusted.length === 0 || (rejectsOtherKeys && trusted.length < primary.length)) {
       const got = primary.map(({ fingerprint }) => fingerprint).join(", ");
-      throw new Failure(`the fingerprint of ${origin} must be ${pins?.join(" or ")}, got ${got}`, VERIFY_THE_KEY);
+      // A file with only revoked keys has nothing to pin. Machines that reject other keys need the revoked ones in the list too.
+      const usable = primary.filter(({ isRevoked }) => !isRevoked);
+      const fix = usable.length === 0 ? askForNewKey(key) : verifyAndPin(key, rejectsOtherKeys ? primary : usable);
+      throw new Failure(`the fingerprint of ${origin} must be ${pins?.join(" or ")}, got ${got}`, fix);
     }
     if (trusted.every(({ isRevoked }) => isRevoked)) {
-      throw new Failure(`the key ${trusted[0].fingerprint} is revoked`, VERIFY_THE_KEY);
+      const successors = primary.filter(({ isRevoked }) => !isRevoked);
+      const fix = successors.length === 0 ? askForNewKey(key) : verifyAndPin(key, successors);
+      throw new Failure(`the key ${trusted[0].fingerprint} is revoked`, fix);
     }
-    return new Keyring(bytes, listed, trusted);
+    return new Keyring(key, bytes, listed, trusted);
   }
 
   private constructor(
+    private readonly source: SigningKey,
     private readonly bytes: Buffer,
     private readonly all: readonly Key[],
     /** The primary keys that can sign. */
@@ -98,7 +103,13 @@ export class Keyring {
     if (valid.length === 0) {
       const got = [...lines("VALIDSIG"), ...lines("ERRSIG")].map((words) => words[1]).join(", ") || "no signature";
       const wanted = this.trusted.map(({ fingerprint }) => fingerprint).join(" or ");
-      throw new Failure(`${what} must be signed by an unrevoked key of ${wanted}, got ${got}`, VERIFY_THE_KEY);
+      // The signer can be a further key in the same file, or a key that the file lacks.
+      const signers = lines("VALIDSIG").map((words) => words.at(-1));
+      const unpinned = this.all.filter(
+        (key) => signers.includes(key.fingerprint) && !key.isRevoked && !this.trusted.includes(key),
+      );
+      const fix = unpinned.length === 0 ? askForNewKey(this.source) : verifyAndPin(this.source, unpinned);
+      throw new Failure(`${what} must be signed by an unrevoked key of ${wanted}, got ${got}`, fix);
     }
     return longestValid(valid);
   }

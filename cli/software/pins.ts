@@ -1,12 +1,35 @@
 import { SHORT_COMMAND } from "../../lib/core/command";
+import { Vendor, VENDORS } from "../../lib/core/vendors";
 import { SigningKey } from "../../lib/machine/machine-fragment";
+import { pinningCode } from "../../lib/machine/repository-files";
 import { LockedFile, Requirement } from "../../lib/mirror/lock-file";
+import { withoutLogin } from "../../lib/mirror/software-list";
 import { Failure } from "../failure";
+
+/** The advice for keys that the stack does not pin. A server's word is no reason to trust them. */
+export function verifyAndPin(key: SigningKey, found: ReadonlyArray<{ readonly fingerprint: string }>): string {
+  const fingerprints = found.map(({ fingerprint }) => fingerprint);
+  return `verify it with its owner, then set ${pinningCode(key, fingerprints, movedUrl(key))}`;
+}
+
+/** The advice if the signer's key is not in the file that the stack names. */
+export function askForNewKey(key: SigningKey): string {
+  const code = key.kind === "url" ? `set ${pinningCode(key, ["FINGERPRINT"], "ADDRESS")}` : "replace the key in the stack";
+  return `ask the repository's owner for its current key, then ${code}`;
+}
+
+/** The address that the user has set in `vendorKeys`, which the new value must keep. */
+function movedUrl(key: SigningKey): string | undefined {
+  if (key.kind !== "url" || key.vendor === undefined) {
+    return undefined;
+  }
+  return (VENDORS as Record<string, Vendor>)[key.vendor].key === key.url ? undefined : withoutLogin(key.url);
+}
 
 /** The problem of a key that machines download without a fingerprint. */
 export function unpinnedKey(key: SigningKey, fingerprint: string): Failure | undefined {
   return key.kind === "url" && key.fingerprints === undefined
-    ? new Failure(`${fingerprint} is not pinned`, "verify it, and set `fingerprints` in RepositoryKey.fromUrl()")
+    ? new Failure(`${fingerprint} is not pinned`, verifyAndPin(key, [{ fingerprint }]))
     : undefined;
 }
 

@@ -32,7 +32,7 @@ function downloadScript({ name, command, path, dearmor, pin }: KeyDownload): str
   const download = `mkdir -p ${path.replace(/\/[^/]*$/, "")} && ${command}`;
   if (pin?.by === "gpg") {
     const draft = `/run/${name}.asc`;
-    return `${EXPORT_KEY}${download} ${draft} && >> ${REJECTED} export_key ${draft} ${pin.fingerprints} ${pin.format} ${path}`;
+    return `${EXPORT_KEY}${pin.advice}\n${download} ${draft} && >> ${REJECTED} export_key ${draft} ${pin.fingerprints} ${pin.format} ${path}`;
   }
   return dearmor ? `${download} ${path}.asc && gpg --dearmor < ${path}.asc > ${path}` : `${download} ${path}`;
 }
@@ -40,7 +40,7 @@ function downloadScript({ name, command, path, dearmor, pin }: KeyDownload): str
 /** Commands for `runcmd` that stop the boot on a fingerprint mismatch. The package manager has already refused the packages. */
 export function keyChecks(keys: readonly KeyDownload[]): string[] {
   const signers = keys.flatMap(({ pin }) =>
-    pin?.by === "apt" ? `check_signer ${shellQuote(pin.list)} ${pin.fingerprints}` : [],
+    pin?.by === "apt" ? [pin.advice, `check_signer ${shellQuote(pin.list)} ${pin.fingerprints}`] : [],
   );
   return [
     ...(signers.length === 0 ? [] : [CHECK_SIGNER, ...signers]),

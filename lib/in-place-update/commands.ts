@@ -43,14 +43,14 @@ export function shellFunction(name: string, commands: readonly string[]): string
 /** The commands that download a signing key. */
 export function keyCommands({ path, url, command, dearmor, pin }: KeyDownload): string[] {
   if (pin?.by === "gpg") {
-    return [`pinned_key ${pin.fingerprints} ${pin.format} ${path} ${command}`];
+    return [pin.advice, `pinned_key ${pin.fingerprints} ${pin.format} ${path} ${command}`];
   }
   const download = `signing_key ${path} ${shellQuote(url)} ${dearmor ? "gpg --dearmor" : "cat"}`;
-  return pin === undefined ? [download] : [download, `pinned_source ${pin.list} ${pin.fingerprints}`];
+  return pin === undefined ? [download] : [download, pin.advice, `pinned_source ${pin.list} ${pin.fingerprints}`];
 }
 
 /** The downloads of signing keys for snapshots, without quotes. */
 export function keyCommandLines(keys: readonly KeyDownload[]): string[] {
   const pinnedLast = [...keys].sort((a, b) => Number(a.pin?.by === "gpg") - Number(b.pin?.by === "gpg"));
-  return pinnedLast.map((key) => keyCommands(key)[0].replace(shellQuote(key.url), () => key.url));
+  return pinnedLast.map((key) => keyCommands(key)[key.pin?.by === "gpg" ? 1 : 0].replace(shellQuote(key.url), () => key.url));
 }

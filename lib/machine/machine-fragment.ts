@@ -10,7 +10,13 @@ import { SecretReference } from "./secret";
 /** Key that signs a repository: its armored text, or a URL for the machine to download it from. */
 export type SigningKey =
   | { readonly kind: "text"; readonly armored: string }
-  | { readonly kind: "url"; readonly url: string; readonly fingerprints?: readonly string[] };
+  | {
+      readonly kind: "url";
+      readonly url: string;
+      readonly fingerprints?: readonly string[];
+      /** Its name in `vendorKeys`, if it is a vendor's key. Only a merged machine has it. */
+      readonly vendor?: string;
+    };
 
 export interface AptRepository {
   readonly kind: "apt";

@@ -1,6 +1,6 @@
 import { CENTOS_VAULT } from "../core/vendors";
 import { GENERATED, javaProperties, shellQuote } from "./formats";
-import { AptRepository, MachineFile, Package, Repository, YumRepository } from "./machine-fragment";
+import { AptRepository, MachineFile, Package, Repository, SigningKey, YumRepository } from "./machine-fragment";
 import { OperatingSystem, PackageFormat } from "./operating-system";
 
 /** A signing key that the machine downloads before it reads its repositories. */
@@ -16,9 +16,28 @@ export interface KeyDownload {
 }
 
 /** Comma-separated fingerprints, and the program that enforces them. Systems with yum or an old apt have gpg, but Debian 12 can lack it. */
-type KeyPin =
-  | { readonly by: "apt"; readonly fingerprints: string; readonly list: string }
-  | { readonly by: "gpg"; readonly fingerprints: string; readonly format: "--armor" | "--no-armor" };
+type KeyPin = {
+  readonly fingerprints: string;
+  /** The command that sets `pinning`, from which check-signer.sh and export-key.sh print their advice. */
+  readonly advice: string;
+} & ({ readonly by: "apt"; readonly list: string } | { readonly by: "gpg"; readonly format: "--armor" | "--no-armor" });
+
+/**
+ * The code that makes machines trust these keys, and its place in the user's program.
+ *
+ * @param url the key's address, if it is not the built-in one
+ */
+export function pinningCode(key: SigningKey, fingerprints: readonly string[], url?: string): string {
+  const pins = `fingerprints: ["${fingerprints.join('", "')}"]`;
+  if (key.kind === "url" && key.vendor !== undefined) {
+    return `vendorKeys: { ${key.vendor}: { ${url === undefined ? "" : `url: "${url}", `}${pins} } } in MachineDefaults`;
+  }
+  return `${url === undefined ? "" : `"${url}" and `}{ ${pins} } in RepositoryKey.fromUrl()`;
+}
+
+function adviceFor(key: SigningKey): string {
+  return `pinning=${shellQuote(pinningCode(key, ["NEW"]))}`;
+}
 
 /** A repository as plain files, which work with every version of cloud-init. */
 interface RenderedRepository {
@@ -47,7 +66,7 @@ function aptRepository({ name, uri, suite, components, key }: AptRepository, os:
   if (key.kind === "url") {
     const command = `/usr/lib/apt/apt-helper -o Acquire::Retries=2 download-file ${shellQuote(key.url)}`;
     const how = binary ? ({ by: "gpg", format: "--no-armor" } as const) : ({ by: "apt", list: list.path } as const);
-    const pin = fingerprints === undefined ? undefined : { ...how, fingerprints };
+    const pin = fingerprints === undefined ? undefined : { ...how, fingerprints, advice: adviceFor(key) };
     return { files: [list], download: { name, url: key.url, path, dearmor: binary, command, pin } };
   }
   const file: MachineFile = binary ? { path, content: dearmor(key.armored), encoding: "b64" } : { path, content: key.armored };
@@ -70,7 +89,7 @@ function yumRepository({ name, baseurl, includepkgs, key }: YumRepository): Rend
   };
   if (key.kind === "url" && key.fingerprints !== undefined) {
     const command = `curl -fsSL --retry 2 --max-time 30 ${shellQuote(key.url)} -o`;
-    const pin = { by: "gpg", fingerprints: key.fingerprints.join(","), format: "--armor" } as const;
+    const pin = { by: "gpg", fingerprints: key.fingerprints.join(","), format: "--armor", advice: adviceFor(key) } as const;
     return { files: [repo], download: { name, url: key.url, path, dearmor: false, command, pin } };
   }
   return { files: key.kind === "url" ? [repo] : [{ path, content: key.armored }, repo] };

@@ -18,6 +18,7 @@ import { RemoteTarget } from "../remote/management-host";
 import { RemoteScript } from "../remote/remote-script";
 import { RemoteStep } from "../remote/remote-step";
 import { changeDigest } from "../terraform/change-digest";
+import { vendorKeysOf } from "./defaults/machine-defaults";
 import { addDescription } from "./description-local";
 import type { ExistingHost, ExistingHostsProps } from "./existing-hosts";
 import { IP_LENGTH, MachineBuilder } from "./machine-builder";
@@ -72,6 +73,7 @@ export class ExistingHostMachine extends Construct implements Machine {
       machine: { hostname, fqdn: this.fqdn, privateIp: placeholder("private_ip") },
       memory,
       outbound,
+      vendorKeys: vendorKeysOf(this),
       transform: (sum) => {
         const machine = volumesAsDirectories(isAdopted ? asAdopted(sum) : sum);
         return operatingSystem._hasUpstart ? withUpstartJobs(machine) : machine;

@@ -14,6 +14,7 @@ import { s3Downloads, withS3Downloads } from "../machine/s3-downloads";
 import { SecretReference } from "../machine/secret";
 import { secretsIn } from "../machine/secret-files";
 import { StoredFiles } from "../machine/stored-files";
+import { VendorKeys, withVendorKeys } from "../packages/vendor-keys";
 import { RemoteScript } from "../remote/remote-script";
 import { PlaceholderValues, renderTemplate } from "../terraform/template";
 
@@ -35,6 +36,8 @@ export interface MachineBuilderProps {
   /** Whether the machine is an instance with an IAM role. */
   readonly hasIamRole?: boolean;
   readonly outbound?: OutboundSettings;
+  /** The keys that replace the vendors' built-in ones. */
+  readonly vendorKeys?: VendorKeys;
   /** Changes the merged roles. */
   readonly transform?: (machine: MachineConfig) => MachineConfig;
 }
@@ -184,7 +187,7 @@ export class MachineBuilder {
   private merge(roles: readonly MachineRole[]): MachineConfig {
     const { path, operatingSystem, machine, memory, hasIamRole = false, transform: adapt = (sum) => sum } = this.props;
     const merged = withS3Downloads(
-      mergeRoles(path, operatingSystem, machine, roles, memory),
+      withVendorKeys(mergeRoles(path, operatingSystem, machine, roles, memory), this.props.vendorKeys ?? {}),
       hasIamRole,
       this.stored !== undefined,
     );

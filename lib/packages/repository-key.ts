@@ -78,18 +78,7 @@ export class RepositoryKey {
    * @param options the fingerprints that the key can have
    */
   public static fromUrl(url: string, options: RepositoryKeyOptions = {}): RepositoryKey {
-    checkValue("RepositoryKey", { url }, KEY_URL);
-    if (options.fingerprints?.length === 0) {
-      throw new ConfigurationError("RepositoryKey", {
-        what: "fingerprints must not be empty",
-        fix: "add the fingerprint that `gpg --show-keys` prints",
-      });
-    }
-    const fingerprints = options.fingerprints?.map((fingerprint) => {
-      checkValue("RepositoryKey", { fingerprints: fingerprint }, FINGERPRINT);
-      return fingerprint.replace(/ /g, "").toUpperCase();
-    });
-    return new RepositoryKey({ kind: "url", url, fingerprints });
+    return new RepositoryKey(downloadedKey("RepositoryKey", url, options.fingerprints));
   }
 
   /**
@@ -104,4 +93,24 @@ export class RepositoryKey {
     /** @internal */
     public readonly _key: SigningKey,
   ) {}
+}
+
+/**
+ * Checks the address and the fingerprints of a key that machines download.
+ *
+ * @param prefix what precedes the names of the two properties in errors
+ */
+export function downloadedKey(path: string, url: string, pins: readonly string[] | undefined, prefix = ""): SigningKey {
+  checkValue(path, { [`${prefix}url`]: url }, KEY_URL);
+  if (pins?.length === 0) {
+    throw new ConfigurationError(path, {
+      what: `${prefix}fingerprints must not be empty`,
+      fix: "add the fingerprint that `gpg --show-keys` prints",
+    });
+  }
+  const fingerprints = pins?.map((fingerprint) => {
+    checkValue(path, { [`${prefix}fingerprints`]: fingerprint }, FINGERPRINT);
+    return fingerprint.replace(/ /g, "").toUpperCase();
+  });
+  return { kind: "url", url, fingerprints };
 }

@@ -2,6 +2,8 @@
 #
 # For systems whose package manager cannot select keys. gpg drops subkeys that their primary key did not sign. An export by fingerprint would
 # not be safe: it also matches a foreign key that lists the pinned key as a subkey.
+#
+# Requires `pinning`, the code that pins a key, with NEW in place of the fingerprint.
 
 export_key() (
   home=$(mktemp -d) || exit
@@ -11,7 +13,9 @@ export_key() (
   keys=$($gpg --with-colons --fingerprint | awk -F: '/^pub/{p=1} /^fpr/&&p{print $10;p=0}' | grep . || echo none)
   for key in $keys; do
     case ,$2, in *,$key,*) continue ;; esac
-    echo "checking $4: the key must be $2, got $key; verify it, and set fingerprints in RepositoryKey.fromUrl()"
+    advice="verify it with its owner, then set ${pinning%NEW*}$(echo "$keys" | paste -sd , | sed 's/,/", "/g')${pinning#*NEW}"
+    [ "$key" != none ] || advice='correct its address'
+    echo "checking $4: the key must be $2, got $key; $advice"
     exit 1
   done
   $gpg "$3" --export > "$4"

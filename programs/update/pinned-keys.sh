@@ -1,7 +1,9 @@
 # Keys with fingerprints on running machines. Requires check-signer.sh and export-key.sh.
 
-# pinned_source LIST FINGERPRINTS: checks a repository if its definition or any package changes
+# pinned_source LIST FINGERPRINTS: checks a repository if its definition or any package changes. It follows signing_key.
 pinned_source() {
+  # A new fingerprint needs the new key, which signing_key fetches only for new packages.
+  if is_changed "$1" && ! changes_packages; then renew_key cat; fi
   if is_changed "$1" || changes_packages; then check_signer "$@"; fi
 }
 

@@ -102,7 +102,7 @@ describeUnless(missingForVendors(), "check", () => {
   const RELEASE = `${APT.uri}/dists/noble/InRelease`;
 
   test.each<[string, () => unknown, RegExp]>([
-    ["a different key", () => servers.files.set(KEY_URL, stranger.valid), /^failed key .* must be \w{40}, got \w{40}; ask/],
+    ["a different key", () => servers.files.set(KEY_URL, stranger.valid), /^failed key .* must be \w{40}, got \w{40}; verify it/],
     ["a revoked key", () => servers.files.set(KEY_URL, key.expired + key.revocation), /^failed key .* is revoked/],
     ["a web page as the key", () => servers.files.set(KEY_URL, "<html>"), /^failed key .* is not an OpenPGP key/],
     ["an edited index", () => edit(RELEASE, (text) => text.replace("Date: ", "Date:  ")), /^failed index .* is not valid/],

@@ -1,8 +1,10 @@
-import { OperatingSystem, PackageRepository, RepositoryKey } from "../../lib";
+import { OperatingSystem, PackageRepository, RepositoryKey, VendorKey } from "../../lib";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
+import { VENDORS } from "../../lib/core/vendors";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { keyDownloads } from "../../lib/machine/machine-contents";
 import { usesApt } from "../../lib/machine/repository-files";
+import { resolveVendorKeys, withVendorKeys } from "../../lib/packages/vendor-keys";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { describeUnless } from "../support/describe-unless";
 import { machineOf } from "../support/one-machine";
@@ -63,8 +65,11 @@ describeUnless([...missingForSandbox, ...missingTools("gpg", "gpgv", "apt-get")]
     };
     const boot = (sandbox: Sandbox, fingerprints?: string[]) =>
       sandbox.boot(renderCloudConfig(machine(fingerprints)), usesApt(os) ? "apt-get" : "yum");
-    const mismatch = () =>
-      `the key must be ${vendor}, got ${stranger}; verify it, and set fingerprints in RepositoryKey.fromUrl()`;
+    const advice = (keys: string[]) => `fingerprints: ["${keys.join('", "')}"]`;
+    /** Machines that reject other keys need all keys of the file. */
+    const mismatch = (served = [vendor, stranger]) =>
+      `the key must be ${vendor}, got ${stranger}; verify it with its owner, then set ` +
+      `{ ${advice(os === OperatingSystem.DEBIAN_12 ? [stranger] : served)} } in RepositoryKey.fromUrl()`;
     const starts = (sandbox: Sandbox) => sandbox.takeLog().filter((line) => /^(re)?start /.test(line));
     /** Whether the package manager accepts the repository's signer. yum imports every key of the file. */
     const trusts = (sandbox: Sandbox, signer: string) =>
@@ -79,9 +84,10 @@ describeUnless([...missingForSandbox, ...missingTools("gpg", "gpgv", "apt-get")]
     });
 
     test.each(["instead of", "after"])("a different key %s the pinned key stops the boot", (place) => {
-      const sandbox = serving(place === "after" ? [vendor, stranger] : [stranger]);
+      const served = place === "after" ? [vendor, stranger] : [stranger];
+      const sandbox = serving(served);
       const { status, stderr } = boot(sandbox, [vendor]);
-      expect(stderr).toContain(`${mismatch()}; no service was started`);
+      expect(stderr).toContain(`${mismatch(served)}; no service was started`);
       expect([status, starts(sandbox), trusts(sandbox, stranger)]).toEqual([1, [], false]);
     });
 
@@ -97,6 +103,35 @@ describeUnless([...missingForSandbox, ...missingTools("gpg", "gpgv", "apt-get")]
       expect([status, starts(sandbox), trusts(sandbox, stranger)]).toEqual([1, [], false]);
       expect(sandbox.apply(renderScript(machine([vendor, stranger], "1.11.0-*")))).toMatchObject({ status: 0 });
       expect(trusts(sandbox, stranger)).toBe(true);
+    });
+
+    describe("if a vendor replaces its key", () => {
+      const withKeys = (keys?: Record<string, VendorKey>) =>
+        withVendorKeys(machine([vendor]), resolveVendorKeys("Defaults", keys));
+      const replaced = () => renderScript(withKeys({ clusterd: { fingerprints: [stranger] } }));
+
+      beforeEach(() => {
+        jest.replaceProperty(VENDORS.clusterd, "key", URL);
+        jest.replaceProperty(VENDORS.clusterd, "fingerprint", vendor);
+      });
+      afterEach(() => jest.restoreAllMocks());
+
+      test("a first boot prints the property that repairs the machine", () => {
+        const sandbox = serving([stranger]);
+        const { stderr } = sandbox.boot(renderCloudConfig(withKeys()), usesApt(os) ? "apt-get" : "yum");
+        expect(stderr).toContain(`then set vendorKeys: { clusterd: { ${advice([stranger])} } } in MachineDefaults; no service`);
+        expect(sandbox.apply(replaced())).toMatchObject({ status: 0 });
+        expect([starts(sandbox).length, trusts(sandbox, stranger)]).toEqual([1, true]);
+      });
+
+      test("the property gives a running machine the new key without a restart", () => {
+        const sandbox = serving([vendor]);
+        sandbox.boot(renderCloudConfig(withKeys()), usesApt(os) ? "apt-get" : "yum");
+        serving([stranger], sandbox).takeLog();
+        expect(sandbox.apply(replaced())).toMatchObject({ status: 0 });
+        expect([starts(sandbox), trusts(sandbox, stranger)]).toEqual([[], true]);
+        expect(trusts(serving([vendor], sandbox), vendor)).toBe(false);
+      });
     });
 
     test("a running machine gets the pin while the vendor is offline", () => {

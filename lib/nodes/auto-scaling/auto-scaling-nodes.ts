@@ -20,7 +20,7 @@ import { regionOf } from "../aws/location";
 import { machineSpec, oldCloudInit } from "../aws/machine-spec";
 import { checkInstanceType, checkInstanceTypes } from "../aws/plan-checks";
 import { UserData } from "../aws/user-data";
-import { withDefaults } from "../defaults/machine-defaults";
+import { vendorKeysOf, withDefaults } from "../defaults/machine-defaults";
 import { addDescription, firstBootOf } from "../description-local";
 import { MachineBuilder } from "../machine-builder";
 import { MachineOptions } from "../machine-options";
@@ -105,6 +105,7 @@ export class AutoScalingNodes extends Construct implements INodes {
       memory: spec.memory,
       hasIamRole: true,
       outbound: aws.outbound,
+      vendorKeys: vendorKeysOf(this),
       // Programs look up the system's host name, and the network's search domain has no record for the short one.
       transform: (machine) => ({ ...volumesAsDirectories(machine), hostname: machine.fqdn }),
     });

@@ -10,6 +10,7 @@ import { RemoteTarget } from "../../remote/management-host";
 import { RemoteScript } from "../../remote/remote-script";
 import { terraformAddress } from "../../terraform/dependencies";
 import { eachItem, lazyTemplate } from "../../terraform/template";
+import { vendorKeysOf } from "../defaults/machine-defaults";
 import { addDescription, firstBootOf } from "../description-local";
 import { IP_LENGTH, MachineBuilder } from "../machine-builder";
 import type { Machine } from "../machine-set";
@@ -89,6 +90,7 @@ export class MachineResources implements Machine {
       memory: spec.memory,
       hasIamRole: true,
       outbound: aws.outbound,
+      vendorKeys: vendorKeysOf(scope),
     });
     this.builder.setPlaceholder("private_ip", { reference: privateIp, longest: IP_LENGTH });
     this.builder.setPlaceholder("zone", { reference: this.zone, longest: ZONE_LENGTH });

@@ -3,6 +3,7 @@ import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError } from "../../core/errors";
 import { OperatingSystem } from "../../machine/operating-system";
 import { KMS_KEY_ARN } from "../../machine/secret";
+import { resolveVendorKeys, VendorKey, VendorKeys } from "../../packages/vendor-keys";
 import { MachineAccess } from "../../remote/machine-access";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
@@ -12,7 +13,7 @@ import { BackupProps } from "../volumes/backup-props";
 import { CommonMachineOptions, DefaultSetting } from "./default-options";
 import { outboundSettings } from "./outbound-settings";
 
-/** Defaults of machines. Each property has the same meaning as the machine option with its name. */
+/** Defaults of machines. Each property except `vendorKeys` has the same meaning as the machine option with its name. */
 export interface MachineDefaultsProps extends CommonMachineOptions {
   /**
    * How Terraform connects to running machines: SSH or AWS Systems Manager.
@@ -62,6 +63,14 @@ export interface MachineDefaultsProps extends CommonMachineOptions {
    * @default - the tags of outer scopes
    */
   readonly tags?: Record<string, string>;
+
+  /**
+   * Signing keys that vendors have replaced, by the vendor's name in the reference, such as `{ clusterd: { fingerprints: ["..."] } }`. `check`
+   * prints the value to set. They merge with the keys of outer scopes, and the innermost key wins. Machines still refuse an expired key.
+   *
+   * @default - the keys of outer scopes, or the keys that this version of the library pins
+   */
+  readonly vendorKeys?: Record<string, VendorKey>;
 }
 
 const INHERITED = [...Object.values(DefaultSetting), "operatingSystem"] as const;
@@ -76,7 +85,10 @@ const SETTING: ValueType = {
 const KEY = text(KMS_KEY_ARN, "the ARN of a key, not of an alias", "arn:aws:kms:<region>:<account>:key/<id>");
 
 /** The defaults of a scope, including those of outer scopes. */
-const DEFAULTS = new WeakMap<IConstruct, { readonly path: string; readonly values: MachineDefaultsProps }>();
+const DEFAULTS = new WeakMap<
+  IConstruct,
+  { readonly path: string; readonly values: MachineDefaultsProps; readonly keys: VendorKeys }
+>();
 
 /** Path of the first construct in or below a scope that has read its defaults. */
 const READERS = new WeakMap<IConstruct, string>();
@@ -84,8 +96,8 @@ const READERS = new WeakMap<IConstruct, string>();
 /**
  * Sets the defaults of all machines, volumes, and builds in its scope, such as an app, a stack, or your own construct. Create it before them.
  *
- * Options of a component override the defaults, and inner scopes override outer scopes. Existing hosts inherit only `access`, `proxy`, and
- * `caCertificates`.
+ * Options of a component override the defaults, and inner scopes override outer scopes. Existing hosts inherit only `access`, `proxy`,
+ * `caCertificates`, and `vendorKeys`.
  * @example
  * new MachineDefaults(stack, "Defaults", { access: MachineAccess.systemsManager(), tags: { team: "platform" } });
  */
@@ -107,8 +119,13 @@ export class MachineDefaults extends Construct {
     }
     // Reports mistakes here, and not at the first machine.
     outboundSettings(path, props);
-    DEFAULTS.set(scope, { path, values: withDefaults(this, props) });
+    DEFAULTS.set(scope, { path, values: withDefaults(this, props), keys: resolveVendorKeys(path, props.vendorKeys) });
   }
+}
+
+/** The vendors' keys that the scopes of a construct replace. */
+export function vendorKeysOf({ node }: IConstruct): VendorKeys {
+  return Object.fromEntries(node.scopes.flatMap((scope) => Object.entries(DEFAULTS.get(scope)?.keys ?? {})));
 }
 
 /** Completes the options of a construct with the defaults of its scopes. */

@@ -27,6 +27,7 @@ export const SAMPLES: Readonly<Record<string, string | number | undefined>> = {
   domainName: "mesos.example.internal",
   dst: "0.0.0.0/0",
   file: "/usr/lib/libsample.so",
+  fingerprints: "AB".repeat(20),
   folder: "/opt/mesos",
   host: "10.30.0.9",
   hostPath: "/srv/data",

@@ -82,7 +82,7 @@ export function allPlaces(): Place[] {
     if (collection !== undefined) {
       const isList = collection.kind === "array";
       const createItem: Create = (fixtures, item) =>
-        create(fixtures, isList ? [item, ...(SIBLINGS[label] ?? [])] : { KEY: item });
+        create(fixtures, isList ? [item, ...(SIBLINGS[label] ?? [])] : { [keyOf(name)]: item });
       return ofType(`${label}${isList ? "[0]" : ".KEY"}`, name, collection.elementtype, createItem);
     }
     if (declaration?.datatype === true) {
@@ -137,6 +137,11 @@ export function allPlaces(): Place[] {
   return [...ofConstructors, ...ofImports];
 }
 
+/** A valid key of a map. Most maps accept any key. */
+function keyOf(name: string): string {
+  return name === "vendorKeys" ? "clusterd" : "KEY";
+}
+
 function kindOf({ primitive, fqn = "", collection }: Type): Place["type"] {
   if (collection !== undefined) {
     return collection.kind === "array" ? "list" : "map";
@@ -149,7 +154,7 @@ function valuesOf(name: string, type: Type): Place["values"] {
   const [declaration, typeName] = [TYPES[fqn], fqn.slice(fqn.lastIndexOf(".") + 1)];
   if (collection !== undefined) {
     return valuesOf(name, collection.elementtype).map(
-      (item) => (fixtures) => (collection.kind === "array" ? [item(fixtures)] : { KEY: item(fixtures) }),
+      (item) => (fixtures) => (collection.kind === "array" ? [item(fixtures)] : { [keyOf(name)]: item(fixtures) }),
     );
   }
   const known = [SAMPLES, OTHER_SAMPLES]

@@ -16,7 +16,8 @@ export function vendorsPage(): string {
     "Machines install from these addresses, unless you [have a copy](../software.md). None of them was ever tried.",
     section("Repositories", table(["name", "repository", "signing key", "pinned fingerprint", "key expires"], repositories)),
     "A vendor can renew a key at the same address, so the date is that of the last known key. Ubuntu 16.04, CentOS 7, and RHEL 7 ignore " +
-      "subkeys, so they have separate keys for Telegraf, and one more for .rpm packages before 1.37.1.",
+      "subkeys, so they have separate keys for Telegraf, and one more for .rpm packages before 1.37.1. If a vendor " +
+      "[replaces its key](../software.md#if-a-vendor-replaces-its-key), use the name in `vendorKeys`.",
     section("Downloads", table(["name", "address"], downloads)),
   );
 }
