@@ -84,6 +84,14 @@ export const VENDORS = vendors({
   },
 });
 
+/**
+ * Recommended packages that add their vendor's repository with their own keyring, in the file `list` of sources.list.d. apt rejects such an entry
+ * beside the library's, and it would bypass a pinned key or a mirror.
+ */
+export const SOURCE_PACKAGES = {
+  telegraf: { name: "influxdata-archive-keyring", list: "influxdata" },
+};
+
 /** The packages of CentOS 7 itself. Its images contain the key. */
 export const CENTOS_VAULT = "http://vault.centos.org";
 

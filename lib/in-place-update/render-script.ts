@@ -16,6 +16,7 @@ import { downloadCommands, downloadFunctions, downloadLine } from "./downloads";
 import { healthChecks, healthProgram, stageHealthProgram } from "./health";
 import { ScriptMachine, ScriptOptions, scriptVariables, updateLibrary, upstartCommands } from "./preamble";
 import { inputLines, inRestartOrder } from "./records";
+import { removeSourcePackages } from "./source-packages";
 
 const PINNED_KEYS = program("installed/check-signer.sh", "installed/export-key.sh", "update/pinned-keys.sh");
 
@@ -120,6 +121,7 @@ function machineHooks(machine: MachineConfig, adoptedKeys: readonly string[]): s
   const hooks = {
     grow_volumes: growVolumes(machine),
     create_users: users.map(({ name, home }) => `user ${name} ${shellQuote(home)} ${system._facts.nologinShell}`),
+    remove_source_packages: removeSourcePackages(machine),
     fetch_signing_keys: [...adoptedKeys, ...keyDownloads(machine).flatMap(keyCommands)],
     redirect_centos_repositories: centosRepositories(system).map((command) => command.map(shellQuote).join(" ")),
     set_kernel_parameters: sysctlCommands(machine),

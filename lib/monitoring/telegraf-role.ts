@@ -48,13 +48,11 @@ export function telegrafRole(name: string, os: OperatingSystem, collector: Colle
 
 function configure(os: OperatingSystem, collector: Collector, machine: MachineFacts): MachineFragment {
   const { hostname, shared } = machine;
-  const { repositories, packages, downloads, program } = collector.installed;
+  const { program, ...software } = collector.installed;
   const { ca, discovery, interval, prometheus } = collector.model;
   const certificate = discovery?.certificates?._of(serviceSubject(os, SERVICE, USER), machine);
   return {
-    repositories,
-    packages,
-    downloads,
+    ...software,
     users: [{ name: USER, home: HOME }],
     directories: [{ path: DIRECTORY, mode: "0755", owner: "root", purge: true }],
     files: [

@@ -1,6 +1,6 @@
 import lt from "semver/functions/lt";
 import valid from "semver/functions/valid";
-import { DOWNLOADS, VENDORS } from "../core/vendors";
+import { DOWNLOADS, SOURCE_PACKAGES, VENDORS } from "../core/vendors";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
 import { checkValue } from "../settings/check-value";
@@ -45,6 +45,7 @@ export interface TelegrafArchive {
 /** Telegraf on a machine. */
 export interface InstalledTelegraf extends Software {
   readonly program: string;
+  readonly unwantedPackages?: readonly string[];
 }
 
 /** The names of the options that select metrics exist since 1.29.0. */
@@ -64,6 +65,7 @@ export class TelegrafPackages {
       ...(props.repository ?? vendor(os, version))._installOn(path, os, [
         { name: "telegraf", ...(version === undefined ? {} : { version: `${version}-*` }) },
       ]),
+      unwantedPackages: [SOURCE_PACKAGES.telegraf.name],
       program: "/usr/bin/telegraf",
     }));
   }

@@ -28,6 +28,7 @@ update() {
   update_outbound
   replace_repositories
   remove_obsolete_repositories
+  is_repair || remove_source_packages
   fetch_signing_keys
   # If new packages rename the service of an adopted agent, the old one runs until they are installed.
   is_repair || is_adopted || stop_obsolete_services
@@ -79,6 +80,7 @@ compare_machine() {
   # Hooks for the machine's own commands, from lib/in-place-update/render-script.ts.
   grow_volumes() { :; }
   create_users() { :; }
+  remove_source_packages() { :; }
   fetch_signing_keys() { :; }
   redirect_centos_repositories() { :; }
   set_kernel_parameters() { :; }

@@ -29,6 +29,10 @@ const input = (fragment: MachineFragment, file: string) => read(fragment, `/etc/
 const outputs = (model: MetricsModel, watched?: boolean, region?: string) =>
   read(telegraf(model, watched, region), "/etc/telegraf/telegraf.d/outputs.conf").outputs;
 
+test("the collector's machine refuses the package that would break apt", () => {
+  expect(telegraf(metrics()).unwantedPackages).toEqual(["influxdata-archive-keyring"]);
+});
+
 describeUnless(missingTomllib, "the collector", () => {
   test("queries a master at its own address, with a longer timeout", () => {
     expect(input(master(metrics()), "mesos-master")).toEqual({

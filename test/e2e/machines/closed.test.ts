@@ -41,6 +41,7 @@ import {
   recordingProgram,
   started,
 } from "../../fakes/vendors/fake-downloads";
+import { packFakeTelegraf } from "../../fakes/vendors/fake-telegraf";
 import { certificateOf, newAuthority, tenAuthorities } from "../../support/certificate";
 import { newNetwork, newStack } from "../../support/cluster";
 import { eventually } from "../../support/eventually";
@@ -79,7 +80,7 @@ function downloads(fakes: FakeDownloads) {
   fakes.package("docker.io", "99", DOCKER);
   const jenkins = { "usr/bin/jenkins": recordingProgram("jenkins"), "lib/systemd/system/jenkins.service": JENKINS_UNIT };
   fakes.package("jenkins", "2.541.3", jenkins, JENKINS_POSTINST);
-  fakes.package("telegraf", "1.39.3-1", { "usr/bin/telegraf": "#!/bin/sh\nexec sleep infinity\n" });
+  packFakeTelegraf(fakes, { "usr/bin/telegraf": "#!/bin/sh\nexec sleep infinity\n" });
   const plugin = (name: string) => ({ name, version: "1.0.0", ...fakes.file(`${name}.hpi`, `plugin ${name}`) });
   const withTls = ({ url, sha256 }: Download) => ({ url: url.replace(/.*\/vendor/, SERVER), sha256 });
   return {
@@ -365,6 +366,7 @@ function describeCluster(): void {
     await worker.completes("launch");
     expect(machine.userData).toContain("boot_from");
     await machine.run("systemctl is-active docker && systemctl is-active telegraf");
+    await machine.run("test ! -e /etc/apt/sources.list.d/influxdata.list");
     const slaves = () => agent.run(`curl -sf --cacert ${AUTHORITY} ${login("admin")} ${MASTER}/slaves`);
     expect(JSON.parse(await slaves()).slaves).toContainEqual(expect.objectContaining(worker.registration));
     // Mesos compares certificates with these names, also when an executor connects to its agent.

@@ -78,11 +78,13 @@ export class FakeDownloads {
     files: Readonly<Record<string, string | { readonly folder: string }>>,
     postinst = "",
     depends = "",
+    recommends = "",
   ): void {
     const root = mkdtempSync(join(tmpdir(), "fake-package-"));
     mkdirSync(join(root, "DEBIAN"));
     const fields = [`Package: ${name}`, `Version: ${version}`, "Architecture: all", "Maintainer: tests", "Description: fake"];
-    writeFileSync(join(root, "DEBIAN/control"), [...fields, ...(depends === "" ? [] : [`Depends: ${depends}`]), ""].join("\n"));
+    const relations = [depends && `Depends: ${depends}`, recommends && `Recommends: ${recommends}`].filter(Boolean);
+    writeFileSync(join(root, "DEBIAN/control"), [...fields, ...relations, ""].join("\n"));
     writeFileSync(join(root, "DEBIAN/postinst"), `#!/bin/sh\nset -e\n${postinst}\n`);
     chmodSync(join(root, "DEBIAN/postinst"), 0o755);
     for (const [path, content] of Object.entries(files)) {

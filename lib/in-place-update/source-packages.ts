@@ -1,0 +1,14 @@
+import { program } from "../core/program";
+import { SOURCE_PACKAGES } from "../core/vendors";
+import { MachineConfig } from "../machine/merge";
+import { usesApt } from "../machine/repository-files";
+
+const FUNCTIONS = program("update/source-packages.sh").replace(/^ *# .*\n/gm, "");
+
+/** The commands that remove unwanted packages with their own entry for a repository, and the functions that they call. */
+export function removeSourcePackages({ operatingSystem, unwantedPackages }: MachineConfig): string[] {
+  const calls = Object.values(SOURCE_PACKAGES)
+    .filter(({ name }) => usesApt(operatingSystem) && unwantedPackages.includes(name))
+    .map(({ name, list }) => `source_package ${name} ${list}`);
+  return calls.length === 0 ? [] : [FUNCTIONS, ...calls];
+}
