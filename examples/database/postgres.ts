@@ -14,7 +14,7 @@ import {
 export const POSTGRES_PORT = 5432;
 
 const SERVER = `set -eu
-PATH=/usr/lib/postgresql/15/bin:$PATH
+PATH=$(echo /usr/lib/postgresql/*/bin):$PATH
 if [ ! -e data/postgres ]; then
   # An interrupted first start must not leave half a database.
   rm -rf data/new
@@ -33,12 +33,16 @@ const CLIENT = `while :; do
   sleep 10
 done`;
 
-/** Installs Debian's PostgreSQL on the agents, without the server that the package would start. */
-export function installPostgres(scope: Construct, agents: MesosAgentPool): void {
+/**
+ * Installs the distribution's PostgreSQL on the agents, without the server that the package would start.
+ *
+ * @param version its major version: 16 in Ubuntu 24.04, and 15 in Debian 12
+ */
+export function installPostgres(scope: Construct, agents: MesosAgentPool, version = 16): void {
   new MachineContent(scope, "Postgres", {
     nodes: agents.nodes,
     files: [{ path: "/etc/postgresql-common/createcluster.d/tasks.conf", content: "create_main_cluster = false\n" }],
-    packages: [{ name: "postgresql-15" }],
+    packages: [{ name: `postgresql-${version}` }],
   });
 }
 

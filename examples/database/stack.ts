@@ -11,7 +11,6 @@ import {
   MesosAgentPool,
   MesosMasters,
   NodeGroup,
-  OperatingSystem,
   Secret,
   TraefikDiscovery,
   ZooKeeperEnsemble,
@@ -30,7 +29,6 @@ export class DatabaseCluster extends TerraformStack {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
     new MachineDefaults(this, "Defaults", {
-      operatingSystem: OperatingSystem.DEBIAN_12,
       access: MachineAccess.systemsManager(),
       backup: { interval: Duration.hours(6), includeAgents: true },
     });

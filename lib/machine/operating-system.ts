@@ -53,7 +53,7 @@ const DEBIAN = {
 const UBUNTU = { ...DEBIAN, name: "Ubuntu", hasNeedrestart: true, imageUser: "ubuntu" } as const;
 
 /** AWS accounts that publish images. */
-const DEBIAN_ACCOUNT = "136693071363";
+export const DEBIAN_ACCOUNT = "136693071363";
 export const CANONICAL_ACCOUNT = "099720109477";
 
 const RED_HAT_7 = {

@@ -25,6 +25,7 @@ import { reportPendingChanges } from "./pending-configuration";
 import { checkSubnets } from "./plan-checks";
 import { listSecrets, SecretList } from "./secret-list";
 import { reportStoppedInstances } from "./stopped-instances";
+import { checkSystemsManagerAgent } from "./systems-manager-agent";
 
 /** What the machines of a group or a pool share in AWS: instance type, image, IAM role, and security groups. */
 export class AwsMachines {
@@ -57,6 +58,9 @@ export class AwsMachines {
     this.overflow = new Overflow(nodes, spec.options);
     this.imageId = spec.image._imageId(nodes, spec.rootVolumeGibibytes);
     this.volumes = new MachineVolumes(nodes, this);
+    checkSystemsManagerAgent(nodes, spec, () =>
+      this.booted.map(({ builder }) => builder.fragments.map(({ fragment }) => fragment)),
+    );
     if (own.backup !== undefined) {
       this.volumes.expectBackup();
     }
@@ -102,7 +106,11 @@ export class AwsMachines {
 
   /** Moves what does not fit into the user data to S3. Call it after every change of the machines. */
   public fitUserData(userFiles: readonly MachineFile[] = []): void {
-    this.overflow.fit(this.template === undefined ? this.machines : [this.template], this.template !== undefined, userFiles);
+    this.overflow.fit(this.booted, this.template !== undefined, userFiles);
+  }
+
+  private get booted(): readonly Booted[] {
+    return this.template === undefined ? this.machines : [this.template];
   }
 
   /** Patterns of the objects that the machines must be able to read. */

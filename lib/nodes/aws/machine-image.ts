@@ -3,7 +3,7 @@ import { DataAwsAmi, DataAwsPartition } from "../../core/aws";
 import { ConfigurationError } from "../../core/errors";
 import { escapeTemplate } from "../../core/template-text";
 import { Fn, Token } from "../../core/terraform";
-import { CANONICAL_ACCOUNT, OperatingSystem } from "../../machine/operating-system";
+import { CANONICAL_ACCOUNT, DEBIAN_ACCOUNT, OperatingSystem } from "../../machine/operating-system";
 
 /** Properties of an image that Terraform cannot look up. */
 export interface AmiOptions {
@@ -55,6 +55,7 @@ export class MachineImage {
       `${props.owner} ${props.name} ${architecture}`,
       undefined,
       architecture,
+      ACCOUNTS_WITHOUT_AGENT.includes(props.owner),
     );
   }
 
@@ -79,6 +80,8 @@ export class MachineImage {
     public readonly _cloudInitVersion?: string,
     /** Architecture, if known: `x86_64` or `arm64`. @internal */
     public readonly _architecture?: string,
+    /** Whether the image is known to lack the Systems Manager agent. @internal */
+    public readonly _lacksSystemsManager = false,
   ) {}
 
   /** ID of the image. The plan fails if an image from a lookup does not fit on the root volume. @internal */
@@ -86,6 +89,9 @@ export class MachineImage {
     return this.id(scope, rootVolumeGibibytes);
   }
 }
+
+/** The publishers whose images have no Systems Manager agent: Debian, CentOS, and Red Hat. */
+const ACCOUNTS_WITHOUT_AGENT = [DEBIAN_ACCOUNT, "125523088429", "309956199498"];
 
 /** Canonical's accounts in other AWS partitions: GovCloud and China. */
 const CANONICAL_ELSEWHERE = { "aws-us-gov": "513442679011", "aws-cn": "837727238323" };

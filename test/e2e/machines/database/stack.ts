@@ -82,7 +82,7 @@ export const databaseStack =
       clientCidrs: operator,
       tcpPorts: [POSTGRES_PORT],
     });
-    installPostgres(stack, agents);
+    installPostgres(stack, agents, 15);
     if (access !== undefined) {
       addPostgresWithClient(stack, marathon, traefik, Secret.fromParameter(PASSWORD.parameter));
     }
