@@ -18,6 +18,9 @@ export const AGENT_IDENTITY = "/usr/local/sbin/mesos-agent-identity";
 /** A timer starts it anew each time. */
 export const OUTPUT_LIMIT = "/usr/local/sbin/mesos-output-limit";
 
+/** The agent starts it anew for each call of Docker. */
+export const DOCKER_CLIENT = "/usr/local/sbin/mesos-docker";
+
 /** Files that only package managers and cleaners read. */
 const NOT_READ_BY_SERVICES = /^\/etc\/(apt|yum\.repos\.d|pki\/rpm-gpg|tmpfiles\.d)\//;
 
@@ -57,7 +60,7 @@ export function allInputs(fragment: MachineFragment): string[] {
   return [
     ...files
       .map(({ path }) => path)
-      .filter((path) => !NOT_READ_BY_SERVICES.test(path) && ![AGENT_IDENTITY, OUTPUT_LIMIT].includes(path)),
+      .filter((path) => !NOT_READ_BY_SERVICES.test(path) && ![AGENT_IDENTITY, OUTPUT_LIMIT, DOCKER_CLIENT].includes(path)),
     ...units.map(({ name }) => `${UNITS}/${name}`),
     ...packages.map(({ name }) => `package ${name}`),
     ...downloads.map(({ path }) => `download ${path}`),

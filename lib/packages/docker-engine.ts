@@ -13,8 +13,8 @@ export interface DockerVendorPackagesProps {
    * Version of the package `docker-ce` and its client, such as `28.5.2`. Upgrades of the machine keep it. The newest version for Ubuntu
    * 16.04 is 20.10.7.
    *
-   * Mesosphere's Mesos cannot read images from Docker 26 and later, so these versions are an error on CentOS 7 and RHEL 7. With clusterd
-   * 0.9.0, Docker 29 cannot run images that set no environment variables.
+   * Mesosphere's Mesos cannot read images from Docker 26 and later, so these versions are an error on CentOS 7 and RHEL 7. Agents adapt
+   * Docker 29 to clusterd 0.9.0, but that was never tried with a real engine.
    *
    * @default - the newest version before 26 for CentOS 7 and RHEL 7, the newest 28 for systems with clusterd's packages. Machines that
    * already have Docker 29 keep it
@@ -36,8 +36,8 @@ const VERSION = literal(text(/^\d+(\.\d+){1,2}$/, "a version number without epoc
 export class DockerEngine {
   /**
    * The engine of the machines' distribution: the package `docker.io` of Debian and Ubuntu (20.10 in Debian 12), and `docker` 1.13 of CentOS
-   * 7 and RHEL 7. Upgrades of the machine include it. Prefer `vendor()`: Ubuntu has Docker 29, with which clusterd 0.9.0 cannot run images
-   * that set no environment variables.
+   * 7 and RHEL 7. Upgrades of the machine include it. Ubuntu has Docker 29, which agents adapt to clusterd 0.9.0, but
+   * that was never tried with a real engine.
    *
    * The package `docker` is in the repository Extras, which images of RHEL 7 must enable. It uses SELinux, but Mesos does not label
    * sandboxes for it. If SELinux is in enforcing mode, containers cannot use their sandbox, so use `vendor()` there.
@@ -102,7 +102,7 @@ function fromVendor(path: string, os: OperatingSystem, { version, repository }: 
 /** Since this version, images have no field `ContainerConfig`, which Mesosphere's Mesos reads. */
 const UNREADABLE = 26;
 
-/** Versions whose images every Mesos of a system can read. Docker 29 omits empty fields, which clusterd 0.9.0 requires. */
+/** Versions whose images every Mesos of a system can read. Docker 29 needs the help of the agent's client, which no real engine has confirmed. */
 function readableVersion(os: OperatingSystem): Pick<Package, "version" | "preferredVersion"> {
   if (os.packageFormat === PackageFormat.YUM) {
     // Matches 17 to 25 of the versions that exist for these systems.

@@ -1,4 +1,5 @@
-# The Docker client of the agent, which calls it as `-H SOCKET COMMAND ...`. It keeps tasks from filling the disks with output and images.
+# The Docker client of the agent, which calls it as `-H SOCKET COMMAND ...`. It keeps tasks from filling the disks with output and images,
+# and evens out changes of newer engines.
 # Unlike settings in daemon.json, this needs no restart of Docker, and leaves that file to its owner.
 
 pulled=/var/lib/mesos-docker
@@ -18,6 +19,13 @@ case $3 in
       esac
     done
     [ "$driver" = json-file ] && set -- --log-opt=max-size=10m --log-opt=max-file=3 "$@"
+    # Containers inherit the limit of containerd's unit, which is 1,024 since 2.1.5. The task's own option comes later, so it wins.
+    unit=$(systemctl show -p LimitNOFILE -p LimitNOFILESoft -p ActiveState containerd 2> /dev/null)
+    if [ "$(echo "$unit" | grep -cxE 'LimitNOFILESoft=1024|ActiveState=active')" = 2 ] &&
+      ! grep -qs nofile /etc/docker/daemon.json && ! systemctl show -p ExecStart docker | grep -q nofile; then
+      hard=$(echo "$unit" | sed -n 's/^LimitNOFILE=\([0-9]\{1,6\}\)$/\1/p')
+      set -- "--ulimit=nofile=${hard:-1048576}" "$@"
+    fi
     # The client copies the output to the sandbox. A hole frees its start, and keeps the offsets of readers valid.
     while sleep 10 && kill -0 $$; do
       for log in /proc/$$/fd/1 /proc/$$/fd/2; do
@@ -26,6 +34,13 @@ case $3 in
       done
     done > /dev/null 2>&1 &
     exec docker -H "$socket" run "$@"
+    ;;
+  inspect)
+    # Mesos rejects an image without the field Config.Env. Since API 1.52 of Docker 29, engines omit it if it is empty.
+    if [ "$4" != --type=container ]; then
+      engine version -f '{{.Server.MinAPIVersion}}.{{.Server.APIVersion}}' 2> /dev/null |
+        awk -F . '$2 <= 51 && $4 > 51 { has = 1 } END { exit !has }' && export DOCKER_API_VERSION=1.51
+    fi
     ;;
   pull)
     mkdir -p $pulled

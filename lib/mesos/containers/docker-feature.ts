@@ -2,13 +2,13 @@ import { Duration } from "../../core/duration";
 import { program } from "../../core/program";
 import { Warning, warningIf } from "../../core/warning-ids";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
+import { DOCKER_CLIENT } from "../../machine/restart-triggers";
 import { serviceDropIn } from "../../machine/setup-unit";
 import { DockerEngine } from "../../packages/docker-engine";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import type { ContainerSettings } from "./container-features";
 
-const CLIENT = "/usr/local/sbin/mesos-docker";
 const CLIENT_PROGRAM = program("installed/mesos-docker.sh");
 
 /** The property `docker`. */
@@ -27,7 +27,7 @@ export function dockerFeature(
   return {
     property: "docker",
     containerizers: ["docker"],
-    warnings: [...versionWarnings(context, docker), ...(containerDiskQuota === undefined ? [] : [NO_QUOTA])],
+    warnings: [...versionWarnings(context, docker, flags), ...(containerDiskQuota === undefined ? [] : [NO_QUOTA])],
     defaults: {
       // Mesos' default timeout is too short for pulling large images.
       executorRegistrationTimeout: Duration.minutes(5),
@@ -46,12 +46,16 @@ const NO_QUOTA: Warning = {
 };
 
 /** The script stays if flags name a different client, because running executors still call it. */
-function limitingClient(service: string, { docker, dockerMesosImage }: MesosAgentFlags): MachineFragment {
-  const dropIn = serviceDropIn(service, "docker-client", { Service: { Environment: `MESOS_DOCKER=${CLIENT}` } });
+function limitingClient(service: string, flags: MesosAgentFlags): MachineFragment {
+  const dropIn = serviceDropIn(service, "docker-client", { Service: { Environment: `MESOS_DOCKER=${DOCKER_CLIENT}` } });
   return {
-    files: [{ path: CLIENT, mode: "0755", content: `#!/bin/sh\n${CLIENT_PROGRAM}` }],
-    dropIns: (docker ?? dockerMesosImage) === undefined ? [dropIn] : [],
+    files: [{ path: DOCKER_CLIENT, mode: "0755", content: `#!/bin/sh\n${CLIENT_PROGRAM}` }],
+    dropIns: usesOwnClient(flags) ? [] : [dropIn],
   };
+}
+
+function usesOwnClient({ docker, dockerMesosImage }: MesosAgentFlags): boolean {
+  return (docker ?? dockerMesosImage) !== undefined;
 }
 
 const NO_CNI = "/var/lib/mesos-no-cni";
@@ -69,7 +73,7 @@ function emptyCni(service: string): MachineFragment {
 }
 
 /** Engines that are too new for the agents' Mesos. */
-function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerEngine): Warning[] {
+function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerEngine, flags: MesosAgentFlags): Warning[] {
   if (os._facts.mesosVendor !== "clusterd") {
     return [];
   }
@@ -81,7 +85,11 @@ function versionWarnings({ path, os, packages }: FeatureContext, docker: DockerE
       "Apache Mesos cannot read images from Docker 26 and later; set an older version in DockerEngine.vendor(), or build clusterd";
     return warningIf(Number.isNaN(major) || major >= 26, "docker-too-new", text);
   }
-  const problem = "with which clusterd 0.9.0 cannot run images that set no environment variables";
+  // The library's client asks for the answers of the previous API.
+  if (!usesOwnClient(flags)) {
+    return [];
+  }
+  const problem = "with which clusterd 0.9.0 and your own Docker client cannot run images that set no environment variables";
   if (os.name === "Ubuntu" && installed.some(({ name }) => name === "docker.io")) {
     const text = `DockerEngine.distribution() installs Docker 29 on ${os.toString()}, ${problem}; use DockerEngine.vendor() for new pools`;
     return [{ id: "docker-too-new", text }];

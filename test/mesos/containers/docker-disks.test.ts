@@ -1,8 +1,9 @@
 import { mkdirSync, readFileSync, utimesSync, writeFileSync } from "fs";
 import { join } from "path";
-import { DockerEngine } from "../../../lib";
+import { DockerEngine, MesosAgentPool } from "../../../lib";
 import { runWithFakes } from "../../fakes/fake-commands";
 import { inFolder, pathOf } from "../../support/tools";
+import { withMasters } from "../clusters";
 import { agent, CENTOS, contentOf, flagFiles } from "./agents";
 
 const CLIENT = "/usr/local/sbin/mesos-docker";
@@ -20,6 +21,8 @@ interface Engine {
   readonly free?: string;
   readonly sleep?: string;
   readonly redirect?: string;
+  /** What `systemctl show` prints for each unit. */
+  readonly units?: Readonly<Record<"containerd" | "docker", string>>;
 }
 
 /** Calls the agent's client as Mesos does, with a fake engine. The client's files are in `folder`. */
@@ -33,8 +36,9 @@ function client(folder: string, call: string, { driver = "json-file", answers = 
       stat: `[ "$1" = -fc ] || exec ${pathOf("stat")} "$@"; echo "$2" | sed "s/%a/$(${free})/; s/%b/100/"`,
       sleep: engine.sleep ?? "exit 1",
       logger: "cat > /dev/null",
+      systemctl: `case $* in *containerd) echo '${engine.units?.containerd ?? ""}' ;; *) echo '${engine.units?.docker ?? ""}' ;; esac`,
     },
-    real: ["cat", "cut", "fallocate", "find", "grep", "head", "mkdir", "rm", "sed", "sort", "touch"],
+    real: ["awk", "cat", "cut", "fallocate", "find", "grep", "head", "mkdir", "rm", "sed", "sort", "touch"],
   });
   const calls = ran.calls.flatMap((each) => (each.startsWith("docker ") ? each.replace(`docker ${SOCKET} `, "") : []));
   return { ...ran, calls };
@@ -101,6 +105,66 @@ describe("a task's output", () => {
       expect([kept.length, kept.indexOf("x")]).toEqual([50_001_000, lost]);
     });
   });
+});
+
+describe("a task's limit of open files", () => {
+  const unit = (hard: number | string, soft = hard, state = "active") =>
+    `LimitNOFILE=${hard}\nLimitNOFILESoft=${soft}\nActiveState=${state}`;
+  const started = (containerd: string, options = "nginx", docker = "ExecStart=dockerd", daemonJson = "{}") =>
+    inFolder((folder) => {
+      writeFileSync(join(folder, "daemon.json"), daemonJson);
+      return client(folder, `run ${options}`, { driver: "journald", units: { containerd, docker } }).calls.at(-1);
+    });
+
+  test("rises to containerd's hard limit, up to the kernel's default maximum", () => {
+    expect(started(unit(524288, 1024))).toBe("run --ulimit=nofile=524288 nginx");
+    expect(started(unit("infinity", 1024))).toBe("run --ulimit=nofile=1048576 nginx");
+  });
+
+  test("comes before the task's own, because Docker takes the last one", () => {
+    expect(started(unit(524288, 1024), "--ulimit=nofile=99 nginx")).toBe("run --ulimit=nofile=524288 --ulimit=nofile=99 nginx");
+  });
+
+  test.each<[string, Parameters<typeof started>]>([
+    ["an older containerd", [unit("infinity")]],
+    ["an engine without containerd's unit", [unit(4096, 1024, "inactive")]],
+    ["a limit in daemon.json", [unit(524288, 1024), "nginx", "", '{"default-ulimits": {"nofile": {}}}']],
+    ["a limit in the engine's unit", [unit(524288, 1024), "nginx", "ExecStart=dockerd --default-ulimit nofile=9000"]],
+  ])("stays with %s", (_, settings) => {
+    expect(started(...settings)).toBe("run nginx");
+  });
+});
+
+describe("an inspection", () => {
+  const inspect = (what: string, version: string) =>
+    inFolder((folder) =>
+      client(folder, `inspect ${what}`, {
+        answers: `version*) ${version} ;; inspect*) echo "API $DOCKER_API_VERSION"; exit 3 ;;`,
+      }),
+    );
+
+  test.each([
+    ["Docker 29", "echo 1.44.1.52", "1.51"],
+    ["a later engine", "echo 1.40.1.100", "1.51"],
+    ["Docker 28", "echo 1.24.1.51", ""],
+    ["Docker 20", "echo 1.12.1.41", ""],
+    ["an engine that has dropped the old API", "echo 1.52.1.60", ""],
+    ["an engine that is down", "echo down >&2; exit 1", ""],
+  ])("of an image selects the API for %s", (_, version, api) => {
+    expect(inspect("nginx", version)).toMatchObject({ stdout: `API ${api}\n`, stderr: "", status: 3 });
+  });
+
+  test("of a container needs no further call", () => {
+    expect(inspect("--type=container c1", "echo 1.44.1.52").calls).toEqual(["inspect --type=container c1"]);
+  });
+});
+
+test("a new client restarts neither the agent nor Docker", () => {
+  const { stack, masters } = withMasters();
+  const { nodes } = new MesosAgentPool(stack, "Agents", { masters, docker: DockerEngine.vendor() });
+  const { restartTriggers } = nodes._machines.builders[0].config;
+  expect(restartTriggers.map(({ service }) => service)).toEqual(expect.arrayContaining(["docker", "mesos-agent"]));
+  expect(restartTriggers.flatMap(({ inputs }) => inputs)).not.toContain(CLIENT);
 });
 
 describe("a pull", () => {
