@@ -22,14 +22,14 @@ jobs:
       matrix:
         shard: [1, 2]
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           persist-credentials: false
       - uses: ./.github/actions/tools
       - run: sudo env "PATH=$PATH" .ci/run --shard=${{ matrix.shard }}/${{ strategy.job-total }}
       - name: Keep the time of each test file
         if: ${{ !cancelled() }}
-        uses: actions/upload-artifact@v4
+        uses: actions/upload-artifact@v6
         with:
           name: test-times-${{ matrix.shard }}
           path: .work/cpu-seconds.txt
