@@ -1,4 +1,5 @@
 import {
+  CniNetwork,
   DockerEngine,
   MachineImage,
   MarathonPackages,
@@ -29,6 +30,15 @@ const WITH_PORTS_ISOLATOR = MesosPackages.archive({
   url: "https://files.example.com/mesos.tar.gz",
   sha256: "0".repeat(64),
   networkPortsIsolator: true,
+});
+
+const IPAM = { type: "host-local", subnet: "172.16.28.0/24" };
+const NAME_SERVER = { nameservers: ["10.20.0.2"] };
+const cni = (config = {}, wrap = (network: CniNetwork) => network) => ({
+  cniNetworks: [wrap(CniNetwork.of("tasks", { type: "bridge", ipam: IPAM, ...config }))],
+});
+const defaultDns = (network_name?: string) => ({
+  flags: { defaultContainerDns: { mesos: [{ network_mode: "CNI", network_name, dns: NAME_SERVER }] } },
 });
 
 function poolWarnings(props: object, ofMasters: object = {}) {
@@ -62,10 +72,13 @@ test.each([
   ["disk:51201, but the machines have only disk:51200;", resources("disk:51201")],
   ["the ports 31000-32768", resources("ports:[31000-32768]")],
   ["without a Docker engine", { flags: { containerizers: ["docker", "mesos"] } }],
-  ["installs Docker 29 on Ubuntu 24.04, with which clusterd 0.9.0 cannot run", { docker: DockerEngine.distribution() }],
-  ["remove it to get Docker 28", { docker: DockerEngine.vendor({ version: "29.1.3" }) }],
+  ["installs Docker 29 on Ubuntu 24.04, with which", { docker: DockerEngine.distribution(), flags: { docker: "/opt/docker" } }],
+  ["remove it to get Docker 28", { docker: DockerEngine.vendor({ version: "29.1.3" }), flags: { docker: "/opt/docker" } }],
   ["containerDiskQuota does not limit tasks of the Docker engine", { docker: DockerEngine.vendor(), containerDiskQuota: {} }],
   ["network/ports finds no tasks on Ubuntu 24.04", { packages: WITH_PORTS_ISOLATOR, isolators: ["network/ports"] }],
+  ["the CNI network tasks has no name server", cni()],
+  ["the CNI network tasks has no name server", cni({ type: "ptp", dns: { search: ["example.com"] } }, CniNetwork.portMapper)],
+  ["the resolver of Ubuntu 22.04", { ...cni(), ...defaultDns("other"), operatingSystem: OperatingSystem.UBUNTU_22_04 }],
   ["without Nvidia's driver", { nvidiaGpus: {}, instanceType: "g5.xlarge" }],
   ["unless /mnt/ssd is mounted", mounted],
   ["workDir /tmp/mesos is in a temporary directory", { workDir: "/tmp/mesos" }],
@@ -78,7 +91,14 @@ test.each([
   ["the whole machine", resources("cpus:2;mem:4096;disk:51200;ports:[31000-32767,61000-62000];tpus:1")],
   ["an unknown instance type", { ...resources("cpus:999"), instanceType: "m5.metal" }],
   ["the recommended engine", { docker: DockerEngine.vendor() }],
+  ["Docker 29 with the library's client", { docker: DockerEngine.vendor({ version: "29.1.3" }) }],
+  ["Ubuntu's engine", { docker: DockerEngine.distribution() }],
   ["Debian's engine", { docker: DockerEngine.distribution(), operatingSystem: OperatingSystem.DEBIAN_12 }],
+  ["a CNI network with a name server", cni({ dns: NAME_SERVER })],
+  ["a CNI network with its own resolv.conf", cni({ ipam: { ...IPAM, resolvConf: "/run/systemd/resolve/resolv.conf" } })],
+  ["a default name server for all CNI networks", { ...cni(), ...defaultDns() }],
+  ["a default name server for the CNI network", { ...cni(), ...defaultDns("tasks") }],
+  ["a CNI network without a name server on Debian", { ...cni(), operatingSystem: OperatingSystem.DEBIAN_12 }],
   ["an installed engine", { flags: { containerizers: ["docker"] }, docker: DockerEngine.installed() }],
   ["a custom image", { ...mounted, nvidiaGpus: {}, instanceType: "g5.xlarge", image: MachineImage.ami("ami-0123456789abcdef0") }],
 ])("a pool accepts %s", (_, props) => {

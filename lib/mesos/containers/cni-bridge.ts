@@ -120,4 +120,4 @@ const BRIDGE_NAME = text(
 );
 
 /** The same address in every VPC. */
-const VPC_RESOLVER = "169.254.169.253";
+export const VPC_RESOLVER = "169.254.169.253";

@@ -101,6 +101,15 @@ export function subnetsOf(config: CniConfig): string[] {
     .filter((subnet) => !subnet.includes(":") && !isUnresolved(subnet));
 }
 
+/** Whether a network is known to assign addresses without a name server. Other plugins can get one from elsewhere. */
+export function lacksNameServer(config: CniConfig): boolean {
+  const { ipam, dns } = delegateOf(config);
+  if (!isPlainObject(ipam) || (ipam.type !== "host-local" && ipam.type !== "static") || ipam.resolvConf !== undefined) {
+    return false;
+  }
+  return ![dns, ipam.dns].some((each) => isPlainObject(each) && Array.isArray(each.nameservers) && each.nameservers.length > 0);
+}
+
 /** Whether each machine has its own bridge with the same addresses. */
 export function isHostLocalBridge(config: CniConfig): boolean {
   const { type, ipam } = delegateOf(config);

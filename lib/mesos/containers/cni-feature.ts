@@ -1,5 +1,6 @@
 import { Address4 } from "ip-address/dist/ipv4";
 import { ConfigurationError } from "../../core/errors";
+import { Warning } from "../../core/warning-ids";
 import { systemdUnit } from "../../machine/formats";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
@@ -10,16 +11,17 @@ import { overlap, parseCidrBlock } from "../../network/cidr";
 import { checkUnique } from "../../settings/check-value";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { isAtLeast, mesosVersion } from "../flags/mesos-build";
-import { bridgeOf, subnetsOf } from "./cni-config";
+import { VPC_RESOLVER } from "./cni-bridge";
+import { bridgeOf, lacksNameServer, subnetsOf } from "./cni-config";
 import { CniNetwork } from "./cni-network";
 import { CniPlugins } from "./cni-plugins";
-import { MesosContainersProps } from "./mesos-containers-props";
+import type { ContainerSettings } from "./container-features";
 
 /** Mesos reads every file in it as a network. */
 const NETWORKS = "/etc/mesos-cni";
 
 /** The properties `cniNetworks` and `cniPlugins`. */
-export function cniFeature(context: FeatureContext, props: MesosContainersProps, withDocker: boolean): AgentFeature | undefined {
+export function cniFeature(context: FeatureContext, props: ContainerSettings, withDocker: boolean): AgentFeature | undefined {
   const { cniNetworks: networks = [], cniPlugins } = props;
   const { path, os } = context;
   if (networks.length === 0 ? cniPlugins !== undefined : cniPlugins?.length === 0) {
@@ -36,6 +38,7 @@ export function cniFeature(context: FeatureContext, props: MesosContainersProps,
   return {
     property: "cniNetworks",
     isolators: ["network/cni"],
+    warnings: dnsWarnings(os, props),
     flags: {
       networkCniConfigDir: NETWORKS,
       networkCniPluginsDir: pluginPath(
@@ -51,6 +54,27 @@ export function cniFeature(context: FeatureContext, props: MesosContainersProps,
         files: networks.map((network) => ({ path: `${NETWORKS}/${network.name}.json`, content: network._file })),
       }),
   };
+}
+
+/** The first version of systemd with which Ubuntu's resolv.conf names the loopback address of systemd-resolved. */
+const LOOPBACK_RESOLVER = 237;
+
+/** Without a name server, Mesos gives a container the machine's resolv.conf. */
+function dnsWarnings(os: OperatingSystem, { cniNetworks = [], flags = {} }: ContainerSettings): Warning[] {
+  if (os.name !== "Ubuntu" || os._facts.systemdVersion < LOOPBACK_RESOLVER) {
+    return [];
+  }
+  const defaults: unknown = flags.defaultContainerDns?.mesos;
+  const hasDefault = (name: string) =>
+    Array.isArray(defaults) && defaults.some((each) => each?.network_mode === "CNI" && (each.network_name ?? name) === name);
+  return cniNetworks
+    .filter(({ name, _config }) => lacksNameServer(_config) && !hasDefault(name))
+    .map(({ name }) => ({
+      id: "cni-without-dns",
+      text:
+        `the CNI network ${name} has no name server, and its containers cannot reach the resolver of ${os.toString()} at 127.0.0.53; ` +
+        `set dns.nameservers in its configuration, on AWS to ["${VPC_RESOLVER}"], or set flags.defaultContainerDns`,
+    }));
 }
 
 /** Rejects networks that overlap the cluster's network, because their machines could not reach the rest of the cluster. */
