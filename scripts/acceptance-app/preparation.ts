@@ -13,8 +13,8 @@ import { resourceLines } from "./report";
 
 const HOURS_PER_MONTH = 730;
 
-/** Not every zone has this type, which the voters use. */
-const RAREST_TYPE = "m6i.large";
+/** Not every zone has this type, which the agent with Docker uses. Its zones also have the voters' m6i.large. */
+const RAREST_TYPE = "m6id.large";
 
 export async function checkAccount({ options, account }: Context): Promise<void> {
   const { Account: actual } = await account.call<{ Account: string }>("sts get-caller-identity");
@@ -42,7 +42,7 @@ export async function prepare(context: Context): Promise<string> {
   const zones = isLocal ? ["a", "b", "c"].map((letter) => region + letter) : await chooseZones(context);
   await project.create({ run, account, region, zones, roleArn: options.role, usesDebian: options.debian === true });
   // The cost, the secrets, and the quotas must cover the pools that join later.
-  project.edit({ hasSpotPool: true, wakeTime: 0 });
+  project.edit({ hasSpotPool: true, wakeTime: 0, hasFeatures: !isLocal });
   if (isLocal) {
     return "This boots up to eleven machines in a privileged container, so their software can become root on this computer.";
   }
@@ -54,7 +54,7 @@ export async function prepare(context: Context): Promise<string> {
     `Its resources have the tag ${RUN_TAG}=${run}.`,
     `Its machines, volumes, and NAT gateways cost up to ${perHour.toFixed(2)} US dollars an hour at Ireland's prices,`,
     `or ${((perHour * timeLimit) / 60).toFixed(2)} if the run reaches its limit of ${timeLimit} minutes.`,
-    "Allow about 3 dollars more for downloads, snapshots, metrics, and one spot notice.",
+    "Allow about 3 dollars more for downloads, snapshots, metrics, a load balancer, and one spot notice.",
   ].join("\n");
 }
 

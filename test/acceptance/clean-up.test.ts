@@ -29,6 +29,27 @@ test("deletes only the run's resources, even if AWS ignores its filters", async 
   expect([...deleted]).toEqual(["own", ...own]);
 });
 
+test("deletes only the run's load balancers, target groups, and dashboards", async () => {
+  const deleted = new Set<string>();
+  const remove = (input: object) => deleted.add(String(Object.values(input)[0]));
+  const strangers = Array.from({ length: 25 }, (_, index) => `other-${index}`);
+  await leftAfterCleanUp({
+    "elbv2 describe-load-balancers": { LoadBalancers: [...strangers, "own-lb"].map((LoadBalancerArn) => ({ LoadBalancerArn })) },
+    "elbv2 describe-target-groups": { TargetGroups: ["other", "own-group"].map((TargetGroupArn) => ({ TargetGroupArn })) },
+    "elbv2 describe-tags": ({ ResourceArns }: { ResourceArns: string[] }) => ({
+      TagDescriptions: ResourceArns.slice(0, 20).map((ResourceArn) => ({
+        ResourceArn,
+        Tags: /^own/.test(ResourceArn) ? OWN_TAGS : [],
+      })),
+    }),
+    "cloudwatch list-dashboards": { DashboardEntries: [`${RUN}-a`, `${RUN}0-a`].map((DashboardName) => ({ DashboardName })) },
+    "elbv2 delete-load-balancer": remove,
+    "elbv2 delete-target-group": remove,
+    "cloudwatch delete-dashboards": remove,
+  });
+  expect([...deleted]).toEqual(["own-lb", "own-group", `${RUN}-a`]);
+});
+
 test("lists what it could not delete, and what it could not list", async () => {
   const left = await leftAfterCleanUp({
     "ec2 describe-volumes": { Volumes: [{ VolumeId: "own", Tags: OWN_TAGS }] },

@@ -4,6 +4,7 @@ import { ACCOUNT, RUN } from "./fake-context";
 
 /** If the library creates a new type, teach it to scripts/acceptance-app/clean-up, unless it disappears with one of these. */
 const REMOVED_TYPES = `autoscaling_group autoscaling_policy autoscaling_schedule cloudwatch_event_rule cloudwatch_metric_alarm
+  cloudwatch_dashboard lb lb_listener lb_target_group lb_target_group_attachment
   default_security_group dlm_lifecycle_policy ebs_volume eip iam_instance_profile iam_role iam_role_policy iam_role_policy_attachment
   instance internet_gateway launch_template nat_gateway network_interface route route53_record route53_zone route_table
   route_table_association s3_bucket s3_bucket_policy s3_bucket_public_access_block s3_object security_group ssm_parameter subnet
@@ -17,7 +18,7 @@ const place = {
   zones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
   usesDebian: false,
 };
-const edits = { hasSpotPool: true, hasLoad: true, breaksWorkers: true, hasWeightedRecords: true, wakeTime: 0 };
+const edits = { hasSpotPool: true, hasLoad: true, breaksWorkers: true, hasWeightedRecords: true, wakeTime: 0, hasFeatures: true };
 const { provider, resource } = JSON.parse(Testing.synth(new Platform(Testing.app(), { ...place, ...edits }), true));
 
 test("can deploy only into its account, and tags everything", () => {
@@ -37,6 +38,7 @@ test.each([
   ["aws_iam_role", "name_prefix", `^${RUN}`],
   ["aws_iam_instance_profile", "name_prefix", `^${RUN}`],
   ["aws_cloudwatch_metric_alarm", "alarm_name", `^${RUN}`],
+  ["aws_cloudwatch_dashboard", "dashboard_name", `^${RUN}-`],
   ["aws_cloudwatch_event_rule", "name_prefix", "^mesos-alarm-"],
   ["aws_ssm_parameter", "name", `^/mesos-constructs/[^/]+/${RUN}-`],
 ])("gives each %s the %s that the clean-up looks for", (type, argument, pattern) => {

@@ -1,8 +1,9 @@
 import { poolSizeMath, ruleWithoutTarget, statusCheckMath } from "./alarms";
 import { restore, scheduledBackup } from "./backups";
 import { Check } from "./check";
+import { dashboard, docker, loadBalancer, moreFeatures } from "./features";
 import { dns, instanceData, weightedRecords } from "./names";
-import { emptyPlan, job, logs, reboot, replacement, rollback, rollingUpdate, status } from "./operations";
+import { emptyPlan, job, logs, reboot, replacement, rollback, rollingUpdate, status, upgrade } from "./operations";
 import { morePools, poolRemoval, schedule, spotNotice, targetTracking } from "./pools";
 import { failedLaunch, hooks, protectedMachines, refreshOrder, renewal } from "./renewal";
 import { role } from "./role";
@@ -23,6 +24,7 @@ export const CHECKS: readonly Check[] = [
   rollingUpdate,
   rollback,
   reboot,
+  upgrade,
   replacement,
   restore,
   renewal,
@@ -38,6 +40,11 @@ export const CHECKS: readonly Check[] = [
   failedLaunch,
   ruleWithoutTarget,
   statusCheckMath,
+  // The only Traefik restarts for its load balancer, so this comes after all checks that must lose no request.
+  moreFeatures,
+  loadBalancer,
+  dashboard,
+  docker,
   schedule,
   poolSizeMath,
   scheduledBackup,

@@ -127,6 +127,25 @@ export const reboot: Check = {
   },
 };
 
+/** Prints apt's errors, and the packages that are installed only in part. A simulation needs no lock, which automatic updates can hold. */
+const APT_PROBLEMS = "apt-get -qq --simulate check 2>&1 | grep '^E: '; dpkg --audit";
+
+export const upgrade: Check = {
+  ...WITHOUT_OUTAGE,
+  name: "upgrade",
+  emulatorLacks: "its machines do not have the packages of an image from AWS",
+  async run({ project, machines }) {
+    const names = [VOTERS[0], FIXED_AGENT];
+    await project.run("mesos-constructs", "reboot", ...names, "--upgrade", "--yes");
+    for (const name of names) {
+      const problems = await machines.run(name, APT_PROBLEMS);
+      ensure(problems === "", `apt is broken on ${name}`, problems);
+    }
+    await project.healthyStatus();
+    return "a voter and an agent have installed the system's updates, and apt still works";
+  },
+};
+
 export const replacement: Check = {
   ...WITHOUT_OUTAGE,
   name: "replace",

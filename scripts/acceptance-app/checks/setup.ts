@@ -64,7 +64,7 @@ export const deployment: Check = {
   cluster: "creates",
   async run(context) {
     // Until now, the program had all pools, for the sake of the cost, the secrets, and the quotas.
-    await context.project.deploy({ hasSpotPool: false, wakeTime: undefined });
+    await context.project.deploy({ hasSpotPool: false, wakeTime: undefined, hasFeatures: false });
     await waitForRelease(context, "first");
     return `${(await listMachines(context.account)).length} machines run, and the application answers through its route`;
   },

@@ -2,6 +2,7 @@ import { mapConcurrently } from "../../../cli/subprocess/subprocess";
 import { Account } from "../account";
 import { explanationOf, Shell } from "../shell";
 import { EC2_KINDS } from "./ec2-kinds";
+import { FEATURE_KINDS } from "./feature-kinds";
 import { Kind } from "./kind";
 import { CREATING_KINDS, OTHER_KINDS } from "./other-kinds";
 
@@ -13,7 +14,7 @@ export interface Resource {
   readonly error?: string;
 }
 
-const KINDS = [...CREATING_KINDS, ...EC2_KINDS, ...OTHER_KINDS];
+const KINDS = [...CREATING_KINDS, ...FEATURE_KINDS, ...EC2_KINDS, ...OTHER_KINDS];
 
 /** The ID for a kind that could not be listed. */
 const UNKNOWN = "(unknown)";

@@ -3,6 +3,7 @@ export const RUN_TAG = "mesos-acceptance-run";
 
 export const VOTERS = ["voter-1", "voter-2", "voter-3"];
 export const FIXED_AGENT = "agent-0001";
+export const DOCKER_AGENT = "docker-0001";
 export const CLIENT = "client-1";
 
 /** The size of the pool `workers`. It is also the maximum, so each renewal happens in a small and full group. */
@@ -48,6 +49,8 @@ export interface Edits {
   readonly hasLoad?: boolean;
   /** When a schedule wakes the pool `batch`, in milliseconds since 1970. Without it, the pool does not exist. */
   readonly wakeTime?: number;
+  /** Whether the platform has a load balancer, a dashboard, and an agent with Docker on local disks. */
+  readonly hasFeatures?: boolean;
 }
 
 /** The content of `settings.json`. */

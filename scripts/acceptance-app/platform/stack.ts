@@ -61,17 +61,26 @@ export class Platform extends TerraformStack {
     // With this feature, Traefik stops sending requests to a task before the task closes its port.
     const marathon = new mesos.MarathonService(this, "Marathon", { masters, options: { enableFeatures: ["task_killing"] } });
     const metronome = new mesos.MetronomeService(this, "Metronome", { masters });
-    new mesos.TraefikDiscovery(this, "Traefik", { marathon, size: 1, binary: { version: "2.11" }, clientCidrs: [CIDR_BLOCK] });
+    new mesos.TraefikDiscovery(this, "Traefik", {
+      marathon,
+      size: 1,
+      binary: { version: "2.11" },
+      clientCidrs: [CIDR_BLOCK],
+      loadBalancer: settings.hasFeatures,
+    });
     new mesos.MesosMetrics(this, "Metrics", {
       masters,
       destinations: [mesos.MetricsDestination.cloudWatch()],
       // The alarms about machines exist only with an action. This topic does not exist, so nobody is notified.
-      alarms: { alarmActions: [`arn:aws:sns:${region}:${account}:${run}`] },
+      alarms: { alarmActions: [`arn:aws:sns:${region}:${account}:${run}`], dashboard: settings.hasFeatures },
     });
 
     this.addAgents(masters);
     this.addLaterPools(masters, marathon);
     this.addApplication(marathon);
+    if (settings.hasFeatures) {
+      this.addDocker(masters, marathon);
+    }
     new mesos.MetronomeJob(this, "Report", { metronome, id: "report", cmd: `echo report ${settings.jobVersion ?? "first"}` });
     new mesos.MachineContent(this, "Requests", {
       nodes: new mesos.NodeGroup(this, "Client", { network, size: 1 }),
@@ -123,6 +132,29 @@ export class Platform extends TerraformStack {
       const schedules = [{ cron: `${time.getUTCMinutes()} ${time.getUTCHours()} * * *`, desiredCapacity: 1 }];
       new mesos.MesosAgentPool(this, "Batch", { masters, scaling: mesos.AgentScaling.between(0, 1, { schedules }) });
     }
+  }
+
+  private addDocker(masters: mesos.MesosMasters, marathon: mesos.MarathonService): void {
+    const pool = new mesos.MesosAgentPool(this, "Docker", {
+      masters,
+      size: 1,
+      instanceType: "m6id.large",
+      instanceStore: true,
+      docker: mesos.DockerEngine.vendor(),
+    });
+    mesos.Warnings.of(pool).acknowledge("firewall-gap-docker");
+    new mesos.MarathonApplication(this, "Container", {
+      marathon,
+      id: "/container",
+      cmd: "exec sleep 86400",
+      cpus: 0.1,
+      // Docker Hub limits anonymous pulls.
+      container: {
+        docker: { image: "public.ecr.aws/docker/library/busybox:1.37", parameters: [{ key: "user", value: "nobody" }] },
+      },
+      constraints: [mesos.MarathonConstraint.is("instance_store", "true")],
+      routes: [],
+    });
   }
 
   /** It follows the manual's advice for releases and drains that lose no request. */

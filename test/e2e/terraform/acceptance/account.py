@@ -10,8 +10,9 @@ LISTINGS = {
     "describe_vpc_endpoints describe_launch_templates describe_security_groups describe_route_tables describe_internet_gateways "
     "describe_subnets describe_vpcs describe_dhcp_options",
     "autoscaling": "describe_auto_scaling_groups",
-    "cloudwatch": "describe_alarms",
+    "cloudwatch": "describe_alarms list_dashboards",
     "dlm": "get_lifecycle_policies",
+    "elbv2": "describe_load_balancers describe_target_groups",
     "events": "list_rules",
     "fis": "list_experiment_templates",
     "iam": "list_roles list_instance_profiles",
