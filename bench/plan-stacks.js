@@ -49,7 +49,7 @@ function addAgent(stack, number, { network, image, reverseZone }) {
   const instance = new Instance(stack, `${name}-instance`, {
     ami: image.id,
     instanceType: "t3.medium",
-    networkInterface: [{ deviceIndex: 0, networkInterfaceId }],
+    primaryNetworkInterface: { networkInterfaceId },
     rootBlockDevice: { volumeSize: 20, tags },
     userData: `#!/bin/sh\nset-up-agent ${fqdn} ${privateIp} ${volume.id}\n`,
     tags,

@@ -22,6 +22,7 @@ const CI = [
   // These need the build, or other projects' tools.
   "package",
   "checks/lint",
+  "checks/provider-5",
   "demo",
   "outside",
   "samples",
@@ -216,12 +217,11 @@ const FULL = [
   "e2e/terraform/examples",
   "e2e/terraform/backup",
   "e2e",
-  // Other versions of Node.js and of the providers, the wheel, ShellCheck on every script, and the benchmarks.
+  // Other versions of Node.js, the wheel, ShellCheck on every script, and the benchmarks.
   "node-versions",
   "release",
   "outside/scripts",
   "checks/benchmarks",
-  "checks/provider-21",
   "providers",
   // These try every fault or every property, or start many programs. Each takes about a minute or more.
   "simulation/thousand-agents",

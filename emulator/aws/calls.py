@@ -44,9 +44,12 @@ def describe(service: str, request: Request, body: bytes) -> tuple[str, str]:
     if request.path == "/" and request.method == "POST":
         return parse_qs(body.decode()).get("Action", ["POST /"])[0], ""
     path = request.path.rstrip("/")
-    for name, method, pattern, required in routes_of(service):
+    # S3 Control has the tags of buckets. It signs its requests as S3, and names a bucket by its ARN.
+    is_control = service == "s3" and "X-Amz-Account-Id" in request.headers
+    resource = path.partition(":::")[2] if is_control else path.lstrip("/")
+    for name, method, pattern, required in routes_of("s3control" if is_control else service):
         if method == request.method and pattern.fullmatch(path) and all(key in request.args or key in request.headers for key in required):
-            return name, path.lstrip("/") if service == "s3" else ""
+            return name, resource if service == "s3" else ""
     return f"{request.method} {request.full_path}", ""
 
 

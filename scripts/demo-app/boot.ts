@@ -8,6 +8,7 @@ import { buildSync } from "esbuild";
 import { mesosDebs } from "../../test/support/machine/mesos-debs";
 import { setActivity } from "../embedded-aws/activity";
 import { PROJECT, WORK } from "../embedded-aws/folders";
+import { fallBackToProvider5 } from "../embedded-aws/provider-5";
 import { terraformEnvironment } from "../embedded-aws/terraform-environment";
 import { CdkCli, SIGNALS } from "./cdk-cli";
 
@@ -23,6 +24,7 @@ let isInterrupted = false;
 
 async function main(): Promise<void> {
   cli.checkCanDeploy();
+  fallBackToProvider5();
   environment = { ...terraformEnvironment(), ...cli.variables, CI: "true" };
   copyExample();
   setActivity(undefined);

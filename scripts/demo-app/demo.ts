@@ -6,6 +6,7 @@ import { clusterTable } from "../../lib/testing/cluster-table";
 import { announce, setActivity } from "../embedded-aws/activity";
 import { EmbeddedAws, withoutMachines } from "../embedded-aws/embedded-aws";
 import { PROJECT, WORK } from "../embedded-aws/folders";
+import { fallBackToProvider5 } from "../embedded-aws/provider-5";
 import { Provider } from "../embedded-aws/providers";
 import { pythonWithMoto } from "../embedded-aws/python";
 import { missingFor } from "../embedded-aws/setup-error";
@@ -26,7 +27,8 @@ const DEPLOYMENT = join(WORK, "deployment", `${NAME}-${process.pid}`);
 const cli = new CdkCli(DEPLOYMENT);
 
 async function main(): Promise<void> {
-  const texts = await synthesize();
+  const first = await synthesize();
+  const texts = needsProvider5(first.map((text) => JSON.parse(text) as Stack)) ? await synthesize() : first;
   const cluster = SynthesizedCluster.fromJson(...texts);
   const stacks = texts.map((text) => JSON.parse(text) as Stack);
   const [reason] = missingFor(() => setUp(stacks));
@@ -68,6 +70,12 @@ async function synthesize(): Promise<string[]> {
   const terraform = hasTerraform ? terraformEnvironment([]) : process.env;
   await cli.run({ ...terraform, ...UNATTENDED }, "synth");
   return stackTexts(DEPLOYMENT);
+}
+
+/** Downloads the AWS provider only for stacks that the demo would deploy. */
+function needsProvider5(stacks: readonly Stack[]): boolean {
+  const isIsolated = missingFor(() => checkIsolation(stacks, DEPLOYMENT)).length === 0;
+  return isIsolated && providersOf(stacks).some(({ type }) => type === "aws") && fallBackToProvider5();
 }
 
 /** @throws SetupError if the stacks cannot be deployed on this computer */

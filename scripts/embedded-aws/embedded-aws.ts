@@ -76,6 +76,8 @@ export class EmbeddedAws {
       AWS_EC2_METADATA_DISABLED: "true",
       // If moto does not support a call, fail quickly instead of trying 25 times.
       AWS_MAX_ATTEMPTS: "2",
+      // For the tags of buckets, the provider puts the account before the endpoint's address. Only a proxy gets such a request.
+      HTTP_PROXY: this.endpoint,
       NO_PROXY: [base.NO_PROXY, "127.0.0.1"].filter(Boolean).join(","),
     };
   }

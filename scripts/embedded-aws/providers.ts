@@ -27,12 +27,24 @@ export function sourceOf({ type }: Provider): string {
   return `${terraformProgram().registry}/hashicorp/${type}`;
 }
 
+/** A mirror with the provider, and then this computer's mirrors with other versions, which stacks of older releases require. */
+export function mirrorsOf(provider: Provider): string[] {
+  const others = localMirrors().filter((mirror) => existsSync(join(mirror, sourceOf(provider))));
+  return [...new Set([mirrorWith(provider), ...others])];
+}
+
+/** The failed downloads by their folders. A second attempt would wait for the same timeouts. */
+const failures = new Map<string, SetupError>();
+
 /** A filesystem mirror with the provider: one on this computer, otherwise a download from the registry or from conda-forge. */
 export function mirrorWith(provider: Provider): string {
   const downloaded = join(WORK, "providers", terraformProgram().registry, `${provider.type}-${provider.version}`);
   const existing = [downloaded, ...localMirrors()].find((mirror) => contains(mirror, provider));
   if (existing !== undefined) {
     return existing;
+  }
+  if (failures.has(downloaded)) {
+    throw failures.get(downloaded);
   }
   if (existsSync(downloaded) && !contains(downloaded, provider)) {
     // It links to a folder that has been deleted.
@@ -42,10 +54,12 @@ export function mirrorWith(provider: Provider): string {
     const [fromRegistry] = missingFor(() => init(provider, draft));
     const [fromConda] = fromRegistry === undefined ? [] : missingFor(() => linkFromConda(provider, draft));
     if (fromConda !== undefined) {
-      throw new SetupError(
+      const failure = new SetupError(
         `the provider hashicorp/${provider.type} ${provider.version} is in no local mirror, ${fromRegistry}, and ${fromConda}; ` +
           "put it into ~/.terraform.d/plugins, or make the registry or conda-forge available",
       );
+      failures.set(downloaded, failure);
+      throw failure;
     }
   });
   return downloaded;

@@ -2,12 +2,13 @@ import { createHash } from "crypto";
 import { writeFileSync } from "fs";
 import { join } from "path";
 import { makeOnce, WORK } from "./folders";
-import { mirrorWith, Provider, providerOf, sourceOf } from "./providers";
+import { awsProvider } from "./provider-5";
+import { mirrorsOf, Provider, providerOf, sourceOf } from "./providers";
 import { terraformProgram, UNATTENDED } from "./terraform";
 
 /** The providers of the examples and tests. */
 export function defaultProviders(): Provider[] {
-  return ["@cdktf/provider-aws", "@cdktf/provider-null"].map(providerOf);
+  return [awsProvider(), providerOf("@cdktf/provider-null")];
 }
 
 /**
@@ -27,12 +28,14 @@ export function terraformEnvironment(providers: readonly Provider[] = defaultPro
 
 /** Writes a CLI configuration that takes these providers from their mirrors, and all others from their registries. Returns its path. */
 function cliConfiguration(providers: readonly Provider[]): string {
-  const mirrors = providers.flatMap((provider) => [
-    "  filesystem_mirror {",
-    `    path    = ${JSON.stringify(mirrorWith(provider))}`,
-    `    include = ["${sourceOf(provider)}"]`,
-    "  }",
-  ]);
+  const mirrors = providers.flatMap((provider) =>
+    mirrorsOf(provider).flatMap((mirror) => [
+      "  filesystem_mirror {",
+      `    path    = ${JSON.stringify(mirror)}`,
+      `    include = ["${sourceOf(provider)}"]`,
+      "  }",
+    ]),
+  );
   const direct = ["  direct {", `    exclude = ${JSON.stringify(providers.map(sourceOf))}`, "  }"];
   const text = ["provider_installation {", ...mirrors, ...direct, "}", ""].join("\n");
   const path = join(WORK, "providers", `${createHash("sha256").update(text).digest("hex").slice(0, 8)}.tfrc`);

@@ -14,9 +14,6 @@ function prepare() {
     return;
   }
   isPrepared = true;
-  if (process.env.AWS_PROVIDER === "21") {
-    require("./provider-21");
-  }
   require("tsx/cjs");
   // Each token and construct records a stack trace. That takes a third of a test's time, and no test reads the traces.
   for (const file of ["cdktf/lib/tokens/private/stack-trace", "constructs/lib/private/stack-trace"]) {

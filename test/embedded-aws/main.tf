@@ -2,7 +2,7 @@
 
 terraform {
   required_providers {
-    aws = { source = "hashicorp/aws", version = "5.100.0" }
+    aws = { source = "hashicorp/aws", version = "~> 6.0" }
   }
 }
 
@@ -120,8 +120,7 @@ resource "aws_instance" "of_a_users_own_image" {
   ami           = "ami-0123456789abcdef0"
   instance_type = "t3.medium"
   user_data     = "#cloud-config\nhostname: $${not a reference}\n"
-  network_interface {
-    device_index         = 0
+  primary_network_interface {
     network_interface_id = aws_network_interface.given.id
   }
   root_block_device {
@@ -135,8 +134,7 @@ resource "aws_instance" "refused" {
   instance_type = "t3.medium"
   # Digests do not compress.
   user_data_base64 = base64gzip(join("", [for number in range(1000) : base64sha512(number)]))
-  network_interface {
-    device_index         = 0
+  primary_network_interface {
     network_interface_id = aws_network_interface.chosen[0].id
   }
 }
@@ -145,8 +143,7 @@ resource "aws_instance" "unlike_its_image" {
   for_each      = var.refused ? { "t3.mediun" = 20, "t3.medium" = 14 } : {}
   ami           = data.aws_ami.image["099720109477"].id
   instance_type = each.key
-  network_interface {
-    device_index         = 0
+  primary_network_interface {
     network_interface_id = aws_network_interface.chosen[1].id
   }
   root_block_device {

@@ -2,7 +2,7 @@ import { MachineAccess, NodeGroup, NodePool } from "../../lib";
 import { newNetwork, newStack, Synthesized } from "../support/cluster";
 
 /** CI runs this file with both versions of the bindings. */
-const isNewArgument = process.env.AWS_PROVIDER === "21";
+const isNewArgument = process.env.PROVIDER_5 !== "1";
 
 test("instances use the argument for interfaces that is not deprecated", () => {
   const stack = newStack();

@@ -57,7 +57,10 @@ describe("a large pool", () => {
   ])("with %s has no reference between two blocks with for_each that a local can replace", (_, each) => {
     const { stack, pool } = cluster({ access: each, keyName: "operator" });
     pool._machines.aws?.machines[0].addToTargetGroup(stack, "arn");
-    expect(referencesBetweenLoops(stack)).toEqual(["aws_instance.lifecycle -> aws_ebs_volume"]);
+    expect(referencesBetweenLoops(stack)).toEqual([
+      "aws_instance.lifecycle -> aws_network_interface",
+      "aws_instance.lifecycle -> aws_ebs_volume",
+    ]);
     expect(cycleIn(stack)).toBeUndefined();
   });
 

@@ -58,8 +58,8 @@ export function identitiesOf(stack: StackJson): Identities {
 function identityOf(args: Arguments, inPlace: readonly string[]): Identity {
   const { ignore_changes: ignored = [], replace_triggered_by: triggers } = (args.lifecycle ?? {}) as Record<string, string[]>;
   const { root_block_device: disk = {}, for_each: instances, ...others } = args;
-  // A trigger on a volume replaces the instance only if the volume is replaced, which the volume's own identity covers.
-  const otherTriggers = triggers?.filter((trigger) => !/^aws_ebs_volume\.\S+\.id$/.test(trigger));
+  // A trigger on a volume or an interface replaces the instance only if that resource is replaced, which its own identity covers.
+  const otherTriggers = triggers?.filter((trigger) => !/^aws_(ebs_volume|network_interface)\.\S+\.id$/.test(trigger));
   const all = {
     ...others,
     ...Object.fromEntries(

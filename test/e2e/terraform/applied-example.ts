@@ -5,14 +5,12 @@ import { SynthesizedMachine } from "../../../lib/testing";
 import { EmbeddedAws, withoutMachines } from "../../../scripts/embedded-aws/embedded-aws";
 import { EXAMPLES } from "../../support/scenarios/examples";
 import { Terraform } from "../../support/terraform";
-import { withProvider6 } from "./provider-6";
 
 export interface ExampleProps {
   /** The folder of the example. */
   readonly name: string;
   /** Its machines are elsewhere, or must run before it is whole: it is only planned. */
   readonly onlyPlanned?: boolean;
-  readonly hasProvider6?: boolean;
   /** A configuration of Terraform that makes what is in its AWS before. */
   readonly before?: string;
   /** Values of its Terraform variables. */
@@ -45,8 +43,7 @@ export class AppliedExample {
       // These calls are not the example's.
       await aws.takeCalls();
     }
-    const synthesize = props.hasProvider6 === true ? withProvider6 : withProvider5;
-    const terraform = await synthesize(name, withSystemsManager(aws, folder), folder);
+    const terraform = synthesized(name, withSystemsManager(aws, folder), folder);
     writeFileSync(join(folder, "terraform.tfvars.json"), JSON.stringify(variables));
     writeFileSync(join(folder, "plan.json"), await terraform.plan());
     if (!onlyPlanned) {
@@ -93,7 +90,8 @@ export class AppliedExample {
   }
 }
 
-function withProvider5(name: string, aws: Pick<EmbeddedAws, "environment">, folder: string): Terraform {
+/** Terraform for an example, whose stack this writes into the folder. */
+export function synthesized(name: string, aws: Pick<EmbeddedAws, "environment">, folder: string): Terraform {
   const terraform = new Terraform(folder, aws);
   const stack = EXAMPLES[name]();
   // Runs the aspects, which set the provider of a network.
@@ -103,6 +101,6 @@ function withProvider5(name: string, aws: Pick<EmbeddedAws, "environment">, fold
 }
 
 /** Steps on machines succeed without running. The file `log` in the folder lists their instances. */
-function withSystemsManager(aws: EmbeddedAws, folder: string): Pick<EmbeddedAws, "environment"> {
+export function withSystemsManager(aws: EmbeddedAws, folder: string): Pick<EmbeddedAws, "environment"> {
   return { environment: (base) => ({ ...withoutMachines(aws.environment(base)), INSTANCES_LOG: join(folder, "log") }) };
 }

@@ -1,4 +1,4 @@
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync } from "fs";
+import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { reviewOf, risksOf } from "../../../cli/commands/review/review";
@@ -11,7 +11,6 @@ import { Document, managedPoliciesOf, policiesOf, unknownPoliciesOf, wildcards }
 import { EXAMPLES } from "../../support/scenarios/examples";
 import { providerFolder } from "../../support/terraform-providers";
 import { AppliedExample, ExampleProps, MadeMachine } from "./applied-example";
-import { WITH_PROVIDER_6, withProvider6 } from "./provider-6";
 
 const SECRETS = ["/platform/mesos/frameworks/marathon/admin", "/platform/jenkins/password", "/platform/mesos/principals/agents"];
 
@@ -28,10 +27,9 @@ const PROPS: readonly ExampleProps[] = [
     variables: { mesos_url: "https://files.example.com/mesos.tgz", mesos_sha256: "5".repeat(64) },
   },
   { name: "production" },
-  { name: "company", hasProvider6: true, before: join(__dirname, "company-before.tf") },
+  { name: "company", before: join(__dirname, "company-before.tf") },
   {
     name: "platform",
-    // Provider 6 reads the tags of a bucket from a host name that begins with the account. Only the demo makes the emulator its proxy.
     prepare: async (aws) => {
       for (const name of SECRETS) {
         await putParameter(aws, name, `${MARK} ${name}`);
@@ -76,7 +74,6 @@ describeWithAws("the example", (aws) => {
   beforeAll(async () => {
     // Installing blocks this process, which running commands of Terraform need for their provider.
     providerFolder();
-    providerFolder(WITH_PROVIDER_6);
     PROPS.forEach((props, index) => {
       const account = aws().account(`${index}`.padStart(12, "0"));
       examples.set(props.name, AppliedExample.start(props, account, join(folder, props.name)));
@@ -196,16 +193,6 @@ describeWithAws("the example", (aws) => {
     const { terraform, aws: account } = await example("platform");
     await terraform.run("destroy", "-auto-approve", "-refresh=false");
     expect([await terraform.resources(), account.machines()]).toEqual([[], []]);
-  });
-
-  test("production keeps everything when it moves from AWS provider 5 to 6", async () => {
-    const upgraded = join(folder, "upgraded");
-    mkdirSync(upgraded);
-    const terraform = await withProvider6("production", (await example("production")).aws, upgraded);
-    copyFileSync(join(folder, "production/terraform.tfstate"), join(upgraded, "terraform.tfstate"));
-    // The provider computes these attributes, which the old state lacks.
-    const computed = /^aws_nat_gateway\.\S+: update regional_nat_gateway_address, secondary_allocation_ids$/;
-    expect(await terraform.plannedChanges()).toEqual(Array(3).fill(expect.stringMatching(computed)));
   });
 
   test.each(PROPS.map(({ name }) => name).filter((name) => name !== "book-cluster-b"))(

@@ -83,7 +83,8 @@ export function plannedAddress(plan: Plan, instance: PlannedResource): string {
 }
 
 function interfaceOf(plan: Plan, instance: PlannedResource): PlannedResource {
-  const [{ network_interface_id: reference }] = instance.args.network_interface as { network_interface_id: string }[];
+  const { primary_network_interface: attached, network_interface: inProvider5 } = instance.args;
+  const [{ network_interface_id: reference }] = [attached ?? inProvider5].flat() as { network_interface_id: string }[];
   return plan.withId("aws_network_interface", plan.filled(instance, reference));
 }
 

@@ -55,8 +55,6 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
     env = {
       ...aws().environment(),
       ...LESS_TO_COLLECT,
-      // For the tags of buckets, the provider puts the account before the endpoint's address.
-      HTTP_PROXY: aws().endpoint,
       PATH: [__dirname, folder, withNode(README_NODE).PATH].join(delimiter),
       REAL_AWS: join(folder, "aws"),
       FAKE_AWS: join(PROJECT, "scripts/embedded-aws/bin/aws"),
