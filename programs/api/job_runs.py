@@ -10,6 +10,7 @@ from typing import Any, Callable, List, Optional, Set
 from programs.api.aliases import Json
 from programs.api.marathon_tasks import MARATHON_TASK, METRONOME_RUN, running_tasks
 from programs.api.mesos_client import announce, listing
+from programs.shared.reminders import pause
 
 # The task of a build agent: with plugin 2.0, and with earlier versions.
 BUILD_AGENT = r"(jenkins-agent-[\w-]+-[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}|mesos-jenkins-[0-9a-f]{32}[\w-]*)$"
@@ -76,4 +77,4 @@ def wait_for_jobs(attempt):
         if runs != logged:
             announce("waiting for jobs to finish: " + runs)
         logged = runs
-        time.sleep(3)
+        pause(3, "jobs are running: " + runs, announce)

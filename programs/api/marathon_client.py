@@ -10,6 +10,7 @@ from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient, Unavailable
 from programs.api.marathon_counts import affected
 from programs.api.step import PAUSE, Step, log
+from programs.shared.reminders import pause
 
 
 def lock_text(deployments):
@@ -113,4 +114,4 @@ def wait_until_done(step, pending):
                 if line not in printed:
                     log(line)
             printed, next_report = lines, time.time() + 4.5 * PAUSE
-        time.sleep(PAUSE)
+        pause(PAUSE, lines[0] if lines else "a second reading", log)

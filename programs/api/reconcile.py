@@ -10,6 +10,7 @@ from typing import Any, Callable, List, Set
 
 from programs.api.aliases import Change
 from programs.api.mesos_client import ApiError, MesosClient, RetryableError, announce
+from programs.shared.reminders import pause
 
 SEE_LOG = "see the log of the leading master"
 
@@ -64,6 +65,6 @@ def reconcile(mesos, plan, advice=lambda status: SEE_LOG, lock_file=None):
         if time.time() > end:
             mesos.fail("%s; timed out after %s seconds%s" % (reason, seconds, "" if removing else "; %s to retry" % mesos.again))
         if wait:
-            time.sleep(2)
+            pause(2, reason, announce)
     if not logged:
         announce("%s: nothing to change" % mesos.params["what"])

@@ -27,6 +27,7 @@ from programs.api.mesos_client import ApiError, MesosClient, RetryableError, ann
 from programs.api.persistent_volumes import pinned_applications
 from programs.api.reconcile import SEE_LOG
 from programs.api.records import locked_record
+from programs.shared.reminders import pause
 
 RECOVERY_RECORD = "/var/lib/mesos-constructs/recovering-applications.json"
 
@@ -220,4 +221,4 @@ def wait_for_applications(mesos, attempt, stage=lambda: 0):
         logged = reason
         if time.time() > starts.setdefault(stage(), time.time()) + seconds:
             mesos.fail("%s; timed out after %d seconds. %s%s" % (reason, seconds, advice, recovery_advice(mesos, waiting)))
-        time.sleep(3)
+        pause(3, reason, announce)

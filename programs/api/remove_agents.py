@@ -21,6 +21,7 @@ from programs.api.mesos_client import agent_address, announce, listing, used_res
 from programs.api.shrink import ADVICE, drain_in_batches, pool_hostnames, registered_agents
 from programs.api.step import read_input
 from programs.api.volume_losses import VolumeGuard
+from programs.shared.reminders import pause
 
 # Terraform creates the new machines during this program, and their first boot installs packages.
 BOOT_SECONDS = 600
@@ -90,7 +91,7 @@ class Removal(object):
             if missing != logged:
                 announce("waiting for agents to register: " + missing)
             logged = missing
-            time.sleep(5)
+            pause(5, "agents have not registered: " + missing, announce)
             registered = {agent["hostname"] for agent in registered_agents(self.mesos, self.registration)}
 
 

@@ -20,6 +20,7 @@ from programs.api.step import PAUSE, Mask, Step, log
 from programs.shared.aws_errors import AwsError
 from programs.shared.host_file import HostFileError, read_host_file
 from programs.shared.http_client import Unreachable
+from programs.shared.reminders import pause
 from programs.shared.secret_store import fetch_secret
 
 SECRET_SOURCES = {"fromParameter", "fromSecretsManager", "fromFile", "unsafePlainText"}
@@ -182,7 +183,7 @@ class SecretStep(Step):
                 if not can_retry or time.time() >= end:
                     self.fail("cannot read %s for secretEnv.%s: %s" % (name, variable, reason))
                 self.log_once("waiting for access to " + name)
-                time.sleep(PAUSE)
+                pause(PAUSE, "no access to " + name, log)
         return self.fetched[name]
 
 

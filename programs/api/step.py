@@ -14,6 +14,7 @@ import time
 from typing import Any, NoReturn, Optional, Set
 
 from programs.api.aliases import Json
+from programs.shared.reminders import pause
 
 PAUSE = 2
 APPLY_AGAIN = "apply again"
@@ -79,7 +80,7 @@ class Step(object):
         # type: (str) -> None
         if self.is_overdue():
             self.time_out(reason)
-        time.sleep(PAUSE)
+        pause(PAUSE, reason, log)
 
     def log_and_wait(self, reason):
         # type: (str) -> None

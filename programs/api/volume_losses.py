@@ -12,6 +12,7 @@ from programs.api.aliases import Json
 from programs.api.cluster_volumes import sign_of_volumes
 from programs.api.mesos_client import MesosClient, announce, listing
 from programs.api.persistent_volumes import has_hidden_disk, running_pinned_applications, volumes_of
+from programs.shared.reminders import pause
 
 ACCEPT = "accept="
 VARIABLE = "MESOS_CONSTRUCTS_ACCEPT_LOSS"
@@ -50,7 +51,7 @@ class VolumeGuard(object):
         if self._unaccepted(losses):
             announce("waiting: " + self._describe(self._unaccepted(losses)))
         while self._unaccepted(losses) and time.time() < end:
-            time.sleep(5)
+            pause(5, self._describe(self._unaccepted(losses)), announce)
             agents = read_agents()
             self._check_running(leaving, agents)
             losses = self._losses_of(leaving, agents)

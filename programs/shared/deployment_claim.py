@@ -11,6 +11,7 @@ from typing import Any, Callable, Dict, List, Optional
 
 from programs.shared.daemon_settings import TEXT_TYPES, ZooKeeperUrl  # noqa: F401
 from programs.shared.lock_znode import CLAIM_PREFIX, FREE_RECORD, LockZnode, object_in, with_lock_znode  # noqa: F401
+from programs.shared.reminders import pause
 
 # A running command rewrites the record much more often.
 HOLDER_SECONDS = 90
@@ -124,7 +125,7 @@ class DeploymentClaim(object):
             if obstacle != logged:
                 on_wait("waiting up to %d seconds for a command: %s" % (CLAIM_WAIT_SECONDS, obstacle))
             logged = obstacle
-            time.sleep(CLAIM_PAUSE_SECONDS)
+            pause(CLAIM_PAUSE_SECONDS, str(obstacle), on_wait)
 
     def release(self):
         # type: () -> None

@@ -6,6 +6,13 @@ fail() {
   [ -z "$IF_FAILED" ] || echo "mesos-constructs: $IF_FAILED" >&2
   exit 1
 }
+# remind TEXT: says what a waiting step waits for, if it has been silent for 45 seconds
+remind() {
+  clock=$(date +%s)
+  [ $((clock - ${last_line:=$clock})) -ge 45 ] || return 0
+  echo "mesos-constructs: $1" >&2
+  last_line=$clock
+}
 command -v aws > /dev/null || fail "this step needs the AWS CLI (aws) on the machine that runs Terraform"
 credentials=
 # aws_cli ARGUMENT...: runs the AWS CLI with Terraform's credentials

@@ -31,6 +31,7 @@ launch() {
     tries=$((tries - 1))
     # EC2 takes a moment to find a new instance profile.
     if ! grep -qi 'Instance Profile' "$scratch" || [ "$tries" -le 0 ]; then fail "EC2 did not start the instance: $(cat "$scratch")"; fi
+    remind "still waiting until EC2 finds the new instance profile"
     sleep 5
   done
 }
@@ -47,6 +48,7 @@ await_shutdown() {
       tries=$((tries - 1))
       [ "$tries" -gt 0 ] || fail "cannot read the state of $instance; apply again to keep waiting for it: $(cat "$scratch")"
     fi
+    remind "still waiting for the build on $instance"
     sleep 5
   done
   echo "mesos-constructs: $instance did not shut down within $LIFETIME_MINUTES minutes" >&2

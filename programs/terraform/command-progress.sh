@@ -10,6 +10,11 @@ reader_polls=0
 progress_due=$((20 + $$ % 15))
 unanswered=0
 
+# remind_in_step TEXT: for the times in which the script's own lines do not arrive. Commands have their own reminders.
+remind_in_step() {
+  [ -z "${SHOWS_PROGRESS:-}" ] || remind "$1"
+}
+
 # Prints the lines of its input that are new.
 print_new_lines() {
   before=$shown
@@ -54,9 +59,10 @@ read_progress() {
   if once invocation StandardOutputContent "$reader" > "$work/progress" 2> /dev/null &&
     grep -q '^0:' "$work/progress"; then
     print_new_lines < "$work/progress"
+    [ "$shown" = "$before" ] || last_line=$(date +%s)
     reader=
     unanswered=0
-    progress_due=$(($1 + ($1 < 120 ? 20 : 50)))
+    progress_due=$(($1 + ($1 < 120 ? 20 : 30)))
   fi
   [ "$reader_polls" -lt 3 ] || reader=
 }

@@ -4,6 +4,6 @@
 # call_remote ARGUMENT...: the arguments must need no quotes
 call_remote() {
   compressed=$(printf 'set -- %s\n%s' "$*" "$REMOTE_SCRIPT" | gzip | base64 | tr -d '\n')
-  env SCRIPT="$compressed" REGION="$REMOTE_REGION" PROFILE="$REMOTE_PROFILE" ROLE_ARN="$REMOTE_ROLE_ARN" IF_FAILED= \
+  env SCRIPT="$compressed" REGION="$REMOTE_REGION" PROFILE="$REMOTE_PROFILE" ROLE_ARN="$REMOTE_ROLE_ARN" IF_FAILED= SHOWS_PROGRESS=yes \
     /bin/sh -c "$TRANSPORT" < /dev/null
 }

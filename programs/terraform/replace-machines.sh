@@ -25,6 +25,7 @@ fetch() {
     if [ "$tries" = 0 ] || grep -qE 'AccessDenied|ExpiredToken|InvalidClientTokenId|locate credentials|could not be found' "$work/error"; then
       fail "cannot read the group $GROUP; check your credentials and permissions: $(cat "$work/error")"
     fi
+    remind "still waiting for an answer about $GROUP: $(tail -n 1 "$work/error")"
     sleep "$PAUSE"
   done
 }
@@ -300,6 +301,7 @@ replace_machines() {
     if steer_refresh && [ "$ready" -ge "$MIN" ] && finish_batches; then break; fi
     check_launches
     check_progress
+    remind "still waiting for $GROUP, which has $progress"
     sleep "$PAUSE"
   done
   [ "$ready" -gt 0 ] || echo "mesos-constructs: $GROUP has no agent now, so only its next launch will show whether this configuration works"

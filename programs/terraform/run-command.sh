@@ -33,6 +33,7 @@ patiently() {
     fi
     # Steps that were throttled together must not retry together.
     if [ "$1" = send ]; then cat "$work/errors" >&2 && sleep $((5 + $$ % 3)); else sleep $((2 + $$ % 3)); fi
+    remind_in_step "still waiting for Systems Manager: $(tail -n 1 "$work/errors")"
   done
 }
 # send SHELL_COMMAND SECONDS
@@ -79,6 +80,7 @@ run() {
     [ -n "$started" ] || [ "$waited" -lt 300 ] ||
       fail "$INSTANCE has not started the command $id after five minutes; check that the machine and its SSM agent are running"
     [ "$waited" -lt $(($2 + 120)) ] || fail "$INSTANCE has not finished the command $id after $2 seconds: $status"
+    remind_in_step "still waiting for the command $id on $INSTANCE: $status"
     pause_between_requests $((waited < 30 ? 2 : 5))
     # A request for progress takes the place of one for the status, so the rate stays the same. In a large batch, that delays the end.
     if [ -n "$follows" ] && [ -n "$started" ] && { [ "$waited" -ge 120 ] || ! is_crowded; } && show_progress "$waited"; then
