@@ -18,12 +18,13 @@ export function healthChecks({ hostname, health }: Pick<MachineConfig, "hostname
  * - `wait SERVICE [SECONDS [FILE]]`: the service is healthy, its `registration` differs from the file, or the time is over and stopped
  *   members are missing for a quorum
  * - `can-restart SERVICE [SECONDS [RECORD]]`: the cluster has a quorum without the service, or there is proof that the service does not contribute to one
+ * - `started SERVICE [SECONDS]`: its program can run, and a voter keeps running, with or without a quorum
  * - `ready SERVICE [SECONDS]`: all members of the cluster are healthy
  * - `agents mesos-master [SECONDS]`: the leading master has all agents that the input names
  * - `change SERVICE SECONDS FILE`: the members of the cluster can change from those in the file to those in the input
  *
  * Otherwise, the commands fail after the seconds (by default 300), and print the last request and its response. During a long wait,
- * they print that once a minute.
+ * they print that twice a minute.
  *
  * `goes-last SERVICE 0 FILE` does not wait. It prints `yes` if the service leads, and the other members can be updated before its machine.
  */

@@ -16,6 +16,11 @@ export interface ScriptOptions {
   readonly mode?: "update" | "check" | "repair" | "rotate" | "restart";
   /** Whether to start services without waiting for other machines. An update then skips a machine that runs a service with a health check. */
   readonly isFirstSetup?: boolean;
+  /** Makes the script that follows the first boot of an instance, which `programs/update/boot-step.sh` describes. */
+  readonly afterBoot?: {
+    /** A number, or a reference to one, that is 0 only if the voters on this machine have never had data. */
+    readonly memberRecords: string;
+  };
   /** Whether masters drain the agent before Docker restarts. The script then refuses to end Docker tasks that were not drained. */
   readonly isDrained?: boolean;
   /** The first round leaves a leader's machine unchanged, and the second updates only such a machine. @default - leaders do not wait */
@@ -54,12 +59,13 @@ export const CHECK_MODE = "MODE=${1:-check}";
 
 /** The variables that the steps read. */
 export function scriptVariables(machine: ScriptMachine, options: ScriptOptions): string {
-  const { mode = "update", round = "", healthSeconds = 300, volumeSizes = [], again = "apply again" } = options;
+  const { mode = "update", round = "", healthSeconds = 300, volumeSizes = [], again = "apply again", afterBoot } = options;
   const words = (names: readonly string[] = []) => shellQuote(names.join(" "));
   const flag = (isSet = false) => (isSet ? "yes" : "");
   return [
     mode === "check" ? CHECK_MODE : `MODE=${mode}`,
-    `FIRST=${flag(options.isFirstSetup)}`,
+    `FIRST=${flag(options.isFirstSetup === true || afterBoot !== undefined)}`,
+    ...(afterBoot === undefined ? [] : [`MEMBER_RECORDS=${afterBoot.memberRecords}`]),
     `DRAINED=${flag(options.isDrained)}`,
     `ROUND=${round}`,
     `HEALTH_SECONDS=${healthSeconds}`,
@@ -80,10 +86,16 @@ export function scriptVariables(machine: ScriptMachine, options: ScriptOptions):
   ].join("\n");
 }
 
-/** Systems Manager limits the size of a command, so these functions lose their comments, except for the directives of shellcheck. */
-const SHELL_FUNCTIONS = program(
+/** Systems Manager limits the size of a command, so shell functions lose their comments, except for the directives of shellcheck. */
+export function shellLibrary(...names: string[]): string {
+  return program(...names).replace(/^ *# (?!shellcheck ).*\n/gm, "");
+}
+
+const SHELL_FUNCTIONS = shellLibrary(
   "update/steps.sh",
   "update/begin.sh",
+  "update/reminders.sh",
+  "update/failed-boot.sh",
   "update/files.sh",
   "installed/retry.sh",
   "installed/fallback-version.sh",
@@ -96,7 +108,7 @@ const SHELL_FUNCTIONS = program(
   "installed/trust-in-system.sh",
   "installed/trust-in-java.sh",
   "update/outbound.sh",
-).replace(/^ *# (?!shellcheck ).*\n/gm, "");
+);
 const APT = program("update/apt.sh");
 const YUM = program("update/yum.sh");
 const UPSTART =
@@ -104,8 +116,13 @@ const UPSTART =
 
 /** The steps and their functions. */
 export function updateLibrary(system: OperatingSystem): string[] {
-  const listing = heredoc('"$PYTHON" - "$@"', pythonProgram("update.first_boot_contents"));
-  return [`${SHELL_FUNCTIONS}\n${shellFunction("first_boot_contents", [listing])}`, usesApt(system) ? APT : YUM];
+  const inPython = (name: string, entry: string) => shellFunction(name, [heredoc('"$PYTHON" - "$@"', pythonProgram(entry))]);
+  const functions = [
+    SHELL_FUNCTIONS,
+    inPython("first_boot_contents", "update.first_boot_contents"),
+    inPython("first_boot_failure", "update.first_boot"),
+  ];
+  return [functions.join("\n"), usesApt(system) ? APT : YUM];
 }
 
 /** The commands that imitate systemd on a system with Upstart. They come after `begin`. */

@@ -14,11 +14,12 @@ import { adoptionCommands, adoptionLibrary } from "./adoption";
 import { heredoc, joinCommands, keyCommands, putFile, shellFunction, table } from "./commands";
 import { downloadCommands, downloadFunctions, downloadLine } from "./downloads";
 import { healthChecks, healthProgram, stageHealthProgram } from "./health";
-import { ScriptMachine, ScriptOptions, scriptVariables, updateLibrary, upstartCommands } from "./preamble";
+import { ScriptMachine, ScriptOptions, scriptVariables, shellLibrary, updateLibrary, upstartCommands } from "./preamble";
 import { inputLines, inRestartOrder } from "./records";
 import { removeSourcePackages } from "./source-packages";
 
 const PINNED_KEYS = program("installed/check-signer.sh", "installed/export-key.sh", "update/pinned-keys.sh");
+const BOOT_STEP = shellLibrary("update/boot-step.sh");
 
 /**
  * Renders a machine as a POSIX shell script that updates it while it runs, with the same files, packages, and services as the cloud-config.
@@ -28,23 +29,29 @@ const PINNED_KEYS = program("installed/check-signer.sh", "installed/export-key.s
  */
 export function renderScript(machine: MachineConfig, options: ScriptOptions = {}): string {
   const adoption = adoptionCommands(machine, options.definitions);
+  const isBootStep = options.afterBoot !== undefined;
   return joinCommands([
     scriptVariables(scriptMachine(machine), options),
     ...libraries(machine),
-    "skip_unless_deferred",
+    ...(isBootStep ? [BOOT_STEP, "skip_if_updated"] : ["skip_unless_deferred"]),
     "first_boot",
+    "check_boot",
     "begin",
     ...stagingCommands(machine, options.stored),
+    ...emptyVoterProgram(machine, options).map((text) => heredoc('cat > "$NEW/empty-voter.py"', text)),
     ...adoption.staging,
     ...machineHooks(machine, adoption.keys),
-    "update",
+    isBootStep ? "finish_boot" : "update",
   ]);
 }
 
 /** The parts of a machine's script that other machines can have too: the library's programs, and long files such as installed programs. */
-export function commonParts(machine: MachineConfig, { definitions = "" }: ScriptOptions): string[] {
+export function commonParts(machine: MachineConfig, options: ScriptOptions): string[] {
+  const { definitions = "" } = options;
   const programs = [
     ...libraries(machine),
+    ...(options.afterBoot === undefined ? [] : [BOOT_STEP]),
+    ...emptyVoterProgram(machine, options),
     ...upstartCommands(machine.operatingSystem),
     healthProgram(),
     ...claimProgram(machine),
@@ -73,6 +80,11 @@ function votersOf({ health }: MachineConfig): string[] {
 /** The program that claims the cluster before a restart. Only machines with a voter need it. */
 function claimProgram(machine: MachineConfig): string[] {
   return votersOf(machine).length === 0 ? [] : [pythonProgram("update.claim")];
+}
+
+/** The program that keeps a boot step from starting an empty voter. */
+function emptyVoterProgram(machine: MachineConfig, { afterBoot }: ScriptOptions): string[] {
+  return afterBoot === undefined || votersOf(machine).length === 0 ? [] : [pythonProgram("update.empty_voter")];
 }
 
 /** The shell functions that this machine needs. */

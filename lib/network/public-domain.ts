@@ -1,6 +1,9 @@
 import { Construct } from "constructs";
 import { AcmCertificate, AcmCertificateValidation, Route53Record } from "../core/aws";
 import { restrictedTags } from "../core/tags";
+import { TerraformResource } from "../core/terraform";
+import { terraformAddress } from "../terraform/dependencies";
+import { lazyValue } from "../terraform/template";
 import { AliasTarget } from "./wildcard-zone";
 
 /** A domain in a public Route 53 zone of the user. */
@@ -11,8 +14,17 @@ export interface PublicDomain {
   readonly hasWildcard: boolean;
 }
 
-/** Creates a certificate for the domain and its wildcard. Resources that use the returned ARN wait until ACM has issued it. */
-export function createCertificate(scope: Construct, domain: PublicDomain, tags?: Record<string, string>): string {
+/**
+ * Creates a certificate for the domain and its wildcard. Resources that use the returned ARN wait until ACM has issued it.
+ *
+ * @param earlier the resources that must exist before that wait begins. Called during synthesis
+ */
+export function createCertificate(
+  scope: Construct,
+  domain: PublicDomain,
+  earlier: () => readonly TerraformResource[],
+  tags?: Record<string, string>,
+): string {
   const { domainName, hostedZoneId, hasWildcard } = domain;
   const certificate = new AcmCertificate(scope, "Certificate", {
     domainName,
@@ -31,8 +43,13 @@ export function createCertificate(scope: Construct, domain: PublicDomain, tags?:
     records: [option.resourceRecordValue],
     ttl: 300,
   });
-  return new AcmCertificateValidation(scope, "Validation", { certificateArn: certificate.arn, dependsOn: [record] })
-    .certificateArn;
+  const validation = new AcmCertificateValidation(scope, "Validation", { certificateArn: certificate.arn });
+  const ownStack = () => [record, ...earlier()].filter(({ cdktfStack }) => cdktfStack === validation.cdktfStack);
+  validation.addOverride(
+    "depends_on",
+    lazyValue(() => ownStack().map(terraformAddress)),
+  );
+  return validation.certificateArn;
 }
 
 /** Points the domain and its wildcard to a load balancer. */

@@ -29,10 +29,12 @@ export class HttpsEntrance extends Construct {
     const { domainName, hostedZoneId, certificateArn } = address;
     const { aws } = nodes._machines;
     const domain = hostedZoneId === undefined ? undefined : { domainName, hostedZoneId, hasWildcard };
+    // For a domain that is not delegated yet, the wait for the certificate would prolong the apply by 75 minutes after a failed boot.
+    const boots = () => nodes._machines.rollout?.allBoots ?? [];
     const balancer = new ApplicationLoadBalancer(this, "LoadBalancer", {
       ...options,
       name: scope.node.id,
-      certificateArn: certificateArn ?? (domain && createCertificate(this, domain, aws?.tags)) ?? "",
+      certificateArn: certificateArn ?? (domain && createCertificate(this, domain, boots, aws?.tags)) ?? "",
       tags: aws?.tags,
     });
     this.address = address;

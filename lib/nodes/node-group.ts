@@ -127,7 +127,12 @@ export class NodeGroup extends Construct implements INamedNodes {
       spec.instanceType,
       aws.machines.flatMap(({ availabilityZone }) => availabilityZone ?? []),
     );
-    const rollout = access && new Rollout(access);
+    const rollout =
+      access &&
+      new Rollout(
+        access,
+        machines.map((member) => member.addBootStep(access)),
+      );
     if (rollout !== undefined) {
       warnAboutUnknownHostKeys(this, rollout.access, this.hostnames);
       // Updates start after all instances exist, because voters need each other at their first start.

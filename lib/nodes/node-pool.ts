@@ -178,7 +178,10 @@ export class NodePool extends Construct implements INodes {
       operatingSystem: this.operatingSystem,
       instance: aws.targetFor(instance, instanceId),
     };
-    const rollout = new Rollout(access);
+    // All machines boot from the same text, so the first one stands for the others. Their update steps check their own boots.
+    const firstName = JSON.stringify(poolHostname(prefix, 1));
+    const firstMachine = TerraformIterator.fromMap(Token.asAnyMap(ref(`{${firstName} = ${interfaces.fqn}[${firstName}]}`)));
+    const rollout = new Rollout(access, [resources.addBootStep({ access, target, instanceId, forEach: firstMachine })]);
     const configuration = this.recordContents(resources.descriptionTrigger, () => ({
       ...rollout.impactOn(builder.config, `${prefix}-*`),
       machine: { ...builder.triggersWith((name) => `<${name}>`), ...resources.sizeTriggers },

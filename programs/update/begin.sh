@@ -15,11 +15,18 @@ CLOUD_CONFIG=/var/lib/cloud/instance/stored-cloud-config.txt
 [ -e "$CLOUD_CONFIG" ] || CLOUD_CONFIG=/var/lib/cloud/instance/cloud-config.txt
 # cloud-init creates this file when it starts runcmd.
 RUNCMD_MARKER=/var/lib/cloud/instance/sem/config_scripts_user
+BOOT_LOG=/var/log/cloud-init-output.log
 # The output of the last command that retry() ran, and the remedy for its failure.
 ATTEMPT=$NEW/log
 fix=
+failure=
 grown=
 temporary_masks=
+# The services whose restart is left to the next update.
+postponed=
+# Why the first boot has failed, until an update has finished. The second variable says whether this script has waited for the boot.
+boot_failure=
+saw_boot=
 
 log() {
   echo "mesos-constructs: $HOST: $*"
@@ -28,6 +35,7 @@ log() {
 }
 
 fail() {
+  failure=$*
   log "$*" >&2
   exit 1
 }
@@ -42,9 +50,11 @@ is_adopted() {
 
 # Removes temporary masks and the claim, and reports the failed step. The report comes last, because the connection may be closed.
 on_exit() {
+  stop_reminders
   remove_temporary_masks
   release_claim
   rm -rf "$NEW"
+  [ "$1" -eq 0 ] || record_boot_failure "stopped while $step${failure:+: $failure}${fix:+. $fix}"
   [ "$1" -eq 0 ] || log "stopped while $step${fix:+. $fix}" >&2
 }
 
@@ -53,13 +63,18 @@ skip_unless_deferred() {
   [ "$ROUND" != second ] || [ -e "$STATE/deferred" ] || exit 0
 }
 
-# Waits until cloud-init has finished.
+# Waits until cloud-init has finished. With a full disk, it cannot write its result.
 first_boot() {
   step="waiting for the boot to finish"
   waited=0
   while [ -e /run/cloud-init/enabled ] && [ ! -e /run/cloud-init/result.json ]; do
-    [ "$waited" -lt 1200 ] || fail "cloud-init is still running after $waited seconds; see /var/log/cloud-init-output.log"
-    [ "$waited" -ne 10 ] || log "waiting for the boot to finish"
+    [ "$(systemctl is-active cloud-final.service 2> /dev/null)" != failed ] || break
+    [ "$waited" -lt 1200 ] || fail "cloud-init is still running after $waited seconds; see $BOOT_LOG"
+    if [ $((waited % REMINDER_SECONDS)) -eq 10 ]; then
+      news=$(sed -n 's/^mesos-constructs: /: /p' "$BOOT_LOG" 2> /dev/null | tail -n 1)
+      log "waiting for the boot to finish$news"
+    fi
+    saw_boot=yes
     sleep 2
     waited=$((waited + 2))
   done
@@ -71,7 +86,12 @@ begin() {
   step="preparing"
   mkdir -p "$STATE"
   exec 9> "$STATE/lock"
-  flock -w 600 9 || fail "another update of this machine is still running after ten minutes; $AGAIN when it has finished"
+  waited=0
+  until flock -w "$REMINDER_SECONDS" 9; do
+    waited=$((waited + REMINDER_SECONDS))
+    [ "$waited" -lt 600 ] || fail "another update of this machine is still running after ten minutes; $AGAIN when it has finished"
+    log "waiting for another update of this machine" >&2
+  done
   trap 'on_exit $?' EXIT
   trap 'exit 143' HUP INT PIPE TERM
   free=$(stat -f -c '%f %S' "$STATE" | awk '{ printf "%d", $1 * $2 / 1024 }')
@@ -79,6 +99,7 @@ begin() {
   rm -rf "$NEW"
   mkdir -p "$STATE/restart" "$STATE/restarted" "$STATE/downloads" "$STATE/contents" "$NEW/root"
   chmod 0700 "$NEW"
+  start_reminders
   touch "$NEW/files" "$NEW/left" "$NEW/left-places"
   touch "$STATE/directories" "$STATE/places" "$STATE/inputs"
   [ -e "$STATE/files" ] || record_first_boot
@@ -148,8 +169,9 @@ finish() {
   step="recording the completed update"
   is_repair || record_configuration
   : > "$STATE/changed"
-  is_repair || rm -f "$STATE/first" "$STATE/deferred" "$STATE/grown"
-  rm -f "$STATE/scheduled" "$STATE/installed" "$STATE"/restart/* "$STATE"/restarted/*
+  is_repair || rm -f "$STATE/first" "$STATE/failed-boot" "$STATE/deferred" "$STATE/grown"
+  rm -f "$STATE/scheduled" "$STATE/installed" "$STATE"/restarted/*
+  for mark in "$STATE"/restart/*; do is_among "${mark##*/}" "$postponed" || rm -f "$mark"; done
 }
 
 record_configuration() {

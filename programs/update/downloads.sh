@@ -15,7 +15,7 @@ compare_downloads() {
     record=$(record_of "$path")
     if [ -e "$path" ] && [ ! -e "$record" ]; then
       # An unpacked archive has no checksum to compute, so look for it in the user data of the first boot.
-      if grep -qs "$sha256" "$CLOUD_CONFIG"; then
+      if ! lacks_boot_software && grep -qs "$sha256" "$CLOUD_CONFIG"; then
         echo "$sha256" > "$record"
       elif [ "$kind" = file ] && echo "$sha256  $path" | sha256sum -c --quiet > /dev/null 2>&1; then
         echo "$sha256" > "$record"
@@ -213,6 +213,6 @@ write_secrets() {
     # Run the script directly. Restarting its unit would restart every dependent service.
     "$WRITE_SECRETS" "$SECRETS"
   else
-    systemctl start secrets.service
+    start_setup_unit secrets.service '^write-secrets: '
   fi
 }

@@ -6,6 +6,7 @@ import sys
 import time
 from typing import Any, Callable, Dict, List, Optional, Set
 
+from programs.shared.reminders import REMINDER_SECONDS
 from programs.update.check_errors import CheckError, PermanentError, StartError, describe_error
 from programs.update.mesos_health import MasterService
 from programs.update.probes import Check
@@ -20,6 +21,8 @@ FAILURE_MESSAGES = {
     "ready": "is not healthy on every machine after {} seconds",
     "agents": "is still missing agents after {} seconds",
     "change": "must not be changed",
+    "started": "does not keep running after {} seconds",
+    "can-join": "has no data, and must not start without a quorum of the others",
 }
 WAITING_MESSAGES = {
     "wait": "is healthy",
@@ -27,10 +30,11 @@ WAITING_MESSAGES = {
     "ready": "is healthy on every machine",
     "agents": "has all agents",
     "change": "can be changed",
+    "started": "keeps running",
+    "can-join": "can copy the data of the others",
 }
 # Most waits are shorter, and need no explanation.
 QUIET_SECONDS = 15
-REMINDER_SECONDS = 60
 
 
 def recorded_checks(record, name):
@@ -78,6 +82,7 @@ def attempt_for(command, service, params, record):
     return {
         "wait": service.healthy,
         "ready": service.ready,
+        "started": service.check_started,
         "can-restart": RestartCheck(service, lambda: recorded_checks(record, service.name)).attempt,
         "agents": lambda: MasterService(service.name, service.check).check_agents(params["agents"].split()),
         "change": check_change,
@@ -98,7 +103,7 @@ def wait_until_passed(command, attempt, service, hostname, seconds):
             sys.exit("%s cannot start: %s" % (subject, error))
         except Exception as error:
             failure, is_permanent = describe_error(error), isinstance(error, PermanentError)
-        if command == "wait":
+        if command in ("wait", "started"):
             starts.add(service.unit()["ExecMainStartTimestampMonotonic"])
         # systemd would restart the service forever.
         if len(starts) > MAX_EXITS:

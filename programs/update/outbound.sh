@@ -24,9 +24,13 @@ has_new_outbound() {
   ! is_among "$1" "$SERVICES" && [ -e "$STATE/restart/$1" ] && is_active "$1"
 }
 
+has_new_java() {
+  lacks_boot_software || grep -q '^download .*java' "$CHANGED"
+}
+
 update_outbound_of_services() {
   step="adding the authorities to Java"
-  if grep -q "$AUTHORITY" "$CHANGED" || { grep -q "$AUTHORITY" "$NEW/paths" && grep -q '^download .*java' "$CHANGED"; }; then
+  if grep -q "$AUTHORITY" "$CHANGED" || { grep -q "$AUTHORITY" "$NEW/paths" && has_new_java; }; then
     trust_in_java
   fi
   for service in docker snapd; do

@@ -64,6 +64,17 @@ class Service(object):
         if age < MIN_UPTIME_SECONDS:
             raise CheckError("its unit was started only %d seconds ago" % age)
 
+    def check_started(self):
+        # type: () -> None
+        """Needs no other machine. A voter keeps running without the others, but any other service can exit until there is a leader."""
+        try:
+            self.check_uptime()
+        except StartError:
+            raise
+        except CheckError:
+            if "members" in self.check:
+                raise
+
     def healthy(self):
         # type: () -> None
         if not self.has_completed():

@@ -177,6 +177,14 @@ reload_units() {
   systemctl daemon-reload
 }
 
+# start_setup_unit UNIT PATTERN: systemctl says only that a unit has failed, so this prints the last line of its log that has the pattern
+start_setup_unit() {
+  ! systemctl start "$1" || return 0
+  # Messages reach the journal after a moment.
+  sleep 1
+  fail "$1 has failed: $(journalctl --no-pager -b -o cat -u "$1" 2> /dev/null | grep -aE "$2" | tail -n 1)"
+}
+
 # Restarts the services that have a mark in $STATE/restart. The other units with inputs prepare something for these services.
 restart_marked() {
   # shellcheck disable=SC2013 # the names contain no spaces
@@ -205,7 +213,7 @@ waits_for_health() {
 # restart SERVICE: restarts an affected service, and reruns its setup units
 restart() {
   service=$1
-  [ -e "$STATE/restart/$service" ] || return 0
+  [ -e "$STATE/restart/$service" ] && ! is_among "$service" "$postponed" || return 0
   check_can_restart "$service"
   step="restarting $service"
   log "restarting $service"

@@ -1,6 +1,6 @@
 # The steps of an update, in the order of cloud-init: each needs the previous ones.
 #
-# A script sets the variables of lib/in-place-update/preamble.ts, calls `first_boot` and `begin`, stages the configuration in $NEW, and calls
+# A script sets the variables of lib/in-place-update/preamble.ts, calls `first_boot`, `check_boot`, and `begin`, stages the configuration in $NEW, and calls
 # `update`. It fills a hook by defining that function again. `drift --repair` runs the same steps, but removes and records nothing.
 #
 # Call a step by itself, or after the last `||`. Elsewhere in a condition, the shell ignores `set -e` in all of the step.
@@ -23,6 +23,7 @@ update() {
   save_changes
 
   # Install the packages.
+  remind_of "installing the packages"
   create_users
   before_first_file
   update_outbound
@@ -39,6 +40,7 @@ update() {
   after_packages
 
   # Write the files. Packages can have added and replaced some.
+  remind_of "writing the files"
   compare_machine
   schedule_restarts
   replace_below /
@@ -46,17 +48,21 @@ update() {
   set_kernel_parameters
   reload_units
   after_reload
+  remind_of "mounting the data volumes"
   mount_volumes
   create_directories
+  remind_of "installing the downloads"
   # First, because a new archive can contain the path of an obsolete file.
   remove_obsolete_downloads
   before_downloads
   install_downloads
   update_outbound_of_services
+  remind_of "fetching the secrets"
   write_secrets
   note_installed
 
   # Restart the services, one at a time.
+  remind_of "restarting and checking the services"
   restart_marked
   is_repair || wait_until_all_healthy
   remove_obsolete_archives

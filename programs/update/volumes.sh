@@ -4,7 +4,7 @@ mount_volume() {
   step="mounting the data volumes"
   unit=$1
   shift
-  if is_changed "$unit" && systemctl --quiet is-active "${unit##*/}"; then "$@"; else systemctl start "${unit##*/}"; fi
+  if is_changed "$unit" && systemctl --quiet is-active "${unit##*/}"; then "$@"; else start_setup_unit "${unit##*/}" '^data volume of '; fi
 }
 
 # is_larger DEVICE: whether a volume is larger than its file system, which can leave a few blocks unused

@@ -44,6 +44,7 @@ const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   "cli.adopt.machine": ["role"],
   "cli.move.voter": ["agents", "checks", "dataLogDir"],
   "cli.status.machine": ["dataLogDir"],
+  "update.empty_voter": ["dataLogDir"],
 };
 
 /** These fields are in an input only because TypeScript or Terraform reads them from the same object. */

@@ -116,6 +116,8 @@ export interface Programs {
   "installed.write_secrets": { input: readonly SecretFileInput[] };
   "update.adopted.inspection": { report: Omit<HostPreview, "hostname" | "ownValues" | "skipped"> };
   "update.claim": { input: MachineChecks };
+  "update.empty_voter": { input: MachineChecks };
+  "update.first_boot": object;
   "update.first_boot_contents": object;
   "update.health": { input: HealthInput };
 }

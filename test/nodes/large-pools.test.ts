@@ -105,7 +105,7 @@ describe("a large pool", () => {
     const change = { actions: ["create"], before: null, after: {} };
     const changes = resources.map(({ address }) => ({ address, mode: "managed", type: "null_resource", change }));
     const planned = new PlannedStack({ configuration: { root_module: { resources } }, resource_changes: changes }, undefined);
-    expect(planned.resources.map((step) => planned.positionOf(step))).toEqual([0, 1, 2]);
+    expect(planned.resources.map((step) => planned.positionOf(step))).toEqual([0, 1, 2, 3]);
   });
 });
 

@@ -1,19 +1,20 @@
 import { Construct } from "constructs";
 import { EbsVolume, Instance, LbTargetGroupAttachment, NetworkInterface, Route53Record, VolumeAttachment } from "../../core/aws";
 import { checkLater } from "../../core/check-later";
-import { Fn, ref, ResourceTerraformIterator, TerraformIterator, Token } from "../../core/terraform";
+import { Fn, ref, ResourceTerraformIterator, TerraformIterator, TerraformResource, Token } from "../../core/terraform";
 import { createUntraced } from "../../core/untraced";
 import { ScriptOptions } from "../../in-place-update/preamble";
 import { placeholder, volumeIdPlaceholder } from "../../machine/placeholders";
 import { HostRecords } from "../../network/host-records";
 import { RemoteTarget } from "../../remote/management-host";
 import { RemoteScript } from "../../remote/remote-script";
-import { terraformAddress } from "../../terraform/dependencies";
+import { addDependency, terraformAddress } from "../../terraform/dependencies";
 import { eachItem, lazyTemplate } from "../../terraform/template";
 import { vendorKeysOf } from "../defaults/machine-defaults";
 import { addDescription, firstBootOf } from "../description-local";
 import { IP_LENGTH, MachineBuilder } from "../machine-builder";
 import type { Machine } from "../machine-set";
+import { BootStep, BootStepProps } from "../updates/boot-step";
 import { DataVolumes, DEVICES, ebsVolume, reportFinalSnapshot, VolumeName, VolumeRequest } from "../volumes/data-volumes";
 import type { AwsMachines } from "./aws-machines";
 import { zoneOf } from "./location";
@@ -64,6 +65,9 @@ export class MachineResources implements Machine {
 
   /** Availability zone of a named machine. */
   public readonly availabilityZone?: string;
+
+  /** Only for machines with `access`. */
+  private bootStep?: TerraformResource;
 
   /** Sizes of the volumes in GiB, by their names on the machine. */
   private readonly sizes = new Map<string, number>();
@@ -146,6 +150,18 @@ export class MachineResources implements Machine {
     return this.builder.script({ ...options, stored, volumeSizes: this.sizes });
   }
 
+  /** Adds the step that waits for the first boot. Call it before the machine gets volumes. */
+  public addBootStep(props: Pick<BootStepProps, "access" | "target" | "instanceId" | "forEach">): TerraformResource {
+    const script = (options: ScriptOptions) => this.updateScript(props.target, options);
+    this.bootStep = new BootStep(this.scope, {
+      ...props,
+      script,
+      instance: this.resource,
+      volumes: this.props.aws.volumes,
+    }).resource;
+    return this.bootStep;
+  }
+
   /** Terraform reference to the zone of the interface, for resources that iterate over the interfaces. */
   private get zone(): string {
     const { aws, networkInterface, each } = this.props;
@@ -198,6 +214,10 @@ export class MachineResources implements Machine {
       skipDestroy: true,
       lifecycle: { ignoreChanges: ["device_name"] },
     });
+    // A boot waits for its volumes without a time limit.
+    if (this.bootStep !== undefined) {
+      addDependency(this.bootStep, [attachment]);
+    }
     this.volumes.set(name, { roleName, volume, attachment });
     // Names in /dev/disk/by-id contain the ID without its dash.
     const reference = Fn.replace(volumeId, "-", "");

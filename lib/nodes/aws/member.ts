@@ -4,6 +4,7 @@ import { Lazy, TerraformResource } from "../../core/terraform";
 import { networkContextOf } from "../../network/network-context";
 import { subnetForMember, takeAddresses } from "../../network/placement";
 import { registerPrivateIp, registerHostname } from "../../network/unique-names";
+import { MachineAccess } from "../../remote/machine-access";
 import { RemoteTarget } from "../../remote/management-host";
 import type { NodeGroupMember } from "../node-group";
 import { Rollout } from "../updates/rollout";
@@ -70,6 +71,11 @@ export class Member extends Construct {
       operatingSystem: spec.operatingSystem,
       instance: aws.targetFor(this.resources.resource, this.resources.resource.id),
     };
+  }
+
+  /** Adds the step that waits for the machine's first boot. */
+  public addBootStep(access: MachineAccess): TerraformResource {
+    return this.resources.addBootStep({ access, target: this.target, instanceId: this.resources.resource.id });
   }
 
   /** Adds the machine to a rolling update. */

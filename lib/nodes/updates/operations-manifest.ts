@@ -12,6 +12,7 @@ import { terraformAddress } from "../../terraform/dependencies";
 import { renderTemplate } from "../../terraform/template";
 import { MachineResources } from "../aws/machine-resources";
 import type { Machine, MachineSetProps } from "../machine-set";
+import { BootStep } from "./boot-step";
 
 /** What commands need to find, reach, and check running machines. Values can be Terraform references. */
 export interface OperationsManifest {
@@ -198,7 +199,8 @@ function machineManifest(machine: Machine, address: string, domainName: string):
   }
   const scope = resource.node.scope as IConstruct;
   const { children } = scope.node;
-  const steps = children.flatMap((child) => (child instanceof RemoteStep ? terraformAddress(child.resource) : []));
+  const updates = children.filter((child) => child instanceof RemoteStep).filter((step) => !(step instanceof BootStep));
+  const steps = updates.map((step) => terraformAddress(step.resource));
   return {
     hostname,
     networkInterface: children.filter((child) => child instanceof NetworkInterface).map(terraformAddress)[0],

@@ -89,10 +89,20 @@ export class Rollout {
   /** The second round, which updates only a machine that has deferred its update. */
   private readonly leaderSteps: TerraformResource[] = [];
   private readonly impacts: Array<(machines: string) => Impact> = [];
+  private readonly boots: Set<TerraformResource>;
+  /** The boots that the first batch and its hook must name, because they follow no other rollout that waits for them. */
+  private readonly awaitedBoots: Set<TerraformResource>;
   private drains = false;
   private hasHooks = false;
 
-  public constructor(public readonly access: MachineAccess) {}
+  /** @param boots the steps that wait for the first boots of the machines. Existing hosts have none */
+  public constructor(
+    public readonly access: MachineAccess,
+    boots: readonly TerraformResource[] = [],
+  ) {
+    this.boots = new Set(boots);
+    this.awaitedBoots = new Set(boots);
+  }
 
   /** Adds a batch with one step. */
   public add(scope: Construct, id: string, update: MachineUpdate): void {
@@ -101,11 +111,12 @@ export class Rollout {
 
   /** Adds a batch of machines that are updated at the same time. */
   public addBatch(machines: readonly BatchMember[]): void {
-    const { lastSteps, batches } = this;
+    const { batches } = this;
     const index = batches.length;
+    const earlier = index === 0 ? [...this.awaitedBoots] : this.lastSteps;
     // Hooks surround only the first round, so a later update would restart an agent that nobody has drained.
     const round = () => (index < this.leaderSteps.length && !this.hasHooks ? "first" : undefined);
-    const steps = machines.map((machine) => this.addStep({ ...machine, dependsOn: [...machine.dependsOn, ...lastSteps] }, round));
+    const steps = machines.map((machine) => this.addStep({ ...machine, dependsOn: [...machine.dependsOn, ...earlier] }, round));
     const fqdns = machines.map((machine) => machine.fqdns).join(" ");
     const zones = machines.map((machine) => machine.zones ?? "").join(" ");
     const needs = [...new Set(machines.flatMap(({ dependsOn }) => dependsOn))];
@@ -143,17 +154,20 @@ export class Rollout {
 
   /**
    * Orders the updates of a component after those of the components that it connects to, and adds its hooks. If components share machines, this
-   * could result in a cycle. The order that was set first then stays.
+   * could result in a cycle. The order that was set first then stays, and the updates wait only for the boots of the others.
    *
    * @param only the machines of the component, if it does not run on all
    */
   public order(servers: readonly Rollout[], hooks: RolloutHooks, only?: readonly RemoteTarget[]): void {
     for (const rollout of servers) {
+      rollout.boots.forEach((boot) => this.boots.add(boot));
       if (!rollout.isAfter(this)) {
         this.others.add(rollout);
+      } else if (rollout !== this) {
+        rollout.boots.forEach((boot) => this.awaitedBoots.add(boot));
       }
     }
-    this.waitFor(this.settledBefore);
+    this.waitFor([...this.settledBefore, ...this.awaitedBoots]);
     this.addHooks(hooks, only && new Set(only.map(({ hostname }) => hostname)));
   }
 
@@ -181,7 +195,7 @@ export class Rollout {
         return;
       }
       if (before !== undefined) {
-        const dependsOn = [...needs, ...this.settledBefore, ...(this.batches[index - 1]?.ends ?? [])];
+        const dependsOn = [...needs, ...this.settledBefore, ...(this.batches[index - 1]?.ends ?? this.awaitedBoots)];
         const hook = before({ scope, fqdns, zones, dependsOn });
         steps.forEach((step) => addDependency(step.resource, [hook]));
       }
@@ -193,6 +207,11 @@ export class Rollout {
         next.forEach((step) => addDependency(step, [hook]));
       }
     });
+  }
+
+  /** The boot steps of these machines, and of all machines that they connect to. */
+  public get allBoots(): TerraformResource[] {
+    return [...this.boots];
   }
 
   /** The last steps. After them, all machines are up to date. */

@@ -15,6 +15,7 @@ from programs.cli.status.restarts import pending_restarts
 from programs.cli.status.voter_data import data_of
 from programs.shared.operator_drains import held_record_path
 from programs.update.check_errors import TIMEOUT_SECONDS
+from programs.update.first_boot import boot_failure
 from programs.update.probes import Check, host_of
 from programs.update.service import Service
 from programs.update.service_kinds import service_for
@@ -106,6 +107,7 @@ def main():
             "certificates": certificate_ends(params["certificates"] + tls_files),
             "restarts": pending_restarts(params["services"]),
             "drains": operators_of_drains(),
+            "bootFailure": boot_failure(params["services"]),
         }
     )
 

@@ -18,6 +18,7 @@ export interface OtherResource {
 
 /** The library's steps that only wait, check, build, or record, with a trigger or an input that they have. */
 const QUIET_STEPS: ReadonlyArray<readonly [id: string, key: string]> = [
+  ["boot", "booted"],
   ["leader", "rollout"],
   ["drain", "port"],
   ["active", "run"],

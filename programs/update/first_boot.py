@@ -1,0 +1,71 @@
+"""first-boot SERVICE...: prints why the first boot of this instance has failed, or nothing.
+
+The boot keeps no record of its own, so that this also works for the instances of earlier versions. Its result does not change with a reboot.
+"""
+
+import os
+import re
+import subprocess
+import sys
+from typing import List, Optional
+
+FINISHED_UPDATE = "/var/lib/mesos-constructs/health.json"
+LAST_FAILURE = "/var/lib/mesos-constructs/failed-boot"
+USER_DATA = "/var/lib/cloud/instance/cloud-config.txt"
+BOOT_LOG = "/var/log/cloud-init-output.log"
+FAILURE_LINE = r"(?m)^mesos-constructs: (stopped while .*|\S+ cannot start: .*)"
+SECRETS_ADVICE = (
+    "Create the secret, or let the machine read it; generated ones need: npx --no-install mesos-constructs create-secrets"
+)
+
+
+def boot_file(path):
+    # type: (str) -> str
+    if not os.path.exists(path):
+        return ""
+    with open(path, "rb") as file:
+        return file.read().decode("utf-8", "replace")
+
+
+def printed_by(command):
+    # type: (List[str]) -> str
+    return subprocess.Popen(command, stdout=subprocess.PIPE, stderr=subprocess.PIPE).communicate()[0].decode("utf-8", "replace")
+
+
+def is_booting():
+    # type: () -> bool
+    """The same test as in `first_boot` of begin.sh. With a full disk, cloud-init cannot write its result."""
+    if not os.path.exists("/run/cloud-init/enabled") or os.path.exists("/run/cloud-init/result.json"):
+        return False
+    return printed_by(["systemctl", "is-active", "cloud-final.service"]).strip() != "failed"
+
+
+def reported_failure():
+    # type: () -> Optional[str]
+    """A full disk stops cloud-init's log, and the journal can drop messages."""
+    lines = re.findall(FAILURE_LINE, boot_file(BOOT_LOG))
+    lines = lines or re.findall(FAILURE_LINE, printed_by(["journalctl", "-u", "cloud-final", "-o", "cat"]))
+    return lines[-1] if lines else None
+
+
+def interruption(services):
+    # type: (List[str]) -> Optional[str]
+    """The boot masks all services at its start, and unmasks them at its end. It prints nothing if it is killed."""
+    states = [printed_by(["systemctl", "is-enabled", name + ".service"]).strip() for name in services]
+    return "it was interrupted before it started the services" if set(states) == {"masked"} else None
+
+
+def boot_failure(services):
+    # type: (List[str]) -> Optional[str]
+    """One line with the step and the cause. None while the machine boots, and after a deployment has finished its setup."""
+    if os.path.exists(FINISHED_UPDATE) or "mesos-constructs: stopped while" not in boot_file(USER_DATA) or is_booting():
+        return None
+    failure = boot_file(LAST_FAILURE).strip() or reported_failure() or interruption(services)
+    if failure is None:
+        return None
+    line = re.sub("[^ -~]", "?", " ".join(failure.split())).rstrip(".")[:2000]
+    return "%s. %s" % (line, SECRETS_ADVICE) if "write-secrets: " in line and SECRETS_ADVICE not in line else line
+
+
+if __name__ == "__main__":
+    sys.stdout.write(boot_failure(sys.argv[1:]) or "")
