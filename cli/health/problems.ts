@@ -23,6 +23,7 @@ import {
   quorumsWork,
 } from "./advice";
 import { Answer, areServers, ClusterHealth } from "./cluster-health";
+import { afterFailedBoot, bootFailureIn } from "./failed-boots";
 import { dataLosses, describeLoss, subjectOf } from "./lost-data";
 import { ifAnswered, NoAnswer } from "./reading";
 import { OperatorDrain } from "./reports";
@@ -147,17 +148,24 @@ export function machineProblems(health: ClusterHealth, machine: ClusterMachine, 
   const outage = outageOf(health, machine);
   if (outage !== undefined) {
     const [what, next] = outage;
-    // Empty members can overwrite a survivor that returns.
-    const isAtRisk = (each: ClusterMachine) => dataLosses(health).some(({ quorum }) => quorum.members.has(each));
-    const advice: Advice = (machines) =>
-      areServers(machine.nodes) && machines.some(isAtRisk) ? followSteps(health) : next(machines);
-    return [failed(machine, what, advice, "machine")];
+    return [failed(machine, what, unlessAtRisk(health, next), "machine")];
   }
-  const { services = [] } = ifAnswered(health.reportOf(machine)) ?? {};
+  const report = ifAnswered(health.reportOf(machine));
+  const bootFailure = bootFailureIn(report);
+  if (bootFailure !== undefined) {
+    return [failed(machine, bootFailure, unlessAtRisk(health, afterFailedBoot), "machine")];
+  }
+  const { services = [] } = report ?? {};
   return [
     ...services.flatMap(({ name, problem }) => (problem === null ? [] : unhealthyService(health, machine, name, problem))),
     ...agentProblems(health, machine, allowsDrained),
   ];
+}
+
+/** Replaces advice that starts a voter while its quorum has lost data, because empty members can overwrite a survivor that returns. */
+function unlessAtRisk(health: ClusterHealth, next: Advice): Advice {
+  const isAtRisk = (each: ClusterMachine) => dataLosses(health).some(({ quorum }) => quorum.members.has(each));
+  return (machines) => (areServers(machines[0].nodes) && machines.some(isAtRisk) ? followSteps(health) : next(machines));
 }
 
 /** Why a machine has no report. */

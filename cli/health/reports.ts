@@ -49,6 +49,8 @@ export interface MachineReport {
   readonly restarts: PendingRestarts;
   /** On a master, the operators who have drained agents, by the agents' host names with the domain. Entries can be outdated. */
   readonly drains: Readonly<Record<string, OperatorDrain>>;
+  /** The step and the cause, if the first boot has failed, and no deployment has finished the setup since. */
+  readonly bootFailure: string | null;
 }
 
 /** What updates of the system, and earlier runs of `reboot` and `restart`, have left to do on a machine. */

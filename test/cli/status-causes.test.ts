@@ -97,3 +97,34 @@ test("asks to finish the replacement that has drained an agent", async () => {
   Object.assign(cluster.machine("agents-0001"), { agent: "drained", updatedInstanceId: "i-old" });
   expect((await screen()).failures).toEqual(["agents-0001: the agent is drained => npx --no-install mesos-constructs replace"]);
 });
+
+describe("after a failed first boot", () => {
+  const CAUSE = "stopped while installing the packages mesos; no service was started. A signing key has expired";
+  const NEXT = "correct the cause, and run cdktn deploy mesos";
+
+  function failBoot(hostname: string): void {
+    const machine = cluster.machine(hostname);
+    machine.checks.forEach(({ service }) => machine.broken.add(service));
+    Object.assign(machine, { bootFailure: CAUSE, updatedInstanceId: "i-old" });
+  }
+
+  test("names the step and the cause once, and no lost quorum", async () => {
+    [...NODES, "agents-0001"].forEach(failBoot);
+    const { failures, stdout } = await screen();
+    expect(failures.slice(0, 2).sort()).toEqual([
+      `agents-0001: the first boot failed: ${CAUSE} => ${NEXT}`,
+      `node-1, node-2, node-3: the first boot failed: ${CAUSE} => ${NEXT}`,
+    ]);
+    expect(stdout).not.toMatch(/A quorum is lost|journalctl|constructs replace/);
+  });
+
+  test("names it for an agent, instead of its missing registration", async () => {
+    failBoot("agents-0001");
+    expect((await screen()).failures).toEqual([`agents-0001: the first boot failed: ${CAUSE} => ${NEXT}`]);
+  });
+
+  test("says nothing if somebody has repaired the machine by hand", async () => {
+    cluster.machine("node-1").bootFailure = CAUSE;
+    expect(await cluster.project.run("status")).toMatchObject({ status: 0 });
+  });
+});

@@ -10,7 +10,7 @@ import { askMachine, MachineReport } from "../../health/reports";
 import { byNodes } from "../../rolling/order";
 import { mapConcurrently } from "../../subprocess/subprocess";
 
-const SAMPLED_AGENTS = 10;
+export const SAMPLED_AGENTS = 10;
 
 interface Sample {
   readonly reports: ReadonlyMap<ClusterMachine, MachineReport>;

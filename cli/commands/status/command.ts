@@ -9,6 +9,7 @@ import { required } from "../../health/reading";
 import { Stack, StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { visibleJson } from "../../terminal/escape";
 import { print, printError } from "../../terminal/output";
+import { failedBootsOfAgents } from "./agent-boots";
 import { sampleAgents } from "./agent-sample";
 import { instanceWarnings, readInstanceStatuses } from "./instance-events";
 import { moveScreen, moveStatusOf } from "./move";
@@ -104,9 +105,10 @@ async function showStatus(
     }
     throw unreached;
   }
-  const [ofGroups, sample, held] = await Promise.all([
+  const [ofGroups, sample, ofBoots, held] = await Promise.all([
     groupWarnings(health),
     sampleAgents(health, allAgents),
+    failedBootsOfAgents(health),
     operationsOf(health),
   ]);
   const restarts = pendingRestarts(health, sample.reports);
@@ -119,7 +121,10 @@ async function showStatus(
     recovery: await recoveryOf(health, stacks),
   };
   const problemsWith = (late: readonly Problem[]) => [
-    ...found.map((problem) => withAdviceOfOperations(health, held.operations, problem)),
+    ...ofBoots,
+    ...found
+      .filter(({ subject }) => !ofBoots.some((cause) => cause.subject === subject))
+      .map((problem) => withAdviceOfOperations(health, held.operations, problem)),
     ...[...held.problems, ...upkeepProblems(health, disks), ...sample.problems, ...ofGroups],
     ...[...stages, ...late, ...restarts.problems, ...backup.problems, ...zoneWarnings(health)],
   ];

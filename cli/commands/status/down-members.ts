@@ -2,6 +2,7 @@ import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { awsCommand } from "../../cluster/remote";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
+import { hasFailedBoot } from "../../health/failed-boots";
 import { goneVolumes } from "../../health/lost-data";
 import { isStray, listProblems, machineProblems, Problem, replacing } from "../../health/problems";
 import { unknownMembers } from "../../health/voter-data";
@@ -57,7 +58,9 @@ export function bringBack(health: ClusterHealth, machines: readonly ClusterMachi
   const emptied = machines.filter((machine) => goneVolumes(health, machine).length > 0);
   const whole = machines.filter((machine) => !emptied.includes(machine));
   const withPower = (...states: string[]) => whole.filter((machine) => states.includes(String(health.powerOf(machine))));
-  const running = withPower("running").filter((machine) => !strays.includes(machine) && !isBooting(health, machine));
+  const running = withPower("running").filter(
+    (machine) => !strays.includes(machine) && (hasFailedBoot(health, machine) || !isBooting(health, machine)),
+  );
   const broken = whole.filter(
     (machine) =>
       [...strays, ...withPower("terminated", "shutting-down")].includes(machine) ||

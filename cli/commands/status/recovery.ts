@@ -6,6 +6,7 @@ import { namesOf } from "../../cluster/names";
 import { lacksCurrentStage } from "../../cluster/stage-records";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
+import { hasFailedBoot } from "../../health/failed-boots";
 import { lossWithBackup, lossWithoutData, lossWithSurvivor } from "../../health/losses";
 import { dataLosses, describeLoss, Finding, HOSTS_GUIDE, runsEmpty, subjectOf } from "../../health/lost-data";
 import { newestSurvivor, otherLosses } from "../../health/lost-members";
@@ -43,9 +44,12 @@ export function isLostInEc2(health: ClusterHealth): boolean {
 export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]): Promise<Recovery | undefined> {
   const { cluster, quorums, missingVolumes } = health;
   const losses = dataLosses(health);
-  const down = quorums.filter(
-    (quorum) => !losses.some((loss) => loss.quorum === quorum) && needs(quorum, [...downIn(quorum), ...silentIn(health, quorum)]),
-  );
+  const down = quorums.filter((quorum) => {
+    const absent = [...downIn(quorum), ...silentIn(health, quorum)];
+    // After failed boots alone, the next deployment is the only step.
+    const needsSteps = !absent.every((machine) => hasFailedBoot(health, machine));
+    return !losses.some((loss) => loss.quorum === quorum) && needs(quorum, absent) && needsSteps;
+  });
   if (losses.length + down.length === 0) {
     return undefined;
   }

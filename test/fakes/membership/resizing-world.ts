@@ -143,7 +143,15 @@ export class ResizingWorld extends VoterWorld {
       return { name: check.service, problem: this.faults.get(key) ?? null, members, data };
     });
     const restarts = { reboot: null, services: [], runs: {}, isDrained: false, isUpdated: true };
-    return { checks: own.map(([, check]) => check), services, disks: [], certificates: [], restarts, drains: {} };
+    return {
+      checks: own.map(([, check]) => check),
+      services,
+      disks: [],
+      certificates: [],
+      restarts,
+      drains: {},
+      bootFailure: null,
+    };
   }
 
   protected awsOutput([, operation]: readonly string[]): unknown {

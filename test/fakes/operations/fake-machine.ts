@@ -29,6 +29,7 @@ export class FakeMachine {
   public isReachable = true;
   /** Services that have failed. */
   public readonly broken = new Set<string>();
+  public bootFailure: string | null = null;
   /** Services that a command has stopped. */
   public readonly stopped = new Set<string>();
   /** The state of its agent, as the masters report it. */

@@ -29,7 +29,8 @@ export function machineReport(cluster: FakeCluster, machine: FakeMachine): Machi
   const expires = machine.certificateExpires;
   const certificates = expires === undefined ? [] : [{ path: machine.certificatePath, expires: Number(expires) / 1000 }];
   const disks = [{ path: "/", percent: machine.diskPercent }];
-  return { checks, services, disks, certificates, restarts: pendingRestarts(cluster, machine), drains: machine.patches.drains };
+  const restarts = pendingRestarts(cluster, machine);
+  return { checks, services, disks, certificates, restarts, drains: machine.patches.drains, bootFailure: machine.bootFailure };
 }
 
 /** The persistent volumes that the masters report on each machine. */

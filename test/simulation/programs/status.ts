@@ -26,6 +26,7 @@ export function reportMachine(session: Session, input: { checks: readonly Health
       isUpdated: machine.recordedChecks !== undefined && !machine.hasUnfinishedUpdate,
     },
     drains: Object.fromEntries(drains),
+    bootFailure: null,
   };
 }
 
