@@ -15,6 +15,7 @@ const inFolder = (folder, names) => names.map((name) => `${folder}/${name}`);
 
 const CI = [
   // A first boot, a rolling update, and an apply.
+  "e2e/machines/first-deployment/expired-key",
   "e2e/machines/shared",
   "e2e/machines/framework-changes",
   "e2e/machines/base",
@@ -202,6 +203,7 @@ const CI = [
 const FULL = [
   // Machines and applies.
   "e2e/machines/acceptance",
+  "e2e/machines/first-deployment",
   "e2e/machines/reconfigure",
   "e2e/machines/move",
   "e2e/machines/patch-day",

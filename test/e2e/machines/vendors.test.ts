@@ -1,5 +1,5 @@
-import { mkdirSync, writeFileSync } from "fs";
-import { dirname, join } from "path";
+import { writeFileSync } from "fs";
+import { join } from "path";
 import { DefaultTokenResolver, StringConcat, TerraformStack, Tokenization } from "cdktf";
 import {
   INodes,
@@ -22,7 +22,7 @@ import { VENDORS } from "../../../lib/core/vendors";
 import { renderTemplate } from "../../../lib/terraform/template";
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
 import { addMachine, fromYum, HOST, KEY_URL, YUM } from "../../cli/vendor-stack";
-import { AWS_NAMES, connect, trust } from "../../fakes/secrets/aws-on-bench";
+import { AWS_NAMES, connect, trustEverywhere } from "../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../fakes/secrets/fake-aws";
 import {
   addUbuntuJava,
@@ -125,12 +125,7 @@ describeMachines("all seven constructs with their defaults", () => {
     serveFakeVendors(servers, key, fakes);
 
     [image, certificate] = ["image", "certificate.pem"].map((name) => join(project.folder, name));
-    trust(image, authority);
-    // apt reads only the bundle, which packages can generate again.
-    for (const path of ["etc/ssl/certs/ca-certificates.crt", "usr/local/share/ca-certificates/vendors.crt"]) {
-      mkdirSync(dirname(join(image, path)), { recursive: true });
-      writeFileSync(join(image, path), authority.certificate);
-    }
+    trustEverywhere(image, authority);
     addUbuntuJava(image, fakes);
     writeFileSync(certificate, authority.certificate + authority.privateKey, { mode: 0o600 });
 

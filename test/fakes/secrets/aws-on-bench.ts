@@ -1,5 +1,5 @@
 import { mkdirSync, writeFileSync } from "fs";
-import { join } from "path";
+import { dirname, join } from "path";
 import { Certificate } from "../../support/certificate";
 import { Bench } from "../../support/machine";
 import { INTERNET, LINK_LOCAL } from "../../support/machine/internet";
@@ -22,4 +22,13 @@ export function trust(image: string, { certificate }: Certificate): void {
   const hash = output("openssl", ["x509", "-noout", "-subject_hash"], { input: certificate }).trim();
   mkdirSync(join(image, "etc/ssl/certs"), { recursive: true });
   writeFileSync(join(image, `etc/ssl/certs/${hash}.0`), certificate);
+}
+
+/** The same for apt, which reads only the bundle. Packages can generate the bundle again. */
+export function trustEverywhere(image: string, authority: Certificate): void {
+  trust(image, authority);
+  for (const path of ["etc/ssl/certs/ca-certificates.crt", "usr/local/share/ca-certificates/vendors.crt"]) {
+    mkdirSync(dirname(join(image, path)), { recursive: true });
+    writeFileSync(join(image, path), authority.certificate);
+  }
 }

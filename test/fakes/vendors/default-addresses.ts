@@ -50,8 +50,14 @@ export function serveFakeVendors(servers: VendorServers, key: VendorKey, fakes: 
 }
 
 /** Replaces Jenkins' repository. Its program is in a second package, so machines also need a dependency from the vendor. */
-export function publishJenkins(servers: VendorServers, key: VendorKey, fakes: FakeDownloads, version: string): void {
-  fakes.package("jenkins-core", version, { "usr/bin/jenkins": recordingProgram("jenkins") });
+export function publishJenkins(
+  servers: VendorServers,
+  key: VendorKey,
+  fakes: FakeDownloads,
+  version: string,
+  program = recordingProgram("jenkins"),
+): void {
+  fakes.package("jenkins-core", version, { "usr/bin/jenkins": program });
   fakes.package(
     "jenkins",
     version,

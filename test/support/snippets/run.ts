@@ -108,26 +108,38 @@ export function stackOf(snippet: Snippet, code = snippet.code): cdktf.TerraformS
 function construct(snippet: Snippet, code: string): cdktf.TerraformStack {
   const given = new Given();
   const names = (Object.keys(GIVEN) as Array<keyof typeof GIVEN>).filter((name) => takes(snippet, name));
-  const values = names.map((name) => given[name]);
+  const values = Object.fromEntries(names.map((name) => [name, given[name]]));
   const outputs = mkdtempSync(join(tmpdir(), "snippet-"));
+  try {
+    evaluate({ ...snippet, code }, savedDirectory(snippet.files ?? {}), outputs, values);
+    return given.stack;
+  } finally {
+    rmSync(outputs, { recursive: true });
+  }
+}
+
+/** Runs a complete program in a project's folder, with this process's copy of the library. */
+export function synthesizeIn(folder: string, code: string): void {
+  evaluate({ name: "main.ts", code }, folder, join(folder, "cdktf.out"), {});
+}
+
+function evaluate(snippet: Snippet, folder: string, outputs: string, values: Readonly<Record<string, unknown>>): void {
   process.env.CDKTF_OUTDIR = outputs;
   const directory = process.cwd();
-  process.chdir(savedDirectory(snippet.files ?? {}));
+  process.chdir(folder);
   try {
     const exported: { run?: () => void } = {};
-    new Function("require", "exports", "test", "expect", ...names, runnable({ ...snippet, code }))(
+    new Function("require", "exports", "test", "expect", ...Object.keys(values), runnable(snippet))(
       (name: string) => MODULES[name],
       exported,
       (_: string, body: () => void) => body(),
       shown,
-      ...values,
+      ...Object.values(values),
     );
     exported.run?.();
-    return given.stack;
   } finally {
     process.chdir(directory);
     delete process.env.CDKTF_OUTDIR;
-    rmSync(outputs, { recursive: true });
   }
 }
 

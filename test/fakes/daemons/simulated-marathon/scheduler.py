@@ -1,5 +1,6 @@
 """Runs the applications through Mesos's v1 scheduler API, with the options that Marathon gets for its driver."""
 import base64
+import getpass
 import http.client
 import json
 import os
@@ -14,8 +15,8 @@ from kazoo.client import KazooClient
 from kazoo.exceptions import KazooException
 from kazoo.handlers.threading import KazooTimeoutError
 
-PRINCIPAL = os.environ["MARATHON_MESOS_AUTHENTICATION_PRINCIPAL"]
-SECRET = pathlib.Path(os.environ["MARATHON_MESOS_AUTHENTICATION_SECRET_FILE"]).read_text()
+PRINCIPAL = os.environ.get("MARATHON_MESOS_AUTHENTICATION_PRINCIPAL")
+SECRET = PRINCIPAL and pathlib.Path(os.environ["MARATHON_MESOS_AUTHENTICATION_SECRET_FILE"]).read_text()
 AUTHORITY = os.environ.get("LIBPROCESS_SSL_CA_FILE")
 TLS = AUTHORITY and ssl.create_default_context(cafile=AUTHORITY)
 WEEK = 604800
@@ -49,11 +50,13 @@ def leading_master() -> tuple[str, int]:
 class Scheduler:
     def __init__(self, applications: Applications, url: str) -> None:
         self.applications, self.master, self.framework_id = applications, None, None
-        self.headers = {"Content-Type": "application/json", "Accept": "application/json",
-                        "Authorization": "Basic " + base64.b64encode(f"{PRINCIPAL}:{SECRET}".encode()).decode()}
-        self.info = {"name": os.environ.get("MARATHON_FRAMEWORK_NAME", "marathon"), "user": os.environ["MARATHON_MESOS_USER"], "principal": PRINCIPAL,
+        self.headers = {"Content-Type": "application/json", "Accept": "application/json"}
+        self.info = {"name": os.environ.get("MARATHON_FRAMEWORK_NAME", "marathon"), "user": os.environ.get("MARATHON_MESOS_USER") or getpass.getuser(),
                      "role": os.environ.get("MARATHON_MESOS_ROLE", "*"), "checkpoint": True, "failover_timeout": WEEK,
                      "hostname": os.environ["MARATHON_HOSTNAME"], "webui_url": url}
+        if PRINCIPAL:
+            self.headers["Authorization"] = "Basic " + base64.b64encode(f"{PRINCIPAL}:{SECRET}".encode()).decode()
+            self.info["principal"] = PRINCIPAL
 
     def call(self, kind: str, arguments: dict) -> http.client.HTTPResponse:
         body = {"type": kind.upper(), kind: arguments, **({"framework_id": self.framework_id} if self.framework_id else {})}

@@ -1,0 +1,77 @@
+import { VENDORS } from "../../../../lib/core/vendors";
+import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
+import { sha256 } from "../../../cli/vendor-stack";
+import { EXPIRED_ON } from "../../../fakes/vendors/vendor-key";
+import { realTraefikRelease } from "../../../support/real-traefik";
+import { JENKINS_PASSWORD } from "./programs";
+import { User } from "./user";
+
+/** Something outside the library that stops a first deployment. */
+export interface Fault {
+  /** Runs when the user has prepared everything else. */
+  readonly cause: (user: User) => void;
+  /** The error of the early check, with its advice. */
+  readonly early: RegExp;
+  /** The step of the boot, its cause, and the advice. */
+  readonly onMachine: (user: User) => RegExp;
+  /** Follows the advice. */
+  readonly fix: (user: User) => Promise<void> | void;
+}
+
+export const EXPIRED_KEY: Fault = {
+  cause: ({ vendors, key }) => vendors.files.set(VENDORS.clusterd.key, key.expired),
+  early: new RegExp(`expired on ${EXPIRED_ON}.* mirror.*--allow-expired-keys`),
+  onMachine: ({ key }) =>
+    new RegExp(
+      `stopped while installing the packages.* EXPKEYSIG ${key.fingerprint.slice(-16)}.* mirror \\S+ --allow-expired-keys`,
+    ),
+  async fix(user) {
+    user.project.aws("s3", "mb", "s3://example-software");
+    expect(await user.run("mirror", "s3://example-software/mesos", "--allow-expired-keys")).toMatchObject({
+      status: 0,
+      output: expect.stringContaining("SoftwareMirror"),
+    });
+    user.edit("app.synth();", 'new mesos.SoftwareMirror(stack, "Mirror");\napp.synth();');
+  },
+};
+
+export const NO_GENERATED_SECRETS: Fault = {
+  cause({ project }) {
+    const query = ["--path=/my-cluster", "--recursive", "--query=Parameters[].Name", "--output=json"];
+    const names: string[] = JSON.parse(project.aws("ssm", "get-parameters-by-path", ...query));
+    names.forEach((name) => project.aws("ssm", "delete-parameter", "--name", name));
+  },
+  early: /do not exist: \/my-cluster\/.* create-secrets/,
+  onMachine: () => /stopped while fetching the secrets.* \/my-cluster\/.*ParameterNotFound.* create-secrets/,
+  fix: (user) => user.createSecrets(),
+};
+
+export const NO_JENKINS_PASSWORD: Fault = {
+  cause: ({ project }) => project.aws("ssm", "delete-parameter", "--name", JENKINS_PASSWORD),
+  early: new RegExp(`${JENKINS_PASSWORD}.* does not exist.* put-parameter`),
+  onMachine: () => new RegExp(`stopped while fetching the secrets.* ${JENKINS_PASSWORD}.*ParameterNotFound.* Create the secret`),
+  fix: (user) => user.createSecrets(),
+};
+
+/** A download that has left its address. The user has a copy, and names it in the program. */
+function movedDownload(url: string, useCopy: (user: User, copy: string) => void): Fault {
+  const file = String(url.split("/").at(-1));
+  const copy = `${new URL(url).origin}/copies/${file}`;
+  return {
+    cause({ vendors: { files } }) {
+      files.set(copy, files.get(url) as Buffer).delete(url);
+    },
+    early: new RegExp(`${file}.* 404`),
+    onMachine: () => new RegExp(`stopped while downloading \\S+${file}.* 404.* An address is wrong`),
+    fix: (user) => useCopy(user, copy),
+  };
+}
+
+export const NO_INSTALLER = movedDownload(DCOS_INSTALLER.url, (user, copy) =>
+  user.edit('"Marathon", { masters', `"Marathon", { dcosInstallerUrl: "${copy}", masters`),
+);
+
+export function noTraefik(): Fault {
+  const [[url, archive]] = realTraefikRelease();
+  return movedDownload(url, (user, copy) => user.edit("binary: {", `binary: { url: "${copy}", sha256: "${sha256(archive)}",`));
+}

@@ -1,0 +1,42 @@
+import { snippets } from "../../../support/snippets/snippets";
+
+export const STACK_NAME = "my-cluster";
+
+export const VOTERS = ["mesos-1", "mesos-2", "mesos-3"];
+
+export const JENKINS_PASSWORD = "/jenkins/password";
+
+/** The smallest stack, as the README prints it. */
+export const README = snippets().filter(({ name }) => name.startsWith("README.md"))[0].code;
+
+/** The same with generated secrets. */
+export const CLOSED = README.replace(
+  'cluster: "my-cluster"',
+  'cluster: "my-cluster", security: mesos.ClusterSecurity.closed({ parameters: "/my-cluster" })',
+);
+
+/** A closed cluster with all seven constructs. Its agents, Traefik, and Jenkins have dedicated machines. */
+export const ALL_SEVEN = CLOSED.replace(
+  /^new mesos.MesosAgentPool[^]*/m,
+  `new mesos.MesosAgentPool(stack, "Agents", { masters, size: 2 });
+const heapSize = mesos.Size.mebibytes(256);
+const marathon = new mesos.MarathonService(stack, "Marathon", { masters, heapSize });
+new mesos.MetronomeService(stack, "Metronome", { masters, heapSize });
+new mesos.TraefikDiscovery(stack, "Traefik", {
+  marathon,
+  size: 1,
+  domain: "marathon",
+  privateZone: false,
+  binary: { version: "2.11" },
+});
+new mesos.JenkinsMesos(stack, "Jenkins", {
+  masters,
+  administrator: { password: mesos.Secret.fromParameter("${JENKINS_PASSWORD}") },
+  agentTemplates: [{ label: "java", cpus: 1, mem: mesos.Size.gibibytes(1) }],
+});
+const cmd = "mkdir site && cd site && echo Hello from $(hostname) | tee index.html && exec python3 -m http.server $PORT0";
+new mesos.MarathonApplication(stack, "Hello", { marathon, id: "/hello", cmd, cpus: 0.1, routes: [{}] });
+
+app.synth();
+`,
+);
