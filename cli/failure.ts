@@ -9,6 +9,9 @@ export class Failure extends Error {
   }
 }
 
+/** A problem that machines would certainly have too. A firewall, a proxy, or a missing permission of this computer cannot cause it. */
+export class Fault extends Failure {}
+
 /** Why a command must wait, and what the user can do if it lasts. */
 export type Obstacle = Pick<Failure, "what" | "fix">;
 

@@ -1,3 +1,4 @@
+import { EARLY_CHECK_ADDRESS } from "../../lib/core/early-check";
 import { Attributes, State } from "./state";
 
 export interface Change {
@@ -73,7 +74,10 @@ export interface Plan {
 export function planOf({ resource_changes: changes = [], variables = {}, prior_state: prior }: PlanJson): Plan {
   const resources = prior?.values?.root_module.resources ?? [];
   return {
-    changes: changes.filter(({ change }) => change.importing !== undefined || !["no-op", "read"].includes(change.actions[0])),
+    // The early check changes nothing in a deployed cluster, but it is new in the first plans after an upgrade, even in those with targets.
+    changes: changes
+      .filter(({ address }) => address !== EARLY_CHECK_ADDRESS)
+      .filter(({ change }) => change.importing !== undefined || !["no-op", "read"].includes(change.actions[0])),
     state: new Map([
       ...resources.map(({ address, values }) => [address, values] as const),
       ["var", Object.fromEntries(Object.entries(variables).map(([name, { value }]) => [name, value]))],

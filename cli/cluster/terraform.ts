@@ -4,6 +4,7 @@ import { closeSync, existsSync, openSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
 import { advised, CDKTN } from "../../lib/core/command";
+import { EARLY_CHECK_VARIABLE } from "../../lib/core/early-check";
 import { parallelismFor } from "../../lib/core/parallelism";
 import { FORMAT, VERSION, VERSION_OUTPUT, VersionRecord } from "../../lib/core/version";
 import { Failure } from "../failure";
@@ -14,7 +15,8 @@ import { namedIfSlow } from "../terminal/progress";
 import { failedChecks, Plan, PlanJson, planOf } from "./plan";
 import { State, StateJson, stateOf, triggersOf, valueOf } from "./state";
 
-const UNATTENDED = { TF_IN_AUTOMATION: "1", TF_INPUT: "0" };
+/** Commands work on deployed clusters, whose repair the early check must not stop, even if all their machines are gone. */
+const UNATTENDED = { TF_IN_AUTOMATION: "1", TF_INPUT: "0", [EARLY_CHECK_VARIABLE]: "off" };
 const LOCK_MINUTES = 20;
 const STATE_IS_LOCKED = "Error acquiring the state lock";
 

@@ -1,3 +1,4 @@
+import { EARLY_CHECK_ADDRESS } from "../../lib/core/early-check";
 import type { StackJson } from "../stacks/stacks";
 
 type Block = Readonly<Record<string, unknown>>;
@@ -18,7 +19,8 @@ export function infrastructureOf({ resource = {}, data = {}, locals = {} }: Stac
     );
   const resources = blocksIn(resource);
   const blocks = new Map<string, unknown>([...resources, ...blocksIn(data, "data."), ...blocksIn({ local: locals })]);
-  const needsStepByAddress = new Map<string, boolean>();
+  // The early check runs on no machine.
+  const needsStepByAddress = new Map([[EARLY_CHECK_ADDRESS, false]]);
   const needsStep = (address: string): boolean => {
     const block = blocks.get(address);
     if (block !== undefined && !needsStepByAddress.has(address)) {

@@ -2,7 +2,7 @@ import { SHORT_COMMAND } from "../../lib/core/command";
 import { AptRepository } from "../../lib/machine/machine-fragment";
 import { Architecture } from "../../lib/machine/placeholders";
 import { withoutLogin } from "../../lib/mirror/software-list";
-import { Failure } from "../failure";
+import { Failure, Fault } from "../failure";
 import { fetchBytes, firstServed } from "./download";
 import { Keyring, Signature } from "./keyring";
 import { fetchIndex, IndexedPackage, joinUrl, PackageIndex, Dependency } from "./package-index";
@@ -28,7 +28,7 @@ export async function readAptIndex(
   const { text, ...signature } = await readRelease(folder, keys);
   const [release = {}] = parseStanzas(text);
   if (!allowExpired && Date.parse(release["valid-until"] ?? "") < Date.now()) {
-    throw new Failure(
+    throw new Fault(
       `the index was valid only until ${release["valid-until"]}`,
       `ask the repository's owner to sign it again, or run \`${SHORT_COMMAND} mirror\` with --allow-expired-keys`,
     );

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { pipeline } from "node:stream/promises";
 import { fileNameOf } from "../../lib/mirror/lock-file";
 import { withoutLogin } from "../../lib/mirror/software-list";
-import { Failure } from "../failure";
+import { Failure, Fault } from "../failure";
 import { Arguments, TimedOut, tryProcess, withFolder } from "../subprocess/subprocess";
 import { withProgress } from "../terminal/progress";
 
@@ -31,14 +31,29 @@ const PROGRESS_SECONDS = 5;
 /** Exit statuses of curl. */
 const [HTTP_ERROR, CANNOT_RESUME, UNTRUSTED_CERTIFICATE] = [22, 33, 60];
 
+/** The code if a proxy has refused the connection. */
+const NO_ANSWER = "000";
+
 /** The server answered, but does not deliver the file. */
 class NotServed extends Failure {}
 
-/** Downloads to a file, and continues after the bytes that the file already has. */
-async function download(url: string, path: string): Promise<void> {
+/** The server says that it lacks the file. */
+class NotFound extends Fault {}
+
+const isNotServed = (error: unknown): error is Failure => error instanceof NotServed || error instanceof NotFound;
+
+/** A server can ignore the range. curl then stops at the limit of the size. */
+const FIRST_BYTE = ["--range", "0-0", "--max-filesize", "1000"];
+
+/**
+ * Downloads to a file, and continues after the bytes that the file already has.
+ *
+ * @param onlyAsks whether the start of a successful answer is enough
+ */
+async function download(url: string, path: string, onlyAsks = false): Promise<void> {
   const resumes = existsSync(path);
   const args: Arguments = (file) => [
-    ...[...CURL, ...(resumes ? ["--continue-at", "-"] : []), "--output", path],
+    ...[...CURL, ...(resumes ? ["--continue-at", "-"] : []), ...(onlyAsks ? FIRST_BYTE : []), "--output", path],
     // The URL can contain a password.
     ...["--config", file(`url = ${JSON.stringify(url)}\n`)],
   ];
@@ -48,12 +63,15 @@ async function download(url: string, path: string): Promise<void> {
       : error;
   });
   const code = stdout.toString().slice(-3);
+  if (onlyAsks && code.startsWith("2")) {
+    return;
+  }
   if (resumes && (status === CANNOT_RESUME || code === "416")) {
     rmSync(path);
     await download(url, path);
-  } else if (status === HTTP_ERROR) {
+  } else if (status === HTTP_ERROR && code !== NO_ANSWER) {
     const fix = Number(code) >= 500 ? "try again later" : "correct the address, or set the address of a copy";
-    throw new NotServed(`${withoutLogin(url)} answers with HTTP ${code}`, fix);
+    throw new (["404", "410"].includes(code) ? NotFound : NotServed)(`${withoutLogin(url)} answers with HTTP ${code}`, fix);
   } else if (status !== 0) {
     throw new Failure(
       `cannot download ${withoutLogin(url)}: ${/^curl: \(\d+\) (.*?)\.?$/m.exec(stderr)?.[1] ?? stderr}`,
@@ -62,6 +80,11 @@ async function download(url: string, path: string): Promise<void> {
         : "check your connection and https_proxy, or set the address of a copy",
     );
   }
+}
+
+/** Throws an error unless the server has a file. This is a GET, because addresses with a signature refuse HEAD. */
+export function askFor(url: string): Promise<void> {
+  return withFolder((folder) => download(url, join(folder, "file"), true));
 }
 
 /** Downloads a file, or completes an interrupted download. After a checksum mismatch, it removes the file and throws an error. */
@@ -123,9 +146,12 @@ export async function firstServed<Result>([first, ...others]: ReadonlyArray<() =
   try {
     return await first();
   } catch (error) {
-    if (!(error instanceof NotServed) || others.length === 0) {
+    if (!isNotServed(error) || others.length === 0) {
       throw error;
     }
-    return firstServed(others).catch((later) => Promise.reject(later instanceof NotServed ? error : later));
+    return firstServed(others).catch((later) => {
+      // Machines could get an alternative that the server has only refused.
+      throw later instanceof NotServed ? new NotServed(error.what, error.fix) : later instanceof NotFound ? error : later;
+    });
   }
 }

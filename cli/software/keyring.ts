@@ -2,7 +2,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { SigningKey } from "../../lib/machine/machine-fragment";
 import { withoutLogin } from "../../lib/mirror/software-list";
-import { Failure } from "../failure";
+import { Failure, Fault } from "../failure";
 import { Arguments, LOCAL_SECONDS, tryProcess, withFolder } from "../subprocess/subprocess";
 import { fetchBytes } from "./download";
 import { askForNewKey, verifyAndPin } from "./pins";
@@ -48,12 +48,12 @@ export class Keyring {
       // A file with only revoked keys has nothing to pin. Machines that reject other keys need the revoked ones in the list too.
       const usable = primary.filter(({ isRevoked }) => !isRevoked);
       const fix = usable.length === 0 ? askForNewKey(key) : verifyAndPin(key, rejectsOtherKeys ? primary : usable);
-      throw new Failure(`the fingerprint of ${origin} must be ${pins?.join(" or ")}, got ${got}`, fix);
+      throw new Fault(`the fingerprint of ${origin} must be ${pins?.join(" or ")}, got ${got}`, fix);
     }
     if (trusted.every(({ isRevoked }) => isRevoked)) {
       const successors = primary.filter(({ isRevoked }) => !isRevoked);
       const fix = successors.length === 0 ? askForNewKey(key) : verifyAndPin(key, successors);
-      throw new Failure(`the key ${trusted[0].fingerprint} is revoked`, fix);
+      throw new Fault(`the key ${trusted[0].fingerprint} is revoked`, fix);
     }
     return new Keyring(key, bytes, listed, trusted);
   }
@@ -109,7 +109,9 @@ export class Keyring {
         (key) => signers.includes(key.fingerprint) && !key.isRevoked && !this.trusted.includes(key),
       );
       const fix = unpinned.length === 0 ? askForNewKey(this.source) : verifyAndPin(this.source, unpinned);
-      throw new Failure(`${what} must be signed by an unrevoked key of ${wanted}, got ${got}`, fix);
+      // The login page of a proxy has no signature either.
+      const isSigned = lines("VALIDSIG").length + lines("NO_PUBKEY").length > 0;
+      throw new (isSigned ? Fault : Failure)(`${what} must be signed by an unrevoked key of ${wanted}, got ${got}`, fix);
     }
     return longestValid(valid);
   }

@@ -8,10 +8,14 @@ export class Bucket {
     public readonly location: string,
   ) {}
 
-  /** The URLs of all objects. */
-  public async list(): Promise<Set<string>> {
+  /**
+   * The URLs of all objects.
+   *
+   * @param isFolder false if the location is the start of the objects' keys
+   */
+  public async list(isFolder = true): Promise<Set<string>> {
     const [, , bucket, ...folders] = this.location.split("/");
-    const prefix = folders.map((folder) => `${folder}/`).join("");
+    const prefix = isFolder ? folders.map((folder) => `${folder}/`).join("") : folders.join("/");
     const args = ["s3api", "list-objects-v2", "--bucket", bucket, `--prefix=${prefix}`, "--query", "Contents[].Key"];
     const keys = parseAwsOutput<string[] | null>((await this.aws.output(() => args)) || "null", args);
     return new Set(keys?.map((key) => `s3://${bucket}/${key}`));

@@ -2,7 +2,7 @@ import { promisify } from "node:util";
 import { gunzip } from "node:zlib";
 import { Package } from "../../lib/machine/machine-fragment";
 import { withoutLogin } from "../../lib/mirror/software-list";
-import { Failure } from "../failure";
+import { Failure, Fault } from "../failure";
 import { LOCAL_SECONDS, tryProcess } from "../subprocess/subprocess";
 import { fetchBytes, RemoteFile } from "./download";
 import { Signature } from "./keyring";
@@ -64,12 +64,13 @@ export function selectPackage(index: PackageIndex, wanted: Package): IndexedPack
   }
   const available = versionsOf(index, wanted.name).map(({ version }) => version);
   if (available.length === 0) {
-    throw new Failure(
+    // apt and yum can install the provider of a name.
+    throw new (index.packages.some(({ provides }) => provides.includes(wanted.name)) ? Failure : Fault)(
       `the repository has no package ${wanted.name} for this system and architecture`,
       "set `repository` to one that has it, or use a different operating system",
     );
   }
-  throw new Failure(
+  throw new Fault(
     `the repository lacks version ${wanted.version}, and has ${[...new Set(available)].slice(0, 5).join(", ")}`,
     "set `version` to one of these, or `repository` to one that has it",
   );

@@ -1,6 +1,6 @@
 import { CDKTN } from "../../lib/core/command";
 import type { PluginNeeds, PluginsLocal } from "../../lib/mirror/plugin-lock";
-import type { MirrorLocal } from "../../lib/nodes/defaults/software-mirror";
+import type { MirrorLocal, ObjectsLocal } from "../../lib/nodes/defaults/software-mirror";
 import type { BuildLocal, ManifestLocal, NodesManifest } from "../../lib/nodes/manifest";
 import type { StepsLocal } from "../../lib/terraform/repeated-steps";
 import { Failure } from "../failure";
@@ -41,6 +41,11 @@ export function buildsOf(stack: Stack): Array<BuildLocal["mesosConstructsBuild"]
 export function lockFileOf(stack: Stack): string | undefined {
   const [mirror] = localsOf<MirrorLocal>(stack).flatMap(({ mesosConstructsMirror }) => mesosConstructsMirror ?? []);
   return mirror && withoutEscapes(mirror).lockFile;
+}
+
+/** The objects that the machines install from the stack's `SoftwareMirror`, if it has one. */
+export function mirroredObjectsOf(stack: Stack): ObjectsLocal["mesosConstructsObjects"] | undefined {
+  return localsOf<ObjectsLocal>(stack).flatMap(({ mesosConstructsObjects }) => mesosConstructsObjects ?? [])[0];
 }
 
 /** One item for each Jenkins with `pluginNames`. All parts of a stack with several providers have the same local. */

@@ -109,18 +109,27 @@ function partReader(folder: string): (names: readonly string[]) => Part[] {
     if (json === undefined) {
       throw new Failure(`${folder} has no stack ${name}`, `use one of ${all.join(", ")}`);
     }
-    const synthesized = new Date(modified(isRejected ? rejected : manifest));
-    return [...localsByAlias(json)].map(([alias, locals]) => ({
-      name: alias === undefined ? name : `${name} (${alias})`,
-      json: { ...json, locals },
-      directory,
-      // Without a default provider, Terraform uses the environment.
-      provider: json.provider?.aws && (json.provider.aws.find((each) => each.alias === alias) ?? {}),
-      synthesized,
-    }));
+    return partsIn(name, json, directory, new Date(modified(isRejected ? rejected : manifest)));
   };
   const known = new Map<string, Part[]>();
   return (names) => (names.length === 0 ? all : names).flatMap((name) => getOrCreate(known, name, () => read(name)));
+}
+
+function partsIn(name: string, json: StackJson, directory: string | undefined, synthesized: Date): Part[] {
+  return [...localsByAlias(json)].map(([alias, locals]) => ({
+    name: alias === undefined ? name : `${name} (${alias})`,
+    json: { ...json, locals },
+    directory,
+    // Without a default provider, Terraform uses the environment.
+    provider: json.provider?.aws && (json.provider.aws.find((each) => each.alias === alias) ?? {}),
+    synthesized,
+  }));
+}
+
+/** Reads the parts of one stack from Terraform's working directory, which can be all that a runner has. */
+export function readStackIn(directory: string, name: string): Stack[] {
+  const file = join(directory, "cdk.tf.json");
+  return withOptions(partsIn(name, readJson(file), directory, new Date(modified(file))), {});
 }
 
 /** Groups the locals that describe machines by the alias of the machines' provider. Each group also gets all other locals. */

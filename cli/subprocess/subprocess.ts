@@ -1,5 +1,5 @@
 import { ChildProcess, spawn, SpawnOptions } from "node:child_process";
-import { once } from "node:events";
+import { once, setMaxListeners } from "node:events";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -142,9 +142,17 @@ export function superviseProcess(
   });
 }
 
+let commonSignal: AbortSignal | undefined;
+
+/** Sets the `signal` of all later programs, so that a command can give all its work one time limit. */
+export function abortProcessesOn(signal: AbortSignal): void {
+  setMaxListeners(0, signal);
+  commonSignal = signal;
+}
+
 /** Runs a program that can fail. At the time limit, it ends the program and its children, even if they ignore signals, and throws `TimedOut`. */
 export async function tryProcess(program: string, args: Arguments, options: ProcessOptions = {}): Promise<ProcessResult> {
-  const { showsProgress = false, redraws, input, cwd, env, seconds = DEFAULT_SECONDS, signal } = options;
+  const { showsProgress = false, redraws, input, cwd, env, seconds = DEFAULT_SECONDS, signal = commonSignal } = options;
   signal?.throwIfAborted();
   const [stdout, stderr]: Buffer[][] = [[], []];
   let family: number[] = [];

@@ -25,11 +25,11 @@ jobs:
     # Deployments wait for each other. Never cancel one that runs, because that can leave the state locked.
     concurrency: platform-${{ github.event_name }}-${{ github.ref }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
         with:
           # A deployment fetches the branch again. The code of a pull request does not need the token.
           persist-credentials: ${{ github.event_name == 'push' }}
-      - uses: actions/setup-node@v4
+      - uses: actions/setup-node@v6
         with:
           node-version: 22
       - uses: hashicorp/setup-terraform@v3
@@ -52,7 +52,7 @@ jobs:
           fi
 
       - name: Log in to AWS
-        uses: aws-actions/configure-aws-credentials@v4
+        uses: aws-actions/configure-aws-credentials@v6
         with:
           aws-region: YOUR_REGION
           role-to-assume: arn:aws:iam::YOUR_ACCOUNT:role/mesos-${{ github.event_name == 'pull_request' && 'review' || 'deploy' }}

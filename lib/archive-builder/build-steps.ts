@@ -8,6 +8,7 @@ import { awsCredentials, warnAboutProvider } from "../remote/aws-credentials";
 import { awsCliVariables, localStep } from "../remote/local-step";
 import { asDestroyProvisioner } from "../remote/provisioner";
 import { addDependency } from "../terraform/dependencies";
+import { markAsBilled } from "../terraform/early-check";
 import { referencesInJson, renderTemplate } from "../terraform/template";
 import { Build, buildUserData } from "./build";
 
@@ -72,6 +73,7 @@ export function addBuildSteps(scope: Construct, props: BuildStepsProps): Terrafo
   });
   step.addOverride("triggers_replace", { url, commands: renderTemplate(build.commands) });
   addDependency(step, before);
+  markAsBilled(step);
   return step;
 }
 

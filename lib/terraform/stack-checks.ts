@@ -1,17 +1,22 @@
 import { IConstruct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { TerraformElement, TerraformStack } from "../core/terraform";
+import { addEarlyCheck } from "./early-check";
 import { checkRehearsalOutput } from "./rehearsal-output";
 
 const JSON_ONLY = "JSON only";
 
-/** Reports invalid HCL and a cycle between stacks with clear errors, and keeps a local cluster's stack out of the real synthesis. */
+/**
+ * Reports invalid HCL and a cycle between stacks with clear errors, keeps a local cluster's stack out of the real synthesis, and adds the early
+ * check.
+ */
 export function checkStackOf(construct: IConstruct): void {
   const stack = TerraformStack.of(construct);
   if (stack.node.tryFindChild(JSON_ONLY) === undefined) {
     checkRehearsalOutput(stack);
     new JsonOnly(stack, JSON_ONLY);
     explainCycles(stack);
+    addEarlyCheck(stack);
   }
 }
 

@@ -1,4 +1,5 @@
 import { posix } from "path";
+import { EARLY_CHECK_ADDRESS } from "../core/early-check";
 import { mapTexts } from "../core/plain-object";
 import { withoutLibraryCode } from "./library-programs";
 import { naturalCompare } from "./names";
@@ -27,10 +28,14 @@ const RECORDS: Readonly<Record<string, string | undefined>> = {
 /** The blocks for agents that leave the stack and for the place of voters, as a construct path or a Terraform address. They repeat the machines. */
 const BOOKKEEPING = /\/(agent removal|voter place)(\/|$)|^terraform_data\.[\w-]+_(agentremoval|voterplace)_/;
 
+/** The early check follows from the other resources too. */
+const isBookkeeping = (label: string) =>
+  BOOKKEEPING.test(label) || label.endsWith(EARLY_CHECK_ADDRESS) || /^([^/]+\/)?early check$/.test(label);
+
 /** The arguments of all resources and data sources, and the options of the library's steps, as YAML by construct path. */
 export function resourcesIn(stacks: SynthesizedStacks): Record<string, string> {
   const machines = new Set(stacks.nodes.flatMap(({ resources }) => resources.map(({ label }) => posix.dirname(label))));
-  const resources = stacks.resources.filter(({ label }) => !BOOKKEEPING.test(label));
+  const resources = stacks.resources.filter(({ label }) => !isBookkeeping(label));
   const entries = resources.flatMap((resource) => {
     const { label, type } = resource;
     const [kind, values] = isStep(resource)
@@ -71,7 +76,7 @@ function dependenciesOf({ label, raw, readable }: SynthesizedResource): { readon
   const own = label.split("/");
   const constructs = ((raw.depends_on ?? []) as readonly string[])
     .map((address) => readable(address.replace(/^\$\{(.*)\}$/, "$1")))
-    .filter((other) => !BOOKKEEPING.test(other))
+    .filter((other) => !isBookkeeping(other))
     .map((other) => other.split("/"))
     .map((path) => path.slice(0, path.findIndex((id, index) => id !== own[index]) + 1).join("/"));
   return constructs.length === 0 ? {} : { after: [...new Set(constructs)].sort(naturalCompare).join(", ") };

@@ -78,6 +78,8 @@ export class EmbeddedAws {
       AWS_MAX_ATTEMPTS: "2",
       // For the tags of buckets, the provider puts the account before the endpoint's address. Only a proxy gets such a request.
       HTTP_PROXY: this.endpoint,
+      // The early check would ask the real vendors.
+      MESOS_CONSTRUCTS_EARLY_CHECK: "off",
       NO_PROXY: [base.NO_PROXY, "127.0.0.1"].filter(Boolean).join(","),
     };
   }

@@ -23,6 +23,8 @@ export function terraformEnvironment(providers: readonly Provider[] = defaultPro
     TERRAFORM_BINARY_NAME: terraformProgram().command,
     TF_CLI_CONFIG_FILE: cliConfiguration(providers),
     TF_PLUGIN_CACHE_DIR: undefined,
+    // The early check would ask the real vendors.
+    MESOS_CONSTRUCTS_EARLY_CHECK: "off",
   };
 }
 

@@ -7,6 +7,7 @@ const { readdirSync, readFileSync, writeFileSync } = require("node:fs");
 const { join } = require("node:path");
 const { build, transformSync } = require("esbuild");
 const { name: NAME, version: VERSION } = require("../../package.json");
+const { bundleEarlyCheck } = require("./early-check");
 
 const ROOT = join(__dirname, "../..");
 
@@ -87,7 +88,11 @@ async function bundleCommand() {
 }
 
 async function main() {
-  const sources = [...(await bundleLibrary()), ...(await bundleCommand())];
+  const sources = [
+    ...(await bundleLibrary()),
+    ...(await bundleCommand()),
+    ...(await bundleEarlyCheck("build/cli/early-check.cjs")),
+  ];
   // The licenses of the bundled packages require a copy of their text.
   const packages = new Set(sources.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path) ?? []));
   const licenses = [...packages].sort().map((path) => {
@@ -101,7 +106,7 @@ async function main() {
   });
   writeFileSync(
     join(ROOT, "build/LICENSES"),
-    `index.js and cli/main.js contain these packages.\n\n${licenses.join("\n---\n\n")}`,
+    `index.js and the programs in cli contain these packages.\n\n${licenses.join("\n---\n\n")}`,
   );
 }
 

@@ -97,9 +97,9 @@ describe("a new network", () => {
       subnet_id: `\${aws_subnet.${idOf(zone.findChild("PublicSubnet"))}.id}`,
       route_table_id: `\${${toInternet}.route_table_id}`,
     });
-    expect(only(stack, "aws_nat_gateway").depends_on).toEqual([`aws_route_table_association.${publicRoutes}`]);
+    expect(only(stack, "aws_nat_gateway").depends_on).toContain(`aws_route_table_association.${publicRoutes}`);
     expect(only(stack, "aws_nat_gateway").allocation_id).toBe(`\${aws_eip.${idOf(zone.findChild("NatAddress"))}.allocation_id}`);
-    expect(only(stack, "aws_eip")).toMatchObject({ domain: "vpc", depends_on: [toInternet] });
+    expect(only(stack, "aws_eip")).toMatchObject({ domain: "vpc", depends_on: expect.arrayContaining([toInternet]) });
   });
 
   test("sets the domain name and the resolver with DHCP", () => {

@@ -1,4 +1,4 @@
-import { TerraformResource, TerraformStack } from "cdktf";
+import { TerraformResource, TerraformStack, Testing } from "cdktf";
 import { PlannedStack } from "../../cli/commands/review/reading/planned-stack";
 import {
   AgentScaling,
@@ -11,6 +11,7 @@ import {
   SynthesizedCluster,
   ZooKeeperEnsemble,
 } from "../../lib";
+import { EARLY_CHECK_CONTEXT } from "../../lib/core/early-check";
 import { withoutPoolLocals } from "../../lib/core/pool-locals";
 import { warnAboutSlowPlans } from "../../lib/mesos/agents/agent-limit";
 import { MAX_SMALL_POOL } from "../../lib/nodes/large-pools";
@@ -22,7 +23,8 @@ const LARGE = MAX_SMALL_POOL + 1;
 const access = MachineAccess.systemsManager();
 
 function cluster(props: Partial<MesosAgentPoolProps> = { access }) {
-  const stack = newStack();
+  // The early check also edits the JSON, and `directJson` would lack it.
+  const stack = newStack("test", Testing.app({ context: { [EARLY_CHECK_CONTEXT]: false } }));
   const nodes = new NodeGroup(stack, "Nodes", { network: newNetwork(stack), access });
   const masters = new MesosMasters(stack, "Masters", { nodes, zooKeeper: new ZooKeeperEnsemble(stack, "Zk", { nodes }) });
   const pool = new MesosAgentPool(stack, "Agents", { masters, size: LARGE, ...props }).nodes as NodePool;

@@ -1,6 +1,7 @@
 import { createHash } from "crypto";
 import { readFileSync } from "fs";
 import { join } from "path";
+import { EARLY_CHECK_PROGRAM } from "../../lib/core/early-check";
 import { filesIn } from "./manual";
 import { filledOnce, output } from "./tools";
 
@@ -13,9 +14,15 @@ export function bundledCommand(): string {
   return (bundle ??= join(filledOnce(`command/${digestOfSources()}`, bundleInto), "main.js"));
 }
 
+/** The path of the bundled program of the early check. */
+export function bundledEarlyCheck(): string {
+  return join(bundledCommand(), "..", EARLY_CHECK_PROGRAM);
+}
+
 function bundleInto(folder: string): void {
   const options = ["--bundle", "--platform=node", "--log-level=error", `--outfile=${join(folder, "main.js")}`];
   output(join(ROOT, "node_modules/.bin/esbuild"), [join(ROOT, "cli/main.ts"), ...options]);
+  output(process.execPath, [join(ROOT, "scripts/packaging/early-check.js"), join(folder, EARLY_CHECK_PROGRAM)]);
 }
 
 function digestOfSources(): string {

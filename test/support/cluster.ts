@@ -1,6 +1,7 @@
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack, Testing } from "cdktf";
 import { ClusterNetwork, ClusterNetworkProps } from "../../lib";
+import { EARLY_CHECK_ADDRESS, EARLY_CHECK_NAME } from "../../lib/core/early-check";
 import { quoteLiteral, SHARED_TEXT } from "../../lib/core/template-text";
 
 /** A stack with a provider, ready for constructs. */
@@ -30,6 +31,11 @@ export function warnings(stack: TerraformStack): string[] {
 
 type Resource = Record<string, unknown> & { "//": { metadata: { path: string } } };
 
+function withoutEarlyCheck({ depends_on: all = [], ...rest }: Resource): Resource {
+  const others = (all as string[]).filter((address) => address !== EARLY_CHECK_ADDRESS);
+  return others.length === 0 ? rest : { ...rest, depends_on: others };
+}
+
 /** A validated and synthesized stack. Looks up resources by type and construct path. */
 export class Synthesized {
   public static of(stack: TerraformStack): Synthesized {
@@ -42,13 +48,16 @@ export class Synthesized {
 
   /**
    * The resources of a type, keyed by construct path below the stack. In steps, references to locals are replaced by their
-   * values.
+   * values. It omits the early check, which every stack has, and which has its own tests.
    */
   public resources(type: string): Record<string, Record<string, unknown>> {
-    const entries = Object.values(this.json.resource?.[type] ?? {}).map(({ "//": meta, ...rest }) => [
-      meta.metadata.path.split("/").slice(1).join("/"),
-      "provisioner" in rest ? this.withLocals(rest) : rest,
-    ]);
+    const { [EARLY_CHECK_NAME]: _check, ...blocks } = this.json.resource?.[type] ?? {};
+    const entries = Object.values(blocks)
+      .map(withoutEarlyCheck)
+      .map(({ "//": meta, ...rest }) => [
+        meta.metadata.path.split("/").slice(1).join("/"),
+        "provisioner" in rest ? this.withLocals(rest) : rest,
+      ]);
     return Object.fromEntries(entries);
   }
 

@@ -32,11 +32,14 @@ export class Terraform {
    * @param providers the AWS provider, and then the others
    */
   public constructor(
-    private readonly directory: string,
+    public readonly directory: string,
     private readonly aws: Pick<EmbeddedAws, "environment">,
     private readonly namespace?: string,
     private readonly providers: readonly Provider[] = defaultProviders(),
   ) {}
+
+  /** Variables for the next commands, which override all others. */
+  public variables: NodeJS.ProcessEnv = {};
 
   /** Writes a stack to the folder, which also holds its state. */
   public write(stack: TerraformStack): void {
@@ -105,7 +108,7 @@ export class Terraform {
       schemas: join(installed, "schemas"),
     });
     try {
-      return await action({ ...env, ...(this.hasOneAwsProvider ? await provider.listen() : {}) }, prefix);
+      return await action({ ...env, ...(this.hasOneAwsProvider ? await provider.listen() : {}), ...this.variables }, prefix);
     } finally {
       provider.stop();
     }

@@ -2,12 +2,13 @@ import { AWS, SHORT_COMMAND } from "../../../lib/core/command";
 import { KNOWN_AFTER_APPLY } from "../../../lib/mirror/software-list";
 import { checkedLocation } from "../../aws/account";
 import { AwsCli } from "../../aws/aws-cli";
+import { Failure, Fault } from "../../failure";
 import { forEachMachine, keyName, parameterNames, Secrets, secretsOf } from "../../secrets/generated";
 import { ParameterStore } from "../../secrets/parameter-store";
 import { manifestsOf } from "../../stacks/manifests";
 import { Stack } from "../../stacks/stacks";
 import { mapConcurrently } from "../../subprocess/subprocess";
-import { failed, Finding, notTried, ok, Row, Verdict, verdictOf } from "./findings";
+import { fault, Finding, notTried, ok, Row, Verdict, verdictOf } from "./findings";
 
 /** A pool can lack thousands of generated parameters. */
 const NAMES_SHOWN = 3;
@@ -20,13 +21,22 @@ export async function checkAccountAndSecrets(stack: Stack, aws: AwsCli): Promise
       : await verdictOf(async () => ok(await checkedLocation(stack)));
   const ifReachable = (attempt: () => Promise<Verdict>) =>
     account.result === "ok" ? verdictOf(attempt) : Promise.resolve(notTried("it needs the account"));
-  const store = new ParameterStore(aws);
-  const rows: Row[] = [{ kind: "account", name: stack.name, ...account }];
+  const rows: Row[] = [{ kind: "account", name: stack.name, ...account }, ...(await checkSecrets(stack, aws, ifReachable))];
+  return {
+    findings: rows.map((row) => ({ ...row, neededBy: [stack.name] })),
+    location: account.result === "ok" ? account.detail : undefined,
+  };
+}
 
+/** Runs the lookup of some secrets, or says why it does not. */
+export type Lookup = (attempt: () => Promise<Verdict>, names: readonly string[]) => Promise<Verdict>;
+
+export async function checkSecrets(stack: Stack, aws: AwsCli, lookUp: Lookup, store = new ParameterStore(aws)): Promise<Row[]> {
+  const rows: Row[] = [];
   const recipes = secretsOf(stack.json);
   const generated = parameterNames(recipes);
   if (generated.length > 0) {
-    const verdict = await ifReachable(() => checkGenerated(store, recipes));
+    const verdict = await lookUp(() => checkGenerated(store, recipes), generated);
     rows.push({ kind: "secret", name: `generated parameters of ${stack.name}`, ...verdict });
   }
   const secrets = manifestsOf(stack).flatMap(({ secrets: listed, pool }) =>
@@ -40,13 +50,10 @@ export async function checkAccountAndSecrets(stack: Stack, aws: AwsCli): Promise
       ? notTried("its name is known only after apply")
       : Object.values(stack.json.resource?.aws_ssm_parameter ?? {}).some((parameter) => parameter.name === name)
         ? notTried("the stack creates it")
-        : await ifReachable(() => (kind === "parameter" ? checkParameters(store, names) : checkSecret(aws, name)));
+        : await lookUp(() => (kind === "parameter" ? checkParameters(store, names) : checkSecret(aws, name)), names);
     return { kind: "secret", name, ...verdict };
   });
-  return {
-    findings: [...rows, ...ofUser].map((row) => ({ ...row, neededBy: [stack.name] })),
-    location: account.result === "ok" ? account.detail : undefined,
-  };
+  return [...rows, ...ofUser];
 }
 
 /** Users can remove the key of an authority, because no machine reads it. `create-secrets` cannot create it again. */
@@ -79,18 +86,21 @@ async function checkParameters(store: ParameterStore, names: readonly string[]):
 
 function parametersVerdict(names: readonly string[], missing: readonly string[], fix: string): Verdict {
   if (names.length === 1) {
-    return missing.length === 0 ? ok("exists") : failed("does not exist", fix);
+    return missing.length === 0 ? ok("exists") : fault("does not exist", fix);
   }
   const shown = [...missing.slice(0, NAMES_SHOWN), ...(missing.length > NAMES_SHOWN ? ["..."] : [])].join(", ");
   return missing.length === 0
     ? ok(`all ${names.length} exist`)
-    : failed(`${missing.length} of ${names.length} do not exist: ${shown}`, fix);
+    : fault(`${missing.length} of ${names.length} do not exist: ${shown}`, fix);
 }
 
 async function checkSecret(aws: AwsCli, arn: string): Promise<Verdict> {
   const args = ["secretsmanager", "describe-secret", "--secret-id", arn];
-  const secret = await aws.json<{ DeletedDate?: unknown }>(args, { region: arn.split(":")[3] });
+  const secret = await aws.json<{ DeletedDate?: unknown }>(args, { region: arn.split(":")[3] }).catch((error) => {
+    const isMissing = error instanceof Failure && error.what.includes("(ResourceNotFoundException)");
+    throw isMissing ? new Fault(error.what, error.fix) : error;
+  });
   return secret.DeletedDate === undefined
     ? ok("exists")
-    : failed("is scheduled for deletion", `run \`${AWS} secretsmanager restore-secret\``);
+    : fault("is scheduled for deletion", `run \`${AWS} secretsmanager restore-secret\``);
 }

@@ -1,4 +1,4 @@
-import { Failure } from "../../failure";
+import { Failure, Fault } from "../../failure";
 import { columns } from "../../terminal/output";
 
 /** Only `failed` changes the exit status. */
@@ -8,6 +8,10 @@ export interface Verdict {
   readonly result: Result;
   readonly detail: string;
   readonly fix?: string;
+  /** Whether a deployment would certainly fail. Other failures can come from this computer's network, tools, or permissions. */
+  readonly isDefinite?: true;
+  /** Whether a warning only says that the subject could not be read. */
+  readonly isUnread?: true;
 }
 
 /** A subject with its verdict. */
@@ -26,13 +30,15 @@ export const ok = (detail: string): Verdict => ({ result: "ok", detail });
 export const notTried = (detail: string): Verdict => ({ result: "not tried", detail });
 export const warning = (detail: string, fix: string): Verdict => ({ result: "warning", detail, fix });
 export const failed = (detail: string, fix: string): Verdict => ({ result: "failed", detail, fix });
+export const fault = (detail: string, fix: string): Verdict => ({ ...failed(detail, fix), isDefinite: true });
 
 /** Turns an error into a verdict, so that one problem does not hide the others. */
 export async function verdictOf(attempt: () => Promise<Verdict>): Promise<Verdict> {
   try {
     return await attempt();
   } catch (error) {
-    return error instanceof Failure ? failed(error.what, error.fix) : failed((error as Error).message, "try again");
+    const verdict = error instanceof Fault ? fault : failed;
+    return error instanceof Failure ? verdict(error.what, error.fix) : failed((error as Error).message, "try again");
   }
 }
 

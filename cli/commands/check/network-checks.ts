@@ -103,7 +103,7 @@ async function compare(quota: NetworkQuota, parts: readonly NetworkPart[]): Prom
   ];
   try {
     const existing = await quota.existing(aws);
-    const limit = await limitOf(aws, quota);
+    const { limit } = await limitOf(aws, quota);
     const usages = groupsOf(planned, ({ zone }) => zone).map((inZone) => usageOf(inZone, existing));
     // One row is enough, for the fullest zone that gets new resources.
     const growing = usages.filter(({ missing, unnamed }) => missing + unnamed > 0);

@@ -1,7 +1,7 @@
 import { KNOWN_AFTER_APPLY } from "../../../lib/mirror/software-list";
 import { AwsCli } from "../../aws/aws-cli";
 import { mapConcurrently } from "../../subprocess/subprocess";
-import { failed, Finding, notTried, ok, Verdict, warning } from "./findings";
+import { failed, fault, Finding, notTried, ok, Verdict, warning } from "./findings";
 import { increaseCommand, limitOf, notRead } from "./service-quotas";
 import { InstanceNeed, RunningInstance, VcpuNeed, vcpuNeeds } from "./vcpu-needs";
 import { quotaOf } from "./vcpu-quotas";
@@ -54,7 +54,7 @@ async function compare(needs: readonly InstanceNeed[], aws: AwsCli): Promise<Fin
     vcpuNeeds(known, (type) => cpus.get(type) ?? 0, running),
     async (need): Promise<Finding> => {
       const verdict = await limitOf(aws, { service: "ec2", code: need.code }).then(
-        (limit) => verdictFor(need, limit, aws),
+        ({ limit, isDefault }) => verdictFor(need, limit, aws, isDefault ? failed : fault),
         (error) => notRead(`${needText(need)}, but the quota ${need.code} is unknown`, error, READS),
       );
       return { kind: "quota", name: `${need.name} in ${aws.region}`, ...verdict, neededBy: need.paths };
@@ -63,11 +63,11 @@ async function compare(needs: readonly InstanceNeed[], aws: AwsCli): Promise<Fin
   return [...compared, ...uncounted];
 }
 
-function verdictFor(need: VcpuNeed, limit: number, aws: AwsCli): Verdict {
+function verdictFor(need: VcpuNeed, limit: number, aws: AwsCli, tooLow: typeof failed): Verdict {
   const { code, least, most, others } = need;
   const detail = `${needText(need)}, ${others === 0 ? "" : `other instances use ${others}, `}and the quota is ${limit}`;
   const fix = `use fewer or smaller machines, or run \`${increaseCommand(aws, { service: "ec2", code }, others + most)}\``;
-  return others + most <= limit ? ok(detail) : (others + least <= limit ? warning : failed)(detail, fix);
+  return others + most <= limit ? ok(detail) : (others + least <= limit ? warning : tooLow)(detail, fix);
 }
 
 function needText({ least, most }: VcpuNeed): string {

@@ -10,16 +10,18 @@ export interface QuotaId {
 }
 
 /** Service Quotas can lack an account's own value, and then has only the default. */
-export async function limitOf(aws: AwsCli, { service, code }: QuotaId): Promise<number> {
+export async function limitOf(aws: AwsCli, { service, code }: QuotaId): Promise<{ limit: number; isDefault: boolean }> {
+  let isDefault = false;
   const read = (operation: string) =>
     aws.json<{ Quota?: { Value?: number } }>(["service-quotas", operation, "--service-code", service, "--quota-code", code]);
-  const { Quota: quota } = await read("get-service-quota").catch((error: Error) =>
-    error.message.includes("NoSuchResource") ? read("get-aws-default-service-quota") : Promise.reject(error),
-  );
+  const { Quota: quota } = await read("get-service-quota").catch((error: Error) => {
+    isDefault = error.message.includes("NoSuchResource");
+    return isDefault ? read("get-aws-default-service-quota") : Promise.reject(error);
+  });
   if (typeof quota?.Value !== "number") {
     throw new Failure(`Service Quotas has no value for ${code}`, "look up the quota in the AWS console");
   }
-  return quota.Value;
+  return { limit: quota.Value, isDefault };
 }
 
 /** The command that asks AWS for a higher quota. */
@@ -35,9 +37,10 @@ export function increaseCommand({ region }: AwsCli, { service, code }: QuotaId, 
  */
 export function notRead(what: string, error: unknown, reads: readonly string[]): Verdict {
   if (!(error instanceof Failure)) {
-    return warning(`${what}: ${(error as Error).message}`, "try again");
+    return { ...warning(`${what}: ${(error as Error).message}`, "try again"), isUnread: true };
   }
   const actions = ["servicequotas:GetServiceQuota", "GetAWSDefaultServiceQuota", `ec2:${reads[0]}`, ...reads.slice(1)];
   const isDenied = /AccessDenied|UnauthorizedOperation/.test(error.what);
-  return warning(`${what}: ${error.what}`, isDenied ? `allow ${new Intl.ListFormat("en").format(actions)}` : error.fix);
+  const fix = isDenied ? `allow ${new Intl.ListFormat("en").format(actions)}` : error.fix;
+  return { ...warning(`${what}: ${error.what}`, fix), isUnread: true };
 }

@@ -1,5 +1,5 @@
 import { join } from "node:path";
-import { SHORT_COMMAND } from "../../../lib/core/command";
+import { COMMAND, SHORT_COMMAND } from "../../../lib/core/command";
 import { Package } from "../../../lib/machine/machine-fragment";
 import { isInS3 } from "../../../lib/machine/s3-downloads";
 import { fileNameOf, isMirrorable, unconfirmedPackages } from "../../../lib/mirror/lock-file";
@@ -15,26 +15,49 @@ import {
 } from "../../../lib/mirror/software-list";
 import { AwsCli, TRANSFER_SECONDS } from "../../aws/aws-cli";
 import { getOrCreate } from "../../collections";
-import { downloadWithProgress, fetchBytes, RemoteFile, verifyChecksum } from "../../software/download";
+import { askFor, downloadWithProgress, fetchBytes, RemoteFile, verifyChecksum } from "../../software/download";
 import { day, hasExpired, Key, longestValid } from "../../software/keyring";
 import { selectPackage, withDependencies } from "../../software/package-index";
 import { unpinnedKey } from "../../software/pins";
 import { withChecksum } from "../../software/releases";
 import { Repositories } from "../../software/repositories";
 import { mapConcurrently, withFolder } from "../../subprocess/subprocess";
-import { failed, notTried, ok, Row, Verdict, verdictOf, warning } from "./findings";
+import { fault, notTried, ok, Row, Verdict, verdictOf, warning } from "./findings";
 
 /** Leaves time to make a mirror. */
 const WARNING_MILLISECONDS = 30 * 86_400_000;
 
 const MIRROR_IT = `run \`${SHORT_COMMAND} mirror\``;
 
+/** The advice for an expired key. A user who deploys may never have read about mirrors. */
+const IF_EXPIRED = {
+  whole: `${MIRROR_IT} with --allow-expired-keys, and add a SoftwareMirror`,
+  quick:
+    `create a bucket, run \`${COMMAND} mirror s3://BUCKET/PREFIX --allow-expired-keys\`, ` +
+    'and add `new SoftwareMirror(stack, "Mirror")` to the stack',
+};
+
+/** Questions without a download are cheap, and a silent server must not hold up the others. */
+const QUICK_CONCURRENCY = 12;
+
 /** Tries software at its origins, as a new machine would. It downloads each file once, even if several groups of machines need it. */
 export class SoftwareChecks {
   private readonly repositories = new Repositories();
   private readonly verdicts = new Map<string, Promise<Verdict>>();
 
+  /** @param depth `quick` only asks whether the packages and the downloads from web servers exist */
+  public constructor(private readonly depth: "whole" | "quick" = "whole") {}
+
   public async of(software: SoftwareList, aws: AwsCli): Promise<Row[]> {
+    if (this.depth === "quick") {
+      const downloads = software.downloads.filter((each) => !isInS3(each));
+      const rows = await Promise.all([
+        ...software.sources.map((source) => this.source(source, [])),
+        mapConcurrently(downloads, (download) => this.download(download, aws), QUICK_CONCURRENCY),
+        software.distributionIndex === undefined ? [] : this.distribution(software),
+      ]);
+      return rows.flat();
+    }
     const sources = await mapConcurrently(software.sources, (source) =>
       this.source(source, unconfirmedPackages(software, source)),
     );
@@ -77,7 +100,7 @@ export class SoftwareChecks {
   private async key(source: PackageSource): Promise<Verdict> {
     const { key, kind } = source.repository;
     const best = longestValid((await this.repositories.keyring(source)).trusted.filter(({ isRevoked }) => !isRevoked));
-    const verdict = lifetimeOf(best.fingerprint, best);
+    const verdict = lifetimeOf(best.fingerprint, best, IF_EXPIRED[this.depth]);
     if (verdict.result === "failed" && kind === "yum") {
       return warning(`${verdict.detail}, which rpm ignores`, `${MIRROR_IT} with --allow-expired-keys`);
     }
@@ -92,7 +115,7 @@ export class SoftwareChecks {
     }
     // The row of the key has its own end, but a subkey can end earlier.
     const { trusted } = await this.repositories.keyring(source);
-    const ofSigner = lifetimeOf(`the signing key of ${signature.signedBy}`, signature);
+    const ofSigner = lifetimeOf(`the signing key of ${signature.signedBy}`, signature, IF_EXPIRED[this.depth]);
     const isReported = day(longestValid(trusted).expires) === day(signature.expires);
     if (ofSigner.result !== "ok" && !isReported) {
       return ofSigner;
@@ -113,7 +136,9 @@ export class SoftwareChecks {
     const isSibling = ({ name }: Package) => source.packages.some((each) => each.name === name);
     const others = dependencies.filter((each) => !isSibling(each));
     for (const each of [selected, ...others]) {
-      await withDownload(each, (path) => this.repositories.signature(source, each, async () => path));
+      await (this.depth === "quick"
+        ? askFor(each.url)
+        : withDownload(each, (path) => this.repositories.signature(source, each, async () => path)));
     }
     const preferred = wanted.preferredVersion ?? wanted.version ?? "*";
     if (!index.matches(preferred, selected.version)) {
@@ -132,6 +157,10 @@ export class SoftwareChecks {
         return notTried("its address or its checksum is known only after apply, as for the result of an ArchiveBuilder");
       }
       const remote = await withChecksum(download);
+      if (this.depth === "quick") {
+        await askFor(url);
+        return ok("exists");
+      }
       if (!isInS3(download)) {
         await withDownload(remote, async () => undefined);
         return ok(
@@ -161,13 +190,13 @@ export class SoftwareChecks {
   }
 }
 
-function lifetimeOf(name: string, key: Pick<Key, "expires">): Verdict {
+function lifetimeOf(name: string, key: Pick<Key, "expires">, ifExpired: string): Verdict {
   const { expires } = key;
   if (expires === undefined) {
     return ok(`${name} does not expire`);
   }
   if (hasExpired(key)) {
-    return failed(`${name} expired on ${day(expires)}`, `${MIRROR_IT} with --allow-expired-keys, and add a SoftwareMirror`);
+    return fault(`${name} expired on ${day(expires)}`, ifExpired);
   }
   return expires.getTime() < Date.now() + WARNING_MILLISECONDS
     ? warning(`${name} expires on ${day(expires)}`, `${MIRROR_IT}, and add a SoftwareMirror`)

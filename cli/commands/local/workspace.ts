@@ -5,6 +5,7 @@ import { AddressInfo, createServer } from "node:net";
 import { homedir } from "node:os";
 import { delimiter, join, resolve } from "node:path";
 import { LOCAL, LOCAL_CONTEXT } from "../../../lib/core/command";
+import { EARLY_CHECK_VARIABLE } from "../../../lib/core/early-check";
 import { REHEARSAL_VARIABLE } from "../../../lib/core/rehearsal";
 import { shellQuote } from "../../../lib/machine/formats";
 import { terraformProgram } from "../../cluster/terraform";
@@ -116,6 +117,8 @@ export class Workspace {
       TF_PLUGIN_CACHE_MAY_BREAK_DEPENDENCY_LOCK_FILE: "true",
       TERRAFORM_BINARY_NAME: "terraform",
       [REHEARSAL_VARIABLE]: this.output,
+      // Nothing is billed here, and only the gateway knows the files of --packages.
+      [EARLY_CHECK_VARIABLE]: "off",
       EMULATOR_ENGINE: engine,
       EMULATOR_FOLDER: this.folder,
       EMULATOR_NAME: this.name,

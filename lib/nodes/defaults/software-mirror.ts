@@ -4,10 +4,10 @@ import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
 import { COMMAND } from "../../core/command";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
-import { App, TerraformLocal, TerraformStack } from "../../core/terraform";
+import { App, Lazy, TerraformLocal, TerraformStack } from "../../core/terraform";
 import { hasToken } from "../../core/tokens";
 import { WarningDetails } from "../../core/warning-ids";
-import { DEFAULT_LOCK_FILE, Lock, readLock, requirementsOf } from "../../mirror/lock-file";
+import { DEFAULT_LOCK_FILE, Lock, objectUrl, readLock, requirementsOf } from "../../mirror/lock-file";
 import { checkValue } from "../../settings/check-value";
 import { renderTemplate } from "../../terraform/template";
 import type { INodes } from "../nodes";
@@ -27,6 +27,11 @@ export interface SoftwareMirrorProps {
 /** The value of the Terraform local from which the commands read the path of the lock file. */
 export interface MirrorLocal {
   readonly mesosConstructsMirror: { readonly lockFile: string };
+}
+
+/** The value of the local with the URLs of the objects that the machines install. The early check runs where the lock file can be missing. */
+export interface ObjectsLocal {
+  readonly mesosConstructsObjects: { readonly location?: string; readonly urls: readonly string[] };
 }
 
 /** A new stack lacks dozens of entries. */
@@ -66,6 +71,7 @@ export class SoftwareMirror extends Construct {
     nodesIn(stack).forEach(({ _machines }) => _machines.useMirror(lock));
     const local: MirrorLocal = { mesosConstructsMirror: { lockFile: renderTemplate(lockFile) } };
     new TerraformLocal(this, "lock file", local);
+    new TerraformLocal(this, "objects", Lazy.anyValue({ produce: () => objectsIn(stack, lock) }));
     checkLater(this, () => {
       const all = nodesIn(stack);
       const errors = missingEntries(
@@ -83,6 +89,14 @@ export class SoftwareMirror extends Construct {
 
 function nodesIn(stack: TerraformStack): INodes[] {
   return stack.node.findAll().filter((construct): construct is INodes => "_machines" in construct);
+}
+
+function objectsIn(stack: TerraformStack, lock: Lock | undefined): ObjectsLocal {
+  const needs = nodesIn(stack).flatMap(({ _machines }) =>
+    _machines.aws === undefined ? [] : requirementsOf(_machines.software),
+  );
+  const urls = needs.flatMap(({ key }) => lock?.entries[key]?.map((file) => objectUrl(lock.location, file)) ?? []);
+  return { mesosConstructsObjects: { location: lock?.location, urls: [...new Set(urls)] } };
 }
 
 function missingEntries(nodes: readonly INodes[], lockFile: string, lock: Lock | undefined): ErrorDetails[] {

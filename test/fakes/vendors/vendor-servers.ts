@@ -18,6 +18,9 @@ export class VendorServers {
   /** URLs whose downloads end after half of their bytes. */
   public readonly interrupted = new Set<string>();
 
+  /** The HTTP status of URLs that fail. */
+  public readonly statuses = new Map<string, number>();
+
   private readonly proxy = createServer((request, response) => this.answer(request.url ?? "", request, response));
   private readonly tls;
   private readonly listeners: Server[] = [this.proxy];
@@ -63,8 +66,8 @@ export class VendorServers {
       .replace(/\/\.\//g, "/");
     this.requests.push(range === undefined ? url : `${url} ${range}`);
     const content = this.files.get(url);
-    if (content === undefined) {
-      response.writeHead(404).end();
+    if (content === undefined || this.statuses.has(url)) {
+      response.writeHead(this.statuses.get(url) ?? 404).end();
       return;
     }
     const { length } = Buffer.from(content);

@@ -1,3 +1,4 @@
+import { EARLY_CHECK_ADDRESS } from "../../../../lib/core/early-check";
 import { isPlainObject } from "../../../../lib/core/plain-object";
 import { StackJson } from "../../../stacks/stacks";
 import { hasHarmlessLifecycle, unjudgedPaths } from "../judgements/judgements";
@@ -36,6 +37,7 @@ const QUIET_STEPS: ReadonlyArray<readonly [id: string, key: string]> = [
 function isQuietStep(resource: Resource): boolean {
   const keys = () => [...keysOf(resource.triggers), ...resource.before.get("input").keys, ...resource.after.get("input").keys];
   return (
+    resource.address === EARLY_CHECK_ADDRESS ||
     ["agentremoval_destroy", "voterplace"].some((id) => resource.isStepNamed(id)) ||
     QUIET_STEPS.some(([id, key]) => resource.isStepNamed(id) && keys().includes(key))
   );

@@ -1,0 +1,89 @@
+import { join } from "node:path";
+import { EarlyCheckInput } from "../../../../lib/core/early-check";
+import { mapTexts } from "../../../../lib/core/plain-object";
+import { isInS3 } from "../../../../lib/machine/s3-downloads";
+import { fileNameOf } from "../../../../lib/mirror/lock-file";
+import { awsOf } from "../../../aws/account";
+import { lockFileOf, manifestsOf } from "../../../stacks/manifests";
+import { Provider, readStackIn, Stack } from "../../../stacks/stacks";
+import { notTried, Row } from "../findings";
+import { unmirrored } from "../mirror-checks";
+import { checkQuotas } from "../quota-checks";
+import { SoftwareChecks } from "../software-checks";
+import { instanceNeeds } from "../vcpu-needs";
+import { mayServe } from "./created";
+import { Deployment, deploymentOf } from "./deployment";
+import { locate, Located } from "./location";
+import { checkObjects, checkStoredSecrets } from "./stored";
+
+export interface Outcome {
+  readonly deployment: Deployment;
+  /** Empty for a deployed cluster. */
+  readonly rows: readonly Row[];
+}
+
+/**
+ * Runs the quick part of `check` for the machines of a stack. A stack without machines, such as a network, gets the faults of the stacks that
+ * need it. Their secrets and objects can be created in between, so only their software and their quota count.
+ */
+export async function earlyCheck({ stack, laterStacks, values }: EarlyCheckInput, directory: string): Promise<Outcome> {
+  const own = readStackIn(directory, stack).map((part) => withValues(part, new Map(values)));
+  const later = laterStacks.flatMap((name) => readStackIn(join(directory, "..", name), name)).filter(hasInstances);
+  if (![...own, ...later].some(hasInstances)) {
+    return { deployment: { kind: "without machines" }, rows: [] };
+  }
+  const [ownParts, laterParts] = [own, later].map((parts) => parts.map(locate));
+  // The vendors can answer while AWS does.
+  const software = new SoftwareChecks("quick");
+  const ofSoftware = Promise.all([...own, ...later].map((part) => checkSoftware(software, part, [...own, ...later])));
+  const deployment = await deploymentOf(await Promise.all([...ownParts, ...laterParts]));
+  if (deployment.kind === "deployed") {
+    return { deployment, rows: [] };
+  }
+  const located = await Promise.all(ownParts);
+  const rows = await Promise.all([
+    ofSoftware.then((each) => each.flat()),
+    ...located.flatMap((part) => [checkStoredSecrets(part), checkObjects(part)]),
+    quotasOf(located),
+    // Users can deploy one of these stacks without the others.
+    ...laterParts.map(async (part) => quotasOf([await part])),
+  ]);
+  return { deployment, rows: rows.flat() };
+}
+
+function hasInstances(stack: Stack): boolean {
+  return manifestsOf(stack).some(({ kind }) => kind !== "hosts");
+}
+
+/** Replaces the expressions in the settings of a stack's providers with their values. */
+function withValues(stack: Stack, values: ReadonlyMap<string, string | null>): Stack {
+  const all = stack.json.provider?.aws ?? [];
+  const aws = mapTexts<Provider[]>(all, (text) => (values.has(text) ? values.get(text) || undefined : text));
+  const provider = aws[all.indexOf(stack.provider ?? {})] ?? stack.provider;
+  return { ...stack, json: { ...stack.json, provider: { aws } }, provider, hasAmbiguousRegion: false };
+}
+
+async function checkSoftware(checks: SoftwareChecks, stack: Stack, all: readonly Stack[]): Promise<Row[]> {
+  const rows = manifestsOf(stack)
+    .filter(({ kind }) => kind !== "hosts")
+    .map(async (manifest) => {
+      const software = lockFileOf(stack) === undefined ? manifest.software : unmirrored(manifest.software);
+      // A web server can serve the objects of a bucket.
+      const isUploaded = ({ url }: { url: string }) => all.some((each) => mayServe(each, url));
+      const uploaded = software.downloads.filter((each) => !isInS3(each) && isUploaded(each));
+      const downloads = software.downloads.filter((each) => !uploaded.includes(each));
+      return [
+        ...(await checks.of({ ...software, downloads }, awsOf(stack))),
+        ...uploaded.map(({ url }): Row => ({
+          kind: "download",
+          name: fileNameOf(url),
+          ...notTried("the deployment may upload it"),
+        })),
+      ];
+    });
+  return (await Promise.all(rows)).flat();
+}
+
+function quotasOf(parts: readonly Located[]): Promise<Row[]> {
+  return checkQuotas(parts.map(({ stack, aws, location }) => ({ needs: instanceNeeds(stack), aws, location })));
+}

@@ -1,0 +1,66 @@
+import { COMMAND } from "../../../../lib/core/command";
+import { EARLY_CHECK_CONTEXT, EARLY_CHECK_VARIABLE } from "../../../../lib/core/early-check";
+import { shortList } from "../../../cluster/names";
+import { groupsOf } from "../../../collections";
+import { printable } from "../../../terminal/escape";
+import { Row } from "../findings";
+import { Outcome } from "./early-check";
+
+/** Terraform's error quotes only the last 8 KB of the output. */
+const MOST_SHOWN = 6;
+
+/** Terraform wraps all lines of an error that are not indented, and would break the commands in them. */
+const indented = (lines: readonly string[]) => lines.map((line) => `  ${printable(line)}`.trimEnd());
+
+/** The output of the step, with the faults last, and whether they stop the deployment. */
+export function reportOf(stack: string, { deployment, rows: all }: Outcome): { text: string; stops: boolean } {
+  if (deployment.kind === "without machines" || deployment.kind === "deployed") {
+    const reason = deployment.kind === "deployed" ? deployment.evidence : "it has no machines";
+    return { text: `mesos-constructs: ${stack} needs no early check, because ${reason}`, stops: false };
+  }
+  const rows = groupsOf(all, ({ kind, name, detail }) => [kind, name, detail]).map(([first]) => first);
+  const faults = rows.filter(({ isDefinite }) => isDefinite);
+  const open = rows.filter(({ result, isDefinite }) => result !== "ok" && !isDefinite);
+  const stops = faults.length > 0 && deployment.kind === "first";
+  const found = `mesos-constructs: the early check of ${stack} found ${faults.length || "no"} ${faults.length > 1 ? "faults" : "fault"}`;
+  const lines = [
+    ...section(
+      "Warnings:",
+      open.filter(({ result, isUnread }) => result === "warning" && !isUnread),
+    ),
+    ...section(
+      "Not checked:",
+      open.filter(({ result, isUnread }) => result !== "warning" || isUnread),
+    ),
+    ...(faults.length === 0
+      ? [`${found} in ${rows.length - open.length} of ${rows.length} checks`]
+      : section(`${found}:`, faults)),
+    ...(stops ? STOPPED : []),
+    ...(faults.length > 0 && deployment.kind === "unknown"
+      ? [`The deployment continues, because it may not be the first one: ${printable(deployment.reason)}`]
+      : []),
+  ];
+  // In its error, Terraform continues a line with the output.
+  return { text: (stops ? ["", ...lines] : lines).join("\n"), stops };
+}
+
+const STOPPED = [
+  "The deployment has stopped before it created a machine, a volume, or a gateway. Apply each fix, and deploy again.",
+  ...indented([
+    `To see all checks, run \`${COMMAND} check\`.`,
+    `To deploy without the early check, set ${EARLY_CHECK_VARIABLE}=off for one run,`,
+    `or add "${EARLY_CHECK_CONTEXT}": false to the context in cdktf.json.`,
+  ]),
+];
+
+/** Rows with the same reason share a line. A firewall has one reason for dozens of downloads, apart from their addresses. */
+function section(heading: string, rows: readonly Row[]): string[] {
+  const groups = groupsOf(rows, ({ detail, fix, isDefinite }) => [isDefinite ? detail : detail.replace(/\w+:\/\/\S+/g, ""), fix]);
+  const lines = groups.slice(0, MOST_SHOWN).flatMap((group) => {
+    const [{ detail, fix, result, isDefinite }] = group;
+    const line = `- ${shortList(group.map(({ kind, name }) => `${kind} ${name}`))}: ${detail}`;
+    return fix !== undefined && (isDefinite || result === "warning") ? [line, `  Fix: ${fix}`] : line;
+  });
+  const rest = groups.slice(MOST_SHOWN).flat().length;
+  return rows.length === 0 ? [] : [heading, ...indented([...lines, ...(rest > 0 ? [`- ${rest} more`] : []), ""])];
+}

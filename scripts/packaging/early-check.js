@@ -1,0 +1,48 @@
+/** Bundles the program of the early check, which synthesis copies into the folder of each stack. Tests call this with the path of the result. */
+const { readFileSync } = require("node:fs");
+const { join } = require("node:path");
+const { build } = require("esbuild");
+
+const ROOT = join(__dirname, "../..");
+
+/** How the library reads the names that mean "secret". */
+const READ_NAMES = 'readFileSync(join(PROGRAMS, "shared", "hiding.py"), "utf8")';
+
+/** @type {import("esbuild").Plugin} A stack's folder lacks the folder `programs`. Of all that the library reads there, the check needs one file. */
+const withoutPrograms = {
+  name: "without programs",
+  setup({ onLoad }) {
+    onLoad({ filter: /lib[\\/]core[\\/]program\.ts$/ }, () => ({
+      contents: 'export const PROGRAMS = "", program = () => "", pythonProgram = program;',
+    }));
+    onLoad({ filter: /lib[\\/]core[\\/]secret-names\.ts$/ }, ({ path }) => {
+      const source = readFileSync(path, "utf8");
+      if (!source.includes(READ_NAMES)) {
+        throw new Error(`${path} must contain ${READ_NAMES}`);
+      }
+      const names = JSON.stringify(readFileSync(join(ROOT, "programs/shared/hiding.py"), "utf8"));
+      return { contents: source.replace(READ_NAMES, () => names), loader: "ts" };
+    });
+  },
+};
+
+/** @type {(outfile: string) => Promise<string[]>} Returns the paths of the sources. */
+async function bundleEarlyCheck(outfile) {
+  const { metafile } = await build({
+    absWorkingDir: ROOT,
+    entryPoints: ["cli/commands/check/early/main.ts"],
+    outfile,
+    bundle: true,
+    metafile: true,
+    platform: "node",
+    target: "node20",
+    plugins: [withoutPrograms],
+  });
+  return Object.keys(metafile.inputs);
+}
+
+if (require.main === module) {
+  void bundleEarlyCheck(process.argv[2]);
+}
+
+module.exports = { bundleEarlyCheck };
