@@ -11,6 +11,8 @@ from programs.update.probes import Check, host_of
 
 # A misconfigured process exits within this time.
 MIN_UPTIME_SECONDS = 10
+# On a busy machine, it can take longer to read its settings. A closed port is no proof, because the update can be about to change the port.
+SLOW_START_SECONDS = 120
 # Exit statuses for a missing library (127) and a missing program (203).
 CANNOT_RUN = ["127", "203"]
 # A deleted machine never answers again, but a short outage of the network ends between these probes.
@@ -56,24 +58,27 @@ class Service(object):
         has_run = unit["ActiveState"] == "inactive" and unit["ExecMainStartTimestampMonotonic"] != "0"
         return unit.get("Type") == "oneshot" and has_run and unit["ExecMainStatus"] == "0"
 
-    def check_uptime(self):
-        # type: () -> None
+    def check_uptime(self, minimum=MIN_UPTIME_SECONDS):
+        # type: (int) -> None
         with open("/proc/uptime") as file:
             now = float(file.read().split()[0])
         age = now - int(self.active()["ExecMainStartTimestampMonotonic"]) / 1e6
-        if age < MIN_UPTIME_SECONDS:
+        if age < minimum:
             raise CheckError("its unit was started only %d seconds ago" % age)
 
     def check_started(self):
         # type: () -> None
         """Needs no other machine. A voter keeps running without the others, but any other service can exit until there is a leader."""
+        if "members" in self.check:
+            listens = self.port_state_of(self.check.get("url") or self.check["host"]) == "open"
+            self.check_uptime(MIN_UPTIME_SECONDS if listens else SLOW_START_SECONDS)
+            return
         try:
-            self.check_uptime()
+            self.active()
         except StartError:
             raise
         except CheckError:
-            if "members" in self.check:
-                raise
+            pass
 
     def healthy(self):
         # type: () -> None

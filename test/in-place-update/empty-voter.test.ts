@@ -1,4 +1,5 @@
 import { execFile } from "child_process";
+import { uptime } from "os";
 import { join } from "path";
 import { pythonProgram } from "../../lib/core/program";
 import { healthChecks } from "../../lib/in-place-update/health";
@@ -72,6 +73,13 @@ describe("a service has started", () => {
   test("if a voter runs, even without a quorum", async () => {
     expect(await health("started", [VOTER], "voter")).toBe("");
     expect(await health("started", [VOTER], "voter", { unit: exiting })).toContain("does not keep running");
+  });
+
+  test("if a young voter listens", async () => {
+    const unit = { ExecMainStartTimestampMonotonic: String(Math.floor((uptime() - 15) * 1e6)) };
+    expect(await health("started", [VOTER], "voter", { unit })).toContain("was started only");
+    await fake.start([electing]);
+    expect(await health("started", [VOTER], "voter", { unit })).toBe("");
   });
 
   test("if the program of any other service can run", async () => {
