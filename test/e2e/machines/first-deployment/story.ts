@@ -17,8 +17,6 @@ export interface Story {
 
 const BILLED = ["aws_instance", "aws_ebs_volume", "aws_nat_gateway", "aws_eip", "aws_lb"];
 
-const WITHOUT_CHECK = { MESOS_CONSTRUCTS_EARLY_CHECK: "off" };
-
 /** A first deployment meets a fault twice, with and without the early check. The user follows the advice, and deploys once more. */
 export function describeStory(name: string, { stack, program, fault: faultOf, failing, ask }: Story): void {
   describeWithTerraform(stack, () =>
@@ -42,7 +40,7 @@ export function describeStory(name: string, { stack, program, fault: faultOf, fa
       });
 
       step("without that check, names each failed machine, its step, and the cause", async () => {
-        const { status, progress, error } = await user.deploy(WITHOUT_CHECK);
+        const { status, progress, error } = await user.deploy({ earlyCheck: "off" });
         const ended = Date.now();
         // Terraform's errors quote the output of their steps.
         const errors = error.split("Error: ").slice(1);

@@ -1,5 +1,6 @@
-import { readFileSync, renameSync, writeFileSync } from "fs";
+import { copyFileSync, readFileSync, renameSync, writeFileSync } from "fs";
 import { join } from "path";
+import { EARLY_CHECK_PROGRAM, EARLY_CHECK_VARIABLE } from "../../../../lib/core/early-check";
 import { EmbeddedAws } from "../../../../scripts/embedded-aws/embedded-aws";
 import { installFake } from "../../../fakes/fake-programs";
 import { AWS_NAMES, trustEverywhere } from "../../../fakes/secrets/aws-on-bench";
@@ -8,6 +9,7 @@ import { addUbuntuJava, VENDOR_HOSTS } from "../../../fakes/vendors/default-addr
 import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
 import { VendorKey } from "../../../fakes/vendors/vendor-key";
 import { VendorServers } from "../../../fakes/vendors/vendor-servers";
+import { bundledEarlyCheck } from "../../../support/bundled-command";
 import { newCertificate } from "../../../support/certificate";
 import { Bench, buildPackagesLayer } from "../../../support/machine";
 import { Project } from "../../../support/project";
@@ -43,8 +45,6 @@ export class User {
   private readonly fakes = new FakeDownloads();
   private readonly instances: Instances;
   private readonly directory = join(this.project.folder, "cdktf.out/stacks", STACK_NAME);
-  /** The variables of the running deployment. */
-  private variables: Record<string, string> = {};
   private stopRunCommand?: () => void;
 
   /** @param program the text of `main.ts`, which a test can edit */
@@ -62,8 +62,7 @@ export class User {
     this.vendors = new VendorServers(authority);
     serveWorkingSoftware(this.vendors, this.key, this.fakes);
     this.instances = new Instances({ aws, awsOfMachines, vendors: this.vendors, image: `${image}:${packages}`, certificate });
-    const environment = (base = process.env) => ({ ...aws.environment(base), ...this.variables });
-    this.terraform = new Terraform(this.directory, { environment });
+    this.terraform = new Terraform(this.directory, aws);
   }
 
   private async connect(): Promise<void> {
@@ -71,6 +70,7 @@ export class User {
     const { folder } = project;
     Object.assign(project.environment, await this.vendors.start(folder));
     project.useAws(this.aws);
+    this.terraform.variables = { ...project.environment };
     renameSync(join(folder, "aws"), join(folder, "real-aws"));
     const script = `#!/bin/sh
 case " $* " in
@@ -100,14 +100,16 @@ esac
   public synthesize(): void {
     synthesizeIn(this.project.folder, this.program);
     this.terraform.writeJson(JSON.parse(readFileSync(join(this.directory, "cdk.tf.json"), "utf8")));
+    // Only a built library has this file to copy.
+    copyFileSync(bundledEarlyCheck(), join(this.directory, EARLY_CHECK_PROGRAM));
   }
 
   /** Like `cdktn deploy`. */
-  public async deploy(variables: Record<string, string> = {}, ...flags: string[]): Promise<Deployment> {
+  public async deploy({ earlyCheck = "on", flags = [] as string[] } = {}): Promise<Deployment> {
     this.synthesize();
     const query = ["--path=/", "--recursive", "--with-decryption", "--query=Parameters[].[Name,Value]", "--output=json"];
     this.instances.parameters = Object.fromEntries(JSON.parse(this.project.aws("ssm", "get-parameters-by-path", ...query)));
-    this.variables = { ...this.project.environment, ...variables };
+    this.terraform.variables[EARLY_CHECK_VARIABLE] = earlyCheck;
     const { status, output, errors } = await this.instances.follow(
       this.terraform,
       this.terraform.try("apply", "-auto-approve", ...flags),
@@ -126,7 +128,6 @@ esac
 
   /** Runs the library's command. */
   public async run(...args: string[]): Promise<{ status: number; output: string }> {
-    this.variables = this.project.environment;
     return this.terraform.withEnvironment(async (environment) => {
       Object.assign(this.project.environment, environment);
       const { status, stdout, stderr } = await this.project.run(...args);

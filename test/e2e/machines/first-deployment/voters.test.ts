@@ -33,7 +33,7 @@ describeWithTerraform("with Terraform", () =>
       await Promise.all(hostnames.map((hostname) => bench.machine(hostname).cloudInitEnded()));
       vendors.files.set(VENDORS.clusterd.key, key.valid);
       const steps = (await terraform.resources()).filter(({ name }) => hostnames.some((each) => name.includes(`_${each}_boot_`)));
-      return user.deploy({}, ...steps.map(({ type, name }) => `-replace=${type}.${name}`));
+      return user.deploy({ flags: steps.map(({ type, name }) => `-replace=${type}.${name}`) });
     }
 
     step("a master that exits at once stops the apply with its log", async () => {
