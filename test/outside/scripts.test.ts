@@ -44,8 +44,8 @@ describeUnless(missingShellcheck, "shellcheck", () => {
   });
 
   test("reports only accepted findings in update scripts and their wrappers", () => {
-    // One with secrets, one with downloads, one with the DC/OS installer, and one with the other package manager: of the rest the scripts are the same.
-    const running = ["security", "marathon/1.4-archive", "applications", "book-cluster-a"].flatMap((scenario) =>
+    // One with secrets, one with downloads, one with the DC/OS installer, one with Telegraf, and one with the other package manager: of the rest the scripts are the same.
+    const running = ["security", "marathon/1.4-archive", "applications", "monitoring", "book-cluster-a"].flatMap((scenario) =>
       [...machineConfigs(SCENARIOS[scenario]())].slice(0, 2).map(([path, machine]) => ({
         place: `${path}: change`,
         text: asRoot({ text: renderScript(machine) }).text,

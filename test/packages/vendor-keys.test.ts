@@ -42,7 +42,7 @@ describe("vendorKeys", () => {
     keyDownloads(_machines.builders[0].config).map(({ url, pin }) => `${url} ${pin?.fingerprints}`);
   const builtIn = ({ key, fingerprint }: Vendor) => `${key} ${fingerprint}`;
 
-  function mastersOn(scope: Construct, nodes: mesos.INodes): mesos.MesosMasters {
+  function mastersOn(scope: Construct, nodes: mesos.INamedNodes): mesos.MesosMasters {
     const zooKeeper = new mesos.ZooKeeperEnsemble(scope, "ZooKeeper", { nodes });
     return new mesos.MesosMasters(scope, "Masters", { nodes, zooKeeper });
   }

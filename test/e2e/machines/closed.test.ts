@@ -76,8 +76,7 @@ const DOCKER = {
 };
 
 function downloads(fakes: FakeDownloads) {
-  // The version is above Debian's.
-  fakes.package("docker.io", "99", DOCKER);
+  fakes.package("docker.io", "99", DOCKER); // The version is above Debian's.
   const jenkins = { "usr/bin/jenkins": recordingProgram("jenkins"), "lib/systemd/system/jenkins.service": JENKINS_UNIT };
   fakes.package("jenkins", "2.541.3", jenkins, JENKINS_POSTINST);
   packFakeTelegraf(fakes, { "usr/bin/telegraf": "#!/bin/sh\nexec sleep infinity\n" });
@@ -365,8 +364,7 @@ function describeCluster(): void {
     await worker.launch();
     await worker.completes("launch");
     expect(machine.userData).toContain("boot_from");
-    await machine.run("systemctl is-active docker && systemctl is-active telegraf");
-    await machine.run("test ! -e /etc/apt/sources.list.d/influxdata.list");
+    await machine.run("systemctl is-active docker && systemctl is-active telegraf && ! dpkg -s influxdata-archive-keyring");
     const slaves = () => agent.run(`curl -sf --cacert ${AUTHORITY} ${login("admin")} ${MASTER}/slaves`);
     expect(JSON.parse(await slaves()).slaves).toContainEqual(expect.objectContaining(worker.registration));
     // Mesos compares certificates with these names, also when an executor connects to its agent.
