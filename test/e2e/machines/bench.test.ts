@@ -158,10 +158,37 @@ describeMachines("a bench machine", () => {
     await one.replace(
       cloudConfig({ packages: ["no-such-package"], write_files, runcmd: ["set -eu", "false", "touch /etc/after"] }),
     );
+    one.expectBrokenBoot();
     const { errors, output } = await one.cloudInit();
     expect(errors.join("\n")).toMatch(/package-update-upgrade-install[^]*scripts-user/);
     expect(output).toContain("Unable to locate package no-such-package");
     expect(await one.run("cd /etc; echo before* after*")).toBe("before after*\n");
+  });
+
+  const conflicting = ["one", "other"].map((key) => `deb [signed-by=/${key}.gpg] http://packages.example.com/vendor ./`);
+
+  test.each<[string, string, RegExp]>([
+    ["a failed unit", "systemd-run --wait --unit=forgotten false || true", /forgotten\.service has failed/],
+    ["conflicting sources", `printf '${conflicting.join("\\n")}' > /etc/apt/sources.list.d/twice.list`, /Conflicting values/],
+    [
+      "a missing repository",
+      "echo 'deb http://packages.example.com/gone ./' > /etc/apt/sources.list.d/gone.list",
+      /gone.*Release/,
+    ],
+  ])("is not sound after a successful boot with %s", async (_, command, fault) => {
+    const one = bench().machine("one");
+    await one.replace(cloudConfig({ runcmd: [command] }));
+    for (const wait of [() => one.cloudInit(), () => one.cloudInitEnded(), () => one.settled()]) {
+      await expect(wait()).rejects.toThrow(fault);
+    }
+    expect(await one.run("cloud-init status")).toContain("done");
+  });
+
+  test("is checked when its bench stops, if no test has waited for its boot", async () => {
+    const other = await Bench.start(openVpc([{ hostname: "other", userData: cloudConfig({ runcmd: ["false"] }) }]));
+    await other.powerOn();
+    await other.machine("other").run("until systemctl -q is-failed cloud-final; do sleep 0.3; done");
+    await expect(other.stop()).rejects.toThrow(/^other is not sound.*\ncloud-final\.service has failed/);
   });
 
   test("times out if it never becomes ready", async () => {

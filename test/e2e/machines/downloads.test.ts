@@ -65,13 +65,20 @@ describeMachines("a machine with downloads", () => {
   const script = (downloads: MachineDownload[]) => installer.substitute(renderScript(machineWith(downloads)));
 
   /** Boots a machine that would start a service after its downloads. */
-  async function booted(downloads: MachineDownload[], look: (machine: Machine, bench: Bench) => Promise<void>): Promise<void> {
+  async function booted(
+    downloads: MachineDownload[],
+    look: (machine: Machine, bench: Bench) => Promise<void>,
+    isBroken = false,
+  ): Promise<void> {
     const vpc = installer.substituteIn(openVpc([{ hostname: "zk-1", userData: renderCloudConfig(machineWith(downloads)) }]));
     const bench = await Bench.start(vpc, { vendor: { folder, uri: "", publicKey: "" } });
     try {
       await bench.keepingLogs("downloads", async () => {
         await bench.powerOn();
         const [machine] = bench.machines;
+        if (isBroken) {
+          machine.expectBrokenBoot();
+        }
         await machine.cloudInitEnded();
         await machine.settled();
         await look(machine, bench);
@@ -81,7 +88,9 @@ describeMachines("a machine with downloads", () => {
     }
   }
 
-  /** The same for a machine that has had an update, because the next update compares with what that one recorded. */
+  const failed: typeof booted = (downloads, look) => booted(downloads, look, true);
+
+  /** Like `booted`, for a machine that has had an update, because the next update compares with what that one recorded. */
   const updated: typeof booted = (downloads, look) =>
     booted(downloads, async (machine, bench) => {
       expect(await machine.run(script(downloads))).toContain("nothing to change");
@@ -161,7 +170,7 @@ describeMachines("a machine with downloads", () => {
   );
 
   test.concurrent("starts no services if the DC/OS installer has a different SHA-1", () =>
-    booted(fromInstaller("http://packages.example.com/vendor/plugin.jar"), async (machine) => {
+    failed(fromInstaller("http://packages.example.com/vendor/plugin.jar"), async (machine) => {
       expect(await machine.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).toContain(
         "stopped while checking the SHA-1 of http://packages.example.com/vendor/plugin.jar; no service was started.",
       );
@@ -174,7 +183,7 @@ describeMachines("a machine with downloads", () => {
     writeFileSync(join(folder, "mesos.tar.xz"), dcosPackage({ "lib/libmesos-java.so": sharedLibrary("libq.so.1") }));
     const { url, sha256 } = download("mesos.tar.xz", "", "archive");
     const library = fromInstaller()[2] as DcosDownload;
-    return booted([{ ...library, packages: [{ name: "mesos", url, sha256, installerSha1: "" }] }], async (machine) => {
+    return failed([{ ...library, packages: [{ name: "mesos", url, sha256, installerSha1: "" }] }], async (machine) => {
       expect(await machine.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).toContain(
         "stopped while checking the archive in /opt/dcos/lib: libmesos needs libq.so.1, which this machine lacks; add it to the image",
       );
@@ -191,7 +200,7 @@ describeMachines("a machine with downloads", () => {
       "downloading http://packages.example.com/vendor/none.jar; no service was started. curl: .*404",
     ],
   ])("starts no services and prints the reason: %j", (wrong, line) =>
-    booted([download("plugin.jar", "/opt/plugin.jar", "file", wrong)], async (machine) => {
+    failed([download("plugin.jar", "/opt/plugin.jar", "file", wrong)], async (machine) => {
       expect(await machine.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:")).toMatch(
         new RegExp(`^mesos-constructs: stopped while ${line}`, "m"),
       );

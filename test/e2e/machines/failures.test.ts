@@ -143,6 +143,7 @@ describeMachines("a machine whose first boot fails", () => {
       try {
         await bench.keepingLogs(name, async () => {
           const [node] = bench.machines;
+          node.expectBrokenBoot();
           await bench.powerOn();
           await node.cloudInitEnded();
           const lines = (await node.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs: | grep -v retrying")).trim();
@@ -178,6 +179,7 @@ describeMachines("a machine whose first boot fails", () => {
     try {
       await bench.keepingLogs("a service that cannot start", async () => {
         const [node] = bench.machines;
+        node.expectBrokenBoot();
         await bench.powerOn();
         await node.cloudInitEnded();
         const lines = await node.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:");

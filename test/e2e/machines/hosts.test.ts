@@ -189,6 +189,8 @@ describeMachines("existing hosts with SSH access", () => {
     ["ZooKeeper", "Masters"].forEach((component) => expectReadiness(steps, component));
     // Terraform ended only when every service was healthy.
     expect(await cluster.missing()).toEqual([]);
+    // For these hosts, the setup does the work of a first boot.
+    await Promise.all(bench.machines.map((machine) => machine.checkSoundness()));
     const [agent] = cluster.agents;
     const connects = async (port: number) =>
       (await agent.try(`timeout 8 bash -c ': < /dev/tcp/10.20.0.11/${port}'`)).status === 0;

@@ -13,6 +13,7 @@ describeMachines("an agent on a kernel that cannot limit its tasks", () => {
     try {
       await bench.powerOn();
       const [agent] = bench.machines;
+      agent.expectBrokenBoot();
       expect((await agent.cloudInit()).errors).toEqual([]);
       await agent.settled();
       const services = await agent.services();

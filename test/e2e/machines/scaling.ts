@@ -143,6 +143,7 @@ export class ScalingProof {
     observe("scaling: a failed first boot abandons the launch at once", async () => {
       const { machine } = worker;
       await worker.launch(machine.userData.replace("- cloud-init single", "- exit 1 # "));
+      machine.expectBrokenBoot();
       await worker.completes("launch", "ABANDON");
       expect(reported()).toEqual([expect.stringContaining("stopped while writing the configuration")]);
       await machine.cutPower();

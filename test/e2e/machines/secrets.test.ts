@@ -192,6 +192,7 @@ function describeSecrets(): void {
 }
 
 async function lineOfFailure(machine: Machine): Promise<string> {
+  machine.expectBrokenBoot();
   await machine.cloudInitEnded();
   return (await machine.run("journalctl -b -u cloud-final -o cat | grep ^mesos-constructs: || true")).trim();
 }

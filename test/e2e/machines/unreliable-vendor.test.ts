@@ -86,13 +86,16 @@ describeMachines("a machine with an unreliable vendor", () => {
     userData: string,
     outages: object,
     look: (machine: Machine) => Promise<void>,
-    options: BenchOptions = {},
+    { isBroken = false, ...options }: BenchOptions & { isBroken?: boolean } = {},
   ) {
     const start = JSON.stringify(["failing-mirror", ...Object.entries(outages).flat().map(String)]);
     const vpc = openVpc([{ hostname: "zk-1", userData: userData.replace("bootcmd:\n", () => `bootcmd:\n- ${start}\n`) }]);
     const bench = await Bench.start(vpc, { vendor: { folder, uri: "", publicKey: "" }, image: IMPATIENT, ...options });
     try {
       await bench.keepingLogs(`unreliable vendor ${start}`, async () => {
+        if (isBroken) {
+          bench.machines[0].expectBrokenBoot();
+        }
         await bench.powerOn();
         await bench.machines[0].cloudInitEnded();
         await look(bench.machines[0]);
@@ -157,7 +160,7 @@ describeMachines("a machine with an unreliable vendor", () => {
 
   test.concurrent("stops at once for an expired key, and an update repairs it after the vendor extended the key", () => {
     const config = clusterd("complete", { key: "expired.asc" });
-    return booted(renderCloudConfig(config), { expired: 0 }, async (machine) => {
+    const look = async (machine: Machine) => {
       const fix = "A signing key has expired; install from a copy: npx --no-install mesos-constructs mirror s3://bucket/prefix";
       expect(await messages(machine)).toMatch(new RegExp(`^[^\n]* stopped while .*EXPKEYSIG.* ${fix} --allow-expired-keys\n$`));
       expect(await machine.try(renderScript(config))).toMatchObject({ status: 1, output: expect.stringContaining(fix) });
@@ -165,7 +168,8 @@ describeMachines("a machine with an unreliable vendor", () => {
       copyFileSync(join(keys, "public.asc"), join(folder, "expired.asc"));
       await machine.run(renderScript(config));
       expect([await installed(machine), await state(machine)]).toEqual([PREFERRED, "active"]);
-    });
+    };
+    return booted(renderCloudConfig(config), { expired: 0 }, look, { isBroken: true });
   });
 
   test.concurrent("sets up an existing host after its key, index, and download failed, but never with 2.x", () =>

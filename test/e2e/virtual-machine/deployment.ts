@@ -5,6 +5,7 @@ import { Duration, MachineAccess } from "../../../lib";
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
 import { WORK } from "../../../scripts/embedded-aws/folders";
 import { Ran } from "../../support/machine/process";
+import { checkSoundness } from "../../support/machine/soundness";
 import { appliedVpc } from "../../support/plan/planned-vpc";
 import { newKeyPair } from "../../support/ssh-keys";
 import { Terraform } from "../../support/terraform";
@@ -50,6 +51,7 @@ export class Deployment {
     const key = newKeyPair(folder);
     this.started = await VirtualMachine.start(folder, { ...options, vpc, key, serverPort: this.server.port });
     expect(await this.machine.booted(SECONDS_TO_BOOT)).toEqual([]);
+    await checkSoundness(HOSTNAME, (script) => this.machine.try(script));
     printFigure(`the virtual machine booted after ${Math.round((Date.now() - begun) / 1000)} s`);
 
     // Terraform connects to the private address, which only the machine itself can reach. So it is its own bastion.

@@ -191,10 +191,23 @@ export class Bench {
     }
   }
 
+  /** Ends all machines. It first checks those whose boot no test has waited for. */
   public async stop(): Promise<void> {
+    try {
+      await Promise.all(this.isRunning ? this.all.map((machine) => machine.checkUnobservedBoot()) : []);
+    } finally {
+      await this.end();
+    }
+  }
+
+  private get isRunning(): boolean {
+    return this.process.exitCode === null && this.process.signalCode === null;
+  }
+
+  private async end(): Promise<void> {
     this.process.ref();
     (globalThis as { countCpuOfMachines?: (seconds: number) => void }).countCpuOfMachines?.(this.cpuSeconds());
-    if (this.process.exitCode === null && this.process.signalCode === null) {
+    if (this.isRunning) {
       this.process.stdin?.end();
       await once(this.process, "exit");
     }

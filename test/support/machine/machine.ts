@@ -6,6 +6,7 @@ import { gzipSync } from "zlib";
 import { FileTree } from "./file-tree";
 import { Ran, RunOptions, scriptPath } from "./process";
 import { ServiceState, serviceStates } from "./service-states";
+import { checkSoundness, CLOUD_INIT_ENDED } from "./soundness";
 import { Volume, VpcMachine } from "./vpc";
 
 /** The results of cloud-init after a boot. */
@@ -38,13 +39,19 @@ const WHOLE_BOOT = 800;
 /** Lets systemd report the end of the boot. Polling would take CPU time from all booting machines. */
 const BOOTED = "until systemctl is-system-running --wait 2> /dev/null | grep -qxE 'running|degraded'; do sleep 0.5; done";
 
-/** One machine of a bench, with a root disk, volumes, an address, and a power switch. */
+/**
+ * One machine of a bench, with a root disk, volumes, an address, and a power switch.
+ *
+ * The first wait for the boot of an instance also calls `checkSoundness()`, unless the test has called `expectBrokenBoot()`.
+ */
 export class Machine {
   public readonly hostname: string;
   public readonly privateIp: string;
   /** See `VpcMachine.launchedIn`. */
   public readonly launchedIn?: string;
   private incarnation = 1;
+  /** The check of the current instance's first boot. */
+  private firstCheck?: Promise<void>;
 
   public constructor(
     private current: VpcMachine,
@@ -119,6 +126,7 @@ export class Machine {
   public async terminate(): Promise<void> {
     await this.cutPower();
     await this.must([`${SCRIPTS}/discard.sh`, this.hostname]);
+    this.firstCheck = undefined;
   }
 
   /** Keeps the current content of a volume, with which `replace()` can fill a new one. */
@@ -164,6 +172,7 @@ export class Machine {
   /** Waits until cloud-init has ended in this boot. */
   public async cloudInit(timeoutSeconds = WHOLE_BOOT): Promise<CloudInit> {
     await this.run("until [ -e /run/cloud-init/result.json ]; do sleep 0.3; done", { timeoutSeconds });
+    await this.checkFirstBoot();
     const [result, log, output] = await Promise.all(
       ["/run/cloud-init/result.json", "/var/log/cloud-init.log", "/var/log/cloud-init-output.log"].map((path) =>
         this.run(`cat ${path}`),
@@ -178,13 +187,35 @@ export class Machine {
    * result.
    */
   public async cloudInitEnded(timeoutSeconds = WHOLE_BOOT): Promise<void> {
-    const ended = "systemctl is-active cloud-final 2> /dev/null | grep -qxE 'active|failed'";
-    await this.run(`${BOOTED}; until ${ended}; do sleep 0.3; done`, { timeoutSeconds });
+    await this.run(`${BOOTED}; until ${CLOUD_INIT_ENDED}; do sleep 0.3; done`, { timeoutSeconds });
+    await this.checkFirstBoot();
   }
 
   /** Waits until systemd has booted and has nothing more to do. */
   public async settled(timeoutSeconds = WHOLE_BOOT): Promise<void> {
     await this.run(`${BOOTED}; until [ -z "$(systemctl list-jobs --no-legend)" ]; do sleep 0.3; done`, { timeoutSeconds });
+    await this.checkFirstBoot();
+  }
+
+  /** Fails if a unit has failed, or if apt no longer works. */
+  public checkSoundness(): Promise<void> {
+    return checkSoundness(this.hostname, (script) => this.try(script));
+  }
+
+  /** Declares that the test breaks the first boot of the current instance on purpose. After `replace()`, call it again. */
+  public expectBrokenBoot(): void {
+    this.firstCheck = Promise.resolve();
+  }
+
+  /** Checks an instance that has booted, if the test has never waited for that. */
+  public async checkUnobservedBoot(): Promise<void> {
+    if (this.firstCheck === undefined && (await this.try(CLOUD_INIT_ENDED, { timeoutSeconds: 30 })).status === 0) {
+      await this.checkFirstBoot();
+    }
+  }
+
+  private checkFirstBoot(): Promise<void> {
+    return (this.firstCheck ??= this.checkSoundness());
   }
 
   /** The states of the machine's services, keyed by name without the suffix. Services that it lacks are omitted. */
