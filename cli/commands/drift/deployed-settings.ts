@@ -1,4 +1,5 @@
 import { basename } from "node:path";
+import { EARLY_CHECK_NAME } from "../../../lib/core/early-check";
 import type { SettingDescription } from "../../../lib/remote/cluster-setting";
 import type { JsonObject } from "../../../lib/workloads/definition-catalogue";
 import { Cluster, DeployedStack, Nodes } from "../../cluster/cluster";
@@ -49,7 +50,9 @@ interface Cleanup {
 export function deployingStacks(cluster: Cluster, all: readonly Stack[]): DeployedStack[] {
   const known = new Set(cluster.stacks.map(({ terraform }) => terraform.directory));
   const canDeploy = ({ json }: Stack) =>
-    Object.values(json.resource?.terraform_data ?? {}).some(({ provisioner }) => provisioner);
+    Object.entries(json.resource?.terraform_data ?? {}).some(
+      ([name, { provisioner }]) => provisioner && name !== EARLY_CHECK_NAME,
+    );
   const others = new Map(all.filter(canDeploy).map(({ directory = "", json }) => [directory, json.resource]));
   return [...others].flatMap(([directory, resources]) => (known.has(directory) ? [] : new DeployedStack(directory, resources)));
 }
