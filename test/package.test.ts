@@ -86,6 +86,11 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
       expect(installed.filter((name) => !/[A-Z.]/.test(name)).sort()).toEqual(folders);
       const stack = readFileSync(join(cwd, "cdktf.out/stacks/my-cluster/cdk.tf.json"), "utf8");
       expect(SynthesizedCluster.fromJson(stack).machines).toHaveLength(3);
+      // Without other programs in its PATH, the early check can ask nobody.
+      const input = JSON.stringify({ stack: "my-cluster", laterStacks: [], values: [] });
+      const options = { cwd: join(cwd, "cdktf.out/stacks/my-cluster"), env: { PATH: cwd, EARLY_CHECK_INPUT: input } };
+      const early = await promisify(execFile)(process.execPath, ["early-check.cjs"], options);
+      expect(early.stdout).toMatch(/^Not checked:[^]*curl is not in the PATH[^]*found no fault in 0 of/);
     },
     TIMEOUT,
   );

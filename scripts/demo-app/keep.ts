@@ -54,7 +54,8 @@ function launcherText(folder: string, environment: NodeJS.ProcessEnv): string {
   const path = [join(folder, "bin"), join(PROJECT, "node_modules/.bin"), PATH].join(delimiter);
   const own = Object.entries(others).filter(
     ([name, value]) =>
-      value !== undefined && (value !== process.env[name] || /^(AWS_|TF_CLI_CONFIG|TERRAFORM_|NODE_OPTIONS)|_PROXY$/i.test(name)),
+      value !== undefined &&
+      (value !== process.env[name] || /^(AWS_|TF_CLI_CONFIG|TERRAFORM_|NODE_OPTIONS|MESOS_CONSTRUCTS_)|_PROXY$/i.test(name)),
   );
   return `#!/bin/sh
 # Runs a command against the emulated AWS of scripts/demo --keep.

@@ -6,6 +6,9 @@ const { recordOutputFolders, removeOutputFolders } = require("./output-folders")
 
 const packages = join(__dirname, "../..", "node_modules");
 
+// No apply of a test may ask a real vendor. test/support/early-check.ts turns the check on, with simulated vendors.
+process.env.MESOS_CONSTRUCTS_EARLY_CHECK = "off";
+
 /** Jest transforms files while it loads this module, so the setup is deferred until the first test file. */
 let isPrepared = false;
 

@@ -88,6 +88,22 @@ describe("the manual's policy for deployments", () => {
     expect(await wrongDecisions([DEPLOY_POLICY], { allowed })).toEqual([]);
   });
 
+  test("allows the calls of the early check", async () => {
+    const own = callsIn("cli/commands/check/early");
+    expect(own.map(([action]) => action)).toEqual(expect.arrayContaining(["ec2:DescribeInstances"]));
+    const allowed: Call[] = [
+      ...own,
+      ["ec2:DescribeInstanceTypes", "*"],
+      ["ec2:DescribeVolumes", "*"],
+      ["ssm:DescribeParameters", "*"],
+      ["servicequotas:GetServiceQuota", "*"],
+      ["servicequotas:GetAWSDefaultServiceQuota", "*"],
+      ["secretsmanager:DescribeSecret", arn("secretsmanager", "secret:token-AbCdEf")],
+      ["s3:ListBucket", "arn:aws:s3:::example-software"],
+    ];
+    expect(await wrongDecisions([DEPLOY_POLICY], { allowed })).toEqual([]);
+  });
+
   test("allows the lock of `restore`", async () => {
     const lock = arn("ssm", "parameter/mesos-constructs/restore/mesos.example.internal/mesos");
     const allowed = callsIn("cli/operation").map(([action]): Call => [action, lock]);
