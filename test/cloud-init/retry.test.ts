@@ -3,6 +3,8 @@ import { runWithFakes } from "../fakes/fake-commands";
 
 const SCRIPT = `set -eu; step=fetching; ATTEMPT=$TMPDIR/attempt\n${program("installed/retry.sh")}\nretry fetch || echo "$fix"`;
 
+const SQV = "W: Failed to fetch http://m/InRelease  Sub-process /usr/bin/sqv returned an error code (1), error message is:";
+
 /** @param seconds how long each attempt takes */
 function failingWith(message: string, seconds = 0) {
   const { stdout, stderr, calls } = runWithFakes(SCRIPT, {
@@ -39,6 +41,10 @@ test.each([
 test.each([
   ["W: Failed to fetch http://m/InRelease  The following signatures were invalid: EXPKEYSIG 12AB", "--allow-expired-keys"],
   ["W: GPG error: http://m ./ InRelease: NO_PUBKEY 12AB\nE: Unable to locate package mesos", "key is missing or wrong"],
+  [`${SQV} Signing key on 12AB is bad:  The primary key is not live   because: Expired on 2021-01-01`, "--allow-expired-keys"],
+  [`${SQV} Missing key 12AB, which is needed to verify signature.`, "key is missing or wrong"],
+  [`${SQV} Error: Failed to parse keyring "/etc/apt/keyrings/m.asc"`, "key is missing or wrong"],
+  ["W: Failed to fetch http://m/InRelease  No good signature from required signer: 12AB", "key is missing or wrong"],
   ["E: The repository 'http://m ./ Release' does not have a Release file.", "An address is wrong"],
   ["E: Failed to fetch http://m/key.asc  404  Not Found", "An address is wrong"],
   ["http://m/repodata/repomd.xml: [Errno 14] HTTP Error 404 - Not Found", "An address is wrong"],

@@ -2,7 +2,9 @@
 
 preferences=/etc/apt/preferences
 sources=/etc/apt/sources.list.d
-EXPIRED='EXPKEYSIG|KEYEXPIRED'
+# The words of gpgv, and then those of sqv, which apt 3 can use instead.
+EXPIRED='EXPKEYSIG|KEYEXPIRED|Expired on'
+WRONG_KEY='NO_PUBKEY|Missing key|No good signature|parse keyring'
 
 # Prints the name, the version, and the source of each package.
 installed_packages() {
@@ -29,7 +31,7 @@ renew_expired_key() {
     *.gpg) renew_key gpg --dearmor ;;
     *) renew_key cat ;;
   esac
-  rejects_signature "$1" "$EXPIRED|NO_PUBKEY" || return 0
+  rejects_signature "$1" "$EXPIRED|$WRONG_KEY" || return 0
   cat "$NEW/expired-key" > "$path"
   return 1
 }
