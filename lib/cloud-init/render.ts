@@ -104,7 +104,7 @@ function firstCommands(machine: MachineConfig): string[] {
   return [
     "set -eu",
     ...readProxy(machine),
-    ...reportFailure(["cloud-final", "'data-volume-*'", ...(machine.secretFiles.length > 0 ? ["secrets"] : [])]),
+    ...reportFailure([CLOUD_INIT_UNITS, "'data-volume-*'", ...(machine.secretFiles.length > 0 ? ["secrets"] : [])]),
     ...step(
       "starting the first services",
       machine.units.flatMap(({ name, startsFirst }) =>
@@ -185,6 +185,9 @@ done
 [ -z "\${dead-}" ]`,
   ];
 }
+
+/** For journalctl. The output of a boot belongs to cloud-final, or to cloud-init-main where one process runs all stages. */
+export const CLOUD_INIT_UNITS = "'cloud-*'";
 
 /**
  * Prints one line with the reason if the script fails. Messages reach the logs after a moment. The script reads both logs, because a full disk

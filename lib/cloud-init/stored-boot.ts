@@ -10,7 +10,7 @@ import { s3CopyFile } from "../machine/s3-downloads";
 import { downloadObject, inlineFiles, runObject, StoredFiles, StoredObject } from "../machine/stored-files";
 import { cloudConfigText } from "./cloud-config";
 import { setUpSystem } from "./outbound";
-import { cloudConfigFile, maskServices, reportFailure, RETRY } from "./render";
+import { CLOUD_INIT_UNITS, cloudConfigFile, maskServices, reportFailure, RETRY } from "./render";
 
 /** The loader's own files. They do not belong to the machine's configuration. */
 export const LOADER_FOLDER = "/run/mesos-constructs-boot";
@@ -97,7 +97,7 @@ export function renderLoader(
     runcmd: [
       "set -eu",
       ...exportProxy(machine.outbound),
-      ...reportFailure(["cloud-final"]),
+      ...reportFailure([CLOUD_INIT_UNITS]),
       RETRY,
       BOOT_FROM,
       `boot=${LOADER_FOLDER}`,

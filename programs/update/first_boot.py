@@ -44,7 +44,7 @@ def reported_failure():
     # type: () -> Optional[str]
     """A full disk stops cloud-init's log, and the journal can drop messages."""
     lines = re.findall(FAILURE_LINE, boot_file(BOOT_LOG))
-    lines = lines or re.findall(FAILURE_LINE, printed_by(["journalctl", "-u", "cloud-final", "-o", "cat"]))
+    lines = lines or re.findall(FAILURE_LINE, printed_by(["journalctl", "-u", "cloud-*", "-o", "cat"]))
     return lines[-1] if lines else None
 
 

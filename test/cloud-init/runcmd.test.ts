@@ -38,7 +38,7 @@ const WORKING = {
 };
 const REAL = ["grep", "tail", "tr", "awk", "cat", "sed", "xargs"];
 /** The commands after a failure. */
-const REASONS = ["sleep 1", "journalctl -b -u cloud-final -u data-volume-* -o cat"];
+const REASONS = ["sleep 1", "journalctl -b -u cloud-* -u data-volume-* -o cat"];
 /** The second attempt to install packages. */
 const INSTALL = ["apt-get -q update", "apt-get -qy -o Dpkg::Options::=--force-confold install first second=1.0-*"];
 

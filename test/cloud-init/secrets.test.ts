@@ -67,7 +67,7 @@ test("starts no service without its secrets, and prints the reason", () => {
   expect(stderr).toBe(`mesos-constructs: stopped while fetching the secrets; no service was started. ${reason} \n`);
   expect(calls.slice(calls.indexOf(START) + 1)).toEqual([
     "sleep 1",
-    "journalctl -b -u cloud-final -u data-volume-* -u secrets -o cat",
+    "journalctl -b -u cloud-* -u data-volume-* -u secrets -o cat",
   ]);
 });
 
