@@ -1,7 +1,19 @@
 import { spawnSync } from "child_process";
-import { chmodSync, cpSync, existsSync, readdirSync, readFileSync, realpathSync, rmSync, symlinkSync } from "fs";
+import {
+  chmodSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "fs";
 import { join } from "path";
 import { PROJECT } from "../../scripts/embedded-aws/folders";
+import { providerOf } from "../../scripts/embedded-aws/providers";
 import { pathOf } from "../support/tools";
 import { savedDirectory } from "../support/user-files";
 
@@ -39,18 +51,17 @@ function computer(programs: Record<string, string>, homeFiles: Record<string, st
       const { terraformEnvironment } = require("./scripts/embedded-aws/terraform-environment");
       console.log(JSON.stringify(terraformEnvironment([{ type: "null", version: "3.2.4" }])));
     } catch (error) { console.log(JSON.stringify({ error: error.message })); }`;
-  const setUp = () => {
-    const env = { PATH: bin, HOME: home, PROVIDER_MIRRORS: home, CALLS: join(clone, "calls") };
-    const { stdout } = spawnSync(process.execPath, ["--require", "tsx/cjs", "--eval", script], {
-      cwd: clone,
-      env,
-      encoding: "utf8",
-    });
-    const { error, TERRAFORM_BINARY_NAME: command, TF_CLI_CONFIG_FILE: file } = JSON.parse(stdout);
-    const mirror = file && /path += "(.*)"/.exec(readFileSync(file, "utf8"))?.[1];
-    return { error, command, mirror, calls: readFileSync(env.CALLS, "utf8").split("\n").filter(Boolean) };
+  const calls = join(clone, "calls");
+  const evaluate = (code: string) => {
+    const env = { PATH: bin, HOME: home, PROVIDER_MIRRORS: home, CALLS: calls };
+    return spawnSync(process.execPath, ["--require", "tsx/cjs", "--eval", code], { cwd: clone, env, encoding: "utf8" }).stdout;
   };
-  return { setUp, home, work: join(realpathSync(clone), ".work") };
+  const setUp = () => {
+    const { error, TERRAFORM_BINARY_NAME: command, TF_CLI_CONFIG_FILE: file } = JSON.parse(evaluate(script));
+    const mirror = file && /path += "(.*)"/.exec(readFileSync(file, "utf8"))?.[1];
+    return { error, command, mirror, calls: readFileSync(calls, "utf8").split("\n").filter(Boolean) };
+  };
+  return { setUp, evaluate, home, work: join(realpathSync(clone), ".work") };
 }
 
 test.each([
@@ -101,4 +112,38 @@ test.each<[Record<string, string>, RegExp]>([
   ],
 ])("says in one line why nothing is available (%#)", (programs, reason) => {
   expect(computer(programs).setUp().error).toMatch(reason);
+});
+
+describe("the version of the AWS provider", () => {
+  const [FIVE, SIX] = ["5.100.0", providerOf("@cdktf/provider-aws").version];
+  const withVersions = (versions: string[]) => {
+    const files = versions.map((version) => [
+      `${version}/registry.terraform.io/hashicorp/aws/${version}/linux_amd64/provider`,
+      "",
+    ]);
+    return computer({ terraform: WITHOUT_REGISTRY }, Object.fromEntries(files));
+  };
+
+  test.each([
+    [[FIVE, SIX], SIX],
+    [[FIVE], FIVE],
+    [[], SIX],
+  ])("on a computer with %j is %s, also in the bindings of an app", (versions, expected) => {
+    const { evaluate, work } = withVersions(versions);
+    mkdirSync(join(work, "provider-aws-20"), { recursive: true });
+    writeFileSync(join(work, "provider-aws-20/package.json"), JSON.stringify({ cdktf: { provider: { version: FIVE } } }));
+    const printed = evaluate(`const { awsProvider, fallBackToProvider5 } = require("./scripts/embedded-aws/provider-5");
+      fallBackToProvider5();
+      const app = 'require("@cdktf/provider-aws/package.json").cdktf.provider.version';
+      console.log(awsProvider().version, String(require("child_process").execFileSync(process.execPath, ["--print", app])));`);
+    const notice = expected === FIVE ? [`Using the provider hashicorp/aws ${FIVE}, because ${SIX} cannot be installed`] : [];
+    expect(printed.trim().split("\n")).toEqual([...notice, `${expected} ${expected}`]);
+  });
+
+  test("of an older stack comes from its own mirror", () => {
+    const { evaluate, home } = withVersions([FIVE, SIX]);
+    const file = evaluate(`const { terraformEnvironment } = require("./scripts/embedded-aws/terraform-environment");
+      console.log(terraformEnvironment([{ type: "aws", version: "${SIX}" }]).TF_CLI_CONFIG_FILE);`);
+    expect(readFileSync(file.trim(), "utf8").match(/(?<=path += ").*(?=")/g)).toEqual([join(home, SIX), join(home, FIVE)]);
+  });
 });
