@@ -7,6 +7,7 @@ import { createInterface } from "readline";
 import { eventually } from "../../support/eventually";
 import { Bench, describeMachines, Machine, openVpc, SecurityGroupRule, Vpc } from "../../support/machine";
 import { engine } from "../../support/machine/container";
+import { throwDeferredFaults } from "../../support/machine/soundness";
 import { connections, listen } from "./ports";
 
 /** A cloud-config by hand; JSON is YAML. */
@@ -188,7 +189,8 @@ describeMachines("a bench machine", () => {
     const other = await Bench.start(openVpc([{ hostname: "other", userData: cloudConfig({ runcmd: ["false"] }) }]));
     await other.powerOn();
     await other.machine("other").run("until systemctl -q is-failed cloud-final; do sleep 0.3; done");
-    await expect(other.stop()).rejects.toThrow(/^other is not sound.*\ncloud-final\.service has failed/);
+    await other.stop();
+    expect(throwDeferredFaults).toThrow(/^other is not sound.*\ncloud-final\.service has failed/);
   });
 
   test("times out if it never becomes ready", async () => {

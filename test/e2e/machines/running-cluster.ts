@@ -30,6 +30,8 @@ export interface RunningClusterProps<Settings> {
   readonly vendor: VendorRepository;
   /** Size of the machines' root disks. @default - half of the memory */
   readonly rootSizeMiB?: number;
+  /** See `BenchOptions.base`. @default - Debian 12, with the packages that ZooKeeper and Mesos need */
+  readonly base?: string;
   /** A folder with additional files for the machines' image. */
   readonly image?: string;
   /** `Cluster` has no credentials, so the start of a closed cluster waits only for its machines. */
@@ -53,7 +55,7 @@ export interface Applied {
 export class RunningCluster<Settings> {
   /** Made without a way in, booted and formed. */
   public static async start<S>(props: RunningClusterProps<S>): Promise<RunningCluster<S>> {
-    const { stack, settings, members, vendor, rootSizeMiB } = props;
+    const { stack, settings, members, vendor, rootSizeMiB, base } = props;
     const begun = Date.now();
     const seconds = () => ((Date.now() - begun) / 1000).toFixed(1);
     const folder = mkdtempSync(join(tmpdir(), "running-"));
@@ -65,8 +67,8 @@ export class RunningCluster<Settings> {
       terraform.write(stack(settings, { publicKey }));
       await terraform.apply();
       const made = seconds();
-      const image = [props.image, await buildPackagesLayer()].filter(Boolean).join(":");
-      bench = await Bench.start(appliedVpc(await terraform.resources(), aws.machines()), { vendor, rootSizeMiB, image });
+      const image = [props.image, base === undefined && (await buildPackagesLayer())].filter(Boolean).join(":");
+      bench = await Bench.start(appliedVpc(await terraform.resources(), aws.machines()), { vendor, rootSizeMiB, base, image });
       await aws.listenIn(bench.namespaces.internet);
       const cluster = new RunningCluster(folder, aws, new Cluster(bench, members), stack);
       await props.beforeBoot?.(bench, aws, await terraform.resources());

@@ -11,7 +11,7 @@ const CACHE = resolve(__dirname, "../../../.work/machine");
 /** A machine's package manager. It also selects the system: Debian 12, or one that looks like CentOS 7 to cloud-init. */
 export type PackageFormat = "apt" | "yum";
 
-const ZOOKEEPER = ["default-jre-headless", "libzookeeper-java", "liblog4j1.2-java", "libslf4j-java"];
+export const ZOOKEEPER = ["default-jre-headless", "libzookeeper-java", "liblog4j1.2-java", "libslf4j-java"];
 const MESOS = ["libsasl2-modules", "libunwind8", "libsvn1", "libcurl3-nss"];
 
 /** Packages that a cluster's services need. */

@@ -13,6 +13,7 @@ import { engine, sharedFolders } from "./container";
 import { INTERNET } from "./internet";
 import { Container, Machine } from "./machine";
 import { run, scriptPath } from "./process";
+import { deferFault } from "./soundness";
 import { VendorRepository } from "./vendor";
 import { EC2_DOMAIN, ec2Hostname, Vpc } from "./vpc";
 
@@ -24,6 +25,8 @@ const STATE = "/var/lib/emulator";
 export interface BenchOptions {
   /** @default "apt": Debian 12 */
   readonly format?: PackageFormat;
+  /** The root file system, such as that of `buildDebian13()`. @default - the one for `format` */
+  readonly base?: string;
   /** Repository at http://packages.example.com/vendor. */
   readonly vendor?: VendorRepository;
   /** The cgroup version that machines see. Version 2 has no controllers if the host's are bound to version 1. @default - the host's */
@@ -42,7 +45,7 @@ export interface BenchOptions {
  */
 export class Bench {
   public static async start(vpc: Vpc, options: BenchOptions = {}): Promise<Bench> {
-    const [found, base] = [await engine(), await buildBase(options.format)];
+    const [found, base] = [await engine(), options.base ?? (await buildBase(options.format))];
     const name = `bench-${randomBytes(6).toString("hex")}`;
     const snapshots = options.snapshots === undefined ? [] : [`--volume=${options.snapshots}:${STATE}/snapshots`];
     const settings = [
@@ -193,24 +196,17 @@ export class Bench {
 
   /** Ends all machines. It first checks those whose boot no test has waited for. */
   public async stop(): Promise<void> {
-    try {
-      await Promise.all(this.isRunning ? this.all.map((machine) => machine.checkUnobservedBoot()) : []);
-    } finally {
-      await this.end();
-    }
-  }
-
-  private get isRunning(): boolean {
-    return this.process.exitCode === null && this.process.signalCode === null;
-  }
-
-  private async end(): Promise<void> {
+    await Promise.all(this.isRunning ? this.all.map((machine) => machine.checkUnobservedBoot().catch(deferFault)) : []);
     this.process.ref();
     (globalThis as { countCpuOfMachines?: (seconds: number) => void }).countCpuOfMachines?.(this.cpuSeconds());
     if (this.isRunning) {
       this.process.stdin?.end();
       await once(this.process, "exit");
     }
+  }
+
+  private get isRunning(): boolean {
+    return this.process.exitCode === null && this.process.signalCode === null;
   }
 
   /** Nobody waits for the processes of machines, so only their control group knows their CPU time. It is 0 after `stop()`. */

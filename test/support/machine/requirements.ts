@@ -1,5 +1,6 @@
 import { spawnSync } from "child_process";
 import { describeUnless } from "../describe-unless";
+import { throwDeferredFaults } from "./soundness";
 
 const TOOLS = "apt-ftparchive dpkg-deb gpg ip ss unshare nsenter setpriv flock ssh-keygen mvn tinyproxy".split(" ");
 
@@ -8,6 +9,7 @@ export function describeMachines(name: string, body: () => void): void {
   describeUnless(missingForMachines(), name, () => {
     jest.setTimeout(900_000);
     body();
+    afterAll(throwDeferredFaults);
   });
 }
 

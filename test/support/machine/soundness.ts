@@ -30,3 +30,18 @@ export async function checkSoundness(hostname: string, run: (script: string) => 
     throw new Error(`${hostname} is not sound (exit status ${status}):\n${output.trim()}`);
   }
 }
+
+const deferred: Error[] = [];
+
+/** Keeps a fault for the end of the suite. An error in a clean-up would hide the test's own error, and leave the test's servers running. */
+export function deferFault(fault: Error): void {
+  deferred.push(fault);
+}
+
+/** `describeMachines` calls this after its tests and their clean-ups. */
+export function throwDeferredFaults(): void {
+  const messages = deferred.splice(0).map(({ message }) => message);
+  if (messages.length > 0) {
+    throw new Error(messages.join("\n"));
+  }
+}
