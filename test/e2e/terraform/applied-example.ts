@@ -6,6 +6,13 @@ import { EmbeddedAws, withoutMachines } from "../../../scripts/embedded-aws/embe
 import { EXAMPLES } from "../../support/scenarios/examples";
 import { Terraform } from "../../support/terraform";
 
+/** The parameters that the user of the example `platform` creates. */
+export const PLATFORM_SECRETS = [
+  "/platform/mesos/frameworks/marathon/admin",
+  "/platform/jenkins/password",
+  "/platform/mesos/principals/agents",
+];
+
 export interface ExampleProps {
   /** The folder of the example. */
   readonly name: string;
@@ -34,6 +41,8 @@ export class AppliedExample {
   public static async start(props: ExampleProps, aws: EmbeddedAws, folder: string): Promise<AppliedExample> {
     const { name, onlyPlanned = false, before, prepare, variables = {} } = props;
     mkdirSync(folder);
+    // A synthesis blocks this process, which the commands of other examples need for their provider. So it precedes the first wait.
+    const terraform = synthesized(name, withSystemsManager(aws, folder), folder);
     await prepare?.(aws);
     if (before !== undefined) {
       const existing = join(folder, "existing");
@@ -43,7 +52,6 @@ export class AppliedExample {
       // These calls are not the example's.
       await aws.takeCalls();
     }
-    const terraform = synthesized(name, withSystemsManager(aws, folder), folder);
     writeFileSync(join(folder, "terraform.tfvars.json"), JSON.stringify(variables));
     writeFileSync(join(folder, "plan.json"), await terraform.plan());
     if (!onlyPlanned) {
@@ -101,6 +109,6 @@ export function synthesized(name: string, aws: Pick<EmbeddedAws, "environment">,
 }
 
 /** Steps on machines succeed without running. The file `log` in the folder lists their instances. */
-export function withSystemsManager(aws: EmbeddedAws, folder: string): Pick<EmbeddedAws, "environment"> {
+function withSystemsManager(aws: EmbeddedAws, folder: string): Pick<EmbeddedAws, "environment"> {
   return { environment: (base) => ({ ...withoutMachines(aws.environment(base)), INSTANCES_LOG: join(folder, "log") }) };
 }

@@ -10,9 +10,7 @@ import { checkov } from "../../support/outside/checkov";
 import { Document, managedPoliciesOf, policiesOf, unknownPoliciesOf, wildcards } from "../../support/outside/iam";
 import { EXAMPLES } from "../../support/scenarios/examples";
 import { providerFolder } from "../../support/terraform-providers";
-import { AppliedExample, ExampleProps, MadeMachine } from "./applied-example";
-
-const SECRETS = ["/platform/mesos/frameworks/marathon/admin", "/platform/jenkins/password", "/platform/mesos/principals/agents"];
+import { AppliedExample, ExampleProps, MadeMachine, PLATFORM_SECRETS } from "./applied-example";
 
 /** Begins the value of each secret. */
 const MARK = "only-aws-knows";
@@ -31,7 +29,7 @@ const PROPS: readonly ExampleProps[] = [
   {
     name: "platform",
     prepare: async (aws) => {
-      for (const name of SECRETS) {
+      for (const name of PLATFORM_SECRETS) {
         await putParameter(aws, name, `${MARK} ${name}`);
       }
     },
@@ -144,8 +142,8 @@ describeWithAws("the example", (aws) => {
     const { terraform, machines, plan, state, userData } = await example("platform");
     expect(await terraform.plannedChanges()).toEqual([]);
     for (const [where, text] of Object.entries({ plan, state, userData: userData.join("") })) {
-      const known = SECRETS.filter((name) => text.includes(name));
-      expect([where, known, text.includes(MARK)]).toEqual([where, SECRETS, false]);
+      const known = PLATFORM_SECRETS.filter((name) => text.includes(name));
+      expect([where, known, text.includes(MARK)]).toEqual([where, PLATFORM_SECRETS, false]);
     }
 
     const started = ({ machine }: MadeMachine) =>
