@@ -73,6 +73,16 @@ describe("a command of Systems Manager", () => {
     expect({ status, stdout, stderr }).toEqual({ status: 0, stdout: "done\n", stderr: `${text}\n`.repeat(3) });
   });
 
+  test("says what a step waits for if no output of its script arrives, and leaves that to a command", () => {
+    const slow = `[ "$2" != send-command ] || exec echo command-1
+case "$*" in *"--query Status"*) [ "$(date +%s)" -ge 200 ] && echo Success || echo Pending ;; esac`;
+    const reminders = (variables: object) => run(slow, "", variables).stderr.match(/still waiting .*/g) ?? [];
+    expect(reminders({ SHOWS_PROGRESS: "yes" })).toEqual(
+      Array(4).fill("still waiting for the command command-1 on i-1: Pending"),
+    );
+    expect(reminders({})).toEqual([]);
+  });
+
   test("fails if a temporary error does not end in time", () => {
     const { status, stderr } = run(refusing(1000, IN_STATE));
     expect({ status, lines: stderr.split("\n").length }).toEqual({ status: 1, lines: 62 });

@@ -31,6 +31,13 @@ describe.each(PYTHONS)("with %s", (python) => {
     expect([status, ...lines]).toEqual([0, expect.stringMatching(`^draining ${FIRST}: port (?!5051)\\d+ -> 5052$`)]);
   });
 
+  test("says twice a minute that no master answers", async () => {
+    const { port } = await start({});
+    await master.stop();
+    const { status, lines } = await runLocally(drain, port, { python, input: { agents: FIRST, seconds: 100 } });
+    expect([status, lines.filter((line) => /^still waiting: .*refused/i.test(line)).length]).toEqual([1, 3]);
+  });
+
   test("drains all agents that will get new IDs at the same time", async () => {
     await start({ [FIRST]: AGENT, [SECOND]: AGENT, [THIRD]: { ...AGENT, port: 5052 } });
     master.drainsBeforeTasksEnd = 2;
