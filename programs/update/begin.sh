@@ -71,10 +71,11 @@ first_boot() {
     [ "$(systemctl is-active cloud-final.service 2> /dev/null)" != failed ] || break
     [ "$waited" -lt 1200 ] || fail "cloud-init is still running after $waited seconds; see $BOOT_LOG"
     if [ $((waited % REMINDER_SECONDS)) -eq 10 ]; then
-      news=$(sed -n 's/^mesos-constructs: /: /p' "$BOOT_LOG" 2> /dev/null | tail -n 1)
+      news=$(sed -n 's|//[^/ ]*@|//|g; s/^mesos-constructs: /: /p' "$BOOT_LOG" 2> /dev/null | tail -n 1)
       log "waiting for the boot to finish$news"
     fi
-    saw_boot=yes
+    # After a reboot, the log has the failure already.
+    [ "$waited" -gt 0 ] || grep -qs '^mesos-constructs: stopped while' "$BOOT_LOG" || saw_boot=yes
     sleep 2
     waited=$((waited + 2))
   done
@@ -169,7 +170,8 @@ finish() {
   step="recording the completed update"
   is_repair || record_configuration
   : > "$STATE/changed"
-  is_repair || rm -f "$STATE/first" "$STATE/failed-boot" "$STATE/deferred" "$STATE/grown"
+  is_repair || rm -f "$STATE/first" "$STATE/deferred" "$STATE/grown"
+  is_repair || forget_boot_failure
   rm -f "$STATE/scheduled" "$STATE/installed" "$STATE"/restarted/*
   for mark in "$STATE"/restart/*; do is_among "${mark##*/}" "$postponed" || rm -f "$mark"; done
 }

@@ -1,4 +1,4 @@
-"""first-boot SERVICE...: prints why the first boot of this instance has failed, or nothing.
+"""first-boot: prints why the first boot of this instance has failed, or nothing.
 
 The boot keeps no record of its own, so that this also works for the instances of earlier versions. Its result does not change with a reboot.
 """
@@ -12,6 +12,7 @@ from typing import List, Optional
 FINISHED_UPDATE = "/var/lib/mesos-constructs/health.json"
 LAST_FAILURE = "/var/lib/mesos-constructs/failed-boot"
 USER_DATA = "/var/lib/cloud/instance/cloud-config.txt"
+STORED_USER_DATA = "/var/lib/cloud/instance/stored-cloud-config.txt"
 BOOT_LOG = "/var/log/cloud-init-output.log"
 FAILURE_LINE = r"(?m)^mesos-constructs: (stopped while .*|\S+ cannot start: .*)"
 SECRETS_ADVICE = (
@@ -48,24 +49,27 @@ def reported_failure():
     return lines[-1] if lines else None
 
 
-def interruption(services):
-    # type: (List[str]) -> Optional[str]
-    """The boot masks all services at its start, and unmasks them at its end. It prints nothing if it is killed."""
-    states = [printed_by(["systemctl", "is-enabled", name + ".service"]).strip() for name in services]
+def interruption(cloud_config):
+    # type: (str) -> Optional[str]
+    """The boot masks its services at the start, and unmasks those in `units` at the end. It prints nothing if it is killed."""
+    units = " ".join(re.findall(r"(?m)^- units='(.*)'$", cloud_config)).split()
+    states = [printed_by(["systemctl", "is-enabled", unit]).strip() for unit in units]
     return "it was interrupted before it started the services" if set(states) == {"masked"} else None
 
 
-def boot_failure(services):
-    # type: (List[str]) -> Optional[str]
+def boot_failure():
+    # type: () -> Optional[str]
     """One line with the step and the cause. None while the machine boots, and after a deployment has finished its setup."""
-    if os.path.exists(FINISHED_UPDATE) or "mesos-constructs: stopped while" not in boot_file(USER_DATA) or is_booting():
+    cloud_config = boot_file(STORED_USER_DATA) or boot_file(USER_DATA)
+    if os.path.exists(FINISHED_UPDATE) or "mesos-constructs: stopped while" not in cloud_config or is_booting():
         return None
-    failure = boot_file(LAST_FAILURE).strip() or reported_failure() or interruption(services)
+    failure = boot_file(LAST_FAILURE).strip() or reported_failure() or interruption(cloud_config)
     if failure is None:
         return None
-    line = re.sub("[^ -~]", "?", " ".join(failure.split())).rstrip(".")[:2000]
+    without_logins = re.sub(r"//[^/\s]*@", "//", " ".join(failure.split()))
+    line = re.sub("[^ -~]", "?", without_logins).rstrip(".")[:2000]
     return "%s. %s" % (line, SECRETS_ADVICE) if "write-secrets: " in line and SECRETS_ADVICE not in line else line
 
 
 if __name__ == "__main__":
-    sys.stdout.write(boot_failure(sys.argv[1:]) or "")
+    sys.stdout.write(boot_failure() or "")

@@ -218,7 +218,7 @@ restart() {
   step="restarting $service"
   log "restarting $service"
   # An operator may have masked the service on purpose, so report it.
-  ! is_masked "$service" || log "$service was masked; unmasking it, because the configuration starts it"
+  ! is_masked "$service" || [ -n "$boot_failure" ] || log "$service was masked; unmasking it, because the configuration starts it"
   track services "$service"
   date +%s > "$NEW/restarted-$service"
   for unit in $(setup_units "$service"); do systemctl stop "$unit"; done

@@ -40,7 +40,8 @@ function withBooted(refusal: string | undefined, body: (machine: Sandbox) => voi
 /** Lets the boot end while a script waits for it. */
 function duringBoot(machine: Sandbox, script: string): string {
   machine.write("/run/cloud-init/enabled", "");
-  return `sleep() { : > /run/cloud-init/result.json; }\n${script}`;
+  machine.run("mv", LOG, "/tmp/boot-log");
+  return `sleep() { cp /tmp/boot-log ${LOG} && : > /run/cloud-init/result.json; }\n${script}`;
 }
 
 const started = (machine: Sandbox) => machine.takeLog().filter((line) => line.startsWith("restart "));
@@ -74,6 +75,49 @@ describeUnless(missingForSandbox, "the step after a first boot", () => {
       expect(machine.apply(duringBoot(machine, update)).stderr).toContain("the first boot failed");
       expect(machine.apply(update)).toMatchObject({ status: 0 });
       expect(text(machine, "/fake/asked")).toContain("wait marathon");
+    }));
+
+  test("does not take a reboot for a new failure", () =>
+    withBooted(EXPIRED, (machine) => {
+      const script = duringBoot(machine, bootStep());
+      machine.run("cp", "/tmp/boot-log", LOG);
+      expect(machine.apply(script).status).toBe(0);
+    }));
+
+  test("hides the login in an address", () =>
+    withBooted(undefined, (machine) => {
+      machine.write(
+        LOG,
+        "mesos-constructs: stopped while downloading https://ada:pass@files.example/1; no service was started\n",
+      );
+      const { stderr } = machine.apply(duringBoot(machine, bootStep()));
+      expect(stderr).toContain("stopped while downloading https://files.example/1;");
+    }));
+
+  test("leaves the daemons of a move to that command", () =>
+    inFolder((folder) => {
+      const machine = new Sandbox(`${folder}/machine`);
+      const held: MachineFragment = { ...MASTER, services: [{ name: "mesos-master", state: "masked" }] };
+      expect(machine.boot(renderCloudConfig(machineOf(OS, held)), "apt-get").status).toBe(0);
+      machine.write("/fake/exiting/mesos-master", "");
+      machine.takeLog();
+      expect(machine.apply(scriptWith({ afterBoot: { memberRecords: "unknown" } }, MASTER, VOTER)).stdout).toContain(
+        "has booted",
+      );
+      expect(machine.takeLog()).toEqual([]);
+    }));
+
+  test("reports a voter that exits, and keeps systemd from starting it before the check of its data", () =>
+    withBooted(undefined, (machine) => {
+      ["exiting", "empty"].forEach((state) => machine.write(`/fake/${state}/mesos-master`, ""));
+      expect(machine.apply(duringBoot(machine, bootStep("1"))).status).toBe(1);
+      expect(text(machine, RECORD)).toMatch(/: mesos-master has exited 5 times. See journalctl -u mesos-master$/m);
+
+      expect(machine.apply(bootStep("1")).stderr).toContain("because the cluster has had data");
+      expect(machine.state).not.toContain("active mesos-master.service");
+      expect(machine.takeLog()).toEqual(expect.not.arrayContaining(["curl http://example.com/1"]));
+      expect(machine.apply(bootStep("0")).status).toBe(0);
+      expect(started(machine)).toEqual(["restart mesos-master.service"]);
     }));
 
   test("keeps the newest cause for status, until a setup has succeeded", () =>

@@ -107,7 +107,7 @@ def main():
             "certificates": certificate_ends(params["certificates"] + tls_files),
             "restarts": pending_restarts(params["services"]),
             "drains": operators_of_drains(),
-            "bootFailure": boot_failure(params["services"]),
+            "bootFailure": boot_failure(),
         }
     )
 
