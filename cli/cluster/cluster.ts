@@ -8,7 +8,7 @@ import { Failure } from "../failure";
 import { manifestsOf, repeatedStepsOf } from "../stacks/manifests";
 import { DEFAULT_OUTPUT, Stack, StackJson, StackOptions, stackReader } from "../stacks/stacks";
 import { ClusterMachine } from "./cluster-machine";
-import { Change, followsReplacement, isTainted, Plan, resourceOf } from "./plan";
+import { Change, followsReplacement, isBootStep, isTainted, Plan, resourceOf } from "./plan";
 import { ScalingPool } from "./scaling-pool";
 import { State, withReferences } from "./state";
 import { Terraform } from "./terraform";
@@ -154,10 +154,8 @@ export class Cluster {
     const awaited = new Set(
       this.machines.flatMap((machine) => (machine.nodes.stack === stack && machine.awaitsUpdateStep ? machine.steps : [])),
     );
-    return changes.filter(
-      (change) =>
-        !listed.has(resourceOf(change)) || !followsReplacement(change) || (isTainted(change) && !awaited.has(change.address)),
-    );
+    const isUnfinished = (change: Change) => isTainted(change) && !awaited.has(change.address) && !isBootStep(change);
+    return changes.filter((change) => !listed.has(resourceOf(change)) || !followsReplacement(change) || isUnfinished(change));
   }
 
   /** Throws an error if commands can reach none of the fixed machines, and no machine of a pool either. */

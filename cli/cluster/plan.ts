@@ -122,6 +122,11 @@ export function isTainted({ action_reason: reason }: Change): boolean {
   return reason === "replace_because_tainted";
 }
 
+/** Such a step deploys nothing that the machine's update step does not deploy too. */
+export function isBootStep({ change: { before } }: Change): boolean {
+  return isObject(before?.triggers) && "booted" in before.triggers;
+}
+
 function differsOnlyInIds(before: unknown, after: unknown, unknown: unknown): boolean {
   // An unknown value comes from a different change of the same plan.
   if (unknown === true) {

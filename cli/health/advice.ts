@@ -1,3 +1,6 @@
+import { CDKTN } from "../../lib/core/command";
+import { parallelismFor } from "../../lib/core/parallelism";
+import { Cluster, DeployedStack } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf, rangesOf } from "../cluster/names";
 import { loginCommand } from "../cluster/remote";
@@ -80,6 +83,12 @@ export function forDrained(health: ClusterHealth, isHeld: boolean): Advice {
 /** The command line that applies a command to machines of one stack. */
 export function commandFor({ cluster }: ClusterHealth, words: string, machines: readonly ClusterMachine[]): string {
   return cluster.command([words, ...rangesOf(machines).slice(0, MAX_ARGUMENTS)].join(" "), machines[0].nodes.stack);
+}
+
+/** The command line that deploys a stack, with enough parallelism for its batches. */
+export function deployCommand({ nodes }: Cluster, stack: DeployedStack): string {
+  const parallelism = parallelismFor(Math.max(0, ...nodes.flatMap((each) => (each.stack === stack ? each.batchSize : []))));
+  return `${CDKTN} deploy ${stack.name}${parallelism === undefined ? "" : ` --terraform-parallelism=${parallelism}`}`;
 }
 
 function visibleQuorums({ quorums }: ClusterHealth): ClusterHealth["quorums"] {

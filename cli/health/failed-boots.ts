@@ -1,6 +1,5 @@
-import { CDKTN } from "../../lib/core/command";
 import { ClusterMachine } from "../cluster/cluster-machine";
-import { Advice } from "./advice";
+import { Advice, deployCommand } from "./advice";
 import { ClusterHealth } from "./cluster-health";
 import { ifAnswered } from "./reading";
 import { MachineReport } from "./reports";
@@ -16,4 +15,6 @@ export function hasFailedBoot(health: ClusterHealth, machine: ClusterMachine): b
 }
 
 /** A new instance would fail in the same way, and the next deployment repeats the setup. */
-export const afterFailedBoot: Advice = ([{ nodes }]) => `correct the cause, and run ${CDKTN} deploy ${nodes.stack.name}`;
+export function afterFailedBoot({ cluster }: ClusterHealth): Advice {
+  return ([{ nodes }]) => `correct the cause, and run ${deployCommand(cluster, nodes.stack)}`;
+}

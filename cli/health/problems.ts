@@ -153,7 +153,7 @@ export function machineProblems(health: ClusterHealth, machine: ClusterMachine, 
   const report = ifAnswered(health.reportOf(machine));
   const bootFailure = bootFailureIn(report);
   if (bootFailure !== undefined) {
-    return [failed(machine, bootFailure, unlessAtRisk(health, afterFailedBoot), "machine")];
+    return [failed(machine, bootFailure, unlessAtRisk(health, afterFailedBoot(health)), "machine")];
   }
   const { services = [] } = report ?? {};
   return [

@@ -26,7 +26,7 @@ export async function failedBootsOfAgents(health: ClusterHealth): Promise<Proble
     asked,
     async (machine) => {
       const failure = bootFailureIn(ifAnswered(await readingOf(askMachine(machine))));
-      return failure === undefined ? [] : [failed(machine, failure, afterFailedBoot, "machine")];
+      return failure === undefined ? [] : [failed(machine, failure, afterFailedBoot(health), "machine")];
     },
     CONNECTIONS,
   );

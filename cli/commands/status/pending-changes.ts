@@ -1,5 +1,4 @@
 import { CDKTN } from "../../../lib/core/command";
-import { parallelismFor } from "../../../lib/core/parallelism";
 import { StageRecord, toleratedFailures } from "../../../lib/core/stages";
 import { Cluster, DeployedStack } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
@@ -7,6 +6,7 @@ import { shortList } from "../../cluster/names";
 import { outdatedIn } from "../../cluster/outdated";
 import { describeChange } from "../../cluster/plan";
 import { lacksCurrentStage, stageRecordsIn } from "../../cluster/stage-records";
+import { deployCommand } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
 import { notChecked, Problem, replacing, warning } from "../../health/problems";
 
@@ -106,11 +106,6 @@ export class PendingChanges {
     const what = `not checked for pending changes and outdated machines: its plan has not finished after ${seconds} seconds`;
     return warning(`stack ${name}`, what, () => cluster.command(`status --plan-timeout ${Math.max(1800, 2 * seconds)}`));
   }
-}
-
-function deployCommand({ nodes }: Cluster, stack: DeployedStack): string {
-  const parallelism = parallelismFor(Math.max(0, ...nodes.flatMap((each) => (each.stack === stack ? each.batchSize : []))));
-  return `${CDKTN} deploy ${stack.name}${parallelism === undefined ? "" : ` --terraform-parallelism=${parallelism}`}`;
 }
 
 /** The changes of voters that keep a stack from having a meaningful plan. */

@@ -73,6 +73,8 @@ export class Instances {
       volumeIds.every((id) => !userData.includes(id.replace("-", "")) || volumes.some((volume) => volume.id === id)),
     );
     const added = this.bench.connect({ ...vpc, machines: complete });
+    // The tests check the machines after their repair.
+    added.forEach((machine) => machine.expectBrokenBoot());
     await Promise.all(added.map((machine) => machine.powerOn()));
     added.forEach((machine) => this.byId.set(String(partsOf(state, machine).instance), machine));
   }

@@ -72,6 +72,7 @@ export function describeStory(name: string, { stack, program, fault: faultOf, fa
         const { status, progress, error } = await user.deploy();
         expect(status === 0 ? "" : `${progress.slice(-3000)} ${error}`).toBe("");
         expect(progress).not.toMatch(/aws_(instance|ebs_volume)\.\S+: (Creating|Destroying)/);
+        await Promise.all(user.bench.machines.map((machine) => machine.checkSoundness()));
         await eventually(60, async () => expect(await ask(user)).toMatch(/^Hello from /));
         await eventually(60, async () => expect(await user.run("status", "--plan-timeout=0")).toMatchObject({ status: 0 }));
       });

@@ -29,6 +29,7 @@ describeWithTerraform("with Terraform", () =>
           "systemctl stop zookeeper mesos-master; find /var/lib/zookeeper $(cat /etc/mesos-master/work_dir) -mindepth 1 -delete; sync",
         );
         await machine.replace();
+        machine.expectBrokenBoot();
       }
       await Promise.all(hostnames.map((hostname) => bench.machine(hostname).cloudInitEnded()));
       vendors.files.set(VENDORS.clusterd.key, key.valid);
@@ -49,6 +50,7 @@ describeWithTerraform("with Terraform", () =>
       const deployment = await user.deploy();
       expectSuccess(deployment);
       expect(deployment.progress).not.toMatch(/_boot_.*restarting zookeeper/);
+      await Promise.all(user.bench.machines.map((machine) => machine.checkSoundness()));
       await eventually(60, async () => expect(await askTask(user)).toMatch(/^Hello from /));
     });
 
