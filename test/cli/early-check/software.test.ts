@@ -99,6 +99,7 @@ describeUnless(missingForVendors(), "the early check", () => {
     ["an unknown certificate", async () => ({ CURL_CA_BUNDLE: undefined }), /certificate/],
     ["a computer without gpg", async () => ({ PATH: pathWith("node", "aws", "curl") }), /gpg is not in the PATH/],
     ["a computer without curl", async () => ({ PATH: pathWith("node", "aws", "gpg") }), /curl is not in the PATH/],
+    ["expired credentials", () => aws(error("get-caller-identity", "ExpiredToken")), /- account mesos: .*ExpiredToken/],
     ["a denied quota", () => aws(error("service-quotas", "AccessDeniedException")), /quota .*AccessDenied/],
     [
       "a low default in place of the account's quota",

@@ -32,23 +32,26 @@ export async function earlyCheck({ stack, laterStacks, values }: EarlyCheckInput
   if (![...own, ...later].some(hasInstances)) {
     return { deployment: { kind: "without machines" }, rows: [] };
   }
-  const [ownParts, laterParts] = [own, later].map((parts) => parts.map(locate));
   // The vendors can answer while AWS does.
   const software = new SoftwareChecks("quick");
   const ofSoftware = Promise.all([...own, ...later].map((part) => checkSoftware(software, part, [...own, ...later])));
-  const deployment = await deploymentOf(await Promise.all([...ownParts, ...laterParts]));
+  const parts = await Promise.all([...own, ...later].map(locate));
+  const deployment = await deploymentOf(parts);
   if (deployment.kind === "deployed") {
     return { deployment, rows: [] };
   }
-  const located = await Promise.all(ownParts);
+  const located = parts.slice(0, own.length);
   const rows = await Promise.all([
     ofSoftware.then((each) => each.flat()),
     ...located.flatMap((part) => [checkStoredSecrets(part), checkObjects(part)]),
     quotasOf(located),
     // Users can deploy one of these stacks without the others.
-    ...laterParts.map(async (part) => quotasOf([await part])),
+    ...parts.slice(own.length).map((part) => quotasOf([part])),
   ]);
-  return { deployment, rows: rows.flat() };
+  const accounts = parts.flatMap(({ stack: { name }, doubt }): Row[] =>
+    doubt === undefined ? [] : [{ kind: "account", name, ...notTried(doubt) }],
+  );
+  return { deployment, rows: [...accounts, ...rows.flat()] };
 }
 
 function hasInstances(stack: Stack): boolean {
