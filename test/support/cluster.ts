@@ -31,9 +31,10 @@ export function warnings(stack: TerraformStack): string[] {
 
 type Resource = Record<string, unknown> & { "//": { metadata: { path: string } } };
 
-function withoutEarlyCheck({ depends_on: all = [], ...rest }: Resource): Resource {
+function withoutEarlyCheck(resource: Resource): Resource {
+  const { depends_on: all = [], ...rest } = resource;
   const others = (all as string[]).filter((address) => address !== EARLY_CHECK_ADDRESS);
-  return others.length === 0 ? rest : { ...rest, depends_on: others };
+  return others.length === (all as string[]).length ? resource : others.length === 0 ? rest : { ...rest, depends_on: others };
 }
 
 /** A validated and synthesized stack. Looks up resources by type and construct path. */
