@@ -1,7 +1,11 @@
 import { Ran } from "./process";
 
-/** A shell condition: whether cloud-init's last stage has succeeded or failed. */
-export const CLOUD_INIT_ENDED = "systemctl is-active cloud-final 2> /dev/null | grep -qxE 'active|failed'";
+/** A shell condition: whether cloud-init's last stage has succeeded or failed. The repair of a failed boot resets the unit's state. */
+export const CLOUD_INIT_ENDED = `case $(systemctl is-active cloud-final 2> /dev/null) in
+  active | failed) true ;;
+  inactive) [ -e /run/cloud-init/result.json ] ;;
+  *) false ;;
+esac`;
 
 /** Prints what is wrong. apt works on a copy of its lists, so the check changes nothing, and needs no lock. */
 const FAULTS = `
