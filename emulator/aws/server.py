@@ -23,6 +23,7 @@ from typing import Any
 
 import boto3
 import calls
+import cbor_protocol
 import lifecycle_manager
 import xmltodict
 from namespaces import socket_in
@@ -88,9 +89,10 @@ def requests_take_turns(
     """moto is not thread-safe: a request that lists resources fails while another one creates some."""
     # Read the body first, so that a slow client does not block the others.
     environ["wsgi.input"] = io.BytesIO(get_input_stream(environ).read())
+    application = cbor_protocol.translating(functools.partial(answer, self))
     with turn:
         calls.record(environ)
-        response = calls.take(environ) if environ["PATH_INFO"] == calls.PATH else answer_once(functools.partial(answer, self), environ)
+        response = calls.take(environ) if environ["PATH_INFO"] == calls.PATH else answer_once(application, environ)
     return response(environ, start_response)
 
 
