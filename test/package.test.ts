@@ -13,6 +13,7 @@ import { IS_LONG_RUN } from "./support/long-run";
 import { NEWEST_NODE, OLDEST_NODE, withNode } from "./support/node-versions";
 import { EXAMPLES } from "./support/scenarios/examples";
 import { snippets } from "./support/snippets/snippets";
+import { platformWithTerrain } from "./support/terrain-app";
 
 const ROOT = join(__dirname, "..");
 
@@ -118,19 +119,14 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
   test(
     "synthesizes the same cluster with the packages of docs/upgrading.md",
     async () => {
-      const [, manifest] = /```json\n([^`]*)/.exec(readFileSync(join(ROOT, "docs/upgrading.md"), "utf8")) ?? [];
       // It uses the null provider and every file format, so this also compares the bundle with the sources.
-      const source = readFileSync(join(ROOT, "examples/platform/stack.ts"), "utf8").replace("../../lib", "mesos-constructs");
-      const main = 'const app = new (require("cdktf").App)(); new Platform(app, "platform"); app.synth();';
-      const terrain = new ConsumerApp(join(folder, "terrain"), `${source}${main}`, manifest);
-      await terrain.install(await tarball());
-      await terrain.synthesize(ModuleKind.CommonJS);
-      const [actual, expected] = [terrain.stack, JSON.stringify(Synthesized.of(EXAMPLES.platform()).json)].map((json) => {
+      const terrain = await platformWithTerrain(join(folder, "terrain"), await tarball());
+      const [actual, expected] = [terrain, JSON.stringify(Synthesized.of(EXAMPLES.platform()).json)].map((json) => {
         const { machines, edges } = SynthesizedCluster.fromJson(json);
         const addresses = Object.values<object>(JSON.parse(json).resource).flatMap((byName) => Object.keys(byName));
         return { addresses: addresses.sort(), edges, machines: machines.map(({ text }) => text) };
       });
-      expect(JSON.parse(terrain.stack)["//"].metadata.version).toMatch(/^0\.24\./);
+      expect(JSON.parse(terrain)["//"].metadata.version).toMatch(/^0\.24\./);
       expect(actual).toEqual(expected);
     },
     TIMEOUT,
