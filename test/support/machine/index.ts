@@ -1,5 +1,6 @@
 export { buildBase, buildPackagesLayer, type PackageFormat } from "./base";
 export { Bench, type BenchOptions } from "./bench";
+export { buildDebian13 } from "./debian-13";
 export { FileTree, type TreeEntry } from "./file-tree";
 export { type CloudInit, Machine } from "./machine";
 export { repacked } from "./repacked";
