@@ -112,7 +112,8 @@ class LocalInstance:
             result = text_of(self.path("/var/lib/cloud/data/result.json"))
             if not result or not self.path("/run/cloud-init/result.json").is_symlink():
                 state = "booting"
-            elif json.loads(result)["v1"]["errors"]:
+            # A deployment can have finished the setup since.
+            elif json.loads(result)["v1"]["errors"] and not self.path("/var/lib/mesos-constructs/health.json").exists():
                 lines = text_of(self.path("/var/log/cloud-init-output.log")).splitlines()
                 last = max((index for index, line in enumerate(lines) if "mesos-constructs: stopped" in line), default=len(lines))
                 problem = "\n".join(lines[: last + 1][-8:])
