@@ -117,6 +117,7 @@ describeMachines("a cluster from archives", () => {
     const bench = await Bench.start(plannedVpc(stackWith(builds.first)), { vendor, image });
     cluster = new Cluster(bench, { ensemble: ["master-1"], masters: ["master-1"], agents: { "agent-1": {} } });
     await bench.keepingLogs("archives", async () => {
+      bench.machine("broken-1").expectBrokenBoot();
       await bench.powerOn();
       for (const machine of [...cluster.masters, ...cluster.agents]) {
         expect((await machine.cloudInit()).errors).toEqual([]);
