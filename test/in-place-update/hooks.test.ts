@@ -12,7 +12,7 @@ const functionsIn = (text: string): string[] => text.match(/^\w+(?=\(\) [{(])/gm
 
 test("the steps call every hook", () => {
   expect(HOOKS).toContain("before_restart");
-  expect(HOOKS.filter((hook) => !new RegExp(`(^ +|then |\\$\\()${hook}[ ;\n]`, "m").test(LIBRARY))).toEqual([]);
+  expect(HOOKS.filter((hook) => !new RegExp(`(^ +|then |\\|\\| |\\$\\()${hook}[ ;\n]`, "m").test(LIBRARY))).toEqual([]);
 });
 
 test.each([

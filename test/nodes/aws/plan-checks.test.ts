@@ -54,7 +54,7 @@ test("all AWS resources use the provider that an aspect sets", () => {
     },
   });
   const { data, resource } = JSON.parse(Testing.synth(stack)) as Record<string, Record<string, Record<string, object>>>;
-  const all = [data, resource].flatMap((types) => Object.entries(types));
+  const all = [data, resource].flatMap((types) => Object.entries(types)).filter(([type]) => type.startsWith("aws_"));
   const others = all.filter(([, each]) => Object.values(each).some((one) => !("provider" in one))).map(([type]) => type);
   expect(others).toEqual([]);
 });

@@ -5,4 +5,9 @@ import { askTask, describeStory } from "./story";
 const readme = { stack: "the README's stack", failing: VOTERS, ask: askTask };
 
 describeStory("a missing download", { ...readme, program: README, fault: () => NO_INSTALLER });
-describeStory("a missing secret", { ...readme, program: CLOSED, fault: () => NO_GENERATED_SECRETS });
+describeStory("a missing secret", {
+  ...readme,
+  program: CLOSED,
+  fault: () => NO_GENERATED_SECRETS,
+  failing: ["agents-0001", ...VOTERS],
+});

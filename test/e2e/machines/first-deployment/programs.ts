@@ -9,11 +9,11 @@ export const JENKINS_PASSWORD = "/jenkins/password";
 /** The smallest stack, as the README prints it. */
 export const README = snippets().filter(({ name }) => name.startsWith("README.md"))[0].code;
 
-/** The same with generated secrets. */
+/** The same with generated secrets. Its agents need a dedicated machine. */
 export const CLOSED = README.replace(
   'cluster: "my-cluster"',
   'cluster: "my-cluster", security: mesos.ClusterSecurity.closed({ parameters: "/my-cluster" })',
-);
+).replace('"Agents", { nodes,', '"Agents", { size: 1,');
 
 /** A closed cluster with all seven constructs. Its agents, Traefik, and Jenkins have dedicated machines. */
 export const ALL_SEVEN = CLOSED.replace(
