@@ -1,5 +1,5 @@
 import { execFileSync } from "child_process";
-import { mkdirSync, readFileSync, writeFileSync } from "fs";
+import { cpSync, mkdirSync, readFileSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
 import { JenkinsPackages, JenkinsPlugins } from "../../../lib";
 import { DOWNLOADS, VENDORS } from "../../../lib/core/vendors";
@@ -69,14 +69,18 @@ export function publishJenkins(
   publishApt(servers, { uri: jenkins.packages, suite: "binary/", isDetached: true }, key, debs);
 }
 
-/** Adds Ubuntu's versions of Java to the repositories of a Debian image. They start the image's Java 17. */
-export function addUbuntuJava(image: string, fakes: FakeDownloads): void {
+/** Adds Ubuntu's versions of Java to the repositories of a Debian image. They start the image's Java 17, except for a real `java8`. */
+export function addUbuntuJava(image: string, fakes: FakeDownloads, java8?: string): void {
+  if (java8 !== undefined) {
+    cpSync(java8, join(image, "usr/lib/jvm/real-8"), { recursive: true, verbatimSymlinks: true });
+  }
   const folder = join(image, "srv/ubuntu");
   const list = join(image, "etc/apt/sources.list.d/ubuntu.list");
   [folder, dirname(list)].forEach((each) => mkdirSync(each, { recursive: true }));
   for (const version of [8, 21]) {
     const name = `openjdk-${version}-jre-headless`;
-    fakes.package(name, "99", {}, `ln -sfn java-17-openjdk-amd64 /usr/lib/jvm/java-${version}-openjdk-amd64`);
+    const target = version === 8 && java8 !== undefined ? "real-8" : "java-17-openjdk-amd64";
+    fakes.package(name, "99", {}, `ln -sfn ${target} /usr/lib/jvm/java-${version}-openjdk-amd64`);
     writeFileSync(join(folder, `${name}.deb`), readFileSync(join(fakes.folder, `${name}_99_all.deb`)));
   }
   writeFileSync(join(folder, "Packages"), execFileSync("apt-ftparchive", ["packages", "."], { cwd: folder }));

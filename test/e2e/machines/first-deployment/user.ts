@@ -1,6 +1,7 @@
 import { copyFileSync, readFileSync, renameSync, writeFileSync } from "fs";
 import { join } from "path";
 import { EARLY_CHECK_PROGRAM, EARLY_CHECK_VARIABLE } from "../../../../lib/core/early-check";
+import { condaPackage } from "../../../../scripts/embedded-aws/conda";
 import { EmbeddedAws } from "../../../../scripts/embedded-aws/embedded-aws";
 import { installFake } from "../../../fakes/fake-programs";
 import { AWS_NAMES, trustEverywhere } from "../../../fakes/secrets/aws-on-bench";
@@ -57,7 +58,8 @@ export class User {
     const authority = newCertificate([...VENDOR_HOSTS, ...AWS_NAMES]);
     const [image, certificate] = ["image", "certificate.pem"].map((name) => join(this.project.folder, name));
     trustEverywhere(image, authority);
-    addUbuntuJava(image, this.fakes);
+    // The real Marathon does not run on Java 17.
+    addUbuntuJava(image, this.fakes, process.env.DCOS_INSTALLER && condaPackage("openjdk", "8.0.472"));
     writeFileSync(certificate, authority.certificate + authority.privateKey, { mode: 0o600 });
     this.vendors = new VendorServers(authority);
     serveWorkingSoftware(this.vendors, this.key, this.fakes);
