@@ -91,7 +91,7 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
       const input = JSON.stringify({ stack: "my-cluster", laterStacks: [], values: [] });
       const options = { cwd: join(cwd, "cdktf.out/stacks/my-cluster"), env: { PATH: cwd, EARLY_CHECK_INPUT: input } };
       const early = await promisify(execFile)(process.execPath, ["early-check.cjs"], options);
-      expect(early.stdout).toMatch(/^Not checked:[^]*curl is not in the PATH[^]*found no fault in 0 of/);
+      expect(early.stdout).toMatch(/^Not checked:[^]*curl is not in the PATH[^]*could not run (\d+) of its \1 checks/);
     },
     TIMEOUT,
   );

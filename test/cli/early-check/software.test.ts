@@ -26,7 +26,7 @@ describeUnless(missingForVendors(), "the early check", () => {
 
   test("passes with one line, and asks only for the first byte of each package and download", async () => {
     machine(mesos(), tool());
-    expect(await step()).toBe("continues\nmesos-constructs: the early check of mesos found no fault in 5 of 5 checks\n");
+    expect(await step()).toBe("continues\nmesos-constructs: the early check of mesos found no fault in its 5 checks\n");
     expect(servers.requests.filter((each) => /\.deb|tool/.test(each)).sort()).toEqual([
       `${APT.uri}/pool/helper_2.deb bytes=0-0`,
       `${APT.uri}/pool/mesos_1.11.0.deb bytes=0-0`,
@@ -111,7 +111,9 @@ describeUnless(missingForVendors(), "the early check", () => {
     machine(mesos(), tool());
     const result = prepare();
     const text = await step({}, result instanceof Promise ? await result : {});
-    expect(text).toMatch(/^continues\nNot checked:\n[^]*found no fault in \d of \d checks\n$/);
+    expect(text).toMatch(
+      /^continues\nNot checked:\n[^]*could not run \d of its \d checks, and the deployment continues without them\n$/,
+    );
     expect(text).toMatch(expected);
   });
 

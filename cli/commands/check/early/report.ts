@@ -22,19 +22,15 @@ export function reportOf(stack: string, { deployment, rows: all }: Outcome): { t
   const faults = rows.filter(({ isDefinite }) => isDefinite);
   const open = rows.filter(({ result, isDefinite }) => result !== "ok" && !isDefinite);
   const stops = faults.length > 0 && deployment.kind === "first";
-  const found = `mesos-constructs: the early check of ${stack} found ${faults.length || "no"} ${faults.length > 1 ? "faults" : "fault"}`;
+  const found = `mesos-constructs: the early check of ${stack} found ${faults.length} ${faults.length > 1 ? "faults" : "fault"}:`;
+  const unchecked = open.filter(({ result, isUnread }) => result !== "warning" || isUnread);
   const lines = [
     ...section(
       "Warnings:",
       open.filter(({ result, isUnread }) => result === "warning" && !isUnread),
     ),
-    ...section(
-      "Not checked:",
-      open.filter(({ result, isUnread }) => result !== "warning" || isUnread),
-    ),
-    ...(faults.length === 0
-      ? [`${found} in ${rows.length - open.length} of ${rows.length} checks`]
-      : section(`${found}:`, faults)),
+    ...section("Not checked:", unchecked),
+    ...(faults.length === 0 ? [withoutFaults(stack, rows.length, unchecked.length)] : section(found, faults)),
     ...(stops ? STOPPED : []),
     ...(faults.length > 0 && deployment.kind === "unknown"
       ? [`The deployment continues, because it may not be the first one: ${printable(deployment.reason)}`]
@@ -42,6 +38,14 @@ export function reportOf(stack: string, { deployment, rows: all }: Outcome): { t
   ];
   // In its error, Terraform continues a line with the output.
   return { text: (stops ? ["", ...lines] : lines).join("\n"), stops };
+}
+
+function withoutFaults(stack: string, checks: number, unchecked: number): string {
+  const result =
+    unchecked === 0
+      ? `found no fault in its ${checks} checks`
+      : `could not run ${unchecked} of its ${checks} checks, and the deployment continues without them`;
+  return `mesos-constructs: the early check of ${stack} ${result}`;
 }
 
 const STOPPED = [
@@ -53,9 +57,12 @@ const STOPPED = [
   ]),
 ];
 
-/** Rows with the same reason share a line. A firewall has one reason for dozens of downloads, apart from their addresses. */
+/** Rows with the same reason share a line. A firewall has one reason for dozens of downloads from one host. */
 function section(heading: string, rows: readonly Row[]): string[] {
-  const groups = groupsOf(rows, ({ detail, fix, isDefinite }) => [isDefinite ? detail : detail.replace(/\w+:\/\/\S+/g, ""), fix]);
+  const groups = groupsOf(rows, ({ detail, fix, isDefinite }) => [
+    isDefinite ? detail : detail.replace(/(\w+:\/\/[^\s/]+)\S*/g, "$1"),
+    fix,
+  ]);
   const lines = groups.slice(0, MOST_SHOWN).flatMap((group) => {
     const [{ detail, fix, result, isDefinite }] = group;
     const line = `- ${shortList(group.map(({ kind, name }) => `${kind} ${name}`))}: ${detail}`;
