@@ -1,5 +1,6 @@
 import { VENDORS } from "../../../../lib/core/vendors";
 import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
+import { TRAEFIK_2 } from "../../../../lib/traefik/traefik-binary";
 import { sha256 } from "../../../cli/vendor-stack";
 import { EXPIRED_ON } from "../../../fakes/vendors/vendor-key";
 import { realTraefikRelease } from "../../../support/real-traefik";
@@ -73,5 +74,7 @@ export const NO_INSTALLER = movedDownload(DCOS_INSTALLER.url, (user, copy) =>
 
 export function noTraefik(): Fault {
   const [[url, archive]] = realTraefikRelease();
-  return movedDownload(url, (user, copy) => user.edit("binary: {", `binary: { url: "${copy}", sha256: "${sha256(archive)}",`));
+  return movedDownload(url, (user, copy) =>
+    user.edit('version: "2.11"', `version: "${TRAEFIK_2}", url: "${copy}", sha256: "${sha256(archive)}"`),
+  );
 }

@@ -17,8 +17,8 @@ import { Project } from "../../../support/project";
 import { synthesizeIn } from "../../../support/snippets/run";
 import { Terraform } from "../../../support/terraform";
 import { Instances } from "./instances";
-import { runCommand } from "./run-command";
 import { JENKINS_PASSWORD, STACK_NAME } from "./programs";
+import { runCommand } from "./run-command";
 import { serveWorkingSoftware } from "./vendors";
 
 export interface Deployment {

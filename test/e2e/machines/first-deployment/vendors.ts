@@ -1,8 +1,8 @@
 import { createHash } from "crypto";
 import { readFileSync } from "fs";
-import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
 import { JenkinsPackages } from "../../../../lib";
 import { HEALTH_REPORT } from "../../../../lib/jenkins/paths";
+import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
 import { publishJenkins, serveFakeVendors } from "../../../fakes/vendors/default-addresses";
 import { daemonScript, FakeDownloads } from "../../../fakes/vendors/fake-downloads";
 import { fakeInstaller } from "../../../fakes/vendors/fake-installer";
