@@ -88,7 +88,8 @@ describe("three voters", () => {
       "update",
     ]);
     await expectHealthy();
-    expect(readdirSync(join(cluster.project.folder, "cdktf.out/stacks/mesos"))).toEqual(["cdk.tf.json"]);
+    const stackFolder = join(cluster.project.folder, "cdktf.out/stacks/mesos");
+    expect(readdirSync(stackFolder)).toEqual(["cdk.tf.json", "early-check.cjs"]);
     expect([...volumes.snapshots.values()].map(({ tags }) => tags)).toEqual(
       Array(2).fill({ Name: expect.stringMatching(/^node-1\.\S+ \S+, copied /) }),
     );
