@@ -253,10 +253,13 @@ exec sh "$TMPDIR/real" "$@"`;
     const requests = log.filter((line) => !line.startsWith("at ")).map((line) => line.split(" "));
     return { status, stdout, stderr, requests };
   };
+  /** A reminder follows 45 seconds of silence. Their number varies, because the times of the requests depend on the process ID. */
+  const reminders = (min: number, max: number) =>
+    expect.stringMatching(`^(mesos-constructs: still waiting for the command step on i-1: InProgress\n){${min},${max}}$`);
 
   test("appears while it runs, with each line once, and takes no more requests", () => {
     const { requests, ...result } = following(90);
-    expect(result).toEqual({ status: 0, stdout: "first\n\n12: second\nended\nthird\n", stderr: "" });
+    expect(result).toEqual({ status: 0, stdout: "first\n\n12: second\nended\nthird\n", stderr: reminders(0, 1) });
     const times = requests.map(([time]) => Number(time)).filter((time) => time > 35 && time < 90);
     expect(times.filter((time, index) => time - times[index - 1] < 5)).toEqual([]);
   });
@@ -266,7 +269,7 @@ exec sh "$TMPDIR/real" "$@"`;
     ["never runs", '[ "$2" != send-command ] || echo reader; exit'],
   ])("appears at the end if the command that reads it %s", (_, onReader) => {
     const { requests, ...result } = following(190, onReader);
-    expect(result).toEqual({ status: 0, stdout: "ended\nfirst\n\n12: second\nthird\n", stderr: "" });
+    expect(result).toEqual({ status: 0, stdout: "ended\nfirst\n\n12: second\nthird\n", stderr: reminders(3, 4) });
     // The step itself, and readers after about half a minute and a minute and a half. The next pause has two minutes.
     expect(requests.filter(([, call]) => call === "send-command")).toHaveLength(3);
   });

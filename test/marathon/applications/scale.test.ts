@@ -35,8 +35,11 @@ describe.each(Object.entries(ACCESS))("over %s", (_, access) => {
     // Triggers contain the files of machines, and destroy provisioners cannot read locals.
     const text = JSON.stringify([locals, Object.values(resource.null_resource).map(({ provisioner }) => provisioner)]);
     const transport = access === ACCESS.SSH ? "cannot become root" : "--document-name AWS-RunShellScript";
-    const marks = [transport, "compare_files()", "def four_letter_word(", "def deploy(", "taskKillGracePeriodSeconds"];
-    expect(marks.map((mark) => [mark, text.split(mark).length - 1])).toEqual(marks.map((mark) => [mark, 1]));
+    const copiesOf = (mark: string) => text.split(mark).length - 1;
+    const marks = [transport, "compare_files()", "def deploy(", "taskKillGracePeriodSeconds"];
+    expect(marks.map((mark) => [mark, copiesOf(mark)])).toEqual(marks.map((mark) => [mark, 1]));
+    // The health check is part of two programs: one for the boot steps of all machines, and one for their updates.
+    expect(copiesOf("def four_letter_word(")).toBe(2);
   });
 
   test("each stack has the locals of its own steps", () => {
