@@ -88,16 +88,17 @@ function localPartsOf(
   return { program, input: JSON.stringify({ ...input, masters: localMasters, seconds: 6, ...overrides }) };
 }
 
-function linesOf(output: string): string[] {
+function linesOf(output: string, reminders = false): string[] {
   return output
     .trim()
     .split("\n")
-    .map((line) => line.replace(/^mesos-constructs: /, ""));
+    .map((line) => line.replace(/^mesos-constructs: /, ""))
+    .filter((line) => reminders || !line.startsWith("still waiting: "));
 }
 
 /**
  * Runs a script's program against local masters, with a fake clock unless `realTime` is set. `files` is a folder for the program's
- * files, so that several runs can share them.
+ * files, so that several runs can share them. The reminders of a waiting program are omitted unless `reminders` is set.
  */
 export async function runLocally(
   script: string,
@@ -105,12 +106,14 @@ export async function runLocally(
   {
     python = "python3",
     realTime = false,
+    reminders = false,
     files,
     args = [],
     ...options
   }: RunOptions & {
     readonly python?: string;
     readonly realTime?: boolean;
+    readonly reminders?: boolean;
     readonly files?: string;
     readonly args?: string[];
   } = {},
@@ -129,7 +132,7 @@ export async function runLocally(
     const exit = once(child, "exit") as Promise<[number]>;
     const [out, error] = await Promise.all([text(child.stdout), text(child.stderr)]);
     const [status] = await exit;
-    return { status, lines: linesOf(`${out}${error}`) };
+    return { status, lines: linesOf(`${out}${error}`, reminders) };
   } finally {
     rmSync(folder, { recursive: true });
   }

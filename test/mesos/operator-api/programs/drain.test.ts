@@ -34,7 +34,7 @@ describe.each(PYTHONS)("with %s", (python) => {
   test("says twice a minute that no master answers", async () => {
     const { port } = await start({});
     await master.stop();
-    const { status, lines } = await runLocally(drain, port, { python, input: { agents: FIRST, seconds: 100 } });
+    const { status, lines } = await runLocally(drain, port, { python, reminders: true, input: { agents: FIRST, seconds: 100 } });
     expect([status, lines.filter((line) => /^still waiting: .*refused/i.test(line)).length]).toEqual([1, 3]);
   });
 
