@@ -17,8 +17,6 @@ function stackWith(content: string, Nodes: typeof NodeGroup | typeof NodePool, a
   return stack;
 }
 
-const only = (synthesized: Synthesized, type: string) => Object.values(synthesized.resources(type))[0];
-
 test("creates no bucket while the user data fits", () => {
   expect(Synthesized.of(stackWith("small", NodeGroup)).resources("aws_s3_bucket")).toEqual({});
 });
@@ -39,9 +37,14 @@ test("accepts more files than one command of Systems Manager can name", () => {
 test.each([NodeGroup, NodePool])("keeps user data and commands of Systems Manager short in a %p", (Nodes) => {
   const stack = stackWith(TEXT, Nodes, MachineAccess.systemsManager());
   const synthesized = Synthesized.of(stack);
-  const { provisioner } = only(synthesized, "null_resource");
-  // One command has at most 60,000 bytes. This measures more than a command has, because it includes the scripts that send it.
-  expect(gzipSync(JSON.stringify(provisioner)).toString("base64").length).toBeLessThan(50_000);
+  const steps = Object.values(synthesized.resources("null_resource"));
+  // The boot step and the update.
+  expect(steps).toHaveLength(2);
+  for (const { provisioner } of steps) {
+    const [{ "local-exec": call }] = provisioner as [{ "local-exec": { environment: { SCRIPT: string } } }];
+    // One command has at most 60,000 bytes.
+    expect(gzipSync(call.environment.SCRIPT).toString("base64").length).toBeLessThan(60_000);
+  }
   expect(JSON.stringify(synthesized.resources("aws_iam_role_policy"))).toMatch(/s3:GetObject[^}]*\}:s3:::\$\{[^}]+\}\/files/);
   expect(SynthesizedCluster.fromStack(stack).machines[0].file("/etc/large")).toMatchObject({ content: TEXT, owner: "web" });
 });
