@@ -1,9 +1,9 @@
-import { program } from "../core/program";
 import { SOURCE_PACKAGES } from "../core/vendors";
 import { MachineConfig } from "../machine/merge";
 import { usesApt } from "../machine/repository-files";
+import { shellLibrary } from "./preamble";
 
-const FUNCTIONS = program("update/source-packages.sh").replace(/^ *# .*\n/gm, "");
+const FUNCTIONS = shellLibrary("update/source-packages.sh");
 
 /** The commands that remove unwanted packages with their own entry for a repository, and the functions that they call. */
 export function removeSourcePackages({ operatingSystem, unwantedPackages }: MachineConfig): string[] {
