@@ -47,10 +47,10 @@ export class ClusterHeld extends Failure {
   }
 }
 
-/** The error for a claim. The deployment's step is still running, or its machine has died. */
+/** The error for a claim. The deployment's step is still running, or EC2 does not show that it has died. */
 export function heldByDeployment(claim: Claim): Failure {
   return new Failure(
     describeClaim(claim),
-    "run this command again when that step has ended. If its machine has died, that takes at most its healthTimeout and five more minutes",
+    "run this command again when that step has ended. If its machine hangs, stop its EC2 instance, or wait for its healthTimeout and five more minutes",
   );
 }

@@ -7,6 +7,7 @@ import { runProgram } from "../cluster/remote";
 import { groupsOf } from "../collections";
 import { NoAnswer, Reading, readingOf } from "../health/reading";
 import { parseReport } from "../health/reports";
+import { DeadClaims } from "./dead-claims";
 import { OperationRecord, RecordStore, StoredRecord } from "./record";
 import { checkedClaims, checkedRecord } from "./untrusted";
 
@@ -31,6 +32,7 @@ export class ZooKeeperRecord implements RecordStore {
 
   public readonly name = "ZooKeeper";
 
+  private readonly deadClaims = new DeadClaims();
   private lastUsed?: ClusterMachine;
   private isAvoided: (machine: ClusterMachine) => boolean = () => false;
 
@@ -92,8 +94,10 @@ export class ZooKeeperRecord implements RecordStore {
     if ("problem" in report) {
       return new NoAnswer(new Error(report.problem));
     }
+
     this.lastUsed = machine;
-    return { ...report, record: checkedRecord(report.record), claims: checkedClaims(report.claims) };
+    const claims = await this.deadClaims.omitFrom(checkedClaims(report.claims), this.voters);
+    return { ...report, record: checkedRecord(report.record), claims };
   }
 }
 
