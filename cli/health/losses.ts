@@ -4,15 +4,26 @@ import type { Quorum } from "./cluster-health";
 
 const CONTENT = { ZooKeeper: "applications and jobs", Masters: "weights, quotas, maintenance, and drains" } as const;
 
-const unknownTasks = ({ name }: Quorum) => (name === "ZooKeeper" ? " Marathon ends tasks that the restored data lacks." : "");
+/**
+ * The effect of older data in ZooKeeper. Without a quorum, nothing can list the persistent volumes, and Marathon can be in a different app.
+ * So this does not depend on either. An empty ZooKeeper is different, because Marathon spares the volumes of other framework IDs.
+ */
+const NEWER_DATABASES =
+  "Databases: Marathon kills the tasks that the restored data lacks, and deletes their persistent volumes. " +
+  "If you run databases, first take snapshots of their agents' disks, as in docs/recovery.md#protect-newer-databases";
+
+/** The line about persistent volumes, if ZooKeeper is among the services that get older data. */
+export function databaseLosses(services: readonly string[]): string[] {
+  return services.includes("zookeeper") ? [NEWER_DATABASES] : [];
+}
 
 export function lossWithSurvivor(quorum: Quorum, survivor: string): string {
-  return `${quorum.name}: changes of ${CONTENT[quorum.name]} that had not reached ${survivor}.${unknownTasks(quorum)}`;
+  return `${quorum.name}: changes of ${CONTENT[quorum.name]} that had not reached ${survivor}.`;
 }
 
 export function lossWithBackup(quorum: Quorum, time?: number): string {
   const since = time === undefined ? "the last backup" : timeText(time);
-  return `${quorum.name}: all changes of ${CONTENT[quorum.name]} since ${since}.${unknownTasks(quorum)}`;
+  return `${quorum.name}: all changes of ${CONTENT[quorum.name]} since ${since}.`;
 }
 
 export function lossWithoutData({ name }: Quorum): string {

@@ -6,7 +6,7 @@ import { change } from "../fakes/operations/fake-terraform";
 import { FakeVolumes } from "../fakes/operations/fake-volumes";
 import { newNetwork } from "../support/cluster";
 import { deployed } from "./deployed-stack";
-import { followStatus, RESTORE, SERVICES, startEmpty, statusOf, stepsOf } from "./lost-quorum";
+import { DATABASE_WARNING, followStatus, RESTORE, SERVICES, startEmpty, statusOf, stepsOf } from "./lost-quorum";
 
 const DATA = [5, 5, 100];
 const WAIT = "status --wait";
@@ -97,6 +97,25 @@ describe("three voters", () => {
     expect({ status: (await run(RESTORE)).status, events: cluster.events }).toEqual({ status: 0, events: [] });
   });
 
+  test.each([
+    { source: "a survivor", lost: NODES.slice(1), warns: true },
+    { source: "a backup", lost: NODES, warns: true },
+    { source: "nowhere", lost: NODES, warns: false },
+  ])("with data from $source, status and the plan warn about databases: $warns", async ({ source, lost, warns }) => {
+    if (source === "a backup") {
+      volumes.backUp(...SERVICES);
+    }
+    volumes.destroy(...lost);
+
+    const [restore] = await stepsOf(cluster);
+    for (const command of ["status", restore]) {
+      const { stdout } = await cluster.run(...command.split(" "));
+      expect(stdout).toContain("What can be lost:");
+      expect(DATABASE_WARNING.test(stdout)).toBe(warns);
+    }
+    expect(cluster.events).toEqual([]);
+  });
+
   test.each(["node-2 node-3", "node-2 --volume zookeeper", "node-1"])("refuse `replace %s` in that state", async (words) => {
     volumes.destroy("node-2", "node-3");
     await expectRefusal(`replace ${words}`, /could destroy the last data of .*; follow the steps of .* status/);
@@ -158,9 +177,7 @@ describe("three voters", () => {
   test("return to the backup if all volumes are gone", async () => {
     volumes.backUp(...SERVICES);
     volumes.destroy(...NODES);
-    expect((await statusOf(cluster)).recovery?.losses[1]).toMatch(
-      /^ZooKeeper: all changes .* since 2026-01-01T03:00:00Z\. Marathon/,
-    );
+    expect((await statusOf(cluster)).recovery?.losses[1]).toMatch(/^ZooKeeper: all changes .* since 2026-01-01T03:00:00Z\.$/);
     expect(await stepsOf(cluster)).toEqual([RESTORE, WAIT, "drift --repair"]);
     await followStatus(cluster);
     await expectHealthy();

@@ -12,6 +12,7 @@ import {
 import { BACKUP_TAG } from "../../lib/core/backup-tag";
 import { FakeCluster } from "../fakes/operations/fake-cluster";
 import { newNetwork } from "../support/cluster";
+import { DATABASE_WARNING } from "./lost-quorum";
 
 const [MASTER, TWIN] = ["aaaaaaaa", "bbbbbbbb"];
 
@@ -91,6 +92,17 @@ describe("for a new closed cluster with different names", () => {
     expect(stdout).toContain("these parameters are newer or missing: /new/zookeeper/mesos.");
   });
 
+  test("warns about databases only if it finds snapshots of ZooKeeper", async () => {
+    const search = ["restore", "--from", "old.internal", "--cluster", "ZOLD"];
+    expect((await cluster.run(...search)).stdout).toMatch(DATABASE_WARNING);
+
+    snapshots = snapshots.filter(({ SnapshotId }) => SnapshotId === `snap-${MASTER}`);
+    expect(await cluster.run(...search, "--member", "master-1")).toMatchObject({
+      status: 0,
+      stdout: expect.not.stringMatching(DATABASE_WARNING),
+    });
+  });
+
   test("gives all members the snapshot of the one that you name", async () => {
     const { stdout } = await cluster.run("restore", "--from", "old.internal", "--cluster", "ZOLD", "--member", "master-1");
     expect(stdout.split(`snap-${MASTER}`)).toHaveLength(4);
@@ -159,6 +171,11 @@ describe("for a deployed component", () => {
   });
 
   const STEPS = ["terminate-instances", "wait", "create-tags", "delete-tags", "state rm"];
+
+  test("warns about databases before its confirmation", async () => {
+    expect((await cluster.run("restore")).stdout).toMatch(DATABASE_WARNING);
+    expect(changes).toEqual([]);
+  });
 
   test("waits for the end of the machines before the volumes leave the stack", async () => {
     expect(await cluster.run("restore", "--yes")).toMatchObject({ status: 0, stdout: expect.stringContaining("Deploy") });

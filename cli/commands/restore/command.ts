@@ -3,13 +3,14 @@ import { CDKTN, COMMAND } from "../../../lib/core/command";
 import { awsOf, checkedLocation } from "../../aws/account";
 import { AwsCli } from "../../aws/aws-cli";
 import { checkLocation, locationOf } from "../../aws/location";
-import { Component, componentsOf, copyWarnings, passwordWarnings } from "../../backups/components";
+import { Choice, Component, componentsOf, copyWarnings, passwordWarnings } from "../../backups/components";
 import { findSnapshots, isSearch, programText, SearchOptions } from "../../backups/find";
 import { Cluster } from "../../cluster/cluster";
 import { clusterOf } from "../../cluster/snapshots";
 import { State } from "../../cluster/state";
 import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
+import { databaseLosses } from "../../health/losses";
 import { readStacks, Stack, StackOptions, STACKS_ARGUMENT } from "../../stacks/stacks";
 import { confirm, YES_OPTION } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
@@ -146,6 +147,14 @@ function targetOf(stack: Stack): Target[] {
   return components.length === 0 ? [] : [{ stack, components, aws: awsOf(stack), terraform: new Terraform(stack.directory) }];
 }
 
+async function warningsAbout(stack: Stack, aws: AwsCli, choices: readonly Choice[]): Promise<string[]> {
+  return [
+    ...databaseLosses(choices.map(({ component }) => component.name)),
+    ...copyWarnings(choices),
+    ...(await passwordWarnings(stack, aws, choices)),
+  ];
+}
+
 /** The first run of a restore: finds the snapshots, and prints the `snapshotIds` for the program. */
 async function printSnapshotIds({ stack, components, aws }: Target, state: State, options: SearchOptions): Promise<void> {
   const tags = components
@@ -163,8 +172,7 @@ async function printSnapshotIds({ stack, components, aws }: Target, state: State
       "",
       ...choices.map((choice) => `${programText(choice)}\n`),
       ...notes,
-      ...copyWarnings(choices),
-      ...(await passwordWarnings(stack, aws, choices)),
+      ...(await warningsAbout(stack, aws, choices)),
       next,
     ].join("\n"),
   );
@@ -194,7 +202,7 @@ async function prepareRestore(
   if (!force) {
     choices.forEach((choice) => checkOrigin(choice, state));
   }
-  const warnings = [...copyWarnings(choices), ...(await passwordWarnings(stack, aws, choices))];
+  const warnings = await warningsAbout(stack, aws, choices);
   const oldMembers = await OldMembers.of(aws, choices, state);
   if (oldMembers.exist) {
     const cluster = await Cluster.find(options, [stack.name]);

@@ -2,6 +2,7 @@ import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { ClusterHealth } from "../../health/cluster-health";
 import { electionLines, postponedElectionLines } from "../../health/elections";
+import { databaseLosses } from "../../health/losses";
 import { CertainLoss, DataLoss, goneVolumes, subjectOf } from "../../health/lost-data";
 import { emptyZooKeepers, otherLosses, toCreate, toTerminate } from "../../health/lost-members";
 import { isStray } from "../../health/problems";
@@ -23,7 +24,13 @@ export function planText(health: ClusterHealth, losses: readonly DataLoss[], sou
       .filter((machine) => !goneVolumes(health, machine).includes(quorum.service))
       .map(({ fqdn, volumes }) => `  ${volumes.find(({ name }) => name === quorum.service)?.id}  ${fqdn} ${quorum.service}`),
   );
-  const costs = [...sources.map(({ cost }) => cost), ...otherLosses(health, losses)];
+  const emptied = sources.filter(({ survivor, snapshots }) => survivor === undefined && snapshots === undefined);
+  const restored = losses.filter((loss) => !emptied.some((source) => source.loss === loss));
+  const costs = [
+    ...sources.map(({ cost }) => cost),
+    ...databaseLosses(restored.map(({ quorum }) => quorum.service)),
+    ...otherLosses(health, losses),
+  ];
   const ifAny = (list: readonly unknown[], ...lines: string[]) => (list.length === 0 ? [] : lines);
   return [
     ...losses.flatMap(({ quorum, kind }) =>

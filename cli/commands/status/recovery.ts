@@ -7,7 +7,7 @@ import { lacksCurrentStage } from "../../cluster/stage-records";
 import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { hasFailedBoot } from "../../health/failed-boots";
-import { lossWithBackup, lossWithoutData, lossWithSurvivor } from "../../health/losses";
+import { databaseLosses, lossWithBackup, lossWithoutData, lossWithSurvivor } from "../../health/losses";
 import { dataLosses, describeLoss, Finding, HOSTS_GUIDE, runsEmpty, subjectOf } from "../../health/lost-data";
 import { newestSurvivor, otherLosses } from "../../health/lost-members";
 import { connectionFailure } from "../../health/problems";
@@ -150,11 +150,12 @@ const unknownOnHosts = (quorum: Quorum) =>
 
 function costOf(health: ClusterHealth, loss: Finding, all: readonly Backups[]): string[] {
   const { quorum, kind, survivors } = loss;
+  const databases = databaseLosses([quorum.service]);
   if (kind === "restoring") {
-    return [`${quorum.name}: changes that the restored volumes lack.`];
+    return [`${quorum.name}: changes that the restored volumes lack.`, ...databases];
   }
   if (loss.kind === "suspected") {
-    return [`${quorum.name}: with a restore, all changes that only ${namesOf(loss.doubted)} have.`];
+    return [`${quorum.name}: with a restore, all changes that only ${namesOf(loss.doubted)} have.`, ...databases];
   }
   const backups = all.find((each) => each.loss === loss);
   if (survivors.length > 0) {
@@ -162,10 +163,13 @@ function costOf(health: ClusterHealth, loss: Finding, all: readonly Backups[]): 
     return [
       lossWithSurvivor(quorum, newestSurvivor(health, loss)?.hostname ?? `one of ${namesOf(survivors)}`),
       ...(rival === undefined ? [] : [`With the backup, ${lossWithBackup(quorum, rival.time)}`]),
+      ...databases,
     ];
   }
   const hasNone = isOnHosts(quorum) || backups?.own.length === 0;
-  return [hasNone ? lossWithoutData(quorum) : lossWithBackup(quorum, backups && usableBackupsIn(backups).at(0)?.time)];
+  return hasNone
+    ? [lossWithoutData(quorum)]
+    : [lossWithBackup(quorum, backups && usableBackupsIn(backups).at(0)?.time), ...databases];
 }
 
 function stepsFor(
