@@ -79,6 +79,13 @@ export function withAcceptedLosses(baseline: Baseline, health: ClusterHealth, na
   };
 }
 
+/** The baseline in which these applications need no healthy instance. See `Operation.mayBeDown`. */
+export function withOutages(baseline: Baseline, applications: readonly string[]): Baseline {
+  const zeros = Object.fromEntries(applications.map((id) => [id, 0]));
+  const instances = Object.entries(baseline.instances).map(([marathon, counts]) => [marathon, { ...counts, ...zeros }]);
+  return { ...baseline, instances: Object.fromEntries(instances) };
+}
+
 /** Throws an error unless each name belongs to a machine or can be the ID of an application. */
 export function checkLossNames(health: ClusterHealth, names: readonly string[]): void {
   const unknown = names.filter((name) => !name.startsWith("/") && machinesWithNames(health, [name]).length === 0);

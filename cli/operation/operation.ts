@@ -80,6 +80,8 @@ export class Operation {
   public earlier?: UnfinishedOperation;
   /** The machines that this run takes out of service. No step waits for them while they are powered off. */
   public mayBeOff: readonly ClusterMachine[] = [];
+  /** The IDs of the applications that may fail with a database that this run leaves down. No step waits for them. */
+  public mayBeDown: readonly string[] = [];
 
   private readonly runId = newId();
   private readonly origin: Origin;

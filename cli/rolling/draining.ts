@@ -116,13 +116,13 @@ export class Drains {
     batch: Batch,
     impactOn: (machine: ClusterMachine) => Impact,
   ): Promise<void> {
-    const accepted = this.operation.acceptedApplications;
+    const { acceptedApplications: accepted, mayBeDown } = this.operation;
     for (const reason of new Set(agents.map((agent) => impactOn(agent).endsTasks))) {
       const sameReason = agents.filter((agent) => impactOn(agent).endsTasks === reason);
       const undo = commandFor(health, "drain --undo", sameReason);
       const advice = `Add agents or scale down the applications that do not fit, and ${TRY_AGAIN}, or bring the agents back with ${undo}`;
       const operatorDrain = impactOn(sameReason[0]).staysDrained === true ? { held: true, advice } : {};
-      await changeAgents("drain", health, sameReason, batch, { reason, accepted, ...operatorDrain });
+      await changeAgents("drain", health, sameReason, batch, { reason, accepted, mayBeDown, ...operatorDrain });
     }
   }
 
@@ -186,6 +186,8 @@ interface DrainDetails {
   readonly advice?: string;
   /** The IDs of the applications that need not recover from earlier drains. */
   readonly accepted?: readonly string[];
+  /** See `Operation.mayBeDown`. */
+  readonly mayBeDown?: readonly string[];
 }
 
 /**

@@ -7,12 +7,14 @@ import { failed, Problem } from "../health/problems";
 import { NoAnswer } from "../health/reading";
 import { InstanceCounts, instanceCounts } from "../operation/applications";
 import {
+  Baseline,
   baselineOf,
   checkLossNames,
   machinesWithNames,
   shortfallsOf,
   withAcceptedLosses,
   withMissingCounts,
+  withOutages,
 } from "../operation/baseline";
 import { FailureSummary } from "../operation/failure-summary";
 import { Operation } from "../operation/operation";
@@ -135,7 +137,7 @@ export class Guard {
     const mustBecomeHealthy = toReactivate.filter((machine) => replaced.includes(machine) || isUp(before, machine));
     await this.returnToService.bringBack(before, toReactivate, mustBecomeHealthy, action);
     this.summary.note(changed, action.state);
-    this.health = await waitForBaseline(before, baselineOf(before), batch, { mayBeOff: operation.mayBeOff });
+    this.health = await waitForBaseline(before, this.requiredAfter(before), batch, { mayBeOff: operation.mayBeOff });
     await this.endStep(batch);
   }
 
@@ -156,7 +158,7 @@ export class Guard {
     });
     const drained = machines.filter((machine) => this.drains.owns(machine));
     await this.returnToService.bringBack(before, drained, machines, action);
-    this.health = await waitForBaseline(before, baselineOf(before), machines);
+    this.health = await waitForBaseline(before, this.requiredAfter(before), machines);
     await this.endStep(machines);
   }
 
@@ -192,7 +194,7 @@ export class Guard {
   /** Completes the step of an earlier run, which has replaced, rebooted, or restarted these machines. */
   public async resumeStep(batch: Batch, outcome: Outcome): Promise<void> {
     await this.returnToService.bringBack(this.health, batch, batch, outcome);
-    this.health = await waitForBaseline(this.health, baselineOf(this.health), batch);
+    this.health = await waitForBaseline(this.health, this.requiredAfter(this.health), batch);
     await this.endStep(batch);
   }
 
@@ -247,13 +249,18 @@ export class Guard {
     const { obligations, acceptedLosses } = operation;
     checkLossNames(health, acceptedLosses);
     const { baseline = withMissingCounts(baselineOf(health), instanceCounts(this.confirmed)) } = obligations;
-    obligations.baseline = withAcceptedLosses(baseline, health, acceptedLosses);
+    obligations.baseline = withOutages(withAcceptedLosses(baseline, health, acceptedLosses), operation.mayBeDown);
     const lost = machinesWithNames(health, acceptedLosses).filter((machine) => !isUp(health, machine));
     obligations.endStep(lost);
     for (const { fqdn } of lost.filter((machine) => !mayNeedReactivation(health, machine))) {
       obligations.drained.delete(fqdn);
     }
     operation.avoidForRecord((machine) => health.isOff(machine));
+  }
+
+  /** The health that must return after a step that began with this reading. */
+  private requiredAfter(before: ClusterHealth): Baseline {
+    return withOutages(baselineOf(before), this.operation.mayBeDown);
   }
 
   private async endStep(batch: Batch): Promise<void> {

@@ -44,6 +44,44 @@ function linesFor(health: ClusterHealth, agent: ClusterMachine, impact: Impact):
   ].filter((line) => line !== false);
 }
 
+/**
+ * If a run leaves a database down, its clients cannot recover. `--accept-loss` then also covers the losses that are still to come.
+ * Returns the value for `Operation.mayBeDown`, and the plan's lines about it.
+ *
+ * @param accepted the applications among the values of `--accept-loss`
+ */
+export function clientOutages(
+  health: ClusterHealth,
+  machines: Batch,
+  impact: Impact,
+  accepted: readonly string[],
+): { mayBeDown: string[]; lines: string[] } {
+  const stopping = new Set(machines.filter((machine) => mayLeaveDatabaseDown(health, machine, impact)));
+  if (stopping.size === 0) {
+    return { mayBeDown: [], lines: [] };
+  }
+
+  // The consent to delete one replica's volume must not end the wait for a replica that the run only restarts.
+  const returning = machines.flatMap((machine) => (stopping.has(machine) ? [] : persistentVolumesOn(health, machine)));
+  const mayBeDown = accepted.filter((id) => !returning.some(({ application }) => application === id));
+
+  const line =
+    mayBeDown.length > 0
+      ? `INTERRUPTION: ${mayBeDown.join(", ")} may lose all healthy instances. The command waits only for the other applications.`
+      : "Add --accept-loss for each application whose health check needs a database there. Otherwise, the command waits for it, and fails.";
+  return { mayBeDown, lines: [line] };
+}
+
+function mayLeaveDatabaseDown(health: ClusterHealth, machine: ClusterMachine, impact: Impact): boolean {
+  if (impact.staysDrained === true) {
+    return persistentVolumesOn(health, machine).length > 0 || hidesVolumesOn(health, machine);
+  }
+  return (
+    lostVolumes(health, machine, impact).length > 0 ||
+    (mayLoseUnlistedVolumes(health, machine, impact) && mayUseVolumes(health, machine))
+  );
+}
+
 /** Users' volumes, such as `mountDisks`, have the names of their devices. */
 const isAdditional = (name: string) => /^sd[a-z]$/.test(name);
 

@@ -3,7 +3,7 @@ import { namesOf } from "../cluster/names";
 import { Failure, Obstacle } from "../failure";
 import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { missingInstances } from "../operation/applications";
-import { baselineOf, shortfallsOf, withMissingCounts } from "../operation/baseline";
+import { baselineOf, shortfallsOf, withMissingCounts, withOutages } from "../operation/baseline";
 import { LockLost } from "../operation/lock";
 import { Operation } from "../operation/operation";
 import { printError } from "../terminal/output";
@@ -83,8 +83,8 @@ export class Takedown {
    * Marathons stay, because a run for some of the stacks does not see all of them.
    */
   private updateBaseline(health: ClusterHealth): void {
-    const { obligations, hasBegun, isGuest } = this.operation;
-    const current = baselineOf(health);
+    const { obligations, hasBegun, isGuest, mayBeDown } = this.operation;
+    const current = withOutages(baselineOf(health), mayBeDown);
     const { baseline: stored = current } = obligations;
     if (!hasBegun || (!isGuest && shortfallsOf(stored, health).length === 0)) {
       obligations.baseline = withMissingCounts(current, stored.instances);

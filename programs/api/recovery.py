@@ -11,7 +11,8 @@ until the application has as many healthy instances as before. An entry has thes
 - `changes`: by Auto Scaling group, the configuration whose rollout last ended instances
 
 The input `accepted` lists the paths of applications whose loss the operator has accepted. Their old entries are deleted, so the
-instances that they still have are protected like those of any other application.
+instances that they still have are protected like those of any other application. Those in `mayBeDown` get no new entries
+either, because they can fail with a database that the operator stops.
 
 An instance with a persistent volume returns only with its agent. So it is not recorded if an operator holds the drain.
 """
@@ -120,9 +121,10 @@ def admit(mesos, candidates, frameworks, group=None, change=None, is_held=False)
     admitted, holding, stopping, unchecked = [], set(), [], set()
     visible = {task["slave_id"] for _, task in running_tasks(frameworks)}
     applications = applications_in(frameworks, settle_time(mesos))
+    protected = [key for key in applications if path_in(key) not in mesos.params.get("mayBeDown", [])]
     with locked_record(RECOVERY_RECORD) as record:
         forget_recovered(record, applications, frameworks)
-        entries = {key: record.get(key) or new_entry(applications[key]) for key in applications}
+        entries = {key: record.get(key) or new_entry(applications[key]) for key in protected}
         places = {key: serving(applications[key], entry) for key, entry in entries.items()}
         for agent in sorted(candidates, key=lambda each: each["hostname"]):
             here = [key for key in places if agent["id"] in places[key]]

@@ -57,6 +57,65 @@ describe("drain", () => {
   });
 });
 
+describe("a client that fails with its database", () => {
+  const STILL_WAITS = /^exit 1\n[^]*stopped after waiting .* application \/shop: 0 of 2/;
+
+  function failAfter(start: string): void {
+    cluster.onEvent = (event) => void (event.startsWith(start) && (cluster.applications["/shop"].healthy = 0));
+  }
+
+  beforeEach(() => {
+    cluster.applications["/shop"] = { healthy: 2, wanted: 2 };
+    failAfter("drain");
+  });
+  afterEach(() => (cluster.onScript = undefined));
+
+  test("gets advice in the plan", async () => {
+    expect(await run(`drain ${AGENT}`)).toContain("Add --accept-loss for each application whose health check needs a database");
+    expect(await run("drain agents-0002")).not.toContain("--accept-loss");
+  });
+
+  test("does not delay the first drain that accepts its loss, even on the masters", async () => {
+    const scripts: string[] = [];
+    cluster.onScript = (_, script) => void scripts.push(script);
+
+    expect(await run(`drain ${AGENT} --accept-loss /shop --yes`)).toMatch(
+      /^exit 0\n[^]*INTERRUPTION: \/shop may lose all[^]*Drained agents-0001\./,
+    );
+    expect(scripts.some((script) => script.includes('"mayBeDown":["/shop"]'))).toBe(true);
+    expect(cluster.operation.record).toEqual({});
+  });
+
+  test("can fail during a later batch", async () => {
+    failAfter("drain agents-0003");
+    expect(await run("drain agents-0001..agents-0003 --accept-loss /shop --yes")).toMatch(/^exit 0/);
+    expect(cluster.applications["/shop"].healthy).toBe(0);
+  });
+
+  test("does not delay a replacement that deletes the database", async () => {
+    failAfter("replace");
+    await run(`drain ${AGENT} --yes`);
+    expect(await run(`replace ${AGENT} --volume mesos-agent --accept-loss /db --accept-loss /shop --yes`)).toMatch(/^exit 0/);
+    expect(cluster.applications["/shop"].healthy).toBe(0);
+  });
+
+  test("is awaited if the same run stops an agent that keeps its volume", async () => {
+    const pooled = cluster.all.find(({ hostname }) => hostname === "ip-10-0-1-1") as FakeMachine;
+    persistentVolumes.set(pooled, [{ id: "kafka-0", application: null, hasOwnDisk: false }]);
+    persistentVolumes.set(cluster.machine(AGENT), [{ id: "shop#data#1", application: "/shop", hasOwnDisk: false }]);
+    expect(await run(`replace ${AGENT} ip-10-0-1-1 --accept-loss ip-10-0-1-1 --accept-loss /shop --yes`)).toMatch(STILL_WAITS);
+  });
+
+  test.each([
+    `drain ${AGENT} --accept-loss /other`,
+    "drain agents-0002 --accept-loss /shop",
+    `reboot ${AGENT} --accept-loss /shop`,
+    `replace ${AGENT} --accept-loss /shop`,
+  ])("is awaited by %s", async (words) => {
+    expect(await run(`${words} --yes`)).toMatch(STILL_WAITS);
+  });
+});
+
 test("reboot waits until the database is back", async () => {
   afterDrain(0);
   expect(await run(`reboot ${AGENT} --yes`)).toMatch(/^exit 1\n[^]*application \/db: 0 of 1/);

@@ -11,7 +11,7 @@ import { withoutAcceptedLosses } from "../../patching/pending-work";
 import { Guard } from "../../rolling/guard";
 import { Impact } from "../../rolling/impact";
 import { Batch, batchesOf } from "../../rolling/order";
-import { pinnedTaskLines } from "../../rolling/pinned-tasks";
+import { clientOutages, pinnedTaskLines } from "../../rolling/pinned-tasks";
 import { checkSteps } from "../../rolling/plan";
 import { isRepair } from "../../rolling/repairs";
 import { chosenMachines, findCluster, MACHINE_NAMES, MachineOptions, reachCluster, STACK_OPTION } from "../../rolling/selection";
@@ -86,11 +86,17 @@ async function drain(operation: Operation, confirmed: ClusterHealth, named: Batc
   const operationNotes = operation.admit({ isRepair: isRepair(operation, confirmed, named) });
   const batches = batchesOf(confirmed, agents);
   checkSteps(confirmed, batches, () => DRAIN);
+
+  const outages = clientOutages(confirmed, agents, DRAIN, operation.acceptedApplications);
   const undoCommand = confirmed.cluster.command(["drain --undo", ...rangesOf(agents)].join(" "), named[0].nodes.stack);
   const steps =
-    agents.length === 0 ? [] : [...drainPlan(confirmed, batches), `The agents get no tasks until you run ${undoCommand}`];
+    agents.length === 0
+      ? []
+      : [...drainPlan(confirmed, batches), ...outages.lines, `The agents get no tasks until you run ${undoCommand}`];
   await confirm([...operationNotes, ...notes, ...steps].join("\n"), yes);
+
   operation.mayBeOff = agents;
+  operation.mayBeDown = outages.mayBeDown;
   const poweredOff = await operation.run(async () => {
     const guard = await Guard.start(confirmed, operation);
     await recordOperator(guard.health, agents);

@@ -10,7 +10,7 @@ import { Guard } from "../../rolling/guard";
 import { lacksZooKeeperQuorum } from "../../rolling/guarded-call";
 import { replacement } from "../../rolling/impact";
 import { batchesOf } from "../../rolling/order";
-import { checkVolumeLosses, pinnedTaskLines } from "../../rolling/pinned-tasks";
+import { checkVolumeLosses, clientOutages, pinnedTaskLines } from "../../rolling/pinned-tasks";
 import { checkSteps } from "../../rolling/plan";
 import { isRepair } from "../../rolling/repairs";
 import { MACHINE_NAMES, MachineOptions, repeatable, STACK_OPTION } from "../../rolling/selection";
@@ -88,12 +88,22 @@ async function replaceMachines(
   const restoredFirst = [...abandoned, ...resumed];
   checkSteps(health, batches, () => replacement(volumes), restoredFirst);
   const inPools = [...poolMachines, ...[...renewals.keys()].flatMap((pool) => health.runningIn(pool))];
-  checkVolumeLosses(health, [...batches.flat(), ...inPools], replacement(volumes), operation.acceptedLosses);
+  const replaced = [...batches.flat(), ...inPools];
+  checkVolumeLosses(health, replaced, replacement(volumes), operation.acceptedLosses);
   if (batches.length + restoredFirst.length === 0) {
     [...poolMachines.map(({ pool }) => pool), ...renewals.keys()].forEach((pool) => checkCanReplace(health, pool));
   }
-  const plan = [...operationNotes, planText(selection, batches), ...pinnedTaskLines(health, inPools, () => replacement())];
+
+  const outages = clientOutages(health, replaced, replacement(volumes), operation.acceptedApplications);
+  const plan = [
+    ...operationNotes,
+    planText(selection, batches),
+    ...pinnedTaskLines(health, inPools, () => replacement()),
+    ...outages.lines,
+  ];
   await confirm(plan.filter(Boolean).join("\n"), options.yes);
+
+  operation.mayBeDown = outages.mayBeDown;
   await operation.run(() => replaceAll(selection, operation));
 }
 

@@ -116,6 +116,8 @@ export interface RecoveryOptions {
   readonly healthSeconds: number;
   /** The IDs of the applications that need not recover from earlier drains. */
   readonly accepted?: readonly string[];
+  /** The IDs of the applications that need not recover from this drain either. */
+  readonly mayBeDown?: readonly string[];
   /** What to do if they do not recover. */
   readonly advice?: string;
   /** Whether a command runs the program, which then already holds the cluster's lock. */

@@ -148,6 +148,19 @@ describe("after a batch", () => {
     expect(drained()).toEqual([FIRST]);
   });
 
+  test.each(PYTHONS)("neither protects nor awaits an application that may be down, with %s", async (python) => {
+    [polls, events] = [0, {}];
+    const input = { agents: `${FIRST} ${SECOND}`, healthSeconds: 120, seconds: 20, held: true, mayBeDown: ["/shop/web"] };
+    expect(await runLocally(drain, master.port, { python, files, input })).toMatchObject({ status: 0 });
+    expect([drained(), existsSync(record())]).toEqual([[FIRST, SECOND], false]);
+  });
+
+  test("awaits an application if only a different one may be down", async () => {
+    [polls, events] = [0, {}];
+    const input = { agents: FIRST, healthSeconds: 120, seconds: 20, held: true, mayBeDown: ["/shop"] };
+    expect(await runLocally(drain, master.port, { files, input })).toEqual(TIMED_OUT);
+  });
+
   test("waits only for as many healthy instances as before", async () => {
     tasks.push(task(THIRD, false));
     await run(drain, [FIRST]);
