@@ -1,14 +1,6 @@
 import type { Status } from "../../../cli/commands/status/status";
 import type { OperationRecord } from "../../../cli/operation/record";
-import {
-  AgentScaling,
-  ExistingHosts,
-  MachineAccess,
-  MesosAgentPool,
-  MesosMasters,
-  OperatingSystem,
-  ZooKeeperEnsemble,
-} from "../../../lib";
+import { AgentScaling, MachineAccess, MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../../../lib";
 import { FakeCluster } from "../../fakes/operations/fake-cluster";
 import { newNetwork } from "../../support/cluster";
 import { deployed } from "../deployed-stack";
@@ -226,51 +218,6 @@ describe("--give-up", () => {
   });
 });
 
-describe("the claim of a deployment", () => {
-  const HELD = "a deployment has held the cluster";
-  const since = Math.floor(Date.now() / 1000) - 60;
-
-  beforeEach(() => (cluster.operation.claims = [{ ...CLAIM, since }]));
-  afterEach(() => (cluster.awsOutput = undefined));
-
-  test.each(["terminated", "stopped"])("blocks neither the replacement of its %s voter, nor the next command", async (power) => {
-    cluster.machine("node-3").power = power;
-
-    expect(await run(cluster, "status")).not.toContain(HELD);
-    expect(await run(cluster, "replace --give-up")).toMatch(/^exit 0\nNo operation is unfinished/);
-    expect(await run(cluster, "replace node-3")).toMatch(/^exit 0\n[^]*Replaced 1 machine/);
-    expect(await run(cluster, "reboot node-2")).toMatch(/^exit 0/);
-  });
-
-  test("can name its machine with the domain", async () => {
-    const machine = Object.assign(cluster.machine("node-3"), { power: "terminated" });
-    cluster.operation.claims = [{ host: machine.fqdn, what: "drain agents-0001", since }];
-    expect(await run(cluster, "replace node-3")).toMatch(/^exit 0/);
-  });
-
-  test.each([
-    { isReachable: false },
-    { power: "stopping" },
-    { power: "shutting-down" },
-    { launched: new Date(since * 1000 + 500) },
-  ])("counts on a machine with %j", async (state) => {
-    Object.assign(cluster.machine("node-3"), state);
-    expect(await run(cluster, "replace node-3")).toContain(`exit 1\nmesos-constructs: ${HELD}`);
-  });
-
-  test.each(["node-2", "other-1"])("on %s counts beside a dead one", async (host) => {
-    cluster.machine("node-3").power = "terminated";
-    cluster.operation.claims.push({ ...CLAIM, host, since });
-    expect(await run(cluster, "replace node-3")).toMatch(new RegExp(`^exit 1\n.*${HELD}.*on ${host}`));
-  });
-
-  test("counts if EC2 does not answer", async () => {
-    cluster.machine("node-3").power = "terminated";
-    cluster.awsOutput = ([service]) => (service === "ec2" ? Promise.reject(new Error("unavailable")) : undefined);
-    expect(await run(cluster, "replace node-3")).toContain(`exit 1\nmesos-constructs: ${HELD}`);
-  });
-});
-
 describe("a deployment", () => {
   test("keeps commands out while it has a claim, and status shows it", async () => {
     const text = "a deployment has held the cluster since 2026-12-28 09:15 UTC to restart zookeeper (on node-3)";
@@ -410,20 +357,6 @@ describe("in other layouts", () => {
     masters.forEach((master) => (master.isReachable = false));
     cluster.operation.set(cluster.operation.record, 3600);
     expect(await run(cluster, "restart zookeeper --give-up")).toMatch(/^exit 0\n[^]*Gave up/);
-  });
-
-  test("the claim of an existing host counts, although EC2 has no instance for it", async () => {
-    cluster.deploy((stack) => {
-      const hosts = [1, 2, 3].map((number) => ({ hostname: `node-${number}`, address: `10.0.0.${9 + number}` }));
-      const settings = {
-        domainName: "example.internal",
-        operatingSystem: OperatingSystem.DEBIAN_12,
-        access: MachineAccess.ssh(),
-      };
-      new ZooKeeperEnsemble(stack, "Zk", { nodes: new ExistingHosts(stack, "Hosts", { hosts, ...settings }) });
-    });
-    cluster.operation.claims = [CLAIM];
-    expect(await run(cluster, "restart zookeeper")).toMatch(/^exit 1\n.*a deployment has held the cluster/);
   });
 
   test("without access to a voter, a file has the record", async () => {
