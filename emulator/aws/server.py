@@ -334,6 +334,13 @@ def volume_of_a_running_instance_is_busy(detach, self):
     return responses.ActionResult({"VolumeId": attachment.volume_id, "InstanceId": attachment.instance_id, "State": "busy"})
 
 
+@repair(Instance, "__init__")
+def instances_report_hibernation(create, self, *args, **options):
+    """EC2 describes this option for every instance, and moto only if the request had it."""
+    create(self, *args, **options)
+    self.hibernation_options = self.hibernation_options or {"Configured": False}
+
+
 @repair(Instance, "terminate")
 def interfaces_outlive_their_instance(terminate, self):
     """moto leaves interfaces attached to a terminated instance, so they can be neither deleted nor attached to its replacement."""

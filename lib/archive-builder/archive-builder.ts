@@ -3,6 +3,7 @@ import { Construct } from "constructs";
 import { DataAwsS3Object } from "../core/aws";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
+import { lastingId } from "../core/lasting-path";
 import { checkTags } from "../core/tags";
 import { Fn, TerraformResource } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
@@ -55,7 +56,7 @@ export class ArchiveBuilder extends Construct {
     instanceProfile.allowObjects("s3:PutObject", [`s3://${bucket}/${key}`, `s3://${bucket}/${key}.log`]);
     const { connections } = new ComponentSecurityGroup(this, "SecurityGroup", {
       networkContext: networkContextOf(network),
-      name: id,
+      name: lastingId(this),
       description: "Build of an archive",
       proxy: build.outbound?.proxy,
       tags,

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { DataAwsDefaultTags, SecurityGroup } from "../core/aws";
+import { lastingPath } from "../core/lasting-path";
 import { program } from "../core/program";
 import { ref, TerraformLocal, TerraformResource, Token } from "../core/terraform";
 import { regionOf } from "../nodes/aws/location";
@@ -8,7 +9,7 @@ import { awsCredentials, warnAboutProvider } from "../remote/aws-credentials";
 import { awsCliVariables, localStep } from "../remote/local-step";
 import { asDestroyProvisioner } from "../remote/provisioner";
 import { addDependency } from "../terraform/dependencies";
-import { markAsBilled } from "../terraform/early-check";
+import { waitForEarlyCheck } from "../terraform/early-check";
 import { referencesInJson, renderTemplate } from "../terraform/template";
 import { Build, buildUserData } from "./build";
 
@@ -73,7 +74,7 @@ export function addBuildSteps(scope: Construct, props: BuildStepsProps): Terrafo
   });
   step.addOverride("triggers_replace", { url, commands: renderTemplate(build.commands) });
   addDependency(step, before);
-  markAsBilled(step);
+  waitForEarlyCheck(step);
   return step;
 }
 
@@ -108,7 +109,7 @@ function instanceRequest(scope: Construct, props: BuildStepsProps, url: string):
     ],
     TagSpecifications: ["instance", "volume"].map((ResourceType) => ({ ResourceType, Tags: null })),
   };
-  const own = new TerraformLocal(scope, "tags", { ...options.tags, Name: renderTemplate(scope.node.path), Archive: url });
+  const own = new TerraformLocal(scope, "tags", { ...options.tags, Name: renderTemplate(lastingPath(scope)), Archive: url });
   const defaults = new DataAwsDefaultTags(scope, "default-tags");
   const merged = `merge(data.aws_default_tags.${defaults.friendlyUniqueId}.tags, local.${own.friendlyUniqueId})`;
   const tags = `\${jsonencode([for key, value in ${merged} : { Key = key, Value = value }])}`;

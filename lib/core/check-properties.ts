@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkPackages } from "./check-packages";
 import { checkAll, ConfigurationError, ErrorDetails, throwAll } from "./errors";
 import { useOriginsOf } from "./file-origins";
+import { markAsLibraryConstruct } from "./lasting-path";
 import { isPlainObject } from "./plain-object";
 import { example, exported, INTERFACES, isInstance, noun, PRIMITIVES, PropertyTypes } from "./property-types";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
@@ -32,6 +33,7 @@ export function checkProperties<T extends object>(
   checkSettings?: (path: string, properties: Partial<T>) => void,
 ): T {
   checkPackages(construct);
+  markAsLibraryConstruct(construct);
   useOriginsOf(construct);
   const checker = new Checker(construct.node.path);
   const checked = checker.check("", type, properties ?? ({} as T));

@@ -57,6 +57,11 @@ export interface MoveStage {
   readonly oldMembers?: ReadonlyArray<{ readonly hostname: string; readonly fqdn: string; readonly myId: number }>;
 }
 
+/** Whether a move can still return to the old hosts. Its last deployment has no rules for them. */
+export function canGoBack(move: MoveStage | undefined): boolean {
+  return Object.values(move?.oldAddresses ?? {}).some((blocks) => blocks.length > 0);
+}
+
 /** The value in the context. */
 export interface Stages {
   /** By the construct path of a group. Other groups are as the program describes them. */

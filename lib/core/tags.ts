@@ -102,6 +102,12 @@ export function roleTags<T extends Tags | undefined>(scope: IConstruct, tags: T)
   return restrictedTags(scope, "the IAM role", tags);
 }
 
+/** The tags that the Parameter Store accepts. Deployed networks and pools can have others, so those are no error. */
+export function parameterTags(tags: Tags | undefined): Tags | undefined {
+  const isAccepted = ([key, value]: [string, string]) => refusedCharacters("tags", "", COMMON, { [key]: value }).length === 0;
+  return tags && Object.fromEntries(Object.entries(tags).filter(isAccepted));
+}
+
 /** The tags whose keys Data Lifecycle Manager accepts on a policy. Snapshots get all tags from their volume. */
 export function snapshotPolicyTags(tags: Tags | undefined): Tags | undefined {
   return tags && Object.fromEntries(Object.entries(tags).filter(([key]) => !LIFECYCLE_MANAGER.inKey.test(knownText(key))));

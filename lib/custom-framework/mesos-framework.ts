@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { lastingId } from "../core/lasting-path";
 import { Size } from "../core/size";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
@@ -10,6 +11,7 @@ import { frameworkNodes } from "../frameworks/framework-deployment";
 import { endpointsOf } from "../frameworks/framework-model";
 import { IMesosMasters } from "../mesos/cluster";
 import { registerZkPath } from "../mesos/cluster-checks";
+import { protectZnode } from "../mesos/znode-assets";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, IConnectable } from "../network/connections";
 import { Port } from "../network/port";
@@ -62,7 +64,7 @@ export class MesosFramework extends Construct implements IConnectable {
     super(scope, id);
     props = checkProperties(this, "MesosFrameworkProps", props);
     const { path } = this.node;
-    const { masters, port, frameworkName = id.toLowerCase() } = props;
+    const { masters, port, frameworkName = lastingId(this).toLowerCase() } = props;
     const nodes = frameworkNodes(this, props);
     const closed = closedFramework(this, masters, nodes, frameworkName);
     const hasZnode = props.zkPath !== undefined || props.leaderElection === true;
@@ -127,6 +129,13 @@ export class MesosFramework extends Construct implements IConnectable {
     if (model.zkUrl !== undefined && model.zkPath !== undefined) {
       registerZkPath(this, masters.zooKeeper, model.zkUrl, model.zkPath);
     }
+    protectZnode(this, {
+      product: "a framework",
+      nodes: this.nodes,
+      port: model.port,
+      zooKeeper: masters.zooKeeper,
+      zkPath: model.zkPath,
+    });
     if (model.port !== undefined) {
       const port = Port.tcp(model.port);
       model.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, port, `operators to ${what}`));

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
+import { lastingPath } from "../core/lasting-path";
 import { TerraformStack } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { checkFrameworkRegistration } from "../mesos/acls/registration";
@@ -69,7 +70,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   if (acls !== undefined && framework.hasKeptLogin !== true) {
     checkFrameworkRegistration(scope.node.path, acls, { principal, role });
   }
-  addClusterService(masters, { path: scope.node.path, nodes: framework.nodes, connections });
+  addClusterService(masters, { path: lastingPath(scope), nodes: framework.nodes, connections });
   const allow = (from: Connections, to: Connections, port: number, description: string, ruleScope = scope) =>
     ConnectionRule.between(ruleScope, { from, to, port: Port.tcp(port), description });
   for (const zooKeeper of new Set(zooKeepers)) {

@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { MachineRole } from "../machine/machine-fragment";
 import { registerZkPath, keepsTls, warnAboutKeptUrls } from "../mesos/cluster-checks";
+import { protectZnode } from "../mesos/znode-assets";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections } from "../network/connections";
 import { checkSameVpc } from "../network/network-context";
@@ -63,8 +64,9 @@ export class FrameworkDeployment {
    * Creates the framework's security group, with rules for the cluster, its instances, and operators.
    *
    * @param role the role that the framework registers with. The default `*` has all unreserved resources
+   * @param isInMemory whether the framework ignores its state in ZooKeeper
    */
-  public connect(model: StatefulModel, role = "*"): Connections {
+  public connect(model: StatefulModel, role = "*", isInMemory = false): Connections {
     const { scope, props, nodes } = this;
     const { masters } = props;
     const what = model.product;
@@ -90,6 +92,13 @@ export class FrameworkDeployment {
       this.registration = registrationOf(role, model.authentication);
     }
     registerZkPath(scope, this.zooKeeper, model.zkUrl, model.zkPath);
+    protectZnode(scope, {
+      product: what,
+      nodes,
+      port: model.apiPorts[0].port,
+      zooKeeper: this.zooKeeper,
+      zkPath: isInMemory ? undefined : model.zkPath,
+    });
     for (const port of model.apiPorts.map((each) => Port.tcp(each.port))) {
       ConnectionRule.withinGroup(scope, connections, port, `${what} instances to their leader`);
       props.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, port, `operators to ${what}`));

@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { markAsLibraryConstruct } from "../core/lasting-path";
 import { checkPort } from "../core/ports";
 import { IMesosMasters } from "../mesos/cluster";
 import { IClusterNetwork } from "../network/cluster-network";
@@ -16,11 +17,12 @@ export class ImportedFramework extends Construct {
 
   public constructor(scope: Construct, id: string, attributes: FrameworkAttributes, port: number) {
     super(scope, id);
+    markAsLibraryConstruct(this);
     const { masters, hosts, https } = attributes;
     this.masters = masters;
     this.port = checkPort(this.node.path, "port", port);
     this.endpoints = endpointsOf(hosts, { scheme: https === true ? "https" : "http", port });
     this.network = attributes.network ?? masters.network;
-    this.connections = Connections._imported(this, id, attributes);
+    this.connections = Connections._imported(this, attributes);
   }
 }

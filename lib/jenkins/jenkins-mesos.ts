@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { markAsLibraryConstruct } from "../core/lasting-path";
 import { Size } from "../core/size";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
@@ -262,7 +263,8 @@ class ImportedJenkins extends Construct implements IJenkinsMesos {
 
   public constructor(scope: Construct, id: string, attributes: JenkinsMesosAttributes) {
     super(scope, id);
+    markAsLibraryConstruct(this);
     this.url = attributes.url;
-    this.connections = Connections._imported(this, id, attributes);
+    this.connections = Connections._imported(this, attributes);
   }
 }

@@ -1,6 +1,7 @@
 import { existsSync } from "node:fs";
 import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
+import { lastingPath } from "../core/lasting-path";
 import { App, TerraformLocal } from "../core/terraform";
 import { DEFAULT_LOCK_FILE } from "../mirror/lock-file";
 import { currentPlugins, LOCK_PLUGINS, PluginsLocal, readPluginLock } from "../mirror/plugin-lock";
@@ -23,10 +24,10 @@ export function lockedPlugins(scope: Construct, props: JenkinsMesosProps, jenkin
   }
   checkValue(path, { lockFile }, LOCK_FILE_PATH);
   const { mesos, request, defaults, own } = requestPlugins(path, jenkins, pluginNames, props.plugins);
-  const locked = currentPlugins(readPluginLock(path, lockFile), path, request);
+  const locked = currentPlugins(readPluginLock(path, lockFile), lastingPath(scope), request);
   const local: PluginsLocal = {
     mesosConstructsPlugins: {
-      path: renderTemplate(path),
+      path: renderTemplate(lastingPath(scope)),
       lockFile: renderTemplate(lockFile),
       request,
       defaults,

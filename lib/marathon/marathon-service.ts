@@ -31,6 +31,7 @@ import { marathonLog, secretsInLog } from "./marathon-log";
 import { checkMarathonSettings, resolveMarathon } from "./marathon-model";
 import { LogstashProtocol, MarathonServiceProps } from "./marathon-props";
 import { marathonRole } from "./marathon-role";
+import { InternalStoreBackend } from "./options/option-enums";
 import { ReadOnlyApi, readOnlyApi } from "./read-only-api";
 
 /** A Marathon service that this library defines or imports. */
@@ -179,7 +180,8 @@ export class MarathonService extends Construct implements IMarathonService {
     this.zkUrl = model.zkUrl;
     this.apiPort = model.apiPorts[0];
     this.port = this.apiPort.port;
-    this.connections = deployment.connect(model, props.options?.mesosRole);
+    const isInMemory = props.options?.internalStoreBackend === InternalStoreBackend.MEM;
+    this.connections = deployment.connect(model, props.options?.mesosRole, isInMemory);
     masters._pools.forEach(this, (ruleScope, pool) =>
       pool.taskPorts.forEach((port) =>
         ConnectionRule.between(ruleScope, {

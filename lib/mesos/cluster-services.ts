@@ -4,6 +4,7 @@ import { IMesosMasters } from "./cluster";
 
 /** A framework or a proxy of a cluster. */
 export interface ClusterService {
+  /** Its lasting path, which metrics have as a label. */
   readonly path: string;
   readonly nodes: INodes;
   /** Security group of its machines. */

@@ -150,6 +150,9 @@ export class AgentPoolRegistry {
   /** The dynamic reservations of this app. They add themselves. */
   public readonly reservations: Reservation[] = [];
 
+  /** For each construct of this app with persistent volumes, whether they can be on a pool. Call them during synthesis. */
+  public readonly volumePlacements: Array<(pool: IMesosAgentPool) => boolean> = [];
+
   private readonly pools: IMesosAgentPool[] = [];
   private readonly visits: PoolVisitor[] = [];
 

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { CloudwatchDashboard, CloudwatchMetricAlarm } from "../core/aws";
+import { lastingPath } from "../core/lasting-path";
 import { Fn, Token } from "../core/terraform";
 import { INamedNodes } from "../nodes/nodes";
 import { CAPACITY_METRICS } from "./mesos-metrics-model";
@@ -39,7 +40,9 @@ export function createDashboard(scope: Construct, masters: INamedNodes, namespac
     period,
     alarms: alarms.map((alarm) => ({ title: alarm.node.id, arn: alarm.arn })),
   });
-  const path = scope.node.path.replace(/[^\w-]/g, "-").slice(0, MAX_PATH_LENGTH);
+  const path = lastingPath(scope)
+    .replace(/[^\w-]/g, "-")
+    .slice(0, MAX_PATH_LENGTH);
   const address = Fn.replace(masters.addresses[0], ".", "-");
   new CloudwatchDashboard(scope, "dashboard", {
     dashboardName: `${path}-${masters._machines.networkContext.network?.vpcId}-${address}`,

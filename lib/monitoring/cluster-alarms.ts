@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { CloudwatchMetricAlarm } from "../core/aws";
 import { COMMAND } from "../core/command";
+import { lastingPath } from "../core/lasting-path";
 import { escapeTemplate } from "../core/template-text";
 import { Fn, Token } from "../core/terraform";
 import type { INamedNodes } from "../nodes/nodes";
@@ -93,7 +94,7 @@ export function createAlarms(scope: Construct, watched: WatchedCluster): string 
     ...Object.assign({}, ...frameworks.map(frameworkThresholds)),
   };
   const common = (name: string, description: string) => ({
-    alarmName: `${escapeTemplate(scope.node.path).replace(/\//g, "-")}-${name} ${unique}`,
+    alarmName: `${escapeTemplate(lastingPath(scope)).replace(/\//g, "-")}-${name} ${unique}`,
     alarmDescription: `Mesos cluster ${escapeTemplate(path)}: ${description}`,
     evaluationPeriods: alarms.evaluationPeriods,
     alarmActions: alarms.alarmActions,

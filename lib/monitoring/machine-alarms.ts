@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { lastingPath } from "../core/lasting-path";
 import { escapeTemplate } from "../core/template-text";
 import { TerraformStack } from "../core/terraform";
 import { isListToken } from "../core/tokens";
@@ -20,7 +21,7 @@ import { AlarmsModel } from "./mesos-metrics-model";
  * @param members the machines of ZooKeeper, unless a different cluster watches them
  */
 export function watchMachines(metrics: Construct, masters: IMesosMasters, members: INodes | undefined, model: AlarmsModel): void {
-  const alarms = new MachineAlarms(metrics, masters.node.path, masters._nodes as INamedNodes, model);
+  const alarms = new MachineAlarms(metrics, lastingPath(masters), masters._nodes as INamedNodes, model);
   alarms.watch(masters._nodes);
   alarms.watch(members);
   masters._pools.forEach(metrics, (_, pool) => alarms.watch(pool._nodes));
@@ -54,7 +55,7 @@ class MachineAlarms {
       return;
     }
     const ofCluster = this.placeFor(nodes, aws.network);
-    const place = { ...ofCluster, heading: `${ofCluster.heading}, machines ${escapeTemplate(machines.manifestPath)}` };
+    const place = { ...ofCluster, heading: `${ofCluster.heading}, machines ${escapeTemplate(lastingPath(machines.nodes))}` };
     if (watchesSize) {
       watchGroupSize(place, scaling);
     }
@@ -73,7 +74,7 @@ class MachineAlarms {
     const { metrics, alarms } = this;
     const stack = TerraformStack.of(nodes);
     const isOneStack = stack === TerraformStack.of(metrics);
-    const id = (isOneStack ? "" : `${metrics.node.path}/`) + nodes._machines.manifestPath;
+    const id = (isOneStack ? "" : `${lastingPath(metrics)}/`) + lastingPath(nodes._machines.whole.nodes);
     const scope = new Construct(isOneStack ? metrics : stack, id.replace(/\//g, "--"));
     followNetwork(scope, network);
     const hasReferences = [alarms.alarmActions, alarms.okActions].some((list) => isListToken(list) || list.some(isUnresolved));
@@ -104,6 +105,6 @@ class MachineAlarms {
   }
 
   private get prefix(): string {
-    return escapeTemplate(this.metrics.node.path).replace(/\//g, "-");
+    return escapeTemplate(lastingPath(this.metrics)).replace(/\//g, "-");
   }
 }

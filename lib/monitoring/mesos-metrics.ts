@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { lastingPath } from "../core/lasting-path";
 import { Lazy, TerraformStack } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { allowEgressTo } from "../frameworks/outside-host";
@@ -63,7 +64,7 @@ export class MesosMetrics extends Construct {
     const { path } = this.node;
     const { masters, marathons = [], metronomes = [] } = props;
     this.masters = masters;
-    const model = resolveMetrics(path, { name: masters.node.path, security: masters._security }, props);
+    const model = resolveMetrics(path, { name: lastingPath(masters), security: masters._security }, props);
     const zooKeeper = props.zooKeeper === false ? undefined : this.checkEnsemble(masters.zooKeeper);
     const members = zooKeeper?._nodes;
     const frameworks = [...marathons, ...metronomes].map((framework) => this.checkFramework(model, framework));
@@ -134,7 +135,8 @@ export class MesosMetrics extends Construct {
 
   private balancersOf(traefiks: readonly TraefikDiscovery[]): Map<string, string> {
     return new Map(
-      traefiks.map(({ node, _publicBalancer: balancer }) => {
+      traefiks.map((traefik) => {
+        const { node, _publicBalancer: balancer } = traefik;
         if (balancer === undefined) {
           throw new ConfigurationError(this.node.path, {
             what: "alarms.traefiks must have publicHttps, because only its load balancer counts errors",
@@ -142,7 +144,7 @@ export class MesosMetrics extends Construct {
             fix: "remove it from the list",
           });
         }
-        return [node.path, balancer.arnSuffix];
+        return [lastingPath(traefik), balancer.arnSuffix];
       }),
     );
   }
@@ -235,7 +237,7 @@ export class MesosMetrics extends Construct {
     services: Pick<WatchedCluster, "frameworks" | "balancers">,
     members?: INodes,
   ): string {
-    const { _nodes: masters, node } = this.masters;
+    const { _nodes: masters } = this.masters;
     if (masters === undefined) {
       throw new ConfigurationError(this.node.path, {
         what: "alarms are not supported for the imported masters",
@@ -247,7 +249,7 @@ export class MesosMetrics extends Construct {
     }
     watchMachines(this, this.masters, members, alarms);
     const cluster = createAlarms(this, {
-      path: node.path,
+      path: lastingPath(this.masters),
       masters,
       ...services,
       isOneStack: [masters, members ?? masters].every((nodes) => TerraformStack.of(nodes) === TerraformStack.of(this)),

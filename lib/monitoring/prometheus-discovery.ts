@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
+import { lastingPath } from "../core/lasting-path";
 import { MAX_TAGS, sentTags } from "../core/tags";
 import { Lazy, TerraformOutput } from "../core/terraform";
 import { registerUnique } from "../network/unique-names";
@@ -86,7 +87,7 @@ export class PrometheusDiscovery {
 
   private addHosts({ fqdns }: INodes): void {
     if (this.hosts.size === 0) {
-      const name = [...this.scope.node.path.split("/").slice(1), "prometheus_targets"].join("_").replace(/[^\w-]/g, "_");
+      const name = [...lastingPath(this.scope).split("/").slice(1), "prometheus_targets"].join("_").replace(/[^\w-]/g, "_");
       const value = lazyValue(() => [...this.hosts].map((fqdn) => this.targetOf(fqdn)));
       new TerraformOutput(this.scope, "prometheus-targets", { value }).overrideLogicalId(name);
     }

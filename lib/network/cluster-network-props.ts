@@ -17,7 +17,10 @@ export interface ClusterNetworkProps {
    */
   readonly secondaryCidrBlocks?: string[];
 
-  /** 1 to 8 different availability zones, such as `eu-west-1a`. Literals. Add new zones at the end, because the position decides the block. */
+  /**
+   * 1 to 8 different availability zones, such as `eu-west-1a`. Literals. Add new zones at the end, because the position decides the
+   * block of a new subnet. Deployed subnets keep their blocks, and a plan fails if it would take one from a machine.
+   */
   readonly availabilityZones: string[];
 
   /**

@@ -11,6 +11,7 @@ import {
   VpcIpv4CidrBlockAssociation,
 } from "../core/aws";
 import { checkProperties } from "../core/check-properties";
+import { markAsLibraryConstruct } from "../core/lasting-path";
 import { checkTags } from "../core/tags";
 import { TerraformProvider } from "../core/terraform";
 import { followNetwork } from "../terraform/aws-provider";
@@ -19,6 +20,7 @@ import { hasRulesForEach24, splitCidr } from "./addresses";
 import { ClusterNetworkAttributes, ClusterNetworkProps } from "./cluster-network-props";
 import { createReverseZone, createZone, furtherReverseZones } from "./dns-zones";
 import { describeImport } from "./import-local";
+import { protectSubnets } from "./network-assets";
 import {
   checkNetwork,
   checkNewBlocks,
@@ -54,7 +56,7 @@ export interface IClusterNetwork extends IConstruct {
   /** IDs of the machines' subnets: one for each of `availabilityZones`, in the same order. */
   readonly subnetIds: string[];
 
-  /** IPv4 blocks of the machines' subnets, in the same order. */
+  /** IPv4 blocks of the machines' subnets, in the same order. If you reorder the zones of a deployed `ClusterNetwork`, this list keeps its order. */
   readonly subnetCidrBlocks: string[];
 
   /** IDs of the public subnets, for example for a load balancer. A new network has one for each of `availabilityZones`, in the same order. */
@@ -189,6 +191,7 @@ export class ClusterNetwork extends Construct implements IClusterNetwork {
     });
     this.subnetIds = zones.map(({ subnetId }) => subnetId);
     this.publicSubnetIds = zones.map(({ publicSubnetId }) => publicSubnetId);
+    protectSubnets(this, zones);
 
     const region = checkRegion(this, availabilityZones);
     addS3Endpoint(this, { vpc, region, zones, isWanted: props.s3Endpoint, tags: tags("s3") });
@@ -220,6 +223,7 @@ class ImportedNetwork extends Construct implements IClusterNetwork {
 
   public constructor(scope: Construct, id: string, attributes: ClusterNetworkAttributes) {
     super(scope, id);
+    markAsLibraryConstruct(this);
     const { path } = this.node;
     const { vpcId, cidrBlock, domainName } = attributes;
     checkNetwork(path, attributes, 28);

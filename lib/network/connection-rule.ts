@@ -1,6 +1,7 @@
 import { createHash } from "node:crypto";
 import { Construct } from "constructs";
 import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../core/aws";
+import { lastingPath, markAsLibraryConstruct } from "../core/lasting-path";
 import { textOrTemplate } from "../core/template-text";
 import { TerraformResource, Token } from "../core/terraform";
 import { checkValue } from "../settings/check-value";
@@ -170,6 +171,7 @@ export class ConnectionRule extends Construct {
 
   private constructor(scope: Construct, id: string) {
     super(scope, id);
+    markAsLibraryConstruct(this);
   }
 }
 
@@ -195,10 +197,7 @@ function blockName(cidrBlock: string): string {
 
 /** Distinguishes connections of groups with the same name. */
 function digest(...ends: Construct[]): string {
-  return createHash("sha256")
-    .update(ends.map((end) => end.node.path).join("\n"))
-    .digest("hex")
-    .slice(0, 8);
+  return createHash("sha256").update(ends.map(lastingPath).join("\n")).digest("hex").slice(0, 8);
 }
 
 /** IDs cannot distinguish blocks that are Terraform references, so this adds a number. */

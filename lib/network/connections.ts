@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
+import { lastingId, markAsLibraryConstruct } from "../core/lasting-path";
 import { followNetwork, ProviderOwner } from "../terraform/aws-provider";
 import { checkSourceBlock } from "./cidr";
 import { ConnectionRule } from "./connection-rule";
@@ -34,7 +35,9 @@ export class Connections implements IConnectable {
    * @param securityGroupId ID of the group, such as `sg-0123456789abcdef0`
    */
   public static fromSecurityGroupId(scope: Construct, id: string, securityGroupId: string): Connections {
-    return Connections._fromSecurityGroup(new Construct(scope, id), id, securityGroupId);
+    const group = new Construct(scope, id);
+    markAsLibraryConstruct(group);
+    return Connections._fromSecurityGroup(group, lastingId(group), securityGroupId);
   }
 
   /** @internal */
@@ -50,7 +53,6 @@ export class Connections implements IConnectable {
   /** Connections of an external component. @internal */
   public static _imported(
     scope: Construct & { readonly network?: ProviderOwner },
-    id: string,
     { securityGroupId, cidrBlocks }: ConnectionsAttributes,
   ): Connections {
     const { path } = scope.node;
@@ -63,8 +65,8 @@ export class Connections implements IConnectable {
     followNetwork(scope, scope.network);
     cidrBlocks?.forEach((block) => checkSourceBlock(path, "cidrBlocks", block));
     return securityGroupId === undefined
-      ? Connections._fromCidrBlocks(scope, id, cidrBlocks ?? [])
-      : Connections._fromSecurityGroup(scope, id, securityGroupId);
+      ? Connections._fromCidrBlocks(scope, lastingId(scope), cidrBlocks ?? [])
+      : Connections._fromSecurityGroup(scope, lastingId(scope), securityGroupId);
   }
 
   /** Short name of the component, for descriptions of rules. */

@@ -7,6 +7,7 @@ import { warn } from "../core/warnings";
 import { firstAddressesOf24, hasRulesForEach24, reverseZoneBlock, reverseZoneName, vpcBlocks } from "./addresses";
 import type { IClusterNetwork } from "./cluster-network";
 import type { ClusterNetworkAttributes, ClusterSubnetAttributes } from "./cluster-network-props";
+import { protectNames } from "./network-assets";
 import { registerUnique } from "./unique-names";
 
 type Tags = Record<string, string>;
@@ -23,8 +24,10 @@ const FIX_FOR_REVERSE_ZONE =
   "keep the zone in a stack without a cluster, and pass its ID as reverseZoneId to each cluster's network";
 
 /** Creates the zone of a network's A records, and returns its ID. */
-export function createZone(network: Construct, vpcId: string, domainName: string, tags?: Tags): string {
-  return privateZone(network, "Zone", vpcId, domainName, FIX_FOR_DOMAIN, tags);
+export function createZone(network: Construct & IClusterNetwork, vpcId: string, domainName: string, tags?: Tags): string {
+  const zone = privateZone(network, "Zone", vpcId, domainName, FIX_FOR_DOMAIN, tags);
+  protectNames(network, zone, tags);
+  return zone.zoneId;
 }
 
 /** IDs of the reverse zones that each app creates, by VPC and name. */
@@ -34,7 +37,7 @@ const reverseZones = new WeakMap<IConstruct, Map<string, string>>();
 export function createReverseZone(network: Construct, vpcId: string, cidrBlock: string, tags?: Tags, id = "ReverseZone"): string {
   const { root } = network.node;
   const name = reverseZoneName(cidrBlock);
-  const zoneId = privateZone(network, id, vpcId, name, FIX_FOR_REVERSE_ZONE, tags);
+  const { zoneId } = privateZone(network, id, vpcId, name, FIX_FOR_REVERSE_ZONE, tags);
   reverseZones.set(root, (reverseZones.get(root) ?? new Map()).set(`${vpcId} ${name}`, zoneId));
   return zoneId;
 }
@@ -136,7 +139,7 @@ export function reverseZoneOf(network: IClusterNetwork, privateIp: string): stri
 }
 
 /** Creates a zone. A VPC sees only one zone of a name, and AWS would report a second one during the apply. */
-function privateZone(network: Construct, id: string, vpcId: string, name: string, fix: string, tags?: Tags): string {
+function privateZone(network: Construct, id: string, vpcId: string, name: string, fix: string, tags?: Tags): Route53Zone {
   const holder = registerUnique(network, "zone", vpcId, name);
   if (holder !== undefined) {
     throw new ConfigurationError(network.node.path, {
@@ -145,5 +148,5 @@ function privateZone(network: Construct, id: string, vpcId: string, name: string
       fix,
     });
   }
-  return new Route53Zone(network, id, { name, vpc: [{ vpcId }], tags: { ...tags, Name: name } }).zoneId;
+  return new Route53Zone(network, id, { name, vpc: [{ vpcId }], tags: { ...tags, Name: name } });
 }

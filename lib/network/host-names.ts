@@ -1,12 +1,13 @@
 import { IConstruct } from "constructs";
 import { ConfigurationError, unresolvedValue } from "../core/errors";
+import { lastingId } from "../core/lasting-path";
 import { hasToken } from "../core/tokens";
 import { checkUnique, checkValue } from "../settings/check-value";
 import { HOST_NAME } from "./names";
 
 /** Default prefix of host names: the ID of the construct, so that two groups have different names. */
 export function hostnamePrefixOf(construct: IConstruct): string {
-  return construct.node.id
+  return lastingId(construct)
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, "-")
     .replace(/^-+|-+$/g, "");

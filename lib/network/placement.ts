@@ -31,6 +31,13 @@ export function takeAddresses(construct: IConstruct, network: IClusterNetwork, c
   }
 }
 
+const withChosenAddresses = new WeakSet<IClusterNetwork>();
+
+/** Whether a machine of this app has a `privateIp` in a network. */
+export function hasChosenAddresses(network: IClusterNetwork): boolean {
+  return withChosenAddresses.has(network);
+}
+
 function sizeOf(block: string): number {
   const { first, last } = usableAddresses(block);
   return Number(last.bigInt() - first.bigInt()) + 1;
@@ -47,6 +54,9 @@ export function subnetForMember(
   index: number,
   privateIp?: string,
 ): ClusterSubnetAttributes {
+  if (privateIp !== undefined) {
+    withChosenAddresses.add(network);
+  }
   if (privateIp === undefined || Token.isUnresolved(privateIp)) {
     return subnetAt(network, index % network.subnetIds.length);
   }

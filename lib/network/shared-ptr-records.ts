@@ -1,6 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { DataAwsRoute53Records, Route53Record } from "../core/aws";
 import { ConfigurationError } from "../core/errors";
+import { lastingAddr } from "../core/lasting-path";
 import { escapeTemplate } from "../core/template-text";
 import { Fn, ref, TerraformIterator, TerraformResource, Token } from "../core/terraform";
 import { eachItem, expression } from "../terraform/template";
@@ -61,7 +62,7 @@ export function sharedPtrRecords(network: IClusterNetwork): Route53Record {
 function ownCopy(network: IClusterNetwork, blocks: string) {
   return {
     // Two networks can have the same domain.
-    setIdentifier: `${network.domainName.slice(0, MAX_DOMAIN_IN_IDENTIFIER)}-${network.node.addr.slice(-8)}`,
+    setIdentifier: `${network.domainName.slice(0, MAX_DOMAIN_IN_IDENTIFIER)}-${lastingAddr(network).slice(-8)}`,
     weightedRoutingPolicy: { weight: 1 },
     dependsOn: reverseZonesOf(network).map((zoneId, index) =>
       checkOtherCopies(network, `${ID}Check-${index + 1}`, zoneId, blocks),

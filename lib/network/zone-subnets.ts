@@ -21,6 +21,9 @@ export class ZoneSubnets extends Construct {
   /** ID of the public subnet. Resources that use it wait for its route to the internet. */
   public readonly publicSubnetId: string;
 
+  public readonly privateSubnet: Subnet;
+  public readonly publicSubnet: Subnet;
+
   /** Route table of the private subnet. */
   public readonly routeTable: RouteTable;
 
@@ -31,26 +34,26 @@ export class ZoneSubnets extends Construct {
     super(scope, id);
     const { vpcId, availabilityZone, tags } = props;
 
-    const publicSubnet = new Subnet(this, "PublicSubnet", {
+    this.publicSubnet = new Subnet(this, "PublicSubnet", {
       vpcId,
       availabilityZone,
       cidrBlock: props.publicBlock,
       tags: tags("public"),
     });
     const publicRoutes = new RouteTableAssociation(this, "PublicRoutes", {
-      subnetId: publicSubnet.id,
+      subnetId: this.publicSubnet.id,
       routeTableId: props.publicRoute.routeTableId,
     });
     this.publicSubnetId = publicRoutes.subnetId;
     const address = new Eip(this, "NatAddress", { domain: "vpc", dependsOn: [props.publicRoute], tags: tags("nat") });
     const gateway = new NatGateway(this, "NatGateway", {
-      subnetId: publicSubnet.id,
+      subnetId: this.publicSubnet.id,
       allocationId: address.allocationId,
       dependsOn: [publicRoutes],
       tags: tags("nat"),
     });
 
-    const subnet = new Subnet(this, "PrivateSubnet", {
+    this.privateSubnet = new Subnet(this, "PrivateSubnet", {
       vpcId,
       availabilityZone,
       cidrBlock: props.privateBlock,
@@ -63,7 +66,7 @@ export class ZoneSubnets extends Construct {
       natGatewayId: gateway.id,
     });
     this.association = new RouteTableAssociation(this, "PrivateRoutes", {
-      subnetId: subnet.id,
+      subnetId: this.privateSubnet.id,
       routeTableId: natRoute.routeTableId,
       dependsOn: [props.dhcpOptions],
     });

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
+import { lastingId } from "../core/lasting-path";
 import { IClusterNetwork } from "../network";
 import { ComponentSecurityGroup } from "../network/component-security-group";
 import { Connections } from "../network/connections";
@@ -133,7 +134,7 @@ export function requireNetwork(path: string, network: IClusterNetwork | undefine
  * @param kind begins the description, such as `Mesos masters`. A different description replaces the group
  */
 export function componentConnections(component: Construct, nodes: INodes, kind: string, securityGroupId?: string): Connections {
-  const { id } = component.node;
+  const id = lastingId(component);
   followNetwork(component, nodes._machines.networkContext.network);
   return new ComponentSecurityGroup(component, "SecurityGroup", {
     networkContext: nodes._machines.networkContext,

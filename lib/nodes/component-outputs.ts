@@ -1,5 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { AWS } from "../core/command";
+import { lastingPath } from "../core/lasting-path";
 import { Fn, ref, TerraformOutput, TerraformStack, Token } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
 import { lazyValue } from "../terraform/template";
@@ -68,7 +69,7 @@ export function addOutput(
       ...(deploymentTarget !== undefined && { deployment_target: deploymentTarget }),
     },
   }).overrideLogicalId(
-    component.node.path
+    lastingPath(component)
       .split("/")
       .slice(1)
       .join("_")

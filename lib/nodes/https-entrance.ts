@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { lastingId } from "../core/lasting-path";
 import { ApplicationLoadBalancer, ApplicationLoadBalancerProps } from "../network/application-load-balancer";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections } from "../network/connections";
@@ -33,7 +34,7 @@ export class HttpsEntrance extends Construct {
     const boots = () => nodes._machines.rollout?.allBoots ?? [];
     const balancer = new ApplicationLoadBalancer(this, "LoadBalancer", {
       ...options,
-      name: scope.node.id,
+      name: lastingId(scope),
       certificateArn: certificateArn ?? (domain && createCertificate(this, domain, boots, aws?.tags)) ?? "",
       tags: aws?.tags,
     });

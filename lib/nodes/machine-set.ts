@@ -12,6 +12,7 @@ import { Lock, requirementsOf } from "../mirror/lock-file";
 import { SoftwareList, softwareOf } from "../mirror/software-list";
 import { ComponentSecurityGroup } from "../network/component-security-group";
 import { Connections } from "../network/connections";
+import { protectNames } from "../network/network-assets";
 import { NetworkContext } from "../network/network-context";
 import { MachineAccess } from "../remote/machine-access";
 import { anyOf, ManagementHost, RemoteTarget } from "../remote/management-host";
@@ -27,6 +28,7 @@ import type { INodes } from "./nodes";
 import { operationsManifest, ServiceManifest } from "./updates/operations-manifest";
 import { Rollout, RolloutHooks } from "./updates/rollout";
 import { ADDITIONAL_VOLUMES, DEVICES, VolumeRequest } from "./volumes/data-volumes";
+import { protectVolumes } from "./volumes/volume-assets";
 
 /** A component, with its requirements for machines. */
 export interface NodeComponent {
@@ -122,7 +124,7 @@ export class MachineSet {
   private readonly devices = new Map<string, string>();
 
   public constructor(
-    private readonly nodes: Construct,
+    public readonly nodes: Construct,
     private readonly props: MachineSetProps,
   ) {
     const { kind, pool, scaling, machines } = props;
@@ -137,6 +139,9 @@ export class MachineSet {
       return;
     }
     checkStackOf(nodes);
+    if (this.aws !== undefined) {
+      protectNames(this.aws.network, machines[0].resource, this.aws.tags);
+    }
     holdIfMoving(nodes, this.builders);
     this.startAfter(this.records);
     // Certificates alone can exceed the user data.
@@ -295,6 +300,7 @@ export class MachineSet {
     this.aws?.add(connections, volumes);
     this.startAfter(connections === undefined ? [] : ComponentSecurityGroup.outboundRulesOf(connections));
     volumes.forEach((volume) => this.aws?.volumes.add(role.name, volume));
+    protectVolumes(role.name, this, volumes);
     this.aws?.fitUserData(userFiles);
     this.allow(permissions);
     const servers = connectsTo.flatMap((other) => other?._machines ?? []);

@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { DESCRIPTION_KEY } from "../core/description-key";
 import { ConfigurationError } from "../core/errors";
+import { lastingPath } from "../core/lasting-path";
 import { TerraformResource } from "../core/terraform";
 import { asciiJson } from "../machine/formats";
 import { jsonText } from "../machine/reference-escapes";
@@ -61,12 +62,12 @@ export class ClusterSetting extends Construct {
     { host, values, program, input, common, seconds, removal, described }: ClusterSettingProps,
   ) {
     super(scope, id);
-    const { path } = scope.node;
+    const path = lastingPath(scope);
     const { access, target, dependsOn } = host;
     if (removal !== undefined) {
       const holder = removal.settings.add({ path, common, ...removal });
       if (holder !== undefined) {
-        throw new ConfigurationError(path, {
+        throw new ConfigurationError(scope.node.path, {
           what: `the ${removal.key} is already set by ${holder}`,
           fix: "remove one of the two constructs",
         });

@@ -6,6 +6,7 @@ import { withId } from "../core/warning-ids";
 import { defaultTagWarnings } from "./default-tags";
 import { foreignArns } from "./foreign-arns";
 import { StackProviders } from "./stack-providers";
+import { lazyValue } from "./template";
 
 /** A network. Everything in a VPC has the VPC's account and region, so the network chooses the provider. */
 export interface ProviderOwner extends IConstruct {
@@ -18,6 +19,9 @@ export type AwsElement = TerraformResource | TerraformDataSource;
 const DEFAULT = "aws";
 
 const networks = new WeakMap<IConstruct, ProviderOwner>();
+
+/** The resources whose providers other elements follow. */
+const models = new WeakMap<AwsElement, AwsElement>();
 
 /** The constructs that follow each network in a stack. */
 const followers = new WeakMap<TerraformStack, Map<ProviderOwner, Construct[]>>();
@@ -67,6 +71,15 @@ export function providerFor(scope: IConstruct, resource?: AwsElement): Terraform
   return StackProviders.of(scope).named(name) ?? (resource && StackProviders.of(resource).named(name));
 }
 
+/** Gives an element the provider of a resource elsewhere in its stack, where the user's aspects or overrides can have set one. */
+export function followProviderOf(element: AwsElement, model: AwsElement): void {
+  models.set(element, model);
+  element.addOverride(
+    "provider",
+    lazyValue(() => (providerName(model) === DEFAULT ? undefined : providerName(model))),
+  );
+}
+
 function setProvider(construct: IConstruct): void {
   if (isAwsElement(construct)) {
     construct.provider ??= networkOf(construct)?.provider;
@@ -82,6 +95,10 @@ function isAwsElement(construct: IConstruct): construct is AwsElement {
 
 /** The name of an element's provider, such as `aws` or `aws.production`. It is right even before the library's aspect has run. */
 export function providerName(element: AwsElement): string {
+  const model = models.get(element);
+  if (model !== undefined) {
+    return providerName(model);
+  }
   const { provider: override } = element["rawOverrides"];
   return typeof override === "string" ? override : ((element.provider ?? networkOf(element)?.provider)?.fqn ?? DEFAULT);
 }

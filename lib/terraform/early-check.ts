@@ -33,11 +33,11 @@ interface StackJson {
   resource?: Record<string, Record<string, Block | undefined> | undefined>;
 }
 
-const billedSteps = new WeakSet<TerraformResource>();
+const waitingSteps = new WeakSet<TerraformResource>();
 
-/** Declares that a step starts something that AWS bills, so that it waits for the early check. */
-export function markAsBilled(step: TerraformResource): void {
-  billedSteps.add(step);
+/** Makes a step wait for the early check, for example because it starts something that AWS bills. */
+export function waitForEarlyCheck(step: TerraformResource): void {
+  waitingSteps.add(step);
 }
 
 /**
@@ -96,7 +96,7 @@ function resourcesIn(stack: TerraformStack): TerraformResource[] {
 /** All resources of the library that belong to a cluster in AWS follow its network. */
 function mustWait(resource: TerraformResource): boolean {
   const type = resource.terraformResourceType;
-  return billedSteps.has(resource) || ((BILLED.test(type) || SLOW.test(type)) && networkOf(resource) !== undefined);
+  return waitingSteps.has(resource) || ((BILLED.test(type) || SLOW.test(type)) && networkOf(resource) !== undefined);
 }
 
 /**

@@ -1,4 +1,5 @@
 import { isPlainObject } from "../core/plain-object";
+import { isOfRecord } from "../core/record-name";
 import { namesPassword } from "../core/secret-names";
 import { VERSION_OUTPUT } from "../core/version";
 import type { ManifestLocal } from "../nodes/manifest";
@@ -42,6 +43,7 @@ function manifestsOf({ locals = {} }: Block): Array<[string, unknown]> {
 function isInternal(name: string, block: unknown): boolean {
   return (
     name === VERSION_OUTPUT ||
+    isOfRecord(name) ||
     /^(mesos_text_|cross-stack-output-)|_(pendingchanges|storedfiles|storedboot|launchsettings)_/.test(name) ||
     Object.keys(Object(block)).some((key) => /^mesosConstructs(?!Mirror$)/.test(key))
   );

@@ -1,6 +1,7 @@
 import { posix } from "path";
 import { EARLY_CHECK_ADDRESS } from "../core/early-check";
 import { mapTexts } from "../core/plain-object";
+import { RECORD_NAME } from "../core/record-name";
 import { withoutLibraryCode } from "./library-programs";
 import { naturalCompare } from "./names";
 import { SynthesizedResource, SynthesizedStacks } from "./stacks";
@@ -28,9 +29,12 @@ const RECORDS: Readonly<Record<string, string | undefined>> = {
 /** The blocks for agents that leave the stack and for the place of voters, as a construct path or a Terraform address. They repeat the machines. */
 const BOOKKEEPING = /\/(agent removal|voter place)(\/|$)|^terraform_data\.[\w-]+_(agentremoval|voterplace)_/;
 
-/** The early check follows from the other resources too. */
+/** The record and the early check follow from the other resources too. */
 const isBookkeeping = (label: string) =>
-  BOOKKEEPING.test(label) || label.endsWith(EARLY_CHECK_ADDRESS) || /^([^/]+\/)?early check$/.test(label);
+  BOOKKEEPING.test(label) ||
+  label.includes(RECORD_NAME) ||
+  label.endsWith(EARLY_CHECK_ADDRESS) ||
+  /^([^/]+\/)?early check$/.test(label);
 
 /** The arguments of all resources and data sources, and the options of the library's steps, as YAML by construct path. */
 export function resourcesIn(stacks: SynthesizedStacks): Record<string, string> {

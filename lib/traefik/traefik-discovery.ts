@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { lastingId, lastingPath, markAsLibraryConstruct } from "../core/lasting-path";
 import { checkPort } from "../core/ports";
 import { ITerraformDependable } from "../core/terraform";
 import { isListToken } from "../core/tokens";
@@ -172,7 +173,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
       props.loadBalancer === true
         ? new NetworkLoadBalancer(this, "LoadBalancer", {
             network: this.requireNetwork("loadBalancer", network),
-            name: id,
+            name: lastingId(this),
             ports,
             healthCheck: { port: model.apiPort, path: healthPath(model) },
             tags,
@@ -213,7 +214,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     };
     this.readiness = new ReadinessProbe(this, { nodes, role, service: "traefik" });
     nodes._machines.add({ role, connections: this.machineConnections, connectsTo: [marathon._nodes] });
-    addClusterService(marathon.masters, { path, nodes, connections: this.machineConnections, enableMetrics });
+    addClusterService(marathon.masters, { path: lastingPath(this), nodes, connections: this.machineConnections, enableMetrics });
     const fix = "add a machine in a different zone, for example with a larger `size`";
     checkRealZones(this, { id: "traefik-in-one-zone", nodes, needed: 1, loss: "all of Traefik", fix });
     const endpoints = nodes.fqdns.map((fqdn) => `http://${fqdn}:${model.apiPort}`);
@@ -317,6 +318,7 @@ class ImportedTraefik extends Construct implements ITraefikDiscovery {
 
   public constructor(scope: Construct, id: string, attributes: TraefikDiscoveryAttributes) {
     super(scope, id);
+    markAsLibraryConstruct(this);
     const { path } = this.node;
     const { addresses, ports = [80] } = attributes;
     if (addresses.length === 0) {
@@ -327,7 +329,7 @@ class ImportedTraefik extends Construct implements ITraefikDiscovery {
       isUnresolved(address) ? address : parseAddress(path, "addresses", address).correctForm(),
     );
     this.ports = ports.map((port) => Port.tcp(checkPort(path, "ports", port)));
-    this.connections = Connections._imported(this, id, attributes);
+    this.connections = Connections._imported(this, attributes);
   }
 
   public resolveOn(nodes: INodes): void {

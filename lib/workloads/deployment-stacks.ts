@@ -1,4 +1,5 @@
 import { Construct, IConstruct } from "constructs";
+import { lastingPath } from "../core/lasting-path";
 import { Lazy, propertyAccess, ref, TerraformLocal, TerraformStack, Token } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
 import { IMesosMasters } from "../mesos/cluster";
@@ -84,7 +85,7 @@ export class DeploymentStacks {
   }
 
   private scopeIn(stack: TerraformStack): Construct {
-    return new Construct(stack, `deployments to ${this.service.node.path}`);
+    return new Construct(stack, `deployments to ${lastingPath(this.service)}`);
   }
 }
 

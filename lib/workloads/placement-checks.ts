@@ -23,6 +23,10 @@ export function validatePlacement(
   requirements: AgentRequirements,
   principal?: string,
 ): void {
+  if ((requirements.diskTypes ?? []).length > 0) {
+    masters._pools.volumePlacements.push((pool) => matchAgents([pool], requirements).mismatch === undefined);
+  }
+
   // Imported masters usually have agents that this app does not know.
   const isCertain = masters._nodes !== undefined && requirements.instances !== 0;
   checkLater(scope, () => {

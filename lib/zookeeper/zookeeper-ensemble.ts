@@ -2,6 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { markAsLibraryConstruct } from "../core/lasting-path";
 import { Size } from "../core/size";
 import { stagesIn } from "../core/stages";
 import { ITerraformDependable, Token } from "../core/terraform";
@@ -360,6 +361,7 @@ class ImportedEnsemble extends Construct implements IZooKeeperEnsemble {
 
   public constructor(scope: Construct, id: string, attributes: ZooKeeperEnsembleAttributes) {
     super(scope, id);
+    markAsLibraryConstruct(this);
     const { hosts, network } = attributes;
     checkValue(this.node.path, { hosts }, HOST_AND_PORT);
     const ports = new Set(hosts.filter((host) => !Token.isUnresolved(host)).map((host) => host.slice(host.lastIndexOf(":") + 1)));
@@ -373,6 +375,6 @@ class ImportedEnsemble extends Construct implements IZooKeeperEnsemble {
     this.connectString = hosts.join(",");
     this.clientPort = Number([...ports][0] ?? 2181);
     this.network = network;
-    this.connections = Connections._imported(this, id, attributes);
+    this.connections = Connections._imported(this, attributes);
   }
 }

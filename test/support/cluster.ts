@@ -2,6 +2,7 @@ import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack, Testing } from "cdktf";
 import { ClusterNetwork, ClusterNetworkProps } from "../../lib";
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_NAME } from "../../lib/core/early-check";
+import { isOfRecord } from "../../lib/core/record-name";
 import { quoteLiteral, SHARED_TEXT } from "../../lib/core/template-text";
 
 /** A stack with a provider, ready for constructs. */
@@ -49,12 +50,12 @@ export class Synthesized {
 
   /**
    * The resources of a type, keyed by construct path below the stack. In steps, references to locals are replaced by their
-   * values. It omits the early check, which every stack has, and which has its own tests.
+   * values. It omits the early check and the record, which every stack has, and which have their own tests.
    */
   public resources(type: string): Record<string, Record<string, unknown>> {
     const { [EARLY_CHECK_NAME]: _check, ...blocks } = this.json.resource?.[type] ?? {};
-    const entries = Object.values(blocks)
-      .map(withoutEarlyCheck)
+    const entries = Object.entries(blocks)
+      .flatMap(([name, block]) => (isOfRecord(name) ? [] : withoutEarlyCheck(block)))
       .map(({ "//": meta, ...rest }) => [
         meta.metadata.path.split("/").slice(1).join("/"),
         "provisioner" in rest ? this.withLocals(rest) : rest,

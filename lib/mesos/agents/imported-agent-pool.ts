@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { markAsLibraryConstruct } from "../../core/lasting-path";
 import { checkPort } from "../../core/ports";
 import { Connections, ConnectionsAttributes } from "../../network/connections";
 import { Port } from "../../network/port";
@@ -36,9 +37,10 @@ export class ImportedAgentPool extends Construct implements IMesosAgentPool {
 
   public constructor(scope: Construct, id: string, attributes: MesosAgentPoolAttributes) {
     super(scope, id);
+    markAsLibraryConstruct(this);
     this.port = checkPort(this.node.path, "port", attributes.port ?? 5051);
     this.taskPorts = attributes.taskPorts ?? [Port.tcpRange(31000, 32000)];
-    this.connections = Connections._imported(this, id, attributes);
+    this.connections = Connections._imported(this, attributes);
     attributes.masters?._pools.add(this, this);
   }
 }

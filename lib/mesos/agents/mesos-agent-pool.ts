@@ -35,6 +35,7 @@ import { drainDuringRollout, graceSeconds, mastersCanDrain } from "../operator-a
 import { watchLeavingAgents } from "../operator-api/leaving-agents";
 import { AgentAttribute } from "../resources/agent-attributes";
 import { GuardedPort } from "../security/local-firewall";
+import { protectAgentDisks } from "./agent-assets";
 import { agentHardware, WORK_VOLUME } from "./agent-hardware";
 import { agentLifecycleRole } from "./agent-lifecycle";
 import { warnAboutSlowPlans } from "./agent-limit";
@@ -203,6 +204,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
       addInstanceStore(this, this.nodes, model);
     }
     this._whyNoWaiting = watchLeavingAgents(this, drained);
+    protectAgentDisks(this, this.nodes, masters);
     if (scaling !== undefined) {
       const grace = graceSeconds(path, props.maxGracePeriod);
       this.nodes._machines.add({

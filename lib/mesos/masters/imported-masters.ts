@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { markAsLibraryConstruct } from "../../core/lasting-path";
 import { checkPort } from "../../core/ports";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { Connections, ConnectionsAttributes } from "../../network/connections";
@@ -86,6 +87,7 @@ export class ImportedMasters extends Construct implements IMesosMasters {
 
   public constructor(scope: Construct, id: string, attributes: MesosMastersAttributes) {
     super(scope, id);
+    markAsLibraryConstruct(this);
     const { path } = this.node;
     const defaults = attributes.security && withDefaults<MachineDefaultsProps>(this, {});
     this._security = resolveSecurity(path, attributes, defaults?.kmsKeyArn);
@@ -93,6 +95,6 @@ export class ImportedMasters extends Construct implements IMesosMasters {
     this.zkUrl = `zk://${attributes.zooKeeper.connectString}${checkZkPath(path, attributes.zkPath ?? "/mesos")}`;
     this.port = checkPort(path, "port", attributes.port ?? 5050);
     this.network = attributes.network ?? attributes.zooKeeper.network;
-    this.connections = Connections._imported(this, id, attributes);
+    this.connections = Connections._imported(this, attributes);
   }
 }

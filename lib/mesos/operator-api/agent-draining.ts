@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { Duration } from "../../core/duration";
 import { ConfigurationError, tooLongForSystemsManager } from "../../core/errors";
+import { lastingPath } from "../../core/lasting-path";
 import { TerraformStack } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { INodes } from "../../nodes/nodes";
@@ -147,7 +148,7 @@ export function mastersCanDrain(scope: Construct, masters: IMesosMasters, nodes:
 
 /** Why masters cannot drain these agents. */
 function missingAccess(scope: Construct, masters: IMesosMasters, nodes: INodes): string | undefined {
-  const { path } = masters.node;
+  const path = lastingPath(masters);
   if (nodes._machines.rollout === undefined) {
     return "the agents have no `access`, and change only when you replace their machines";
   }

@@ -6,6 +6,7 @@ import { asciiJson } from "../../machine/formats";
 import { placeholder } from "../../machine/placeholders";
 import { INodes } from "../../nodes/nodes";
 import { impactTriggers } from "../../nodes/updates/impact";
+import { StackRecord } from "../../record/stack-record";
 import { AwsCredentials } from "../../remote/aws-credentials";
 import { ManagementHost } from "../../remote/management-host";
 import { addDependency, terraformAddress } from "../../terraform/dependencies";
@@ -71,6 +72,7 @@ export class AgentRemoval extends TerraformResource {
     );
     // The input names the masters' instances.
     repeatForNewMachines(this);
+    StackRecord.of(this).addCheck(this);
     this.lastStep = addDestroyMark(this);
   }
 
@@ -81,6 +83,10 @@ export class AgentRemoval extends TerraformResource {
 
   public add(agents: RemovableAgents): void {
     this.pools.push(agents);
+  }
+
+  public drains(nodes: INodes): boolean {
+    return this.pools.some((pool) => pool.nodes === nodes);
   }
 
   /** Programs can add pools, steps, and rules until synthesis. */

@@ -1,4 +1,4 @@
-import { TerraformStack } from "../../core/terraform";
+import { lastingPathInStack } from "../../core/lasting-path";
 import { poolHostname } from "../../network/names";
 import { AutoScalingNodes } from "../../nodes/auto-scaling/auto-scaling-nodes";
 import { INodes } from "../../nodes/nodes";
@@ -42,8 +42,7 @@ export function agentSetOf(nodes: INodes): AgentSet {
 
 /** Machines in AWS belong to their construct, because its path is in their Terraform addresses. Existing hosts can move between constructs. */
 function ownerOf(nodes: INodes): string {
-  const path = nodes.node.path.slice(TerraformStack.of(nodes).node.path.length);
-  return nodes._machines.aws === undefined ? HOSTS : changeDigest(path);
+  return nodes._machines.aws === undefined ? HOSTS : changeDigest(`/${lastingPathInStack(nodes)}`);
 }
 
 function machinesOf(nodes: INodes) {

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
+import { lastingPath } from "../../core/lasting-path";
 import { TerraformResource, TerraformStack } from "../../core/terraform";
 import { clientTls, lacksAuthority } from "../../machine/health-check";
 import { isUnresolved } from "../../machine/unresolved";
@@ -83,7 +84,8 @@ export class MasterApi {
     private readonly masters: IMesosMasters,
   ) {
     const { path } = scope.node;
-    const name = masters.node.path;
+    // Triggers contain these reasons if the masters cannot drain a pool.
+    const name = lastingPath(masters);
     const { _api: api, _packages: packages, _nodes: nodes, _settings: settings, _security: security } = masters;
     const error = (what: string, fix: string) => new ConfigurationError(path, { what, fix });
     if (api === undefined || packages === undefined || nodes === undefined) {
@@ -202,7 +204,7 @@ export class MasterApi {
       const acl = `acls.${propertyOf(denied.action)}`;
       const client = principal === undefined ? "clients without authentication" : `the operator ${principal}`;
       throw new ConfigurationError(this.path, {
-        what: `${acl} of ${this.masters.node.path} must allow ${denied.name ?? "the action"} for ${client}`,
+        what: `${acl} of ${lastingPath(this.masters)} must allow ${denied.name ?? "the action"} for ${client}`,
         fix: "add an entry before any entry that denies it",
       });
     }

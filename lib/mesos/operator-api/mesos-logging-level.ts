@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
+import { lastingPath } from "../../core/lasting-path";
 import { checkValue } from "../../settings/check-value";
 import { integer, literal, POSITIVE_DURATION } from "../../settings/value-types";
 import { addVerboseAgents } from "../agents/verbose-agents";
@@ -69,7 +70,7 @@ export class MesosLoggingLevel extends Construct {
       : { action: "get_endpoints", name: "/logging/toggle" };
     api.apply({
       kind: "logging_level",
-      what: `logging level of ${node.path}`,
+      what: `logging level of ${lastingPath(agents ?? masters)}`,
       values: { level: String(level), duration: duration.toMesos(), machines: hosts.join(" ") },
       input: () => ({ hosts, port, level, duration: duration.toMesos() }),
       // Agents have separate ACLs.

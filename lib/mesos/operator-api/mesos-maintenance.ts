@@ -3,7 +3,7 @@ import { Construct } from "constructs";
 import { checkProperties } from "../../core/check-properties";
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
-import { TerraformStack } from "../../core/terraform";
+import { lastingStackId } from "../../core/lasting-path";
 import { checkUnique, checkValue } from "../../settings/check-value";
 import { literal, POSITIVE_DURATION } from "../../settings/value-types";
 import { IMesosMasters } from "../cluster";
@@ -82,7 +82,7 @@ export class MesosMaintenance extends Construct {
       "machines in windows",
       planned.flatMap(({ machines }) => machines),
     );
-    const mark = markOf(TerraformStack.of(this));
+    const mark = markOf(lastingStackId(this));
     api.apply({
       kind: "maintenance",
       what: "maintenance",
@@ -134,6 +134,6 @@ function nanoseconds(milliseconds: number): string {
 }
 
 /** The microseconds that identify the windows of a stack, at least 1. */
-function markOf(stack: TerraformStack): number {
-  return 1 + (createHash("sha256").update(stack.node.id).digest().readUInt32BE() % 999_999);
+function markOf(stackId: string): number {
+  return 1 + (createHash("sha256").update(stackId).digest().readUInt32BE() % 999_999);
 }

@@ -2,8 +2,8 @@ import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import { checkProperties } from "../../core/check-properties";
 import { ConfigurationError, ErrorDetails, unresolvedValue } from "../../core/errors";
+import { lastingStackId } from "../../core/lasting-path";
 import { Size } from "../../core/size";
-import { TerraformStack } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { isUnresolved } from "../../machine/unresolved";
 import { checkUnique, checkValue, ValueType } from "../../settings/check-value";
@@ -140,10 +140,11 @@ export class MesosReservation extends Construct {
     this.warnAboutResources(masters, agent, [...resources, ...disks]);
     if (volumes.length > 0) {
       checkLater(this, () => ({ errors: [erasedVolumes(masters, agent)] }));
+      masters._pools.volumePlacements.push(({ _nodes }) => _nodes?._machines.fqdns?.includes(agent) === true);
     }
     masters._pools.reservations.push({ agent, role, resources, volumes: disks });
     const destroys = volumesOnRemoval === MesosVolumesOnRemoval.DESTROY;
-    const common = { role, agent, principal, label: TerraformStack.of(this).node.id, destroys };
+    const common = { role, agent, principal, label: lastingStackId(this), destroys };
     api.apply({
       kind: "reservation",
       what: `reservation for role ${role} at ${agent}`,

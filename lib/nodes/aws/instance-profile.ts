@@ -9,6 +9,7 @@ import {
 } from "../../core/aws";
 import { checkLater } from "../../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
+import { lastingPath } from "../../core/lasting-path";
 import { roleTags } from "../../core/tags";
 import { Lazy, TerraformResource } from "../../core/terraform";
 import { WarningDetails } from "../../core/warning-ids";
@@ -52,8 +53,10 @@ const READS_ALL_PARAMETERS =
   /:aws:policy\/(service-role\/)?(AmazonSSM(ManagedInstanceCore|ReadOnlyAccess|FullAccess)|AmazonEC2RoleforSSM|(ReadOnly|PowerUser|Administrator)Access)$/;
 
 /** The end of the path distinguishes roles. AWS allows 38 characters, and adds a suffix. */
-export function roleNamePrefix({ node }: Construct): string {
-  return `${node.path.replace(/[^\w+=,.@-]+/g, "-").slice(-37)}-`;
+export function roleNamePrefix(scope: Construct): string {
+  return `${lastingPath(scope)
+    .replace(/[^\w+=,.@-]+/g, "-")
+    .slice(-37)}-`;
 }
 
 interface ManagedRole {

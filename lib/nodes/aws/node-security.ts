@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import { ConfigurationError } from "../../core/errors";
+import { lastingId } from "../../core/lasting-path";
 import { WarningDetails } from "../../core/warning-ids";
 import { warn } from "../../core/warnings";
 import { IClusterNetwork } from "../../network/cluster-network";
@@ -38,8 +39,8 @@ export class NodeSecurityGroups {
     if ((options.sshCidrs ?? []).length > 0) {
       const ssh = new ComponentSecurityGroup(scope, "Ssh", {
         networkContext: networkContextOf(network),
-        name: `${scope.node.id}-ssh`,
-        description: `SSH to ${readableName(scope.node.id)}`,
+        name: `${lastingId(scope)}-ssh`,
+        description: `SSH to ${readableName(lastingId(scope))}`,
         tags: options.tags,
         ingressOnly: true,
       });

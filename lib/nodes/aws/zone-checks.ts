@@ -1,4 +1,5 @@
 import { IConstruct } from "constructs";
+import { lastingPath } from "../../core/lasting-path";
 import { escapeTemplate } from "../../core/template-text";
 import { ref, TerraformLocal, TerraformStack, Token } from "../../core/terraform";
 import { WarningId } from "../../core/warning-ids";
@@ -50,7 +51,7 @@ export function checkRealZones(component: IConstruct, check: ZoneCheck): void {
   // The machines can be in a different stack than the component.
   const { friendlyUniqueId: name } = new TerraformLocal(
     nodes,
-    `crowded zones of ${component.node.path}`,
+    `crowded zones of ${lastingPath(component)}`,
     Token.asString(ref(crowded)),
   );
   const local = `local.${name}`;

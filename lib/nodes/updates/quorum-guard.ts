@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { DataAwsSsmParametersByPath, SsmParameter } from "../../core/aws";
 import { COMMAND } from "../../core/command";
 import { ConfigurationError } from "../../core/errors";
+import { lastingPath } from "../../core/lasting-path";
 import { STAGE_PARAMETER, stagesIn } from "../../core/stages";
 import { restrictedTags } from "../../core/tags";
 import { escapeTemplate } from "../../core/template-text";
@@ -12,6 +13,7 @@ import { RemoteStep } from "../../remote/remote-step";
 import { addDependency } from "../../terraform/dependencies";
 import { INamedNodes } from "../nodes";
 import { machineChecks } from "./readiness-probe";
+import { protectVoters } from "./voter-assets";
 import { VoterPlace } from "./voter-place";
 
 export interface QuorumGuardProps {
@@ -46,14 +48,15 @@ export class QuorumGuard extends Construct {
     if (network === undefined) {
       this.checkOnHost(props);
     } else {
-      this.checkInPlan(scope.node.path, props, network.zoneId);
+      this.checkInPlan(scope, props, network.zoneId);
     }
   }
 
-  private checkInPlan(path: string, props: QuorumGuardProps, zoneId: string): void {
+  private checkInPlan(component: Construct, props: QuorumGuardProps, zoneId: string): void {
+    const { path } = component.node;
     const { nodes, members, quorum, zooKeeperVersion } = props;
     // Like host names, the name of the parameter is unique in its zone.
-    const folder = `/mesos-constructs/${zoneId}/${path.replace(/[^\w.-]/g, "-")}`;
+    const folder = `/mesos-constructs/${zoneId}/${lastingPath(component).replace(/[^\w.-]/g, "-")}`;
     const holder = registerUnique(this, "members", folder);
     if (holder !== undefined) {
       throw new ConfigurationError(path, {
@@ -62,6 +65,7 @@ export class QuorumGuard extends Construct {
       });
     }
     const value = JSON.stringify({ members: [...members].sort(), quorum });
+    protectVoters(component, nodes, props.service, value);
     const stages = stagesIn(this);
     const lookup = new DataAwsSsmParametersByPath(this, "recorded", {
       path: folder,

@@ -2,6 +2,7 @@ import { Construct } from "constructs";
 import { DataAwsCallerIdentity, DataAwsPartition, DlmLifecyclePolicy, IamRole, IamRolePolicy } from "../../core/aws";
 import { BACKUP_TAG } from "../../core/backup-tag";
 import { Duration } from "../../core/duration";
+import { lastingAddr, lastingPath } from "../../core/lasting-path";
 import { checkTags, roleTags, snapshotPolicyTags } from "../../core/tags";
 import { Lazy } from "../../core/terraform";
 import { createUntraced } from "../../core/untraced";
@@ -67,10 +68,12 @@ export class Backup extends Construct {
     const { interval = Duration.hours(24), retention = Duration.days(7), executionRoleArn } = options.backup ?? {};
     checkTags(nodes, { ...options.tags, [BACKUP_TAG]: "" });
     this.intervalHours = hoursOf(interval);
-    this.target = `${zoneId}/${this.node.addr}`;
+    this.target = `${zoneId}/${lastingAddr(this)}`;
     const role: ExecutionRole = executionRoleArn === undefined ? this.createRole(nodes, options) : { arn: executionRoleArn };
     const policy = createUntraced(DlmLifecyclePolicy, this, "policy", {
-      description: `Data volumes of ${nodes.node.path.replace(/[^\w-]+/g, " ").slice(-400)}`,
+      description: `Data volumes of ${lastingPath(nodes)
+        .replace(/[^\w-]+/g, " ")
+        .slice(-400)}`,
       executionRoleArn: role.arn,
       policyDetails: {
         resourceTypes: ["VOLUME"],
@@ -133,7 +136,7 @@ export class Backup extends Construct {
 
   private statements(ec2: string, accountId: string): object[] {
     // Without the zone's ID, the first plan of a cluster can show the policy.
-    const target = `*/${this.node.addr}`;
+    const target = `*/${lastingAddr(this)}`;
     const Condition = { StringLike: { [`aws:ResourceTag/${BACKUP_TAG}`]: target } };
     const snapshots = `${ec2}::snapshot/*`;
     const keys = {

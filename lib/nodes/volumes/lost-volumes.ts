@@ -13,9 +13,12 @@ export interface MembersRecord {
   readonly zooKeeperVersion?: string;
 }
 
-/** An ID would be unknown in the plan. This argument is never set: it is null for a planned volume, and false after the provider has read one. */
-export function isPlanned({ fqn }: EbsVolume): string {
-  return `${fqn}.multi_attach_enabled == null`;
+/**
+ * Whether the plan creates the volume at a Terraform address. An ID would be unknown in the plan. This argument is never set: it
+ * is null for a planned volume, and false after the provider has read one.
+ */
+export function isPlanned(volume: string): string {
+  return `${volume}.multi_attach_enabled == null`;
 }
 
 /**
@@ -35,7 +38,7 @@ export function refuseEmptyMajority(
     return;
   }
   const planned = (hostnames: readonly string[]) =>
-    `[${[...volumes].flatMap(([hostname, volume]) => (hostnames.includes(hostname) ? isPlanned(volume) : [])).join(", ")}]`;
+    `[${[...volumes].flatMap(([hostname, volume]) => (hostnames.includes(hostname) ? isPlanned(volume.fqn) : [])).join(", ")}]`;
   const isMinority = `length([for isNew in ${planned(voters)} : isNew if isNew]) < ${majority}`;
   const refusal = {
     condition: `\${length(${lookup.fqn}.names) == 0 || ${isMinority} || alltrue(${planned([...volumes.keys()])})}`,

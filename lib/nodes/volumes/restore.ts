@@ -76,7 +76,7 @@ export function restoreVolumes(nodes: Construct, { path, name, network, snapshot
  * stay in a program for months. The condition also makes each instance wait for all volumes, so an interrupted apply can continue once one exists.
  */
 function refuseSomeVolumes(prefix: string, volumes: readonly EbsVolume[], instances: readonly TerraformResource[]): void {
-  const isNew = volumes.map(isPlanned);
+  const isNew = volumes.map(({ fqn }) => isPlanned(fqn));
   const refusal = {
     condition: `\${length(distinct([${isNew.join(", ")}])) == 1}`,
     errorMessage:

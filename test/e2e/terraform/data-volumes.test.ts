@@ -5,6 +5,7 @@ import { join } from "path";
 import { Construct } from "constructs";
 import { MachineAccess, MesosMasters, NodeGroup, NodePool, ZooKeeperEnsemble } from "../../../lib";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
+import { accepting } from "../../support/consent";
 import { describeWithAws } from "../../support/embedded-aws";
 import { Terraform } from "../../support/terraform";
 
@@ -78,7 +79,7 @@ describeWithAws("running machines", (aws) => {
     const upgrade = (await terraform.plannedChanges()).filter((change) => /^aws_(ebs|volume|instance|network)/.test(change));
     expect(upgrade.filter((change) => !/^\S+: update /.test(change))).toEqual([]);
 
-    terraform.writeJson(cluster("after"));
+    terraform.writeJson(accepting(["test/Masters"], () => cluster("after")));
     await terraform.apply();
     // An instance that was stopped is missing here.
     expect(aws().machines()).toEqual(machines);

@@ -1,0 +1,86 @@
+import { Construct, IConstruct } from "constructs";
+import { TerraformStack } from "./terraform";
+
+/** What `FormerPaths.add()` has declared about a construct, as lists of construct IDs. */
+export interface FormerPath {
+  /** The former path of its stack. */
+  readonly stack: readonly string[];
+  /** The rest of its former path. */
+  readonly inStack: readonly string[];
+}
+
+/** The declarations of each app, by the current path. */
+const declarations = new WeakMap<IConstruct, Map<string, FormerPath>>();
+
+const libraryConstructs = new WeakSet<IConstruct>();
+
+export function formerPathsIn({ node: { root } }: IConstruct): Map<string, FormerPath> {
+  const ofApp = declarations.get(root) ?? new Map<string, FormerPath>();
+  declarations.set(root, ofApp);
+  return ofApp;
+}
+
+/** Lets a former path decide the Terraform addresses in a construct. Call it before the construct gets children. */
+export function markAsLibraryConstruct(construct: IConstruct): void {
+  libraryConstructs.add(construct);
+}
+
+export function isLibraryConstruct(construct: IConstruct): boolean {
+  return libraryConstructs.has(construct);
+}
+
+/** The former path of a construct, by the nearest declaration around it. Undefined if there is none. */
+export function formerPathOf(construct: IConstruct): FormerPath | undefined {
+  const declared = formerPathsIn(construct);
+  const ids = declared.size === 0 ? [] : construct.node.path.split("/");
+  for (let length = ids.length; length > 0; length--) {
+    const former = declared.get(ids.slice(0, length).join("/"));
+    if (former !== undefined) {
+      return { stack: former.stack, inStack: [...former.inStack, ...ids.slice(length)] };
+    }
+  }
+  return undefined;
+}
+
+/**
+ * The path under which a construct was first deployed. Use it for everything that reaches Terraform's state, AWS, or a machine.
+ * Messages and manifests use `node.path`, which users find in their code.
+ */
+export function lastingPath(construct: IConstruct): string {
+  const former = formerPathOf(construct);
+  return former === undefined ? construct.node.path : [...former.stack, ...former.inStack].join("/");
+}
+
+/** The lasting form of `node.id`. */
+export function lastingId(construct: IConstruct): string {
+  return formerPathOf(construct)?.inStack.at(-1) ?? construct.node.id;
+}
+
+/** The lasting form of the ID of a construct's stack. */
+export function lastingStackId(construct: IConstruct): string {
+  return formerPathOf(construct)?.stack.at(-1) ?? TerraformStack.of(construct).node.id;
+}
+
+/** The lasting path of a construct below its stack. */
+export function lastingPathInStack(construct: IConstruct): string {
+  return (
+    formerPathOf(construct)?.inStack.join("/") ?? construct.node.path.slice(TerraformStack.of(construct).node.path.length + 1)
+  );
+}
+
+/** The lasting form of `node.addr`. */
+export function lastingAddr(construct: IConstruct): string {
+  const former = formerPathOf(construct);
+  return (former === undefined ? construct : standInAt([...former.stack, ...former.inStack])).node.addr;
+}
+
+/** The construct that has a path now, in the app of a scope. */
+export function constructAt({ node: { root } }: IConstruct, path: string): IConstruct | undefined {
+  return path.split("/").reduce<IConstruct | undefined>((scope, id) => scope?.node.tryFindChild(id), root);
+}
+
+/** An empty construct with a path, outside of every app. */
+export function standInAt(ids: readonly string[]): Construct {
+  const root = new Construct(undefined as unknown as Construct, "");
+  return ids.reduce((scope, id) => new Construct(scope, id), root);
+}

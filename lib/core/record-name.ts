@@ -1,0 +1,7 @@
+/** The start of the names of all Terraform blocks that belong to a stack's record. No construct's ID decides them. */
+export const RECORD_NAME = "mesos_constructs_record";
+
+/** Whether a Terraform address or the name of a block belongs to a stack's record. */
+export function isOfRecord(address: string): boolean {
+  return address.replace(/^(data\.)?\w+\./, "").startsWith(RECORD_NAME);
+}

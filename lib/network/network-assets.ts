@@ -1,0 +1,94 @@
+import { Construct } from "constructs";
+import { Route53Zone } from "../core/aws";
+import { lastingPath } from "../core/lasting-path";
+import { escapeTemplate } from "../core/template-text";
+import { TerraformResource } from "../core/terraform";
+import { acceptedLosses, howToConsent, lossName } from "../record/consent";
+import { StackRecord } from "../record/stack-record";
+import { terraformAddress } from "../terraform/dependencies";
+import { expression } from "../terraform/template";
+import type { IClusterNetwork } from "./cluster-network";
+import { hasChosenAddresses } from "./placement";
+import type { ZoneSubnets } from "./zone-subnets";
+
+/** The networks whose names each record protects. */
+const protectedNames = new WeakMap<StackRecord, Set<IClusterNetwork>>();
+
+/**
+ * Keeps a plan from taking the DNS names from a network's machines.
+ *
+ * @param resource the network's own zone, or a machine. It chooses the stack
+ */
+export function protectNames(network: IClusterNetwork, resource: TerraformResource, tags?: Record<string, string>): void {
+  const record = StackRecord.of(resource);
+  const known = protectedNames.get(record) ?? new Set();
+  if (known.has(network)) {
+    return;
+  }
+  protectedNames.set(record, known.add(network));
+  record.storeAt({ network, resource, tags });
+
+  const { domainName, subnetIds } = network;
+  const isZone = resource instanceof Route53Zone;
+  record.protect(() => [
+    {
+      rule: "exchanged",
+      kind: "names",
+      owner: network,
+      place: isZone ? network : undefined,
+      hint: domainName,
+      loss: `take the names in ${domainName} from running machines`,
+      parts: [isZone ? { resource } : domainName],
+      value: domainName,
+      subnetIds,
+    },
+  ]);
+}
+
+/** Keeps a plan from deleting a subnet that has machines. Terraform would delete its routes, and then fail. */
+export function protectSubnets(network: Construct & IClusterNetwork, zones: readonly ZoneSubnets[]): void {
+  StackRecord.of(network).protect(() =>
+    zones.map((zone) => ({
+      rule: "removed",
+      kind: "subnet",
+      owner: zone,
+      place: network,
+      hint: `${network.domainName} ${zone.node.id}`,
+      loss: `take the subnet of ${network.cidrBlock} in ${zone.node.id} and its routes from running machines`,
+      parts: [{ resource: zone.privateSubnet }],
+      value: network.cidrBlock,
+      subnetIds: [zone.privateSubnet.id],
+    })),
+  );
+  keepBlocks(network, zones);
+}
+
+/**
+ * A zone's position chooses the blocks of new subnets, and deployed subnets keep theirs. Certificates and proxies list the first
+ * blocks of the VPC, so the subnets must have exactly those, in any order. Only a `privateIp` depends on the order.
+ */
+function keepBlocks(network: Construct & IClusterNetwork, zones: readonly ZoneSubnets[]): void {
+  const consent = lossName(`${lastingPath(network)}/subnets`);
+  if (acceptedLosses().includes(consent)) {
+    return;
+  }
+  for (const subnet of zones.flatMap(({ privateSubnet, publicSubnet }) => [privateSubnet, publicSubnet])) {
+    subnet.lifecycle = { ignoreChanges: ["cidr_block"] };
+  }
+
+  StackRecord.of(network).require(() => {
+    // The user can have overridden the blocks.
+    const own = zones.map(({ privateSubnet }) => privateSubnet["rawOverrides"].cidr_block ?? privateSubnet.cidrBlockInput);
+    const planned = zones.map(({ privateSubnet }) => `${terraformAddress(privateSubnet)}.cidr_block`);
+    const [compare, fix] = hasChosenAddresses(network)
+      ? [
+          "tolist",
+          "keep the order of availabilityZones, because machines have a privateIp, and add or remove zones only at the end",
+        ]
+      : ["toset", "add zones only at the end of availabilityZones, and remove only the zone that you added last"];
+    return {
+      condition: `\${${compare}([${planned.join(", ")}]) == ${compare}([${own.map(expression).join(", ")}])}`,
+      error_message: `[${escapeTemplate(network.node.path)}] This plan would have to replace deployed subnets to change their blocks; ${fix}. ${howToConsent(consent)}`,
+    };
+  });
+}

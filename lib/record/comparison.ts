@@ -1,0 +1,112 @@
+import { RECORD_NAME } from "../core/record-name";
+import { escapeTemplate } from "../core/template-text";
+import { Rule } from "./asset";
+import { howToConsent } from "./consent";
+
+/** A reference to one of the record's Terraform locals. */
+export const local = (name: string): string => `local.${RECORD_NAME}_${name}`;
+
+const PROGRAM = local("program");
+const RECORDED = local("entries");
+const LOST = local("lost");
+
+const isEmpty = (list: string) => `length(${list}) == 0`;
+const hasAny = (list: string) => `length(${list}) > 0`;
+
+const IS_GONE = isEmpty("old.kept");
+const IS_EXCHANGED = `${IS_GONE} && ${hasAny("old.successors")}`;
+const DELETED_PARTS = `setsubtract(keys(old.parts), concat(old.kept, ${PROGRAM}.forgotten))`;
+const IS_DELETED = `${IS_GONE} && ${hasAny(DELETED_PARTS)}`;
+const IS_SMALLER = `${hasAny(DELETED_PARTS)} || anytrue([for new in old.heirs : new.count < old.agents.count])`;
+
+/** Whether the plan loses the entry `old`. */
+const RULES: Readonly<Record<Rule, string>> = {
+  removed: IS_GONE,
+  deleted: `(${IS_DELETED}) || (${IS_EXCHANGED})`,
+  exchanged: IS_EXCHANGED,
+  unguarded: `${IS_EXCHANGED} && !contains(old.candidates[*].name, old.name)`,
+  together: "length(old.replaced) > 1",
+  // The step would refuse a renamed pool too, but only in the middle of the apply.
+  unchecked:
+    `contains(${PROGRAM}.checks, old.agents.check) ? old.agents.hasVolumes && ${IS_EXCHANGED} && anytrue([for new in old.successors : new.place != old.place]) ` +
+    `: (${IS_DELETED}) || (old.agents.hasVolumes && (${IS_SMALLER}))`,
+};
+
+/** Adds attributes to each entry of a list. Their expressions call the entry `old`. */
+function extend(list: string, attributes: Readonly<Record<string, string>>): string {
+  const pairs = Object.entries(attributes).map(([name, value]) => `${name} = ${value}`);
+  return `[for old in ${list} : merge(old, {${pairs.join(", ")}})]`;
+}
+
+/**
+ * The Terraform expressions that compare the recorded entries with the program, by the names of their locals. Each one builds on
+ * the previous ones.
+ *
+ * @param values expression of the list of the parameters' values
+ * @param instances expression of the list of the instances in the local `subnets_at_risk`
+ */
+export function comparison(values: string, instances: string): Record<string, string> {
+  const sharesKeys = (keys: string) => hasAny(`setintersection(new.keys, ${keys})`);
+  const isUnrecorded = `${hasAny("new.keys")} && !(${sharesKeys(`flatten(${local("recorded_keys")}[old.kind])`)})`;
+  const ofKind = `lookup(${local("by_kind")}, old.kind, [])`;
+  const losses = Object.entries(RULES).map(
+    ([rule, isLost]) => `[for old in [for each in ${local("compared")} : each if each.rule == "${rule}"] : old if ${isLost}]`,
+  );
+  return {
+    entries: `flatten([for value in distinct(nonsensitive(sensitive(${values}))) : jsondecode(value)])`,
+    recorded_keys: `{for old in ${RECORDED} : old.kind => keys(old.parts)...}`,
+    by_kind: `{for new in ${PROGRAM}.entries : new.kind => new...}`,
+    by_name: `{for new in ${PROGRAM}.entries : join(" ", [new.kind, new.name]) => new...}`,
+    // An asset whose owner has kept its path is compared only with itself.
+    matched: extend(RECORDED, {
+      candidates: `lookup(${local("by_name")}, join(" ", [old.kind, old.name]), ${ofKind})`,
+      replaced: `[for key, settings in old.parts : key if !contains(["", settings], lookup(${local("planned")}, key, ""))]`,
+    }),
+    // An heir has parts of the old asset. A successor takes its place without them.
+    inherited: extend(local("matched"), {
+      heirs: `[for new in old.candidates : new if new.value == old.value && ${sharesKeys("keys(old.parts)")}]`,
+      successors: `[for new in old.candidates : new if new.name == old.name || (${isUnrecorded})]`,
+    }),
+    compared: extend(local("inherited"), {
+      kept: "[for key in keys(old.parts) : key if contains(flatten(old.heirs[*].keys), key) && !contains(old.replaced, key)]",
+    }),
+    at_risk: `[for old in concat(${losses.join(", ")}) : old if !contains(${PROGRAM}.accepted, old.name)]`,
+    subnets_at_risk: `distinct(flatten(${local("at_risk")}[*].subnets))`,
+    lost: `[for old in ${local("at_risk")} : old if ${isEmpty("old.subnets")} || ${hasAny(instances)}]`,
+    ...advice(),
+  };
+}
+
+/** Finds the calls of `FormerPaths.add()` that would keep the lost assets. One call can cover a construct around several of them. */
+function advice(): Record<string, string> {
+  const moved = `[for new in old.successors : new if old.place != "" && !contains(${RECORDED}[*].place, new.place)]`;
+  const alike = `[for new in ${moved} : new if new.hint == old.hint]`;
+  const coversOthers = `contains(${local("unmoved")}, scope.path)`;
+  const fits = `scope.rest == "" || (endswith(old.place, scope.rest) && !${coversOthers})`;
+  const call = 'format("FormerPaths.of(stack).add(%q, %q);", scope.path, trimsuffix(old.place, scope.rest))';
+  const outermostCall = `[for scope in new.scopes : ${call} if ${fits}][0]`;
+  // A wrong guess would give one cluster's volumes to a different cluster, so several equal candidates get no advice.
+  const certain = `flatten([for choice in [${alike}, ${moved}] : choice if length(choice) == 1])`;
+  return {
+    unmoved: `flatten([for new in ${PROGRAM}.entries : new.scopes[*].path if contains(${RECORDED}[*].place, new.place)])`,
+    calls: `distinct(flatten([for old in ${LOST} : [for new in ${certain} : ${outermostCall}]]))`,
+  };
+}
+
+/** The precondition that fails a plan with losses. */
+export function refusal(stackPath: string): { readonly condition: string; readonly error_message: string } {
+  const lines = (list: string, prefix = "") => `\${join("\\n", formatlist("  ${prefix}%s", ${list}))}`;
+  // A construct that loses its volumes also changes its members, which is not worth a second line.
+  const losses = `[for name, texts in {for old in ${LOST} : old.name => old.loss...} : texts[0]]`;
+  const calls = local("calls");
+  return {
+    condition: `\${${isEmpty(LOST)}}`,
+    error_message: [
+      `[${escapeTemplate(stackPath)}] This plan would:`,
+      lines(losses, "- "),
+      `%{if ${hasAny(calls)}}If you have renamed or moved constructs, keep everything with this code, directly below the line that creates the stack:`,
+      `${lines(calls)}%{else}To keep everything, undo the edit. If you have renamed or moved a construct, name its former path with FormerPaths.%{endif}`,
+      howToConsent(`\${join(",", distinct(concat(${PROGRAM}.accepted, ${LOST}[*].name)))}`),
+    ].join("\n\n"),
+  };
+}

@@ -1,0 +1,62 @@
+import { IConstruct } from "constructs";
+import { lastingPath } from "../core/lasting-path";
+import { RECORD_NAME } from "../core/record-name";
+import { escapeTemplate } from "../core/template-text";
+import { TerraformResource } from "../core/terraform";
+import { addDependency } from "../terraform/dependencies";
+import { expression, renderTemplate } from "../terraform/template";
+import { acceptedLosses, howToConsent, lossName } from "./consent";
+import { digest } from "./entries";
+import { StackRecord } from "./stack-record";
+
+export interface PinnedValueProps {
+  /** Identifies the value in its stack. A new key starts with no memory. */
+  readonly key: string;
+  /** It can contain references. */
+  readonly value: string;
+  /** Completes "This plan would". The refusal then names the deployed value. */
+  readonly loss: string;
+  /** The property that sets the value. */
+  readonly property: string;
+  /** The value counts as deployed after these resources. Called during synthesis. */
+  readonly after: () => readonly TerraformResource[];
+}
+
+/**
+ * Keeps the first deployed value of a property in the state, and fails a plan that changes it. This is for values that the
+ * entries of the record cannot hold: those of stacks without AWS, and references, which a plan may not know.
+ */
+export class PinnedValue extends TerraformResource {
+  public constructor(
+    owner: IConstruct,
+    private readonly props: PinnedValueProps,
+  ) {
+    const record = StackRecord.of(owner);
+    const name = freeName(record, props.key);
+    super(record, name, { terraformResourceType: "terraform_data" });
+    this.overrideLogicalId(name);
+    this.addOverride("input", renderTemplate(props.value));
+
+    const consent = lossName(lastingPath(owner));
+    if (!acceptedLosses().includes(consent)) {
+      const problem = escapeTemplate(`[${owner.node.path}] This plan would ${props.loss}`);
+      const refusal = {
+        condition: `\${self.input == ${expression(props.value)}}`,
+        error_message: `${problem}; set ${props.property} to \${jsonencode(self.input)}. ${howToConsent(consent)}`,
+      };
+      this.addOverride("lifecycle", { ignore_changes: ["input"], postcondition: [refusal] });
+    }
+  }
+
+  /** Programs can add steps until synthesis. */
+  public override toTerraform(): unknown {
+    addDependency(this, this.props.after());
+    return super.toTerraform();
+  }
+}
+
+/** Clusters in separate networks can have the same host names, and so the same keys. */
+function freeName(record: StackRecord, key: string): string {
+  const name = `${RECORD_NAME}_${digest(key)}`;
+  return record.node.tryFindChild(name) === undefined ? name : freeName(record, name);
+}

@@ -1,0 +1,124 @@
+import { Construct } from "constructs";
+import { DataAwsInstances, DataAwsRegion, DataAwsSsmParametersByPath, SsmParameter } from "../core/aws";
+import { RECORD_NAME } from "../core/record-name";
+import { parameterTags } from "../core/tags";
+import { TerraformResource } from "../core/terraform";
+import { followNetwork, followProviderOf, ProviderOwner } from "../terraform/aws-provider";
+import { addDependency, terraformAddress } from "../terraform/dependencies";
+import { local } from "./comparison";
+import { Entry } from "./entries";
+
+/** Where a stack has resources of a cluster. */
+export interface StoreLocation {
+  readonly network: ProviderOwner;
+  /** One of these resources. The record gets its provider, even if an aspect has set that. */
+  readonly resource: TerraformResource;
+  readonly tags?: Record<string, string>;
+}
+
+/** An entry, and the number of subnet IDs that Terraform adds to it. */
+export interface SizedEntry {
+  readonly entry: Entry;
+  readonly subnetCount: number;
+}
+
+const MAX_PARAMETER_BYTES = 4096;
+
+/** An entry with this many parts fits into a parameter. */
+const MAX_PARTS = 60;
+
+/** A filter needs at least one value. */
+const NO_SUBNET = "subnet-00000000";
+
+/**
+ * A copy of a stack's record in the Parameter Store of one AWS provider. A plan cannot read the former value of a resource that
+ * it changes, so the record cannot be in the state alone. Each provider has the whole record, so it outlasts any one cluster.
+ */
+export class RecordStore extends Construct {
+  /** Terraform expression of the list of the deployed parameters' values. */
+  public readonly values: string;
+
+  /** Terraform expression of the list of the instances in subnets that the plan takes something from. */
+  public readonly instances: string;
+
+  /** Terraform expression of the provider's region. */
+  public readonly region: string;
+
+  /**
+   * @param identity has the random ID of the stack's state
+   * @param guard compares the old record, which this store then overwrites
+   */
+  public constructor(
+    scope: Construct,
+    id: string,
+    location: StoreLocation,
+    identity: TerraformResource,
+    guard: TerraformResource,
+  ) {
+    super(scope, id);
+    followNetwork(this, location.network);
+    const folder = `/mesos-constructs/stacks/\${${terraformAddress(identity)}.id}`;
+
+    const lookup = new DataAwsSsmParametersByPath(this, "deployed", { path: folder });
+    const region = new DataAwsRegion(this, "region");
+    const instances = new DataAwsInstances(this, "instances", {
+      instanceStateNames: ["pending", "running", "stopping", "stopped"],
+    });
+    instances.addOverride("filter", [{ name: "subnet-id", values: `\${concat(["${NO_SUBNET}"], ${local("subnets_at_risk")})}` }]);
+
+    const parameter = new SsmParameter(this, "parameter", {
+      name: `${folder}/${id}-\${count.index}`,
+      type: "String",
+      value: `\${${local("values")}[count.index]}`,
+      description: "What plans of this stack must not lose",
+      // If the AWS client repeats a request after a timeout, the parameter already exists.
+      overwrite: true,
+      tags: parameterTags(location.tags),
+    });
+    parameter.addOverride("count", `\${length(${local("pages")})}`);
+    addDependency(parameter, [guard]);
+
+    const name = `${RECORD_NAME}_${id}`;
+    for (const element of [lookup, region, instances, parameter]) {
+      element.overrideLogicalId(name);
+      followProviderOf(element, location.resource);
+    }
+    this.values = `data.${lookup.terraformResourceType}.${name}.values`;
+    this.instances = `data.${instances.terraformResourceType}.${name}.ids`;
+    this.region = `data.${region.terraformResourceType}.${name}.id`;
+  }
+}
+
+/** Terraform expression of the list of the new parameters' values. The Parameter Store rejects two opening braces in a row. */
+export function parameterValues(): string {
+  const withSubnets = `merge(entry, {subnets = lookup(${local("subnets")}, join(" ", [entry.kind, entry.name]), [])})`;
+  return `[for page in ${local("pages")} : replace(jsonencode([for entry in page : ${withSubnets}]), "{{", "{\\\\u007b")]`;
+}
+
+/** Distributes entries over parameters. Each parameter is valid JSON by itself, because an apply can fail between two of them. */
+export function pagesOf(entries: readonly SizedEntry[]): Entry[][] {
+  const pages: Entry[][] = [];
+  let free = 0;
+  for (const { entry, subnetCount } of entries) {
+    for (const slice of slicesOf(entry)) {
+      const json = JSON.stringify([{ ...slice, subnets: Array(subnetCount).fill("subnet-0123456789abcdef0") }]);
+      // Terraform escapes these characters.
+      const bytes = Buffer.byteLength(json.replace(/[<>&{\u2028\u2029]/g, "\\u0000"));
+      if (bytes > free) {
+        pages.push([]);
+        free = MAX_PARAMETER_BYTES;
+      }
+      pages[pages.length - 1].push(slice);
+      free -= bytes;
+    }
+  }
+  return pages;
+}
+
+function slicesOf(entry: Entry): Entry[] {
+  const parts = Object.entries(entry.parts);
+  return Array.from({ length: Math.ceil(parts.length / MAX_PARTS) }, (_, index) => ({
+    ...entry,
+    parts: Object.fromEntries(parts.slice(index * MAX_PARTS, (index + 1) * MAX_PARTS)),
+  }));
+}

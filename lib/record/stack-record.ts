@@ -1,0 +1,163 @@
+import { Construct, IConstruct } from "constructs";
+import { lastingPath } from "../core/lasting-path";
+import { mapTexts } from "../core/plain-object";
+import { RECORD_NAME } from "../core/record-name";
+import { canGoBack, stagesIn } from "../core/stages";
+import { escapeTemplate } from "../core/template-text";
+import { TerraformLocal, TerraformResource, TerraformStack } from "../core/terraform";
+import { waitForEarlyCheck } from "../terraform/early-check";
+import { lazyValue } from "../terraform/template";
+import { Asset } from "./asset";
+import { comparison, local, refusal } from "./comparison";
+import { acceptedLosses, howToConsent, lossName } from "./consent";
+import { Entries, StackJson } from "./entries";
+import { pagesOf, parameterValues, RecordStore, StoreLocation } from "./record-store";
+
+/** A precondition or a postcondition, as Terraform templates. */
+export interface Condition {
+  readonly condition: string;
+  readonly error_message: string;
+}
+
+/**
+ * Remembers what a stack cannot rebuild, and fails a plan that would lose any of it. Constructs declare their assets, each apply
+ * stores them, and the next plan compares them with those of its program.
+ *
+ * Nothing of a cluster depends on the record, so it delays no step, and the targeted plans of commands leave it alone. Terraform
+ * ignores conditions in a destroy.
+ */
+export class StackRecord extends Construct {
+  public static of(scope: IConstruct): StackRecord {
+    const stack = TerraformStack.of(scope);
+    return (stack.node.tryFindChild(RECORD_NAME) as StackRecord | undefined) ?? new StackRecord(stack);
+  }
+
+  private readonly sources: Array<() => readonly Asset[]> = [];
+  private readonly conditions: Array<() => Condition> = [];
+  private readonly checks: TerraformResource[] = [];
+  private readonly stores: RecordStore[] = [];
+
+  /** Undefined in a stack without resources in AWS. */
+  private resources?: { readonly identity: TerraformResource; readonly guard: TerraformResource };
+
+  private constructor(private readonly stack: TerraformStack) {
+    super(stack, RECORD_NAME);
+  }
+
+  /** Keeps the record in the account and the region of a network. Without this call, a stack records nothing. */
+  public storeAt(location: StoreLocation): void {
+    const id = location.network.provider?.alias ?? "default";
+    if (!this.stores.some(({ node }) => node.id === id)) {
+      this.resources ??= this.createResources();
+      this.stores.push(new RecordStore(this, id, location, this.resources.identity, this.resources.guard));
+    }
+  }
+
+  /** @param assets called during synthesis */
+  public protect(assets: () => readonly Asset[]): void {
+    this.sources.push(assets);
+  }
+
+  /** Declares a step that looks for persistent volumes on leaving agents. It does so only while it stays in the stack. */
+  public addCheck(step: TerraformResource): void {
+    this.checks.push(step);
+  }
+
+  /** Adds a condition that needs no entry, because the planned resources show the loss. It is called during synthesis. */
+  public require(condition: () => Condition): void {
+    this.conditions.push(condition);
+  }
+
+  private get assets(): Asset[] {
+    return this.sources.flatMap((source) => source());
+  }
+
+  private createResources() {
+    const terraformData = (name: string) => {
+      const resource = new TerraformResource(this, name, { terraformResourceType: "terraform_data" });
+      resource.overrideLogicalId(name);
+      return resource;
+    };
+    const identity = terraformData(RECORD_NAME);
+
+    const guard = terraformData(`${RECORD_NAME}_guard`);
+    const lifecycle = () => ({
+      ignore_changes: ["input"],
+      precondition: [refusal(this.stack.node.path), ...this.conditions.map((condition) => condition())],
+      postcondition: [this.sameRegion()],
+    });
+    guard.addOverride("input", `\${${local("regions")}}`);
+    guard.addOverride("lifecycle", lazyValue(lifecycle));
+    // A first deployment that stops there has nothing to lose.
+    waitForEarlyCheck(guard);
+
+    // These can be references to a different stack, which cdktf finds only in constructs.
+    const subnets = () =>
+      Object.fromEntries(
+        this.assets.map(({ kind, owner, subnetIds }) => [`${kind} ${lossName(lastingPath(owner))}`, subnetIds ?? []]),
+      );
+    new TerraformLocal(this, "subnet IDs", lazyValue(subnets)).overrideLogicalId(`${RECORD_NAME}_subnets`);
+
+    // Only the finished JSON has the user's overrides and `moved` blocks.
+    const toTerraform = this.stack.toTerraform.bind(this.stack);
+    this.stack.toTerraform = () => {
+      const json: StackJson & { readonly locals?: object } = toTerraform();
+      const locals = Object.entries(this.localsFor(json)).map(([name, value]) => [`${RECORD_NAME}_${name}`, value]);
+      return { ...json, locals: { ...json.locals, ...Object.fromEntries(locals) } };
+    };
+    return { identity, guard };
+  }
+
+  /** A plan finds no record in a different region, so the state remembers the first one. */
+  private sameRegion(): Condition {
+    const allowed = `concat(${local("regions")}, ${local("program")}.accepted)`;
+    const regions = '${join(",", self.input)}';
+    return {
+      condition: `\${length(${local("entries")}) > 0 || length(setintersection(self.input, ${allowed})) > 0}`,
+      error_message:
+        `[${escapeTemplate(this.stack.node.path)}] This plan would give up the machines and the data in ${regions}; ` +
+        `keep the region of the AWS provider, and use a new stack for a different region. ${howToConsent(regions)}`,
+    };
+  }
+
+  private localsFor(json: StackJson): Record<string, unknown> {
+    const { assets, stores } = this;
+    const entries = new Entries(json);
+    const ofStores = (name: "values" | "instances" | "region") => `flatten([${stores.map((store) => store[name]).join(", ")}])`;
+
+    const program = {
+      entries: assets.map((asset) => entries.current(asset)),
+      forgotten: entries.forgottenKeys,
+      checks: this.checks.flatMap((step) => entries.keysOf(step)),
+      accepted: acceptedLosses(),
+    };
+    // Going back from a move deletes the new machines, and the old hosts still have the data.
+    const recorded = canGoBack(stagesIn(this)?.move) ? [] : assets;
+    const pages = pagesOf(recorded.map((asset) => ({ entry: entries.stored(asset), subnetCount: asset.subnetIds?.length ?? 0 })));
+
+    const expressions = {
+      planned: plannedSettings(entries, assets),
+      regions: ofStores("region"),
+      values: parameterValues(),
+      ...comparison(ofStores("values"), ofStores("instances")),
+    };
+    return {
+      ...mapTexts<object>({ program, pages }, escapeTemplate),
+      ...mapTexts<object>(expressions, (expression) => `\${${expression}}`),
+    };
+  }
+}
+
+/** Terraform expression of a map with the settings of each part that the plan creates. All other parts have an empty string. */
+function plannedSettings(entries: Entries, assets: readonly Asset[]): string {
+  const pairs = assets
+    .flatMap(({ parts }) => parts)
+    .flatMap((part) => {
+      if (typeof part === "string" || part.isPlanned === undefined) {
+        return [];
+      }
+      const [key, settings] = entries.keyAndSettings(part);
+      return `"${key}" = ${part.isPlanned} ? "${settings}" : ""`;
+    });
+  return `{${[...new Set(pairs)].join(", ")}}`;
+}
