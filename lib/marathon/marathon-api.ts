@@ -12,6 +12,7 @@ import { deploymentMachine, deploymentTargetOf, FrameworkFacts, importTarget } f
 import { FrameworkApi, frameworkApi } from "../workloads/framework-api";
 import { MarathonCapabilities } from "./applications/application-model";
 import { ApplicationRegistry } from "./applications/application-registry";
+import { declaredIds } from "./applications/declared-ids";
 import { Proxy } from "./applications/proxies";
 import { groupCount, NEEDS_GROUP_COUNT } from "./applications/workload-checks";
 import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
@@ -106,7 +107,12 @@ function apiOn(
 ): MarathonApi {
   const { client, version, options, principal, isClosed = false } = facts;
   const { masters } = service;
-  const api = frameworkApi(service, machine, client, { deploy: "api.deploy", remove: "api.remove_application" });
+  const api: FrameworkApi = frameworkApi(service, machine, client, {
+    deploy: "api.deploy",
+    remove: "api.remove_application",
+    removalArgs: (cleanup) => declaredIds(contents.declared, cleanup),
+    removalReadsConsent: true,
+  });
   const contents = registries.get(api.identity) ?? new ApplicationRegistry();
   registries.set(api.identity, contents);
   const features = api.isImported || keepsFeatures ? undefined : (options.enableFeatures ?? []);

@@ -8,6 +8,7 @@ import { asciiJson } from "../machine/formats";
 import { jsonText } from "../machine/reference-escapes";
 import { referencesInJson, renderTemplate } from "../terraform/template";
 import { recordVersion } from "../terraform/version-output";
+import { CALL_ARGUMENTS } from "./local-call";
 import { ManagementHost } from "./management-host";
 import { RemoteStep } from "./remote-step";
 import { CleanupEntry, SettingsCleanup } from "./settings-cleanup";
@@ -27,6 +28,8 @@ export interface ClusterSettingProps {
   readonly common?: object;
   /** Timeout of the program, which reads it as `seconds`. */
   readonly seconds: number;
+  /** Whether the program gets the losses that the operator has accepted as its arguments. @default false */
+  readonly readsConsent?: boolean;
   /** How to reset the setting when it is removed from the stack. */
   readonly removal?: CleanupProps;
   /** The part of `input` that `drift` compares with the cluster. It needs `removal`. A change runs the step again, so it has no options such as timeouts. */
@@ -59,7 +62,7 @@ export class ClusterSetting extends Construct {
   public constructor(
     scope: Construct,
     id: string,
-    { host, values, program, input, common, seconds, removal, described }: ClusterSettingProps,
+    { host, values, program, input, common, seconds, removal, described, readsConsent = false }: ClusterSettingProps,
   ) {
     super(scope, id);
     const path = lastingPath(scope);
@@ -73,7 +76,8 @@ export class ClusterSetting extends Construct {
         });
       }
     }
-    const run = { program, input: () => ({ ...input(), seconds }), common, canGrow: true };
+    const args = readsConsent ? CALL_ARGUMENTS : [];
+    const run = { program, args, input: () => ({ ...input(), seconds }), common, canGrow: true };
     if (access._ssh === undefined) {
       const fix = "split the definition, or move large values into files that its tasks fetch";
       checkLater(scope, () => ({ errors: [commandSizeError(stepScriptFor(run, target.operatingSystem), fix)] }));
@@ -87,6 +91,7 @@ export class ClusterSetting extends Construct {
         ...(described && removal && descriptionTrigger(removal.settings.instanceOf({ key: removal.key, path }), described())),
       }),
       run,
+      readsConsent,
       dependsOn,
       deploysValues: true,
     }).resource;

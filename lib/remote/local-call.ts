@@ -13,7 +13,7 @@ import { MAX_COMMAND_SECONDS, RUN_COMMAND } from "./systems-manager-command";
 /** The script that runs another one on a machine with OpenSSH. */
 export const RUN_OVER_SSH = `choose_host() {\n${CHOOSE_HOST}}\n${program("terraform/run-over-ssh.sh")}`;
 
-/** The `args` of a program that gets the arguments of `call_remote`. */
+/** The `args` of a program that gets the arguments of its script, such as those of `call_remote`. */
 export const CALL_ARGUMENTS = ['"$@"'];
 
 /** A script that a local step runs on a machine, as often as it needs to. It must end by itself. */

@@ -4,6 +4,7 @@ import { LocalExecProvisioner, Op, RemoteExecProvisioner, Token } from "../core/
 import { sharedText, shareParts } from "../terraform/shared-texts";
 import { lazyTemplate, lazyValue, quotedTemplate, renderTemplate, resolveTemplate } from "../terraform/template";
 import { AwsCredentials } from "./aws-credentials";
+import { consentReader, withConsent } from "./consent";
 import { chosenConnection, hostProbe } from "./host-choice";
 import { LOCAL_PROGRAM } from "./local-step";
 import { MachineAccess } from "./machine-access";
@@ -24,6 +25,8 @@ export interface RemoteExecProps {
   readonly seconds?: number;
   /** Additional error message if the script cannot run. @default - none */
   readonly ifFailed?: string;
+  /** Whether the script gets the losses that the operator has accepted as its arguments. @default false */
+  readonly readsConsent?: boolean;
 }
 
 /**
@@ -36,6 +39,10 @@ export function provisioners(
   scope?: IConstruct,
 ): Array<LocalExecProvisioner | RemoteExecProvisioner> {
   const { access, target, script } = props;
+  if (props.readsConsent === true) {
+    return [consentReader(scope), ...provisioners({ ...props, readsConsent: false, script: () => withConsent(script()) }, scope)];
+  }
+
   const textOf = ({ text, shared = [] }: RemoteScript) => (scope === undefined ? text : shareParts(scope, text, shared));
   if (access._ssh !== undefined) {
     const inline = lazyTemplate(() => {

@@ -10,9 +10,10 @@ import { repeatForNewMachines } from "../terraform/repeated-steps";
 import { shareParts } from "../terraform/shared-texts";
 import { lazyValue, referencesInJson, renderTemplate } from "../terraform/template";
 import { AwsCredentials, awsCredentials } from "./aws-credentials";
+import { CALL_ARGUMENTS } from "./local-call";
 import { ManagementHost, RemoteTarget } from "./management-host";
 import { ProgramCall, scriptFor } from "./program-call";
-import { provisioners } from "./provisioner";
+import { provisioners, RemoteExecProps } from "./provisioner";
 import { fieldsText } from "./step-script";
 import { storedSsh } from "./stored-ssh";
 
@@ -33,7 +34,8 @@ export interface CleanupEntry {
 }
 
 /** The text of a program, or a function that returns it with its arguments for the stack of the scope during synthesis. */
-export type CleanupProgram = string | ((scope: Construct) => Pick<ProgramCall, "program" | "args">);
+export type CleanupProgram =
+  string | ((scope: Construct) => Pick<ProgramCall, "program" | "args"> & Pick<RemoteExecProps, "readsConsent">);
 
 /** Up to this number, the settings stay in the block of their resource, where they are easier to read. */
 const MAX_INLINE = 10;
@@ -44,8 +46,8 @@ const MAX_INLINE = 10;
  * Terraform runs no provisioner for a resource whose block is removed. So this resource exists as long as the cluster, and has one instance for
  * each setting. A changed setting updates its instance in place. Only the destruction of an instance resets its setting.
  *
- * If a reset fails, the apply fails, and the instance stays in the state, so that the next apply tries again. A provisioner cannot tell a destroy from
- * an apply, so the user gives up a reset with `terraform state rm`.
+ * If a reset fails, the apply fails, and the instance stays in the state, so that the next apply tries again. The same holds for a
+ * destroy, so the user gives up a reset with `terraform state rm`.
  *
  * Terraform takes the program from the current stack, and its input from the state. Programs must therefore accept the input of older versions.
  */
@@ -63,19 +65,22 @@ export class SettingsCleanup extends Construct {
     const { host, instance, candidates } = target;
     this.credentials = () => (access._ssh === undefined ? awsCredentials(this, access, instance?.resource) : {});
     const each = TerraformIterator.fromMap(this.instances());
-    const call = () => ({ ...(typeof program === "string" ? { program } : program(this)), input: () => placeholder("input") });
     const stored = () => access._ssh && storedSsh(this, access._ssh, target);
-    this.resource = new CleanupResource(this, each, () =>
-      provisioners({
+    this.resource = new CleanupResource(this, each, () => {
+      const { args = [], readsConsent = false, ...rest } = typeof program === "string" ? { program } : program(this);
+      const call = { ...rest, args: readsConsent ? [...args, ...CALL_ARGUMENTS] : args, input: () => placeholder("input") };
+
+      return provisioners({
+        readsConsent,
         access: { _ssh: stored()?.ssh },
         target: storedTarget(target, access._ssh === undefined ? "instance" : "host"),
         // Settings from older versions of the library have no credentials.
         credentials: () => ({ profile: optionalStoredInput("profile"), roleArn: optionalStoredInput("roleArn") }),
-        script: () => ({ text: scriptFor(call(), target.operatingSystem), references: selfOutput }),
+        script: () => ({ text: scriptFor(call, target.operatingSystem), references: selfOutput }),
         seconds: Token.asNumber(storedInput("seconds")),
         ifFailed: Token.asString(storedInput("ifLeft")),
-      }),
-    );
+      });
+    });
     const input = {
       host,
       ...(instance === undefined ? {} : { instance: instance.id, region: instance.region }),

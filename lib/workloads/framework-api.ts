@@ -29,10 +29,12 @@ export interface FrameworkPrograms {
   readonly remove: string;
   /** Returns the arguments of the removal for the stack of the scope. Called during synthesis. */
   readonly removalArgs?: (scope: Construct) => readonly string[];
+  /** Whether a removal can delete data, and so gets the operator's consent. @default false */
+  readonly removalReadsConsent?: boolean;
 }
 
 /** An application, a group, a pod, or a job. */
-export interface Deployment extends Pick<ClusterSettingProps, "values" | "input" | "described" | "seconds"> {
+export interface Deployment extends Pick<ClusterSettingProps, "values" | "input" | "described" | "seconds" | "readsConsent"> {
   /** Replaces the entry point of the framework's deploy program. */
   readonly program?: string;
   /** ID in the framework. */
@@ -55,6 +57,8 @@ export interface Deployment extends Pick<ClusterSettingProps, "values" | "input"
 /** The step of a deployment. */
 export interface DeploymentStep {
   readonly step: TerraformResource;
+  /** The construct that removes the definition. `removalArgs` gets it as its scope. */
+  readonly cleanup: IConstruct;
   /** Whether the step omits one of its dependencies, because they form a cycle. */
   readonly hasCycle: boolean;
 }
@@ -79,6 +83,7 @@ export function frameworkApi(
   const stacks = new DeploymentStacks(service, machine, (scope) => ({
     program: pythonProgram(programs.remove),
     args: programs.removalArgs?.(scope).map(shellQuote),
+    readsConsent: programs.removalReadsConsent,
   }));
   const definitions = definitionsOf(service, machine, client);
   const { order, owners } = definitions;
@@ -88,7 +93,20 @@ export function frameworkApi(
     deploy(
       scope,
       constructId,
-      { id, noun, values, input, described, seconds, dependencies, after, options, removal, program = programs.deploy },
+      {
+        id,
+        noun,
+        values,
+        input,
+        described,
+        seconds,
+        dependencies,
+        after,
+        options,
+        removal,
+        readsConsent,
+        program = programs.deploy,
+      },
     ) {
       const { path } = scope.node;
       const { dependsOn = [], removalPolicy = machine.adopted === undefined ? RemovalPolicy.DESTROY : RemovalPolicy.RETAIN } =
@@ -111,6 +129,7 @@ export function frameworkApi(
         program: pythonProgram(program),
         input: () => ({ ...client, ...input() }),
         described,
+        readsConsent,
         seconds,
         removal: {
           settings: cleanup,
@@ -122,7 +141,7 @@ export function frameworkApi(
       });
       setOwner(step, scope);
       createAfter(step, [...after, ...dependsOn]);
-      return { step, hasCycle: !order.add(id, step, dependencies) };
+      return { step, cleanup, hasCycle: !order.add(id, step, dependencies) };
     },
   };
 }

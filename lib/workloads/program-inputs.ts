@@ -19,6 +19,8 @@ export interface MarathonTarget {
   readonly id: string;
   /** Whether to cancel a running deployment. */
   readonly force: boolean;
+  /** Whether the user has set `RemovalPolicy.DESTROY`, which is consent to delete persistent volumes. */
+  readonly destroys?: boolean;
 }
 
 export interface MarathonDefinition extends MarathonTarget {

@@ -19,6 +19,7 @@ from programs.api.marathon_comparison import (
     wanted_definition,
 )
 from programs.api.marathon_counts import restarts_pod
+from programs.api.marathon_volumes import dropped_owners, require_consent
 from programs.api.rollback import roll_back, working_version
 from programs.api.step import Step, log, read_input
 
@@ -68,6 +69,8 @@ def start_deployment(resource):
             log("%s is up to date" % resource.id)
             return differed
         differed = True
+        if current and resource.kind == "groups":
+            require_consent(step, dropped_owners(current, config["definition"]), "the group " + resource.id)
         for line in lines:
             step.log_once(line)
         body, query = wanted_definition(config, current), ""

@@ -8,7 +8,7 @@ from typing import Dict, List, Optional, Set
 from programs.api.aliases import Json
 from programs.api.framework_client import Unavailable
 from programs.api.marathon_client import MarathonResource, wait_until_done
-from programs.api.marathon_comparison import applications_of
+from programs.api.marathon_comparison import applications_by_id
 from programs.api.marathon_counts import instance_counts, pod_as_application
 from programs.api.release_failures import Failures, pod_attempts, pod_failure
 from programs.api.step import Step, log
@@ -34,7 +34,7 @@ def statuses(resource, current):
     if not current:
         return []
     if resource.kind == "groups":
-        return [app for _, app in sorted(applications_of(current).items())]
+        return [app for _, app in sorted(applications_by_id(current).items())]
     if resource.kind == "pods":
         status = pod_as_application(current, resource.deployments())
         return [dict(status, lastTaskFailure=pod_failure(current), attempts=pod_attempts(current))]

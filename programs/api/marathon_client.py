@@ -19,14 +19,21 @@ def lock_text(deployments):
 
 
 class MarathonResource(FrameworkClient):
-    def __init__(self, step):
-        # type: (Step) -> None
+    def __init__(self, step, part=None):
+        # type: (Step, Optional[Tuple[str, str]]) -> None
         FrameworkClient.__init__(self, step)
-        self.kind = step.config["kind"]
-        self.id = step.config["id"]
+        self.kind = part[0] if part else step.config["kind"]
+        self.id = part[1] if part else step.config["id"]
         self.path = "/v2/%s%s" % (self.kind, self.id)
         # The IDs of the applications and pods whose deployment this program has canceled.
         self.interrupted = set()  # type: Set[str]
+
+    def for_part(self, kind, part_id):
+        # type: (str, str) -> MarathonResource
+        """A client for something in this group. Both share their choice of an instance."""
+        client = MarathonResource(self.step, (kind, part_id))
+        client.endpoints = self.endpoints
+        return client
 
     def read(self, embed=("counts", "deployments", "lastTaskFailure", "taskStats")):
         # type: (Sequence[str]) -> Optional[Json]
@@ -35,7 +42,7 @@ class MarathonResource(FrameworkClient):
         names = (
             ["app." + name for name in embed]
             if is_app
-            else ["group.groups", "group.apps"] + ["group.apps." + name for name in embed]
+            else ["group.groups", "group.apps", "group.pods"] + ["group.apps." + name for name in embed]
         )
         status, response = self.call(
             "GET", self.path + ("::status" if self.kind == "pods" else "?embed=" + "&embed=".join(names))

@@ -22,7 +22,7 @@ def groups_of(group):
     return [group] + [each for child in group.get("groups") or [] for each in groups_of(child)]
 
 
-def applications_of(group):
+def applications_by_id(group):
     # type: (Json) -> Dict[str, Json]
     return {app["id"]: app for each in groups_of(group) for app in each.get("apps") or []}
 
@@ -30,7 +30,7 @@ def applications_of(group):
 def parts_of(config, resource):
     # type: (Json, Json) -> Dict[str, Json]
     """The applications or the pod of a definition, by ID."""
-    return applications_of(resource) if config["kind"] == "groups" else {config["id"]: resource}
+    return applications_by_id(resource) if config["kind"] == "groups" else {config["id"]: resource}
 
 
 def autoscaled_counts(config, current):

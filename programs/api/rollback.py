@@ -11,6 +11,7 @@ from programs.api.aliases import Json
 from programs.api.deployment_status import Progress, statuses
 from programs.api.marathon_client import MarathonResource
 from programs.api.marathon_counts import instance_counts
+from programs.api.marathon_volumes import consent_for, volume_owners, without_consent
 from programs.api.step import log
 
 # Systems Manager gives a step one hour more than its timeout.
@@ -35,14 +36,25 @@ def roll_back(resource, previous):
     # Pods have no request for a version.
     body = spec if resource.kind == "pods" else {"version": version}
     target = "%s to its version %s" % (resource.id, version)
-    log("the release is not healthy; rolling back " + target)
     step.deadline = time.time() + min(step.config["seconds"], MAX_ROLLBACK_SECONDS)
     # A complete update would ignore the version.
     query = "&partialUpdate=true" if resource.kind == "apps" and not step.config["merges"] else ""
     answer = None
     while answer is None:
-        if resource.read() is None:
+        current = resource.read()
+        if current is None:
             return ["no rollback, because somebody has removed " + resource.id]
+
+        added = volume_owners("groups", current) - volume_owners("groups", previous) if resource.kind == "groups" else set()
+        refused = without_consent(step, added)
+        if refused:
+            return [
+                "no rollback, because it would delete the persistent volumes of %s. To go back, restore the last good definitions "
+                "of the other applications, or restore the whole group and apply with %s"
+                % (", ".join(refused), consent_for(refused))
+            ]
+
+        step.log_once("the release is not healthy; rolling back " + target)
         answer = resource.change("PUT", query, body)
     if answer[0] not in (200, 201):
         return ["Marathon refused to roll back %s: %s" % (target, resource.error_text(*answer))]

@@ -66,10 +66,13 @@ class Step(object):
 
     def fail(self, text):
         # type: (str) -> NoReturn
+        self.refuse(text + ("\nmesos-constructs: " + self.config["ifLeft"] if "ifLeft" in self.config else ""))
+
+    def refuse(self, text):
+        # type: (str) -> NoReturn
+        """Fails without the advice to finish a removal by hand."""
         path = self.config.get("path")
         log("mesos-constructs: %s%s" % ("[%s] " % path if path else "", text), sys.stderr)
-        if "ifLeft" in self.config:
-            log("mesos-constructs: " + self.config["ifLeft"], sys.stderr)
         sys.exit(1)
 
     def time_out(self, reason):

@@ -1,21 +1,18 @@
 """Keeps a deployment from deleting persistent volumes with their agents, unless the operator has accepted the loss.
 
-Each argument `accept=NAME` names such an agent. `terraform/drain-removed.sh` takes the names from the operator's environment.
+`consent.py` reads the names of such agents from the arguments.
 """
 
-import sys
 import time
 from typing import Callable, Dict, List
 
 from programs.api.agents import agents_named
 from programs.api.aliases import Json
 from programs.api.cluster_volumes import sign_of_volumes
+from programs.api.consent import ACCEPT_LOSS, accepted_losses
 from programs.api.mesos_client import MesosClient, announce, listing
 from programs.api.persistent_volumes import has_hidden_disk, running_pinned_applications, volumes_of
 from programs.shared.reminders import pause
-
-ACCEPT = "accept="
-VARIABLE = "MESOS_CONSTRUCTS_ACCEPT_LOSS"
 
 # Marathon deletes the volumes of a removed application only when it gets the next offer.
 SETTLE_SECONDS = 60
@@ -41,7 +38,7 @@ class VolumeGuard(object):
         # type: (MesosClient, bool) -> None
         self.mesos = mesos
         self.needs_consent = needs_consent
-        self.accepted = {argument[len(ACCEPT) :] for argument in sys.argv[1:] if argument.startswith(ACCEPT)}
+        self.accepted = accepted_losses()
 
     def check_before_drains(self, leaving, agents, read_agents):
         # type: (List[str], List[Json], Callable[[], List[Json]]) -> None
@@ -103,5 +100,5 @@ class VolumeGuard(object):
             self.mesos.fail(
                 "cannot remove agents that can have data: %s. Keep the machines, or give up their data by applying again with "
                 "the environment variable %s=%s"
-                % (self._describe(unaccepted), VARIABLE, ",".join(sorted(map(short_name, losses))))
+                % (self._describe(unaccepted), ACCEPT_LOSS, ",".join(sorted(map(short_name, losses))))
             )

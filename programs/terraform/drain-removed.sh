@@ -1,15 +1,9 @@
-# Drains agents before Terraform destroys their machines. Requires local-call.sh, and the name of this step's RESOURCE.
+# Drains agents before Terraform destroys their machines. Requires local-call.sh, accepted-losses.sh, and the name of this step's RESOURCE.
 
 # keep_machines ADDRESS
 keep_machines() {
   echo "mesos-constructs: the machines stay, and the next apply tries again; to remove them without a drain, first run: terraform state rm $1" >&2
   exit 1
-}
-
-# The arguments for programs/api/volume_losses.py. They contain only the characters of host names, because the master's shell reads them.
-accepted_losses() {
-  printf '%s\n' "${MESOS_CONSTRUCTS_ACCEPT_LOSS-}" | tr , ' ' | tr ' ' '\n' |
-    LC_ALL=C sed -n 's/^[A-Za-z0-9.-][A-Za-z0-9.-]*$/accept=&/p' | tr '\n' ' '
 }
 
 # Requires programs/api/shrink.py on a master, the new SIZE, and DESTROY_FILE.

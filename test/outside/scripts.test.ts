@@ -6,6 +6,7 @@ import { MIRRORED_PACKAGES } from "../../lib/machine/mirrored-packages";
 import { GROUP_ADDRESSES } from "../../lib/mesos/operator-api/agent-removal";
 import { DRAIN_REMOVED } from "../../lib/mesos/operator-api/drain-provisioner";
 import { REPLACE_MACHINES } from "../../lib/nodes/auto-scaling/replacement-step";
+import { PASS_CONSENT } from "../../lib/remote/consent";
 import { RUN_OVER_SSH } from "../../lib/remote/local-call";
 import { asRoot } from "../../lib/remote/remote-script";
 import { RUN_COMMAND } from "../../lib/remote/systems-manager-command";
@@ -84,6 +85,7 @@ describeUnless(missingShellcheck, "shellcheck", () => {
       { place: "build instance", text: buildUserData(build, "s3://builds/out.tar.gz", "H4sI") },
       { place: "build steps", text: `#!/bin/sh\n${BUILD_STEPS}` },
       { place: "removal of agents", text: `#!/bin/sh\n${DRAIN_REMOVED}` },
+      { place: "consent", text: `#!/bin/sh\n${PASS_CONSENT}` },
       { place: "addresses of a group", text: `#!/bin/sh\n${GROUP_ADDRESSES}` },
       { place: "replacement of machines", text: `#!/bin/sh\n${REPLACE_MACHINES}` },
     ];

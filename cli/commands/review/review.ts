@@ -65,7 +65,7 @@ export function reviewOf(name: string, plan: PlanJson, synthesized: StackJson | 
     ...instanceSteps(stack, machines),
     ...updateSteps(stack, machines),
     ...scalingSteps(stack),
-    ...settingSteps(stack),
+    ...settingSteps(stack, synthesized),
   ];
   const steps = [...described, ...otherDrains(stack, described)].sort((a, b) => a.position - b.position);
   const resources = otherResources(stack, synthesized);

@@ -2,6 +2,7 @@ import { ConfigurationError } from "../../core/errors";
 import { IdIndex } from "../../workloads/id-index";
 import { ApplicationModel } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
+import { Declared } from "./declared-ids";
 import { GroupModel } from "./group-model";
 import { TcpAddress } from "./tcp-routes";
 import { Workload } from "./workload";
@@ -27,6 +28,9 @@ export class ApplicationRegistry {
   private readonly workloads = new Map<string, Workload>();
   /** By the ID of their application. */
   private readonly tcpAddresses = new Map<string, readonly TcpAddress[]>();
+
+  /** The definitions of all stacks. */
+  public readonly declared: Declared[] = [];
 
   /** The values of `host` that the user's program has read, by the ID of their application. */
   public readonly readHosts = new Map<string, string>();

@@ -50,8 +50,8 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
 
 /**
  * An application that Marathon keeps running. `cdktn deploy` waits until every instance is healthy. A changed property triggers a deployment that
- * follows `upgradeStrategy`. If the application is already up to date, the step is a no-op. Removing the construct removes the application and the
- * data in its persistent volumes.
+ * follows `upgradeStrategy`. If the application is already up to date, the step is a no-op. Removing the construct removes the application. With
+ * persistent volumes, that needs your consent: see `removalPolicy`.
  *
  * @see https://mesosphere.github.io/marathon/docs/application-basics.html
  * @example

@@ -30,7 +30,8 @@ export interface MarathonDeploymentOptions {
 
   /**
    * Whether to restore the previous version if a release is not healthy after `timeout`. The apply waits for that version, and still fails. The
-   * next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays.
+   * next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays. It also stays if
+   * the rollback of a group would delete persistent volumes without your consent.
    *
    * @default false - the new instances stay, and Marathon keeps trying
    */
@@ -61,9 +62,10 @@ export interface MarathonDeploymentOptions {
   readonly dependsOn?: ITerraformDependable[];
 
   /**
-   * What happens when the construct leaves its stack. To move it to a different stack without a restart, deploy it with `RETAIN` first.
+   * What happens when the ID leaves the app, or when you destroy the stack. `DESTROY` also deletes persistent volumes, including those of applications
+   * that leave a group. The last applied value counts, so deploy it before you remove the construct.
    *
-   * @default - RemovalPolicy.DESTROY, or RETAIN if Marathon runs on adopted hosts
+   * @default - removes it, but deletes persistent volumes only if `MESOS_CONSTRUCTS_ACCEPT_LOSS` names their application; RETAIN on adopted hosts
    */
   readonly removalPolicy?: RemovalPolicy;
 }
@@ -119,7 +121,7 @@ export function deploy(
   const { version } = api;
   const { path } = scope.node;
   const seconds = wholeSeconds(path, "timeout", timeout) ?? DEFAULT_SECONDS;
-  const common = { kind, id, force };
+  const common = { kind, id, force, ...(removalPolicy === RemovalPolicy.DESTROY && { destroys: true }) };
   const rules = kind === "pods" ? POD_CATALOGUE.comparison(version) : comparison(version, api.servicePorts);
   const scaled = parts.filter((part) => part.autoscaled ?? autoscaled).map((part) => part.id);
   // Traefik does not read pods.
@@ -137,7 +139,7 @@ export function deploy(
     secrets: parts.flatMap((part) => part.secrets),
     program: "api.deploy_with_secrets",
   };
-  return deployWithSecrets(api, secrets)(scope, "Deployment", {
+  const { step, cleanup } = deployWithSecrets(api, secrets)(scope, "Deployment", {
     id,
     noun: NOUNS[kind],
     values: scaled.length === 0 ? values : { ...values, "autoscaled instances": scaled },
@@ -154,6 +156,11 @@ export function deploy(
     }),
     described: () => ({ definition: kind === "groups" ? inOrderOfIds(definition) : definition, autoscaled: scaled }),
     seconds,
+    // Only the deployment of a group can remove applications.
+    readsConsent: kind === "groups",
     removal: { input: common, path: `/v2/${kind}${id}?force=true` },
-  }).step;
+  });
+
+  api.contents.declared.push({ kind, id, members: kind === "groups" ? parts.map((part) => part.id) : [], cleanup });
+  return step;
 }

@@ -32,7 +32,7 @@ export interface MarathonPodProps extends MarathonDeploymentOptions {
 
 /**
  * Containers that Marathon runs together on one agent, with a shared network and shared volumes. Requires Marathon 1.4. `cdktn deploy` waits until
- * every instance is stable. Removing the construct removes the pod and the data in its persistent volumes.
+ * every instance is stable. Removing the construct removes the pod. With persistent volumes, that needs your consent: see `removalPolicy`.
  *
  * On agents with cgroup version 2, pods require Marathon 1.10, and cannot use `healthCheck.exec` or `legacySharedCgroups`.
  *

@@ -8,7 +8,7 @@ import { storedSsh } from "../../remote/stored-ssh";
 import { renderTemplate } from "../../terraform/template";
 
 /** Shell functions for the computer that runs Terraform. */
-export const DRAIN_REMOVED = program("terraform/local-call.sh", "terraform/drain-removed.sh");
+export const DRAIN_REMOVED = program("terraform/local-call.sh", "terraform/accepted-losses.sh", "terraform/drain-removed.sh");
 
 /** Lists the drains that the running Terraform process must skip. Only a destroy writes it. */
 export const DESTROY_FILE = ".terraform/mesos-constructs/destroy";

@@ -150,6 +150,8 @@ describe("a removed application", () => {
       .edit(WEB, ["delete"], ({ before }) =>
         Object.assign(before.triggers as object, { container: '{"volumes":[{"persistent":{"size":1}}]}' }),
       );
+    const blocks = plan.json.configuration?.root_module ?? {};
+    Object.assign(blocks, { resources: blocks.resources?.filter(({ address }) => !WEB.test(address)) });
     expect(risksOf(plan.review)).toEqual(["ends tasks", "loses data"]);
   });
 

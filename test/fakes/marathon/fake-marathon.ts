@@ -1,6 +1,7 @@
 import { createServer, IncomingMessage, Server, ServerResponse } from "http";
 import { createServer as createTlsServer } from "https";
 import { AddressInfo } from "net";
+import { dirname } from "path/posix";
 import lt from "semver/functions/lt";
 import satisfies from "semver/functions/satisfies";
 import { Certificate } from "../../support/certificate";
@@ -164,7 +165,7 @@ export class FakeMarathon {
       200,
       kind === "apps"
         ? { app: this.appResponse(id, (name) => embed.includes(`app.${name}`)) }
-        : this.groupResponse(id, (name) => embed.includes(`group.apps.${name}`)),
+        : this.groupResponse(id, (name) => embed.includes(`group.apps.${name}`), embed.includes("group.pods")),
     ];
   }
 
@@ -257,7 +258,7 @@ export class FakeMarathon {
     };
   }
 
-  private groupResponse(id: string, embeds: (name: string) => boolean): Definition {
+  private groupResponse(id: string, embeds: (name: string) => boolean, hasPods = false): Definition {
     const children = (ids: Iterable<string>) =>
       [...ids].filter((itemId) => itemId.slice(0, itemId.lastIndexOf("/")) === id).reverse();
     return {
@@ -266,7 +267,9 @@ export class FakeMarathon {
       version: versionTime(this.lastVersion),
       dependencies: [...(this.groups.get(id) ?? [])].reverse(),
       apps: children(this.apps.keys()).map((itemId) => this.appResponse(itemId, embeds)),
-      groups: children(this.groups.keys()).map((itemId) => this.groupResponse(itemId, embeds)),
+      groups: children(this.groups.keys()).map((itemId) => this.groupResponse(itemId, embeds, hasPods)),
+      pods:
+        hasPods && !lt(this.version, "1.4.0") ? children(this.pods.keys()).map((itemId) => this.podStatus(itemId)) : undefined,
     };
   }
 
@@ -331,6 +334,16 @@ export class FakeMarathon {
       [...all.keys()].filter((itemId) => isIn(itemId, id)).forEach((itemId) => all.delete(itemId)),
     );
     content.groups.forEach((group) => this.groups.set(group.id as string, group.dependencies as string[]));
+    if (method !== "DELETE") {
+      // Marathon creates the groups above an ID, and keeps them when they are empty.
+      for (let parent = dirname(id); parent.length > 1; parent = dirname(parent)) {
+        this.groups.set(parent, this.groups.get(parent) ?? []);
+      }
+    }
+    // A definition of a group has no pods. They stay as long as their own group does.
+    [...this.pods.keys()]
+      .filter((podId) => kind === "groups" && isIn(podId, id) && !this.groups.has(dirname(podId)))
+      .forEach((podId) => this.pods.delete(podId));
     for (const [itemId, definition] of definitions) {
       const old = before.get(itemId);
       services.set(itemId, old !== undefined && isSame(itemId) ? old : afterChange(old, definition, this.lastVersion));

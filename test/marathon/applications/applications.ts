@@ -1,4 +1,4 @@
-import { MachineAccess, MarathonApplication, MarathonApplicationProps } from "../../../lib";
+import { MachineAccess, MarathonApplication, MarathonApplicationProps, Secret } from "../../../lib";
 import { CATALOGUE } from "../../../lib/marathon/applications/application-catalogue";
 import { resolveApplication } from "../../../lib/marathon/applications/application-model";
 import { Ran, removalsOf, runScript, scriptOf } from "../../support/run-step";
@@ -9,6 +9,12 @@ export type Options = Omit<MarathonApplicationProps, "marathon">;
 
 /** The application in the book: a web server with an assigned port. */
 export const WEB: Options = { id: "/web/server", cmd: "python3 -m http.server $PORT0" };
+
+/** Properties of a Marathon service that can reserve persistent volumes. */
+export const WITH_VOLUMES = {
+  options: { mesosRole: "marathon" },
+  authentication: { principal: "marathon", secret: Secret.fromParameter("/marathon") },
+};
 
 /** A cluster with a Marathon service that applications can be deployed to. */
 export function marathonWithAccess(version = "1.11.24", props: object = {}) {

@@ -4,14 +4,23 @@ import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { promisify } from "util";
 import { App, LocalBackend, TerraformStack, Testing } from "cdktf";
-import { IMarathonService, MachineAccess, MarathonApplication, MarathonApplicationProps, RemovalPolicy } from "../../../lib";
+import { reviewOf } from "../../../cli/commands/review/review";
+import {
+  Size,
+  MarathonGroup,
+  IMarathonService,
+  MachineAccess,
+  MarathonApplication,
+  MarathonApplicationProps,
+  RemovalPolicy,
+} from "../../../lib";
 import { terraformProgram } from "../../../scripts/embedded-aws/terraform";
 import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
 import { FAKE_SYSTEMS_MANAGER } from "../../fakes/fake-systems-manager";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { pythonPath } from "../../support/pythons";
 import { withMarathon } from "../marathons";
-import { ENDPOINT } from "./applications";
+import { ENDPOINT, WITH_VOLUMES } from "./applications";
 import { importMarathon, StackJson, synthesize } from "./stacks";
 
 type Applications = ReadonlyArray<Omit<MarathonApplicationProps, "marathon">>;
@@ -30,12 +39,14 @@ case "$*" in "ec2 describe-network-interfaces --region eu-west-1 --network-inter
 let folder: string;
 let server: FakeMarathon;
 let address: string;
+let accepted: string;
 
 beforeEach(async () => {
   folder = mkdtempSync(join(tmpdir(), "stacks-"));
   writeFileSync(join(folder, "aws"), AWS, { mode: 0o755 });
   writeFileSync(join(folder, "attached"), "i-1");
-  server = new FakeMarathon("1.11.24");
+  accepted = "";
+  server = new FakeMarathon("1.11.24", undefined, { features: [], role: "marathon" });
   address = `http://127.0.0.1:${await server.listen()}`;
 });
 afterEach(async () => {
@@ -83,8 +94,16 @@ function withoutMachines({ resource = {}, data = {}, locals = {}, output = {}, t
 }
 
 async function terraform(stack: string, ...args: string[]): Promise<string> {
-  const env = { ...terraformEnvironment(), PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":") };
-  const { stdout } = await promisify(execFile)(terraformProgram().command, args, { cwd: join(folder, stack), env });
+  const env = {
+    ...terraformEnvironment(),
+    MESOS_CONSTRUCTS_ACCEPT_LOSS: accepted,
+    PATH: [folder, dirname(pythonPath()), process.env.PATH].join(":"),
+  };
+  const { stdout } = await promisify(execFile)(terraformProgram().command, args, {
+    cwd: join(folder, stack),
+    env,
+    maxBuffer: 2 ** 26,
+  });
   return stdout;
 }
 
@@ -153,3 +172,88 @@ test("a different app deploys with the service's output, and a destroy follows t
   await destroy("team");
   expect([...server.apps.keys()]).toEqual(["/db"]);
 }, 300_000);
+
+describe("an application with a persistent volume", () => {
+  const volumes = [{ containerPath: "data", persistent: { size: Size.gibibytes(1) } }];
+  const [db, web] = [
+    { id: "/shop/db", cmd: "run-db", container: { volumes } },
+    { id: "/shop/web", cmd: "run-web" },
+  ];
+
+  function shop({
+    alone = [],
+    grouped,
+    elsewhere = [],
+  }: Partial<Record<"alone" | "grouped" | "elsewhere", Array<Omit<Applications[number], "dependencies">>>>): App {
+    const { stack, marathon } = withMarathon(WITH_VOLUMES, undefined, { access: MachineAccess.systemsManager() });
+    fill(stack, marathon, alone);
+    fill(new TerraformStack(App.of(stack), "apps"), marathon, elsewhere);
+    if (grouped !== undefined) {
+      new MarathonGroup(stack, "Shop", { marathon, id: "/shop", applications: grouped });
+    }
+    return App.of(stack);
+  }
+
+  /** Saves a plan of the service's stack, and returns the first step of its review. */
+  async function review(app: App, ...flags: string[]): Promise<string> {
+    const json = withoutMachines(synthesize(app).test);
+    writeFileSync(join(folder, "test/cdk.tf.json"), json);
+    await terraform("test", "plan", "-out=plan", ...flags);
+
+    const plan = JSON.parse(await terraform("test", "show", "-json", "plan"));
+    const [{ text, risks = [] }] = reviewOf("test", plan, JSON.parse(json)).steps;
+    return `[${risks.join(", ")}] ${text.join("")}`;
+  }
+
+  test("moves into a group, out of it, and into a different stack, as review says", async () => {
+    const kept = "[] Keep /shop/db, which a different construct now deploys.";
+    await apply(shop({ alone: [db] }), "test");
+    const running = server.apps.get(db.id);
+
+    expect(await review(shop({ grouped: [{ ...db, instances: 0 }] }))).toMatch(/^\[ends tasks\] Keep .* fewer instances/);
+    expect(await review(shop({ grouped: [db, web] }))).toBe(kept);
+    expect(await apply(shop({ grouped: [db, web] }), "test")).toEqual(["PUT /v2/groups/shop"]);
+
+    expect(await review(shop({ alone: [db] }))).toContain("[ends tasks] Remove /shop/web, and keep the rest of group /shop.");
+    expect(await apply(shop({ alone: [db] }), "test")).toEqual(["DELETE /v2/apps/shop/web"]);
+
+    expect(await review(shop({ elsewhere: [db] }))).toBe(kept);
+    expect(await apply(shop({ elsewhere: [db] }), "apps", "test")).toEqual([]);
+
+    expect(await destroy("apps")).toContain("keeping /shop/db in Marathon");
+    expect(server.apps.get(db.id)).toBe(running);
+  }, 600_000);
+
+  test.each([
+    ["gets a new ID", { alone: [db] }, { alone: [{ ...db, id: "/shop/new" }] }],
+    ["leaves its group", { grouped: [db, web] }, { grouped: [web] }],
+  ])(
+    "%s only with consent in the same apply",
+    async (_, before, after) => {
+      accepted = db.id;
+      await apply(shop(before), "test");
+      expect(await review(shop(after))).toMatch(/^\[ends tasks, loses data\] .* if you accept their loss/);
+
+      accepted = "";
+      await expect(apply(shop(after), "test")).rejects.toThrow("MESOS_CONSTRUCTS_ACCEPT_LOSS=/shop/db");
+      expect(server.writes).toEqual([]);
+
+      accepted = `agents-0001, it's,${db.id}`;
+      await apply(shop(after), "test");
+      expect(server.apps.has(db.id)).toBe(false);
+    },
+    600_000,
+  );
+
+  test("stays in a destroy, from a saved plan and after it has left the code", async () => {
+    await apply(shop({ grouped: [db, web] }), "test");
+    expect(await review(shop({ grouped: [db, web] }), "-destroy")).toMatch(/^\[ends tasks\] .* A destroy leaves/);
+    await terraform("test", "apply", "plan");
+    expect([...server.apps.keys()]).toEqual([db.id]);
+
+    expect(await apply(shop({ alone: [db] }), "test")).toEqual([]);
+    await expect(apply(shop({}), "test")).rejects.toThrow("MESOS_CONSTRUCTS_ACCEPT_LOSS=/shop/db");
+    await destroy("test");
+    expect(server.writes).toEqual([]);
+  }, 600_000);
+});

@@ -38,6 +38,11 @@ function provisionerIn({ resource }: StackJson) {
   return Object.values((step?.provisioner as object[])[0])[0] as Record<string, Record<string, string>>;
 }
 
+/** The IDs in the code are arguments of a destroy provisioner, which no plan compares. */
+function withoutDeclaredIds(json: StackJson): StackJson {
+  return JSON.parse(JSON.stringify(json).replace(/ '?(own|elsewhere)=\w+:[\w/]+'?/g, ""));
+}
+
 describe("a different stack of the app", () => {
   test.each([
     ["Systems Manager", SSM],
@@ -54,7 +59,7 @@ describe("a different stack of the app", () => {
       }
       return synthesize(App.of(stack));
     });
-    expect(filled.test).toEqual(without.test);
+    expect(withoutDeclaredIds(filled.test)).toEqual(without.test);
     const cleanup = Object.entries(filled.apps.resource?.terraform_data ?? {}).find(([name]) => name.includes("Told"));
     expect(Object.keys(cleanup?.[1].for_each as object)).toEqual(["application /web/server", "group /shop", "pod /pod"]);
     // Every reference to the cluster goes through its state.
@@ -85,7 +90,10 @@ describe("a different stack of the app", () => {
       return { json: synthesize(App.of(stack)).apps, dependencies: apps.dependencies.map(String) };
     });
     const [[name, block]] = Object.entries(empty.json.resource?.terraform_data ?? {});
-    expect(block).toMatchObject({ for_each: {}, provisioner: filled.json.resource?.terraform_data?.[name].provisioner });
+    expect(block).toMatchObject({
+      for_each: {},
+      provisioner: withoutDeclaredIds(filled.json).resource?.terraform_data?.[name].provisioner,
+    });
     expect([empty.json.data, empty.dependencies, filled.dependencies]).toEqual([undefined, [], ["test"]]);
   });
 

@@ -6,7 +6,7 @@ import { SHARED_TEXT } from "../../../lib/core/template-text";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { newStack, Synthesized } from "../../support/cluster";
 import { evaluate } from "../../support/evaluate";
-import { removalsOf, runScript } from "../../support/run-step";
+import { removalsOf, runScript, scriptParts } from "../../support/run-step";
 import { withMarathon } from "../marathons";
 import { ENDPOINT, WEB } from "./applications";
 import { largeGroup } from "./groups";
@@ -66,7 +66,7 @@ test("a deployment depends on its own removal step only, which keeps plans linea
 
 test("the stored input of a removal does not depend on the number of applications", () => {
   const [few, many] = [1, 11].map((count) => removalsOf(cluster(ACCESS.SSH, count).stack, "Marathon/Told/Resource"));
-  expect(many["application /app-0"]).toBe(few["application /app-0"]);
+  expect(scriptParts(many["application /app-0"]).input).toBe(scriptParts(few["application /app-0"]).input);
 });
 
 test("a long chain of dependencies finds its cycle", () => {
@@ -96,7 +96,10 @@ test("large definitions deploy over SSH", async () => {
     (id) => synthesized.resource("null_resource", `${id}/Deployment/values/Resource`).provisioner,
   );
   const scripts = evaluate<string[]>(
-    steps.map((step) => (step as [{ "remote-exec": { inline: string[] } }])[0]["remote-exec"].inline[0]),
+    (steps as Array<Array<{ "remote-exec": { inline: string[] } }>>)
+      .map((step) => step[step.length - 1]["remote-exec"].inline[0])
+      // Only a resource can evaluate `self`.
+      .map((script) => script.replace(/(?<=-consent", )self.id/, "1")),
   );
   const server = new FakeMarathon("1.11.24");
   const address = `http://127.0.0.1:${await server.listen()}`;

@@ -11,7 +11,7 @@ export interface Removal {
   readonly kind?: string;
   readonly retain?: boolean;
   readonly stopCurrentJobRuns?: boolean;
-  /** Whether a reservation destroys the volumes that leave it. */
+  /** Whether the code consents to the loss of its persistent volumes. */
   readonly destroys?: boolean;
 }
 
@@ -25,6 +25,16 @@ export function kindOf(removal: Removal | undefined, values?: Value): string | u
 
 const TASKS_END: Consequence = { text: say`Its tasks end.`, risk: "ends tasks" };
 const VOLUMES_GO: Consequence = { text: say`Persistent volumes are destroyed.`, risk: "loses data" };
+const VOLUMES_NEED_CONSENT: Consequence = {
+  text: say`Persistent volumes are destroyed if you accept their loss. Otherwise, the apply fails.`,
+  risk: "loses data",
+};
+export const SOME_TASKS_END: Consequence = { text: say`The tasks of removed applications end.`, risk: "ends tasks" };
+
+/** The fate of the volumes of a removed application or pod. */
+export function volumesGo(removal: Removal | undefined): Consequence {
+  return removal?.destroys === true ? VOLUMES_GO : VOLUMES_NEED_CONSENT;
+}
 
 /** @param values the deployed values, if they are known */
 export function ofRemoval(removal: Removal | undefined, values: Value | undefined): Consequence[] {
@@ -34,7 +44,7 @@ export function ofRemoval(removal: Removal | undefined, values: Value | undefine
     case "groups":
       return values === undefined
         ? [TASKS_END, { text: say`If it has persistent volumes, they are destroyed.`, risk: "unknown" }]
-        : [TASKS_END, ...(values.keys.some((key) => hasVolumes(values.get(key))) ? [VOLUMES_GO] : [])];
+        : [TASKS_END, ...(values.keys.some((key) => hasVolumes(values.get(key))) ? [volumesGo(removal)] : [])];
     case "reservation":
       return removal?.destroys === true ? [VOLUMES_GO] : [];
     case "weight":
@@ -48,7 +58,7 @@ export function ofRemoval(removal: Removal | undefined, values: Value | undefine
   }
 }
 
-function hasVolumes({ text }: Value): boolean {
+export function hasVolumes({ text }: Value): boolean {
   return text.includes('"persistent":');
 }
 
@@ -73,7 +83,7 @@ export function ofChange(removal: Removal | undefined, values: Versions, keys: r
   const unjudged = unjudgedFields(kind, values, keys);
   return [
     ...(kind === "reservation" ? ofReservation(values, keys, removal?.destroys === true) : []),
-    ...(kind === "apps" || kind === "pods" || kind === "groups" ? ofWorkload(kind, values, keys) : []),
+    ...(kind === "apps" || kind === "pods" || kind === "groups" ? ofWorkload(kind, values, keys, removal) : []),
     ...(unjudged.length > 0 ? [{ text: say`This version cannot judge ${unjudged.join(", ")}.`, risk: "unknown" } as const] : []),
   ];
 }
@@ -84,7 +94,12 @@ function ofReservation(values: Versions, keys: readonly string[], destroys: bool
   return volumes.some(isLost) ? [{ text: say`A persistent volume shrinks or is destroyed.`, risk: "loses data" }] : [];
 }
 
-function ofWorkload(kind: "apps" | "pods" | "groups", values: Versions, keys: readonly string[]): Consequence[] {
+function ofWorkload(
+  kind: "apps" | "pods" | "groups",
+  values: Versions,
+  keys: readonly string[],
+  removal?: Removal,
+): Consequence[] {
   const [wasScaled, scaled] = [values.before, values.after].map((side) => parseJson<string[]>(side.get(AUTOSCALED).text) ?? []);
   const changed = keys.map((key) => ({ key, ...partOf(values, key) })).filter(({ before }) => before.exists);
   const applications = kind === "groups" ? changed.filter(({ key }) => key.startsWith("/")) : [];
@@ -92,8 +107,8 @@ function ofWorkload(kind: "apps" | "pods" | "groups", values: Versions, keys: re
   const isStaying = (id: string) => removed.every(({ key }) => key !== id);
   const ofOne = kind === "pods" ? ofCount(partOf(values, "scaling"), instancesIn) : ofCount(partOf(values, "instances"), Number);
   const consequences = [
-    ...(removed.length > 0 ? [{ text: say`The tasks of removed applications end.`, risk: "ends tasks" } as const] : []),
-    ...(removed.some(({ before }) => hasVolumes(before)) ? [VOLUMES_GO] : []),
+    ...(removed.length > 0 ? [SOME_TASKS_END] : []),
+    ...(removed.some(({ before }) => hasVolumes(before)) ? [volumesGo(removal)] : []),
     ...applications.filter(({ key }) => isStaying(key) && !scaled.includes(key)).flatMap((each) => ofCount(each, instancesIn)),
     ...(kind === "groups" || scaled.length > 0 ? [] : ofOne),
     ...(wasScaled.some((id) => isStaying(id) && !scaled.includes(id)) ? [LOSES_AUTOSCALER] : []),

@@ -1,11 +1,15 @@
 import { DESCRIPTION_KEY } from "../../../../lib/core/description-key";
 import type { SettingDescription } from "../../../../lib/remote/cluster-setting";
+import { getOrCreate } from "../../../collections";
 import { parseJson } from "../../../parse-json";
+import { StackJson } from "../../../stacks/stacks";
 import { fieldDifferences } from "../reading/differences";
-import { PlannedStack, Resource } from "../reading/planned-stack";
+import { PlannedStack, Resource, withoutKeys } from "../reading/planned-stack";
 import { changedKeys, Value } from "../reading/values";
 import { Consequence } from "./services";
-import { kindOf, ofChange, ofRemoval, Removal } from "./setting-losses";
+import { kindOf, ofChange, Removal } from "./setting-losses";
+import { deployedElsewhere, partsOf } from "./setting-moves";
+import { outcomeOf, Wanted } from "./setting-removals";
 import { FIRST, joined, Phrase, say, Step, Subject } from "./step";
 
 /** An instance of a `SettingsCleanup`. Each application, group, pod, job, quota, weight, and reservation has one. */
@@ -25,7 +29,7 @@ function cleanupOf(resource: Resource): Cleanup | undefined {
 }
 
 /** The deployments and removals of applications, jobs, and the masters' settings. */
-export function settingSteps(stack: PlannedStack): Step[] {
+export function settingSteps(stack: PlannedStack, synthesized: StackJson | undefined): Step[] {
   const cleanups = new Map(stack.resources.flatMap((resource) => cleanupOf(resource) ?? []).map((each) => [each.resource, each]));
   const steps = stack.resources.filter((each) => each.isStepNamed("Deployment_values", "Job_values", "setting_values"));
   [...cleanups.keys(), ...steps].forEach((resource) => stack.explain(resource));
@@ -33,19 +37,46 @@ export function settingSteps(stack: PlannedStack): Step[] {
   const deployed = new Map(steps.map((step) => [cleanupKeyIn(step.triggers.before), step]));
   const deployedFor = ({ resource, key }: Cleanup) => deployed.get(`${resource.address.replace(/\[.*/s, "")} ${key}`);
   const removals = [...cleanups.values()].filter(({ resource }) => resource.isDestroyed);
+
+  const cleanupFor = (step: Resource) =>
+    stack
+      .usedBy(step)
+      .flatMap((resource) => cleanups.get(resource) ?? [])
+      .at(0);
+  const created = steps.filter(({ isCreated }) => isCreated).map((step) => ({ step, cleanup: cleanupFor(step) }));
+  const wanted = new Map<string, Wanted>();
+  const wantedBy = (block: string) => getOrCreate(wanted, block, () => wantedIn(block, created, synthesized));
+
   return [
     ...removals.map((cleanup) => ({
-      ...removalStep(cleanup, deployedFor(cleanup)?.triggers.before),
+      ...removalStep(cleanup, deployedFor(cleanup), wantedBy(withoutKeys(cleanup.resource.address))),
       subject: subjectOf(cleanup),
     })),
-    ...steps
-      .filter(({ isCreated }) => isCreated)
-      .flatMap((step) => {
-        const cleanup = stack.usedBy(step).flatMap((resource) => cleanups.get(resource) ?? [])[0] as Cleanup | undefined;
-        const deployment = deploymentStep(step, cleanup, (cleanup && deployedFor(cleanup)) ?? step);
-        return deployment === undefined ? [] : { ...deployment, subject: subjectOf(cleanup), position: stack.positionOf(step) };
-      }),
+    ...created.flatMap(({ step, cleanup }) => {
+      const deployment = deploymentStep(step, cleanup, (cleanup && deployedFor(cleanup)) ?? step);
+      return deployment === undefined ? [] : { ...deployment, subject: subjectOf(cleanup), position: stack.positionOf(step) };
+    }),
   ];
+}
+
+/** @param block the address of the cleanup of one service */
+function wantedIn(
+  block: string,
+  created: ReadonlyArray<{ step: Resource; cleanup?: Cleanup }>,
+  synthesized: StackJson | undefined,
+): Wanted {
+  const own = created.flatMap(({ step, cleanup }) =>
+    cleanup !== undefined && withoutKeys(cleanup.resource.address) === block
+      ? { key: cleanup.key, values: step.triggers.after }
+      : [],
+  );
+  const [type, name] = block.split(".");
+
+  return {
+    here: new Map(own.flatMap(({ key, values }) => partsOf(key, values)).map((part) => [part.name, part])),
+    elsewhere: deployedElsewhere(synthesized?.resource?.[type]?.[name]),
+    groups: new Set(own.flatMap(({ key }) => /^group (.*)/.exec(key)?.[1] ?? [])),
+  };
 }
 
 const SUBJECTS = new Map<string | undefined, Subject>([
@@ -73,14 +104,18 @@ function withConsequences(first: Phrase, consequences: readonly Consequence[]): 
   };
 }
 
-/** @param values the deployed values, if the state says which step has them */
-function removalStep({ resource, key, removal }: Cleanup, values: Value | undefined): Step {
-  const position = FIRST.removedSettings;
+/** @param step the step that has deployed the setting, if the state says so */
+function removalStep({ resource, key, removal }: Cleanup, step: Resource | undefined, wanted: Wanted): Step {
   // Terraform runs no provisioner of a block that has left the stack.
-  if (removal?.retain === true || resource.planned.action_reason === "delete_because_no_resource_config") {
-    return { action: "forget", text: say`Forget ${key}, without removing it from the cluster.`, position };
-  }
-  return { action: "remove", ...withConsequences(say`Remove ${key}.`, ofRemoval(removal, values)), position };
+  const isForgotten = removal?.retain === true || resource.planned.action_reason === "delete_because_no_resource_config";
+  // Only a destroy deletes a step that is still in the stack.
+  const isDestroy = step?.action === "delete" && step.block !== undefined;
+
+  const { action, text, consequences } = outcomeOf(
+    { key, removal, values: step?.triggers.before, isForgotten, isDestroy },
+    wanted,
+  );
+  return { action, ...withConsequences(text, [...new Set(consequences)]), position: FIRST.removedSettings };
 }
 
 /** @param previous the step that has deployed the setting, or `step` itself */

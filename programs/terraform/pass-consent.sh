@@ -1,0 +1,11 @@
+# Writes the arguments of a step's program to CONSENT_FILE: the accepted losses, and the word `destroy` in a destroy. Requires accepted-losses.sh.
+
+# Terraform passes its command to no provisioner. Small containers lack ps, and macOS lacks /proc.
+terraform_arguments() {
+  tr '\0' '\n' 2> /dev/null < "/proc/$PPID/cmdline" || ps -ww -o args= -p "$PPID" | tr ' ' '\n'
+}
+
+rm -f "$CONSENT_FILE"
+words=$(accepted_losses)
+if terraform_arguments | grep -qxE -- '-{0,2}destroy'; then words="${words}destroy"; fi
+if [ -n "$words" ]; then mkdir -p "$(dirname "$CONSENT_FILE")" && printf %s "$words" > "$CONSENT_FILE"; fi
