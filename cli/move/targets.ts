@@ -1,4 +1,5 @@
 import { EARLY_CHECK_ADDRESS } from "../../lib/core/early-check";
+import { isOfRecord } from "../../lib/core/record-name";
 import type { StackJson } from "../stacks/stacks";
 
 type Block = Readonly<Record<string, unknown>>;
@@ -31,5 +32,7 @@ export function infrastructureOf({ resource = {}, data = {}, locals = {} }: Stac
     }
     return needsStepByAddress.get(address) === true;
   };
-  return resources.map(([address]) => address).filter((address) => !STEP_TYPES.test(address) && !needsStep(address));
+  return resources
+    .map(([address]) => address)
+    .filter((address) => !STEP_TYPES.test(address) && !isOfRecord(address) && !needsStep(address));
 }

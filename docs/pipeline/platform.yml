@@ -24,6 +24,8 @@ jobs:
     environment: ${{ github.event_name != 'pull_request' && 'production' || '' }}
     # Deployments wait for each other. Never cancel one that runs, because that can leave the state locked.
     concurrency: platform-${{ github.event_name }}-${{ github.ref }}
+    env:
+      MESOS_CONSTRUCTS_ACCEPT_LOSS: ${{ vars.MESOS_CONSTRUCTS_ACCEPT_LOSS }} # set it for one deployment only
     steps:
       - uses: actions/checkout@v6
         with:

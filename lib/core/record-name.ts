@@ -5,3 +5,8 @@ export const RECORD_NAME = "mesos_constructs_record";
 export function isOfRecord(address: string): boolean {
   return address.replace(/^(data\.)?\w+\./, "").startsWith(RECORD_NAME);
 }
+
+/** The description of a record's parameters. Their names are random, so only this text tells their stack. */
+export function recordDescription(stackId: string): string {
+  return `What plans of the stack ${stackId} must not lose`;
+}

@@ -1,8 +1,8 @@
 import { Construct } from "constructs";
 import { lastingPath } from "../core/lasting-path";
+import { canGoBack, stagesIn } from "../core/stages";
 import { isUnresolved } from "../machine/unresolved";
 import { INodes } from "../nodes/nodes";
-import { PinnedValue } from "../record/pinned-value";
 import { StackRecord } from "../record/stack-record";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 
@@ -24,12 +24,14 @@ export function protectZnode(owner: Construct, { product, nodes, port, zooKeeper
   const loss = `start ${lastingPath(owner)} with an empty state`;
   const servers = (members?.fqdns ?? connectString.split(",")).map((server) => server.replace(/:\d+/, ""));
 
-  // A move gives an ensemble on existing hosts new members, and keeps its data.
-  const isInAws = [nodes, members ?? nodes].every(({ _machines }) => _machines.aws !== undefined);
-  if (isInAws && !isUnresolved([...servers, zkPath].join())) {
+  // A move gives the ensemble new members, and keeps its data.
+  if (canGoBack(stagesIn(owner)?.move)) {
+    return;
+  }
+  if (nodes._machines.aws !== undefined && !isUnresolved([...servers, zkPath].join())) {
     StackRecord.of(nodes).protect(() => [
       {
-        rule: "exchanged",
+        rule: "startsAnew",
         kind: `znode of ${product}`,
         owner,
         // The ID of a `MesosFramework` is in its default zkPath.
@@ -39,7 +41,7 @@ export function protectZnode(owner: Construct, { product, nodes, port, zooKeeper
       },
     ]);
   } else if (zkPath !== undefined) {
-    new PinnedValue(owner, {
+    StackRecord.of(nodes).pin(owner, {
       key: `${product} on ${[...nodes.fqdns].sort()[0]}:${isUnresolved(port) ? "" : port}`,
       value: zkPath,
       loss,

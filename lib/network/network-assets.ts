@@ -32,7 +32,7 @@ export function protectNames(network: IClusterNetwork, resource: TerraformResour
   const isZone = resource instanceof Route53Zone;
   record.protect(() => [
     {
-      rule: "exchanged",
+      rule: "startsAnew",
       kind: "names",
       owner: network,
       place: isZone ? network : undefined,
@@ -49,7 +49,7 @@ export function protectNames(network: IClusterNetwork, resource: TerraformResour
 export function protectSubnets(network: Construct & IClusterNetwork, zones: readonly ZoneSubnets[]): void {
   StackRecord.of(network).protect(() =>
     zones.map((zone) => ({
-      rule: "removed",
+      rule: "leavesStack",
       kind: "subnet",
       owner: zone,
       place: network,
@@ -72,14 +72,15 @@ function keepBlocks(network: Construct & IClusterNetwork, zones: readonly ZoneSu
   if (acceptedLosses().includes(consent)) {
     return;
   }
-  for (const subnet of zones.flatMap(({ privateSubnet, publicSubnet }) => [privateSubnet, publicSubnet])) {
+  const subnets = zones.flatMap(({ privateSubnet, publicSubnet }) => [privateSubnet, publicSubnet]);
+  for (const subnet of subnets) {
     subnet.lifecycle = { ignoreChanges: ["cidr_block"] };
   }
 
   StackRecord.of(network).require(() => {
     // The user can have overridden the blocks.
-    const own = zones.map(({ privateSubnet }) => privateSubnet["rawOverrides"].cidr_block ?? privateSubnet.cidrBlockInput);
-    const planned = zones.map(({ privateSubnet }) => `${terraformAddress(privateSubnet)}.cidr_block`);
+    const own = subnets.map((subnet) => subnet["rawOverrides"].cidr_block ?? subnet.cidrBlockInput);
+    const planned = subnets.map((subnet) => `${terraformAddress(subnet)}.cidr_block`);
     const [compare, fix] = hasChosenAddresses(network)
       ? [
           "tolist",
@@ -88,7 +89,7 @@ function keepBlocks(network: Construct & IClusterNetwork, zones: readonly ZoneSu
       : ["toset", "add zones only at the end of availabilityZones, and remove only the zone that you added last"];
     return {
       condition: `\${${compare}([${planned.join(", ")}]) == ${compare}([${own.map(expression).join(", ")}])}`,
-      error_message: `[${escapeTemplate(network.node.path)}] This plan would have to replace deployed subnets to change their blocks; ${fix}. ${howToConsent(consent)}`,
+      error_message: `[${escapeTemplate(network.node.path)}] This plan would have to replace deployed subnets to change their blocks, which cuts off any machines in them; ${fix}. ${howToConsent(consent)}`,
     };
   });
 }

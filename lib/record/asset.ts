@@ -4,17 +4,17 @@ import { TerraformResource } from "../core/terraform";
 /** When a plan loses an asset. `comparison.ts` has each rule as a Terraform expression. Deployed records contain these words. */
 export type Rule =
   /** None of its parts stays in the stack. */
-  | "removed"
-  /** Like `removed`, but Terraform may forget its volumes on running machines, if no new asset takes its place. */
-  | "deleted"
+  | "leavesStack"
+  /** Like `leavesStack`, but Terraform may forget its volumes on running machines, if no new asset takes its place. */
+  | "losesVolumes"
   /** None of its parts stays, and a new asset takes its place. Merely removing it loses nothing. */
-  | "exchanged"
-  /** Like `exchanged`, but only if the path of its owner changes too. Otherwise, the owner's own guard decides. */
-  | "unguarded"
+  | "startsAnew"
+  /** Like `startsAnew`, but only if the path of its owner changes too. Otherwise, the owner's own guard decides. */
+  | "changesUnderNewPath"
   /** More than one of its parts is replaced. */
-  | "together"
+  | "replacesSeveral"
   /** Its parts are deleted, and no step looks for persistent volumes first. */
-  | "unchecked";
+  | "skipsVolumeCheck";
 
 /** A resource that an asset consists of. */
 export interface AssetResource {
@@ -44,7 +44,7 @@ export interface Asset {
   readonly value?: string;
   /** If set, the loss counts only while one of these subnets has an instance. */
   readonly subnetIds?: readonly string[];
-  /** Only for the rule `unchecked`. */
+  /** Only for the rule `skipsVolumeCheck`. */
   readonly agents?: {
     readonly count: number;
     /** Whether the app puts persistent volumes on them. */

@@ -21,13 +21,13 @@ const IS_SMALLER = `${hasAny(DELETED_PARTS)} || anytrue([for new in old.heirs : 
 
 /** Whether the plan loses the entry `old`. */
 const RULES: Readonly<Record<Rule, string>> = {
-  removed: IS_GONE,
-  deleted: `(${IS_DELETED}) || (${IS_EXCHANGED})`,
-  exchanged: IS_EXCHANGED,
-  unguarded: `${IS_EXCHANGED} && !contains(old.candidates[*].name, old.name)`,
-  together: "length(old.replaced) > 1",
+  leavesStack: IS_GONE,
+  losesVolumes: `(${IS_DELETED}) || (${IS_EXCHANGED})`,
+  startsAnew: IS_EXCHANGED,
+  changesUnderNewPath: `${IS_EXCHANGED} && !contains(old.candidates[*].name, old.name)`,
+  replacesSeveral: "length(old.replaced) > 1",
   // The step would refuse a renamed pool too, but only in the middle of the apply.
-  unchecked:
+  skipsVolumeCheck:
     `contains(${PROGRAM}.checks, old.agents.check) ? old.agents.hasVolumes && ${IS_EXCHANGED} && anytrue([for new in old.successors : new.place != old.place]) ` +
     `: (${IS_DELETED}) || (old.agents.hasVolumes && (${IS_SMALLER}))`,
 };
@@ -96,8 +96,7 @@ function advice(): Record<string, string> {
 /** The precondition that fails a plan with losses. */
 export function refusal(stackPath: string): { readonly condition: string; readonly error_message: string } {
   const lines = (list: string, prefix = "") => `\${join("\\n", formatlist("  ${prefix}%s", ${list}))}`;
-  // A construct that loses its volumes also changes its members, which is not worth a second line.
-  const losses = `[for name, texts in {for old in ${LOST} : old.name => old.loss...} : texts[0]]`;
+  const losses = `sort(distinct(${LOST}[*].loss))`;
   const calls = local("calls");
   return {
     condition: `\${${isEmpty(LOST)}}`,

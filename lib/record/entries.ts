@@ -26,7 +26,7 @@ export interface Entry {
   readonly hint: string;
   readonly loss: string;
   readonly value: string;
-  /** The digest of each part's arguments, by the digest of its address or name. */
+  /** The digest of each part's replacing arguments, by the digest of its address or name. */
   readonly parts: Readonly<Record<string, string>>;
   readonly agents?: { readonly count: number; readonly hasVolumes: boolean; readonly check: string };
 }
@@ -40,8 +40,14 @@ export interface CurrentEntry extends Pick<Entry, "kind" | "name" | "place" | "h
   readonly scopes: ReadonlyArray<{ readonly path: string; readonly rest: string }>;
 }
 
-/** These arguments change often, and never replace a resource. */
-const IN_PLACE = ["//", "depends_on", "lifecycle", "tags", "security_groups", "size"];
+/** The arguments whose change can replace an interface, a volume, or an instance. Most of them need an override. */
+const REPLACING = [
+  ...["provider", "region", "availability_zone", "subnet_id"],
+  ...["private_ip", "private_ips", "private_ip_list", "interface_type"],
+  ...["snapshot_id", "encrypted", "kms_key_id", "outpost_arn"],
+  ...["ami", "key_name", "launch_template", "instance_market_options", "tenancy", "host_id", "placement_group"],
+  ...["cpu_options", "enclave_options", "ebs_block_device", "ephemeral_block_device", "user_data_replace_on_change"],
+];
 
 /** Turns the assets of a stack into entries. */
 export class Entries {
@@ -93,14 +99,14 @@ export class Entries {
 
   /** A plan also creates a resource that was lost. Only different settings show that an edit replaces it. */
   public keyAndSettings({ resource, isPlanned, follows = [] }: AssetResource): [string, string] {
-    const settings = () => digest(JSON.stringify([resource, ...follows].map((each) => this.replacingArguments(each))));
+    const settings = () => digest(JSON.stringify([resource, ...follows].flatMap((each) => this.replacingArguments(each))));
     return [digest(terraformAddress(resource)), isPlanned === undefined ? "" : settings()];
   }
 
   private replacingArguments({ terraformResourceType, friendlyUniqueId }: TerraformResource): unknown[] {
     const block = this.json.resource?.[terraformResourceType]?.[friendlyUniqueId] ?? {};
-    const ignored = IN_PLACE.concat(block.lifecycle?.ignore_changes ?? []);
-    return Object.entries(block).filter(([name, value]) => value !== undefined && !ignored.includes(name));
+    const ignored = [block.lifecycle?.ignore_changes ?? []].flat();
+    return REPLACING.filter((name) => block[name] !== undefined && !ignored.includes(name)).map((name) => [name, block[name]]);
   }
 }
 

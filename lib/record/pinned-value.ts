@@ -1,4 +1,4 @@
-import { IConstruct } from "constructs";
+import { Construct, IConstruct } from "constructs";
 import { lastingPath } from "../core/lasting-path";
 import { RECORD_NAME } from "../core/record-name";
 import { escapeTemplate } from "../core/template-text";
@@ -7,7 +7,6 @@ import { addDependency } from "../terraform/dependencies";
 import { expression, renderTemplate } from "../terraform/template";
 import { acceptedLosses, howToConsent, lossName } from "./consent";
 import { digest } from "./entries";
-import { StackRecord } from "./stack-record";
 
 export interface PinnedValueProps {
   /** Identifies the value in its stack. A new key starts with no memory. */
@@ -18,6 +17,8 @@ export interface PinnedValueProps {
   readonly loss: string;
   /** The property that sets the value. */
   readonly property: string;
+  /** The name of the loss in a consent. @default - the lasting path of the owner */
+  readonly consent?: string;
   /** The value counts as deployed after these resources. Called during synthesis. */
   readonly after: () => readonly TerraformResource[];
 }
@@ -28,16 +29,16 @@ export interface PinnedValueProps {
  */
 export class PinnedValue extends TerraformResource {
   public constructor(
+    record: Construct,
     owner: IConstruct,
     private readonly props: PinnedValueProps,
   ) {
-    const record = StackRecord.of(owner);
     const name = freeName(record, props.key);
     super(record, name, { terraformResourceType: "terraform_data" });
     this.overrideLogicalId(name);
     this.addOverride("input", renderTemplate(props.value));
 
-    const consent = lossName(lastingPath(owner));
+    const consent = props.consent ?? lossName(lastingPath(owner));
     if (!acceptedLosses().includes(consent)) {
       const problem = escapeTemplate(`[${owner.node.path}] This plan would ${props.loss}`);
       const refusal = {
@@ -56,7 +57,7 @@ export class PinnedValue extends TerraformResource {
 }
 
 /** Clusters in separate networks can have the same host names, and so the same keys. */
-function freeName(record: StackRecord, key: string): string {
+function freeName(record: Construct, key: string): string {
   const name = `${RECORD_NAME}_${digest(key)}`;
   return record.node.tryFindChild(name) === undefined ? name : freeName(record, name);
 }

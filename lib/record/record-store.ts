@@ -1,7 +1,9 @@
 import { Construct } from "constructs";
 import { DataAwsInstances, DataAwsRegion, DataAwsSsmParametersByPath, SsmParameter } from "../core/aws";
-import { RECORD_NAME } from "../core/record-name";
+import { lastingStackId } from "../core/lasting-path";
+import { RECORD_NAME, recordDescription } from "../core/record-name";
 import { parameterTags } from "../core/tags";
+import { escapeTemplate } from "../core/template-text";
 import { TerraformResource } from "../core/terraform";
 import { followNetwork, followProviderOf, ProviderOwner } from "../terraform/aws-provider";
 import { addDependency, terraformAddress } from "../terraform/dependencies";
@@ -70,7 +72,7 @@ export class RecordStore extends Construct {
       name: `${folder}/${id}-\${count.index}`,
       type: "String",
       value: `\${${local("values")}[count.index]}`,
-      description: "What plans of this stack must not lose",
+      description: recordDescription(escapeTemplate(lastingStackId(location.resource))),
       // If the AWS client repeats a request after a timeout, the parameter already exists.
       overwrite: true,
       tags: parameterTags(location.tags),

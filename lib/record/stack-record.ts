@@ -4,13 +4,14 @@ import { mapTexts } from "../core/plain-object";
 import { RECORD_NAME } from "../core/record-name";
 import { canGoBack, stagesIn } from "../core/stages";
 import { escapeTemplate } from "../core/template-text";
-import { TerraformLocal, TerraformResource, TerraformStack } from "../core/terraform";
+import { ref, TerraformLocal, TerraformResource, TerraformStack, Token } from "../core/terraform";
 import { waitForEarlyCheck } from "../terraform/early-check";
 import { lazyValue } from "../terraform/template";
 import { Asset } from "./asset";
 import { comparison, local, refusal } from "./comparison";
 import { acceptedLosses, howToConsent, lossName } from "./consent";
 import { Entries, StackJson } from "./entries";
+import { PinnedValue, PinnedValueProps } from "./pinned-value";
 import { pagesOf, parameterValues, RecordStore, StoreLocation } from "./record-store";
 
 /** A precondition or a postcondition, as Terraform templates. */
@@ -44,13 +45,30 @@ export class StackRecord extends Construct {
     super(stack, RECORD_NAME);
   }
 
-  /** Keeps the record in the account and the region of a network. Without this call, a stack records nothing. */
+  /** Keeps the record in the account and the region of a network. Without this call, a stack has only pinned values. */
   public storeAt(location: StoreLocation): void {
     const id = location.network.provider?.alias ?? "default";
-    if (!this.stores.some(({ node }) => node.id === id)) {
-      this.resources ??= this.createResources();
-      this.stores.push(new RecordStore(this, id, location, this.resources.identity, this.resources.guard));
+    if (this.stores.some(({ node }) => node.id === id)) {
+      return;
     }
+    this.resources ??= this.createResources();
+    const { identity, guard } = this.resources;
+    const store = new RecordStore(this, id, location, identity, guard);
+    this.stores.push(store);
+
+    this.pin(this.stack, {
+      key: `region of ${id}`,
+      value: Token.asString(ref(store.region)),
+      loss: "give up the machines and the data of a region",
+      property: `the region of the ${id} AWS provider`,
+      consent: this.regionConsent,
+      after: () => [guard],
+    });
+  }
+
+  /** Protects a value that an entry cannot hold. */
+  public pin(owner: IConstruct, props: PinnedValueProps): void {
+    new PinnedValue(this, owner, props);
   }
 
   /** @param assets called during synthesis */
@@ -72,6 +90,10 @@ export class StackRecord extends Construct {
     return this.sources.flatMap((source) => source());
   }
 
+  private get regionConsent(): string {
+    return lossName(`${lastingPath(this.stack)}/region`);
+  }
+
   private createResources() {
     const terraformData = (name: string) => {
       const resource = new TerraformResource(this, name, { terraformResourceType: "terraform_data" });
@@ -84,7 +106,7 @@ export class StackRecord extends Construct {
     const lifecycle = () => ({
       ignore_changes: ["input"],
       precondition: [refusal(this.stack.node.path), ...this.conditions.map((condition) => condition())],
-      postcondition: [this.sameRegion()],
+      postcondition: acceptedLosses().includes(this.regionConsent) ? undefined : [this.sameRegion()],
     });
     guard.addOverride("input", `\${${local("regions")}}`);
     guard.addOverride("lifecycle", lazyValue(lifecycle));
@@ -108,15 +130,14 @@ export class StackRecord extends Construct {
     return { identity, guard };
   }
 
-  /** A plan finds no record in a different region, so the state remembers the first one. */
+  /** With a new provider in a different region, a plan finds neither the record nor a pinned region. So the guard keeps the first regions. */
   private sameRegion(): Condition {
-    const allowed = `concat(${local("regions")}, ${local("program")}.accepted)`;
     const regions = '${join(",", self.input)}';
     return {
-      condition: `\${length(${local("entries")}) > 0 || length(setintersection(self.input, ${allowed})) > 0}`,
+      condition: `\${length(${local("entries")}) > 0 || length(setintersection(self.input, ${local("regions")})) > 0}`,
       error_message:
         `[${escapeTemplate(this.stack.node.path)}] This plan would give up the machines and the data in ${regions}; ` +
-        `keep the region of the AWS provider, and use a new stack for a different region. ${howToConsent(regions)}`,
+        `keep the region of the AWS provider, and use a new stack for a different region. ${howToConsent(this.regionConsent)}`,
     };
   }
 

@@ -1,3 +1,4 @@
+import { recordDescription } from "../../lib/core/record-name";
 import { cleanUp } from "../../scripts/acceptance-app/clean-up/clean-up";
 import { RUN_TAG } from "../../scripts/acceptance-app/platform/settings";
 import { resourceLines } from "../../scripts/acceptance-app/report";
@@ -17,16 +18,20 @@ test("deletes only the run's resources, even if AWS ignores its filters", async 
     `/mesos-constructs/restore/a.b/${RUN}`,
   ];
   const foreign = [`/mesos-acceptance/${RUN}0/key`, `/notes/${RUN}`, "/mesos-constructs/Z1/production-Masters/members"];
+  const records = [RUN, "production"].map((stack, index) => ({
+    Name: `/mesos-constructs/stacks/${index}/default-0`,
+    Description: recordDescription(stack),
+  }));
   const otherRun = [{ Key: RUN_TAG, Value: "run-9999999999" }];
   await leftAfterCleanUp({
     "ec2 describe-volumes": {
       Volumes: [{ VolumeId: "own", Tags: OWN_TAGS }, { VolumeId: "other", Tags: otherRun }, { VolumeId: "plain" }],
     },
-    "ssm describe-parameters": { Parameters: [...own, ...foreign].map((Name) => ({ Name })) },
+    "ssm describe-parameters": { Parameters: [...[...own, ...foreign].map((Name) => ({ Name })), ...records] },
     "ec2 delete-volume": remove,
     "ssm delete-parameter": remove,
   });
-  expect([...deleted]).toEqual(["own", ...own]);
+  expect([...deleted]).toEqual(["own", ...own, records[0].Name]);
 });
 
 test("deletes only the run's load balancers, target groups, and dashboards", async () => {

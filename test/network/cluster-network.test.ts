@@ -139,7 +139,9 @@ describe("a new network", () => {
         stack.node.findAll().flatMap((child) => ("terraformResourceType" in child ? [String(child.terraformResourceType)] : [])),
       ),
     ];
-    const taggable = types.filter((type) => type in Synthesized.of(stack).json.resource && !untagged.includes(type));
+    const taggable = types.filter(
+      (type) => Object.keys(Synthesized.of(stack).resources(type)).length > 0 && !untagged.includes(type),
+    );
     expect(taggable).toHaveLength(10);
     const Name = expect.stringMatching(/^(mesos\.example\.internal|20\.10\.in-addr\.arpa)/) as unknown;
     for (const type of taggable) {

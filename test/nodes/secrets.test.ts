@@ -116,7 +116,7 @@ describe.each(Object.entries(kinds))("the machines of a %s", (_, make) => {
       { ...DENY, Resource: "*" },
       { Effect: "Allow", Action: "secretsmanager:GetSecretValue", Resource: [ARN] },
     ]);
-    const data = Object.keys(Synthesized.of(stack).json.data);
+    const data = Synthesized.of(stack).dataTypes;
     expect(data).not.toContain("aws_region");
     expect(data).not.toContain("aws_caller_identity");
   });
@@ -141,7 +141,7 @@ describe.each(Object.entries(kinds))("the machines of a %s", (_, make) => {
     const nodes = make(stack);
     components.forEach((secrets, index) => component(nodes, `c${index}`, ...secrets));
     expect(policyOf(stack).Statement).toEqual([{ ...DENY, Resource: "*" }]);
-    expect(Object.keys(Synthesized.of(stack).json.data)).not.toContain("aws_region");
+    expect(Synthesized.of(stack).dataTypes).not.toContain("aws_region");
   });
 
   test("with a custom instance profile list each required permission once", () => {
@@ -156,7 +156,7 @@ describe.each(Object.entries(kinds))("the machines of a %s", (_, make) => {
     ]);
     const synthesized = Synthesized.of(stack);
     expect(synthesized.resources("aws_iam_role_policy")).toEqual({});
-    expect(synthesized.json.data).not.toHaveProperty("aws_region");
+    expect(synthesized.dataTypes).not.toContain("aws_region");
   });
 
   test("have only plain-text secrets in their user data", () => {

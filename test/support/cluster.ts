@@ -63,6 +63,11 @@ export class Synthesized {
     return Object.fromEntries(entries);
   }
 
+  /** The types of the data sources, without those that only the record has. */
+  public get dataTypes(): string[] {
+    return Object.keys(this.json.data).filter((type) => !Object.keys(this.json.data[type]).every(isOfRecord));
+  }
+
   public resource(type: string, path: string): Record<string, unknown> {
     const found = this.resources(type)[path];
     if (found === undefined) {

@@ -10,7 +10,7 @@ export function protectAgentDisks(pool: IMesosAgentPool, nodes: INodes, { _agent
   StackRecord.of(nodes).protect(() =>
     volumeAsset(pool, machines, "mesos-agent").map((disks) => ({
       ...disks,
-      rule: "unchecked",
+      rule: "skipsVolumeCheck",
       loss: `delete disks of the agents ${lastingPath(pool)} (${describeMachines(machines)}), with any persistent volumes on them`,
       agents: {
         count: machines.pool?.size ?? disks.parts.length,

@@ -31,7 +31,6 @@ import { keepsTls, mastersErrors, registerZkPath, warnAboutKeptUrls } from "../c
 import { checkMasterSettings } from "../daemon/daemon-settings";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
-import { Registry } from "../flags/flag-enums";
 import { LibprocessFlags } from "../flags/libprocess-flags";
 import { AgentRemoval } from "../operator-api/agent-removal";
 import { behindBarrier } from "../operator-api/cluster-barrier";
@@ -150,12 +149,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
       checkLater(this, () => ({ warnings: [idleWarning(this.nodes.operatingSystem, effect, "use a newer operatingSystem")] }));
     }
     registerZkPath(this, props.zooKeeper, model.zkUrl, model.zkPath);
-    protectZnode(this, {
-      product: "Mesos",
-      nodes: this.nodes,
-      zooKeeper: props.zooKeeper,
-      zkPath: props.flags?.registry === Registry.IN_MEMORY ? undefined : model.zkPath,
-    });
+    protectZnode(this, { product: "Mesos", nodes: this.nodes, zooKeeper: props.zooKeeper, zkPath: model.zkPath });
     this._packages = model.packages;
     this._security = {
       ...security,

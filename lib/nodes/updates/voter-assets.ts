@@ -16,7 +16,7 @@ export function protectVoters(owner: IConstruct, nodes: INamedNodes, service: st
   const path = lastingPath(owner);
   StackRecord.of(nodes).protect(() => [
     {
-      rule: "together",
+      rule: "replacesSeveral",
       kind: `instances of ${service}`,
       owner,
       loss: `replace several of ${describeMachines(nodes._machines)} at once, which stops ${path}; change one machine at a time`,
@@ -28,7 +28,7 @@ export function protectVoters(owner: IConstruct, nodes: INamedNodes, service: st
       })),
     },
     {
-      rule: "unguarded",
+      rule: "changesUnderNewPath",
       kind: `members of ${service}`,
       owner,
       place: owner,

@@ -39,7 +39,7 @@ export function volumeAsset(owner: IConstruct, machines: MachineSet, name: Volum
   return [
     {
       // Even if Terraform only forgets the volumes of voters, their cluster is gone.
-      rule: aws?.volumes.membersRecords.has(owner.node.path) === true ? "removed" : "deleted",
+      rule: aws?.volumes.membersRecords.has(owner.node.path) === true ? "leavesStack" : "losesVolumes",
       kind: `volume ${name}`,
       owner,
       place: machines.nodes,

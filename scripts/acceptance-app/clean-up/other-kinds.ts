@@ -1,4 +1,5 @@
 import { chunksOf } from "../../../cli/collections";
+import { recordDescription } from "../../../lib/core/record-name";
 import { Account, Tag, Tags } from "../account";
 import { parametersOf } from "../platform/settings";
 import { backupPolicy } from "./backup-policy";
@@ -67,10 +68,19 @@ const experimentTemplate: Kind = {
   remove: (account, id) => account.call("fis delete-experiment-template", { id }),
 };
 
-async function parametersBelow(account: Account, path: string): Promise<string[]> {
+interface Parameter {
+  readonly Name: string;
+  readonly Description?: string;
+}
+
+async function parametersBelow(
+  account: Account,
+  path: string,
+  isOwn: (parameter: Parameter) => boolean = () => true,
+): Promise<string[]> {
   const ParameterFilters = [{ Key: "Path", Option: "Recursive", Values: [path] }];
-  const found = await account.list<{ Name: string }>("ssm describe-parameters", "Parameters", { ParameterFilters });
-  return found.map(({ Name }) => Name).filter((name) => name.startsWith(`${path}/`));
+  const found = await account.list<Parameter>("ssm describe-parameters", "Parameters", { ParameterFilters });
+  return found.filter((each) => each.Name.startsWith(`${path}/`) && isOwn(each)).map(({ Name }) => Name);
 }
 
 /** `create-secrets` sets no tags, so the run's ID in the path identifies its parameters. */
@@ -80,14 +90,15 @@ const secret: Kind = {
   remove: (account, Name) => account.call("ssm delete-parameter", { Name }),
 };
 
-/** The records of the voters, which get their tags in a second call, and the lock of a killed `restore`, which has none. */
+/** The records of the voters and the stack, which get their tags in a second call, and the lock of a killed `restore`, which has none. */
 const parameter: Kind = {
   ...secret,
   name: "parameter",
-  async find(account) {
-    // Both have the name of the stack after the ID of a zone, or after a domain.
+  find(account) {
+    // The voters and the lock have the name of the stack after the ID of a zone, or after a domain.
     const ofStack = new RegExp(`^/mesos-constructs/(\\w+/${account.run}-|restore/[^/]+/${account.run}$)`);
-    return (await parametersBelow(account, "/mesos-constructs")).filter((name) => ofStack.test(name));
+    const isOwn = ({ Name, Description }: Parameter) => ofStack.test(Name) || Description === recordDescription(account.run);
+    return parametersBelow(account, "/mesos-constructs", isOwn);
   },
 };
 

@@ -9,6 +9,7 @@ import {
   Warnings,
   ZooKeeperEnsemble,
 } from "../../../lib";
+import { isOfRecord } from "../../../lib/core/record-name";
 import { Stages, STAGES_CONTEXT } from "../../../lib/core/stages";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
@@ -48,7 +49,8 @@ function platform({ voters, proxies, stage, acknowledged, addresses }: Layout): 
     Warnings.of(stack).acknowledge(acknowledged);
   }
   const { terraform, provider, resource, data, locals, check } = Synthesized.of(stack).json as unknown as Record<string, object>;
-  const only = (block: object, names: RegExp) => Object.fromEntries(Object.entries(block).filter(([name]) => names.test(name)));
+  const only = (block: object, names: RegExp) =>
+    Object.fromEntries(Object.entries(block).filter(([name]) => names.test(name) && !isOfRecord(name)));
   return {
     terraform,
     provider,

@@ -1,15 +1,7 @@
 import { EbsVolume } from "@cdktf/provider-aws/lib/ebs-volume";
 import { TerraformResource, TerraformStack } from "cdktf";
 import { Construct } from "constructs";
-import {
-  FormerPaths,
-  MarathonService,
-  MesosMasterFlags,
-  MesosMasters,
-  NodeGroup,
-  Registry,
-  ZooKeeperEnsemble,
-} from "../../../../lib";
+import { FormerPaths, MarathonService, MesosMasters, NodeGroup, ZooKeeperEnsemble } from "../../../../lib";
 import { terraformAddress } from "../../../../lib/terraform/dependencies";
 import { newNetwork, newStack } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
@@ -21,9 +13,10 @@ interface Edit {
   readonly wrapper: string;
   readonly calls: string[][];
   readonly privateIps: string[];
+  readonly tags: Record<string, string>;
   readonly voters: number;
   readonly marathon: { readonly frameworkName?: string; readonly zkPath?: string } | false;
-  readonly masters: MesosMasterFlags | false;
+  readonly hasMasters: boolean;
   readonly hasSecond: boolean;
   readonly finish: (stack: TerraformStack) => void;
 }
@@ -44,9 +37,9 @@ function program(edit: Partial<Edit>): TerraformStack {
     hostname: `mesos-${index + 1}`,
     privateIp: privateIps[index],
   }));
-  const nodes = new NodeGroup(scope, rename("Nodes"), { network, members });
+  const nodes = new NodeGroup(scope, rename("Nodes"), { network, members, tags: edit.tags });
   const zooKeeper = new ZooKeeperEnsemble(scope, rename("ZooKeeper"), { nodes });
-  const masters = edit.masters !== false && new MesosMasters(scope, rename("Masters"), { nodes, zooKeeper, flags: edit.masters });
+  const masters = edit.hasMasters !== false && new MesosMasters(scope, rename("Masters"), { nodes, zooKeeper });
   if (masters !== false && marathon !== false) {
     new MarathonService(scope, rename("Marathon"), { masters, ...marathon });
   }
@@ -144,9 +137,8 @@ describeWithAws("the record of a stack with two clusters", (aws) => {
     await stack.changes({ marathon: false });
   });
 
-  test("refuses to take the registry from masters whose machines stay", async () => {
-    expect((await stack.refusal({ masters: false })).consent).toEqual(["test/Masters"]);
-    expect((await stack.refusal({ masters: { registry: Registry.IN_MEMORY } })).consent).toEqual(["test/Masters"]);
+  test("refuses to remove masters whose machines stay", async () => {
+    expect((await stack.refusal({ hasMasters: false })).consent).toEqual(["test/Masters"]);
   });
 
   test("needs a consent once, and only for what it names", async () => {
@@ -158,10 +150,12 @@ describeWithAws("the record of a stack with two clusters", (aws) => {
     expect(await stack.changes({ hasSecond: false })).toEqual([]);
   });
 
-  test("lets an unchanged program create voters that are gone", async () => {
+  test("lets a program with a harmless edit create its voters again", async () => {
     const lost = (await stack.terraform.resources()).filter(({ type }) => ["aws_instance", "aws_ebs_volume"].includes(type));
     const flags = lost.map(({ type, name }) => `-replace=${type}.${name}`);
-    expect(await stack.write({ hasSecond: false }).run("plan", "-refresh=false", ...flags)).toContain("will be replaced");
+    expect(await stack.write({ hasSecond: false, tags: { team: "data" } }).run("plan", "-refresh=false", ...flags)).toContain(
+      "will be replaced",
+    );
   });
 
   test("lets a destroy pass without consent, even after a refused edit", async () => {

@@ -11,6 +11,7 @@ import {
   Size,
   ZooKeeperEnsemble,
 } from "../../../../lib";
+import { isOfRecord, RECORD_NAME } from "../../../../lib/core/record-name";
 import { newNetwork, newStack } from "../../../support/cluster";
 import { describeWithAws } from "../../../support/embedded-aws";
 import { newHosts } from "../../../support/hosts";
@@ -123,6 +124,24 @@ describeWithAws("the records of a cluster in several stacks", (aws) => {
   ])("move no subnet if the zones ab become %s", async (zones, expected) => {
     const subnets = (await network.changes({ zones })).filter((change) => change.includes(" aws_subnet."));
     expect(subnets.map((change) => change.replace(/aws_subnet.*eu-west-1(.).*/, "$1"))).toEqual(expected);
+  });
+
+  test("refuse a new region of a provider that the stack got after its first deployment", async () => {
+    await network.write({}).run("state", "rm", `terraform_data.${RECORD_NAME}_guard`);
+    expect((await network.refusal({ region: "us-east-1" })).text).toContain(
+      'set the region of the default AWS provider to "eu-west-1"',
+    );
+  });
+
+  test("work without a record, as after an upgrade, and protect after the next deployment", async () => {
+    const terraform = network.write({});
+    const addresses = (await terraform.run("state", "list")).split("\n").filter(isOfRecord);
+    await terraform.run("state", "rm", ...addresses);
+    await terraform.run("plan", "-destroy");
+    await terraform.run("plan", "-refresh-only");
+
+    await terraform.apply();
+    expect((await network.refusal({ id: "Vpc" })).calls).toEqual([["network/Vpc", "network/Network"]]);
   });
 
   test("refuse a new domain of an imported network", async () => {
