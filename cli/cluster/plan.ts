@@ -85,11 +85,16 @@ export function planOf({ resource_changes: changes = [], variables = {}, prior_s
   };
 }
 
-/** The messages of the failed `check` blocks, which only warn, or of the failed conditions, which refuse the plan. */
-export function failedChecks({ checks = [] }: PlanJson, kind: "warnings" | "refusals"): string[] {
+/**
+ * The messages of the failed `check` blocks, which only warn, or of the failed conditions, which refuse the plan.
+ *
+ * @param separator splits each message into parts
+ */
+export function failedChecks({ checks = [] }: PlanJson, kind: "warnings" | "refusals", separator?: RegExp): string[] {
   const chosen = checks.filter(({ address }) => (address.kind === "check") === (kind === "warnings"));
   const problems = chosen.flatMap(({ instances = [] }) => instances).flatMap((instance) => instance.problems ?? []);
-  return [...new Set(problems.map(({ message }) => message.replace(/\s+/g, " ").trim()))];
+  const texts = problems.flatMap(({ message }) => (separator === undefined ? message : message.split(separator)));
+  return [...new Set(texts.map((text) => text.replace(/\s+/g, " ").trim()))];
 }
 
 /** The address without the key of `for_each`. */

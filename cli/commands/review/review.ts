@@ -35,6 +35,9 @@ export function failedReview(name: string, errors: readonly string[]): Review {
   return { name, errors, hasChanges: false, steps: [], elections: [], resources: [], warnings: [], gaps: [] };
 }
 
+/** A summary cuts the middle out of a long text, which in a whole refusal is the fix. A paragraph goes on after a colon. */
+const PARAGRAPH_END = /(?<!:)\n\n/;
+
 const UNSEEN_BLOCKS = `A plan does not show the provisioners of removed blocks. Run the command in the project, after ${CDKTN} synth, and name the plan's stack.`;
 
 /**
@@ -54,7 +57,7 @@ export function reviewOf(name: string, plan: PlanJson, synthesized: StackJson | 
   const stack = new PlannedStack(plan, synthesized);
   const { hide } = stack.otherStacks;
   if (plan.errored === true) {
-    const refusals = failedChecks(plan, "refusals").map(hide);
+    const refusals = failedChecks(plan, "refusals", PARAGRAPH_END).map(hide);
     return failedReview(
       name,
       refusals.length > 0 ? refusals : ["Terraform could not finish this plan; read its error, and plan again"],

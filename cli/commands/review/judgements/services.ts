@@ -1,3 +1,4 @@
+import { isOfRecord } from "../../../../lib/core/record-name";
 import { always, anyOf, each, isForNew, Judgement, Judgements, Proof, separate } from "./judgement";
 
 const hasFileBucket: Proof = ({ before, after }) =>
@@ -13,8 +14,8 @@ const PART_OF_BUCKET: Judgement = {
   delete: isInFileStore,
 };
 
-/** The library's record of the voters. Its preconditions refuse an unsafe change. */
-const isRecord: Proof = (resource) => resource.isNamed("membership_record", "membership_stage");
+/** The library's records of the stack and of the voters. Their conditions refuse an unsafe change. */
+const isRecord: Proof = (resource) => isOfRecord(resource.address) || resource.isNamed("membership_record", "membership_stage");
 
 /** An alarm can also stop instances, scale a pool, or call a function. */
 const onlyNotifies: Proof = (resource, stack) =>

@@ -1,5 +1,6 @@
 import { EARLY_CHECK_ADDRESS } from "../../../../lib/core/early-check";
 import { isPlainObject } from "../../../../lib/core/plain-object";
+import { isOfRecord } from "../../../../lib/core/record-name";
 import { StackJson } from "../../../stacks/stacks";
 import { hasHarmlessLifecycle, unjudgedPaths } from "../judgements/judgements";
 import { Action, PlannedStack, Resource, withoutKeys } from "../reading/planned-stack";
@@ -38,6 +39,7 @@ function isQuietStep(resource: Resource): boolean {
   const keys = () => [...keysOf(resource.triggers), ...resource.before.get("input").keys, ...resource.after.get("input").keys];
   return (
     resource.address === EARLY_CHECK_ADDRESS ||
+    isOfRecord(resource.address) ||
     ["agentremoval_destroy", "voterplace"].some((id) => resource.isStepNamed(id)) ||
     QUIET_STEPS.some(([id, key]) => resource.isStepNamed(id) && keys().includes(key))
   );
