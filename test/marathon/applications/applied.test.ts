@@ -47,7 +47,9 @@ function steps(applications: Definitions, address: string): object {
     provider: { null: provider.null },
     resource: kept,
     // These read the instances.
-    locals: Object.fromEntries(Object.entries(locals).filter(([name]) => !name.includes("_pendingchanges_"))),
+    locals: Object.fromEntries(
+      Object.entries(locals).filter(([name]) => !/_pendingchanges_|^mesos_constructs_record/.test(name)),
+    ),
   });
   return JSON.parse(
     text
