@@ -2,7 +2,7 @@
  * The level of each test. A suite is a folder or a file below `test`, without `.test.ts`. Each list starts with its longest suites, which run first.
  *
  * - `quick`: what a contributor needs after a change. It has every suite that the lists below do not name, and needs no root.
- * - `ci`: the linters, the build, the simulation, most other tests without machines, one apply, a first boot, and a rolling update.
+ * - `ci`: the linters, the build, the simulation, most other tests without machines, a few applies, a first boot, and a rolling update.
  * - `full`: the remaining machines and applies, and the longest tests without machines.
  *
  * If both lists match a file, the more specific entry decides.
@@ -20,6 +20,9 @@ const CI = [
   "e2e/machines/framework-changes",
   "e2e/machines/base",
   "e2e/terraform/services",
+  // Edits of a deployed stack.
+  "e2e/terraform/record",
+  "e2e/terraform/edits/sample",
   // These need the build, or other projects' tools.
   "package",
   "checks/lint",
@@ -39,6 +42,7 @@ const CI = [
   "cli/status",
   "pipeline-workflow",
   "recipes",
+  "record/refactored-scenarios",
   "test-run",
   "web-application",
   ...inFolder("cli", [
@@ -204,6 +208,7 @@ const CI = [
 
 const FULL = [
   // Machines and applies.
+  "e2e/terraform/edits/all",
   "e2e/machines/acceptance",
   "e2e/machines/first-deployment",
   "e2e/machines/reconfigure",

@@ -100,6 +100,7 @@ export const OTHER_SAMPLES: Readonly<Record<string, string | number | undefined>
   kmsKeyArns: keyArn,
   mode: "0750",
   ports: 9100,
+  privateIp: "10.20.0.5",
   secretArnPrefixes: "arn:aws:secretsmanager:eu-west-1:123456789012:secret:shop/",
   throughput: 250,
 };

@@ -53,6 +53,8 @@ export interface Slot {
 /** A slot, or a place for an object. */
 export interface Place extends Omit<Slot, "type"> {
   readonly type: Slot["type"] | "object";
+  /** Whether its values are constants or the results of different factories, instead of texts or amounts. */
+  readonly isChoice: boolean;
   /** Different values that the place might accept. Creating one can fail too. */
   readonly values: ReadonlyArray<(fixtures: Fixtures) => unknown>;
 }
@@ -67,13 +69,10 @@ export function allSlots(): Slot[] {
   return allPlaces().filter((place): place is Place & Slot => place.type !== "object");
 }
 
-/** Lists each property and parameter that a construct accepts, at any depth, exactly once. */
-export function allPlaces(): Place[] {
-  const seen = new Set<string>();
-  const isNew = (key: string) => !seen.has(key) && seen.add(key).has(key);
-
+/** @param isNew whether to list a property (`Owner.name`) or the parameters of a method (`Owner.name()`) */
+function walker(isNew: (key: string) => boolean) {
   const ofType = (label: string, name: string, type: Type, create: Create): Place[] => [
-    { label, name, type: kindOf(type), create, values: valuesOf(name, type) },
+    { label, name, type: kindOf(type), create, isChoice: isChoice(type), values: valuesOf(name, type) },
     ...inside(label, name, type, create),
   ];
 
@@ -116,6 +115,25 @@ export function allPlaces(): Place[] {
         ),
       );
 
+  return { ofType, inside, ofMethod };
+}
+
+/**
+ * Lists all properties of one construct, and the places inside them.
+ *
+ * @param isNew selects the places inside, as in `walker()`
+ * @param set replaces the creation of the construct, and gets the value of the whole property
+ */
+export function placesOf(construct: string, isNew: (key: string) => boolean, set: Create): Place[] {
+  const props = Object.values(TYPES).find((type) => type?.name === `${construct}Props`) as Declaration;
+  return propertiesOf(props).flatMap(({ name, type }) => walker(isNew).ofType(name, name, type, set));
+}
+
+/** Lists each property and parameter that a construct accepts, at any depth, exactly once. */
+export function allPlaces(): Place[] {
+  const seen = new Set<string>();
+  const { inside, ofMethod } = walker((key) => !seen.has(key) && seen.add(key).has(key));
+
   const constructs = Object.values(TYPES as Record<string, Declaration>).filter(
     ({ initializer }) => initializer?.parameters?.[2] !== undefined,
   );
@@ -147,6 +165,10 @@ function kindOf({ primitive, fqn = "", collection }: Type): Place["type"] {
     return collection.kind === "array" ? "list" : "map";
   }
   return primitive === "any" ? "string" : ((primitive ?? (TYPES[fqn]?.kind === "enum" ? "enum" : "object")) as Place["type"]);
+}
+
+function isChoice({ primitive, fqn }: Type): boolean {
+  return fqn === undefined ? primitive === "boolean" : !(fqn.slice(fqn.lastIndexOf(".") + 1) in VALUES);
 }
 
 function valuesOf(name: string, type: Type): Place["values"] {

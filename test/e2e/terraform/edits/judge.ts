@@ -1,0 +1,176 @@
+import { describeChange, failedChecks, PlanJson, planOf } from "../../../../cli/cluster/plan";
+import { asText } from "../../../../cli/commands/review/output/formats";
+import { layoutOf } from "../../../../cli/commands/review/output/layout";
+import { reviewOf, risksOf } from "../../../../cli/commands/review/review";
+import { isOfRecord } from "../../../../lib/core/record-name";
+import { accepting } from "../../../support/consent";
+import { Deployment } from "./deployment";
+import { riskyDifference } from "./difference";
+import { Edit } from "./edits";
+import { harmsOf } from "./harms";
+import { Variant } from "./platform";
+import { digestOf, LeanStack, synthesize } from "./synthesis";
+
+export interface Verdict {
+  /**
+   * - `invalid`: synthesis rejects every value.
+   * - `no effect`: the stack stays the same.
+   * - `skipped`: the difference needs no plan.
+   * - `emptied`: no resource is left that could refuse the plan.
+   * - `passed`, `refused`: by the plan's conditions.
+   * - `failed`: the provider rejects a sample value, or finds nothing with it.
+   */
+  readonly outcome: "invalid" | "no effect" | "skipped" | "emptied" | "passed" | "refused" | "failed";
+  /** The error of the synthesis or the plan. */
+  readonly error?: string;
+  /** What a refused plan does with consent. */
+  readonly prevented?: readonly string[];
+  /** The earlier edit with the same difference, whose plan also stands for this one. */
+  readonly sameAs?: string;
+  /** The faults of the library and of `review`. */
+  readonly findings: readonly string[];
+}
+
+const CONSENT = /MESOS_CONSTRUCTS_ACCEPT_LOSS=(\S+)/;
+const FORMER_PATH = /FormerPaths\.of\(stack\)\.add\("(.+?)", "(.+?)"\);/g;
+
+/** Tries edits against one deployment. */
+export class Judge {
+  /** By the digest of the difference. */
+  private readonly verdicts = new Map<string, Verdict>();
+
+  public constructor(private readonly deployment: Deployment) {}
+
+  public async verdictOn(edit: Edit): Promise<Verdict> {
+    const verdict = await this.ofFirstChange(edit);
+    const [{ paths }] = edit.variants;
+    const isRefactoring = paths !== undefined && verdict.outcome !== "invalid";
+    return isRefactoring
+      ? { ...verdict, findings: [...verdict.findings, ...(await this.ofFormerPaths(paths, verdict))] }
+      : verdict;
+  }
+
+  private async ofFirstChange({ label, variants }: Edit): Promise<Verdict> {
+    let verdict: Verdict = { outcome: "invalid", findings: [] };
+    for (const variant of variants) {
+      const stack = attempt(variant);
+      if (typeof stack === "string") {
+        verdict = { error: stack, ...verdict };
+      } else if (this.isDeployed(stack)) {
+        verdict = { outcome: "no effect", findings: [] };
+      } else {
+        return this.ofDifference(label, variant, stack);
+      }
+    }
+    return verdict;
+  }
+
+  private isDeployed(stack: LeanStack): boolean {
+    const [before, after] = [this.deployment.stack, stack].map(({ blocks, omitted }) => digestOf([[...blocks], omitted]));
+    return before === after;
+  }
+
+  private async ofDifference(label: string, variant: Variant, stack: LeanStack): Promise<Verdict> {
+    if (stack.json.resource === undefined) {
+      return { outcome: "emptied", findings: [] };
+    }
+    const difference = riskyDifference(this.deployment.stack, stack);
+    if (difference.length === 0) {
+      return { outcome: "skipped", findings: [] };
+    }
+
+    const key = digestOf(difference);
+    const verdict = this.verdicts.get(key) ?? (await this.ofPlan(variant, stack));
+    this.verdicts.set(key, { sameAs: label, ...verdict });
+    return verdict;
+  }
+
+  private async ofPlan(variant: Variant, stack: LeanStack): Promise<Verdict> {
+    const { plan, errors } = await this.deployment.plan(stack);
+    if (plan.errored !== true) {
+      const harms = harmsOf(plan).flatMap(({ text, isChecked }) => (isChecked === true ? [] : `the plan ${text}`));
+      return { outcome: "passed", findings: [...harms, ...faultsOfReview(plan, stack)] };
+    }
+
+    const refusals = failedChecks(plan, "refusals");
+    if (refusals.length === 0) {
+      // Terraform names the resource like this in the errors of providers. Its other errors are faults of the stack's expressions.
+      const isOfSample = variant.props !== undefined && /^ +with (data\.)?aws_/m.test(errors);
+      return { outcome: "failed", error: errors, findings: isOfSample ? [] : [`the plan fails without a refusal: ${errors}`] };
+    }
+
+    const { prevented, findings } = await this.ofConsent(variant, refusals);
+    return { outcome: "refused", error: refusals.join("\n"), prevented, findings: [...findings, ...faultsOfReview(plan, stack)] };
+  }
+
+  /** Only the plan with consent shows whether the refusal had a reason. Some refusals, such as of new voters, have no consent. */
+  private async ofConsent(variant: Variant, refusals: readonly string[]): Promise<Pick<Verdict, "prevented" | "findings">> {
+    if (!refusals.every((refusal) => CONSENT.test(refusal))) {
+      return { findings: [] };
+    }
+
+    const names = refusals.flatMap((refusal) => CONSENT.exec(refusal)?.[1] ?? []);
+    const stack = accepting(names, () => synthesize(variant));
+    const { plan, errors } = await this.deployment.plan(stack);
+    if (plan.errored === true) {
+      return { findings: [`the plan fails with the printed consent: ${errors}`] };
+    }
+
+    const prevented = harmsOf(plan).map(({ text }) => text);
+    return { prevented, findings: prevented.length > 0 ? faultsOfReview(plan, stack) : ["the plan refuses a harmless edit"] };
+  }
+
+  /** With the line that the refusal prints, or with the line of the manual, nothing may change. */
+  private async ofFormerPaths(paths: NonNullable<Variant["paths"]>, { outcome, error = "" }: Verdict): Promise<string[]> {
+    const formerPaths =
+      outcome === "refused"
+        ? [...error.matchAll(FORMER_PATH)].map(([, path, former]) => [path, former] as const)
+        : Object.entries(paths).map(([id, path]) => [`test/${path}`, `test/${id}`] as const);
+    if (formerPaths.length !== 1) {
+      return [`the edit needs one line with a former path, and gets ${formerPaths.length}`];
+    }
+
+    const stack = synthesize({ paths, formerPaths });
+    if (this.isDeployed(stack)) {
+      return [];
+    }
+
+    const { plan, errors } = await this.deployment.plan(stack);
+    const faults = [
+      ...(plan.errored === true ? [`fail: ${errors}`] : planOf(plan).changes.map(describeChange)),
+      ...(stack.omitted === this.deployment.stack.omitted ? [] : ["change a rule, a policy, or a stored file"]),
+    ];
+    return faults.map((fault) => `with the former path, the plan would ${fault}`);
+  }
+}
+
+/** Returns the error's text if synthesis fails. */
+function attempt(variant: Variant): LeanStack | string {
+  try {
+    return synthesize(variant);
+  } catch (error) {
+    return String(error);
+  }
+}
+
+function faultsOfReview(plan: PlanJson, { json }: LeanStack): string[] {
+  const review = reviewOf("platform", plan, json);
+  if (plan.errored === true) {
+    const summary = asText(layoutOf(review, false));
+    const fixes = failedChecks(plan, "refusals").flatMap((text) => [
+      ...(text.match(FORMER_PATH) ?? []),
+      CONSENT.exec(text)?.[0] ?? "",
+    ]);
+    return ["ERROR", ...fixes].flatMap((text) => (summary.includes(text) ? [] : `review does not print ${text}`));
+  }
+
+  const risks = risksOf(review);
+  const missed = harmsOf(plan).filter(
+    ({ deletesData }) => !risks.includes("loses data") && (deletesData === true || !risks.includes("unknown")),
+  );
+  const unknown = review.resources.filter(({ address, isUnknown }) => isUnknown && isOfRecord(address));
+  return [
+    ...missed.map(({ text }) => `review has no label for a plan that ${text}`),
+    ...unknown.map(({ address }) => `review cannot judge ${address}`),
+  ];
+}

@@ -1,0 +1,24 @@
+import fc from "fast-check";
+import { describeEdits } from "./describe-edits";
+import { ALL_WRAPPED, constructEdits, Edit, propertyEdits, shapeEdits } from "./edits";
+
+/** CI fixes the seed. To repeat an edit, select it in `all.test.ts`. */
+function sample(edits: Edit[], size: number): Edit[] {
+  return fc.sample(fc.noBias(fc.subarray(edits, { minLength: size, maxLength: size })), 1)[0];
+}
+
+/** Hundreds of flags and other nested values would crowd the constructs' own properties out of a sample. */
+const isNested = ({ label }: Edit) => label.split(".").length > 2;
+
+const properties = propertyEdits();
+
+describeEdits("sample", [
+  ALL_WRAPPED,
+  ...sample(constructEdits(), 4),
+  ...sample(shapeEdits(), 10),
+  ...sample(
+    properties.filter((edit) => !isNested(edit)),
+    40,
+  ),
+  ...sample(properties.filter(isNested), 10),
+]);
