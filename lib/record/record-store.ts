@@ -7,6 +7,7 @@ import { escapeTemplate } from "../core/template-text";
 import { TerraformResource } from "../core/terraform";
 import { followNetwork, followProviderOf, ProviderOwner } from "../terraform/aws-provider";
 import { addDependency, terraformAddress } from "../terraform/dependencies";
+import { lazyValue } from "../terraform/template";
 import { local } from "./comparison";
 import { Entry } from "./entries";
 
@@ -16,6 +17,16 @@ export interface StoreLocation {
   /** One of these resources. The record gets its provider, even if an aspect has set that. */
   readonly resource: TerraformResource;
   readonly tags?: Record<string, string>;
+}
+
+export interface RecordStoreProps {
+  readonly location: StoreLocation;
+  /** Its random ID names the record of one state. */
+  readonly identity: TerraformResource;
+  /** Compares the old record, which the store then overwrites. */
+  readonly guard: TerraformResource;
+  /** The number of parameters, as a literal that the command `cost` can read. Called during synthesis. */
+  readonly pageCount: () => number;
 }
 
 /** An entry, and the number of subnet IDs that Terraform adds to it. */
@@ -46,17 +57,7 @@ export class RecordStore extends Construct {
   /** Terraform expression of the provider's region. */
   public readonly region: string;
 
-  /**
-   * @param identity has the random ID of the stack's state
-   * @param guard compares the old record, which this store then overwrites
-   */
-  public constructor(
-    scope: Construct,
-    id: string,
-    location: StoreLocation,
-    identity: TerraformResource,
-    guard: TerraformResource,
-  ) {
+  public constructor(scope: Construct, id: string, { location, identity, guard, pageCount }: RecordStoreProps) {
     super(scope, id);
     followNetwork(this, location.network);
     const folder = `/mesos-constructs/stacks/\${${terraformAddress(identity)}.id}`;
@@ -77,7 +78,7 @@ export class RecordStore extends Construct {
       overwrite: true,
       tags: parameterTags(location.tags),
     });
-    parameter.addOverride("count", `\${length(${local("pages")})}`);
+    parameter.addOverride("count", lazyValue(pageCount));
     addDependency(parameter, [guard]);
 
     const name = `${RECORD_NAME}_${id}`;

@@ -10,7 +10,7 @@ import { lazyValue } from "../terraform/template";
 import { Asset } from "./asset";
 import { comparison, local, refusal } from "./comparison";
 import { acceptedLosses, howToConsent, lossName } from "./consent";
-import { Entries, StackJson } from "./entries";
+import { Entries, Entry, StackJson } from "./entries";
 import { PinnedValue, PinnedValueProps } from "./pinned-value";
 import { pagesOf, parameterValues, RecordStore, StoreLocation } from "./record-store";
 
@@ -53,7 +53,9 @@ export class StackRecord extends Construct {
     }
     this.resources ??= this.createResources();
     const { identity, guard } = this.resources;
-    const store = new RecordStore(this, id, location, identity, guard);
+    // The finished stack changes only digests in the entries, and not their sizes.
+    const pageCount = () => this.pages(new Entries({})).length;
+    const store = new RecordStore(this, id, { location, identity, guard, pageCount });
     this.stores.push(store);
 
     this.pin(this.stack, {
@@ -141,6 +143,12 @@ export class StackRecord extends Construct {
     };
   }
 
+  private pages(entries: Entries): Entry[][] {
+    // Going back from a move deletes the new machines, and the old hosts still have the data.
+    const recorded = canGoBack(stagesIn(this)?.move) ? [] : this.assets;
+    return pagesOf(recorded.map((asset) => ({ entry: entries.stored(asset), subnetCount: asset.subnetIds?.length ?? 0 })));
+  }
+
   private localsFor(json: StackJson): Record<string, unknown> {
     const { assets, stores } = this;
     const entries = new Entries(json);
@@ -152,10 +160,6 @@ export class StackRecord extends Construct {
       checks: this.checks.flatMap((step) => entries.keysOf(step)),
       accepted: acceptedLosses(),
     };
-    // Going back from a move deletes the new machines, and the old hosts still have the data.
-    const recorded = canGoBack(stagesIn(this)?.move) ? [] : assets;
-    const pages = pagesOf(recorded.map((asset) => ({ entry: entries.stored(asset), subnetCount: asset.subnetIds?.length ?? 0 })));
-
     const expressions = {
       planned: plannedSettings(entries, assets),
       regions: ofStores("region"),
@@ -163,7 +167,7 @@ export class StackRecord extends Construct {
       ...comparison(ofStores("values"), ofStores("instances")),
     };
     return {
-      ...mapTexts<object>({ program, pages }, escapeTemplate),
+      ...mapTexts<object>({ program, pages: this.pages(entries) }, escapeTemplate),
       ...mapTexts<object>(expressions, (expression) => `\${${expression}}`),
     };
   }
