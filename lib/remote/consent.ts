@@ -13,7 +13,7 @@ export const PASS_CONSENT = program("terraform/accepted-losses.sh", "terraform/p
 const FILE = 'format(".terraform/mesos-constructs/%s-consent", self.id)';
 
 /**
- * A provisioner that reads the operator's consent during the apply, so that no stack, plan, or state contains it. If it cannot run, for example on
+ * A provisioner that reads the operator's consent during the apply, so that no state contains it. If it cannot run, for example on
  * Windows, the step has no consent.
  *
  * @param scope its stack stores the program as a local. Omit it for destroy provisioners, which cannot read locals

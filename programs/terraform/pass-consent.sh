@@ -5,7 +5,12 @@ terraform_arguments() {
   tr '\0' '\n' 2> /dev/null < "/proc/$PPID/cmdline" || ps -ww -o args= -p "$PPID" | tr ' ' '\n'
 }
 
+has_argument() { terraform_arguments | grep -qxE -- "$1"; }
+
+# After `apply`, the plain word is the name of a saved plan.
+is_destroy() { has_argument '--?destroy' || { has_argument destroy && ! has_argument apply; }; }
+
 rm -f "$CONSENT_FILE"
 words=$(accepted_losses)
-if terraform_arguments | grep -qxE -- '-{0,2}destroy'; then words="${words}destroy"; fi
+if is_destroy; then words="${words}destroy"; fi
 if [ -n "$words" ]; then mkdir -p "$(dirname "$CONSENT_FILE")" && printf %s "$words" > "$CONSENT_FILE"; fi

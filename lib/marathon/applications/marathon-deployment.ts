@@ -63,7 +63,7 @@ export interface MarathonDeploymentOptions {
 
   /**
    * What happens when the ID leaves the app, or when you destroy the stack. `DESTROY` also deletes persistent volumes, including those of applications
-   * that leave a group. The last applied value counts, so deploy it before you remove the construct.
+   * that leave a group. A removed construct has its last applied value, so deploy that value first.
    *
    * @default - removes it, but deletes persistent volumes only if `MESOS_CONSTRUCTS_ACCEPT_LOSS` names their application; RETAIN on adopted hosts
    */

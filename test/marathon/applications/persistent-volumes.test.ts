@@ -144,6 +144,16 @@ describe("the deployment of a group", () => {
   });
 });
 
+test.each([
+  ["destroy -auto-approve", true],
+  ["apply -destroy", true],
+  ["apply destroy", false],
+])("terraform %s counts as a destroy: %s", (command, expected) => {
+  const env = { PATH: process.env.PATH, CONSENT_FILE: join(folder, "destroy"), PASS_CONSENT };
+  execFileSync("/bin/sh", ["-c", 'sh -c "$PASS_CONSENT"; true', "terraform", ...command.split(" ")], { env });
+  expect(existsSync(env.CONSENT_FILE)).toBe(expected);
+});
+
 test("a step gets only plain names, and no consent of an earlier apply", () => {
   const file = join(folder, "consent");
   const pass = (names: string) =>
