@@ -36,7 +36,7 @@ export function protectZnode(owner: Construct, { product, nodes, port, zooKeeper
         owner,
         // The ID of a `MesosFramework` is in its default zkPath.
         place: owner,
-        loss: `${loss}; keep its storage, its ensemble, and zkPath: ${JSON.stringify(zkPath)}`,
+        loss: `${loss}, instead of the one at zkPath: ${JSON.stringify(zkPath)} in its deployed ensemble`,
         parts: zkPath === undefined ? [] : servers.map((server) => server + zkPath),
       },
     ]);

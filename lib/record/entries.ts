@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { IConstruct } from "constructs";
-import { lastingPath } from "../core/lasting-path";
+import { formerPathsIn, lastingPath } from "../core/lasting-path";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { terraformAddress } from "../terraform/dependencies";
 import { Asset, AssetResource, Rule } from "./asset";
@@ -36,7 +36,7 @@ export interface CurrentEntry extends Pick<Entry, "kind" | "name" | "place" | "h
   /** The digests of its parts, including the addresses that `moved` blocks take them from. */
   readonly keys: readonly string[];
   readonly count: number;
-  /** The current paths of its place and of the constructs around it, outermost first, each with the rest of the place's path. */
+  /** The paths for which a call of `FormerPaths.add()` would cover its place, outermost first, each with the rest of the place's path. */
   readonly scopes: ReadonlyArray<{ readonly path: string; readonly rest: string }>;
 }
 
@@ -116,8 +116,9 @@ function identityOf({ kind, owner, place, hint = "", value = "" }: Asset) {
 
 function scopesOf(place: IConstruct): CurrentEntry["scopes"] {
   const { scopes, path } = place.node;
+  const declared = scopes.filter(({ node }) => formerPathsIn(place).has(node.path));
   return scopes
-    .slice(scopes.indexOf(TerraformStack.of(place)))
+    .slice(scopes.indexOf(declared.at(-1) ?? TerraformStack.of(place)))
     .map(({ node }) => ({ path: node.path, rest: path.slice(node.path.length) }));
 }
 

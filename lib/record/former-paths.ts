@@ -105,7 +105,7 @@ export class FormerPaths {
         return {
           what: "path of FormerPaths.add() must be or contain a construct of this library",
           got: path,
-          fix: "pass the current path first and the former path second, or remove the call together with its construct",
+          fix: "pass the current path first and the former path second. If the construct has moved again, update the first; if it is gone, remove the call",
         };
       }
       if (first.node.path === path && former.inStack.length === 0) {

@@ -35,9 +35,12 @@ test("keeps the format of deployed records", () => {
   `);
 });
 
-test("a consent changes neither the record nor a snapshot", () => {
-  const read = () => [storedBy(withEnsemble()), SynthesizedCluster.fromJson(Testing.synth(withEnsemble())).text];
-  expect(accepting(["test/ZooKeeper"], read)).toEqual(read());
+test("stores no consent", () => {
+  expect(accepting(["test/ZooKeeper"], () => storedBy(withEnsemble()))).toEqual(storedBy(withEnsemble()));
+});
+
+test("is not part of snapshots", () => {
+  expect(SynthesizedCluster.fromJson(Testing.synth(withEnsemble())).text).not.toContain(RECORD_NAME);
 });
 
 test("has a copy for each provider, with the tags that a parameter can have", () => {

@@ -9,6 +9,7 @@ import { escapeTemplate } from "../../core/template-text";
 import { HEALTH_RECORD, healthProgram } from "../../in-place-update/health";
 import { MachineRole } from "../../machine/machine-fragment";
 import { registerUnique } from "../../network/unique-names";
+import { acceptedLosses, lossName } from "../../record/consent";
 import { RemoteStep } from "../../remote/remote-step";
 import { addDependency } from "../../terraform/dependencies";
 import { INamedNodes } from "../nodes";
@@ -66,13 +67,14 @@ export class QuorumGuard extends Construct {
     }
     const value = JSON.stringify({ members: [...members].sort(), quorum });
     protectVoters(component, nodes, props.service, value);
+    const hasConsent = acceptedLosses().includes(lossName(lastingPath(component)));
     const stages = stagesIn(this);
     const lookup = new DataAwsSsmParametersByPath(this, "recorded", {
       path: folder,
       lifecycle: {
         postcondition: [
           ...(stages?.groups[nodes.node.path] === undefined ? [NO_STAGE] : []),
-          ...rules(props, value).map(forEachRecord),
+          ...rules(props, value).map((rule) => forEachRecord(rule, nodes, hasConsent)),
         ].map(({ condition, what, fix }) => ({
           condition: `\${${condition}}`,
           errorMessage: `[${escapeTemplate(path)}] ${what}; ${fix}.`,
@@ -146,8 +148,19 @@ const NO_STAGE: Rule = {
   fix: `${RECONFIGURE} to continue, or to go back after you have reverted the code`,
 };
 
-function forEachRecord(rule: Rule): Rule {
-  return { ...rule, condition: `alltrue([for old in ${RECORDS} : ${rule.condition}])` };
+/**
+ * Applies a rule to the record, if there is one. If no member stays, the user can have renamed a construct, or can want a new
+ * cluster. A consent allows only that case, because all other changes endanger a quorum that keeps running.
+ */
+function forEachRecord({ condition, what, fix }: Rule, { hostnames }: INamedNodes, hasConsent: boolean): Rule {
+  const recordedNames = '[for member in jsondecode(old).members : split(" ", member)[0]]';
+  const noneStays = `length(setintersection(${recordedNames}, ${JSON.stringify(hostnames)})) == 0`;
+  const hint = ". If you have only renamed a construct, name its former path with FormerPaths instead";
+  return {
+    condition: `alltrue([for old in ${RECORDS} : ${hasConsent ? `${noneStays} || ` : ""}${condition}])`,
+    what,
+    fix: `${fix}\${join("", [for old in ${RECORDS} : "${hint}" if ${noneStays}])}`,
+  };
 }
 
 /**

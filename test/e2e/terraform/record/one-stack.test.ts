@@ -14,6 +14,7 @@ interface Edit {
   readonly calls: string[][];
   readonly privateIps: string[];
   readonly tags: Record<string, string>;
+  readonly prefix: string;
   readonly voters: number;
   readonly marathon: { readonly frameworkName?: string; readonly zkPath?: string } | false;
   readonly hasMasters: boolean;
@@ -34,7 +35,7 @@ function program(edit: Partial<Edit>): TerraformStack {
 
   const scope = wrapper === undefined ? stack : new Construct(stack, wrapper);
   const members = Array.from({ length: voters }, (_, index) => ({
-    hostname: `mesos-${index + 1}`,
+    hostname: `${edit.prefix ?? "mesos"}-${index + 1}`,
     privateIp: privateIps[index],
   }));
   const nodes = new NodeGroup(scope, rename("Nodes"), { network, members, tags: edit.tags });
@@ -79,6 +80,19 @@ describeWithAws("the record of a stack with two clusters", (aws) => {
     const { calls } = await stack.refusal(edit);
     expect(calls).toEqual([call]);
     expect(await stack.changes({ ...edit, calls })).toEqual([]);
+  });
+
+  test("advises the whole wrapper, even if a construct in it has its own line", async () => {
+    const edit = { wrapper: "Platform", rename: only("Masters"), calls: [["test/Platform/NewMasters", "test/Masters"]] };
+    expect((await stack.refusal(edit)).calls).toEqual([["test/Platform", "test"]]);
+  });
+
+  test("lets a consent replace all members, but never allows an unsafe resize", async () => {
+    const edit = { rename: only("Nodes"), prefix: "voter" };
+    const { text, consent } = await stack.refusal(edit);
+    expect(text).toMatch(/cannot change members .* If you have only renamed a construct, name its former path/);
+    expect(lostMachines(await stack.changes(edit, consent))).toHaveLength(9);
+    expect((await stack.write({ voters: 7 }, consent).try("plan", "-refresh=false")).errors).toContain("cannot change members");
   });
 
   test("knows the clusters if every ID has changed", async () => {
@@ -132,7 +146,9 @@ describeWithAws("the record of a stack with two clusters", (aws) => {
 
   test("refuses an empty state for Marathon, even under a new ID, but not its removal", async () => {
     const { text } = await stack.refusal({ rename: only("Marathon"), marathon: { frameworkName: "other" } });
-    expect(text).toContain('start test/Marathon with an empty state; keep its storage, its ensemble, and zkPath: "/marathon"');
+    expect(text).toContain(
+      'start test/Marathon with an empty state, instead of the one at zkPath: "/marathon" in its deployed ensemble',
+    );
     await stack.changes({ marathon: { frameworkName: "other", zkPath: "/marathon" } });
     await stack.changes({ marathon: false });
   });
