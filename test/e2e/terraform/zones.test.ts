@@ -9,6 +9,7 @@ import {
   Warnings,
   ZooKeeperEnsemble,
 } from "../../../lib";
+import { EARLY_CHECK_CONTEXT } from "../../../lib/core/early-check";
 import { isOfRecord } from "../../../lib/core/record-name";
 import { Stages, STAGES_CONTEXT } from "../../../lib/core/stages";
 import { newNetwork, newStack, Synthesized } from "../../support/cluster";
