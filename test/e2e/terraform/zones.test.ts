@@ -34,7 +34,8 @@ function stagesWith(machines: readonly string[]): Stages {
 
 /** Only the network and the interfaces of a platform, with its checks of the zones. */
 function platform({ voters, proxies, stage, acknowledged, addresses }: Layout): object {
-  const stack = newStack("test", Testing.app({ context: stage && { [STAGES_CONTEXT]: stagesWith(stage) } }));
+  const context = { [EARLY_CHECK_CONTEXT]: false, [STAGES_CONTEXT]: stage && stagesWith(stage) };
+  const stack = newStack("test", Testing.app({ context }));
   const network = newNetwork(stack);
   const group = (scope: Construct, id: string, names: readonly string[]) =>
     new NodeGroup(scope, id, {
