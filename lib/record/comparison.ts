@@ -79,11 +79,13 @@ export function comparison(values: string, instances: string): Record<string, st
 
 /** Finds the calls of `FormerPaths.add()` that would keep the lost assets. One call can cover a construct around several of them. */
 function advice(): Record<string, string> {
-  const moved = `[for new in old.successors : new if old.place != "" && !contains(${RECORDED}[*].place, new.place)]`;
+  const isFree = (path: string) => `!contains(${PROGRAM}.paths, ${path})`;
+  const formerPath = "trimsuffix(old.place, scope.rest)";
+  const moved = `[for new in old.successors : new if old.place != "" && ${isFree("old.place")} && !contains(${RECORDED}[*].place, new.place)]`;
   const alike = `[for new in ${moved} : new if new.hint == old.hint]`;
   const coversOthers = `contains(${local("unmoved")}, scope.path)`;
-  const fits = `scope.rest == "" || (endswith(old.place, scope.rest) && !${coversOthers})`;
-  const call = 'format("FormerPaths.of(stack).add(%q, %q);", scope.path, trimsuffix(old.place, scope.rest))';
+  const fits = `scope.rest == "" || (endswith(old.place, scope.rest) && ${isFree(formerPath)} && !${coversOthers})`;
+  const call = `format("FormerPaths.of(stack).add(%q, %q);", scope.path, ${formerPath})`;
   const outermostCall = `[for scope in new.scopes : ${call} if ${fits}][0]`;
   // A wrong guess would give one cluster's volumes to a different cluster, so several equal candidates get no advice.
   const certain = `flatten([for choice in [${alike}, ${moved}] : choice if length(choice) == 1])`;

@@ -156,6 +156,7 @@ export class StackRecord extends Construct {
 
     const program = {
       entries: assets.map((asset) => entries.current(asset)),
+      paths: [...new Set(assets.flatMap(({ owner, place = owner }) => [owner, place].map(lastingPath)))],
       forgotten: entries.forgottenKeys,
       checks: this.checks.flatMap((step) => entries.keysOf(step)),
       accepted: acceptedLosses(),

@@ -87,6 +87,14 @@ describeWithAws("the record of a stack with two clusters", (aws) => {
     expect((await stack.refusal(edit)).calls).toEqual([["test/Platform", "test"]]);
   });
 
+  test("advises no former path that is still in use", async () => {
+    const finish = (edited: TerraformStack) =>
+      new MesosMasters(edited, "Dedicated", { zooKeeper: edited.node.findChild("ZooKeeper") as ZooKeeperEnsemble, size: 1 });
+    const { text, calls } = await stack.refusal({ hasMasters: false, finish });
+    expect(text).toContain("lose the data of test/Masters");
+    expect(calls.flat()).not.toContain("test/Nodes");
+  });
+
   test("lets a consent replace all members, but never allows an unsafe resize", async () => {
     const edit = { rename: only("Nodes"), prefix: "voter" };
     const { text, consent } = await stack.refusal(edit);
