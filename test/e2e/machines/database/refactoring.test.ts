@@ -112,7 +112,11 @@ function describeEdits(): void {
     const snapshot = await snapshotOf(volume);
     expect(snapshot).toMatch(/^snap-\w+$/);
 
-    // The emulated AWS has no data, so the bench fills its snapshot. Until now, Marathon could have deleted the volume.
+    // The bench's machines outlive the destroy. A removed database could still be on the disk, but it would have stopped.
+    expect(await observe()).toEqual(atFirst);
+
+    // The emulated AWS has no data, so the bench fills its snapshot.
+    await agent.run("sync");
     await Promise.all(running.bench.machines.map((machine) => machine.cutPower()));
     await agent.snapshot(volume, snapshot);
     await agent.powerOn();
