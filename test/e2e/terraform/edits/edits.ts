@@ -62,8 +62,8 @@ export function propertyEdits(): Edit[] {
   let property: unknown;
   return IDS.flatMap((id) =>
     placesOf(PARTS[id].type, isNew, (_, value) => (property = value))
-      // Their items are places too.
-      .filter(({ type }) => type !== "list" && type !== "map")
+      // The items of lists and maps are places too. A union of types has no samples.
+      .filter(({ type, values }) => type !== "list" && type !== "map" && values.length > 0)
       .flatMap((place) => editsOf(id, place, (platform, value) => (place.create(platform, value), property))),
   );
 }
