@@ -12,7 +12,6 @@ from programs.api.deployment_status import Progress, statuses
 from programs.api.marathon_client import MarathonResource
 from programs.api.marathon_counts import instance_counts
 from programs.api.marathon_volumes import consent_for, volume_owners, without_consent
-from programs.api.step import log
 
 # Systems Manager gives a step one hour more than its timeout.
 MAX_ROLLBACK_SECONDS = 1800
