@@ -1,8 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { Route53Record } from "../core/aws";
-import { ConfigurationError, ErrorDetails } from "../core/errors";
+import { ConfigurationError } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
-import { warn } from "../core/warnings";
 import { ExpectedDefinition } from "../in-place-update/adoption";
 import { MachineFile, MachineRole } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
@@ -25,6 +24,7 @@ import { lockOf } from "./defaults/software-mirror";
 import { holdIfMoving, MachineBuilder } from "./machine-builder";
 import { addManifest, NodesManifest } from "./manifest";
 import type { INodes } from "./nodes";
+import { checkBatchSize } from "./updates/batch-size";
 import { operationsManifest, ServiceManifest } from "./updates/operations-manifest";
 import { Rollout, RolloutHooks } from "./updates/rollout";
 import { ADDITIONAL_VOLUMES, DEVICES, VolumeRequest } from "./volumes/data-volumes";
@@ -170,7 +170,7 @@ export class MachineSet {
 
   /** The machines at these positions. They stay in the rolling update of this set. */
   public part(nodes: Construct, indexes: readonly number[]): MachineSet {
-    this.checkBatchSize("select()", "a batch would mix machines with different components");
+    checkBatchSize(this.nodes, this.props, "select()", "a batch would mix machines with different components");
     const pick = <Item>(items: readonly Item[]) => indexes.map((index) => items[index]);
     const part = new MachineSet(nodes, {
       ...this.props,
@@ -291,7 +291,7 @@ export class MachineSet {
     userFiles,
   }: NodeComponent): void {
     if (serialUpdates !== undefined) {
-      this.checkBatchSize(serialUpdates);
+      checkBatchSize(this.nodes, this.props, serialUpdates);
     }
     this.checkDevices(role, volumes);
     // First, because it throws an error if roles conflict.
@@ -374,30 +374,5 @@ export class MachineSet {
       }
       this.devices.set(name, role.name);
     }
-  }
-
-  private checkBatchSize(component: string, reason = "larger batches could lose the quorum or the leader"): void {
-    const { kind, batchSize = 1 } = this.props;
-    if (batchSize === 1) {
-      return;
-    }
-    const details = (verb: string, fix: string): ErrorDetails => ({
-      what: `batchSize ${verb} be 1 for ${component}, because ${reason}`,
-      got: batchSize,
-      fix,
-    });
-    const { path } = this.nodes.node;
-    if (kind === "hosts") {
-      throw new ConfigurationError(
-        path,
-        details("must", "remove batchSize, and run agents on separate ExistingHosts with a larger batchSize"),
-      );
-    }
-    // Only a warning, because deployed clusters have such pools.
-    warn(
-      this.nodes,
-      "batch-too-large",
-      new ConfigurationError(path, details("should", "set batchSize to 1, or move this service to a NodeGroup")).text,
-    );
   }
 }
