@@ -1,4 +1,5 @@
 import { Testing } from "cdktf";
+import { isOfRecord, recordDescription } from "../../lib/core/record-name";
 import { Platform } from "../../scripts/acceptance-app/platform/stack";
 import { ACCOUNT, RUN } from "./fake-context";
 
@@ -42,7 +43,12 @@ test.each([
   ["aws_cloudwatch_event_rule", "name_prefix", "^mesos-alarm-"],
   ["aws_ssm_parameter", "name", `^/mesos-constructs/[^/]+/${RUN}-`],
 ])("gives each %s the %s that the clean-up looks for", (type, argument, pattern) => {
-  for (const each of Object.values<Record<string, string>>(resource[type])) {
-    expect(each[argument]).toMatch(new RegExp(pattern));
+  for (const name of Object.keys(resource[type]).filter((each) => !isOfRecord(each))) {
+    expect(resource[type][name][argument]).toMatch(new RegExp(pattern));
   }
+});
+
+test("gives the stack's record the description that the clean-up looks for", () => {
+  const names = Object.keys(resource.aws_ssm_parameter).filter(isOfRecord);
+  expect(names.map((name) => resource.aws_ssm_parameter[name].description)).toEqual([recordDescription(RUN)]);
 });
