@@ -1,4 +1,4 @@
-import { IConstruct } from "constructs";
+import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import {
@@ -28,6 +28,10 @@ export class FormerPaths {
    * @param scope the stack, or any construct in it
    */
   public static of(scope: IConstruct): FormerPaths {
+    if (!Construct.isConstruct(scope)) {
+      throw new ConfigurationError("FormerPaths.of()", { what: "scope must be a construct", got: scope, fix: "pass the stack" });
+    }
+
     const stack = TerraformStack.of(scope);
     const paths = ofStacks.get(stack) ?? new FormerPaths(stack);
     ofStacks.set(stack, paths);
