@@ -78,13 +78,15 @@ describe("a pool with a size", () => {
     const stack = stackOf({ size: 2, access: MachineAccess.systemsManager() }, () => MachineAccess.systemsManager());
     const { resource, locals } = Synthesized.of(stack).json as unknown as { resource: Record<string, object>; locals: object };
     const { mesosConstructsSteps: repeated } = Object.values(locals).find((each) => each?.mesosConstructsSteps) as StepsLocal;
-    // Descriptions of machines do not follow instances.
+    // Descriptions of machines and the record's regions do not follow instances.
     expect(JSON.stringify(Object.values(locals).map((each) => each?.mesosConstructsMachine?.description))).not.toContain(
       "aws_instance.",
     );
     const following = ["terraform_data", "null_resource"].flatMap((type) =>
       Object.entries(resource[type]).flatMap(([id, { input, triggers, triggers_replace: others }]) =>
-        /aws_instance\.|local\.(?![\w-]+\.mesosConstructsMachine\.)/.test(JSON.stringify([input, triggers, others]))
+        /aws_instance\.|local\.(?![\w-]+\.mesosConstructsMachine\.|mesos_constructs_record_regions\b)/.test(
+          JSON.stringify([input, triggers, others]),
+        )
           ? `${type}.${id}`
           : [],
       ),
