@@ -100,7 +100,7 @@ test("a deployed cluster that shares its own domain changes only its wildcard re
     const { json } = Synthesized.of(addCluster(importNetwork(Testing.app(), "production", attributes)));
     return JSON.stringify(json, (key, value) => (/^Network_SharedPtr_|^aws_route53_records$/.test(key) ? undefined : value));
   });
-  expect(after).toBe(before);
+  expect(JSON.parse(after)).toEqual(JSON.parse(before));
 });
 
 test("the state has a warning for the plan that removes sharedPtrDomain, unless that keeps the name", () => {

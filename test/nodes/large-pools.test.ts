@@ -13,6 +13,7 @@ import {
 } from "../../lib";
 import { EARLY_CHECK_CONTEXT } from "../../lib/core/early-check";
 import { withoutPoolLocals } from "../../lib/core/pool-locals";
+import { isOfRecord } from "../../lib/core/record-name";
 import { warnAboutSlowPlans } from "../../lib/mesos/agents/agent-limit";
 import { MAX_SMALL_POOL } from "../../lib/nodes/large-pools";
 import { newNetwork, newStack, Synthesized, warnings } from "../support/cluster";
@@ -31,8 +32,12 @@ function cluster(props: Partial<MesosAgentPoolProps> = { access }) {
   return { stack, masters, pool, instance: pool.node.defaultChild as TerraformResource };
 }
 
-/** The stack as cdktf writes it, before the library adds the locals. */
-const directJson = (stack: TerraformStack) => JSON.parse(JSON.stringify(TerraformStack.prototype.toTerraform.call(stack)));
+/** The stack as cdktf writes it, before the library adds the locals of pools. */
+function directJson(stack: TerraformStack) {
+  const json = TerraformStack.prototype.toTerraform.call(stack);
+  const ofRecord = Object.entries(stack.toTerraform().locals).filter(([name]) => isOfRecord(name));
+  return JSON.parse(JSON.stringify({ ...json, locals: { ...json.locals, ...Object.fromEntries(ofRecord) } }));
+}
 
 /** The arguments in which a block with `for_each` names another one, as `type.argument -> type`. */
 function referencesBetweenLoops(stack: TerraformStack): string[] {

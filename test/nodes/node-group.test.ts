@@ -133,11 +133,7 @@ describe("a group of named machines", () => {
     });
     const synthesized = Synthesized.of(stack);
     expect(synthesized.resources("aws_iam_role")).toEqual({});
-    expect(Object.keys(synthesized.json.data ?? {})).toEqual([
-      "aws_availability_zones",
-      "aws_instances",
-      "aws_ec2_instance_type_offerings",
-    ]);
+    expect(synthesized.dataTypes).toEqual(["aws_availability_zones", "aws_instances", "aws_ec2_instance_type_offerings"]);
     expect(synthesized.resource("aws_instance", "Zk/zk-1/instance")).toMatchObject({
       ami: "ami-1",
       iam_instance_profile: "corp",
