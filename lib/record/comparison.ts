@@ -26,7 +26,7 @@ const RULES: Readonly<Record<Rule, string>> = {
   startsAnew: IS_EXCHANGED,
   changesUnderNewPath: `${IS_EXCHANGED} && !contains(old.candidates[*].name, old.name)`,
   replacesSeveral: "length(old.replaced) > 1",
-  // The step would refuse a renamed pool too, but only in the middle of the apply.
+  // The drain of leaving agents would refuse a renamed pool too, but only in the middle of the apply.
   skipsVolumeCheck:
     `contains(${PROGRAM}.checks, old.agents.check) ? old.agents.hasVolumes && ${IS_EXCHANGED} && anytrue([for new in old.successors : new.place != old.place]) ` +
     `: (${IS_DELETED}) || (old.agents.hasVolumes && (${IS_SMALLER}))`,

@@ -1,6 +1,6 @@
-import { createHash } from "node:crypto";
 import { IConstruct } from "constructs";
 import { formerPathsIn, lastingPath } from "../core/lasting-path";
+import { stableDigest } from "../core/stable-digest";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { terraformAddress } from "../terraform/dependencies";
 import { Asset, AssetResource, Rule } from "./asset";
@@ -124,5 +124,5 @@ function scopesOf(place: IConstruct): CurrentEntry["scopes"] {
 
 /** Addresses can have 255 characters, and a parameter holds only 4 KB. */
 export function digest(text: string): string {
-  return createHash("sha256").update(text).digest("hex").slice(0, 12);
+  return stableDigest(text).slice(0, 12);
 }

@@ -11,7 +11,7 @@ import { digest } from "./entries";
 export interface PinnedValueProps {
   /** Identifies the value in its stack. A new key starts with no memory. */
   readonly key: string;
-  /** It can contain references. */
+  /** The current value, which can contain references. */
   readonly value: string;
   /** Completes "This plan would". The refusal then names the deployed value. */
   readonly loss: string;

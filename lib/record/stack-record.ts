@@ -112,10 +112,10 @@ export class StackRecord extends Construct {
     });
     guard.addOverride("input", `\${${local("regions")}}`);
     guard.addOverride("lifecycle", lazyValue(lifecycle));
-    // A first deployment that stops there has nothing to lose.
+    // A first deployment that stops at the early check has nothing to lose.
     waitForEarlyCheck(guard);
 
-    // These can be references to a different stack, which cdktf finds only in constructs.
+    // Subnet IDs can be references to a different stack, which cdktf finds only in constructs.
     const subnets = () =>
       Object.fromEntries(
         this.assets.map(({ kind, owner, subnetIds }) => [`${kind} ${lossName(lastingPath(owner))}`, subnetIds ?? []]),
