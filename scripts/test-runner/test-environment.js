@@ -1,4 +1,5 @@
 /** Shares the library, cdktf, and the providers among all test files of a process. Loading them costs 1 s of CPU time per file. */
+const { subscribe } = require("node:diagnostics_channel");
 const { join, relative } = require("node:path");
 const { TestEnvironment } = require("jest-environment-node");
 const { cpuSeconds, logCpu } = require("./cpu-log");
@@ -8,6 +9,12 @@ const packages = join(__dirname, "../..", "node_modules");
 
 // No apply of a test may ask a real vendor. test/support/early-check.ts turns the check on, with simulated vendors.
 process.env.MESOS_CONSTRUCTS_EARLY_CHECK = "off";
+
+// Fake servers share the event loop with their clients. After a long synthesis, the overdue timer of an idle connection would
+// close it just as the client sends its next request. So only clients close idle connections.
+subscribe("http.server.request.start", ({ server }) => {
+  server.keepAliveTimeout = 0;
+});
 
 /** Jest transforms files while it loads this module, so the setup is deferred until the first test file. */
 let isPrepared = false;
