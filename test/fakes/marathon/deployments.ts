@@ -3,10 +3,12 @@ import { Definition } from "./normalized-app";
 /** An application or a pod in `FakeMarathon`. */
 export interface StoredApp {
   readonly definition: Definition;
+  /** The definition before its last change. */
+  readonly original?: Definition;
   version: number;
   /** The number of polls since its last change. */
   polls: number;
-  /** Healthy instances of older versions. Only a restart that finishes replaces them. */
+  /** Healthy instances of older versions. A restart replaces them when it finishes, or kills them when it is resumed. */
   outdated: number;
   /** Whether its last deployment has finished. */
   isDone?: boolean;
@@ -26,11 +28,41 @@ export function afterChange(old: StoredApp | undefined, definition: Definition, 
   const outdated = restarts && old.isDone ? instancesOf(old.definition) : (old?.outdated ?? 0);
   return {
     definition,
+    original: old?.definition,
     version,
     polls: 0,
     outdated: instancesOf(definition) === 0 ? 0 : outdated,
     deployment: { id: `deployment-${version}`, action: restarts ? "Restart" : "Scale", started: new Date() },
   };
+}
+
+/** Marathon begins a restart again, and kills an old instance for each extra one, whatever the health of the new ones. */
+export function resume(app: StoredApp): void {
+  if (app.deployment?.action !== "Restart") {
+    return;
+  }
+  const { upgradeStrategy, scheduling } = app.definition;
+  const strategy = upgradeStrategy ?? (scheduling as Definition | undefined)?.upgrade ?? {};
+  const { minimumHealthCapacity = 1, maximumOverCapacity = 1 } = strategy as Record<string, number | undefined>;
+  const wanted = instancesOf(app.definition);
+  const needed = Math.ceil(wanted * minimumHealthCapacity);
+  const capacity = Math.max(Math.floor(wanted * (1 + maximumOverCapacity)), needed + 1);
+
+  const kept = Math.min(app.outdated, needed);
+  app.outdated = Math.max(0, kept - (capacity - wanted));
+}
+
+/** Ends a deployment, and keeps its instances. With a version, a new deployment restores the former definitions. */
+export function cancel(services: Map<string, StoredApp>, id: string, version?: number): void {
+  for (const [name, app] of [...services].filter(([, { deployment }]) => deployment?.id === id)) {
+    if (version === undefined) {
+      app.deployment = undefined;
+    } else if (app.original === undefined) {
+      services.delete(name);
+    } else {
+      services.set(name, afterChange(app, app.original, version));
+    }
+  }
 }
 
 /** The response to `GET /v2/deployments`. */

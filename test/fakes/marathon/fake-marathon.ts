@@ -9,8 +9,9 @@ import { isObject, refusal, Reply, schemaErrors } from "../../support/tolerant-j
 import { MarathonSettings } from "./app-definition";
 import { isIn } from "./app-rules";
 import { appSchema, groupSchema } from "./app-schema";
-import { afterChange, deploymentsOf, StoredApp, versionTime } from "./deployments";
+import { afterChange, cancel, deploymentsOf, resume, StoredApp, versionTime } from "./deployments";
 import { History } from "./history";
+import { Election, Leader } from "./leader";
 import { Definition, normalizedApp } from "./normalized-app";
 import { normalizedPod, podInstance, podSchema, waitingPodStatus } from "./pods";
 import { contentErrors, Kind, readRequest, RequestContent } from "./read-request";
@@ -73,6 +74,7 @@ export class FakeMarathon {
   private readonly server: Server;
   private lastVersion = 0;
   private readonly history = new History();
+  private leader = new Leader();
 
   public constructor(
     public readonly version: string,
@@ -105,6 +107,12 @@ export class FakeMarathon {
     this.apps.set(definition.id as string, { definition, version: ++this.lastVersion, polls: 100, outdated: 0, isDone: true });
   }
 
+  /** Replaces the leader. The new one resumes all deployments. */
+  public elect(election: Election = {}): void {
+    this.leader = new Leader(election);
+    [...this.apps.values(), ...this.pods.values()].forEach(resume);
+  }
+
   private answer(request: IncomingMessage, response: ServerResponse): void {
     const chunks: Buffer[] = [];
     request.on("data", (chunk: Buffer) => chunks.push(chunk));
@@ -128,11 +136,18 @@ export class FakeMarathon {
 
   /** Handles a request without HTTP. */
   public reply(received: ReceivedRequest): Reply {
+    return this.leader.reply(received.path) ?? this.route(received);
+  }
+
+  private route(received: ReceivedRequest): Reply {
     const { method, path, query } = received;
     const [, name, id = "", status] = /^\/v2\/(apps|groups|pods)(\/.+?)?(::status)?$/.exec(path) ?? [];
     const kind = name as Kind | undefined;
     if (method === "GET" && path === "/v2/deployments") {
       return [200, this.pollDeployments()];
+    }
+    if (method === "DELETE" && path.startsWith("/v2/deployments/")) {
+      return this.endDeployment(path.slice("/v2/deployments/".length), query);
     }
     if (method === "GET" && path === "/v2/queue") {
       return [200, { queue: this.queue }];
@@ -241,13 +256,14 @@ export class FakeMarathon {
       (_, index) => 31_000 + index,
     );
     const hasChecks = Boolean((full.healthChecks as unknown[] | undefined)?.length);
-    const old = { running: app.outdated, healthy: hasChecks ? app.outdated : 0 };
+    const hasResults = hasChecks && !this.leader.isStarting;
+    const old = { running: app.outdated, healthy: hasResults ? app.outdated : 0 };
     return {
       ...full,
       version: versionTime(app.version),
       tasksStaged: (full.instances as number) - running,
       tasksRunning: running + old.running,
-      tasksHealthy: (hasChecks ? healthy : 0) + old.healthy,
+      tasksHealthy: (hasResults ? healthy : 0) + old.healthy,
       [lt(this.version, "1.9.0") ? "taskStats" : "tasksStats"]: embeds("taskStats")
         ? { withOutdatedConfig: old.running > 0 ? { stats: { counts: old } } : undefined }
         : undefined,
@@ -348,6 +364,9 @@ export class FakeMarathon {
       const old = before.get(itemId);
       services.set(itemId, old !== undefined && isSame(itemId) ? old : afterChange(old, definition, this.lastVersion));
     }
+    if (this.leader.isStarting) {
+      [...services.values()].filter((app) => app.deployment?.id === deployment).forEach(resume);
+    }
     return kind === "pods"
       ? [method === "DELETE" ? 202 : status, content.pods[0], { "Marathon-Deployment-Id": deployment }]
       : [status, { version: "2020-01-01T00:00:00.000Z", deploymentId: deployment }];
@@ -372,8 +391,20 @@ export class FakeMarathon {
       return locked;
     }
     const deployment = { id: `deployment-${++this.lastVersion}`, action: "Restart" as const, started: new Date() };
-    this.apps.set(id, { ...app, version: this.lastVersion, polls: 0, deployment });
+    this.apps.set(id, { ...app, original: app.definition, version: this.lastVersion, polls: 0, deployment });
     return [200, { deploymentId: deployment.id }];
+  }
+
+  private endDeployment(id: string, query: URLSearchParams): Reply {
+    this.checkQuery(query, ["force"]);
+    if (!deploymentsOf(this.apps, this.pods).some((each) => each.id === id)) {
+      return [404, { message: `DeploymentPlan ${id} does not exist` }];
+    }
+    const version = query.get("force") === "true" ? undefined : ++this.lastVersion;
+    [this.apps, this.pods].forEach((services) => cancel(services, id, version));
+    return version === undefined
+      ? [202, undefined]
+      : [200, { version: versionTime(version), deploymentId: `deployment-${version}` }];
   }
 
   /** Refuses to change an application that a running deployment affects. With `force`, it cancels that whole deployment instead. */

@@ -1,5 +1,6 @@
 """Applications, their tasks, and their deployments. Like Marathon, it replaces a task only after Mesos has reported its end."""
 import datetime
+import math
 import queue
 import threading
 import uuid
@@ -7,11 +8,10 @@ import uuid
 import logback
 
 DEFAULTS = {"cmd": None, "env": {}, "labels": {}, "instances": 1, "cpus": 1.0, "mem": 128.0, "constraints": [], "healthChecks": [],
-            "portDefinitions": [{"port": 0}], "networks": [{"mode": "host"}]}
+            "portDefinitions": [{"port": 0}], "networks": [{"mode": "host"}], "upgradeStrategy": {"minimumHealthCapacity": 1, "maximumOverCapacity": 1}}
 CHECK_DEFAULTS = {"path": "/", "portIndex": 0, "gracePeriodSeconds": 300, "intervalSeconds": 60, "timeoutSeconds": 20, "delaySeconds": 15}
 # Fields that every answer has, and that accept only these values.
-FIXED = {"disk": 0, "gpus": 0, "executor": "", "backoffFactor": 1.15, "requirePorts": False, "killSelection": "YOUNGEST_FIRST",
-         "upgradeStrategy": {"minimumHealthCapacity": 1, "maximumOverCapacity": 1}}
+FIXED = {"disk": 0, "gpus": 0, "executor": "", "backoffFactor": 1.15, "requirePorts": False, "killSelection": "YOUNGEST_FIRST"}
 # Tasks restart without a delay, never become unreachable, and have no kill policy.
 IGNORED = {"backoffSeconds", "maxLaunchDelaySeconds", "unreachableStrategy", "taskKillGracePeriodSeconds"}
 UNIQUE = ["hostname", "UNIQUE"]
@@ -33,12 +33,18 @@ class Applications:
         self.doomed, self.kills = set(), queue.Queue()
         # The next task IDs of instances whose task has ended, by application and version.
         self.restarts = {}
+        # By application: the instances of its current version, including those that wait for an offer.
+        self.scheduled = {}
+        # By application: its definition before the last change.
+        self.originals = {}
+        # By application, and only in a leader's memory: how many instances may exist, and the new tasks that have replaced an old one.
+        self.capacities, self.replacements = {}, {}
         self.lock = threading.Lock()
         # No port is used twice, so that a stale route fails.
         self.next_port = 31000
 
     def put(self, definition: dict, force: bool) -> dict:
-        """Every change restarts the application, with the default upgrade strategy: all new tasks start at once, and each replaces an old one."""
+        """Every change restarts the application, by its upgrade strategy."""
         version = _now()
         app = {**DEFAULTS, **FIXED, **definition, "version": version, "versionInfo": {"lastConfigChangeAt": version, "lastScalingAt": version}}
         app["healthChecks"] = [{**CHECK_DEFAULTS, **check} for check in app["healthChecks"]]
@@ -49,11 +55,38 @@ class Applications:
             raise Unsupported(unsupported)
         if app["id"] in self.deployments and not force:
             raise Locked(self.deployments[app["id"]]["id"])
+        self.originals[app["id"]] = self.definitions.get(app["id"])
         self.definitions[app["id"]] = app
-        self.deployments[app["id"]] = {"id": str(uuid.uuid4()), "version": version, "affectedApps": [app["id"]], "affectedPods": [], "steps": []}
+        actions = [{"action": "RestartApplication" if self.originals[app["id"]] else "ScaleApplication", "app": app["id"]}]
+        self.deployments[app["id"]] = {"id": str(uuid.uuid4()), "version": version, "affectedApps": [app["id"]], "affectedPods": [],
+                                       "steps": [{"actions": actions}], "currentActions": actions, "currentStep": 1, "totalSteps": 1}
         self.publish("api_post_event", appDefinition=app)
+        deployment_id = self.deployments[app["id"]]["id"]
+        self.scheduled[app["id"]] = 0
+        self.begin(app)
+        return {"version": version, "deploymentId": deployment_id}
+
+    def revert(self, app_id: str) -> dict:
+        """The former definition gets a new version, so its old instances are replaced too."""
+        original = self.originals[app_id]
+        if original is None:
+            return self.delete(app_id)
+        return self.put({name: value for name, value in original.items() if not name.startswith("version")}, force=True)
+
+    def resume(self) -> None:
+        """A new leader repeats the unconfirmed kills, and begins each deployment again."""
+        for task_id in self.doomed & self.tasks.keys():
+            self.kills.put(self.tasks[task_id])
+        for app_id in list(self.deployments):
+            self.begin(self.definitions[app_id])
+
+    def begin(self, app: dict) -> None:
+        existing = len(self.tasks_of(app, current=False)) + self.scheduled[app["id"]]
+        healthy = [task["id"] for task in self.tasks_of(app) if task["id"] not in self.doomed and _is_ready(app, task)]
+        surplus, self.capacities[app["id"]] = _restart_strategy(app, existing, len(healthy))
+        self.replacements[app["id"]] = set(healthy)
+        self.kill_old(app, surplus)
         self.proceed(app)
-        return {"version": version, "deploymentId": self.deployments[app["id"]]["id"]}
 
     def delete(self, app_id: str) -> dict:
         for task in self.tasks_of(self.definitions.pop(app_id)):
@@ -67,7 +100,7 @@ class Applications:
         return [task for task in self.tasks.values() if task["appId"] == app["id"] and current in (None, task["version"] == app["version"])]
 
     def missing(self, app: dict) -> int:
-        return app["instances"] - len(self.tasks_of(app, current=True))
+        return self.scheduled[app["id"]] - len(self.tasks_of(app, current=True))
 
     def wants(self, app: dict, host: str) -> bool:
         """Constraints count only the tasks of one version."""
@@ -105,15 +138,23 @@ class Applications:
             self.proceed(self.definitions[app_id])
 
     def proceed(self, app: dict) -> None:
-        """Kills the old tasks that the application can spare, the unhealthy ones first. It waits for no load balancer."""
-        ready = _counts(self.tasks_of(app, current=True))["healthy" if app["healthChecks"] else "running"]
+        """Kills an old task for each new one that is ready, and fills the free capacity. It waits for no load balancer."""
+        app_id = app["id"]
+        ready = {task["id"] for task in self.tasks_of(app, current=True) if _is_ready(app, task)}
+        self.kill_old(app, len(ready - self.replacements[app_id]))
+        self.replacements[app_id] |= ready
+
         old = self.tasks_of(app, current=False)
-        kept = sorted((task for task in old if task["id"] not in self.doomed), key=_is_healthy, reverse=True)
-        for task in kept[app["instances"] - ready:]:
+        self.scheduled[app_id] = max(self.scheduled[app_id], min(app["instances"], self.capacities[app_id] - len(old)))
+        if len(ready) == app["instances"] and not old:
+            self.publish("deployment_success", id=self.deployments.pop(app_id)["id"])
+
+    def kill_old(self, app: dict, count: int) -> None:
+        """The unhealthy ones are first."""
+        old = [task for task in self.tasks_of(app, current=False) if task["id"] not in self.doomed]
+        for task in sorted(old, key=_is_healthy)[:count]:
             self.doomed.add(task["id"])
             self.kills.put(task)
-        if ready == app["instances"] and not old:
-            self.publish("deployment_success", id=self.deployments.pop(app["id"])["id"])
 
     def shown(self, app_id: str, embed: set) -> dict:
         app = self.definitions[app_id]
@@ -128,8 +169,24 @@ class Applications:
             subscriber.put({"eventType": kind, "timestamp": _now(), **fields})
 
 
+def _restart_strategy(app: dict, existing: int, healthy: int) -> tuple[int, int]:
+    """Returns how many old instances to kill at once, and how many instances may exist. Both arguments count all versions."""
+    wanted, strategy = app["instances"], app["upgradeStrategy"]
+    needed = math.ceil(wanted * strategy["minimumHealthCapacity"])
+    capacity = int(wanted * (1 + strategy["maximumOverCapacity"]))
+    if needed == capacity <= healthy:
+        capacity += 1
+
+    # Each extra instance costs an old one, whatever the health of the extra one.
+    return max(0, healthy - needed, existing - wanted), capacity
+
+
 def _is_healthy(task: dict) -> bool:
     return any(result["alive"] for result in task["healthCheckResults"])
+
+
+def _is_ready(app: dict, task: dict) -> bool:
+    return task["state"] == "TASK_RUNNING" and (not app["healthChecks"] or _is_healthy(task))
 
 
 def _counts(tasks: list[dict]) -> dict:

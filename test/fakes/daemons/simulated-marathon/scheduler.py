@@ -7,6 +7,7 @@ import os
 import pathlib
 import re
 import ssl
+import threading
 import time
 
 import logback
@@ -50,6 +51,7 @@ def leading_master() -> tuple[str, int]:
 class Scheduler:
     def __init__(self, applications: Applications, url: str) -> None:
         self.applications, self.master, self.framework_id = applications, None, None
+        self.has_registered = threading.Event()
         self.headers = {"Content-Type": "application/json", "Accept": "application/json"}
         self.info = {"name": os.environ.get("MARATHON_FRAMEWORK_NAME", "marathon"), "user": os.environ.get("MARATHON_MESOS_USER") or getpass.getuser(),
                      "role": os.environ.get("MARATHON_MESOS_ROLE", "*"), "checkpoint": True, "failover_timeout": WEEK,
@@ -85,6 +87,7 @@ class Scheduler:
             event = json.loads(events.read(int(size)))
             if event["type"] == "SUBSCRIBED":
                 self.framework_id = event["subscribed"]["framework_id"]
+                self.has_registered.set()
                 self.reconcile()
             elif event["type"] == "UPDATE":
                 self.update(event["update"]["status"])
@@ -107,8 +110,13 @@ class Scheduler:
             self.call("acknowledge", {name: status[name] for name in ("agent_id", "task_id", "uuid")})
 
     def kill_tasks(self) -> None:
+        self.has_registered.wait()
         for task in iter(self.applications.kills.get, None):
-            self.call("kill", {"task_id": {"value": task["id"]}, "agent_id": {"value": task["slaveId"]}})
+            try:
+                self.call("kill", {"task_id": {"value": task["id"]}, "agent_id": {"value": task["slaveId"]}})
+            except (OSError, http.client.HTTPException):
+                self.applications.kills.put(task)
+                time.sleep(1)
 
     def answer(self, offer: dict) -> None:
         """Starts at most one task."""

@@ -6,7 +6,7 @@ from applications import Applications
 from kazoo.exceptions import KazooException
 from scheduler import Scheduler, zookeeper
 
-FIELDS = ("definitions", "tasks", "deployments", "next_port")
+FIELDS = ("definitions", "tasks", "deployments", "originals", "scheduled", "doomed", "next_port")
 
 
 class State:
@@ -20,14 +20,14 @@ class State:
         self.client.retry(self.client.ensure_path, self.path)
         stored = json.loads(self.client.retry(self.client.get, self.path)[0] or "{}")
         self.scheduler.framework_id = stored.pop("framework_id", None)
-        vars(self.applications).update(stored)
+        vars(self.applications).update(stored, doomed=set(stored.get("doomed", [])))
 
     def keep(self) -> None:
         """Stores every change within a moment."""
         stored = None
         while True:
             with self.applications.lock:
-                text = json.dumps({"framework_id": self.scheduler.framework_id, **{name: getattr(self.applications, name) for name in FIELDS}})
+                text = json.dumps({"framework_id": self.scheduler.framework_id, **{name: getattr(self.applications, name) for name in FIELDS}}, default=sorted)
             try:
                 if text != stored:
                     self.client.set(self.path, text.encode())

@@ -1,0 +1,55 @@
+"""Releases of the simulated Marathon. Real Marathon 1.11.24 has the same numbers for three instances."""
+
+import sys
+import unittest
+from unittest import mock
+
+sys.path.insert(0, "test/fakes/daemons/simulated-marathon")
+sys.modules["logback"] = mock.Mock()
+
+from applications import Applications  # noqa: E402
+
+
+class Releases(unittest.TestCase):
+    def release(self, cmd):
+        definition = {"id": "/web", "cmd": cmd, "healthChecks": [{"protocol": "MESOS_HTTP"}], **self.fields}
+        self.count += 1
+        with mock.patch("applications._now", return_value=str(self.count)):
+            self.marathon.put(definition, force=True)
+        self.settle()
+
+    def settle(self):
+        """Plays Mesos, and notes the lowest number of healthy instances."""
+        marathon, app = self.marathon, self.marathon.definitions["/web"]
+        while not marathon.kills.empty() or marathon.missing(app):
+            if marathon.kills.empty():
+                task, status = marathon.add_task(app, "agent", "id"), {"state": "TASK_RUNNING", "healthy": app["cmd"] == "good"}
+            else:
+                task, status = marathon.kills.get(), {"state": "TASK_KILLED"}
+            marathon.update({"task_id": {"value": task["id"]}, **status})
+            self.lowest = min(self.lowest, marathon.shown("/web", set())["tasksHealthy"])
+
+    def outcome(self, instances, over_capacity):
+        """The lowest number of healthy instances from a broken release with an election to its rollback, and whether that ends."""
+        strategy = {"minimumHealthCapacity": 1, "maximumOverCapacity": over_capacity}
+        self.marathon, self.count, self.lowest = Applications(), 0, 0
+        self.fields = {"instances": instances, "upgradeStrategy": strategy}
+        self.release("good")
+
+        self.lowest = instances
+        self.release("broken")
+        self.assertEqual(self.lowest, instances)
+
+        self.marathon.resume()
+        self.settle()
+        self.release("good")
+        return self.lowest, not self.marathon.deployments
+
+    def test_the_default_strategy_loses_all_instances(self):
+        self.assertEqual([self.outcome(count, 1) for count in (1, 2, 3, 10)], [(0, True)] * 4)
+
+    def test_one_spare_instance_loses_one(self):
+        self.assertEqual([self.outcome(count, 1.5 / count) for count in (2, 3, 10)], [(1, True), (2, True), (9, True)])
+
+    def test_no_spare_instance_blocks_the_rollback(self):
+        self.assertEqual([self.outcome(count, 0) for count in (2, 3, 10)], [(1, False), (2, False), (9, False)])
