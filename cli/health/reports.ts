@@ -103,6 +103,8 @@ export interface MesosReport {
   readonly draining: ReadonlySet<string>;
   /** The agents that an operator has drained or deactivated. Only `drain --undo` reactivates them. */
   readonly held: ReadonlySet<string>;
+  /** The attributes of the active agents, with `@region` and `@zone`. To keep the report small, they follow the sorted names. */
+  readonly attributes?: ReadonlyArray<Readonly<Record<string, string>>>;
   /** The agents that have not registered since the last election. Their tasks still count as running. */
   readonly awaited?: readonly string[];
   /** The persistent volumes of the registered agents that have any. */
@@ -139,6 +141,13 @@ export interface MarathonReport {
     readonly serving?: number;
     /** The agent of each instance that is not counted because that agent is missing. */
     readonly missing?: readonly string[];
+  }>;
+  /** Why instances have not started, by the ID of their application or pod. */
+  readonly waiting?: Readonly<Record<string, string>>;
+  /** The applications and pods without persistent volumes, by their constraints. Each has a field, an operator, and maybe a value. */
+  readonly constrained?: ReadonlyArray<{
+    readonly constraints: ReadonlyArray<readonly string[]>;
+    readonly ids: readonly string[];
   }>;
   /** Whether an application or a pod has a persistent volume, even if it has no instances. */
   readonly usesVolumes?: boolean;

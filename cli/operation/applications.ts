@@ -35,10 +35,12 @@ export function missingInstances(before: InstanceCounts, health: ClusterHealth):
       return failed(answer.marathon.service, `no answer: ${answer.report.error.message}`, status, "application");
     }
     const stranded = strandedInstances(health, answer.marathon.masters);
-    return answer.report.listed.flatMap(([id, , wanted, serving]) => {
+    const { listed, waiting = {} } = answer.report;
+    return listed.flatMap(([id, , wanted, serving]) => {
       const needed = Math.min(counts[id] ?? wanted, wanted - (stranded.get(id) ?? 0));
       const what = `${serving} of ${wanted} instances are healthy${needed < wanted ? `, and ${needed} were before` : ""}`;
-      return serving < needed ? failed(`application ${id}`, what, status, "application") : [];
+      const reason = id in waiting ? `; ${waiting[id]}` : "";
+      return serving < needed ? failed(`application ${id}`, what + reason, status, "application") : [];
     });
   });
 }

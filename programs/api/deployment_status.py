@@ -7,6 +7,7 @@ from typing import Dict, List, Optional, Set
 
 from programs.api.aliases import Json
 from programs.api.framework_client import Unavailable
+from programs.api.launch_queue import delay_of, queued_by_id, waiting_reason
 from programs.api.marathon_client import MarathonResource, wait_until_done
 from programs.api.marathon_comparison import applications_by_id
 from programs.api.marathon_counts import instance_counts, pod_as_application
@@ -14,18 +15,6 @@ from programs.api.release_failures import Failures, pod_attempts, pod_failure
 from programs.api.step import Step, log
 
 MAX_LISTED = 10
-DECLINE_REASONS = {
-    "AgentMaintenance": "agent in maintenance",
-    "DeclinedScarceResources": "agent kept free for tasks with GPUs",
-    "InsufficientCpus": "not enough CPUs",
-    "InsufficientDisk": "not enough disk space",
-    "InsufficientGpus": "not enough GPUs",
-    "InsufficientMemory": "not enough memory",
-    "InsufficientPorts": "host ports in use or not offered",
-    "NoCorrespondingReservationFound": "agent lacks the instance's reservation",
-    "UnfulfilledConstraint": "constraints not met",
-    "UnfulfilledRole": "no resources in the accepted roles",
-}
 
 
 def statuses(resource, current):
@@ -45,18 +34,6 @@ def is_ready(app):
     # type: (Json) -> bool
     wanted = app["instances"]
     return instance_counts(app) == (wanted, wanted, 0) and not app.get("tasksStaged") and not app.get("deployments")
-
-
-def offer_status(summary):
-    # type: (Json) -> str
-    # This list has the last offer of each agent, so its numbers do not grow with every poll.
-    filters = summary.get("rejectSummaryLastOffers") or []
-    reasons = [
-        "%s (%d of %d agents)" % (DECLINE_REASONS.get(each["reason"], each["reason"]), each["declined"], filters[0]["processed"])
-        for each in filters
-        if each["declined"]
-    ]
-    return "offers declined: " + ", ".join(reasons) if reasons else "waiting for offers"
 
 
 def failure_lines(step, app, failures, shows_older):
@@ -81,21 +58,19 @@ def status_lines(step, app, queued, failures):
     timed_out = step.is_overdue()
     if timed_out or healthy >= app["instances"]:
         lines += ["deployment %s is still running" % item["id"] for item in app.get("deployments") or []]
-    delay = queued.get("delay", {}).get("timeLeftSeconds", 0)
+    delay = delay_of(queued)
     # Without a delay, an older failure can be long repaired.
     lines += failure_lines(step, app, failures, timed_out or delay > 0)
     if timed_out and healthy < running:
         lines.append("%d started, but did not pass the health checks" % (running - healthy))
-    if delay > 0:
-        lines.append("instances failed, so Marathon delays the next start" + (" by %d s" % delay if timed_out else ""))
-    elif queued.get("count"):
-        lines.append(offer_status(queued.get("processedOffersSummary", {})))
+    if delay > 0 or queued.get("count"):
+        lines.append(waiting_reason(queued) + (" by %d s" % delay if timed_out and delay > 0 else ""))
     return ["%s: %s" % (app["id"], line) for line in lines]
 
 
 def pending_lines(resource, pending, failures):
     # type: (MarathonResource, List[Json], Dict[str, Failures]) -> List[str]
-    queue = {(item.get("app") or item["pod"])["id"]: item for item in resource.call("GET", "/v2/queue")[1].get("queue", [])}
+    queue = queued_by_id(resource)
     # List queued applications first, because the others may only be waiting for them.
     listed = sorted(pending, key=lambda app: app["id"] not in queue)[:MAX_LISTED]
     lines = [line for app in listed for line in status_lines(resource.step, app, queue.get(app["id"], {}), failures[app["id"]])]

@@ -58,6 +58,7 @@ const pod = (id: string, ...states: string[]) => ({
 });
 const deployment = (minutes: number, fields: object) => ({ version: new Date(Date.now() - minutes * 60_000), ...fields });
 const DOCUMENTS: Record<string, object> = {
+  "/v2/queue": { queue: [] },
   "/api/v1": {
     get_frameworks: {
       frameworks: [
@@ -241,6 +242,45 @@ test.each(PYTHONS)("%s counts no instance on an agent that a new leader still wa
   });
   const { marathons } = await cluster.status().finally(() => Object.assign(DOCUMENTS, original));
   expect(marathons[0].listed?.map(({ id, healthy }) => `${id} ${healthy}`)).toEqual(["/old 1", "/pod 1", "/sick 1", "/web 1"]);
+});
+
+test.each(PYTHONS)("%s reports constraints, the attributes that they compare, and why instances wait", async (python) => {
+  const report = async (program: "cli.status.marathon" | "cli.status.mesos", input: object) => {
+    const running = promisify(execFile)(pythonPath(python), ["-c", toServer() + pythonProgram(program)]);
+    running.child.stdin?.end(JSON.stringify(input));
+    return checkedReport(program, (await running).stdout);
+  };
+  const constraints = [["zone", "GROUP_BY", "3"]];
+  const web = { id: "/web", instances: 3, constraints };
+  const scheduling = { placement: { constraints: [{ fieldName: "zone", operator: "GROUP_BY", value: "3" }] } };
+  const rejectSummaryLastOffers = [{ reason: "UnfulfilledConstraint", declined: 2, processed: 2 }];
+  const domain = { fault_domain: { region: { name: "eu" }, zone: { name: "a" } } };
+  const original = { ...DOCUMENTS };
+  Object.assign(DOCUMENTS, {
+    "/slaves": { slaves: [agent(3, { domain }), agent(2, { active: false }), agent(1, { attributes: { rack: 10, zone: "b" } })] },
+    "/v2/apps": { apps: [web, { ...web, id: "/db", container: { volumes: [{ persistent: { size: 1 } }] } }] },
+    "/v2/pods/::status": [{ id: "/pod", spec: { scaling: { instances: 0 }, scheduling } }],
+    "/v2/queue": { queue: [{ app: web, count: 1, processedOffersSummary: { rejectSummaryLastOffers } }] },
+  });
+
+  const masters = { hosts: [`node-2.${DOMAIN}`], port: 5050, scheme: "http" };
+  const reports = await Promise.all([
+    report("cli.status.marathon", { endpoints: [`http://node-3.${DOMAIN}:8080`], seconds: 0 }),
+    report("cli.status.mesos", { masters, checkpoints: false, inspect: false, new: "" }),
+  ]).finally(() => Object.assign(DOCUMENTS, original));
+
+  expect(reports).toMatchObject([
+    {
+      constrained: [{ constraints, ids: ["/pod", "/web"] }],
+      waiting: { "/web": "offers declined: constraints not met (2 of 2 agents)" },
+    },
+    {
+      attributes: [
+        { rack: "10", zone: "b" },
+        { "@region": "eu", "@zone": "a" },
+      ],
+    },
+  ]);
 });
 
 test("finds the frameworks that have tasks and no checkpoints", () => {

@@ -5,10 +5,11 @@ Besides those of the client, the input can have the field `missing`: the host na
 
 import calendar
 import time
-from typing import List, Set
+from typing import Dict, List, Set, Tuple
 
 from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient
+from programs.api.launch_queue import waiting_reasons
 from programs.api.marathon_counts import affected, instance_counts, pod_as_application, version_digits
 from programs.api.persistent_volumes import declaring_volumes
 from programs.api.step import Step, read_input
@@ -66,6 +67,23 @@ def deployment_summary(deployment):
     return {"first": names[0], "count": len(names), "minutes": max(int(time.time() - started) // 60, 0)}
 
 
+def pod_constraints(pod):
+    # type: (Json) -> List[List[str]]
+    constraints = pod["spec"].get("scheduling", {}).get("placement", {}).get("constraints", [])
+    return [[each["fieldName"], each["operator"], each.get("value", "")] for each in constraints]
+
+
+def by_constraints(apps, pods):
+    # type: (List[Json], List[Json]) -> List[Json]
+    pinned = set(declaring_volumes(apps, pods))
+    listed = [(app["id"], app.get("constraints")) for app in apps] + [(pod["id"], pod_constraints(pod)) for pod in pods]
+    groups = {}  # type: Dict[Tuple[Tuple[str, ...], ...], List[str]]
+    for name, constraints in listed:
+        if constraints and name not in pinned:
+            groups.setdefault(tuple(sorted(map(tuple, constraints))), []).append(name)
+    return [{"constraints": key, "ids": sorted(names)} for key, names in sorted(groups.items())]
+
+
 def marathon_status(client, missing):
     # type: (FrameworkClient, Set[str]) -> Json
     deployments = sorted(filter(affected, client.get("/v2/deployments")), key=lambda item: item["version"])
@@ -82,6 +100,8 @@ def marathon_status(client, missing):
         "listed": [[item["id"], item["healthy"], item["wanted"], item["serving"]] for item in healths],
         "unhealthy": unhealthy[:MAX_REPORTED],
         "unhealthyCount": len(unhealthy),
+        "waiting": dict(sorted(waiting_reasons(client).items())[:MAX_REPORTED]) if unhealthy else {},
+        "constrained": by_constraints(apps, pods),
         "usesVolumes": bool(declaring_volumes(apps, pods)),
         "deployments": [deployment_summary(item) for item in deployments[:MAX_DEPLOYMENTS]],
     }

@@ -86,6 +86,18 @@ def persistent_volumes(agents):
     return {field: value for field, value in [("volumes", volumes), ("hiddenVolumes", hidden)] if value}
 
 
+def attributes_of(agent):
+    # type: (Json) -> Dict[str, str]
+    """The values that Marathon's constraints compare. It writes numbers with at most three decimals."""
+    attributes = {
+        name: ("%.3f" % value).rstrip("0").rstrip(".") if isinstance(value, (int, float)) else value
+        for name, value in agent.get("attributes", {}).items()
+    }
+    domain = agent.get("domain", {}).get("fault_domain", {})
+    attributes.update({"@" + part: domain[part]["name"] for part in ("region", "zone") if part in domain})
+    return attributes
+
+
 def mesos_status(mesos):
     # type: (MesosClient) -> Json
     params = mesos.params
@@ -111,6 +123,7 @@ def mesos_status(mesos):
     certificates = from_agents(certificate_expiry, inspected if verifies else [])
     status = {
         "agents": {name: agent_state(agent) for name, agent in agents.items()},
+        "attributes": [attributes_of(agents[name]) for name in sorted(agents) if agents[name]["active"]],
         "held": [name for name, agent in agents.items() if is_held(agent)],
         "awaited": sorted({agent["hostname"] for agent in answer.get("recovered_slaves", [])} - set(agents)),
         "frameworks": [
