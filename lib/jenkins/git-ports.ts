@@ -1,7 +1,7 @@
 import { IConstruct } from "constructs";
-import { VpcSecurityGroupEgressRule } from "../core/aws";
 import { WarningDetails } from "../core/warning-ids";
-import { Connections, IConnectable } from "../network/connections";
+import { IConnectable } from "../network/connections";
+import { blockedPorts } from "./blocked-ports";
 import { gitPort } from "./git-url";
 import { JenkinsPipeline } from "./pipeline";
 
@@ -11,13 +11,13 @@ export function gitPortWarnings(
   pipelines: readonly JenkinsPipeline[],
   clients: ReadonlyArray<IConstruct & IConnectable>,
 ): WarningDetails[] {
+  const isBlocked = blockedPorts(scope);
   const ports = pipelines.map(({ repositoryUrl }) => gitPort(repositoryUrl));
   return [...new Set(ports)].flatMap((port) => {
-    if (port === undefined || port === 80 || port === 443) {
+    if (port === undefined) {
       return [];
     }
-    const rules = scope.node.root.node.findAll().filter((each) => each instanceof VpcSecurityGroupEgressRule);
-    const blocked = clients.filter(({ connections }) => isBlocked(connections, port, rules)).map(({ node }) => node.path);
+    const blocked = clients.filter((client) => isBlocked(client, port)).map(({ node }) => node.path);
     return blocked.length === 0
       ? []
       : {
@@ -26,17 +26,4 @@ export function gitPortWarnings(
           fix: `call connections.allowToCidr() of each with the Git server's network and Port.tcp(${port}), or use HTTPS on port 443`,
         };
   });
-}
-
-function isBlocked({ _peer }: Connections, port: number, rules: readonly VpcSecurityGroupEgressRule[]): boolean {
-  return (
-    "securityGroupId" in _peer &&
-    !rules.some(
-      ({ securityGroupIdInput, ipProtocolInput, fromPortInput = port, toPortInput = port }) =>
-        securityGroupIdInput === _peer.securityGroupId &&
-        ipProtocolInput !== "udp" &&
-        fromPortInput <= port &&
-        port <= toPortInput,
-    )
-  );
 }

@@ -22,7 +22,7 @@ const OPTIONS = reserve(
  */
 export function checkYamlSources(path: string, { javaOpts, configurationAsCode }: JenkinsModel): void {
   const option = javaOpts.filter((each) => each.split("=")[0] === YAML_SOURCES).at(-1);
-  if (option !== undefined && configurationAsCode.length > 0) {
+  if (option !== undefined && configurationAsCode !== undefined) {
     throw new ConfigurationError(path, {
       what: `javaOpts must not contain ${YAML_SOURCES}, because Jenkins would not load the library's configuration`,
       got: option,

@@ -24,7 +24,8 @@ import { warnAboutDiscontinuedRepository } from "../packages/package-repository"
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { refusedUser } from "../workloads/placement-checks";
 import { agentMachineRole } from "./agent-machine-role";
-import { permissionWarnings } from "./configuration-as-code";
+import { blockedPorts } from "./blocked-ports";
+import { configurationWarnings } from "./casc/warnings";
 import { gitPortWarnings } from "./git-ports";
 import { javaForJenkins } from "./java-for-jenkins";
 import { createEntrance } from "./jenkins-entrance";
@@ -134,7 +135,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     });
     checkYamlSources(path, model);
     const managed = managedOptions(model, _machines.builders[0].outbound);
-    [...javaOptsWarnings(managed, props.javaOpts), ...permissionWarnings(model)].forEach(({ id, text }) => warn(this, id, text));
+    javaOptsWarnings(managed, props.javaOpts).forEach(({ id, text }) => warn(this, id, text));
     if (masters._security.closed !== undefined && model.tls === undefined) {
       warn(this, "jenkins-without-tls", plainHttpWarning(model.version, model.cloud.plugin));
     }
@@ -198,6 +199,10 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     checkLater(this, () => ({
       errors: [refusedUser(masters, "agentUser", model.cloud.agentUser, model.authentication?.principal)],
     }));
+    checkLater(this, () => {
+      const isBlocked = blockedPorts(this);
+      return { warnings: configurationWarnings(model, _machines.builders[0].original, (port) => isBlocked(this, port)) };
+    });
     checkLater(this, () => unplacedTemplates(templates, this.pools, masters));
     checkLater(this, () => ({
       warnings: [

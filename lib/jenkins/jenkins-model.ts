@@ -7,7 +7,7 @@ import { ZkConnection } from "../mesos/security/zk-authentication";
 import { checkValue, checkVersion } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { agentTimeout, resolveTemplates } from "./agent-template-model";
-import { readConfigurationAsCode } from "./configuration-as-code";
+import { ConfigurationAsCode, readConfigurationAsCode } from "./configuration-as-code";
 import type { JenkinsAdministrator, JenkinsMesosProps } from "./jenkins-mesos-props";
 import { isAtLeast, listedPlugins, PluginSet, ResolvedPlugin } from "./jenkins-plugins";
 import { checkJobs, Job } from "./job";
@@ -52,8 +52,7 @@ export interface JenkinsModel extends Pick<
   readonly jobs: readonly Job[];
   /** The part of `javaOpts` that the library adds for Jenkins. */
   readonly ownJavaOpts: readonly string[];
-  /** The texts of the user's YAML files. */
-  readonly configurationAsCode: readonly string[];
+  readonly configurationAsCode?: ConfigurationAsCode;
 }
 
 const USER = literal(
@@ -139,7 +138,7 @@ export function resolveJenkins(
       onDemandRegistration: onDemandRegistration ?? true,
       templates,
     },
-    configurationAsCode: readConfigurationAsCode(path, props, installed),
+    configurationAsCode: readConfigurationAsCode(path, props, { mesos: plugin, installed }),
     jobs: [...jobs, ...checkPipelines(path, props, installed)],
     libprocessPort: framework.libprocessPort,
     authentication: framework.authentication,

@@ -1,8 +1,7 @@
-import { warnings } from "../support/cluster";
-import { savedFile } from "../support/user-files";
-import { machineOf, withJenkins, withOldJenkins } from "./jenkinses";
-
-const files = (...texts: string[]) => ({ configurationAsCode: texts.map((text, index) => savedFile(`site-${index}.yml`, text)) });
+import { JenkinsPlugins, MachineContent, Port, Secret } from "../../lib";
+import { Synthesized, warnings } from "../support/cluster";
+import { machineOf, plugin, withJenkins, withOldJenkins } from "./jenkinses";
+import { files, only } from "./team-files";
 
 const SITE = `jenkins:
   systemMessage: "Grüße from \${HOME}, ^\${literal}, %{ if } and {{ jinja }}"
@@ -63,13 +62,60 @@ test.each([false, true])("accepts a file that sets allowAnonymousRead to %s", (v
   expect(machineOf(withJenkins(files(text))).file("/etc/jenkins/casc/001.yaml").content).toBe(text);
 });
 
+test("lists all managed settings in one error", () => {
+  const text = "jenkins: { slaveAgentPort: 1 }\nunclassified: { location: { url: 'https://ci' } }";
+  expect(() => withJenkins(files(text))).toThrow(/slaveAgentPort .*line 1.*\n.*location.url .*line 2/);
+});
+
+function withFile(text: string, props: object = {}) {
+  const plugins = [...JenkinsPlugins.MESOS_2_0, ...["credentials", "ldap", "matrix-auth"].map((name) => plugin(name, "1.0"))];
+  return withJenkins({ ...files(text), plugins, ...props });
+}
+
+test("warns about deleted credentials even with CASC_CREDENTIALS_MERGE_STRATEGY, which the plugin does not read", () => {
+  const text = "credentials: { system: { domainCredentials: [{ credentials: [{ usernamePassword: { id: git } }] }] } }";
+  const { stack } = withFile(text, { environment: { CASC_CREDENTIALS_MERGE_STRATEGY: "merge" } });
+  Synthesized.of(stack);
+  expect(warnings(stack)).toEqual(only("deletes those that people have created in Jenkins"));
+});
+
 test.each([
-  [[LDAP], true],
-  [["jenkins: { securityRealm: { local: { allowsSignup: true } } }"], true],
-  [["jenkins: { securityRealm: { local: { allowsSignup: false } } }"], false],
-  [[LDAP, "jenkins: { authorizationStrategy: { globalMatrix: {} } }"], false],
-])("warns if %j makes every user an administrator: %s", (texts, isWarned) => {
-  expect(warnings(withJenkins(files(...texts)).stack).some((text) => text.includes("is an administrator"))).toBe(isWarned);
+  [389, "so logins fail; call connections.allowToCidr() with the server's network and Port.tcp(636)"],
+  [636, undefined],
+])("compares the directory's port with a later rule for port %d", (port, expected) => {
+  const { stack, jenkins } = withFile(`jenkins:
+  authorizationStrategy: { globalMatrix: {} }
+  securityRealm: { ldap: { configurations: [{ server: "ldaps://directory.example.com:636" }] } }`);
+  jenkins.connections.allowToCidr("10.30.0.0/24", Port.tcp(port), "LDAP");
+  Synthesized.of(stack);
+  expect(warnings(stack)).toEqual(only(expected));
+});
+
+test("finds the values of a later MachineContent, except a secret that only root can read", () => {
+  const { stack, jenkins } = withFile(
+    "jenkins:\n  systemMessage: ${A} ${B} ${c} ${readFile:/etc/site/c} ${readFile:/etc/site/root}",
+    {
+      environment: { SECRETS: "/etc/site" },
+    },
+  );
+  const secret = Secret.fromParameter("/jenkins/site");
+  new MachineContent(stack, "Site", {
+    nodes: jenkins.nodes,
+    files: [
+      { path: "/etc/site/variables", content: "B=b\n" },
+      { path: "/etc/site/c", owner: "jenkins", secret },
+      { path: "/etc/site/root", secret },
+    ],
+    dropIns: [
+      {
+        unit: "jenkins.service",
+        name: "site.conf",
+        content: "[Service]\nEnvironment=A=a\nEnvironmentFile=-/etc/site/variables\n",
+      },
+    ],
+  });
+  Synthesized.of(stack);
+  expect(warnings(stack)).toEqual(only("no readable file for ${readFile:/etc/site/root}"));
 });
 
 test("lets files override each other with the plugin's strategy for that", () => {

@@ -18,7 +18,6 @@ test("sets these defaults", () => {
     process: { limits: {} },
     version: "2.580.2",
     httpPort: 8080,
-    configurationAsCode: [],
     ownJavaOpts: expect.any(Array),
     slaveAgentPort: 50_000,
     jobs: [],

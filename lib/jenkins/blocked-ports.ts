@@ -1,0 +1,23 @@
+import { IConstruct } from "constructs";
+import { VpcSecurityGroupEgressRule } from "../core/aws";
+import { IConnectable } from "../network/connections";
+
+/** Returns a test for whether a component's security group lacks an outbound rule for a TCP port. Call it when all constructs exist. */
+export function blockedPorts(scope: IConstruct): (client: IConnectable, port: number) => boolean {
+  let rules: VpcSecurityGroupEgressRule[] | undefined;
+
+  return ({ connections: { _peer } }, port) => {
+    if (port === 80 || port === 443 || !("securityGroupId" in _peer)) {
+      return false;
+    }
+
+    rules ??= scope.node.root.node.findAll().filter((each) => each instanceof VpcSecurityGroupEgressRule);
+    return !rules.some(
+      ({ securityGroupIdInput, ipProtocolInput, fromPortInput = port, toPortInput = port }) =>
+        securityGroupIdInput === _peer.securityGroupId &&
+        ipProtocolInput !== "udp" &&
+        fromPortInput <= port &&
+        port <= toPortInput,
+    );
+  };
+}
