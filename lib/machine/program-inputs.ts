@@ -76,6 +76,8 @@ export interface TaskFilterSettings {
   readonly readiness: boolean;
   /** Traefik's service for applications without healthy tasks. */
   readonly unavailable: string | null;
+  /** For Traefik 2, the labels of a route that answers 503 until Marathon has answered once. */
+  readonly starting?: Readonly<Record<string, string>>;
 }
 
 export interface WorkloadHealthSettings {

@@ -5,9 +5,11 @@ import { OperatingSystem } from "../machine/operating-system";
 import { jsonText } from "../machine/reference-escapes";
 import { UNITS } from "../machine/restart-triggers";
 import { sandbox } from "../machine/sandbox";
+import { PUBLIC_LABEL } from "../marathon/applications/route-labels";
 import { CA_FILE } from "./marathon-options";
 import { isVersion2 } from "./traefik-binary";
 import { TraefikModel } from "./traefik-model";
+import { TraefikMarathonOptions } from "./traefik-props";
 
 /** Updates restart services in the order of their names, and Traefik needs this one at its start. */
 export const FILTER_SERVICE = "task-filter";
@@ -33,6 +35,17 @@ export const SHORT_DIAL = { forwardingTimeouts: { dialTimeout: "2s" } };
 /** Traefik's defaults for its connections to Marathon, in seconds. */
 const TIMES = { dialerTimeout: 5, TLSHandshakeTimeout: 5, responseHeaderTimeout: 60, keepAlive: 10 };
 
+/** The labels of a route for all requests. Both processes must accept it, so it has the tags that they ask for. */
+function startingLabels({ constraints = [] }: TraefikMarathonOptions): Record<string, string> {
+  const tags = constraints.flatMap((constraint) => /^tag==(.*)/.exec(constraint)?.[1] ?? []);
+  return {
+    "traefik.enable": "true",
+    "traefik.http.routers.all.rule": "PathPrefix(`/`)",
+    "traefik.tags": tags.join(),
+    [PUBLIC_LABEL]: "true",
+  };
+}
+
 /** Traefik ignores Marathon's health checks. It therefore reads Marathon through this program, which hides the tasks that are not healthy, or whose agent does not answer. */
 export function taskFilter(os: OperatingSystem, user: string, model: TraefikModel): MachineFragment {
   const { endpoints, marathon, ca, verifiesMarathon, version } = model;
@@ -49,6 +62,7 @@ export function taskFilter(os: OperatingSystem, user: string, model: TraefikMode
     readiness: marathon.respectReadinessChecks ?? false,
     // Traefik 1 answers 503 by itself.
     unavailable: isVersion2(version) ? `${UNAVAILABLE}@file` : null,
+    starting: isVersion2(version) ? startingLabels(marathon) : undefined,
   };
   const unit = systemdUnit({
     Unit: { Description: "Healthy tasks of Marathon for Traefik" },

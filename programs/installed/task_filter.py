@@ -8,6 +8,7 @@ It has no login of its own, and passes on Traefik's. The settings are JSON:
 - `dialerTimeout`, `TLSHandshakeTimeout`, `responseHeaderTimeout`, `keepAlive`: Traefik's options, in seconds
 - `readiness`: whether Traefik respects readiness checks
 - `unavailable`: Traefik's service for applications without healthy tasks, or null
+- `starting` (optional): the labels of a route for all requests, which answers 503 until Marathon has answered once
 """
 
 import json
@@ -20,6 +21,7 @@ import time
 from typing import Any, Dict, List, Set
 
 from programs.installed.background import in_background
+from programs.installed.cold_start import traefik_runs
 from programs.installed.last_applications import LastApplications
 from programs.installed.marathon_instances import MarathonInstances
 from programs.installed.marathon_relay import RelayHandler, RelayServer, bare_event
@@ -30,13 +32,15 @@ from programs.shared.http_client import OpenResponse
 
 
 class FilterServer(RelayServer):
-    def __init__(self, settings):
-        # type: (Json) -> None
+    def __init__(self, settings, has_routes):
+        # type: (Json, bool) -> None
         self.marathon = MarathonInstances(settings)
         self.applications = LastApplications(self.marathon, read_document)
         self.silent_agents = SilentAgents(self.announce_urgently)
         self.health = TaskHealth(TaskProbes(self.announce), settings["readiness"])
         self.unavailable = settings["unavailable"]
+        # None as soon as Traefik can have routes.
+        self.starting = None if has_routes else settings.get("starting")
         self.lock = threading.Lock()
         # Traefik's connections for events.
         self.streams = set()  # type: Set[socket.socket]
@@ -61,6 +65,7 @@ class FilterServer(RelayServer):
         # Marathon omits an empty list of tasks.
         apps = [dict(app, tasks=app.get("tasks") or []) for app in apps]
         with self.lock:
+            self.starting = None
             self.health.keep_healthy(apps)
             self.silent_agents.avoid(apps)
         return [as_unavailable(app, self.unavailable) if self.unavailable and not app["tasks"] else app for app in apps]
@@ -101,6 +106,11 @@ class FilterHandler(RelayHandler):
             else:
                 text = self.server.marathon.from_any(self.path, headers, read_document)
         except ValueError as error:
+            labels = self.server.starting
+            if has_tasks and labels:
+                sys.stderr.write("Traefik answers 503 until Marathon answers: %s\n" % error)
+                app = as_unavailable({"id": "/starting", "labels": labels}, self.server.unavailable)
+                return self.answer(200, "application/json", json.dumps({"apps": [app]}))
             # Traefik logs this message and keeps its routes. After a 5xx, it would avoid the filter for five seconds.
             return self.answer(424, "application/json", json.dumps({"message": str(error)}))
         document = json.loads(text)
@@ -131,7 +141,7 @@ class FilterHandler(RelayHandler):
 def main():
     # type: () -> None
     with open(sys.argv[1]) as file:
-        server = FilterServer(json.load(file))
+        server = FilterServer(json.load(file), traefik_runs(os.path.dirname(sys.argv[1])))
     in_background(server.serve_forever)
     in_background(server.silent_agents.watch)
     # systemd starts Traefik after this message.

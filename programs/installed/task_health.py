@@ -1,7 +1,7 @@
 """Decides which tasks get requests from Traefik."""
 
 import re
-from typing import Dict, List, Optional
+from typing import Dict, List, Optional, Set
 
 from programs.installed.task_probes import (
     Json,
@@ -50,11 +50,14 @@ class TaskHealth(object):
         self.respects_readiness = respects_readiness
         # By task ID. None before Marathon's first answer.
         self.states = None  # type: Optional[Dict[str, TaskState]]
+        # The applications in a release. It can lose all old tasks before a new one runs.
+        self.rolling = set()  # type: Set[str]
 
     def keep_healthy(self, apps):
         # type: (List[Json]) -> None
         """Removes the tasks that must get no requests."""
         states = {}  # type: Dict[str, TaskState]
+        self.rolling = {app["id"] for app in apps if self.is_rolling(app)}
         for app in apps:
             app["tasks"] = self.serving_tasks(app, states)
             # Traefik before 1.4 would drop the tasks without results.
@@ -63,19 +66,25 @@ class TaskHealth(object):
         self.states = states
         self.probes.stop_unused()
 
+    def is_rolling(self, app):
+        # type: (Json) -> bool
+        """A deployment that began before this program can be a release too."""
+        has_old_tasks = not all(is_current(app, task) for task in app["tasks"])
+        return bool(app.get("deployments")) and (has_old_tasks or app["id"] in self.rolling or self.states is None)
+
     def serving_tasks(self, app, states):
         # type: (Json, Dict[str, TaskState]) -> List[Json]
         """Adds the application's tasks to `states`."""
         running = [task for task in app["tasks"] if task.get("state", "TASK_RUNNING") == "TASK_RUNNING"]
-        is_rolling = app.get("deployments") and not all(is_current(app, task) for task in running)
         has_readiness = self.respects_readiness and app.get("readinessChecks")
         healthy, doubtful = [], []
         for task in running:
             state = states[task["id"]] = (self.states or {}).get(task["id"]) or TaskState(app, task, self.states is None)
             state.update(app, task)
-            is_new = is_rolling and is_current(app, task)
+            is_new = app["id"] in self.rolling and is_current(app, task)
             is_undecided = state.is_healthy is None
-            if state.is_healthy or is_undecided and is_new and self.probes.passes(app, task, "healthChecks"):
+            # A probe counts until Marathon has a verdict, even if the release ends or a different one follows.
+            if state.is_healthy or is_undecided and self.probes.passes(app, task, "healthChecks", may_start=is_new):
                 healthy.append(task)
             elif is_undecided and state.may_have_served:
                 doubtful.append(task)

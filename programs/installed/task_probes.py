@@ -86,12 +86,12 @@ class TaskProbes(object):
         self.running = {}  # type: Dict[Tuple[str, str], Probe]
         self.used = set()  # type: Set[Tuple[str, str]]
 
-    def passes(self, app, task, kind):
-        # type: (Json, Json, str) -> bool
-        """The last result of a task's `healthChecks` or `readinessChecks`. The first call starts them."""
+    def passes(self, app, task, kind, may_start=True):
+        # type: (Json, Json, str, bool) -> bool
+        """The last result of a task's `healthChecks` or `readinessChecks`. The first call with `may_start` starts them."""
         key = task["id"], kind
         if key not in self.running:
-            if any("COMMAND" in check.get("protocol", "COMMAND") for check in app[kind]):
+            if not may_start or any("COMMAND" in check.get("protocol", "COMMAND") for check in app[kind]):
                 return False
             try:
                 self.running[key] = Probe([(check, checked_address(app, task, check)) for check in app[kind]], self.on_change)

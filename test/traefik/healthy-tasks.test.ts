@@ -100,3 +100,39 @@ describeUnless(missingForTraefik(), "the real Traefik 2.11 behind both proxies",
     await show([web(V1, [], { labels }), green], ["green"]);
   });
 });
+
+describeUnless(missingForTraefik(), "the real Traefik 2.11 after a cold start", () => {
+  const cluster = new LoopbackCluster();
+  afterAll(() => cluster.stop());
+
+  test("answers 503 until Marathon has a leader, and then keeps its routes without one", async () => {
+    const http = await freePorts(4);
+    const props = { publicHttps: PUBLIC_HTTPS, httpPort: http, apiPort: http + 1, constraints: ["tag==shop-*"] };
+    const application = { id: "/web", routes: [{ internetFacing: true }], labels: { "traefik.tags": "shop-1" } };
+    const { stack } = published([application], props);
+    const machine = SynthesizedCluster.fromStack(stack).machine("traefik-1");
+    const statuses = async () => [
+      (await get(http + 2, "web.apps.example.com")).status,
+      (await get(http, "other.marathon")).status,
+    ];
+
+    cluster.hasLeader = false;
+    cluster.applications = [{ id: "/web", labels: definitionAt(stack).labels, ports: [await cluster.task("web")] }];
+    await cluster.install(Object.fromEntries(machine.files.map(({ path, content }) => [path, content])), {
+      "master-1.mesos.example.internal:8080": `127.0.0.1:${await cluster.marathon()}`,
+    });
+    for (const name of ["traefik", "traefik-public"]) {
+      cluster.start(machine.file(`/usr/local/lib/systemd/system/${name}.service`).content);
+    }
+    await eventually(40, async () => expect(await statuses()).toEqual([503, 503]));
+
+    cluster.hasLeader = true;
+    await eventually(40, async () => expect(await statuses()).toEqual([200, 404]));
+
+    const reading = async () => (await get(cluster.filterPort, "localhost", "/v2/apps?embed=apps.tasks")).status;
+    cluster.hasLeader = false;
+    expect(await reading()).toBe(424);
+    await cluster.startFilter();
+    expect([await reading(), ...(await statuses())]).toEqual([424, 200, 404]);
+  });
+});

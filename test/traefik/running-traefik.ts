@@ -36,6 +36,8 @@ export class LoopbackCluster {
   /** Everything that the processes have printed. */
   public log = "";
   public filterPort = 0;
+  public hasLeader = true;
+  private filter?: ChildProcess;
   private readonly folder = mkdtempSync(join(tmpdir(), "traefik-"));
   private readonly servers: Server[] = [];
   private readonly processes: ChildProcess[] = [];
@@ -53,6 +55,8 @@ export class LoopbackCluster {
     return this.listen(({ url = "", headers }, response) => {
       if (login !== undefined && headers.authorization !== `Basic ${Buffer.from(login).toString("base64")}`) {
         response.writeHead(401).end("{}");
+      } else if (!this.hasLeader) {
+        response.writeHead(503).end("{}");
       } else if (url.startsWith("/v2/events")) {
         response.writeHead(200, { "content-type": "text/event-stream" }).write("\n");
         this.streams.push(response);
@@ -106,7 +110,15 @@ export class LoopbackCluster {
         replacements.reduce((text, [from, to]) => text.replaceAll(from, to), content),
       );
     }
-    this.run(pythonPath(python), [this.path("/task-filter.py"), this.path("/task-filter.json")]);
+    await this.startFilter(python);
+  }
+
+  /** Starts or restarts the filter for tasks. */
+  public async startFilter(python?: string): Promise<void> {
+    if (this.filter?.kill("SIGKILL") === true) {
+      await once(this.filter, "exit");
+    }
+    this.filter = this.run(pythonPath(python), [this.path("/task-filter.py"), this.path("/task-filter.json")]);
     await eventually(30, async () => expect((await get(this.filterPort, "localhost", "/ping")).body).toBe("pong"));
   }
 

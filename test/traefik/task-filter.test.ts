@@ -91,6 +91,24 @@ describe.each(PYTHONS)("the filter between Traefik and Marathon, with %s", (pyth
     expect([await shown(release([IGNORED])), await shown(release([FAILED]))]).toEqual(["old new", "old"]);
   });
 
+  test("keeps a new task that has passed its probes until Marathon has a verdict, also without old tasks", async () => {
+    const port = await cluster.task("new");
+    const [old, first, second] = [task("old", V1, [ALIVE]), task("first", V2, [], port), task("second", V2, [], port)];
+    const release = (tasks: object[], version = V2) => web(version, tasks, { ...DEPLOYING, healthChecks: [HTTP] });
+    await start();
+    await shown(web(V1, [old]));
+    await eventually(30, async () => expect(await shown(release([old, first]))).toBe("old first"));
+
+    // A new leader has no results, and kills the old task.
+    expect(await shown(release([task("old", V1), first]))).toBe("old first");
+    expect(await shown(release([first]))).toBe("first");
+    await eventually(30, async () => expect(await shown(release([first, second]))).toBe("first second"));
+
+    expect(await shown(web(V2, [first, second], { healthChecks: [HTTP] }))).toBe("first second");
+    expect(await shown(release([first, second], V3))).toBe("first second");
+    expect(await shown(release([first, task("second", V2, [FAILED], port)], V3))).toBe("first");
+  });
+
   test("tries the next instance, follows a redirect of events, and announces each new connection", async () => {
     const leader = await cluster.marathon();
     const follower = await cluster.listen(({ url }, response) =>
