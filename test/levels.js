@@ -46,6 +46,7 @@ const CI = [
   "test-run",
   "web-application",
   ...inFolder("cli", [
+    "constrained-tasks",
     "create-secrets",
     "deployed-version",
     "drift",

@@ -6,6 +6,7 @@ import { agentsOf, ClusterHealth } from "../health/cluster-health";
 import { goneVolumes } from "../health/lost-data";
 import { hidesVolumesOn, mayUseVolumes, persistentVolumesOn } from "../health/persistent-volumes";
 import { PersistentVolume } from "../health/reports";
+import { constrainedTaskLines } from "./constrained-tasks";
 import { Impact } from "./impact";
 import { Batch } from "./order";
 
@@ -18,8 +19,10 @@ const ownerOf = ({ application, id }: PersistentVolume) => application ?? `a dif
 export function pinnedTaskLines(health: ClusterHealth, machines: Batch, impactOn: (machine: ClusterMachine) => Impact): string[] {
   const agents = machines.filter((machine) => machine.hasAgent && impactOn(machine).endsTasks !== undefined);
   const hidden = agents.filter((agent) => hidesVolumesOn(health, agent));
+  const staysDrained = agents.every((agent) => impactOn(agent).staysDrained === true);
   return [
     ...agents.flatMap((agent) => linesFor(health, agent, impactOn(agent))),
+    ...constrainedTaskLines(health, staysDrained ? [agents] : agents.map((agent) => [agent])),
     ...(hidden.length === 0
       ? []
       : [

@@ -28,7 +28,8 @@ export class MarathonConstraint {
   }
 
   /**
-   * Spreads instances evenly across the values of the field (GROUP_BY).
+   * Spreads instances evenly across the values of the field (GROUP_BY). If all agents with one value are drained or lost, their instances
+   * cannot move to the other values. `maxPer` can leave room for that.
    *
    * @param field `hostname`, an attribute, `@region`, or `@zone`
    * @param values number of different values; by default, those of the matching agents. After Marathon 1.10.26, the library must count them,

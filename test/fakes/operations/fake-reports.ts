@@ -36,6 +36,11 @@ export function machineReport(cluster: FakeCluster, machine: FakeMachine): Machi
 /** The persistent volumes that the masters report on each machine. */
 export const persistentVolumes = new WeakMap<FakeMachine, readonly PersistentVolume[]>();
 
+export const agentAttributes = new WeakMap<FakeMachine, Record<string, string>>();
+
+/** What Marathon reports about the placement of applications. */
+export const placements = new WeakMap<FakeCluster, Pick<MarathonReport, "constrained" | "waiting">>();
+
 export function mesosReport(
   cluster: FakeCluster,
   { masters, checkpoints }: { masters: { port: number }; checkpoints: boolean },
@@ -46,6 +51,10 @@ export function mesosReport(
   const agents = cluster.all.filter((machine) => machine.runs("mesos-agent"));
   return {
     agents: Object.fromEntries(agents.map(({ fqdn, agent }) => [fqdn, agent])),
+    attributes: agents
+      .filter(({ agent }) => agent === "active")
+      .sort((a, b) => (a.fqdn < b.fqdn ? -1 : 1))
+      .map((agent) => agentAttributes.get(agent) ?? {}),
     held: agents.filter(({ isDrainedByOperator }) => isDrainedByOperator).map(({ fqdn }) => fqdn),
     volumes: Object.fromEntries(
       agents.filter((agent) => persistentVolumes.has(agent)).map((agent) => [agent.fqdn, persistentVolumes.get(agent) ?? []]),
@@ -81,6 +90,7 @@ export function marathonReport(
     ],
     unhealthy: unhealthy.slice(0, 200),
     unhealthyCount: unhealthy.length,
+    ...placements.get(cluster),
     usesVolumes: cluster.all.some((machine) => persistentVolumes.get(machine)?.some(({ application }) => application !== null)),
   };
 }
