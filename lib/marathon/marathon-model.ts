@@ -1,5 +1,6 @@
 import gte from "semver/functions/gte";
 import lt from "semver/functions/lt";
+import { Duration } from "../core/duration";
 import { checkAll, ConfigurationError } from "../core/errors";
 import { checkPort } from "../core/ports";
 import {
@@ -59,6 +60,12 @@ const MESOS_VERSIONS = [
   { marathon: "1.3.0", mesos: "1.0.0" },
 ];
 
+/**
+ * After this timeout, Marathon begins a release again, and kills old instances. A new leader can need more than the default of 3 seconds. The
+ * queue makes up to three requests to the task tracker, and each of them has 10 seconds.
+ */
+const LAUNCH_QUEUE_TIMEOUT = Duration.seconds(30);
+
 export function resolveMarathon(path: string, props: MarathonSettings, cluster: FrameworkCluster): MarathonModel {
   const { packages, options = {}, tls } = props;
   const { version } = packages;
@@ -92,6 +99,7 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
   const httpPort = checkApiPort(path, "httpPort", props.httpPort ?? 8080, "Marathon", cluster);
   const httpsPort = checkApiPort(path, "httpsPort", props.httpsPort ?? 8443, "Marathon", cluster);
   const plugins = props.plugins && resolvePlugins(path, framework.serviceName, props.plugins);
+  const { launchQueueRequestTimeout = cluster.kept === undefined ? LAUNCH_QUEUE_TIMEOUT : undefined } = options;
   return {
     ...framework,
     ...zooKeeper,
@@ -105,7 +113,7 @@ export function resolveMarathon(path: string, props: MarathonSettings, cluster: 
     secretVariables: secretVariables(path, props),
     plugins,
     options: [
-      ...resolveMarathonOptions(path, { mesosUser: cluster.taskUser ?? "root", ...options }, version),
+      ...resolveMarathonOptions(path, { mesosUser: cluster.taskUser ?? "root", ...options, launchQueueRequestTimeout }, version),
       ...(framework.zkAuthentication === undefined ? [{ name: "zk", value: zooKeeper.zkUrl }] : []),
       { name: "framework_name", value: framework.frameworkName },
       { name: "http_port", value: String(httpPort) },

@@ -280,7 +280,7 @@ export interface MarathonServiceProps extends FrameworkProps {
   /**
    * Other options of Marathon.
    *
-   * @default - Marathon's defaults, except that tasks run as root (`mesos_user`), because every agent has this user
+   * @default - Marathon's defaults, except for `mesosUser` and `launchQueueRequestTimeout`
    */
   readonly options?: MarathonOptions;
 

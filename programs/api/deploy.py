@@ -4,7 +4,7 @@ An unchanged definition is a no-op.
 """
 
 import functools
-from typing import Optional
+from typing import List, Optional
 
 from programs.api.aliases import Json
 from programs.api.comparison import format_value, normalize, without_empty
@@ -18,10 +18,13 @@ from programs.api.marathon_comparison import (
     rules_of,
     wanted_definition,
 )
-from programs.api.marathon_counts import restarts_pod
+from programs.api.marathon_counts import instance_counts, restarts_pod
+from programs.api.marathon_leader import Leader
 from programs.api.marathon_volumes import dropped_owners, require_consent
 from programs.api.rollback import roll_back, working_version
 from programs.api.step import Step, log, read_input
+
+ELECTION_RISK = "Until it ends, an election of Marathon, the masters, or ZooKeeper can make Marathon kill the old instances"
 
 
 def with_resets(step, definition, current):
@@ -57,7 +60,7 @@ def start_deployment(resource):
     # type: (MarathonResource) -> bool
     """Returns whether the definition differed."""
     step = resource.step
-    config, differed = step.config, False
+    config, leader, differed = step.config, Leader(resource), False
     while True:
         current = resource.read()
         if current and resource.kind == "pods":
@@ -68,6 +71,8 @@ def start_deployment(resource):
         if not lines:
             log("%s is up to date" % resource.id)
             return differed
+        if leader.had_to_wait():
+            continue
         differed = True
         if current and resource.kind == "groups":
             require_consent(step, dropped_owners(current, config["definition"]), "the group " + resource.id)
@@ -99,17 +104,32 @@ def wait_for_one_off_tasks(resource):
         resource.step.log_and_wait(reason)
 
 
+def risk_lines(resource):
+    # type: (MarathonResource) -> List[str]
+    is_open = any(app.get("deployments") and instance_counts(app)[2] for app in statuses(resource, resource.read()))
+    return ["the deployment is still open. " + ELECTION_RISK] if is_open else []
+
+
 def deploy(step):
     # type: (Step) -> None
     resource = MarathonResource(step)
+    # Only a Marathon that has answered once gets extra time.
+    resource.call("GET", "/v2/info")
+    step.allow_elections()
+
     wait_for_one_off_tasks(resource)
     rolls_back = step.config.get("rollback")
     previous = working_version(resource) if rolls_back else None
     differed = start_deployment(resource)
+
+    step.if_left = "a deployment of %s can still be open; %s. %s" % (resource.id, step.again, ELECTION_RISK) if differed else None
     progress = Progress(resource)
     lines = progress.wait()
-    if lines and previous and differed:
-        step.time_out("\n  ".join(lines + roll_back(resource, previous)))
+    outcome = roll_back(resource, previous) if lines and previous and differed else []
+    step.if_left = None
+
+    if outcome:
+        step.time_out("\n  ".join(lines + outcome + risk_lines(resource)))
     if lines and rolls_back:
         lines.append(
             "no rollback, because " + ("this apply changed nothing" if previous else "no healthy version ran before this apply")
@@ -119,7 +139,7 @@ def deploy(step):
             "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and " + step.again
         )
     if lines:
-        step.time_out("\n  ".join(lines))
+        step.time_out("\n  ".join(lines + risk_lines(resource)))
     log("%s is deployed and healthy" % resource.id)
     log_addresses(resource)
 

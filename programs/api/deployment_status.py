@@ -3,6 +3,7 @@
 The optional input `addresses` has more URLs, by application ID.
 """
 
+import time
 from typing import Dict, List, Optional, Set
 
 from programs.api.aliases import Json
@@ -11,10 +12,12 @@ from programs.api.launch_queue import delay_of, queued_by_id, waiting_reason
 from programs.api.marathon_client import MarathonResource, wait_until_done
 from programs.api.marathon_comparison import applications_by_id
 from programs.api.marathon_counts import instance_counts, pod_as_application
+from programs.api.marathon_leader import Leader
 from programs.api.release_failures import Failures, pod_attempts, pod_failure
 from programs.api.step import Step, log
 
 MAX_LISTED = 10
+LOST_RESULTS = "Marathon's new leader has lost its health results"
 
 
 def statuses(resource, current):
@@ -50,6 +53,23 @@ def failure_lines(step, app, failures, shows_older):
     return lines
 
 
+def lacks_room(app):
+    # type: (Json) -> bool
+    """Marathon allows one instance beyond the strategy only if all were healthy when the deployment began."""
+    wanted, (running, healthy, outdated) = app["instances"], instance_counts(app)
+    capacity = int(wanted * (1 + app.get("upgradeStrategy", {}).get("maximumOverCapacity", 1)))
+    return bool(app.get("deployments") and outdated) and healthy == running and capacity == wanted == running + outdated
+
+
+def may_have_lost_results(app):
+    # type: (Json) -> bool
+    """A leader that resumes a deployment shows no results for the instances that had passed Mesos' checks. Mesos sends only changes."""
+    running, healthy, _ = instance_counts(app)
+    if app.get("deployments") or app.get("tasksUnhealthy") != 0 or not healthy < running == app["instances"]:
+        return False
+    return any(check.get("protocol", "HTTP") not in ("HTTP", "HTTPS", "TCP") for check in app["healthChecks"])
+
+
 def status_lines(step, app, queued, failures):
     # type: (Step, Json, Json, Failures) -> List[str]
     running, healthy, outdated = instance_counts(app)
@@ -63,8 +83,12 @@ def status_lines(step, app, queued, failures):
     lines += failure_lines(step, app, failures, timed_out or delay > 0)
     if timed_out and healthy < running:
         lines.append("%d started, but did not pass the health checks" % (running - healthy))
+    if timed_out and may_have_lost_results(app):
+        lines.append("after an election during a deployment, Marathon can lack their results; if so, restart the application")
     if delay > 0 or queued.get("count"):
         lines.append(waiting_reason(queued) + (" by %d s" % delay if timed_out and delay > 0 else ""))
+    elif timed_out and not app.get("tasksStaged") and lacks_room(app):
+        lines.append("upgradeStrategy leaves no room for a new instance; raise maximumOverCapacity, or kill an old instance")
     return ["%s: %s" % (app["id"], line) for line in lines]
 
 
@@ -85,6 +109,8 @@ class Progress(object):
     def __init__(self, resource):
         # type: (MarathonResource) -> None
         self.resource = resource
+        self.leader = Leader(resource)
+        self.earlier_waits = resource.step.leader_waits
         self.is_deploying = False
         self.left_behind = set()  # type: Set[str]
         self.restarted = set()  # type: Set[str]
@@ -109,22 +135,33 @@ class Progress(object):
         self._restart_left_behind([] if self.is_deploying or resource.kind == "pods" else pending)
         return pending_lines(resource, pending, self.failures) if pending else []
 
+    def _reason_to_restart(self, app):
+        # type: (Json) -> Optional[str]
+        # Marathon deploys only what a request changes, so the other applications would keep their old instances.
+        if instance_counts(app)[2] or app["id"] in self.resource.interrupted:
+            return "a canceled deployment did not finish it"
+        if self.resource.step.leader_waits > self.earlier_waits and may_have_lost_results(app):
+            return LOST_RESULTS
+        return None
+
     def _restart_left_behind(self, idle):
         # type: (List[Json]) -> None
-        """Marathon deploys only what a request changes.
-
-        After a canceled deployment, the other applications would keep their old instances.
-        """
-        found = {app["id"] for app in idle if instance_counts(app)[2] or app["id"] in self.resource.interrupted} - self.restarted
+        step = self.resource.step
+        reasons = {app["id"]: self._reason_to_restart(app) for app in idle}
+        found = {app_id for app_id, reason in reasons.items() if reason} - self.restarted
         # Two polls must agree, because Marathon reads instances and deployments at different moments.
         for app_id in sorted(found & self.left_behind):
+            if self.leader.had_to_wait():
+                break
             try:
                 status, _ = self.resource.call("POST", "/v2/apps%s/restart?force=false" % app_id, {})
             except Unavailable:
                 continue
             if status == 200:
-                log("restarting %s, because a canceled deployment did not finish it" % app_id)
+                log("restarting %s, because %s" % (app_id, reasons[app_id]))
                 self.restarted.add(app_id)
+                if reasons[app_id] == LOST_RESULTS:
+                    step.extend_to(time.time() + step.config["seconds"])
         self.left_behind = found
 
 

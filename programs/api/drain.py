@@ -23,8 +23,9 @@ from programs.api.mesos_client import RetryableError, agent_address, listing, us
 from programs.api.new_ids import new_id_reason
 from programs.api.paused_agents import PausedAgents
 from programs.api.reconcile import one_request, reconcile
-from programs.api.recovery import Recovering, Shortfall, admit, check_recovery, forget_accepted, wait_for_applications  # noqa: F401
+from programs.api.recovery import Recovering, admit, check_recovery, forget_accepted, wait_for_applications
 from programs.api.schedule import UPDATE_MARK, format_time, read_windows, schedule_lock, window_start, write_windows
+from programs.api.shortfalls import Shortfall  # noqa: F401
 from programs.api.step import read_input
 from programs.shared.operator_drains import is_held
 

@@ -56,7 +56,7 @@ class FrameworkClient(object):
                     self.endpoints.append(self.endpoints.pop(0))
                     if method != "GET":
                         raise
-            self.step.wait_or_fail("no instance is available: " + "; ".join(reasons))
+            self.step.wait_for_leader("no instance is available: " + "; ".join(reasons))
 
     def get(self, path, if_absent=None):
         # type: (str, Any) -> Any

@@ -91,7 +91,7 @@ class MarathonResource(FrameworkClient):
                 self.interrupted.update(name for item in locks for name in affected(item))
                 status, response = request(True)
         except Unavailable as reason:
-            step.wait_or_fail(str(reason))
+            step.wait_for_leader(str(reason))
             return None
         if status == 403 and "deployments" in response.get("message", ""):
             step.log_and_wait(

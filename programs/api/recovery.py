@@ -19,7 +19,6 @@ An instance with a persistent volume returns only with its agent. So it is not r
 
 import socket
 import time
-from collections import namedtuple
 from typing import Any, Callable, Dict, List, Optional, Tuple
 
 from programs.api.aliases import Json
@@ -28,13 +27,10 @@ from programs.api.mesos_client import ApiError, MesosClient, RetryableError, ann
 from programs.api.persistent_volumes import pinned_applications
 from programs.api.reconcile import SEE_LOG
 from programs.api.records import locked_record
+from programs.api.shortfalls import Explanations, Shortfall
 from programs.shared.reminders import pause
 
 RECOVERY_RECORD = "/var/lib/mesos-constructs/recovering-applications.json"
-
-
-# An application that has fewer healthy instances than before.
-Shortfall = namedtuple("Shortfall", ["path", "description"])
 
 
 class Recovering(Exception):
@@ -71,7 +67,7 @@ def shortfall_of(key, application, entry):
     text = "%s has %d of %d healthy instances" % (entry["name"], len(serving(application, entry)), entry["wanted"])
     if application is not None and not application.connected:
         text += ", and its Marathon is not connected"
-    return Shortfall(path_in(key), text)
+    return Shortfall(key.split()[0], path_in(key), text)
 
 
 def forget_recovered(record, applications, frameworks):
@@ -208,12 +204,13 @@ def wait_for_applications(mesos, attempt, stage=lambda: 0):
     seconds, logged, advice = mesos.params["healthSeconds"], None, ""
     starts = {}  # type: Dict[int, float]
     waiting = []  # type: List[Shortfall]
+    explanations = Explanations()
     while True:
         try:
             return attempt()
         except Recovering as error:
             waiting, advice = error.args
-            reason = listing(each.description for each in waiting)
+            reason = listing(explanations.of(waiting))
         except RetryableError as error:
             reason = listing([each.description for each in waiting] + [str(error)])
         except ApiError as error:

@@ -11,16 +11,40 @@ from programs.api.aliases import Json
 from programs.api.deployment_status import Progress, statuses
 from programs.api.marathon_client import MarathonResource
 from programs.api.marathon_counts import instance_counts
+from programs.api.marathon_leader import Leader
 from programs.api.marathon_volumes import consent_for, volume_owners, without_consent
+from programs.api.step import NEW_LEADER_SECONDS
 
 # Systems Manager gives a step one hour more than its timeout.
 MAX_ROLLBACK_SECONDS = 1800
 
 
+def lacks_results(app):
+    # type: (Json) -> bool
+    """A finished deployment had healthy instances, but a new leader needs a moment to learn that."""
+    is_checked = app.get("healthChecks") and app.get("tasksRunning") and not app.get("deployments")
+    return bool(is_checked) and app.get("tasksHealthy") == app.get("tasksUnhealthy") == 0
+
+
+def read_with_results(resource):
+    # type: (MarathonResource) -> Optional[Json]
+    """The wait is short, because an instance that has crashed and hangs at its start has no results either."""
+    leader, end = Leader(resource), time.time() + NEW_LEADER_SECONDS
+    while True:
+        current = resource.read()
+        if not any(map(lacks_results, statuses(resource, current))) or time.time() >= end:
+            return current
+
+        if leader.had_to_wait():
+            end = time.time() + NEW_LEADER_SECONDS
+        else:
+            resource.step.wait_for_leader("Marathon has no health results for " + resource.id)
+
+
 def working_version(resource):
     # type: (MarathonResource) -> Optional[Json]
     """Returns the current definition, if each application that wants instances has a healthy one."""
-    current = resource.read()
+    current = read_with_results(resource)
     apps = statuses(resource, current)
     if not current or not apps or any(app["instances"] and not instance_counts(app)[1] for app in apps):
         return None
@@ -36,10 +60,14 @@ def roll_back(resource, previous):
     body = spec if resource.kind == "pods" else {"version": version}
     target = "%s to its version %s" % (resource.id, version)
     step.deadline = time.time() + min(step.config["seconds"], MAX_ROLLBACK_SECONDS)
+    step.allow_elections()
     # A complete update would ignore the version.
     query = "&partialUpdate=true" if resource.kind == "apps" and not step.config["merges"] else ""
-    answer = None
+    leader, answer = Leader(resource), None
     while answer is None:
+        if leader.had_to_wait():
+            continue
+
         current = resource.read()
         if current is None:
             return ["no rollback, because somebody has removed " + resource.id]

@@ -17,6 +17,9 @@ from programs.api.aliases import Json
 from programs.shared.reminders import pause
 
 PAUSE = 2
+# A new leader of Marathon asks Mesos for the state of its tasks after 15 seconds.
+NEW_LEADER_SECONDS = 30
+MAX_SPARE_SECONDS = 300
 APPLY_AGAIN = "apply again"
 
 
@@ -53,6 +56,20 @@ class Step(object):
         self.hide = self.mask.hide
         self.logged = set()  # type: Set[str]
         self.deadline = time.time() + config["seconds"]
+        # By how many seconds elections can still move the deadline.
+        self.spare = 0.0
+        self.leader_waits = 0
+        self.if_left = config.get("ifLeft")
+
+    def allow_elections(self):
+        # type: () -> None
+        self.spare = MAX_SPARE_SECONDS
+
+    def extend_to(self, deadline):
+        # type: (float) -> None
+        extension = min(self.spare, max(0, deadline - self.deadline))
+        self.spare -= extension
+        self.deadline += extension
 
     def is_overdue(self):
         # type: () -> bool
@@ -66,7 +83,7 @@ class Step(object):
 
     def fail(self, text):
         # type: (str) -> NoReturn
-        self.refuse(text + ("\nmesos-constructs: " + self.config["ifLeft"] if "ifLeft" in self.config else ""))
+        self.refuse(text + ("\nmesos-constructs: " + self.if_left if self.if_left else ""))
 
     def refuse(self, text):
         # type: (str) -> NoReturn
@@ -84,6 +101,13 @@ class Step(object):
         if self.is_overdue():
             self.time_out(reason)
         pause(PAUSE, reason, log)
+
+    def wait_for_leader(self, reason):
+        # type: (str) -> None
+        """After `allow_elections`, this pause does not count, and the new leader gets time to learn the health of its tasks."""
+        self.leader_waits += 1
+        self.extend_to(max(self.deadline + PAUSE, time.time() + NEW_LEADER_SECONDS))
+        self.wait_or_fail(reason)
 
     def log_and_wait(self, reason):
         # type: (str) -> None

@@ -38,6 +38,9 @@ const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   "cli.drift.marathon": ["schedule"],
   "cli.drift.masters": ["remove"],
   // These build the input of a client for Marathon themselves. `api.shrink` also shares code that reads `agents`.
+  "api.drain": ["credentials", "endpoints", "path"],
+  "api.renew": ["credentials", "endpoints", "path", "seconds"],
+  "api.undrain": ["credentials", "endpoints", "path"],
   "api.remove_agents": ["credentials", "endpoints", "path"],
   "api.shrink": ["agents", "credentials", "endpoints", "path"],
   // The variable has a quota of Mesos, the settings of zoo.cfg, or the input of the health program.

@@ -4,6 +4,7 @@ import unittest
 
 from programs.api.amounts import build_resource, sum_resources
 from programs.api.comparison import field_changes, normalize
+from programs.api.deployment_status import lacks_room
 from programs.api.job_comparison import job_requests
 from programs.api.marathon_comparison import definition_changes, wanted_definition
 from programs.api.mesos_client import agent_address
@@ -26,6 +27,14 @@ class Comparison(unittest.TestCase):
         old, new = {"env": {"A": "1", "B": "2"}}, {"env": {"B": "3"}, "sidecar": {"env": {"C": "4"}}}
         expected = ["/a.env.A: removed", "/a.env.B: changed", '/a.sidecar: unset -> {"env": ["C"]}']
         self.assertEqual(field_changes("/a", old, new, str), expected)
+
+
+class Capacity(unittest.TestCase):
+    def test_old_instances_fill_a_strategy_without_a_spare_instance(self):
+        stats = {"withOutdatedConfig": {"stats": {"counts": {"running": 3}}}}
+        app = {"instances": 3, "tasksRunning": 3, "tasksStats": stats, "deployments": [{"id": "1"}]}
+        verdicts = [lacks_room(dict(app, upgradeStrategy={"maximumOverCapacity": share})) for share in (0, 0.3, 0.5)]
+        self.assertEqual(verdicts, [True, True, False])
 
 
 class Autoscaling(unittest.TestCase):

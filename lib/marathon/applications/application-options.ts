@@ -128,9 +128,10 @@ export interface MarathonApplicationOptions extends ApplicationFields {
   readonly fetch?: MarathonFetch[];
 
   /**
-   * How a deployment replaces instances.
+   * How a deployment replaces instances. At an election during a release, Marathon kills an old instance for each additional one, which by
+   * default means all. To lose only one of two or more instances, set `maximumOverCapacity` to 1.5 divided by `instances`.
    *
-   * @default - it starts new instances before it stops old ones
+   * @default - it starts all new instances before it stops old ones
    */
   readonly upgradeStrategy?: MarathonUpgradeStrategy;
 
@@ -276,7 +277,8 @@ export interface MarathonUpgradeStrategy {
   readonly minimumHealthCapacity?: number;
 
   /**
-   * Share of additional instances that can run during a deployment, from 0 to 1.
+   * Share of additional instances that can run during a deployment, from 0 to 1. Marathon rounds their number down. If that is 0, a rollback
+   * or a repair can have to wait until an unhealthy instance ends.
    *
    * @default - 1; with persistent or external volumes, 0
    */

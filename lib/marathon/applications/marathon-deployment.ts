@@ -23,6 +23,7 @@ export interface MarathonDeploymentOptions {
   /**
    * How long to wait until every instance is healthy, in whole seconds. After this time, the apply fails and lists unhealthy instances. The deployment
    * continues with its new instances, unless you set `rollback`. The next apply waits for it, or replaces it if the definition has changed.
+   * Waiting for a new leader of Marathon can add up to five minutes.
    *
    * @default Duration.minutes(5)
    */
@@ -33,7 +34,7 @@ export interface MarathonDeploymentOptions {
    * next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays. It also stays if
    * the rollback of a group would delete persistent volumes without your consent.
    *
-   * @default false - the new instances stay, and Marathon keeps trying
+   * @default false - Marathon keeps trying, and kills old instances at each election
    */
   readonly rollback?: boolean;
 

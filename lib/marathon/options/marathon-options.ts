@@ -555,13 +555,14 @@ export interface MarathonOptions {
   readonly killsPerBatch?: number;
 
   /**
-   * Timeout for requests to the launch queue.
+   * Timeout for requests to the launch queue. If it expires during a release, Marathon kills old instances before the new ones
+   * are healthy.
    *
    * In whole milliseconds. A duration of more than 0.
    *
    * Option `--launch_queue_request_timeout`. Marathon's documentation omits it.
    *
-   * @default - Marathon decides: 3 seconds; 1 second before 1.5
+   * @default - 30 seconds; on adopted hosts, Marathon's 3 seconds, or 1 second before 1.5
    */
   readonly launchQueueRequestTimeout?: Duration;
 

@@ -192,6 +192,7 @@ describeMachines("services on a booted machine", () => {
       "--mesos_authentication": true,
       "--mesos_authentication_principal": "marathon",
       "--mesos_authentication_secret_file": "/etc/marathon/mesos-secret",
+      "--launch_queue_request_timeout": "30000",
       "--mesos_user": "root",
       "--plugin_conf": "/etc/marathon/plugins.json",
       "--plugin_dir": "/etc/marathon/plugins",
@@ -231,6 +232,7 @@ describeMachines("services on a booted machine", () => {
       "--hostname": HOST,
       "--http_port": "8090",
       "--master": zk("/mesos"),
+      "--launch_queue_request_timeout": "30000",
       "--mesos_user": "root",
       "--zk": zk("/marathon-batch"),
     });
@@ -308,6 +310,7 @@ describeMachines("services on a booted machine", () => {
       "--mesos_authentication": true,
       "--mesos_authentication_principal": "marathon",
       "--mesos_authentication_secret_file": "/etc/marathon/mesos-secret",
+      "--launch_queue_request_timeout": "30000",
       "--mesos_user": "root",
       "--reporter_graphite": "tcp://graphite.local:2003?prefix=marathon",
       "--zk": closed("/marathon"),

@@ -10,6 +10,10 @@ export interface StoredApp {
   polls: number;
   /** Healthy instances of older versions. A restart replaces them when it finishes, or kills them when it is resumed. */
   outdated: number;
+  /** The healthy instances of its current version at the last poll. */
+  healthy?: number;
+  /** How many of them have no health result, because a new leader has resumed their deployment. */
+  forgotten?: number;
   /** Whether its last deployment has finished. */
   isDone?: boolean;
   deployment?: { readonly id: string; readonly action: "Restart" | "Scale"; readonly started: Date };
@@ -38,6 +42,7 @@ export function afterChange(old: StoredApp | undefined, definition: Definition, 
 
 /** Marathon begins a restart again, and kills an old instance for each extra one, whatever the health of the new ones. */
 export function resume(app: StoredApp): void {
+  app.forgotten = app.deployment && app.healthy;
   if (app.deployment?.action !== "Restart") {
     return;
   }

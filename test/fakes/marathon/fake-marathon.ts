@@ -13,7 +13,8 @@ import { afterChange, cancel, deploymentsOf, resume, StoredApp, versionTime } fr
 import { History } from "./history";
 import { Election, Leader } from "./leader";
 import { Definition, normalizedApp } from "./normalized-app";
-import { normalizedPod, podInstance, podSchema, waitingPodStatus } from "./pods";
+import { podSchema } from "./pods";
+import { advance, podStatus, Progress } from "./progress";
 import { contentErrors, Kind, readRequest, RequestContent } from "./read-request";
 
 /** A request that Marathon received. */
@@ -22,20 +23,6 @@ export interface ReceivedRequest {
   readonly path: string;
   readonly query: URLSearchParams;
   readonly body?: Definition;
-}
-
-/** The state of an application's instances after a number of polls. */
-export interface Progress {
-  readonly running: number;
-  readonly healthy: number;
-  /** Whether its deployment is done. */
-  readonly done: boolean;
-  /** Whether Marathon lists the deployment with the application. @default true */
-  readonly isListed?: boolean;
-  /** The attempt of each instance of a pod. @default 1 */
-  readonly attempt?: number;
-  /** The exit status of a pod whose instance waits for its next attempt. Only then does Marathon report its failure. */
-  readonly exitStatus?: number;
 }
 
 /** Sees each request first. If it returns true, it has handled the request. Otherwise, the fake responds as usual. */
@@ -209,49 +196,14 @@ export class FakeMarathon {
       : [404, { message: `'${parent}' does not exist` }];
   }
 
-  /** Advances a deployment by one poll. */
-  private advance(app: StoredApp, definition: Definition): Progress & { readonly hosts: string[] } {
-    const progress = this.progress(definition, ++app.polls);
-    if (progress.done && app.deployment !== undefined) {
-      app.isDone = true;
-      app.outdated = app.deployment.action === "Restart" ? 0 : app.outdated;
-      app.deployment = undefined;
-    }
-    return {
-      ...progress,
-      hosts: Array.from({ length: progress.running }, (_, index) => `agent-${String(index + 1).padStart(4, "0")}`),
-    };
-  }
-
   private podStatus(id: string): Definition {
-    const pod = this.pods.get(id) as StoredApp;
-    const spec = normalizedPod(pod.definition, this.version);
-    const {
-      hosts,
-      healthy,
-      attempt = 1,
-      exitStatus,
-    } = this.advance(pod, { ...spec, instances: (spec.scaling as Definition).instances });
-    const instance = (host: string, isHealthy: boolean, version: number) => ({
-      ...podInstance(spec, host, isHealthy, attempt),
-      specReference: `/v2/pods${id}::versions/${versionTime(version)}`,
-    });
-    return {
-      id,
-      spec: { ...spec, version: versionTime(pod.version) },
-      instances: [
-        ...hosts.map((host, index) => instance(host, index < healthy, pod.version)),
-        ...Array.from({ length: pod.outdated }, () => instance("agent-0001", true, 0)),
-      ],
-      terminationHistory: [],
-      ...(exitStatus !== undefined && waitingPodStatus(spec, attempt, exitStatus, versionTime(pod.version))),
-    };
+    return podStatus(id, this.pods.get(id) as StoredApp, this.version, this.progress);
   }
 
   private appResponse(id: string, embeds: (name: string) => boolean): Definition {
     const app = this.apps.get(id) as StoredApp;
     const full = normalizedApp(app.definition, this.version, this.settings.role);
-    const { running, healthy, hosts, isListed = true } = this.advance(app, full);
+    const { running, healthy, hosts, isListed = true } = advance(app, full, this.progress);
     const ports = ((full.portDefinitions ?? (full.container as Definition | undefined)?.portMappings ?? []) as unknown[]).map(
       (_, index) => 31_000 + index,
     );
@@ -263,7 +215,7 @@ export class FakeMarathon {
       version: versionTime(app.version),
       tasksStaged: (full.instances as number) - running,
       tasksRunning: running + old.running,
-      tasksHealthy: (hasResults ? healthy : 0) + old.healthy,
+      tasksHealthy: (hasResults ? healthy - (app.forgotten ?? 0) : 0) + old.healthy,
       [lt(this.version, "1.9.0") ? "taskStats" : "tasksStats"]: embeds("taskStats")
         ? { withOutdatedConfig: old.running > 0 ? { stats: { counts: old } } : undefined }
         : undefined,
@@ -391,7 +343,7 @@ export class FakeMarathon {
       return locked;
     }
     const deployment = { id: `deployment-${++this.lastVersion}`, action: "Restart" as const, started: new Date() };
-    this.apps.set(id, { ...app, original: app.definition, version: this.lastVersion, polls: 0, deployment });
+    this.apps.set(id, { ...app, original: app.definition, version: this.lastVersion, polls: 0, forgotten: 0, deployment });
     return [200, { deploymentId: deployment.id }];
   }
 

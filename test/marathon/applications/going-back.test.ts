@@ -3,6 +3,7 @@ import catalogue from "../../../lib/marathon/pods/catalogue.json";
 import { DefinitionCatalogue, DefinitionField } from "../../../lib/workloads/definition-catalogue";
 import { FAKE_CLOCK } from "../../fakes/fake-clock";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
+import { Election } from "../../fakes/marathon/leader";
 import { Definition } from "../../fakes/marathon/normalized-app";
 import { PYTHONS } from "../../support/pythons";
 import { runEach } from "../../support/run-each";
@@ -27,11 +28,11 @@ afterEach(async () => {
   expect(marathon.violations).toEqual([]);
 });
 
-function run(inputs: object[], python = "python3", program = "api.deploy") {
+function run(inputs: object[], python = "python3", program = "api.deploy", prelude = "") {
   const common = { endpoints, seconds: 60, id: "/web", merges: false, decided: { "/web": ["role"] } };
   return runEach(
     python,
-    FAKE_CLOCK + pythonProgram(program),
+    FAKE_CLOCK + prelude + pythonProgram(program),
     inputs.map((input) => ({ input: JSON.stringify({ ...common, ...input }) })),
   );
 }
@@ -197,6 +198,108 @@ describe.each([
   });
 });
 
+describe.each([
+  ["an application", app],
+  ["a group", group],
+  ["a pod", pod],
+])("an election during a release of %s", (_, release: (cmd: string) => object) => {
+  const RISK = "Until it ends, an election of Marathon, the masters, or ZooKeeper can make Marathon kill the old instances";
+  const guarded = (cmd: string) => ({ ...release(cmd), rollback: true, seconds: 12 });
+
+  /** Elects a leader at the first request after the next write. */
+  function electAfterWrite(election: Election): void {
+    const writes = marathon.writes.length;
+    marathon.hook = ({ method }) => {
+      if (method === "GET" && marathon.writes.length > writes) {
+        marathon.hook = undefined;
+        marathon.elect(election);
+      }
+      return false;
+    };
+  }
+
+  beforeEach(() => run([release("good")]));
+
+  test("kills the old instances, as the error of the failed release says", async () => {
+    const [{ stderr }] = await run([{ ...release("broken"), seconds: 4 }]);
+    expect([stderr, outdated() > 0]).toEqual([expect.stringContaining(`the deployment is still open. ${RISK}\n`), true]);
+    marathon.elect();
+    expect(outdated()).toBe(0);
+  });
+
+  test.each(PYTHONS)("delays its start until the leader is ready, and it still rolls back (%s)", async (python) => {
+    marathon.elect({ starting: 90 });
+    const [{ stdout, stderr }] = await run([guarded("broken")], python);
+    expect(stdout).toContain("Marathon's leader is not ready for a deployment, because it has not registered with Mesos");
+    expect(stderr).toMatch(/0 healthy, and 2 of an older version\n[^]*rolled back .* which is healthy/);
+  });
+
+  test("can outlast the timeout, and the rollback waits for the new leader", async () => {
+    electAfterWrite({ leaderless: 20, starting: 80 });
+    const [{ stdout, stderr }] = await run([guarded("broken")]);
+    expect(stdout).toMatch(/has not registered with Mesos\n[^]*rolling back/);
+    expect([stderr, running().includes("broken")]).toEqual([expect.stringContaining("which is healthy"), false]);
+  });
+
+  test("does not fail a good release", async () => {
+    electAfterWrite({ leaderless: 20, starting: 16 });
+    expect(await run([guarded("better")])).toMatchObject([{ status: 0, stderr: "" }]);
+  });
+
+  test("that never ends fails the step, which names the risk", async () => {
+    electAfterWrite({ leaderless: Infinity });
+    const [{ status, stderr }] = await run([guarded("broken")]);
+    expect([status, stderr]).toEqual([
+      1,
+      expect.stringContaining(`a deployment of /web can still be open; apply again. ${RISK}`),
+    ]);
+  });
+});
+
+describe("a release", () => {
+  test.each(PYTHONS)("restarts the instances whose health results an election has lost (%s)", async (python) => {
+    await run([app("good")]);
+    marathon.hook = () => {
+      if (marathon.apps.get("/web")?.polls === 1) {
+        marathon.hook = undefined;
+        marathon.elect({ leaderless: 2 });
+      }
+      return false;
+    };
+    expect(await run([{ ...app("better"), rollback: true }], python)).toMatchObject([
+      {
+        status: 0,
+        stdout: expect.stringContaining("restarting /web, because Marathon's new leader has lost its health results"),
+      },
+    ]);
+  });
+
+  test("only advises that restart if it has seen no election", async () => {
+    marathon.hook = () => void (marathon.apps.get("/web")?.polls === 1 && marathon.elect());
+    const [{ stderr }] = await run([app("good")]);
+    expect([stderr, marathon.writes]).toEqual([expect.stringContaining("if so, restart the application"), ["PUT /v2/apps/web"]]);
+  });
+
+  test("sends nothing to a leader that never registers", async () => {
+    marathon.elect({ starting: Infinity });
+    const [{ status, stderr }] = await run([app("good")]);
+    expect([status, stderr, marathon.writes]).toEqual([1, expect.stringContaining("has not registered with Mesos"), []]);
+  });
+
+  test.each([
+    [0, /^creating/],
+    [2, /^Marathon's leader .* answers slowly\ncreating/],
+    [1000, /\nwarning: Marathon's leader still answers slowly.*\ncreating/],
+  ])("starts if the leader has %d slow answers", async (count, output) => {
+    const slowAnswers = [
+      `import json; loads, delays = json.loads, [4] * ${count}`,
+      `json.loads = lambda text: time.sleep(delays.pop() if delays and '"queue"' in text else 0) or loads(text)\n`,
+    ];
+    const [{ status, stdout }] = await run([app("good")], "python3", "api.deploy", slowAnswers.join("\n"));
+    expect([status, stdout]).toEqual([0, expect.stringMatching(output)]);
+  });
+});
+
 describe("a rollback", () => {
   const guarded = (cmd: string) => ({ ...app(cmd), rollback: true, seconds: 12 });
   const isRollback = (body?: Definition) => body?.version !== undefined;
@@ -217,7 +320,10 @@ describe("a rollback", () => {
   test("says if Marathon refuses it", async () => {
     marathon.hook = ({ body }, _, response) => isRollback(body) && Boolean(response.writeHead(404).end('{"message":"gone"}'));
     const [, { status, stderr }] = await run(["good", "broken"].map(guarded));
-    expect([status, stderr]).toEqual([1, expect.stringMatching(/Marathon refused to roll back \/web .*: gone \(HTTP 404\)\n$/)]);
+    expect([status, stderr]).toEqual([
+      1,
+      expect.stringMatching(/Marathon refused to roll back \/web .*: gone \(HTTP 404\)\n.*still open/),
+    ]);
   });
 });
 

@@ -2,6 +2,7 @@ import { existsSync, mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { Duration, MachineAccess } from "../../../../lib";
+import { startMastersMarathon } from "../../../fakes/marathon/masters-marathon";
 import { DrainingMaster, withVolume } from "../../../fakes/mesos/draining-master";
 import { AGENT, FIRST, OLD, OTHER_PORT, SECOND, stepsOf, THIRD } from "../../../support/drain-steps";
 import { PYTHONS } from "../../../support/pythons";
@@ -113,6 +114,20 @@ describe("after a batch", () => {
     const { status, lines } = await run(undrain, [FIRST], happening, python);
     expect([status, polls, existsSync(record())]).toEqual([0, 6, false]);
     expect([lines[1], lines.at(-1)]).toEqual([`waiting: ${WEB} has 1 of 2 healthy instances`, `${WEB} is healthy again`]);
+  });
+
+  test.each([
+    ["says why its Marathon declines offers", "m", "secret", " (offers declined: constraints not met (2 of 2 agents))"],
+    ["ignores the queue of a different Marathon", "other", "secret", ""],
+    ["still waits if Marathon refuses the login", "m", "outdated", ""],
+  ])("%s", async (_, frameworkId, password, reason) => {
+    await run(drain, [FIRST]);
+    const rejectSummaryLastOffers = [{ reason: "UnfulfilledConstraint", declined: 2, processed: 2 }];
+    const queue = [{ app: { id: "/shop/web" }, count: 1, processedOffersSummary: { rejectSummaryLastOffers } }];
+    const marathon = await startMastersMarathon(files, { "/v2/info": { frameworkId }, "/v2/queue": { queue } }, password);
+
+    const { lines } = await run(undrain, [FIRST]).finally(() => marathon.close());
+    expect(lines.at(-1)).toContain(`${WEB} has 1 of 2 healthy instances${reason}; timed out`);
   });
 
   test("fails with the application's name, also in the next apply, until the operator removes the record", async () => {

@@ -1,0 +1,58 @@
+import { StoredApp, versionTime } from "./deployments";
+import { Definition } from "./normalized-app";
+import { normalizedPod, podInstance, waitingPodStatus } from "./pods";
+
+/** The state of an application's instances after a number of polls. */
+export interface Progress {
+  readonly running: number;
+  readonly healthy: number;
+  /** Whether its deployment is done. */
+  readonly done: boolean;
+  /** Whether Marathon lists the deployment with the application. @default true */
+  readonly isListed?: boolean;
+  /** The attempt of each instance of a pod. @default 1 */
+  readonly attempt?: number;
+  /** The exit status of a pod whose instance waits for its next attempt. Only then does Marathon report its failure. */
+  readonly exitStatus?: number;
+}
+
+type ProgressOf = (app: Definition, polls: number) => Progress;
+
+/** Advances a deployment by one poll. */
+export function advance(app: StoredApp, definition: Definition, progressOf: ProgressOf): Progress & { readonly hosts: string[] } {
+  const progress = progressOf(definition, ++app.polls);
+  app.healthy = progress.healthy;
+  if (progress.done && app.deployment !== undefined) {
+    app.isDone = true;
+    app.outdated = app.deployment.action === "Restart" ? 0 : app.outdated;
+    app.deployment = undefined;
+  }
+  return {
+    ...progress,
+    hosts: Array.from({ length: progress.running }, (_, index) => `agent-${String(index + 1).padStart(4, "0")}`),
+  };
+}
+
+export function podStatus(id: string, pod: StoredApp, marathonVersion: string, progressOf: ProgressOf): Definition {
+  const spec = normalizedPod(pod.definition, marathonVersion);
+  const {
+    hosts,
+    healthy,
+    attempt = 1,
+    exitStatus,
+  } = advance(pod, { ...spec, instances: (spec.scaling as Definition).instances }, progressOf);
+  const instance = (host: string, isHealthy: boolean, version: number) => ({
+    ...podInstance(spec, host, isHealthy, attempt),
+    specReference: `/v2/pods${id}::versions/${versionTime(version)}`,
+  });
+  return {
+    id,
+    spec: { ...spec, version: versionTime(pod.version) },
+    instances: [
+      ...hosts.map((host, index) => instance(host, index < healthy, pod.version)),
+      ...Array.from({ length: pod.outdated }, () => instance("agent-0001", true, 0)),
+    ],
+    terminationHistory: [],
+    ...(exitStatus !== undefined && waitingPodStatus(spec, attempt, exitStatus, versionTime(pod.version))),
+  };
+}
