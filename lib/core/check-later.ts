@@ -10,9 +10,17 @@ export interface Findings {
   readonly warnings?: ReadonlyArray<WarningDetails | undefined>;
 }
 
+const wordings = new WeakMap<Construct, (details: ErrorDetails) => ErrorDetails>();
+
+/** Changes the messages of all late checks of a construct, for example because the user has written it in JSON. */
+export function rewordFindings(scope: Construct, reword: (details: ErrorDetails) => ErrorDetails): void {
+  wordings.set(scope, reword);
+}
+
 /** Runs a check at the end of the synthesis, when all constructs exist. */
 export function checkLater(scope: Construct, check: () => Findings): void {
-  const textOf = (details: ErrorDetails) => new ConfigurationError(scope.node.path, details).text;
+  const textOf = (details: ErrorDetails) =>
+    new ConfigurationError(scope.node.path, wordings.get(scope)?.(details) ?? details).text;
   const validate = () => {
     useOriginsOf(scope);
     const { errors = [], warnings = [] } = check();

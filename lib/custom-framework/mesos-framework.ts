@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { lastingId } from "../core/lasting-path";
@@ -22,6 +23,7 @@ import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { VolumeRequest } from "../nodes/volumes/data-volumes";
 import { validatePlacement } from "../workloads/placement-checks";
+import { closedPortWarnings } from "../workloads/tcp-servers";
 import { MesosFrameworkProps } from "./mesos-framework-props";
 import { resolveScheduler, SchedulerModel } from "./scheduler-model";
 import { schedulerRole } from "./scheduler-role";
@@ -99,6 +101,8 @@ export class MesosFramework extends Construct implements IConnectable {
     this.commands = port === undefined ? undefined : addOutput(this, { nodes, endpoints: this.endpoints, port });
     const tasks = { subject: `the framework ${frameworkName}`, user: model.user, resources: {} };
     validatePlacement(this, masters, tasks, model.authentication?.principal);
+    const texts = [...(props.command ?? []), ...Object.values(props.environment ?? {})];
+    checkLater(this, () => ({ warnings: closedPortWarnings(this, tasks.subject, texts, () => [this]) }));
     this.warnAbout(masters, model);
   }
 

@@ -27,6 +27,7 @@ export interface TcpClientsProps {
  */
 export class TcpClients implements TcpProxy {
   public readonly ports: readonly number[];
+  public readonly entrance: Connections;
 
   private readonly clients: Workload[] = [];
   private readonly ruleScopes = new Map<IMesosAgentPool, Construct>();
@@ -36,6 +37,7 @@ export class TcpClients implements TcpProxy {
     private readonly props: TcpClientsProps,
   ) {
     this.ports = props.ports;
+    this.entrance = props.entrance;
     props.masters._pools.forEach(traefik, (scope, pool) => {
       this.ruleScopes.set(pool, scope);
       this.clients.forEach((client) => this.connect(client, pool, scope));
@@ -85,7 +87,7 @@ export class TcpClients implements TcpProxy {
   private connect(client: Workload, pool: IMesosAgentPool, scope: Construct): void {
     const ports = canRun(pool, client) ? (client.connectsTo ?? []).map(({ port }) => port) : [];
     for (const port of ports.filter((each) => this.ports.includes(each))) {
-      const ends = { from: pool.connections, to: this.props.entrance };
+      const ends = { from: pool.connections, to: this.entrance };
       ConnectionRule.between(scope, { ...ends, port: Port.tcp(port), description: "tasks to a TCP route" });
     }
   }

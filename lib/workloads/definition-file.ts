@@ -1,13 +1,15 @@
 import { Construct } from "constructs";
+import { rewordFindings } from "../core/check-later";
 import { ConfigurationError, problemsOf } from "../core/errors";
 import { addOrigin } from "../core/file-origins";
 import { isPlainObject } from "../core/plain-object";
-import { suggest } from "../core/suggest";
 import { Warning, WarningId } from "../core/warning-ids";
 import { warn } from "../core/warnings";
 import { checkUnique } from "../settings/check-value";
 import { DefinitionCatalogue, Json, JsonObject } from "./definition-catalogue";
 import { loadAll } from "./invalid-definitions";
+import { inJsonWords, JsonFormat } from "./json-words";
+import { unknownFieldAdvice } from "./unknown-fields";
 
 /** JSON of a user's file. `DefinitionFile.tidy()` checks its types against the catalogue. */
 // eslint-disable-next-line @typescript-eslint/no-explicit-any
@@ -30,6 +32,7 @@ export class DefinitionFile {
   public constructor(
     private readonly path: string,
     private readonly name: string,
+    private readonly format: JsonFormat = "application",
   ) {}
 
   public error(what: string, fix: string): ConfigurationError {
@@ -62,16 +65,16 @@ export class DefinitionFile {
   }
 
   private inWordsOfJson({ details }: ConfigurationError): ConfigurationError {
-    const { file = this.name, inJson } = details;
-    const { what, fix } = inJson ?? details;
+    const { file = this.name, what, fix } = inJsonWords(details, this.format);
     // A pod's errors already name its property `definition`.
     const inner = file === this.name ? what : `${file}: ${what}`;
     return new ConfigurationError(this.path, { ...details, file: this.name, what: inner, fix, inJson: undefined });
   }
 
-  /** Adds the warnings to the construct that the definition became. */
+  /** Adds the warnings to the construct that the definition became, and makes its late checks describe JSON. */
   public reportTo<T extends Construct>(construct: T): T {
     this.warnings.forEach(({ id, text }) => warn(construct, id, text));
+    rewordFindings(construct, (details) => inJsonWords(details, this.format));
     return construct;
   }
 
@@ -95,12 +98,9 @@ export class DefinitionFile {
       )) {
         const name = names.find((each) => each.toLowerCase() === key.toLowerCase());
         if (name === undefined) {
-          const similar = suggest(key, names);
+          const advice = unknownFieldAdvice(catalogue, this.format, field, key);
           unknown.push({ place: [...place, key], value: item });
-          this.warn(
-            `the field ${show([...place, key])} is unknown and sent unchanged; ${similar === undefined ? "check that the service reads it" : `did you mean ${similar}?`}`,
-            "unknown-file-field",
-          );
+          this.warn(`the field ${show([...place, key])} is unknown and sent unchanged; ${advice}`, "unknown-file-field");
         } else if (name in known) {
           throw this.error(`${show([...place, name])} occurs in two spellings`, "remove one of them");
         } else {

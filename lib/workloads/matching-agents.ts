@@ -1,8 +1,9 @@
 import { ErrorDetails } from "../core/errors";
 import { isUnresolved } from "../machine/unresolved";
-import { IMesosAgentPool, lacksDocker } from "../mesos/cluster";
+import { IMesosAgentPool, IMesosMasters, lacksDocker } from "../mesos/cluster";
 import { Agents, satisfying, valuesOf } from "./agent-values";
 import { Constraint, isHostname } from "./constraints";
+import { diskFilters, VolumeNeeds } from "./matching-disks";
 import type { NeededIsolator } from "./needed-isolators";
 import type { UsableRoles } from "./role-checks";
 
@@ -11,7 +12,7 @@ export interface AgentRequirements {
   /** Such as `the application /web`. */
   readonly subject: string;
   readonly instances?: number;
-  /** Of one instance. Memory and disk are in MiB. */
+  /** Of one instance, without its volumes. Memory and disk are in MiB. */
   readonly resources: Readonly<Partial<Record<"cpus" | "mem" | "disk" | "gpus", number>>>;
   /** The containerizer that runs its image, if it has one. */
   readonly image?: "docker" | "mesos";
@@ -25,8 +26,8 @@ export interface AgentRequirements {
   /** `undefined` if the roles are unknown. */
   readonly roles?: UsableRoles;
   readonly cniNetworks?: readonly string[];
-  /** Disk types of its persistent volumes: `root`, `path`, `mount`, or `profile` for a disk of a resource provider. */
-  readonly diskTypes?: readonly string[];
+  /** Its persistent volumes. `undefined` if its framework does not tell the types of disks apart. */
+  readonly volumes?: readonly VolumeNeeds[];
   readonly user?: string;
   /** Set if it does not run on agents with GPUs. A framework declines such an agent only while one of its GPUs is free. */
   readonly gpuAgents?: { readonly reason: "not offered" | "declined"; readonly fix: string };
@@ -43,7 +44,7 @@ export interface Match {
 }
 
 /** Keeps the agents that meet a requirement. `explain` gets the agents that were left before. */
-interface Filter {
+export interface Filter {
   keep(agents: Agents): Agents | boolean;
   explain(before: readonly Agents[]): ErrorDetails;
 }
@@ -54,6 +55,7 @@ export function matchAgents(pools: readonly IMesosAgentPool[], requirements: Age
   const filters = [
     ...constraints.map((each) => constraintFilter(subject, each)),
     ...featureFilters(requirements),
+    ...diskFilters(requirements),
     ...resourceFilters(requirements),
     ...gpuFilters(requirements),
   ];
@@ -69,6 +71,11 @@ export function matchAgents(pools: readonly IMesosAgentPool[], requirements: Age
     agents = kept;
   }
   return { agents };
+}
+
+/** The pools that can run some work. */
+export function poolsFor(masters: IMesosMasters, requirements: AgentRequirements): IMesosAgentPool[] {
+  return matchAgents(masters._pools.all, requirements).agents.map(({ pool }) => pool);
 }
 
 /** How agents get a field of constraints. Existing hosts cannot use `zoneAware`. */
@@ -110,7 +117,7 @@ function constraintFilter(subject: string, constraint: Constraint): Filter {
   };
 }
 
-function featureFilters({ subject, image, cniNetworks = [], diskTypes = [] }: AgentRequirements): Filter[] {
+function featureFilters({ subject, image, cniNetworks = [] }: AgentRequirements): Filter[] {
   const needs = (feature: string, fix: string, lacks: (pool: IMesosAgentPool) => boolean): Filter => ({
     keep: ({ pool }) => !lacks(pool),
     explain: (before) => ({
@@ -139,16 +146,6 @@ function featureFilters({ subject, image, cniNetworks = [], diskTypes = [] }: Ag
           ({ _offer }) => _offer?.cniNetworks?.some(({ name }) => name === network) === false,
         ),
       ),
-    needs(
-      "with a disk of type MOUNT",
-      "add MesosResource.mountDisk() to `resources` of a pool without `scaling`",
-      ({ _offer }) => diskTypes.includes("mount") && _offer?.hasMountDisk === false,
-    ),
-    needs(
-      "with a disk of type PATH",
-      "add MesosResource.pathDisk() to `resources` of a pool without `scaling`",
-      ({ _offer }) => diskTypes.includes("path") && _offer?.hasPathDisk === false,
-    ),
   ];
 }
 

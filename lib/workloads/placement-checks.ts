@@ -23,7 +23,7 @@ export function validatePlacement(
   requirements: AgentRequirements,
   principal?: string,
 ): void {
-  if ((requirements.diskTypes ?? []).length > 0) {
+  if ((requirements.volumes ?? []).length > 0) {
     masters._pools.volumePlacements.push((pool) => matchAgents([pool], requirements).mismatch === undefined);
   }
 
@@ -67,8 +67,8 @@ function volumesOnScaling(
   masters: IMesosMasters,
   requirements: AgentRequirements,
 ): { readonly error?: ErrorDetails; readonly warning?: WarningDetails } {
-  const { subject, diskTypes = [] } = requirements;
-  if (diskTypes.length === 0) {
+  const { subject, volumes = [] } = requirements;
+  if (volumes.length === 0) {
     return {};
   }
   const hasNoOthers = matching.every(isScaling);
@@ -100,9 +100,9 @@ function volumesOnInstanceStore(
   masters: IMesosMasters,
   requirements: AgentRequirements,
 ): ErrorDetails | undefined {
-  const { subject, diskTypes = [] } = requirements;
+  const { subject, volumes = [] } = requirements;
   const isErased = ({ pool }: Agents) => hasInstanceStore(pool);
-  if (diskTypes.length === 0 || !matching.some(isErased)) {
+  if (volumes.length === 0 || !matching.some(isErased)) {
     return undefined;
   }
   const hasNoOthers = matching.every((agents) => isErased(agents) || isScaling(agents));

@@ -1,9 +1,11 @@
 import { ErrorDetails } from "../core/errors";
 import { isUnresolved } from "../machine/unresolved";
+import { offeredDisks } from "../mesos/agents/agent-offer";
 import { Reservation, ResourcesByRole } from "../mesos/agents/reserved-resources";
 import { Resource } from "../mesos/resources/resource-model";
 import { Agents, isScaling } from "./agent-values";
 import { AgentRequirements, Match } from "./matching-agents";
+import { canHold, rootDiskOf } from "./matching-disks";
 
 /** The roles whose resources a framework uses for some work. */
 export interface UsableRoles {
@@ -68,8 +70,11 @@ function shortageOf(
   statics: ResourcesByRole,
   reservations: readonly Reservation[],
   usable: readonly string[],
-  { resources: amounts, ports = [], needsPort = false, diskTypes = [] }: AgentRequirements,
+  needs: AgentRequirements,
 ): Shortage | undefined {
+  const { ports = [], needsPort = false } = needs;
+  const amounts = { ...needs.resources, disk: rootDiskOf(needs) };
+  const disks = offeredDisks(statics);
   const dynamic = reservations.flatMap(({ role, resources }) => resources.map((resource) => ({ ...resource, role })));
   const volumes = reservations.flatMap(({ role, volumes: disks }) => disks.map((disk) => ({ ...disk, role })));
   const all = [...dynamic, ...statics];
@@ -79,7 +84,8 @@ function shortageOf(
       ? undefined
       : { resource, roles: candidates.filter((each) => !isUsable(each) || volumes.includes(each)).map(({ role }) => role) };
   const scalars = Object.entries(amounts).map(([name, needed = 0]) => {
-    const named = (resources: ResourcesByRole) => resources.filter((each) => each.name === name);
+    const named = (resources: ResourcesByRole) =>
+      resources.filter((each) => each.name === name && (each.source === undefined || needs.volumes === undefined));
     // Dynamic reservations are taken from unreserved resources.
     const taken = usable.includes("*") ? sum(named([...dynamic, ...volumes])) : 0;
     const left = sum(named(all).filter(isUsable)) - taken;
@@ -92,10 +98,12 @@ function shortageOf(
     ...scalars,
     ...ports.map((port) => lacks(`port ${port}`, ranges.filter((each) => hasPort(each, port)).slice(0, 1))),
     needsPort ? lacks("ports", ranges) : undefined,
-    ...diskTypes.map((type) =>
+    ...(needs.volumes ?? []).map((volume) =>
       lacks(
-        `${type} disk`,
-        statics.filter(({ source }) => source?.type.toLowerCase() === type),
+        `${volume.type} disk`,
+        statics.filter(
+          ({ source }) => source !== undefined && disks.some((disk) => disk.path === source.root && canHold(disk, volume)),
+        ),
       ),
     ),
   ].find((shortage) => shortage !== undefined);

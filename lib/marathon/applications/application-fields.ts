@@ -366,11 +366,15 @@ export interface MarathonPortMapping {
  * @internal
  */
 export interface VolumeFields {
-  /** Path in the container. For a persistent volume, a name without slashes. */
+  /**
+   * Path in the container. For a persistent volume, a name without slashes, which is a folder of the sandbox. An image usually
+   * needs a second volume with its data folder, and with that name as `hostPath`.
+   */
   readonly containerPath: string;
 
   /**
-   * Path on the agent's machine.
+   * Path on the agent's machine, or the `containerPath` of a persistent volume. Any other relative path is a new folder in each
+   * sandbox.
    *
    * @default - the volume is of another kind
    */

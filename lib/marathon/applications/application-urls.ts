@@ -45,7 +45,7 @@ export function firstTcpHost(
   const first = () => (tcpRoutes.length === 0 ? undefined : tcpHostOf(proxies, tcpRoutes[0]));
   const missing =
     tcpRoutes.length === 0
-      ? { what: `host of ${subject} requires a route with tcpPort`, fix: "add one, or use `url` for HTTP" }
+      ? { what: `host of ${subject} requires a route with tcpPort`, fix: "add such a route, or use `url` for HTTP" }
       : { what: `host of ${subject} is unknown, because no Traefik of this app has its port`, fix: "set host in its route" };
   checkLater(scope, () => ({ errors: first() === undefined ? [missing] : [] }));
   const host = first() ?? Lazy.stringValue({ produce: () => first() ?? "" });

@@ -2,6 +2,7 @@ import { integer, mebibytes, text } from "../../settings/value-types";
 import { JAVA_EXPRESSION } from "../../workloads/constraints";
 import { JsonObject } from "../../workloads/definition-catalogue";
 import { DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
+import { volumeEntries } from "../volumes/volume-entries";
 import { MarathonLinuxInfo, MarathonPersistentVolume, MarathonPortMapping } from "./application-fields";
 import { MarathonContainer, MarathonVolume } from "./application-options";
 import { MarathonContainerType, MarathonDiskType, MarathonVolumeMode } from "./field-types";
@@ -161,6 +162,10 @@ function volumeFields(writer: DefinitionWriter, volume: MarathonVolume): JsonObj
   }
   if (persistent !== undefined) {
     const name = text(/^(?!\.{1,2}$)[^/]+$/, "a name without slashes for a persistent volume", "data");
+    if (containerPath.startsWith("/")) {
+      const fix = `use the two entries ${volumeEntries("data", containerPath)}`;
+      throw writer.error("container.volumes.containerPath", `must be ${name.description}`, fix, containerPath);
+    }
     writer.value("container.volumes.containerPath", containerPath, name);
     if (mode !== MarathonVolumeMode.RW) {
       throw writer.error("container.volumes.mode", "must be RW for a persistent volume", "remove it", mode);

@@ -7,6 +7,7 @@ import { DefinitionFile, loadExport, lowerCaseKeys } from "../../workloads/defin
 import { filePartsOf } from "../../workloads/file-properties";
 import { requireApi } from "../../workloads/framework-api";
 import { checkKind, readApplication } from "../files/application-file";
+import { checkRoutedIds, idInFile } from "../files/file-routes";
 import type { IMarathonService } from "../marathon-service";
 import { ADDRESS, checkApplicationMaps, resolveApplication } from "./application-model";
 import { MarathonApplicationOptions } from "./application-options";
@@ -84,7 +85,9 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
   public static fromFile(scope: Construct, id: string, file: string, options: MarathonFileOptions): MarathonApplication {
     const content = readJsonFile(`${scope.node.path}/${id}`, file);
     // The response to `GET /v2/apps/<id>` wraps the definition.
-    return fromJson(scope, id, file, lowerCaseKeys(content).app ?? content, options);
+    const application = fromJson(scope, id, file, lowerCaseKeys(content).app ?? content, options);
+    checkRoutedIds(application.node.path, options, [application.applicationId]);
+    return application;
   }
 
   /**
@@ -99,9 +102,15 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     const parent = new Construct(scope, id);
     const content = readJsonFile(parent.node.path, file);
     checkKind(new DefinitionFile(parent.node.path, file), content, "a list of applications");
-    return loadExport(parent, file, lowerCaseKeys(content).apps ?? content, (name, json) =>
-      fromJson(parent, name, file, json, options),
-    );
+    const definitions: unknown[] = lowerCaseKeys(content).apps ?? content;
+    const ids = definitions.map((json) => idInFile(json));
+    checkRoutedIds(parent.node.path, options, ids);
+
+    // A client can come before its database in the file.
+    for (const [routed, routes] of Object.entries(options.routesById ?? {})) {
+      requireApi(parent, options.marathon).contents.addTcpRoutes([{ id: routed, routes }]);
+    }
+    return loadExport(parent, file, definitions, (name, json) => fromJson(parent, name, file, json, options));
   }
 
   /** Path of the application. */
@@ -169,5 +178,6 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
 function fromJson(scope: Construct, id: string, name: string, json: unknown, options: MarathonFileOptions): MarathonApplication {
   const file = new DefinitionFile(`${scope.node.path}/${id}`, name);
   const properties = readApplication(file, json, requireApi(scope, options.marathon));
-  return file.create(() => new MarathonApplication(scope, id, { ...properties, ...fileOptions(options) }));
+  const routes = options.routesById?.[properties.id];
+  return file.create(() => new MarathonApplication(scope, id, { ...properties, routes, ...fileOptions(options) }));
 }

@@ -10,11 +10,15 @@ import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secre
 import { MarathonApi } from "../marathon-api";
 import { IMarathonService } from "../marathon-service";
 import { POD_CATALOGUE } from "../pods/pod-catalogue";
+import { dataWarnings } from "../volumes/data-warnings";
 import { comparison } from "./application-catalogue";
 import { ApplicationModel } from "./application-model";
 import { addUrlsToOutput, listedUrlsOf } from "./application-urls";
+import { dcosAddressWarning } from "./dcos-addresses";
 import { definitionInput, DefinitionKind, inOrderOfIds, NOUNS } from "./definition-input";
 import { addToRouting } from "./proxies";
+import { MarathonRoute } from "./route-options";
+import { addToTcpServers, unconnectedHosts } from "./tcp-hosts";
 import { checkTcp } from "./tcp-routes";
 import { checkWorkload } from "./workload-checks";
 
@@ -84,6 +88,14 @@ export interface MarathonFileOptions extends MarathonDeploymentOptions {
    * @default - none
    */
   readonly secretEnv?: Record<string, Secret>;
+
+  /**
+   * The `routes` of applications in the file, by their absolute IDs, such as `{ "/db": [{ tcpPort: 5432 }] }`. Routes are labels, so a change
+   * restarts the application. Pods cannot have routes.
+   *
+   * @default - Traefik follows the labels in the file
+   */
+  readonly routesById?: Record<string, MarathonRoute[]>;
 }
 
 /** The options that a file's definitions get. Other properties of the user's object must not override the file. */
@@ -134,6 +146,14 @@ export function deploy(
     checkWorkload(scope, api, workload);
     checkLater(scope, addToRouting(api, { workload, definition: part }, kind === "pods"));
     checkLater(scope, () => checkTcp(api, workload));
+    addToTcpServers(scope, api, workload);
+    checkLater(scope, () => ({
+      warnings: [
+        ...unconnectedHosts(scope, api, workload, part),
+        ...dataWarnings(workload.subject, part, api.masters._pools.all),
+        dcosAddressWarning(workload.subject, part, api.masters),
+      ],
+    }));
   }
   const secrets = {
     service: marathon,

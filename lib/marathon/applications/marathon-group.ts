@@ -6,6 +6,7 @@ import { DefinitionFile } from "../../workloads/definition-file";
 import { filePartsOf, FROM_FILE } from "../../workloads/file-properties";
 import { requireApi } from "../../workloads/framework-api";
 import { checkKind, readGroup } from "../files/application-file";
+import { checkRoutedIds } from "../files/file-routes";
 import { checkApplicationsOfGroup } from "../files/group-file";
 import type { IMarathonService } from "../marathon-service";
 import { checkGroupMaps, resolveGroup } from "./group-model";
@@ -96,8 +97,10 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
     const api = requireApi(scope, options.marathon);
     try {
       const { dependencies, ...group } = readGroup(source, content, api);
-      const { secretEnv, ...common } = fileOptions(options);
-      const properties = { ...withSecretEnv(group, secretEnv), ...common, [FROM_FILE]: { ...filePartsOf(group), dependencies } };
+      const ids = applicationsIn(group).map((each) => each.id);
+      checkRoutedIds(path, options, ids);
+      const { secretEnv: _, ...common } = fileOptions(options);
+      const properties = { ...withOptions(group, options), ...common, [FROM_FILE]: { ...filePartsOf(group), dependencies } };
       return source.create(() => new MarathonGroup(scope, id, properties));
     } catch (error) {
       checkApplicationsOfGroup(path, file, content, api);
@@ -158,7 +161,9 @@ function applicationsIn({
   return [...applications, ...groups.flatMap(applicationsIn)];
 }
 
-function withSecretEnv<Group extends MarathonInnerGroup>(group: Group, secretEnv: MarathonFileOptions["secretEnv"]): Group {
-  const applications = group.applications?.map((application) => ({ ...application, secretEnv }));
-  return { ...group, applications, groups: group.groups?.map((inner) => withSecretEnv(inner, secretEnv)) };
+/** Gives the applications of a file the properties that JSON cannot have. */
+function withOptions<Group extends MarathonInnerGroup>(group: Group, options: MarathonFileOptions): Group {
+  const { secretEnv, routesById = {} } = options;
+  const applications = group.applications?.map((each) => ({ ...each, secretEnv, routes: routesById[each.id] }));
+  return { ...group, applications, groups: group.groups?.map((inner) => withOptions(inner, options)) };
 }

@@ -1,6 +1,7 @@
 import type { Findings } from "../../core/check-later";
 import { ErrorDetails } from "../../core/errors";
 import { WarningDetails } from "../../core/warning-ids";
+import type { Connections } from "../../network/connections";
 import { JsonObject } from "../../workloads/definition-catalogue";
 import { needsDomain, publicLabel, RouteModel } from "./route-model";
 import type { TcpAddress } from "./tcp-routes";
@@ -24,6 +25,8 @@ export interface Proxy {
 /** The ports of a proxy for TCP routes. */
 export interface TcpProxy {
   readonly ports: readonly number[];
+  /** Where clients connect to. */
+  readonly entrance: Connections;
   /** Opens the ports that an application connects to. */
   admit(client: Workload): void;
   /** Why a client could not connect to an address on one of these ports. */

@@ -1,6 +1,5 @@
 import type { Findings } from "../../core/check-later";
 import { ErrorDetails } from "../../core/errors";
-import { escapeRegExp } from "../../core/regular-expressions";
 import { WarningDetails } from "../../core/warning-ids";
 import { Json, lazyJson } from "../../workloads/definition-catalogue";
 import { DefinitionWriter } from "../../workloads/definition-writer";
@@ -51,11 +50,7 @@ export function checkTcp(service: Service, application: Workload): Findings {
   const findings = [checkServer(service, application), checkClient(service, application)];
   return {
     errors: findings.flatMap(({ errors = [] }) => errors),
-    warnings: [
-      ...findings.flatMap(({ warnings = [] }) => warnings),
-      ...unconnectedDependencies(service, application),
-      ...hostsWithoutDependency(service, application),
-    ],
+    warnings: [...findings.flatMap(({ warnings = [] }) => warnings), ...unconnectedDependencies(service, application)],
   };
 }
 
@@ -124,19 +119,4 @@ function unconnectedDependencies({ contents }: Service, { id, subject, connectsT
     const what = `dependencies of ${subject} only wait for ${server.subject}, and open no connection to it`;
     return isDatabase && !isConnected ? [{ id: "dependency-without-connection", what, fix }] : [];
   });
-}
-
-/** Applications whose `host` a client uses, although only `dependencies` would open the connection. */
-function hostsWithoutDependency({ contents }: Service, { id, subject, texts = [], connectsTo = [] }: Workload): WarningDetails[] {
-  const isUsed = (host: string) => {
-    const wholeName = new RegExp(`(?<![\\w.-])${escapeRegExp(host)}(?![\\w-])`);
-    return texts.some((text) => wholeName.test(text));
-  };
-  return [...contents.readHosts]
-    .filter(([server, host]) => server !== id && !connectsTo.some((address) => address.id === server) && isUsed(host))
-    .map(([server]) => ({
-      id: "dependency-without-connection",
-      what: `${subject} uses the host of the application ${server}, but that opens no connection to it`,
-      fix: `add ${server} to its dependencies`,
-    }));
 }

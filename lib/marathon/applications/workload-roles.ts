@@ -28,7 +28,7 @@ export function usableRoles(api: MarathonApi, workload: Workload): UsableRoles |
   // Marathon drops roles that it is not offered, and then falls back to unreserved resources.
   const offered = accepted.filter((each) => each === "*" || each === role);
   const names = offered.length === 0 ? ["*"] : offered;
-  if ((workload.diskTypes ?? []).length > 0) {
+  if ((workload.volumes ?? []).length > 0) {
     const fix = "give it unreserved resources, which are the only ones that Marathon can reserve for persistent volumes";
     return { names: names.filter((each) => each === "*"), fix };
   }
@@ -39,7 +39,7 @@ export function usableRoles(api: MarathonApi, workload: Workload): UsableRoles |
 /** Throws an error for roles that Marathon rejects, and returns warnings. The roles of an imported Marathon are unknown. */
 export function checkRoles(path: string, api: MarathonApi, workload: Workload): WarningDetails[] {
   const { version, options, principal } = api;
-  const { id, subject, role, acceptedResourceRoles: accepted = ["*"], diskTypes = [] } = workload;
+  const { id, subject, role, acceptedResourceRoles: accepted = ["*"], volumes = [] } = workload;
   const { mesosRole = "*" } = options;
   const warnings: WarningDetails[] = [];
   if (api.isImported || [id, role, mesosRole, ...accepted].some(isUnresolved)) {
@@ -74,7 +74,7 @@ export function checkRoles(path: string, api: MarathonApi, workload: Workload): 
     ...((role ?? mesosRole) === "*" && !isEnforced ? ["options.mesosRole"] : []),
     ...(principal !== undefined ? [] : ["authentication"]),
   ];
-  if (diskTypes.length > 0 && missing.length > 0) {
+  if (volumes.length > 0 && missing.length > 0) {
     throw new ConfigurationError(path, {
       what: `persistent volumes of ${subject} require a Marathon with a principal and a role other than *`,
       fix: `set ${missing.join(" and ")} of the MarathonService`,

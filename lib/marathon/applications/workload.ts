@@ -1,8 +1,9 @@
 import { ErrorDetails } from "../../core/errors";
 import { DockerTask } from "../../mesos/security/docker-root";
 import { AgentRequirements, cniNetworksOf } from "../../workloads/matching-agents";
+import { VolumeNeeds } from "../../workloads/matching-disks";
 import { isolatorsIf, NeededIsolator } from "../../workloads/needed-isolators";
-import { MarathonApplicationOptions, MarathonContainer } from "./application-options";
+import { MarathonApplicationOptions, MarathonContainer, MarathonVolume } from "./application-options";
 import { MarathonContainerType } from "./field-types";
 import { RouteModel, TcpRouteModel } from "./route-model";
 import type { TcpAddress } from "./tcp-routes";
@@ -14,10 +15,8 @@ export interface Workload extends AgentRequirements {
   /** Its routes for HTTP. Undefined without the property `routes`. */
   readonly routes?: readonly RouteModel[];
   readonly tcpRoutes?: readonly TcpRouteModel[];
-  /** The TCP routes of its dependencies. */
+  /** The TCP routes of its dependencies. Undefined for a pod, which cannot have any. */
   readonly connectsTo?: readonly TcpAddress[];
-  /** Its command line and the values of its variables, in which it can name other applications. */
-  readonly texts?: readonly string[];
   /** Whether a health check or a readiness check shows that it speaks HTTP. */
   readonly hasHttpCheck?: boolean;
   readonly role?: string;
@@ -44,9 +43,7 @@ export function applicationWorkload(
   const { id, instances = 1, container = {}, networks = [], portDefinitions = [{}], labels = {} } = options;
   const { docker, type = MarathonContainerType.DOCKER, portMappings = [], volumes = [] } = container;
   const image = docker && (type === MarathonContainerType.DOCKER ? "docker" : "mesos");
-  const persistent = volumes.flatMap((volume) => volume.persistent ?? []);
-  // Disks with a profile come from resource providers.
-  const local = persistent.filter(({ profileName }) => profileName === undefined);
+  const persistent = volumes.flatMap(volumeNeeds);
   const required = options.requirePorts === true ? portDefinitions.map(({ port = 0 }) => port) : [];
   const ports = [...required, ...portMappings.map(({ hostPort = 0 }) => hostPort)];
   const hasOwnNetwork = (networks[0]?._mode ?? "host") !== "host";
@@ -60,20 +57,19 @@ export function applicationWorkload(
     resources: {
       cpus: options.cpus ?? 1,
       mem: options.mem?.toMebibytes() ?? 128,
-      disk: local.reduce((sum, { size }) => sum + size.toMebibytes(), options.disk?.toMebibytes() ?? 0),
+      disk: options.disk?.toMebibytes(),
       gpus: options.gpus,
     },
     constraints: options.constraints,
     ports: ports.filter((port) => port !== 0),
     requiresServicePort: required.includes(0),
     portCount: (hasOwnNetwork ? portMappings : portDefinitions).length,
-    texts: [options.cmd ?? [], options.args ?? [], Object.values(options.env ?? {})].flat(),
     hasHttpCheck: [...(options.healthChecks ?? []), ...(options.readinessChecks ?? [])].some(isHttpCheck),
     hasHostPorts: portMappings.some(({ hostPort }) => hostPort !== undefined),
     network: networks[0]?._name,
     dockerTask: image === "docker" ? { hasOwnNetwork, parameters: docker?.parameters } : undefined,
     cniNetworks: image === "docker" ? [] : cniNetworksOf(networks, bridgeName),
-    diskTypes: persistent.map((volume) => (local.includes(volume) ? (volume.type ?? "root") : "profile")),
+    volumes: persistent,
     isolators: image === "docker" ? [] : isolatorsOf(container),
     user: options.user,
     role: options.role,
@@ -82,8 +78,22 @@ export function applicationWorkload(
   };
 }
 
-export function hasPersistentVolume({ diskTypes = [] }: Workload): boolean {
-  return diskTypes.length > 0;
+function volumeNeeds({ containerPath: name, persistent }: MarathonVolume): VolumeNeeds | [] {
+  if (persistent === undefined) {
+    return [];
+  }
+  const { type = "root", profileName, size, maxSize, pathLike } = persistent;
+  return {
+    name,
+    type: profileName === undefined ? type : "profile",
+    size: size.toMebibytes(),
+    maxSize: maxSize?.toMebibytes(),
+    constraints: pathLike === undefined ? [] : [{ _field: "path", _operator: "LIKE", _value: pathLike }],
+  };
+}
+
+export function hasPersistentVolume({ volumes = [] }: Workload): boolean {
+  return volumes.length > 0;
 }
 
 /** Whether an application keeps data, and nothing in its definition suggests that it speaks HTTP. Traefik still gives it a default route. */

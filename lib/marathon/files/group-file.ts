@@ -1,10 +1,10 @@
-import { posix } from "node:path";
 import { DefinitionFile, lowerCaseKeys } from "../../workloads/definition-file";
 import { loadAll } from "../../workloads/invalid-definitions";
 import { resolveApplication } from "../applications/application-model";
 import { checkRoles } from "../applications/workload-roles";
 import type { MarathonApi } from "../marathon-api";
 import { readApplication } from "./application-file";
+import { idInFile } from "./file-routes";
 
 /** Throws an error that lists all invalid applications in the file of a group. The group itself stops at the first one. */
 export function checkApplicationsOfGroup(path: string, name: string, content: unknown, api: MarathonApi): void {
@@ -13,12 +13,11 @@ export function checkApplicationsOfGroup(path: string, name: string, content: un
     const properties = readApplication(file, json, api, group);
     file.check(() => checkRoles(path, api, resolveApplication(path, properties, api).workload));
   };
-  const idOf = (json: unknown, parent: string) => posix.resolve(parent, String(lowerCaseKeys(json).id ?? ""));
   const listOf = (value: unknown): unknown[] => (Array.isArray(value) ? value : []);
   const applicationsIn = (group: unknown, parent: string): Array<readonly [string, () => void]> => {
-    const [{ apps, groups }, id] = [lowerCaseKeys(group), idOf(group, parent)];
+    const [{ apps, groups }, id] = [lowerCaseKeys(group), idInFile(group, parent)];
     return [
-      ...listOf(apps).map((json) => [idOf(json, id), () => check(json, id)] as const),
+      ...listOf(apps).map((json) => [idInFile(json, id), () => check(json, id)] as const),
       ...listOf(groups).flatMap((inner) => applicationsIn(inner, id)),
     ];
   };

@@ -8,6 +8,7 @@ import { filePartsOf, FROM_FILE } from "../../workloads/file-properties";
 import { requireApi } from "../../workloads/framework-api";
 import { deploy, fileOptions, MarathonDeploymentOptions, MarathonFileOptions } from "../applications/marathon-deployment";
 import { checkKind } from "../files/application-file";
+import { checkRoutedIds } from "../files/file-routes";
 import { IMarathonService } from "../marathon-service";
 import { resolvePod } from "./pod-model";
 
@@ -55,8 +56,9 @@ export class MarathonPod extends Construct {
   public static fromFile(scope: Construct, id: string, file: string, options: MarathonFileOptions): MarathonPod {
     const path = `${scope.node.path}/${id}`;
     const definition = readJsonFile(path, file) as FileJson;
-    const source = new DefinitionFile(path, file);
+    const source = new DefinitionFile(path, file, "pod");
     checkKind(source, definition, "a pod");
+    checkRoutedIds(path, options, []);
     const properties = { ...fileOptions(options), definition, [FROM_FILE]: { source } };
     return source.create(() => new MarathonPod(scope, id, properties));
   }
@@ -76,7 +78,7 @@ export class MarathonPod extends Construct {
       });
     }
     const { source } = filePartsOf(props);
-    const property = new DefinitionFile(path, "definition");
+    const property = new DefinitionFile(path, "definition", "pod");
     const pod = resolvePod(path, source ?? property, props.definition, api, props.secretEnv);
     property.reportTo(this);
     this.podId = pod.id;

@@ -5,6 +5,7 @@ import { DefinitionFile, FileJson } from "../../workloads/definition-file";
 import { DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
 import { FROM_FILE, networksOf, withUnknownFields } from "../../workloads/file-properties";
 import { cniNetworksOf } from "../../workloads/matching-agents";
+import { VolumeNeeds } from "../../workloads/matching-disks";
 import { isolatorsIf } from "../../workloads/needed-isolators";
 import { ApplicationModel, checkApplicationId, constraintDefinition } from "../applications/application-model";
 import { MarathonNetwork } from "../applications/network";
@@ -18,6 +19,7 @@ import { sharingOf } from "./shared-cgroups";
 const IN_FILES = POD_CATALOGUE.with({
   id: "string",
   version: "any",
+  "volumes[].persistent.constraints": "list[]",
   "scheduling.unreachableStrategy": "string",
   "scheduling.unreachableStrategy.inactiveAfterSeconds": "int",
   "scheduling.unreachableStrategy.expungeAfterSeconds": "int",
@@ -69,7 +71,7 @@ function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options,
   const containers: FileJson[] = pod.containers;
   const { placement = {}, upgrade = {} } = pod.scheduling ?? {};
   const instances = pod.scaling?.instances ?? 1;
-  const persistent: FileJson[] = pod.volumes?.flatMap((volume: FileJson) => volume.persistent ?? []) ?? [];
+  const persistent: VolumeNeeds[] = pod.volumes?.flatMap(volumeNeeds) ?? [];
   const amount = (place: string, name: string, values?: FileJson): number =>
     values?.[name] ?? POD_CATALOGUE.defaultOf(`${place}.${name}`) ?? 0;
   const total = (name: string) =>
@@ -92,7 +94,7 @@ function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options,
     ),
     ports: containers.flatMap(({ endpoints = [] }) => endpoints.flatMap(({ hostPort }: FileJson) => hostPort || [])),
     cniNetworks: cniNetworksOf(networksOf(file, MarathonNetwork, pod.networks, options.defaultNetworkName) ?? [], bridgeName),
-    diskTypes: persistent.map(({ type = "root", profileName }) => (profileName === undefined ? type : "profile")),
+    volumes: persistent,
     isolators: isolatorsIf({
       "volume/secret": pod.volumes?.some(({ secret }: FileJson) => secret !== undefined),
       "linux/seccomp": [pod, ...containers].some(({ linuxInfo }) => linuxInfo?.seccomp?.profileName !== undefined),
@@ -106,5 +108,19 @@ function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options,
       persistent.length > 0
         ? undefined
         : { property: "scheduling.upgrade", minimumHealthCapacity: upgrade.minimumHealthCapacity ?? 1 },
+  };
+}
+
+function volumeNeeds({ name, persistent }: FileJson): VolumeNeeds | [] {
+  if (persistent === undefined) {
+    return [];
+  }
+  const { type = "root", profileName, size = 0, maxSize, constraints = [] } = persistent;
+  return {
+    name,
+    type: profileName === undefined ? type.toLowerCase() : "profile",
+    size,
+    maxSize,
+    constraints: constraints.map(([_field, _operator = "", _value]: string[]) => ({ _field, _operator, _value })),
   };
 }

@@ -1,6 +1,7 @@
 import { Size } from "../../core/size";
 import { instanceStoreOf, nvidiaGpusOf } from "../../nodes/aws/instance-type";
 import { INodes } from "../../nodes/nodes";
+import { hasRootDisk } from "../resources/resource-model";
 import type { MesosAgentPoolProps } from "./mesos-agent-pool-props";
 
 /** The default size of `workDirVolume`. */
@@ -21,15 +22,21 @@ export interface AgentHardware {
   readonly typeProperty?: string;
   /** The property that sets the size of its work directory, for advice. */
   readonly diskProperty?: string;
+  /** Whether `mountDisks` has added the disk of the work directory to the resources, for advice. */
+  readonly derivesDisk?: boolean;
 }
 
 /** The machines of a pool in AWS. `undefined` for existing hosts. */
-export function agentHardware({ _machines: { aws, scaling } }: INodes, props: MesosAgentPoolProps): AgentHardware | undefined {
+export function agentHardware(
+  path: string,
+  { _machines: { aws, scaling } }: INodes,
+  props: MesosAgentPoolProps,
+): AgentHardware | undefined {
   if (aws === undefined) {
     return undefined;
   }
   const { spec } = aws;
-  const { capacity, nodes, workDirVolume, instanceStore = false } = props;
+  const { capacity, nodes, workDirVolume, instanceStore = false, mountDisks = [], resources } = props;
   const types = capacity?._instanceTypes ?? [spec.instanceType];
   const gpus = types.flatMap((type) => nvidiaGpusOf(type) ?? []);
   const ownType = capacity === undefined ? "`instanceType`" : "`instanceTypes` of `capacity`";
@@ -43,6 +50,7 @@ export function agentHardware({ _machines: { aws, scaling } }: INodes, props: Me
     hasDefaultImage: spec.options.image === undefined,
     typeProperty: nodes === undefined ? ownType : `\`instanceType\` of ${nodes.node.path}`,
     diskProperty: scaling === undefined ? "`workDirVolume`" : "`rootVolumeSize`",
+    derivesDisk: mountDisks.length > 0 && !hasRootDisk(resources?._checked(path) ?? []),
   };
 }
 

@@ -6,6 +6,7 @@ import { parseRepository } from "../containers/ecr-repositories";
 import { MesosContainersProps } from "../containers/mesos-containers-props";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { MesosResources } from "../resources/mesos-resources";
+import { Resource } from "../resources/resource-model";
 import { AgentHardware, largerMachines } from "./agent-hardware";
 import { ResourcesByRole, resourcesByRole } from "./reserved-resources";
 
@@ -26,8 +27,9 @@ export interface AgentOffer {
   readonly executorRegistrationTimeout: Duration;
   /** Whether the disk is on the instance's local disks, which a stop erases. */
   readonly hasInstanceStore: boolean;
-  readonly hasMountDisk: boolean;
-  readonly hasPathDisk: boolean;
+  readonly disks?: readonly OfferedDisk[];
+  /** The path of the sandbox in images, if the flag sets one. */
+  readonly sandboxDirectory?: string;
   /** In lower case: `docker`, `appc`. */
   readonly imageProviders?: readonly string[];
   /** ECR repositories that agents have credentials for. */
@@ -37,6 +39,16 @@ export interface AgentOffer {
   readonly killsSharedCgroups?: "certainly" | "probably";
   /** `undefined` if the agents have no fault domain. The names can be references. */
   readonly faultDomain?: { readonly region: string; readonly zone: string };
+}
+
+/** One disk of an agent, for all roles together. */
+export interface OfferedDisk {
+  /** `root` for the work directory, `path`, or `mount`. */
+  readonly type: string;
+  /** Empty for the work directory. */
+  readonly path: string;
+  /** In MiB, and infinite if it is unknown. */
+  readonly size: number;
 }
 
 export interface OfferedNetwork {
@@ -55,7 +67,7 @@ export function agentOffer(
   { cniNetworks: networks = [], ecrRepositories = [], dockerRegistries = [] }: MesosContainersProps = {},
 ): AgentOffer {
   const amount = (name: string, detected?: number) => literalAmount(resources._total(path, name) ?? detected);
-  const disks = resources._checked(path).map(({ source }) => source?.type);
+  const disks = offeredDisks(resources._checked(path));
   const domain = flags.domain?.fault_domain;
   const isolators = literalList(flags.isolation);
   const isolatesGpus = isolators?.includes("gpu/nvidia");
@@ -74,15 +86,16 @@ export function agentOffer(
     waysToGrow: {
       cpus: wayToGrow("cpus"),
       mem: wayToGrow("mem"),
-      disk: wayToGrow("disk"),
+      disk: hardware.derivesDisk === true ? largerMachines(hardware, "disk") : wayToGrow("disk"),
       gpus: amounts.gpus === 0 ? "`nvidiaGpus` on machines with GPUs" : moreGpus,
     },
     isolators,
     byRole: resourcesByRole(resources._checked(path), amounts, flags.defaultRole),
     executorRegistrationTimeout: flags.executorRegistrationTimeout ?? Duration.minutes(1),
     hasInstanceStore: hardware.hasInstanceStore === true,
-    hasMountDisk: disks.includes("MOUNT"),
-    hasPathDisk: disks.includes("PATH"),
+    // An agent detects the disk of its work directory only if its resources have no disk at all.
+    disks: disks.length > 0 ? disks : [{ type: "root", path: "", size: amounts.disk ?? Infinity }],
+    sandboxDirectory: flags.sandboxDirectory,
     imageProviders: literalList(flags.imageProviders)?.map((name) => name.toLowerCase()),
     repositories:
       flags.dockerConfig === undefined
@@ -101,6 +114,18 @@ export function agentOffer(
           })),
     faultDomain: domain && { region: domain.region?.name, zone: domain.zone?.name },
   };
+}
+
+export function offeredDisks(resources: readonly Resource[]): OfferedDisk[] {
+  const disks = new Map<string, OfferedDisk>();
+  for (const { name, value, source } of resources) {
+    if (name === "disk" && value.kind === "scalar") {
+      const { type = "root", root: path = "" } = source ?? {};
+      const size = (disks.get(path)?.size ?? 0) + (literalAmount(value.scalar) ?? Infinity);
+      disks.set(path, { type: type.toLowerCase(), path, size });
+    }
+  }
+  return [...disks.values()];
 }
 
 /** The disk that an agent offers on a file system of this size, in MiB. */

@@ -114,6 +114,7 @@ export function resolveAgents(
     offer: {
       ...agentOffer(path, hardware ?? {}, resources, flags, props),
       ...(keepsFlag(kept, "isolation") || keepsFlag(kept, "resources") ? { hasGpus: undefined, isolators: undefined } : {}),
+      ...(keepsFlag(kept, "resources") ? { disks: undefined } : {}),
       killsSharedCgroups: killsSharedCgroups(os, flags, packages, hardware?.hasDefaultImage),
     },
     warnings: [

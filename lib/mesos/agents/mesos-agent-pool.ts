@@ -46,6 +46,7 @@ import { ecrAccess } from "./ecr-access";
 import { ImportedAgentPool, MesosAgentPoolAttributes } from "./imported-agent-pool";
 import { inheritPackages } from "./inherited-packages";
 import { addInstanceStore, instanceStoreSettings } from "./instance-store";
+import { missingPrograms } from "./isolator-programs";
 import { resolveAgents } from "./mesos-agent-model";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
 import { mesosAgentRole } from "./mesos-agent-role";
@@ -145,7 +146,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     const inherited = props.packages === undefined ? inheritPackages(masters, this.nodes) : undefined;
     const ecr = ecrAccess(path, props.ecrRepositories, aws?.instanceProfile.partition);
     const { mountDisks = [] } = props;
-    const hardware = agentHardware(this.nodes, props);
+    const hardware = agentHardware(path, this.nodes, props);
     const model = resolveAgents(
       path,
       {
@@ -223,7 +224,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     warnAboutDiscontinuedRepository(this, model.packages, this.nodes.operatingSystem);
     checkLater(this, () => ({
       errors: roleErrors(model.roles, masters._security),
-      warnings: [uncomparedTypesWarning(props.capacity)],
+      warnings: [uncomparedTypesWarning(props.capacity), ...missingPrograms(this.nodes, model)],
     }));
     checkFaultDomain(this, this.nodes, masters, props.flags?.domain !== undefined);
     if (!keepsTls(model.kept)) {

@@ -3,6 +3,7 @@ import { Size } from "../../core/size";
 import { DEFAULT_VOLUME_SIZE } from "../../nodes/content/content-model";
 import { AdditionalVolume } from "../../nodes/content/content-props";
 import { MesosResource, MesosResources } from "../resources/mesos-resources";
+import { hasRootDisk } from "../resources/resource-model";
 import { detectedDisk } from "./agent-offer";
 
 /** A data volume that agents offer as a disk of type `MOUNT`. A framework uses the whole disk for one persistent volume. */
@@ -37,7 +38,7 @@ export function withMountDisks(
   }
   const usable = (size = DEFAULT_VOLUME_SIZE) => Size.mebibytes(Math.floor(size.toMebibytes() * USABLE));
   // Agents with any disk resource no longer detect the disk of their work directory, which sandboxes need.
-  const hasDisk = resources._checked(path).some(({ name, source }) => name === "disk" && source === undefined);
+  const hasDisk = hasRootDisk(resources._checked(path));
   return [
     ...(hasDisk ? [] : [MesosResource.scalar("disk", Math.floor(detectedDisk(usable(workVolume)) ?? 0))]),
     ...disks.map((disk) => MesosResource.mountDisk(disk.mountPoint, usable(disk.size), { role: disk.role })),

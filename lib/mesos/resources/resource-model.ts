@@ -34,6 +34,11 @@ export function rangesOf(resources: readonly Resource[], wanted: string): MesosR
   return resources.flatMap(({ name, value }) => (name === wanted && value.kind === "ranges" ? value.ranges : []));
 }
 
+/** Whether the resources have the disk of the work directory. */
+export function hasRootDisk(resources: readonly Resource[]): boolean {
+  return resources.some(({ name, source }) => name === "disk" && source === undefined);
+}
+
 /** The name of a resource in errors and in Mesos' text format: `ports(develop)`. */
 export function label(resource: Resource): string {
   return resource.role === undefined ? resource.name : `${resource.name}(${resource.role})`;

@@ -156,12 +156,18 @@ function constraintDefinition(writer: DefinitionWriter, { _field, _operator, _va
   return { attribute: _field, operator, value: _value };
 }
 
+/** The texts in which a job can name a server. */
+export function jobTexts({ cmd = "", args = [], env = {}, docker }: MetronomeJobOptions): string[] {
+  return [cmd, ...args, ...Object.values(env), ...(docker?.parameters ?? []).map(({ value }) => value)];
+}
+
 /** Returns what a job requires of agents. */
 export function jobRequirements(job: MetronomeJobOptions, defaultUser?: string): AgentRequirements {
   const { id, cpus = 1, mem, disk, gpus, docker, ucr, networks = [], constraints, user = defaultUser } = job;
   return {
     subject: `the job ${id}`,
     resources: { cpus, mem: mem?.toMebibytes() ?? 128, disk: disk?.toMebibytes(), gpus },
+    volumes: [],
     image: docker === undefined ? ucr && "mesos" : "docker",
     imageNames: [docker, ucr].flatMap((container) => container?.image ?? []),
     cniNetworks: docker === undefined ? cniNetworksOf(networks) : [],

@@ -18,13 +18,15 @@ import { DefinitionFile, loadExport, lowerCaseKeys } from "../../workloads/defin
 import { comparingAllFields, filePartsOf } from "../../workloads/file-properties";
 import { requireApi } from "../../workloads/framework-api";
 import { gpuRequirements } from "../../workloads/gpu-offers";
+import { poolsFor } from "../../workloads/matching-agents";
 import { validatePlacement } from "../../workloads/placement-checks";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
+import { closedPortWarnings } from "../../workloads/tcp-servers";
 import type { IMetronomeService } from "../metronome-service";
 import { JobDependencies } from "./dependents";
 import { CATALOGUE } from "./job-catalogue";
 import { readJob } from "./job-file";
-import { checkJobMaps, jobRequirements, resolveJob } from "./job-model";
+import { checkJobMaps, jobRequirements, jobTexts, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
 import { hasExpired } from "./schedule-model";
 
@@ -246,12 +248,17 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     validatePlacement(this, metronome.masters, requirements, principal);
     const hasOwnNetwork = (props.networks?.[0]?._mode ?? "host") !== "host";
     const dockerTask = props.docker && { hasOwnNetwork, parameters: props.docker.parameters };
-    checkLater(this, () => ({ warnings: [dockerRootWarning(metronome.masters._security, requirements.subject, dockerTask)] }));
+    checkLater(this, () => ({
+      warnings: [
+        dockerRootWarning(metronome.masters._security, requirements.subject, dockerTask),
+        ...closedPortWarnings(this, requirements.subject, jobTexts(props), () => poolsFor(metronome.masters, requirements)),
+      ],
+    }));
   }
 }
 
 function fromJson(scope: Construct, id: string, name: string, json: unknown, options: MetronomeDeploymentOptions): MetronomeJob {
-  const file = new DefinitionFile(`${scope.node.path}/${id}`, name);
+  const file = new DefinitionFile(`${scope.node.path}/${id}`, name, "job");
   const { metronome, stopCurrentJobRuns, timeout, dependsOn, removalPolicy, secretEnv } = options;
   const job = readJob(file, json);
   return file.create(

@@ -23,7 +23,13 @@ test.each([
   ["g4dn.xlarge", 4, undefined],
   ["m5.metal", undefined, undefined],
 ])("an agent on %s offers what it detects", (instanceType, cpus, mem) => {
-  const nothingElse = { gpus: 0, hasMountDisk: false, hasPathDisk: false, imageProviders: [], cniNetworks: [], repositories: [] };
+  const nothingElse = {
+    gpus: 0,
+    disks: [{ type: "root", size: 45 * 1024 }],
+    imageProviders: [],
+    cniNetworks: [],
+    repositories: [],
+  };
   expect(offer({ instanceType })).toMatchObject({ cpus, mem, disk: 45 * 1024, ...nothingElse });
 });
 
@@ -45,7 +51,7 @@ test("an agent offers what its properties define", () => {
   ).toMatchObject({
     cpus: 4,
     disk: 1024,
-    hasPathDisk: true,
+    disks: [{ type: "path", path: "/mnt/a", size: 1024 }],
     imageProviders: ["docker"],
     cniNetworks: [
       { name: "web", isHostLocalBridge: true, mapsPorts: true },

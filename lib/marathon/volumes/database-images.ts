@@ -1,0 +1,60 @@
+import { posix } from "node:path";
+import { isUnresolved } from "../../machine/unresolved";
+import { TaskContainer } from "./task-containers";
+
+/** Where an image of a database writes. */
+export interface DataFolder {
+  readonly path: string;
+  /** The image's own `VOLUME`. Docker creates a new one for each container, unless something is mounted exactly there. */
+  readonly imageVolume: string;
+  /** The variable or the option that moves the data. Only for databases that refuse a new folder with content. */
+  readonly setting?: string;
+}
+
+const at = (path: string, setting?: string): DataFolder => ({ path, imageVolume: path, setting });
+
+const FOLDERS = new Map([
+  ["cassandra", at("/var/lib/cassandra")],
+  ["mariadb", at("/var/lib/mysql")],
+  ["mongo", at("/data/db")],
+  ["mysql", at("/var/lib/mysql", "--datadir")],
+]);
+
+/** The name, the tag, and the digest of one of Docker's official images, also in a mirror. */
+const OFFICIAL = /^(?:docker\.io\/|(?:.+\/)?library\/)?([a-z]+)(?::([\w.-]+))?(@.+)?$/;
+
+const MOVES_DATA = /^-[Df]|datadir|data_directory|dbpath|config|defaults/;
+
+/** `undefined` for other images, and if the definition can run a client or move the data to an unknown place. */
+export function dataFolderOf(container: TaskContainer): DataFolder | undefined {
+  const { image = "", command } = container;
+  const [, name, tag, digest] = OFFICIAL.exec(image) ?? [];
+  const startsServer = command.length === 0 || /^(-.*|postgres|mysqld|mariadbd|mongod)$/.test(command[0]);
+  if (!startsServer || command.some((argument) => MOVES_DATA.test(argument) || isUnresolved(argument))) {
+    return undefined;
+  }
+  if (name !== "postgres") {
+    return FOLDERS.get(name);
+  }
+
+  const major = /^\d+/.exec(tag ?? "")?.[0];
+  return major === undefined && digest !== undefined ? undefined : postgresFolder(container, major);
+}
+
+/** @param major `undefined` for the latest version */
+function postgresFolder({ kind, env, workdir = "/" }: TaskContainer, major?: string): DataFolder | undefined {
+  const standard =
+    Number(major) < 18
+      ? at("/var/lib/postgresql/data", "PGDATA")
+      : { ...at("/var/lib/postgresql", "PGDATA"), path: `/var/lib/postgresql/${major ?? "<version>"}/docker` };
+  if (!("PGDATA" in env)) {
+    return standard;
+  }
+
+  const { PGDATA: path } = env;
+  if (path === undefined || isUnresolved(path)) {
+    return undefined;
+  }
+  // Only Mesos starts the image in the sandbox.
+  return { ...standard, path: kind === "docker" ? posix.resolve("/", workdir, path) : path };
+}

@@ -1,0 +1,111 @@
+import { IConstruct } from "constructs";
+import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../core/aws";
+import { escapeRegExp } from "../core/regular-expressions";
+import { WarningDetails } from "../core/warning-ids";
+import { ConnectionRule } from "../network/connection-rule";
+import { Connections, IConnectable } from "../network/connections";
+import { Port } from "../network/port";
+
+/** An application with a TCP route. Its functions are complete only during synthesis. */
+export interface TcpServer {
+  readonly id: string;
+  readonly port: number;
+  /** The texts that stand for its host name in the properties of a client. */
+  hosts(): readonly string[];
+  /** Where clients connect to. `undefined` if Traefik is in a different app. */
+  entrance(): Connections | undefined;
+}
+
+/** Agent pools, or a component on its own machines. */
+export type Clients = ReadonlyArray<IConstruct & IConnectable>;
+
+interface Registry {
+  readonly servers: TcpServer[];
+  /** The allowed ports, by the client and then by the server. */
+  readonly allowed: Map<Connections, Map<Connections, Port[]>>;
+}
+
+const REGISTRIES = new WeakMap<object, Registry>();
+
+export function addTcpServer(scope: IConstruct, server: TcpServer): void {
+  const registry = REGISTRIES.get(scope.node.root) ?? newRegistry(scope);
+  registry.servers.push(server);
+}
+
+function newRegistry(scope: IConstruct): Registry {
+  const registry: Registry = { servers: [], allowed: new Map() };
+  ConnectionRule.forEach(scope, (_, { from, to, port }) => {
+    const targets = registry.allowed.get(from) ?? new Map<Connections, Port[]>();
+    registry.allowed.set(from, targets.set(to, [...(targets.get(to) ?? []), port]));
+  });
+  REGISTRIES.set(scope.node.root, registry);
+  return registry;
+}
+
+/** Whether a text has this host name, and not only a longer one. */
+export function namesHost(texts: readonly string[], host: string): boolean {
+  const wholeName = new RegExp(`(?<![\\w.-])${escapeRegExp(host)}(?!\\.?[\\w-])`);
+  return texts.some((text) => wholeName.test(text));
+}
+
+/** The servers that the texts name, each with the clients that no rule connects to it. Call it during synthesis. */
+export function closedServers(
+  scope: IConstruct,
+  texts: readonly string[],
+  clients: () => Clients,
+): Array<{ readonly server: TcpServer; readonly blocked: Clients }> {
+  const { servers = [], allowed } = REGISTRIES.get(scope.node.root) ?? {};
+  return servers.flatMap((server) => {
+    const [{ port }, to] = [server, server.entrance()];
+    if (to === undefined || !server.hosts().some((host) => namesHost(texts, host))) {
+      return [];
+    }
+
+    const blocked = clients().filter(({ connections: from }) => {
+      const ports = allowed?.get(from)?.get(to) ?? [];
+      return !ports.some((each) => covers(each, port)) && !isOpenToNetworks(from, to, port);
+    });
+    return blocked.length === 0 ? [] : { server, blocked };
+  });
+}
+
+/**
+ * Warns about a client without `dependencies` on applications, such as a job, that names a server on a closed port.
+ *
+ * @param texts its command and the values of its variables
+ */
+export function closedPortWarnings(
+  scope: IConstruct,
+  subject: string,
+  texts: readonly string[],
+  clients: () => Clients,
+): WarningDetails[] {
+  return closedServers(scope, texts, clients).map(({ server: { id, port }, blocked }) => ({
+    id: "dependency-without-connection",
+    what: `${subject} uses the host of the application ${id}, but no rule opens the port ${port} to ${blocked.map(({ node }) => node.path).join(" and ")}`,
+    fix: `call traefik.connections.allowFrom(client, Port.tcp(${port}), "clients of ${id}") with ${blocked.length === 1 ? "that construct" : "each of them"} as the client`,
+  }));
+}
+
+/** Whether `allowToCidr()` and `allowFromCidr()` have opened each end that has a security group. Any network counts. */
+function isOpenToNetworks(from: Connections, to: Connections, port: number): boolean {
+  const ends = [[from, VpcSecurityGroupEgressRule] as const, [to, VpcSecurityGroupIngressRule] as const];
+  return ends
+    .filter(([{ _peer }]) => "securityGroupId" in _peer)
+    .every(([{ _scope }, Rule]) =>
+      ConnectionRule.resourcesIn(_scope).some(
+        (rule) =>
+          rule instanceof Rule &&
+          rule.cidrIpv4Input !== undefined &&
+          covers({ protocol: rule.ipProtocolInput, fromPort: rule.fromPortInput, toPort: rule.toPortInput }, port),
+      ),
+    );
+}
+
+function covers(
+  range: { readonly protocol?: string; readonly fromPort?: number; readonly toPort?: number },
+  port: number,
+): boolean {
+  const { protocol, fromPort = port, toPort = port } = range;
+  return protocol !== "udp" && fromPort <= port && port <= toPort;
+}

@@ -1,0 +1,118 @@
+import { TerraformVariable } from "cdktf";
+import { MarathonApplication, MarathonPod, Size } from "../../../lib";
+import { snippets } from "../../support/snippets/snippets";
+import { findings, platform } from "./platform";
+
+const { stack, marathon, fromFile } = platform({ isolators: ["docker/volume"] });
+let count = 0;
+
+const DATA = { containerPath: "data", persistent: { size: 100 } };
+const WHOLE_DISK = { containerPath: "data", persistent: { size: 100, type: "mount" } };
+const POSTGRES = "/var/lib/postgresql/data";
+
+const mapped = (containerPath: string, hostPath = "data") => ({ containerPath, hostPath });
+const parameter = (key: string, value: string) => ({ parameters: [{ key, value }] });
+
+function warningsOf(
+  image: string,
+  volumes: object[],
+  { type = "DOCKER", parameters, ...fields }: Record<string, unknown> = {},
+): string {
+  const id = `db${count++}`;
+  return findings(fromFile(id, { id, container: { type, docker: { image, parameters }, volumes }, ...fields })).warnings;
+}
+
+type Case = [name: string, image: string, volumes: object[], fields: Record<string, unknown>];
+
+test.each<[...Case, string]>([
+  [
+    "a volume without a second entry",
+    "mysql:8",
+    [DATA],
+    {},
+    'export its data if it already runs, and then give container.volumes both { "containerPath": "data", "persistent": ... } and { "containerPath": "/var/lib/mysql", "hostPath": "data", "mode": "RW" } [ack: unused-volume]',
+  ],
+  ["a different hostPath", "own/db", [DATA, mapped("/db", "pgdata")], {}, '"containerPath": "/db", "hostPath": "data"'],
+  ["a hostPath on the machine", "own/db", [DATA, mapped("/db", "/data")], {}, "nothing refers to it"],
+  ["a path that only ends with the name", "own/db", [DATA], { type: "MESOS", cmd: "db /var/data" }, "nothing refers to it"],
+  ["a longer name", "own/db", [DATA], { args: ["/mnt/mesos/sandbox/database"] }, "nothing refers to it"],
+  ["a relative path in Docker", "postgres", [DATA], { env: { PGDATA: "data" } }, "path, /mnt/mesos/sandbox/data"],
+  ["a variable that no shell expands", "own/db", [DATA], { env: { DIR: "$MESOS_SANDBOX/data" } }, "stays empty"],
+  ["a second volume", "own/db", [DATA, mapped("/db"), { ...DATA, containerPath: "log" }], {}, "the persistent volume log"],
+  ["an external volume", "own/db", [{ containerPath: "data", external: { name: "db" } }], { type: "MESOS" }, '"external": ...'],
+  ["PostgreSQL 18 with the old folder", "postgres:18-alpine", [DATA, mapped(POSTGRES)], {}, `set PGDATA to ${POSTGRES} [`],
+  ["the latest PostgreSQL with the old folder", "postgres", [], parameter("volume", `db:${POSTGRES}`), "set PGDATA"],
+  ["a mount above the image's volume", "postgres:17", [DATA, mapped("/var/lib/postgresql")], {}, `writes to ${POSTGRES},`],
+  ["a database in the sandbox", "docker.io/library/mongo:7", [mapped("/data/db")], {}, "which no volume keeps"],
+  ["a database without any volume", "mysql:5.7", [], { args: ["--skip-log-bin"] }, "also needs a new ID"],
+  ["PostgreSQL at the top of a disk", "postgres:17", [WHOLE_DISK, mapped(POSTGRES)], {}, "keep the folder of one that has data"],
+  ["MySQL at the top of a disk", "mysql:5.7", [WHOLE_DISK, mapped("/var/lib/mysql")], {}, "--datadir to /var/lib/mysql/db"],
+])("warns about %s", (_, image, volumes, fields, message) => {
+  expect(warningsOf(image, volumes, fields).split("\n")).toEqual([expect.stringContaining(message)]);
+});
+
+test.each<Case>([
+  ["both entries", "postgres:17", [DATA, mapped(`${POSTGRES}/`, "./data")], {}],
+  ["PGDATA in the sandbox", "postgres:17", [DATA], { env: { PGDATA: "/mnt/mesos/sandbox/data" } }],
+  ["a variable in Docker's parameters", "postgres", [DATA], parameter("env", "PGDATA=/mnt/mesos/sandbox/data/db")],
+  ["a relative path without Docker", "postgres:17", [DATA], { type: "MESOS", env: { PGDATA: "data" } }],
+  ["a command with the sandbox", "own/db", [DATA], { cmd: 'db --dir="${MESOS_SANDBOX}/data"' }],
+  ["a command that enters the sandbox", "own/db", [DATA], { cmd: "cd $MESOS_SANDBOX && db data" }],
+  ["PostgreSQL 18 with its folder", "postgres:18", [WHOLE_DISK, mapped("/var/lib/postgresql")], {}],
+  ["a subfolder of a disk", "mysql:5.7", [WHOLE_DISK, mapped("/var/lib/mysql", "data/db")], {}],
+  ["PGDATA below the top of a disk", "postgres:17", [WHOLE_DISK, mapped(POSTGRES)], { env: { PGDATA: `${POSTGRES}/db` } }],
+  ["an option that moves the data", "mysql:8", [DATA, mapped("/db")], { args: ["--datadir=/db"] }],
+  ["a folder of the machine", "mongo", [mapped("/data/db", "/srv/mongo")], {}],
+  ["a volume of Docker", "mongo", [], parameter("mount", "source=db,target=/data/db")],
+  ["a client", "postgres:17", [], { cmd: "psql -f report.sql" }],
+  ["a different vendor's image", "bitnami/mysql", [], {}],
+])("accepts %s", (_, image, volumes, fields) => {
+  expect(warningsOf(image, volumes, fields)).toBe("");
+});
+
+test("the guide's database keeps its files at the top of the volume, with every version", () => {
+  const [{ code }] = snippets().filter(({ name }) => name.startsWith("docs/databases.md"));
+  const [, folder] = /containerPath: "(\S+)", hostPath: "data"/.exec(code) ?? [];
+  const [, PGDATA] = /PGDATA: "(\S+)"/.exec(code) ?? [];
+  // Deployed databases have their files there.
+  expect(PGDATA).toBe(folder);
+  expect(warningsOf("postgres:18", [DATA, mapped(folder)], { env: { PGDATA } })).toBe("");
+});
+
+test("the refusal of an absolute path shows both entries", () => {
+  expect(() => warningsOf("mysql", [{ ...DATA, containerPath: "/var/lib/mysql" }])).toThrow(
+    '{ "containerPath": "data", "persistent": ... } and { "containerPath": "/var/lib/mysql", "hostPath": "data", "mode": "RW" }',
+  );
+});
+
+test.each([
+  ["PGDATA", /^$/],
+  ["POSTGRES_USER", /stays empty/],
+])("a reference in %s counts only if it can be a folder", (name, expected) => {
+  const env = { [name]: new TerraformVariable(stack, name, {}).stringValue };
+  const container = {
+    docker: { image: "postgres:17" },
+    volumes: [{ containerPath: "data", persistent: { size: Size.gibibytes(1) } }],
+  };
+  const id = `db${count++}`;
+  expect(findings(new MarathonApplication(stack, id, { marathon, id: `/${id}`, env, container })).warnings).toMatch(expected);
+});
+
+test("accepts a pool's different sandboxDirectory", () => {
+  const json = { id: "db", env: { PGDATA: "/sandbox/data" }, container: { docker: { image: "postgres" }, volumes: [DATA] } };
+  expect(findings(platform({ flags: { sandboxDirectory: "/sandbox" } }).fromFile("Db", json)).warnings).toBe("");
+});
+
+test.each([
+  ["data", /"mountPath": "\/data\/db"/],
+  ["/data/db", /^$/],
+])("checks a pod with the mountPath %s", (mountPath, expected) => {
+  const container = {
+    name: "db",
+    resources: { cpus: 1, mem: 64 },
+    image: { kind: "DOCKER", id: "mongo" },
+    volumeMounts: [{ name: "db", mountPath }],
+  };
+  const definition = { id: `db${count++}`, containers: [container], volumes: [{ name: "db", persistent: { size: 100 } }] };
+  expect(findings(new MarathonPod(stack, definition.id, { marathon, definition })).warnings).toMatch(expected);
+});
