@@ -18,7 +18,7 @@ class Master:
         self.leading, self.leader, self.term = False, None, 0
         self.agents, self.frameworks, self.tasks = {}, {}, {}
         self.lock, self.numbers = threading.RLock(), {"S": 0, "F": 0}
-        self.url, self.masters = zk, None
+        self.url, self.masters, self.can_write = zk, None, True
         quorum = flags.quorum if zk else 1
         self.registry = Registry(flags.work_dir if flags.registry == "replicated_log" else None, quorum,
                                  (lambda: self.masters.replicas()) if zk else None, flags.log_auto_initialize, tls)
@@ -63,10 +63,14 @@ class Master:
             threading.Thread(target=self._lead, daemon=True).start()
 
     def _lead(self):
+        # With TLS, real masters lose this race now and then. Here they lose it always or never, so that no test depends on luck.
+        if self.tls and self.masters and os.environ.get("SIMULATED_LOST_FETCH") and self.masters.left_together():
+            log.error("recovery of the registry failed: the request was lost while the replicas reconnected")
+            os.abort()
         if not self.registry.recover(self.flags.registry_fetch_timeout.seconds, lambda: self.leading):
             log.error(f"recovery of the registry failed: no quorum of {self.flags.quorum} log replicas within {self.flags.registry_fetch_timeout}"
                       f" ({self.registry.seen} seen)")
-            os._exit(1)
+            os.abort()
         log.info("recovered the registry")
         if self.flags.weights and not self.registry.data["weights"]:
             self.registry.data["weights"] = {r: float(w) for r, _, w in (p.partition("=") for p in self.flags.weights.split(","))}
@@ -83,8 +87,15 @@ class Master:
             time.sleep(1)
             self.registry.spread()
 
+    def try_to_save(self):
+        """After one failed write, all later ones fail too."""
+        if self.can_write and not self.registry.write():
+            self.can_write = False
+            log.error("Registrar aborting: no quorum has stored the registry")
+        return self.can_write
+
     def save(self):
-        if not self.registry.write():
+        if not self.try_to_save():
             log.error("the registry could not be stored on a quorum of masters")
             os._exit(1)
 

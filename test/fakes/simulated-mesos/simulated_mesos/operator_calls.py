@@ -39,8 +39,11 @@ class Operator:
                 raise FlagError("a weight must be positive")
         for item in found:
             self.demand("update_weights", principal, item["role"])
+        before = dict(self.data["weights"])
         self.data["weights"].update({i["role"]: i["weight"] for i in found})
-        self.master.save()
+        if not self.master.try_to_save():
+            self.data["weights"] = before
+            return Answer(500, "Failed to update registry")
         return Answer(200)
 
     # Quota.

@@ -127,6 +127,11 @@ class Masters:
             self.leader = leader
             self.changed(leader)
 
+    def left_together(self):
+        """Whether one transaction has removed a master's two znodes, as at the end of its session."""
+        election, replicas = (self.group.client.exists(self.path + below) for below in ("", "/log_replicas"))
+        return replicas is not None and election.pzxid == replicas.pzxid
+
     def replicas(self):
         """Addresses (ip, port) of all log replicas."""
         from kazoo.exceptions import KazooException
