@@ -53,6 +53,9 @@ export interface ListedProblem extends Pick<Problem, "severity" | "what"> {
 /** The default `timeout` of a deployment. */
 const STUCK_MINUTES = 5;
 
+/** Mesos' words for a leader that refuses all writes, which programs/update/mesos_health.py reports. */
+const CANNOT_WRITE = "Registrar aborting";
+
 export const failed = (subject: Problem["subject"], what: string, next: Problem["next"], layer?: Problem["layer"]): Problem => ({
   severity: "failed",
   subject,
@@ -215,6 +218,10 @@ function unhealthyService(health: ClusterHealth, machine: ClusterMachine, servic
   if (disk !== undefined) {
     // A new instance would get the same data volumes.
     return failed(machine, `${what}, and ${disk} is at least ${DISK_PERCENT.failed}% full`, forDisk(disk));
+  }
+  if (problem.includes(CANNOT_WRITE)) {
+    const restart: Advice = (machines) => commandFor(health, `restart ${service}`, machines);
+    return failed(machine, what, forSurvivor(health, machine) ?? restart, "Masters");
   }
   const log = `sudo journalctl -u ${service}`;
   const quorum = health.quorums.find((each) => each.service === service && each.members.has(machine));

@@ -27,6 +27,7 @@ export function healthChecks({ hostname, health }: Pick<MachineConfig, "hostname
  * they print that twice a minute.
  *
  * `goes-last SERVICE 0 FILE` does not wait. It prints `yes` if the service leads, and the other members can be updated before its machine.
+ * Likewise, `is-stuck mesos-master` prints `yes` if that master cannot write its registry until it restarts.
  */
 export function healthProgram(): string {
   return pythonProgram("update.health");

@@ -135,6 +135,8 @@ def run_health_command(params, command, name, seconds="300", record=None):
     service = service_for(name, checks[0] if checks else {})
     if command == "goes-last":
         sys.stdout.write("yes\n" if goes_last(service, params["checks"], record) else "no\n")
+    elif command == "is-stuck":
+        sys.stdout.write("yes\n" if MasterService(name, service.check).is_stuck() else "no\n")
     elif command == "wait" and has_new_registration(service, record):
         sys.stdout.write("mesos-constructs: checking %s later, when all masters know its role and credential\n" % name)
     else:

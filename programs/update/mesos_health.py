@@ -4,13 +4,18 @@ import glob
 import json
 import os
 import re
+import socket
 from typing import Any, Dict, List
 
 from programs.shared.operator_drains import is_held
+from programs.shared.processes import Process, link_target, listeners
 from programs.shared.work_dir import IDENTITY_RECORD, file_system_megabytes
 from programs.update.check_errors import AccessDenied, CheckError, NotServing, PermanentError
 from programs.update.probes import Check, get_json, host_of, port_of, port_state, probe_url
 from programs.update.service import Service
+
+# cli/health/problems.ts recognizes the problem by the same words.
+REGISTRAR_ABORTED = re.compile(b"E[^]]*] Registrar aborting: ")
 
 
 def leader_known_to(check, url, names):
@@ -48,6 +53,27 @@ def inactive_agents(agents, master, hostnames):
     ]
 
 
+def has_aborted_registrar(process):
+    # type: (Process) -> bool
+    """After one failed write, a leader refuses all others. No metric and no reading call shows that, but its log of errors does.
+
+    The open file belongs to the running process, and stays readable after its deletion.
+    """
+    files = [path for path in glob.glob(process.folder + "/fd/*") if ".log.ERROR." in link_target(path)]
+    for path in files:
+        with open(path, "rb") as log:
+            if any(REGISTRAR_ABORTED.match(line) for line in log):
+                return True
+    return False
+
+
+def answers_at(process, host):
+    # type: (Process, str) -> bool
+    """A second master on the machine can use the same port at a different address."""
+    flags = process.options("MESOS_")
+    return flags.get("hostname") == host or flags.get("ip") in (None, "0.0.0.0", socket.gethostbyname(host))
+
+
 class MasterService(Service):
     def recovered(self, url):
         # type: (str) -> None
@@ -83,10 +109,22 @@ class MasterService(Service):
         self.recovered(member)
         return "leader" if self.is_elected(member) else "follower"
 
+    def is_stuck(self):
+        # type: () -> bool
+        """Whether only a restart can repair it. Its replica still votes, so that restart needs the quorum of the others."""
+        url = self.check["url"]
+        return any(has_aborted_registrar(process) and answers_at(process, host_of(url)) for process in listeners(port_of(url)))
+
+    def check_can_write(self):
+        # type: () -> None
+        if self.is_stuck():
+            raise PermanentError("it leads, but cannot write its registry until it restarts (Registrar aborting)")
+
     def healthy(self):
         # type: () -> None
         self.active()
         self.serves()
+        self.check_can_write()
         self.leader()
 
     def ready(self):
@@ -94,6 +132,7 @@ class MasterService(Service):
         self.active()
         for url in [self.check["url"]] + self.others:
             self.recovered(url)
+        self.check_can_write()
         self.leader()
 
     def check_can_restart(self):

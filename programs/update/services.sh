@@ -33,7 +33,7 @@ skip_setup_if_running() {
   : > "$STATE/first"
 }
 
-# Finds services with a changed or removed input, and stopped services. Each line of `inputs` has a service and one input.
+# Finds services with a changed or removed input, and stopped or stuck services. Each line of `inputs` has a service and one input.
 find_affected() {
   step="finding the affected services"
   { cat "$STATE/inputs" "$NEW/inputs" && outbound_inputs; } | awk 'FILENAME != "-" { changed[$0]; next }
@@ -42,8 +42,13 @@ find_affected() {
     input ~ /\/$/ { for (name in changed) if (index(name, input) == 1) { print service; next } }' \
     "$NEW/unscheduled" - > "$NEW/affected"
   for service in $SERVICES; do
-    is_active "$service" || echo "$service" >> "$NEW/affected"
+    if ! is_active "$service" || is_stuck "$service"; then echo "$service" >> "$NEW/affected"; fi
   done
+}
+
+# is_stuck SERVICE: whether it is a master that cannot write. An update must restart it, because `restart` needs a finished update.
+is_stuck() {
+  [ "$MODE $1" = "update mesos-master" ] && is_among "$1" "$VOTERS" && [ "$(health is-stuck "$1" 0)" = yes ]
 }
 
 # needs_restart SERVICE: whether this run or an interrupted one has affected a service

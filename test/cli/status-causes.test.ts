@@ -128,3 +128,19 @@ describe("after a failed first boot", () => {
     expect(await cluster.project.run("status")).toMatchObject({ status: 0 });
   });
 });
+
+test("advises the restart of a leader that cannot write its registry, and that command repairs it", async () => {
+  const problem = "it leads, but cannot write its registry until it restarts (Registrar aborting)";
+  amend = ({ services }, hostname) => ({
+    services: services.map((service) => {
+      const leads = service.name === "mesos-master" && service.members[cluster.machine(hostname).address] === "leader";
+      return leads && !cluster.events.some((event) => event.startsWith("restart ")) ? { ...service, problem } : service;
+    }),
+  });
+
+  const { failures } = await screen();
+  expect(failures).toEqual([expect.stringMatching(/^(node-\d): .* cannot write .* => .* restart mesos-master \1$/)]);
+
+  expect(await cluster.run(...failures[0].split(" ").slice(-3), "--yes")).toMatchObject({ status: 0 });
+  expect(await cluster.run("status")).toMatchObject({ status: 0 });
+});

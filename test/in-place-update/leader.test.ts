@@ -47,6 +47,14 @@ describeUnless(missingForSandbox, "the machine of a leader", () => {
     });
   });
 
+  test("restarts an unchanged master that cannot write its registry", () => {
+    withLeader("mesos-master", (restarts, machine) => {
+      machine.write("/fake/stuck-mesos-master", "");
+      expect(restarts(script("new", "old", "first"))).toEqual([]);
+      expect(restarts(script("new", "old", "second"))).toEqual(["zookeeper", "mesos-master"]);
+    });
+  });
+
   test("keeps its place if the leader does not restart", () => {
     withLeader("mesos-master", (restarts) => {
       expect(restarts(script("new", "old", "first"))).toEqual(["zookeeper"]);
