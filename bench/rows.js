@@ -18,4 +18,4 @@ function spread(values, unit) {
   return `${middle} ${unit} (${least} to ${most})`;
 }
 
-module.exports = { comparison };
+module.exports = { comparison, spread };

@@ -50,7 +50,7 @@ const KINDS = {
 };
 
 /** These kinds must stay readable in plans. Terraform can compress the others. */
-const READABLE = ["ZooKeeper", "Masters"];
+const READABLE = ["ZooKeeper"];
 
 /** User data of each kind of machine, by operating system. */
 function userDataBenchmark() {

@@ -151,6 +151,7 @@ const CI = [
   "mesos/daemon/cgroups",
   "mesos/files/files",
   "mesos/flags/render-value",
+  ...inFolder("mesos/masters", ["handover", "handover-program"]),
   ...inFolder("mesos/modules", ["container-logger", "modules", "oversubscription"]),
   ...inFolder("mesos/operator-api", [
     "command-executor",

@@ -21,6 +21,11 @@ export const OUTPUT_LIMIT = "/usr/local/sbin/mesos-output-limit";
 /** The agent starts it anew for each call of Docker. */
 export const DOCKER_CLIENT = "/usr/local/sbin/mesos-docker";
 
+/** It runs only after a master has exited. */
+export const MASTER_HANDOVER = "/usr/local/sbin/mesos-handover";
+
+const STARTED_ANEW = [AGENT_IDENTITY, OUTPUT_LIMIT, DOCKER_CLIENT, MASTER_HANDOVER];
+
 /** Files that only package managers and cleaners read. */
 const NOT_READ_BY_SERVICES = /^\/etc\/(apt|yum\.repos\.d|pki\/rpm-gpg|tmpfiles\.d)\//;
 
@@ -58,9 +63,7 @@ function startedIn({ services = [] }: MachineFragment): Service[] {
 export function allInputs(fragment: MachineFragment): string[] {
   const { files = [], units = [], packages = [], downloads = [], secretFiles = [], directories = [] } = fragment;
   return [
-    ...files
-      .map(({ path }) => path)
-      .filter((path) => !NOT_READ_BY_SERVICES.test(path) && ![AGENT_IDENTITY, OUTPUT_LIMIT, DOCKER_CLIENT].includes(path)),
+    ...files.map(({ path }) => path).filter((path) => !NOT_READ_BY_SERVICES.test(path) && !STARTED_ANEW.includes(path)),
     ...units.map(({ name }) => `${UNITS}/${name}`),
     ...packages.map(({ name }) => `package ${name}`),
     ...downloads.map(({ path }) => `download ${path}`),

@@ -17,7 +17,7 @@ const COMMON = [
   // These change only logs and reports. upstart does not manage cgroups.
   "(Documentation|SuccessExitStatus|SyslogIdentifier|Delegate)=.*",
 ];
-const DAEMON = ["Restart=always", "RestartSec=\\d+", "KillMode=process"];
+const DAEMON = ["Restart=always", "RestartSec=\\d+", "KillMode=process", "ExecStopPost=-.+"];
 const ONESHOT = ["Type=oneshot", "RemainAfterExit=yes", "ConditionPathExists=!?/[\\w./-]+"];
 
 /** Empty while a job prepares its daemon. Afterwards it has the start time and the process ID, for upstart-systemctl.sh. */
@@ -42,17 +42,24 @@ export function upstartJob(settings: readonly string[], reject: Reject): string 
   const last = (key: string) => all(key).slice(-1);
   const owner = [...last("User"), ...last("Group")].join(":");
   const commands = (key: string) => all(key).map((command) => shellCommand(command, owner, () => reject(`${key}=${command}`)));
-  const preparation = [
-    ...all("Requires").flatMap((unit) => startRequired(unit.replace(/\.service$/, ""))),
-    ...all("ConditionPathExists").map((path) => `[ ${path.replace(/^!?/, "$& -e ").trim()} ] || exit 0`),
+  const environment = [
     ...last("WorkingDirectory").map((path) => `cd ${shellQuote(path)}`),
     ...last("User").map((user) => `export USER=${shellQuote(user)} LOGNAME=${shellQuote(user)}`),
     ...all("Environment").map((text) => `export ${shellWords(text, () => reject(`Environment=${text}`)).join(" ")}`),
     ...all("EnvironmentFile").map((path) =>
       path.startsWith("/") ? `set -a; . ${shellQuote(path)}; set +a` : reject(`EnvironmentFile=${path}`),
     ),
+  ];
+  const preparation = [
+    ...all("Requires").flatMap((unit) => startRequired(unit.replace(/\.service$/, ""))),
+    ...all("ConditionPathExists").map((path) => `[ ${path.replace(/^!?/, "$& -e ").trim()} ] || exit 0`),
+    ...environment,
     ...commands("ExecStartPre"),
   ];
+  // A failure in post-stop would end the respawns.
+  const afterExit = all("ExecStopPost")
+    .map((command) => shellCommand(command.slice(1), owner, () => reject(`ExecStopPost=${command}`)))
+    .flatMap((command) => ["(", ...[...environment, command].map((line) => `  ${line}`), ") || true"]);
   const daemon = () => [
     ...last("Restart").flatMap(() => ["respawn", "respawn limit unlimited"]),
     "kill timeout 90",
@@ -64,6 +71,7 @@ export function upstartJob(settings: readonly string[], reject: Reject): string 
       `exec ${commands("ExecStart").join()}`,
     ]),
     ...script("post-stop script", [
+      ...afterExit,
       ...last("RestartSec").map((seconds) => `if initctl status "$UPSTART_JOB" | grep -q start/; then sleep ${seconds}; fi`),
       // upstart signals the process group when it stops a job, but not after a crash. Executors of Mesos have their own groups.
       ...(all("KillMode").length > 0

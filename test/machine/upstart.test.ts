@@ -54,6 +54,7 @@ test.each([
   "KillMode=mixed",
   "After=docker.service",
   "ExecStop=/bin/true",
+  "ExecStopPost=/bin/true",
   "ExecStart=",
   "ExecStartPre=+/bin/true",
   "ExecStart=/bin/echo %H",
@@ -112,6 +113,12 @@ describeUnless(missingForSandbox, "on a machine with upstart", () => {
     expect(runJob(machine, job)).toMatchObject({ status: 1, stdout: "keys failed; see /var/log/upstart/keys.log\n" });
     machine.write("/fake/failing", "");
     expect([1, 2].map(() => runJob(machine, job).stdout)).toEqual(["started\n", "started\n"]);
+  });
+
+  test("a command after the exit gets the daemon's variables, and can fail", () => {
+    const job = jobOf("Environment=NAME=web", "KillMode=process", `ExecStopPost=-/bin/sh -c 'echo $$NAME; false'`);
+    const script = job.split("post-stop script")[1].replace("end script", "");
+    expect(new Sandbox(`${folder}/exit`).run("sh", "-ec", script)).toEqual({ status: 0, stderr: "", stdout: "web\n" });
   });
 
   test("a setup job runs only if its condition holds", () => {

@@ -26,6 +26,7 @@ describe("a new version of the Python programs", () => {
       "/etc/marathon-read-only/proxy.py marathon-read-only",
       "/etc/traefik/task-filter.py task-filter",
       "/usr/local/sbin/mesos-agent-identity",
+      "/usr/local/sbin/mesos-handover",
       "/usr/local/sbin/mesos-keep-alive mesos-master",
       "/usr/local/sbin/protect-znodes mesos-znodes",
       "/usr/local/sbin/write-secrets",

@@ -539,7 +539,8 @@ export interface MesosMasterFlags {
    *
    * Flag `--registry_fetch_timeout`.
    *
-   * @default - Mesos decides: 60 seconds
+   * @default - 60 seconds. With TLS and systemd 232 or later, masters that are not adopted have 15 seconds, and 75 after an
+   * abort
    */
   readonly registryFetchTimeout?: Duration;
 

@@ -3,6 +3,7 @@ import { combineFragments, MachineFragment, MachineRole } from "../../machine/ma
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
 import { daemonFragment } from "../daemon/daemon-role";
+import { handover, shortFirstFetch } from "./master-handover";
 import { masterHealth } from "./master-health";
 import { MASTER_SERVICE, MesosMasterModel } from "./mesos-master-model";
 
@@ -24,7 +25,7 @@ function configure(name: string, os: OperatingSystem, model: MesosMasterModel, m
     ],
   });
   // The connections of the replicated log are idle until an agent joins or leaves, and those of frameworks can be too.
-  return combineFragments(daemon, keepAlive(os, MASTER_SERVICE), {
+  return combineFragments(daemon, keepAlive(os, MASTER_SERVICE), handover(os, model, machine), shortFirstFetch(os, model), {
     ports: [{ port: model.port, what: "Mesos master" }],
     health: [masterHealth(MASTER_SERVICE, model, machine)],
   });

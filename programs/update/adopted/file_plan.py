@@ -21,6 +21,7 @@ PURPOSES = [
     (r"/etc/tmpfiles\.d/mesos-logs", "deletes Mesos' logs after 30 days"),
     (r".*mesos-output-limit", "limits the size of the tasks' output"),
     (r".*(limit-logs|log-limit)", "limits the size of Mesos' logs"),
+    (r".*[/-]handover(\.conf)?$", "removes a master from ZooKeeper after its exit"),
     (r"/etc/apt/preferences", "keeps the versions of the packages"),
     (r"/etc/systemd/system/[^/]*\.d/", "a setting of the service"),
     (r"/usr/local/lib/systemd/system/|/etc/init/", "the library starts the service with its own unit"),

@@ -1,4 +1,5 @@
 import { eventually } from "../../support/eventually";
+import { handsOver } from "./handover";
 import { survivesOutages } from "./outages";
 import { provesCluster } from "./proof";
 import { SHARED } from "./topologies";
@@ -16,5 +17,6 @@ provesCluster(SHARED, (topology, observe) => {
     }
   });
 
+  handsOver(observe);
   survivesOutages(topology, observe);
 });
