@@ -58,8 +58,9 @@ export function stateInCode(): Map<string, Set<string>> {
   const names = [...exported, ...Object.entries(INDIRECT_NAMES)];
   const users = new Map<string, Set<string>>();
   for (const [file, source] of all) {
+    // A name that is a whole string is not the constant.
     const indirect = names.filter(
-      ([name]) => source.includes(name) && new RegExp(`(?<!\\w)${name.replace("$", "\\$")}\\b`).test(source),
+      ([name]) => source.includes(name) && new RegExp(`(?<!\\w|"(?=\\w+"))${name.replace("$", "\\$")}\\b`).test(source),
     );
     for (const path of [...pathsIn(source), ...indirect.map(([, each]) => each)]) {
       users.set(path, (users.get(path) ?? new Set<string>()).add(file));
