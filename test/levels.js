@@ -115,6 +115,7 @@ const CI = [
     "health-silence",
     "health-tls",
     "health-zookeeper",
+    "release-gate",
   ]),
   ...inFolder("jenkins", ["https", "jenkins-mesos", "plugin-names"]),
   ...inFolder("machine", [
@@ -206,6 +207,9 @@ const CI = [
     "traefik-role",
   ]),
   "zookeeper/quorum-authentication",
+  "cli/reconfigure/releases",
+  "cli/releases",
+  "programs/release-gate",
 ];
 
 const FULL = [

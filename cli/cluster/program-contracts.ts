@@ -97,3 +97,9 @@ export interface VoterUpdate {
 
 /** The reports of the actions `open` and `connect`. */
 export type NetworkReport = { readonly listening: readonly number[] } | { readonly problems: readonly string[] };
+
+/** The systemd service and the URL of a Marathon on the same machine. */
+export interface ReleasesInput {
+  readonly service: string;
+  readonly url: string;
+}

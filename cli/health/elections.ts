@@ -6,7 +6,7 @@ const SERVICES = ["ZooKeeper", "Masters", "Marathon", "Metronome"] as const;
 export type ElectingService = (typeof SERVICES)[number];
 
 /** The same plan can end tasks for other reasons. */
-const TASKS = "Elections do not affect running tasks.";
+const TASKS = "Outside a release, tasks keep running.";
 
 /** What some work stops or restarts. */
 export interface Stops {

@@ -26,6 +26,7 @@ import { Answer, areServers, ClusterHealth } from "./cluster-health";
 import { afterFailedBoot, bootFailureIn } from "./failed-boots";
 import { dataLosses, describeLoss, subjectOf } from "./lost-data";
 import { ifAnswered, NoAnswer } from "./reading";
+import { describeReleases, ELECTION_RISK, FINISH_RELEASE } from "./releases";
 import { OperatorDrain } from "./reports";
 
 /** What can fail. Each can cause failures of the later ones. */
@@ -320,7 +321,7 @@ function serviceProblems(health: ClusterHealth): Problem[] {
       if (answer.report instanceof NoAnswer) {
         return unanswered("Marathon", service, answer, answer.report);
       }
-      const { leader: host, unhealthy, deployments = [] } = answer.report;
+      const { leader: host, unhealthy, deployments = [], releasing = [] } = answer.report;
       const leader =
         answer.nodes.machines.find(({ fqdn, address }) => [fqdn, address].includes(host)) ?? (answer.from as ClusterMachine);
       const inLog = (id: string) => log(leader, `${service} | grep ${id}`);
@@ -342,6 +343,9 @@ function serviceProblems(health: ClusterHealth): Problem[] {
             ? warning(subject, "is running", () => health.cluster.command("status --wait"))
             : failed(subject, `has not finished after ${minutes} minutes`, goBack, "application");
         }),
+        ...(releasing.length === 0
+          ? []
+          : [warning(describeReleases(releasing), `still open, and ${ELECTION_RISK}`, () => FINISH_RELEASE)]),
       ];
     }),
   ];

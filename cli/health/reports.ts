@@ -6,7 +6,7 @@ import type { MastersEndpoint } from "../../lib/mesos/operator-api/program-input
 import type { MarathonManifest } from "../../lib/nodes/updates/operations-manifest";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { clientOn } from "../cluster/frameworks";
-import type { MachineStatusInput, MarathonStatusInput, MesosStatusInput } from "../cluster/program-contracts";
+import type { MachineStatusInput, MarathonStatusInput, MesosStatusInput, ReleasesInput } from "../cluster/program-contracts";
 import { runProgram } from "../cluster/remote";
 
 /**
@@ -151,8 +151,15 @@ export interface MarathonReport {
   }>;
   /** Whether an application or a pod has a persistent volume, even if it has no instances. */
   readonly usesVolumes?: boolean;
+  /** The IDs of the applications and pods whose unfinished release still has old instances, which an election would kill. */
+  readonly releasing?: readonly string[];
   /** The oldest running deployments, each with the first of its applications and pods, and their number. */
   readonly deployments?: ReadonlyArray<{ readonly first: string; readonly count: number; readonly minutes: number }>;
+}
+
+export interface ReleasesReport {
+  /** See `MarathonReport.releasing`. */
+  readonly releasing: readonly string[];
 }
 
 export function askMachine(machine: ClusterMachine): Promise<MachineReport> {
@@ -202,6 +209,11 @@ export function askMarathon(
   return ask(machine, "marathon", { ...clientOn(machine, client), seconds: 0, missing });
 }
 
+/** Asks the Marathon on a machine, given its health check. */
+export function askForReleases(machine: ClusterMachine, { service, url }: ReleasesInput): Promise<ReleasesReport> {
+  return ask(machine, "releases", { service, url });
+}
+
 /** The field `masters` in the input of `programs/api/mesos_client.py`, on one of the masters' machines. */
 export function mastersInput({ fqdn }: ClusterMachine, checks: readonly HealthCheck[]): MastersEndpoint {
   const { url, names, tls, credential } = checks.find(({ kind }) => kind === "mesos-master") as MesosMasterHealth;
@@ -218,13 +230,19 @@ export function mastersInput({ fqdn }: ClusterMachine, checks: readonly HealthCh
   };
 }
 
-const AWAITED = { machine: "the health of", mesos: "the state of Mesos from", marathon: "the state of Marathon from" } as const;
+const AWAITED = {
+  machine: "the health of",
+  mesos: "the state of Mesos from",
+  marathon: "the state of Marathon from",
+  releases: "the releases of Marathon from",
+} as const;
 
 /** The programs in `programs/cli/status`. */
 interface StatusPrograms {
   readonly machine: { readonly input: MachineStatusInput; readonly report: MachineReport };
   readonly mesos: { readonly input: MesosStatusInput; readonly report: ListedMesosReport };
   readonly marathon: { readonly input: MarathonStatusInput; readonly report: MarathonReport };
+  readonly releases: { readonly input: ReleasesInput; readonly report: ReleasesReport };
 }
 
 async function ask<Name extends keyof StatusPrograms>(

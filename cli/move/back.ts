@@ -8,6 +8,7 @@ import { confirm } from "../terminal/confirm";
 import { print } from "../terminal/output";
 import { App, hasMachines } from "../voters/app";
 import { tableOf, UNFINISHED_STEP } from "../voters/plan-text";
+import { ReleaseCheck } from "../voters/release-check";
 import { giveUpChange, RECONFIGURE_REQUEST } from "../voters/request";
 import { VoterLoop } from "../voters/voter-loop";
 import { returningGoals } from "./goals";
@@ -59,7 +60,8 @@ export async function goBack(
     options.yes,
   );
   await operation.run(async () => {
-    const loop = new VoterLoop(operation, options.yes, record);
+    const releases = new ReleaseCheck(() => cluster.machines, operation.acceptedLosses);
+    const loop = new VoterLoop(operation, releases, options.yes, record);
     await record.save({});
     operation.beginStep([]);
     operation.summary.note("the move", "on its way back, and possibly without a spare voter. Run this command again soon");

@@ -11,6 +11,7 @@ import { confirm } from "../terminal/confirm";
 import { print } from "../terminal/output";
 import { withReminders } from "../terminal/progress";
 import { App } from "../voters/app";
+import { ReleaseCheck } from "../voters/release-check";
 import { VoterGoal, VoterLoop, waitUntilAllVote } from "../voters/voter-loop";
 import { Deployments } from "./deployments";
 import { joiningGoals, leavingGoals, MoveGoal } from "./goals";
@@ -28,6 +29,7 @@ import { withEditors } from "./voter-editor";
 /** Takes a cluster from the old hosts of a `ClusterMove` to the machines of the program. `Phase` lists the phases. */
 export class Move {
   private readonly move: MoveManifest;
+  private readonly releases: ReleaseCheck;
   private readonly loop: VoterLoop;
   /** The machines that the move has created. */
   private createdMachines: readonly ClusterMachine[];
@@ -40,7 +42,9 @@ export class Move {
     private readonly yes = false,
   ) {
     this.move = prepared.move;
-    this.loop = new VoterLoop(operation, yes, prepared.record);
+    const machines = () => [...prepared.hosts.map(({ machine }) => machine), ...this.createdMachines];
+    this.releases = new ReleaseCheck(machines, operation.acceptedLosses);
+    this.loop = new VoterLoop(operation, this.releases, yes, prepared.record);
     this.createdMachines = this.progress.newNodes.flatMap((nodes) => nodesFromRecord(nodes, stack).machines);
   }
 
@@ -126,7 +130,11 @@ export class Move {
       });
     }
     await agents.stop();
-    await new OldFrameworks(hosts, mastersIn(cluster, move), frameworksIn(move, manifests)).handOver(operation, record);
+    await new OldFrameworks(hosts, mastersIn(cluster, move), frameworksIn(move, manifests)).handOver(
+      operation,
+      record,
+      this.releases,
+    );
     // Only the phases before `leaving` can repair any machine with a deployment, so all voters must be healthy now.
     await waitUntilAllVote(this.withEditors(leavingGoals(this.progress), []).map(({ voters }) => voters));
     await record.save({ phase: "leaving" });

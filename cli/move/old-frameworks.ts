@@ -6,6 +6,7 @@ import { NoAnswer, Reading, required } from "../health/reading";
 import { Operation } from "../operation/operation";
 import { guardedCall } from "../rolling/guarded-call";
 import { bootSeconds, poll } from "../rolling/waiting";
+import { ReleaseCheck } from "../voters/release-check";
 import { changeDaemons, hostsWith, OldHost, servicesOf } from "./old-hosts";
 import { MoveRecord, Progress } from "./progress";
 import { readWorkload, silentMasters, Workload } from "./workload";
@@ -35,7 +36,7 @@ export class OldFrameworks {
   }
 
   /** Stops the old frameworks and proxies. If no new instances take over the frameworks' IDs, it starts the old ones again. */
-  public async handOver(operation: Operation, record: MoveRecord): Promise<void> {
+  public async handOver(operation: Operation, record: MoveRecord, releases: ReleaseCheck): Promise<void> {
     const hosts = hostsWith("services", this.hosts);
     if (hosts.length === 0) {
       return;
@@ -44,7 +45,7 @@ export class OldFrameworks {
     await record.save({ frameworks: await this.identify(record.progress.frameworks) });
     const seconds = bootSeconds(this.masters[0]);
     const read = () => readWorkload(this.masters, []);
-    const obstacleIn = (answer: Reading<Workload>) => (answer instanceof NoAnswer ? silentMasters(answer) : undefined);
+    const obstacleIn = (answer: Reading<Workload>) => (answer instanceof NoAnswer ? silentMasters(answer) : releases.obstacle());
     await guardedCall(operation, record.guarding({ read, obstacleIn, seconds }), async () => {
       try {
         await changeDaemons("stop", "services", hosts);

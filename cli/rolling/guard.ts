@@ -22,6 +22,7 @@ import { Action, Outcome } from "./action";
 import { Drains } from "./draining";
 import { guardedCall, lacksZooKeeperQuorum } from "./guarded-call";
 import { Batch, batchesOf, LeadsOf, quorumsOf } from "./order";
+import { electionObstacle } from "./releases";
 import { isRepair, needsRepair } from "./repairs";
 import { ReturnToService } from "./return-to-service";
 import { Takedown } from "./takedown";
@@ -141,13 +142,14 @@ export class Guard {
     await this.endStep(batch);
   }
 
-  /** A step without checks and drains, for an outage that the user has confirmed. Afterwards, it waits as `step()` does. */
-  public async stepWithOutage(machines: Batch, action: Outcome & Pick<Action, "run">): Promise<void> {
-    const { operation } = this;
+  /** A step for an outage that the user has confirmed. Before it, it waits only for releases. Afterwards, it waits as `step()` does. */
+  public async stepWithOutage(machines: Batch, action: Outcome & Pick<Action, "impactOn" | "run">): Promise<void> {
+    const { operation, confirmed } = this;
     const voters = machines.filter((machine) => quorumsOf(this.health, machine).length > 0);
     const conditions = {
       read: () => this.health.again(),
-      obstacleIn: () => undefined,
+      obstacleIn: (health: ClusterHealth) =>
+        electionObstacle(health, machines, action.impactOn, { confirmed, accepted: operation.acceptedLosses }),
       onSafe: () => operation.beginStep(voters),
       lacksQuorum: lacksZooKeeperQuorum,
       seconds: bootSeconds(machines[0]),

@@ -4,6 +4,7 @@ import { electionLines } from "../health/elections";
 import { Impact } from "./impact";
 import { Batch, LeadsOf, quorumsOf } from "./order";
 import { pinnedTaskLines } from "./pinned-tasks";
+import { releaseLines } from "./releases";
 import { stopsOf } from "./stops";
 
 /** The lines of a plan that announce the elections and the outages of its steps. The guard refuses all other outages. */
@@ -17,6 +18,7 @@ export function interruptionLines(
   const down = [...new Set(outages)].join(", ");
   return [
     ...electionLines(stopsOf(health, batches.flat(), impactOn, leadsOf)),
+    ...releaseLines(health, batches.flat(), impactOn),
     ...(down === "" ? [] : [`INTERRUPTION: ${down} will be down, because no other machine can take over.`]),
     ...pinnedTaskLines(health, batches.flat(), impactOn),
   ];

@@ -14,6 +14,7 @@ import { Handover, SECONDS_TO_ELECT } from "./handover";
 import { canEndTasks, needsDrain } from "./impact";
 import { Batch } from "./order";
 import { refusalOf, voterRefusalOf } from "./refusals";
+import { electionObstacle, warningsSincePlan } from "./releases";
 import { needsRepair } from "./repairs";
 import { bootSeconds, obstacleOf } from "./waiting";
 
@@ -48,6 +49,7 @@ export class Takedown {
   public async run(): Promise<{ before: ClusterHealth; drained: Batch }> {
     const { batch, action } = this;
     const before = await this.begin();
+    warningsSincePlan(this.confirmed, before, batch, action.impactOn).forEach((line) => printError(line));
     await this.drain(before, this.agentsToDrain(before));
     const needsSecondCheck = this.drained.size > 0 || action.prepare !== undefined || action.handsOver === true;
     if (action.prepare !== undefined) {
@@ -118,7 +120,12 @@ export class Takedown {
   private refusalIn(health: ClusterHealth): Obstacle | undefined {
     const { batch, action, confirmed, finishedMachines } = this;
     const refusal = refusalOf(health, batch, action.impactOn, { confirmed, finishedMachines });
-    return refusal && { what: `the next step: ${refusal.what}`, fix: refusal.fix };
+    return refusal === undefined ? this.releaseIn(health) : { what: `the next step: ${refusal.what}`, fix: refusal.fix };
+  }
+
+  private releaseIn(health: ClusterHealth, { toleratesSilence = false } = {}): Obstacle | undefined {
+    const { batch, action, confirmed, operation } = this;
+    return electionObstacle(health, batch, action.impactOn, { confirmed, accepted: operation.acceptedLosses, toleratesSilence });
   }
 
   /** A drain or an upgrade can take an hour. In that time, voters can fail, and somebody can reactivate an agent. */
@@ -175,7 +182,10 @@ export class Takedown {
       if (active.length > 0) {
         throw reactivatedFailure(active);
       }
-      return obstacleOf(problems) ?? voterRefusalOf(health, batch[0], action.impactOn(batch[0]));
+      // A release can have begun with the new leader, before ZooKeeper stops. A Marathon on only this machine stays silent.
+      const stopsMore = handover.nextServices(health).length > 0;
+      const release = stopsMore ? this.releaseIn(health, { toleratesSilence: true }) : undefined;
+      return obstacleOf(problems) ?? voterRefusalOf(health, batch[0], action.impactOn(batch[0])) ?? release;
     };
     return this.whenSafe(obstacleIn, (health) => this.noteNextStop(health), SECONDS_TO_ELECT);
   }

@@ -8,6 +8,7 @@ import { Conditions, guardedCall } from "../rolling/guarded-call";
 import { poll } from "../rolling/waiting";
 import { confirm } from "../terminal/confirm";
 import { print } from "../terminal/output";
+import { ReleaseCheck } from "./release-check";
 import { nextStage, onlyIn, withoutRemoval } from "./steps";
 import { Disruption, isHarmless, lacksQuorum, membersWith, missingVote, threatToQuorum, votersIn, Votes } from "./votes";
 import { clientsOf } from "./zookeeper-clients";
@@ -52,6 +53,13 @@ export interface VoterGoal {
   readonly goal: Stage;
 }
 
+interface GateReading {
+  /** Why an election must wait. */
+  readonly release?: Obstacle;
+  /** One for each set of voters. */
+  readonly readings: Votes[][];
+}
+
 /** A move's own record. It adds a check to each guarded call, besides the lock. */
 interface ExtraRecord {
   guarding<Reading>(conditions: Conditions<Reading>): Conditions<Reading>;
@@ -70,6 +78,7 @@ export class VoterLoop {
 
   public constructor(
     private readonly operation: Operation,
+    private readonly releases: ReleaseCheck,
     private readonly yes = false,
     private readonly record?: ExtraRecord,
   ) {}
@@ -115,12 +124,16 @@ export class VoterLoop {
   /** The gate for calls that affect these sets of voters. */
   public gateOf(sets: readonly StageApplier[]): Gate {
     return (disruption, call) => {
-      const conditions: Conditions<Votes[][]> = {
-        read: () => readAll(sets),
-        obstacleIn: (readings) => firstObstacle(sets, readings, (stage, votes) => threatToQuorum(disruption, stage, votes)),
+      const canStopVoter = disruption.removes === true || disruption.restarts !== undefined;
+      const conditions: Conditions<GateReading> = {
+        // The votes come last, because they must be fresh.
+        read: async () => ({ release: canStopVoter ? await this.releases.obstacle() : undefined, readings: await readAll(sets) }),
+        obstacleIn: ({ release, readings }) =>
+          firstObstacle(sets, readings, (stage, votes) => threatToQuorum(disruption, stage, votes)) ??
+          (isHarmless(disruption, readings.flat()) ? undefined : release),
         seconds: secondsOf(sets),
         // Without a quorum, nobody can hold the lock, and only a start of members brings the quorum back.
-        lacksQuorum: (readings) =>
+        lacksQuorum: ({ readings }) =>
           isHarmless(disruption, readings.flat()) &&
           sets.some(({ stage }, index) =>
             readings[index].some((votes) => votes.name === "ZooKeeper" && lacksQuorum(stage, votes)),

@@ -5,6 +5,7 @@ import { usesApt } from "../machine/repository-files";
 import { SECRETS_FILE, SECRETS_SCRIPT } from "../machine/secret-files";
 import { StoredFiles } from "../machine/stored-files";
 import { heredoc, shellFunction } from "./commands";
+import type { GuardedMarathon } from "./release-gate";
 
 /** How a script runs the steps of `programs/update/steps.sh`. */
 export interface ScriptOptions {
@@ -33,6 +34,8 @@ export interface ScriptOptions {
   readonly stored?: StoredFiles;
   /** What the frameworks of an adopted host must already run, from `definitionsJson()`. */
   readonly definitions?: string;
+  /** The Marathons whose unfinished releases delay restarts on this machine. */
+  readonly marathons?: readonly GuardedMarathon[];
   /** The advice for repeating the script, in error messages. @default "apply again" */
   readonly again?: string;
 }

@@ -16,6 +16,7 @@ import { downloadCommands, downloadFunctions, downloadLine } from "./downloads";
 import { healthChecks, healthProgram, stageHealthProgram } from "./health";
 import { ScriptMachine, ScriptOptions, scriptVariables, shellLibrary, updateLibrary, upstartCommands } from "./preamble";
 import { inputLines, inRestartOrder } from "./records";
+import { releaseGateCommands, releaseGateParts } from "./release-gate";
 import { removeSourcePackages } from "./source-packages";
 
 const PINNED_KEYS = program("installed/check-signer.sh", "installed/export-key.sh", "update/pinned-keys.sh");
@@ -39,6 +40,7 @@ export function renderScript(machine: MachineConfig, options: ScriptOptions = {}
     "begin",
     ...stagingCommands(machine, options.stored),
     ...emptyVoterProgram(machine, options).map((text) => heredoc('cat > "$NEW/empty-voter.py"', text)),
+    ...releaseGateCommands(machine.health, options),
     ...adoption.staging,
     ...machineHooks(machine, adoption.keys),
     isBootStep ? "finish_boot" : "update",
@@ -55,6 +57,7 @@ export function commonParts(machine: MachineConfig, options: ScriptOptions): str
     ...upstartCommands(machine.operatingSystem),
     healthProgram(),
     ...claimProgram(machine),
+    ...releaseGateParts(options),
   ];
   const files = machineFiles(machine).flatMap(({ content }) => (content.length < LONG_TEXT ? [] : content));
   return [definitions, ...programs, ...files].map((text) => text.trimEnd());

@@ -33,6 +33,7 @@ import { LogstashProtocol, MarathonServiceProps } from "./marathon-props";
 import { marathonRole } from "./marathon-role";
 import { InternalStoreBackend } from "./options/option-enums";
 import { ReadOnlyApi, readOnlyApi } from "./read-only-api";
+import { guardReleases } from "./release-guard";
 
 /** A Marathon service that this library defines or imports. */
 export interface IMarathonService extends IConstruct, IConnectable {
@@ -216,6 +217,7 @@ export class MarathonService extends Construct implements IMarathonService {
     marathonLog(model).warnings.forEach(({ id, text }) => warn(this, id, text));
     const deployments = marathonApi(this, model, props, closed !== undefined);
     this._api = deployments;
+    guardReleases(this, model, props);
     this.commands = addOutput(this, this, deployments?.deploymentTarget);
   }
 

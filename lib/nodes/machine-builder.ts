@@ -2,6 +2,7 @@ import type { IConstruct } from "constructs";
 import { Size } from "../core/size";
 import { stagesIn } from "../core/stages";
 import { ScriptOptions } from "../in-place-update/preamble";
+import { GuardedMarathon } from "../in-place-update/release-gate";
 import { commonParts, renderScript } from "../in-place-update/render-script";
 import { checkNothingInstalled } from "../machine/adoption";
 import { rolloutTriggers } from "../machine/machine-contents";
@@ -44,6 +45,9 @@ export interface MachineBuilderProps {
 
 /** The merged roles of one machine, or of all machines in a pool, with the values of their placeholders. */
 export class MachineBuilder {
+  /** The Marathons whose releases an update of this machine waits for. Each function is called during synthesis. */
+  public readonly marathons: Array<() => GuardedMarathon> = [];
+
   private readonly roles: MachineRole[] = [];
   private readonly placeholders = new Map<string, PlaceholderValue>();
   private sum: MachineConfig;
@@ -165,8 +169,9 @@ export class MachineBuilder {
   }
 
   /** Script that updates a running machine to its current configuration. */
-  public script(options: ScriptOptions = {}): RemoteScript {
+  public script(stepOptions: ScriptOptions = {}): RemoteScript {
     const { config } = this;
+    const options = { ...stepOptions, marathons: this.marathons.map((describe) => describe()) };
     return {
       text: renderScript(config, options),
       references: (name) => this.reference(name),

@@ -63,12 +63,18 @@ export interface DeploymentStep {
   readonly hasCycle: boolean;
 }
 
+export interface DeployedDefinition extends Pick<Deployment, "id" | "seconds"> {
+  readonly scope: IConstruct;
+}
+
 /** The API of a framework, as programs on one of its machines use it. */
 export interface FrameworkApi {
   /** Whether the service runs outside this app, which then knows only some of its options. */
   readonly isImported: boolean;
   /** The same object for all imports of one service in an app. */
   readonly identity: object;
+  /** The definitions that `deploy` has got so far, with their timeouts. */
+  readonly deployed: readonly DeployedDefinition[];
   /** Adds the step that deploys a definition. The stack of the scope removes the definition when it leaves that stack. */
   readonly deploy: (scope: Construct, id: string, deployment: Deployment) => DeploymentStep;
 }
@@ -87,8 +93,10 @@ export function frameworkApi(
   }));
   const definitions = definitionsOf(service, machine, client);
   const { order, owners } = definitions;
+  const deployed: DeployedDefinition[] = [];
   return {
     identity: definitions,
+    deployed,
     isImported: machine.isImported === true,
     deploy(
       scope,
@@ -120,6 +128,7 @@ export function frameworkApi(
         });
       }
       owners.set(key, path);
+      deployed.push({ id, seconds, scope });
       machine.adopted?.expectDefinition(() => ({ client, ...withoutReferences(key, input()) }));
       const { host, cleanup } = stacks.of(scope);
       const { step } = new ClusterSetting(scope, constructId, {

@@ -18,6 +18,10 @@ class MarathonError(Exception):
     """A Marathon has not answered a question."""
 
 
+class MarathonAway(MarathonError):
+    """No instance can answer now, as during an election."""
+
+
 class SingleAttempt(Step):
     """Lets a client fail without ending the program."""
 
@@ -27,22 +31,28 @@ class SingleAttempt(Step):
 
     def time_out(self, reason):
         # type: (str) -> NoReturn
-        self.fail(reason)
+        raise MarathonAway(reason)
 
 
-def marathon_of(check):
-    # type: (Json) -> FrameworkClient
-    """The same client as in `lib/marathon/marathon-api.ts`, but for the deployed Marathon. The stack can have changed or removed it."""
-    folder = "/etc/" + check["service"]
-    endpoint = {"endpoints": [check["url"]], "seconds": 0}
-    if check["url"].startswith("https:"):
+def attempt_at(service, endpoints):
+    # type: (str, List[str]) -> SingleAttempt
+    """The step for a `FrameworkClient`, with the same files as in `lib/marathon/marathon-api.ts`."""
+    folder = "/etc/" + service
+    endpoint = {"endpoints": endpoints, "seconds": 0}  # type: Json
+    if any(url.startswith("https:") for url in endpoints):
         endpoint["certificate"] = folder + "/tls/certificate.pem"
     if LOGIN_VARIABLE + "=" in (text_in(folder + "/secrets") or ""):
         endpoint["credentials"] = {"file": folder + "/secrets", "variable": LOGIN_VARIABLE}
-    return FrameworkClient(SingleAttempt(endpoint))
+    return SingleAttempt(endpoint)
+
+
+def recorded_marathons(record):
+    # type: (str) -> List[Json]
+    """The health checks of the Marathons at the machine's last update. The stack can have changed or removed them since."""
+    checks = json.loads(text_in(record) or "{}").get("checks", [])
+    return [check for check in checks if check.get("path") == MARATHON_CHECK]
 
 
 def local_marathons():
     # type: () -> List[FrameworkClient]
-    checks = json.loads(text_in(HEALTH_RECORD) or "{}").get("checks", [])
-    return [marathon_of(check) for check in checks if check.get("path") == MARATHON_CHECK]
+    return [FrameworkClient(attempt_at(check["service"], [check["url"]])) for check in recorded_marathons(HEALTH_RECORD)]

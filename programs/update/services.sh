@@ -120,9 +120,10 @@ schedule_restarts() {
   : > "$STATE/scheduled"
 }
 
-# check_can_restart SERVICE: waits until the cluster has a quorum without this service
+# check_can_restart SERVICE: waits until no release is in the way, and the cluster has a quorum without this service
 check_can_restart() {
   [ -z "$FIRST" ] || return 0
+  wait_for_releases "$1"
   claim_restart "$1"
   check_quorum "$1"
   # ZooKeeper can have returned during the check, and a command with it.

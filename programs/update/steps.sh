@@ -95,6 +95,8 @@ compare_machine() {
   install_downloads() { :; }
   # setup_units SERVICE: prints the library's units that prepare its files
   setup_units() { :; }
+  # wait_for_releases SERVICE: see release-gate.sh
+  wait_for_releases() { :; }
 
   # Hooks for an adoption and a repair. Those around a restart get the service, also if it needs no restart.
   before_begin() { :; }

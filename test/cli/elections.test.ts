@@ -7,18 +7,18 @@ test.each<[string, Stops, string[]]>([
   [
     "the leading master without frameworks",
     { leaders: ["Masters"] },
-    ["INTERRUPTION: The masters will have no leader during an election. Elections do not affect running tasks."],
+    ["INTERRUPTION: The masters will have no leader during an election. Outside a release, tasks keep running."],
   ],
   [
     "Marathon's leader",
     { leaders: ["Marathon"], frameworks: ["Marathon", "Metronome"] },
-    ["INTERRUPTION: Marathon will have no leader during an election. Elections do not affect running tasks."],
+    ["INTERRUPTION: Marathon will have no leader during an election. Outside a release, tasks keep running."],
   ],
   [
     "the leading master",
     { leaders: ["Masters"], frameworks: ["Marathon"] },
     [
-      "INTERRUPTION: The masters and Marathon will have no leader during an election. Elections do not affect running tasks.",
+      "INTERRUPTION: The masters and Marathon will have no leader during an election. Outside a release, tasks keep running.",
       "Marathon's leader exits whenever it loses the leading master, and starts again by itself.",
     ],
   ],
@@ -26,7 +26,7 @@ test.each<[string, Stops, string[]]>([
     "a follower of ZooKeeper",
     { followers: ["ZooKeeper"], frameworks: ["Marathon"] },
     [
-      "INTERRUPTION: Marathon may have no leader during an election. Elections do not affect running tasks.",
+      "INTERRUPTION: Marathon may have no leader during an election. Outside a release, tasks keep running.",
       "Marathon's leader exits whenever it loses its connection to ZooKeeper, and starts again by itself.",
     ],
   ],
@@ -34,7 +34,7 @@ test.each<[string, Stops, string[]]>([
     "ZooKeeper's leader and any master",
     { leaders: ["ZooKeeper"], members: ["Masters"], frameworks: ["Metronome", "Marathon", "Marathon"] },
     [
-      "INTERRUPTION: ZooKeeper, Marathon, and Metronome will have no leader during an election, and the masters may have none. Elections do not affect running tasks.",
+      "INTERRUPTION: ZooKeeper, Marathon, and Metronome will have no leader during an election, and the masters may have none. Outside a release, tasks keep running.",
       "The leader of Marathon or Metronome exits whenever it loses its connection to ZooKeeper or the leading master, and starts again by itself.",
     ],
   ],

@@ -63,7 +63,7 @@ describe("order", () => {
 3     node-1                    image ami-1 -> ami-2  hands over the lead of Masters, Marathon first
 4     agents-0001..agents-0003  image ami-1 -> ami-2  drained first
 5     agents-0004               image ami-1 -> ami-2  drained first
-INTERRUPTION: ZooKeeper, the masters, and Marathon will have no leader during an election. Elections do not affect running tasks.
+INTERRUPTION: ZooKeeper, the masters, and Marathon will have no leader during an election. Outside a release, tasks keep running.
 Marathon's leader exits whenever it loses its connection to ZooKeeper or the leading master, and starts again by itself.
 Replaced 7 machines.
 `);

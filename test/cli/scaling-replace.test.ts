@@ -29,7 +29,7 @@ describe("outdated machines", () => {
     expect(await replace()).toBe(`Step  Machines  Reason
 1     node-2    image ami-0 -> ami-1
 2     workers   image ami-1 -> ami-2  a tenth at a time, new machines first
-INTERRUPTION: Marathon may have no leader during an election. Elections do not affect running tasks.
+INTERRUPTION: Marathon may have no leader during an election. Outside a release, tasks keep running.
 Marathon's leader exits whenever it loses its connection to ZooKeeper, and starts again by itself.
 Replaced 1 machine.
 Replaced the old machines of workers.

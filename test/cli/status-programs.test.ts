@@ -1,4 +1,5 @@
 import { execFile } from "child_process";
+import { randomUUID } from "crypto";
 import { createHash } from "crypto";
 import { once } from "events";
 import { createServer } from "http";
@@ -205,6 +206,7 @@ test.each(PYTHONS)(
       "failed: deployment of /broken: has not finished after N minutes",
       "warning: deployment of /good: is running",
       "warning: deployment of /scaled: is running",
+      expect.stringContaining("warning: the releases of /broken, /good, /web: still open"),
     ]);
   },
 );

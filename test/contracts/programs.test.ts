@@ -29,6 +29,8 @@ function fieldsReadBy(program: string): string[] {
   return [...new Set([...pythonProgram(program).matchAll(reading)].map(([, indexed, tested]) => indexed ?? tested))].sort();
 }
 
+const CLIENT_FIELDS = ["again", "certificate", "credentials", "endpoints", "ifLeft", "path", "seconds"];
+
 /** The fields that a script names, and never gets. */
 const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   // These share code with a different program, which gets the fields.
@@ -43,6 +45,9 @@ const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   "api.undrain": ["credentials", "endpoints", "path"],
   "api.remove_agents": ["credentials", "endpoints", "path"],
   "api.shrink": ["agents", "credentials", "endpoints", "path"],
+  "cli.status.releases": CLIENT_FIELDS,
+  "installed.release_reporter": CLIENT_FIELDS,
+  "update.release_gate": ["again", "credentials", "ifLeft", "seconds"],
   // The variable has a quota of Mesos, the settings of zoo.cfg, or the input of the health program.
   "cli.adopt.machine": ["role"],
   "cli.move.voter": ["agents", "checks", "dataLogDir"],

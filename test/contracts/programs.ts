@@ -8,6 +8,7 @@ import type {
   NetworkReport,
   RecordInput,
   RecordReport,
+  ReleasesInput,
 } from "../../cli/cluster/program-contracts";
 import type { HostPreview } from "../../cli/commands/adopt/preview/preview-text";
 import type { MachineReport as AdoptedMachine, MachineRequest } from "../../cli/commands/adopt/reading/machine-report";
@@ -20,11 +21,12 @@ import type {
   ServiceComparison,
 } from "../../cli/commands/drift/contracts";
 import type { SecretsReport } from "../../cli/commands/rotate/machine-secrets";
-import type { ListedMesosReport, MachineReport, MarathonReport } from "../../cli/health/reports";
+import type { ListedMesosReport, MachineReport, MarathonReport, ReleasesReport } from "../../cli/health/reports";
 import type { OldHostReport } from "../../cli/move/old-hosts";
 import type { VoterState } from "../../cli/move/voters";
 import type { Workload } from "../../cli/move/workload";
 import type { Message, RelayRequest } from "../../cli/tasks/relay-messages";
+import type { ReleaseGateInput } from "../../lib/in-place-update/release-gate";
 import type {
   HealthInput,
   LifecycleSettings,
@@ -34,6 +36,7 @@ import type {
   TaskFilterSettings,
   WorkloadHealthSettings,
 } from "../../lib/machine/program-inputs";
+import type { ReleaseReporterSettings } from "../../lib/marathon/release-guard";
 import type {
   AgentRemovalInput,
   ChangeInput,
@@ -102,12 +105,14 @@ export interface Programs {
   "cli.status.machine": { input: MachineStatusInput; report: MachineReport };
   "cli.status.marathon": { input: MarathonStatusInput; report: MarathonReport };
   "cli.status.mesos": { input: MesosStatusInput; report: ListedMesosReport };
+  "cli.status.releases": { input: ReleasesInput; report: ReleasesReport };
   "installed.agent_identity": object;
   "installed.fill_values": { input: Readonly<Record<string, string>> };
   "installed.keep_alive": object;
   "installed.lifecycle": { input: LifecycleSettings };
   "installed.protect_znodes": object;
   "installed.read_only_api": { input: ReadOnlyApiSettings };
+  "installed.release_reporter": { input: ReleaseReporterSettings };
   "installed.s3_copy": object;
   "installed.scheduled_events": object;
   "installed.task_filter": { input: TaskFilterSettings };
@@ -120,4 +125,5 @@ export interface Programs {
   "update.first_boot": object;
   "update.first_boot_contents": object;
   "update.health": { input: HealthInput };
+  "update.release_gate": { input: ReleaseGateInput };
 }

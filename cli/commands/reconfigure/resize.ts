@@ -46,7 +46,7 @@ export class Resize implements StageApplier {
     private readonly context: ResizeContext,
     public readonly change: VoterChange,
     private readonly laterGroups: Readonly<Record<string, Stage>>,
-    private cluster: Cluster,
+    public cluster: Cluster,
   ) {
     this.stage = change.now;
     this.isPending = change.begunIn !== undefined;

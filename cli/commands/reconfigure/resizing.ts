@@ -6,11 +6,13 @@ import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { Operation } from "../../operation/operation";
 import { OperationOptions } from "../../operation/options";
+import { poll } from "../../rolling/waiting";
 import { manifestsOf } from "../../stacks/manifests";
 import { Stack } from "../../stacks/stacks";
 import { confirm } from "../../terminal/confirm";
 import { print } from "../../terminal/output";
 import { App, hasMachines, stackNameOf } from "../../voters/app";
+import { ReleaseCheck } from "../../voters/release-check";
 import { giveUpChange, RECONFIGURE_REQUEST } from "../../voters/request";
 import { checkSecrets } from "../../voters/secrets";
 import { VoterLoop } from "../../voters/voter-loop";
@@ -79,8 +81,19 @@ async function carryOut(
   await resizes[0].synthesize(changes[0].now);
   await confirm([...notes, plan].join("\n"), options.yes);
   await operation.run(async () => {
-    const loop = new VoterLoop(operation, options.yes);
+    let [current] = resizes;
+    const releases = new ReleaseCheck(() => current.cluster.machines);
+    if (!resizes.some(({ isPending }) => isPending)) {
+      // After the first step, no deployment could repair a failed release.
+      await poll(
+        () => releases.obstacle(),
+        (obstacle) => obstacle,
+        current.seconds,
+      );
+    }
+    const loop = new VoterLoop(operation, releases, options.yes);
     for (const resize of resizes) {
+      current = resize;
       await resize.run(loop);
     }
   });

@@ -8,6 +8,7 @@ import { emptyZooKeepers, otherLosses, toCreate, toTerminate } from "../../healt
 import { isStray } from "../../health/problems";
 import { isSeenWorking, unknownMembers } from "../../health/voter-data";
 import { replacement } from "../../rolling/impact";
+import { repairWarnings } from "../../rolling/releases";
 import { mastersUsing, stopsOf } from "../../rolling/stops";
 import { Source } from "./sources";
 
@@ -64,9 +65,9 @@ function electionsOf(health: ClusterHealth, terminated: readonly ClusterMachine[
     paused.map(({ nodes }) => nodes.path),
   ).map(() => "Masters" as const);
   const leaders = [...stops.leaders, ...paused.map(({ name }) => name), ...dependent];
-  return paused.length === 0
-    ? electionLines(stops)
-    : postponedElectionLines({ ...stops, leaders }, "the new instances have booted");
+  const elections =
+    paused.length === 0 ? electionLines(stops) : postponedElectionLines({ ...stops, leaders }, "the new instances have booted");
+  return [...elections, ...repairWarnings(health, terminated, () => replacement())];
 }
 
 /** Warnings about a quorum that still works, and about members that do not answer. */

@@ -6,6 +6,7 @@ import { ifAnswered } from "../../health/reading";
 import { disturbsAgent } from "../../rolling/impact";
 import { batchesOf, servicesLedBy } from "../../rolling/order";
 import { interruptionLines } from "../../rolling/outages";
+import { releaseLines } from "../../rolling/releases";
 import { checkRepairs } from "../../rolling/repair-plan";
 import { stopsOf } from "../../rolling/stops";
 import { columns } from "../../terminal/output";
@@ -76,6 +77,7 @@ export async function restartPlan(health: ClusterHealth, reports: Reports, chang
       : [
           `INTERRUPTION: these services restart together, because ${interruption}. They do not answer until all are back.`,
           ...postponedElectionLines(stopsOf(health, machines, impactOn), "the restart has ended"),
+          ...releaseLines(health, machines, impactOn),
         ]),
   ];
 }

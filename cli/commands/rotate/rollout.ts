@@ -84,6 +84,7 @@ async function restartTogether(guard: Guard, stale: readonly ClusterMachine[], r
   const text = `restarting ${servicesOf(reports, stale)} together`;
   await guard.stepWithOutage(stale, {
     state: UPDATED,
+    impactOn: (machine) => ({ restarts: reports.get(machine)?.services }),
     run: async () => {
       guard.summary.note(stale, `${text}, which can be down until the next run`);
       await withReminders(`writing the secrets of ${namesOf(stale)}`, () => writeFiles(stale, reports));

@@ -3,14 +3,13 @@
 Besides those of the client, the input can have the field `missing`: the host names of agents whose instances do not count.
 """
 
-import calendar
-import time
 from typing import Dict, List, Set, Tuple
 
 from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient
 from programs.api.launch_queue import waiting_reasons
 from programs.api.marathon_counts import affected, instance_counts, pod_as_application, version_digits
+from programs.api.open_releases import open_releases, seconds_running
 from programs.api.persistent_volumes import declaring_volumes
 from programs.api.step import Step, read_input
 from programs.cli.report import MAX_REPORTED, report
@@ -61,10 +60,8 @@ def pod_health(missing, pod, deployments):
 
 def deployment_summary(deployment):
     # type: (Json) -> Json
-    # The version of a deployment is the time of its start.
-    started = calendar.timegm(time.strptime(deployment["version"][:19], "%Y-%m-%dT%H:%M:%S"))
     names = affected(deployment)
-    return {"first": names[0], "count": len(names), "minutes": max(int(time.time() - started) // 60, 0)}
+    return {"first": names[0], "count": len(names), "minutes": seconds_running(deployment) // 60}
 
 
 def pod_constraints(pod):
@@ -103,6 +100,7 @@ def marathon_status(client, missing):
         "waiting": dict(sorted(waiting_reasons(client).items())[:MAX_REPORTED]) if unhealthy else {},
         "constrained": by_constraints(apps, pods),
         "usesVolumes": bool(declaring_volumes(apps, pods)),
+        "releasing": sorted(name for release in open_releases(deployments, apps, pods) for name in release["atRisk"]),
         "deployments": [deployment_summary(item) for item in deployments[:MAX_DEPLOYMENTS]],
     }
 

@@ -37,7 +37,7 @@ test("shows its steps, and changes nothing without a confirmation", async () => 
    19    1             ZooKeeper: stop old-1
    20                  deploy without the old hosts
    Without a spare voter, the restart of a master pauses new tasks. Running tasks continue.
-   INTERRUPTION: Expect up to 7 elections of ZooKeeper, and up to 6 elections of the masters. Elections do not affect running tasks.
+   INTERRUPTION: Expect up to 7 elections of ZooKeeper, and up to 6 elections of the masters. Outside a release, tasks keep running.
    Marathon's leader exits whenever it loses its connection to ZooKeeper or the leading master, and starts again by itself.
    INTERRUPTION: these applications run on only one agent, so they stop during its drain: /single of marathon.
    "

@@ -20,7 +20,7 @@ test("reboots the machines that status lists, with the leader last and the agent
 1     node-2       a new kernel
 2     node-1       a new kernel  leads Masters, ZooKeeper, Marathon
 3     agents-0002  a new kernel  drained first
-INTERRUPTION: ZooKeeper, the masters, and Marathon will have no leader during an election. Elections do not affect running tasks.
+INTERRUPTION: ZooKeeper, the masters, and Marathon will have no leader during an election. Outside a release, tasks keep running.
 Marathon's leader exits whenever it loses its connection to ZooKeeper or the leading master, and starts again by itself.
 Rebooted node-1, node-2, agents-0002.
 `,

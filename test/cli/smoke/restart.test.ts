@@ -18,7 +18,7 @@ test("restarts a service with its own leader last", async () => {
 1     node-2    requested
 2     node-3    replaced libraries
 3     node-1    requested           leads ZooKeeper
-INTERRUPTION: ZooKeeper and Marathon will have no leader during an election. Elections do not affect running tasks.
+INTERRUPTION: ZooKeeper and Marathon will have no leader during an election. Outside a release, tasks keep running.
 Marathon's leader exits whenever it loses its connection to ZooKeeper, and starts again by itself.
 Restarted zookeeper on node-1, node-2, node-3.
 `,

@@ -144,7 +144,7 @@ export class FakeMarathon {
       return [404, { message: `no ${path}` }];
     }
     if (method === "GET" && id === "") {
-      return [200, this.listResponse(kind)];
+      return [200, this.listResponse(kind, query.getAll("embed"))];
     }
     if (method === "POST" && kind === "apps" && id.endsWith("/restart")) {
       return this.restart(id.slice(0, -"/restart".length), query);
@@ -171,14 +171,14 @@ export class FakeMarathon {
     ];
   }
 
-  private listResponse(kind: Kind): object {
+  private listResponse(kind: Kind, embed: readonly string[]): object {
     if (kind === "groups") {
       return { ...this.groupResponse("", () => false), id: "/" };
     }
     const ids = [...this[kind].keys()];
     return kind === "pods"
       ? ids.map((id) => this.podStatus(id).spec)
-      : { apps: ids.map((id) => this.appResponse(id, () => false)) };
+      : { apps: ids.map((id) => this.appResponse(id, (name) => embed.includes(`apps.${name}`))) };
   }
 
   /** Handles paths that Marathon routes to a part of the parent, such as its tasks. */

@@ -144,6 +144,8 @@ export class MovingWorld extends VoterWorld {
         return next === undefined ? this.record : this.writeRecord(next);
       case "network":
         return { listening: [], problems: targets === undefined ? [] : this.networkProblems };
+      case "releases":
+        return { releasing: this.releasing };
       case "workload":
         return this.workload(hostname, agents);
       case "drain":

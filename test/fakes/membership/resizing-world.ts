@@ -15,6 +15,7 @@ export interface Code {
   /** Whether ZooKeeper has dedicated machines, so that only the masters change. */
   readonly hasSeparateZooKeeper?: boolean;
   readonly agentsLackAccess?: boolean;
+  readonly hasMarathon?: boolean;
 }
 
 export const AGENT_ADDRESS = "10.20.2.1";
@@ -72,7 +73,7 @@ export class ResizingWorld extends VoterWorld {
   }
 
   protected programOf(stages?: Stages): string {
-    const { numbers, hasSeparateZooKeeper, agentsLackAccess } = this.code;
+    const { numbers, hasSeparateZooKeeper, agentsLackAccess, hasMarathon } = this.code;
     const stack = newStack("mesos", new App({ stackTraces: false, context: { [STAGES_CONTEXT]: stages } }));
     const network = newNetwork(stack);
     const access = mesos.MachineAccess.ssh({
@@ -92,6 +93,9 @@ export class ResizingWorld extends VoterWorld {
     });
     const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper });
     new mesos.MesosAgentPool(stack, "Agents", { masters, nodes: groupOf("agent", [1]) });
+    if (hasMarathon === true) {
+      new mesos.MarathonService(stack, "Marathon", { masters });
+    }
     return Testing.synth(stack);
   }
 
@@ -132,6 +136,9 @@ export class ResizingWorld extends VoterWorld {
   }
 
   protected programReport(address: string, [program]: readonly string[]): unknown {
+    if (program === "releases") {
+      return { releasing: this.releasing };
+    }
     if (program === "mesos") {
       return { agents: { [`agent-1.${DOMAIN}`]: "active" }, held: [], frameworks: [], disks: [], certificates: [], silent: 0 };
     }

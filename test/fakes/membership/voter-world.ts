@@ -31,7 +31,7 @@ const realGlobals: typeof globalThis = runInThisContext("globalThis");
 const PROGRAMS = new Map(
   [
     ...["api.drain", "cli.operation.record"],
-    ...["machine", "mesos"].map((name) => `cli.status.${name}`),
+    ...["machine", "mesos", "releases"].map((name) => `cli.status.${name}`),
     ...["daemons", "network", "progress", "survey", "workload"].map((name) => `cli.move.${name}`),
   ].map((name) => [pythonProgram(name).trimEnd(), name.replace(/.*\./, "")]),
 );
@@ -69,6 +69,8 @@ export abstract class VoterWorld {
   public beforeStart?: () => Promise<unknown>;
   /** The addresses that are connected to ZooKeeper. */
   public clients: string[] = [];
+  /** The applications with an unfinished release. */
+  public releasing: string[] = [];
   /** The znode with the lock. */
   public lock: { version: number; record: OperationRecord } = { version: -1, record: {} };
   /** Whether ZooKeeper refuses to serve the lock. */

@@ -89,6 +89,7 @@ export function marathonReport(
       ...all.map(({ id, healthy, wanted, old }) => [id, healthy, wanted, healthy + old] as const),
     ],
     unhealthy: unhealthy.slice(0, 200),
+    releasing: all.filter(({ old }) => old > 0).map(({ id }) => id),
     unhealthyCount: unhealthy.length,
     ...placements.get(cluster),
     usesVolumes: cluster.all.some((machine) => persistentVolumes.get(machine)?.some(({ application }) => application !== null)),

@@ -11,7 +11,7 @@ import { exchangeRecord } from "./lock";
 import { daemons, network, progress, survey, voter, workload } from "./move";
 import { Session } from "./session";
 import { runShellScript } from "./shell-scripts";
-import { reportMachine, reportMarathon, reportMesos } from "./status";
+import { reportMachine, reportMarathon, reportMesos, reportReleases } from "./status";
 
 /** Returns its report, if it has one. */
 type PythonProgram = (session: Session, input: never, args: readonly string[]) => unknown;
@@ -34,6 +34,7 @@ const PROGRAMS: Record<string, PythonProgram> = {
   "cli.status.machine": reportMachine,
   "cli.status.marathon": reportMarathon,
   "cli.status.mesos": reportMesos,
+  "cli.status.releases": reportReleases,
 };
 
 const SOURCES = Object.entries(PROGRAMS).map(([name, run]) => ({ name, source: pythonProgram(name).trimEnd(), run }));

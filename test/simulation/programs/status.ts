@@ -129,3 +129,9 @@ export function reportMarathon(session: Session): object {
     deployments: [],
   };
 }
+
+/** The world has no releases, but the program fails in the same cases as the whole report. */
+export function reportReleases(session: Session): object {
+  reportMarathon(session);
+  return { releasing: [] };
+}

@@ -1,0 +1,103 @@
+import { lastingPath } from "../core/lasting-path";
+import { pythonProgram } from "../core/program";
+import { stableDigest } from "../core/stable-digest";
+import { TerraformStack } from "../core/terraform";
+import { endpointsOf } from "../frameworks/framework-model";
+import { frameworkUnit } from "../frameworks/framework-role";
+import { MachineRole } from "../machine/machine-fragment";
+import { jsonText } from "../machine/reference-escapes";
+import { isUnresolved } from "../machine/unresolved";
+import { MachineBuilder } from "../nodes/machine-builder";
+import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
+import { MarathonModel } from "./marathon-model";
+import { MarathonServiceProps } from "./marathon-props";
+import type { MarathonService } from "./marathon-service";
+
+/** The settings of `programs/installed/release_reporter.py`. */
+export interface ReleaseReporterSettings {
+  readonly key: string;
+  /** The URLs of the ensembles whose members or masters ask it. */
+  readonly ensembles: readonly string[];
+  /** The systemd service and the URL of the Marathon on its machine. */
+  readonly service: string;
+  readonly url: string;
+}
+
+/**
+ * Makes the rolling updates of Marathon, its masters, and its ZooKeeper wait for its unfinished releases. A restart of any of them
+ * can cost Marathon its leader.
+ */
+export function guardReleases(marathon: MarathonService, model: MarathonModel, props: MarathonServiceProps): void {
+  const name = lastingPath(marathon);
+  const key = stableDigest(name).slice(0, 12);
+  const local = { service: model.serviceName, endpoints: marathon.endpoints };
+  const ensembles = [...new Set([marathon.masters.zooKeeper, props.zooKeeper ?? marathon.masters.zooKeeper])];
+  const ownMachines = new Set(marathon.nodes._machines.builders);
+  const machines = electingMachines(marathon, model.serviceName, ensembles);
+
+  for (const [builder, { services, stack }] of machines) {
+    const route = ownMachines.has(builder) ? { key, local } : { key };
+    builder.marathons.push(() => ({ name, services, ...route, timeouts: timeoutsIn(stack, marathon) }));
+  }
+
+  // An adoption adds no service to the hosts.
+  const needsReporter = [...machines.keys()].some((builder) => !ownMachines.has(builder));
+  if (needsReporter && !marathon.nodes.operatingSystem._isAdopted) {
+    const urls = ensembles.map(({ connectString }) => `zk://${connectString}`);
+    marathon.nodes._machines.add({ role: reporterRole(marathon, model, key, urls) });
+  }
+}
+
+/** The machines with rolling updates, each with those of its services whose restart can cause an election. */
+function electingMachines(marathon: MarathonService, serviceName: string, ensembles: readonly IZooKeeperEnsemble[]) {
+  const components = [
+    ...ensembles.map(({ _nodes }) => ({ nodes: _nodes, service: "zookeeper" })),
+    { nodes: marathon.masters._nodes, service: "mesos-master" },
+    { nodes: marathon.nodes, service: serviceName },
+  ];
+  const machines = new Map<MachineBuilder, { readonly services: readonly string[]; readonly stack: TerraformStack }>();
+  for (const { nodes, service } of components) {
+    if (nodes?._machines.access === undefined) {
+      continue;
+    }
+    for (const builder of nodes._machines.builders) {
+      machines.set(builder, { services: [...(machines.get(builder)?.services ?? []), service], stack: TerraformStack.of(nodes) });
+    }
+  }
+  return machines;
+}
+
+/** An ID that is known after apply is left out, because its resource can depend on the machines. */
+function timeoutsIn(stack: TerraformStack, { _api }: MarathonService): Record<string, number> {
+  const own = (_api?.deployed ?? []).filter(({ id, scope }) => !isUnresolved(id) && TerraformStack.of(scope) === stack);
+  return Object.fromEntries(own.map(({ id, seconds }) => [id, seconds]));
+}
+
+function reporterRole({ node, nodes }: MarathonService, model: MarathonModel, key: string, ensembles: string[]): MachineRole {
+  const service = `${model.serviceName}-releases`;
+  const [program, settingsFile] = [`/etc/${service}/reporter.py`, `/etc/${service}/reporter.json`];
+  const unit = frameworkUnit(nodes.operatingSystem, {
+    description: "Reports Marathon's unfinished releases to rolling updates",
+    documentation: "https://mesosphere.github.io/marathon/",
+    // Only root can read Marathon's password. The sandbox leaves it no capability.
+    user: "root",
+    environmentFiles: [],
+    workingDirectory: "/",
+    execStart: `${nodes.operatingSystem._facts.python} ${program} ${settingsFile}`,
+  });
+  return {
+    name: node.path,
+    configure: ({ fqdn }) => {
+      const [url] = endpointsOf([fqdn], model.apiPorts[0]);
+      const settings: ReleaseReporterSettings = { key, ensembles, service: model.serviceName, url };
+      return {
+        files: [
+          { path: program, content: pythonProgram("installed.release_reporter") },
+          { path: settingsFile, content: `${jsonText(settings)}\n` },
+        ],
+        units: [{ name: `${service}.service`, content: unit }],
+        services: [{ name: service, state: "started" }],
+      };
+    },
+  };
+}

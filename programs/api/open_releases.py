@@ -1,0 +1,44 @@
+"""The releases that an election would damage.
+
+A new leader of Marathon resumes each deployment by killing as many old instances as there are extra ones, even if no new
+instance is healthy.
+"""
+
+import calendar
+import time
+from typing import List
+
+from programs.api.aliases import Json
+from programs.api.marathon_counts import affected, instance_counts, pod_as_application
+from programs.api.persistent_volumes import declaring_volumes
+
+
+def seconds_running(deployment):
+    # type: (Json) -> int
+    # The version of a deployment is the time of its start.
+    started = calendar.timegm(time.strptime(deployment["version"][:19], "%Y-%m-%dT%H:%M:%S"))
+    return max(int(time.time() - started), 0)
+
+
+def open_releases(deployments, apps, pods):
+    # type: (List[Json], List[Json], List[Json]) -> List[Json]
+    """The deployments that still have old instances to lose. An application with a persistent volume never has extra instances."""
+    with_volumes = set(declaring_volumes(apps, pods))
+    new_healthy, at_risk = {}, set()
+    for app in apps + [pod_as_application(pod, deployments) for pod in pods]:
+        _, new_healthy[app["id"]], outdated = instance_counts(app)
+        if outdated > 0 and app["instances"] > 0 and app["id"] not in with_volumes:
+            at_risk.add(app["id"])
+
+    return [
+        {
+            "id": deployment["id"],
+            "affected": affected(deployment),
+            "atRisk": sorted(at_risk.intersection(affected(deployment))),
+            "hasVolumes": not with_volumes.isdisjoint(affected(deployment)),
+            "newHealthy": sum(new_healthy.get(name, 0) for name in affected(deployment)),
+            "age": seconds_running(deployment),
+        }
+        for deployment in deployments
+        if not at_risk.isdisjoint(affected(deployment))
+    ]

@@ -1,0 +1,50 @@
+import { App, TerraformStack } from "cdktf";
+import * as mesos from "../../lib";
+import { ReleaseGateInput } from "../../lib/in-place-update/release-gate";
+import { newNetwork, newStack } from "../support/cluster";
+
+function platform({ sharesMachines = false, hasAccess = true } = {}) {
+  const stack = newStack();
+  new mesos.MachineDefaults(stack, "Defaults", { access: hasAccess ? mesos.MachineAccess.systemsManager() : undefined });
+  const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack) });
+  const masters = new mesos.MesosMasters(stack, "Masters", { zooKeeper, nodes: sharesMachines ? zooKeeper.nodes : undefined });
+  const agents = new mesos.MesosAgentPool(stack, "Agents", { masters, size: 1 });
+  return { stack, zooKeeper, agents, marathon: new mesos.MarathonService(stack, "Marathon", { masters }) };
+}
+
+/** The Marathons that the update of a component's first machine asks. */
+function askedBy({ nodes }: { nodes: mesos.INodes }): ReleaseGateInput["marathons"] {
+  const [, input] = /cat > "\$NEW\/release-gate.json".*\n(.*)/.exec(nodes._machines.builders[0].script().text) ?? [];
+  return input === undefined ? [] : JSON.parse(input).marathons;
+}
+
+function reporterOf({ nodes }: mesos.MarathonService): unknown {
+  const file = nodes._machines.builders[0].config.files.find(({ path }) => path === "/etc/marathon-releases/reporter.json");
+  return file && JSON.parse(file.content);
+}
+
+test("voters that run Marathon ask it directly, and agents do not ask", () => {
+  const { marathon, agents } = platform({ sharesMachines: true });
+  const local = { service: "marathon", endpoints: marathon.endpoints };
+  expect(askedBy(marathon)).toMatchObject([{ services: ["zookeeper", "mesos-master", "marathon"], local }]);
+  expect([askedBy(agents), reporterOf(marathon)]).toEqual([[], undefined]);
+});
+
+test("voters on other machines ask a reporter through ZooKeeper", () => {
+  const { marathon, zooKeeper } = platform();
+  const [{ key, services, local }] = askedBy(zooKeeper);
+  expect({ services, local }).toEqual({ services: ["zookeeper"], local: undefined });
+  const ensembles = [`zk://${zooKeeper.connectString}`];
+  expect(reporterOf(marathon)).toEqual({ key, ensembles, service: "marathon", url: marathon.endpoints[0] });
+});
+
+test("machines without rolling updates need no reporter", () => {
+  expect(reporterOf(platform({ hasAccess: false }).marathon)).toBeUndefined();
+});
+
+test("an update may end only the releases of its own stack", () => {
+  const { stack, marathon, zooKeeper } = platform();
+  new mesos.MarathonApplication(stack, "Own", { marathon, id: "/own", cmd: "run", timeout: mesos.Duration.minutes(2) });
+  new mesos.MarathonApplication(new TerraformStack(App.of(stack), "team"), "Other", { marathon, id: "/other", cmd: "run" });
+  expect(askedBy(zooKeeper)[0].timeouts).toEqual({ "/own": 120 });
+});
