@@ -37,6 +37,8 @@ export const SHOP = `shop.${PUBLIC_DOMAIN}`;
 
 export interface PlatformSettings extends Settings {
   readonly maxCompletedFrameworks?: number;
+  /** Whether ZooKeeper runs on one more machine, instead of those of the masters. */
+  readonly hasDedicatedZooKeeper?: boolean;
   /** Additional properties of the constructs. */
   readonly zooKeeper?: Partial<ZooKeeperEnsembleProps>;
   readonly agents?: Partial<MesosAgentPoolProps>;
@@ -62,7 +64,8 @@ export const platformStack =
     const certificate = new AcmCertificate(stack, "Certificate", { domainName: `*.${PUBLIC_DOMAIN}`, validationMethod: "DNS" });
     const packages = MesosPackages.clusterd({ repository: mirror(vendor) });
     const nodes = new NodeGroup(stack, "Node", { network, ...ssh });
-    const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { nodes, heapSize: Size.mebibytes(128), ...more.zooKeeper });
+    const place = more.hasDedicatedZooKeeper === true ? { network, size: 1, ...ssh } : { nodes };
+    const zooKeeper = new ZooKeeperEnsemble(stack, "ZooKeeper", { ...place, heapSize: Size.mebibytes(128), ...more.zooKeeper });
     const security = ClusterSecurity.closed({ parameters: "/c" });
     const masters = new MesosMasters(stack, "Masters", {
       nodes,
