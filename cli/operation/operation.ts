@@ -132,6 +132,11 @@ export class Operation {
     return this.earlier !== undefined && !this.isResumed;
   }
 
+  /** The ID that this run writes into its marks. A guest's work counts for the unfinished operation, which would otherwise repeat it. */
+  public get markId(): string {
+    return this.earlier !== undefined && this.isGuest ? this.earlier.id : this.id;
+  }
+
   /** Whether this run or an earlier one has begun a step. Until then, each new reading replaces the baseline. */
   public get hasBegun(): boolean {
     return this.earlier !== undefined || this.lastStepTime !== undefined || this.obligations.hasEntries;

@@ -1,7 +1,9 @@
 import { pythonProgram } from "../../lib/core/program";
 import { HEALTH_RECORD } from "../../lib/in-place-update/health";
+import { describeInstances } from "../aws/instances";
 import { Cluster, Nodes } from "../cluster/cluster";
 import { ClusterMachine } from "../cluster/cluster-machine";
+import { namesOf } from "../cluster/names";
 import type { RecordInput, RecordReport } from "../cluster/program-contracts";
 import { runProgram } from "../cluster/remote";
 import { groupsOf } from "../collections";
@@ -34,7 +36,7 @@ export class ZooKeeperRecord implements RecordStore {
 
   private readonly deadClaims = new DeadClaims();
   private lastUsed?: ClusterMachine;
-  private isAvoided: (machine: ClusterMachine) => boolean = () => false;
+  private isAvoided?: (machine: ClusterMachine) => boolean;
 
   public constructor(public voters: readonly ClusterMachine[]) {}
 
@@ -56,11 +58,21 @@ export class ZooKeeperRecord implements RecordStore {
    * only once.
    */
   private async call(write?: Write): Promise<Reading<StoredRecord>> {
-    const [first, ...others] = [...this.voters].sort((a, b) => this.rankOf(a) - this.rankOf(b));
+    const ranked = [...this.voters].sort((a, b) => this.rankOf(a) - this.rankOf(b));
+    // An earlier answer, or the caller's reading of the cluster, saves a request to EC2.
+    const isFirstRunning = this.isAvoided === undefined ? ranked[0] === this.lastUsed : !this.isAvoided(ranked[0]);
+    const [first, ...rest] = isFirstRunning ? ranked : await withoutOff(ranked);
+    if (first === undefined) {
+      return new NoAnswer(new Error(`no instance of ${namesOf(this.voters)} runs`));
+    }
+
     const answer = await this.ask(first, write);
     if (!(answer instanceof NoAnswer)) {
       return answer;
     }
+
+    this.lastUsed = undefined;
+    const others = isFirstRunning ? await withoutOff(rest) : rest;
     const readings = await Promise.all(others.map((machine) => this.ask(machine)));
     const index = readings.findIndex((reading) => !(reading instanceof NoAnswer));
     if (index < 0) {
@@ -71,7 +83,7 @@ export class ZooKeeperRecord implements RecordStore {
 
   /** The voter with the lowest rank is asked first. */
   private rankOf(machine: ClusterMachine): number {
-    if (this.isAvoided(machine)) {
+    if (this.isAvoided?.(machine) === true) {
       return 2;
     }
     return machine === this.lastUsed ? 0 : 1;
@@ -99,6 +111,14 @@ export class ZooKeeperRecord implements RecordStore {
     const claims = await this.deadClaims.omitFrom(checkedClaims(report.claims), this.voters);
     return { ...report, record: checkedRecord(report.record), claims };
   }
+}
+
+/** Leaves out the machines for which EC2 reports no running instance. */
+async function withoutOff(machines: readonly ClusterMachine[]): Promise<readonly ClusterMachine[]> {
+  const instances = await readingOf(describeInstances(machines));
+  return instances instanceof NoAnswer
+    ? machines
+    : machines.filter((machine) => machine.location === undefined || instances.get(machine)?.state === "running");
 }
 
 export function isVoter({ checks }: ClusterMachine): boolean {

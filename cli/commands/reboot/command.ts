@@ -68,7 +68,7 @@ async function rebootMachines(
     operation,
     health,
     found,
-    rebootAction(upgrade, operation.id),
+    rebootAction(upgrade, operation.markId),
     oldMarkName(names, all, options.stack),
   );
   const reasonFor = (machine: ClusterMachine): string | undefined => {

@@ -2,6 +2,7 @@ import { setTimeout } from "node:timers/promises";
 import { Command, InvalidArgumentError } from "commander";
 import { Cluster } from "../../cluster/cluster";
 import { shortList } from "../../cluster/names";
+import { withoutOverduePickups } from "../../cluster/pickup-times";
 import { ClusterHealth } from "../../health/cluster-health";
 import { disksOf } from "../../health/disks-and-certificates";
 import { connectionFailure, healthProblems, listProblems, Problem } from "../../health/problems";
@@ -70,7 +71,8 @@ export function statusCommand(): Command {
         return;
       }
       const pending = new PendingChanges(cluster, planTimeout);
-      await showStatus(cluster, read([], {}), pending, { json, allAgents, wait, timeout }).finally(() => pending.stop());
+      const show = () => showStatus(cluster, read([], {}), pending, { json, allAgents, wait, timeout });
+      await withoutOverduePickups(show).finally(() => pending.stop());
     });
 }
 
@@ -111,7 +113,7 @@ async function showStatus(
     failedBootsOfAgents(health),
     operationsOf(health),
   ]);
-  const restarts = pendingRestarts(health, sample.reports);
+  const restarts = pendingRestarts(health, sample.reports, held.operations);
   const disks = [...disksOf(health), ...sample.disks];
   const stages = cluster.stacks.flatMap((stack) => stageProblemsOf(cluster, stack));
   const others = {

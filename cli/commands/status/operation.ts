@@ -75,6 +75,23 @@ export function withAdviceOfOperations(health: ClusterHealth, operations: readon
   return { ...problem, next };
 }
 
+/**
+ * Postpones the advice for a reboot or a restart until the operation has ended. The operation may do that work itself, and a second
+ * command would be refused, or would leave it unfinished.
+ */
+export function afterOperations({ cluster }: ClusterHealth, operations: readonly OperationStatus[], problem: Problem): Problem {
+  const operation = operations.find(({ command }) => command !== undefined && command !== UNKNOWN_COMMAND);
+  if (operation?.command === undefined) {
+    return problem;
+  }
+
+  const advice =
+    operation.state === "running"
+      ? `wait until \`${operation.command}\` has ended, and run ${cluster.command("status")}`
+      : `first finish the operation that has stopped: ${cluster.command(operation.command)}`;
+  return { ...problem, next: () => advice };
+}
+
 function canAnswer(health: ClusterHealth, { voters }: RecordStore): boolean {
   if (voters === undefined) {
     return true;

@@ -5,6 +5,7 @@ import { ClusterHealth } from "../../health/cluster-health";
 import { Problem, warning } from "../../health/problems";
 import { ifAnswered } from "../../health/reading";
 import { MachineReport, PendingRestarts } from "../../health/reports";
+import { afterOperations, OperationStatus } from "./operation";
 
 /** The machines whose security updates are installed, but not in effect. Machines have their host names. */
 export interface RestartSummary {
@@ -19,6 +20,7 @@ export interface RestartSummary {
 export function pendingRestarts(
   health: ClusterHealth,
   sample: ReadonlyMap<ClusterMachine, MachineReport>,
+  operations: readonly OperationStatus[],
 ): { summary: RestartSummary; problems: Problem[] } {
   const running = health.machines.filter((machine) => !health.isOff(machine));
   const known = running.flatMap((machine) => {
@@ -32,7 +34,9 @@ export function pendingRestarts(
       restart: Object.fromEntries(restarting.map(({ machine, services }) => [machine.hostname, services])),
       unknown: running.length - known.length,
     },
-    problems: known.flatMap((each) => problemsOf(health, each.machine, each)),
+    problems: known
+      .flatMap((each) => problemsOf(health, each.machine, each))
+      .map((problem) => afterOperations(health, operations, problem)),
   };
 }
 
