@@ -14,6 +14,7 @@ import { ProcessResult, TimedOut, tryProcess, withFolder } from "../subprocess/s
 import { namedIfSlow } from "../terminal/progress";
 import { ClusterMachine } from "./cluster-machine";
 import { withLongOutput } from "./long-output";
+import { followPickup } from "./pickup-times";
 import { runOverSsh, sshCommand } from "./ssh";
 
 /** What the agent of Systems Manager and `programs/terraform/run-command.sh` add to the errors of every script that fails. */
@@ -111,11 +112,23 @@ function runOverSystemsManager(
       ACCEPTED_FILE: join(folder, "accepted"),
       SHOWS_PROGRESS: options.showsProgress === true ? "yes" : undefined,
     };
-    return tryProcess("sh", () => ["-c", RUN_COMMAND], { ...options, env }).catch((error: Error) => {
-      throw error instanceof TimedOut && existsSync(env.ACCEPTED_FILE)
-        ? new MachineBusy(`its SSM agent answers, but has not finished the command within ${options.seconds} seconds`)
+
+    const start = Date.now();
+    const elapsed = () => Math.round((Date.now() - start) / 1000);
+    const pickup = followPickup();
+    const isOverdue = pickup && (() => pickup(elapsed(), existsSync(env.ACCEPTED_FILE)));
+
+    const result = await tryProcess("sh", () => ["-c", RUN_COMMAND], { ...options, env, isOverdue }).catch((error: Error) => {
+      if (error instanceof TimedOut && existsSync(env.ACCEPTED_FILE)) {
+        throw new MachineBusy(`its SSM agent answers, but has not finished the command within ${options.seconds} seconds`);
+      }
+      throw error instanceof TimedOut && isOverdue !== undefined && elapsed() < options.seconds
+        ? new Error([...reasonsIn(error.stderr), "no answer from its SSM agent, although other machines answer"].join("; "))
         : error;
     });
+    // A short script ends before the first request for its status.
+    pickup?.(elapsed(), result.status === 0);
+    return result;
   });
 }
 

@@ -98,6 +98,8 @@ export interface ProcessOptions {
   readonly env?: Readonly<Record<string, string | undefined>>;
   /** The time limit. The default is long enough for Terraform to plan a large stack, or to wait for its lock. */
   readonly seconds?: number;
+  /** Called every second. If it returns true, the program ends as it does at the time limit. */
+  readonly isOverdue?: () => boolean;
   /** Kills the program and its children at once. The call then throws the signal's reason. */
   readonly signal?: AbortSignal;
 }
@@ -157,11 +159,14 @@ export async function tryProcess(program: string, args: Arguments, options: Proc
   const [stdout, stderr]: Buffer[][] = [[], []];
   let family: number[] = [];
   let timer: NodeJS.Timeout | undefined;
+  let watch: NodeJS.Timeout | undefined;
   let isLate = false;
   const kill = () => signalAll(withDescendants(family.splice(0)), "SIGKILL");
   let abort = () => {};
   const stop = (child: ChildProcess) => {
     isLate = true;
+    clearTimeout(timer);
+    clearInterval(watch);
     // Children can be found only while their parent runs.
     family = withDescendants(family.filter((id) => running.has(id)));
     signalAll(family, "SIGTERM");
@@ -181,6 +186,7 @@ export async function tryProcess(program: string, args: Arguments, options: Proc
     }
     // A longer timer would fire at once.
     timer = setTimeout(() => stop(child), Math.min(seconds * 1000, 2 ** 31 - 1));
+    watch = options.isOverdue && setInterval(() => options.isOverdue?.() === true && stop(child), 1000);
     abort = () => {
       family = family.filter((id) => running.has(id));
       kill();
@@ -197,6 +203,7 @@ export async function tryProcess(program: string, args: Arguments, options: Proc
     }
   }).finally(() => {
     clearTimeout(timer);
+    clearInterval(watch);
     signal?.removeEventListener("abort", abort);
   });
   signal?.throwIfAborted();

@@ -1,6 +1,7 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { awsCommand } from "../../cluster/remote";
+import { unfinishedRestores } from "../../cluster/unfinished-restores";
 import { ClusterHealth, Quorum } from "../../health/cluster-health";
 import { hasFailedBoot } from "../../health/failed-boots";
 import { goneVolumes } from "../../health/lost-data";
@@ -63,8 +64,7 @@ export function bringBack(health: ClusterHealth, machines: readonly ClusterMachi
   );
   const broken = whole.filter(
     (machine) =>
-      [...strays, ...withPower("terminated", "shutting-down")].includes(machine) ||
-      (running.includes(machine) && health.isUnreachable(machine)),
+      strays.includes(machine) || health.isTerminated(machine) || (running.includes(machine) && health.isUnreachable(machine)),
   );
   // Without `access`, the command is an apply for one machine. It must not create the others.
   const alone = ([machine]: readonly ClusterMachine[]) =>
@@ -84,6 +84,26 @@ export function bringBack(health: ClusterHealth, machines: readonly ClusterMachi
     })),
     ...replace(broken, "Replace the instances of %. They keep their volumes."),
     ...replace(emptied, "When the others have a quorum, replace % with new volumes."),
+  ];
+}
+
+/** The steps for the instances that are off outside of the lost quorums. Without them, the cluster would not become healthy. */
+export function bringBackOthers(health: ClusterHealth, lost: readonly Quorum[]): Step[] {
+  const isOther = (machine: ClusterMachine) => health.isOff(machine) && !lost.some(({ members }) => members.has(machine));
+  const groups = health.cluster.nodes
+    .filter((nodes) => unfinishedRestores(nodes).length === 0)
+    .map(({ machines }) => machines.filter(isOther));
+  const stepsFor = (isTerminated: boolean) =>
+    groups.flatMap((machines) =>
+      bringBack(
+        health,
+        machines.filter((machine) => health.isTerminated(machine) === isTerminated),
+      ),
+    );
+
+  return [
+    ...stepsFor(false),
+    ...stepsFor(true).map((step) => ({ ...step, facts: ["First wait until `status` shows the leaders."] })),
   ];
 }
 

@@ -18,7 +18,7 @@ import { describeHolder } from "../../operation/messages";
 import { ParameterRecord } from "../../operation/parameter-record";
 import { liveHolderOf } from "../../operation/record";
 import { Stack } from "../../stacks/stacks";
-import { bringBack, checkSilent, downIn, silentIn, Step } from "./down-members";
+import { bringBack, bringBackOthers, checkSilent, downIn, silentIn, Step } from "./down-members";
 import { restoreStep } from "./restore-step";
 import { describeLostZone } from "./zones";
 
@@ -27,6 +27,8 @@ export interface Recovery {
   /** False if the quorums can be working: members only do not answer, or a loss of data is only suspected. */
   readonly isCertain: boolean;
   readonly causes: readonly string[];
+  /** How many of the app's agents have lost their tasks with their instances. Omitted if none has. */
+  readonly agentsOff?: "all" | "some";
   /** Who runs `restore` at the moment, and since when. */
   readonly runningRestore?: string;
   /** What the steps can lose. Empty if the members keep their data. */
@@ -61,15 +63,16 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
     ...(unreached === undefined ? [] : [unreached.message]),
   ];
   const isCertain = losses.some(({ kind }) => kind !== "suspected") || down.some((quorum) => needs(quorum, downIn(quorum)));
+  const situation = { isCertain, causes, agentsOff: agentsOff(health) };
   const silent = [health.instances, missingVolumes].find((reading) => reading instanceof NoAnswer);
   if (silent !== undefined) {
     const what = `The steps depend on the instances and volumes, and EC2 does not answer: ${silent.error.message}`;
-    return { isCertain, causes, losses: ["Unknown."], steps: [{ what, command: cluster.command("status") }] };
+    return { ...situation, losses: ["Unknown."], steps: [{ what, command: cluster.command("status") }] };
   }
   if (cluster.stacks.some(lacksCurrentStage)) {
     const what = "The steps depend on the unfinished change of voters. Synthesize its current step, and decline the plan.";
     const again = { what: "Get the remaining steps.", command: cluster.command("status") };
-    return { isCertain, causes, losses: ["Unknown."], steps: [{ what, command: cluster.command("reconfigure") }, again] };
+    return { ...situation, losses: ["Unknown."], steps: [{ what, command: cluster.command("reconfigure") }, again] };
   }
   const inAws = losses.filter(({ quorum }) => !isOnHosts(quorum));
   // If the listing fails, `restore` repeats it.
@@ -87,8 +90,7 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
   };
   const repair = { what: "Bring back newer applications, jobs, and settings.", command: cluster.command("drift --repair") };
   return {
-    isCertain,
-    causes,
+    ...situation,
     runningRestore: await runningRestore(cluster),
     losses: [
       ...losses.flatMap((loss) => costOf(health, loss, backups)),
@@ -102,6 +104,7 @@ export async function recoveryOf(health: ClusterHealth, stacks: readonly Stack[]
       ...(unreached === undefined ? [] : [reconnect]),
       // One restore repairs all quorums of its stack.
       ...steps.filter((step, index) => steps.findIndex((other) => JSON.stringify(other) === JSON.stringify(step)) === index),
+      ...bringBackOthers(health, [...down, ...losses.map(({ quorum }) => quorum)]),
       { what: "Wait until the cluster is healthy.", command: cluster.command("status --wait") },
       ...(losses.some(({ kind, survivors }) => kind !== "suspected" && survivors.length === 0) ? [repair] : []),
     ],
@@ -115,9 +118,27 @@ async function runningRestore(cluster: Cluster): Promise<string | undefined> {
   return holder && describeHolder(holder);
 }
 
-export function recoveryLines({ isCertain, runningRestore: running, causes, losses, steps }: Recovery): string[] {
+function agentsOff(health: ClusterHealth): Recovery["agentsOff"] {
+  const { pools } = health.cluster;
+  const agents = health.machines.filter(({ hasAgent }) => hasAgent);
+  const { length: off } = agents.filter((machine) => !health.mayRun(machine));
+  const arePoolsEmpty = pools.every((pool) => ifAnswered(health.groupOf(pool))?.phases.size === 0);
+
+  if (off === agents.length && arePoolsEmpty && off + pools.length > 0) {
+    return "all";
+  }
+  return off > 0 ? "some" : undefined;
+}
+
+const TASKS_BY_AGENTS_OFF = {
+  none: "Running tasks keep running, but none can start.",
+  some: "The tasks of the agents that are off have ended. Other tasks keep running, but none can start.",
+  all: "All agents are off, so their tasks have ended, and none can start.",
+};
+
+export function recoveryLines({ isCertain, agentsOff: off, runningRestore: running, causes, losses, steps }: Recovery): string[] {
   return [
-    isCertain ? "A quorum is lost. Running tasks keep running, but none can start." : "A quorum may be lost.",
+    isCertain ? `A quorum is lost. ${TASKS_BY_AGENTS_OFF[off ?? "none"]}` : "A quorum may be lost.",
     ...causes.map((cause) => `  ${cause}`),
     ...(losses.length === 0 ? ["The steps lose no data."] : ["What can be lost:", ...losses.map((loss) => `  ${loss}`)]),
     ...(running === undefined ? [] : [`A restore is running: ${running}. Follow the steps only if it has stopped.`]),
