@@ -2,7 +2,7 @@ import { readFileSync } from "fs";
 import { join } from "path";
 import { TerraformResource } from "cdktf";
 import { IConstruct } from "constructs";
-import { MesosAgentPool, MesosMasters, ZooKeeperEnsemble } from "../lib";
+import { MarathonService, MesosAgentPool, MesosMasters, TraefikDiscovery, ZooKeeperEnsemble } from "../lib";
 import { newNetwork, newStack, Synthesized } from "./support/cluster";
 
 function cluster() {
@@ -12,20 +12,23 @@ function cluster() {
   const masters = new MesosMasters(stack, "Masters", { zooKeeper });
   const pool = new MesosAgentPool(stack, "Agents", { masters, size: 2 });
   const machine = zooKeeper.nodes.node.findChild("zookeeper-1");
-  return { stack, network, zooKeeper, machine, pool };
+  return { stack, network, zooKeeper, masters, machine, pool };
 }
 
 test("the table in the guide leads to resources of the listed types", () => {
-  const { network, zooKeeper, machine, pool } = cluster();
+  const { stack, network, zooKeeper, masters, machine, pool } = cluster();
+  const marathon = new MarathonService(stack, "Marathon", { masters });
+  const publicHttps = { domainName: "apps.example.com", hostedZoneId: "Z0123456789ABCDEFGHIJ" };
   const starts: Record<string, IConstruct[]> = {
     network: [network],
     component: [zooKeeper, pool],
     nodes: [zooKeeper.nodes, pool.nodes],
     "machine or pool": [machine, pool.nodes],
     machine: [machine],
+    Traefik: [new TraefikDiscovery(stack, "Traefik", { marathon, publicHttps })],
   };
   const guide = readFileSync(join(__dirname, "../docs/company.md"), "utf8");
-  const rows = [...guide.matchAll(/^\| `(aws_\w+)` +\| ([a-z ]+?) +\| (?:`(\S+)`)?/gm)];
+  const rows = [...guide.matchAll(/^\| `(aws_\w+)` +\| ([A-Za-z ]+?) +\| (?:`(\S+)`)?/gm)];
   expect(rows.length).toBeGreaterThan(8);
   for (const [, type, start, path] of rows) {
     for (const construct of starts[start]) {

@@ -1,6 +1,5 @@
 import type { Construct, IConstruct } from "constructs";
 import { Address4 } from "ip-address/dist/ipv4";
-import { Route53Zone } from "../core/aws";
 import { ConfigurationError } from "../core/errors";
 import { Fn, Token } from "../core/terraform";
 import { warn } from "../core/warnings";
@@ -8,6 +7,7 @@ import { firstAddressesOf24, hasRulesForEach24, reverseZoneBlock, reverseZoneNam
 import type { IClusterNetwork } from "./cluster-network";
 import type { ClusterNetworkAttributes, ClusterSubnetAttributes } from "./cluster-network-props";
 import { protectNames } from "./network-assets";
+import { PrivateZone } from "./private-zone";
 import { registerUnique } from "./unique-names";
 
 type Tags = Record<string, string>;
@@ -139,7 +139,7 @@ export function reverseZoneOf(network: IClusterNetwork, privateIp: string): stri
 }
 
 /** Creates a zone. A VPC sees only one zone of a name, and AWS would report a second one during the apply. */
-function privateZone(network: Construct, id: string, vpcId: string, name: string, fix: string, tags?: Tags): Route53Zone {
+function privateZone(network: Construct, id: string, vpcId: string, name: string, fix: string, tags?: Tags): PrivateZone {
   const holder = registerUnique(network, "zone", vpcId, name);
   if (holder !== undefined) {
     throw new ConfigurationError(network.node.path, {
@@ -148,5 +148,5 @@ function privateZone(network: Construct, id: string, vpcId: string, name: string
       fix,
     });
   }
-  return new Route53Zone(network, id, { name, vpc: [{ vpcId }], tags: { ...tags, Name: name } });
+  return new PrivateZone(network, id, { network, vpcId, name, tags });
 }

@@ -1,7 +1,8 @@
 import { Construct } from "constructs";
-import { Route53Record, Route53Zone } from "../core/aws";
+import { Route53Record } from "../core/aws";
 import { ConfigurationError } from "../core/errors";
 import type { IClusterNetwork } from "./cluster-network";
+import { PrivateZone } from "./private-zone";
 import { registerUnique } from "./unique-names";
 
 /** A load balancer as the target of DNS records. */
@@ -34,7 +35,7 @@ export class WildcardDnsZone extends Construct {
         fix: "use a different domain for this Traefik",
       });
     }
-    const { zoneId } = new Route53Zone(this, "Resource", { name: domain, vpc: [{ vpcId }], tags: { ...tags, Name: domain } });
+    const { zoneId } = new PrivateZone(this, "Resource", { network, vpcId, name: domain, tags });
     const value = Array.isArray(target)
       ? { ttl: TTL_SECONDS, records: target }
       : { alias: { name: target.dnsName, zoneId: target.zoneId, evaluateTargetHealth: false } };
