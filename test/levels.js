@@ -43,6 +43,7 @@ const CI = [
   "pipeline-workflow",
   "recipes",
   "record/refactored-scenarios",
+  "scanning",
   "test-run",
   "web-application",
   ...inFolder("cli", [
@@ -83,6 +84,7 @@ const CI = [
     "sessions",
     "shell",
     "status-causes",
+    "status-outages",
     "status-programs",
     "status-zones",
     "task-output",
