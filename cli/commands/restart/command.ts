@@ -56,7 +56,7 @@ async function restartService(service: string, names: readonly string[], options
   if (machines.length === 0 && !operation.isResumed) {
     throw new Failure(`cannot reach any machine of ${service}`, "start its machines, or set their `access` and deploy");
   }
-  const action = restartAction(service, machines, operation.id);
+  const action = restartAction(service, machines, operation.markId);
   checkPools(health, machines, action);
   const { found, silent } = await findPendingWork(health, machines, names.length > 0);
   const run = new RollingRun(operation, health, found, action, oldMarkName(names, options.stack));

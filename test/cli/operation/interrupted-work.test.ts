@@ -37,6 +37,13 @@ describe("after a reboot was killed during its handover", () => {
   });
 });
 
+test("a stopped restart does not repeat the work of a repair", async () => {
+  await killAfter(cluster, "drain agents-0001", "restart docker agents-0001 agents-0002");
+  expect(await run(cluster, "restart docker agents-0001")).toMatch(/^exit 0/);
+  expect(await run(cluster, "restart docker agents-0001 agents-0002")).toMatch(/^exit 0/);
+  expect(eventsLike(cluster, /^restart.*agents-0001/)).toHaveLength(1);
+});
+
 describe("to reach the lock, a command", () => {
   test.each([
     ["restore --lost-quorum", "terminated", ["node-1", "node-2"]],
