@@ -57,10 +57,10 @@ test("the manual's flow log covers the network's VPC", () => {
 
 test("the manual's protections reach the public load balancer", () => {
   const synthesized = Synthesized.of(stackOf(loadBalancer));
-  const [[id, balancer]] = Object.entries(synthesized.resources("aws_lb"));
+  const [balancer] = Object.values(synthesized.resources("aws_lb"));
 
   expect(balancer).toMatchObject({ internal: false, enable_deletion_protection: true, access_logs: { enabled: true } });
   expect(Object.values(synthesized.resources("aws_wafv2_web_acl_association"))).toMatchObject([
-    { resource_arn: `\${aws_lb.${id}.arn}` },
+    { resource_arn: expect.stringMatching(/^\$\{aws_lb\.Traefik_Public_LoadBalancer_\w+\.arn\}$/) },
   ]);
 });
