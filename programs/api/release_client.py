@@ -5,6 +5,7 @@ from typing import List
 from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient, Unavailable
 from programs.api.local_marathons import MarathonAway, MarathonError, attempt_at
+from programs.api.marathon_leader import Leader
 from programs.api.open_releases import open_releases
 
 # Without `force`, Marathon starts a deployment of the previous definitions.
@@ -37,6 +38,8 @@ class ReleaseClient(object):
             return
 
         api = self._connect()
+        # A single attempt cannot wait, so this raises MarathonAway unless the leader is ready.
+        Leader(api).had_to_wait()
         try:
             status, response = api.call("DELETE", "/v2/deployments/%s?force=%s" % (deployment_id, FORCE_OF_ACTION[action]))
         except Unavailable as error:

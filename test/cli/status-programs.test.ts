@@ -57,7 +57,11 @@ const pod = (id: string, ...states: string[]) => ({
   spec: { scaling: { instances: 2 } },
   instances: states.map((status) => ({ status })),
 });
-const deployment = (minutes: number, fields: object) => ({ version: new Date(Date.now() - minutes * 60_000), ...fields });
+const deployment = (minutes: number, fields: object) => ({
+  id: randomUUID(),
+  version: new Date(Date.now() - minutes * 60_000),
+  ...fields,
+});
 const DOCUMENTS: Record<string, object> = {
   "/v2/queue": { queue: [] },
   "/api/v1": {

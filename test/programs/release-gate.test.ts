@@ -107,6 +107,13 @@ test("cancels a rollback that cannot finish either, and the old instances surviv
   expect(marathon.apps.get(WEB)).toMatchObject({ definition: { cmd: "good" }, outdated: 3 });
 });
 
+test("rolls back only when the leader is ready", async () => {
+  marathon.elect({ starting: Infinity });
+  release("broken");
+  const { stderr } = await gate("wait", { timeouts: { [WEB]: 30 } });
+  expect([stderr, marathon.writes]).toEqual([expect.stringContaining("has not registered with Mesos"), []]);
+});
+
 test("never rolls back a group's release that also changes a database", async () => {
   release("broken");
   release("broken", { id: "/shop/db", more: VOLUME });
