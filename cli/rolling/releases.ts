@@ -30,7 +30,7 @@ export function electionObstacle(
   impactOn: ImpactOn,
   { confirmed, accepted, toleratesSilence = false }: Circumstances,
 ): Obstacle | undefined {
-  const healthy = machines.filter((machine) => isUp(confirmed, machine) || isUp(health, machine));
+  const healthy = machines.filter((machine) => !repairs(confirmed, machine, impactOn) || !repairs(health, machine, impactOn));
   const marathons = marathonsLosingLeader(health, healthy, impactOn);
 
   for (const answer of marathons) {
@@ -47,8 +47,8 @@ export function electionObstacle(
 
 /** The lines of a plan that say which releases its steps wait for, and which they endanger. */
 export function releaseLines(health: ClusterHealth, machines: Batch, impactOn: ImpactOn): string[] {
-  const healthy = machines.filter((machine) => isUp(health, machine));
-  const broken = machines.filter((machine) => !isUp(health, machine));
+  const healthy = machines.filter((machine) => !repairs(health, machine, impactOn));
+  const broken = machines.filter((machine) => repairs(health, machine, impactOn));
   const awaited = releasingIn(marathonsLosingLeader(health, healthy, impactOn));
   const silent = marathonsLosingLeader(health, machines, impactOn).filter(({ report }) => report instanceof NoAnswer);
 
@@ -76,9 +76,17 @@ export function warningsSincePlan(
   machines: Batch,
   impactOn: ImpactOn,
 ): string[] {
-  const broken = machines.filter((machine) => !isUp(health, machine));
+  const broken = machines.filter((machine) => repairs(health, machine, impactOn));
   const planned = repairWarnings(confirmed, broken, impactOn);
   return repairWarnings(health, broken, impactOn).filter((line) => !planned.includes(line));
+}
+
+/** Whether a step can cure a problem of its machine. The restart of a healthy service cannot, whatever else is broken there. */
+function repairs(health: ClusterHealth, machine: ClusterMachine, impactOn: ImpactOn): boolean {
+  const { restarts = [], endsTasks } = impactOn(machine);
+  const isFailing = (service: string) =>
+    machine.checks.some((check) => check.service === service) && !health.runs(machine, service);
+  return !isUp(health, machine) && (endsTasks !== undefined || restarts.some(isFailing));
 }
 
 function releasingIn(marathons: Marathons): string[] {

@@ -11,7 +11,7 @@ from programs.api.framework_client import Unavailable
 from programs.api.launch_queue import delay_of, queued_by_id, waiting_reason
 from programs.api.marathon_client import MarathonResource, wait_until_done
 from programs.api.marathon_comparison import applications_by_id
-from programs.api.marathon_counts import instance_counts, pod_as_application
+from programs.api.marathon_counts import OWN_PROTOCOLS, instance_counts, pod_as_application
 from programs.api.marathon_leader import Leader
 from programs.api.release_failures import Failures, pod_attempts, pod_failure
 from programs.api.step import Step, log
@@ -67,7 +67,7 @@ def may_have_lost_results(app):
     running, healthy, _ = instance_counts(app)
     if app.get("deployments") or app.get("tasksUnhealthy") != 0 or not healthy < running == app["instances"]:
         return False
-    return any(check.get("protocol", "HTTP") not in ("HTTP", "HTTPS", "TCP") for check in app["healthChecks"])
+    return any(check.get("protocol", "HTTP") not in OWN_PROTOCOLS for check in app["healthChecks"])
 
 
 def status_lines(step, app, queued, failures):

@@ -5,6 +5,9 @@ from typing import List, Tuple
 
 from programs.api.aliases import Json
 
+# Marathon runs the health checks of these protocols itself. Mesos runs the others.
+OWN_PROTOCOLS = ("HTTP", "HTTPS", "TCP")
+
 
 def affected(deployment):
     # type: (Json) -> List[str]
@@ -23,6 +26,12 @@ def version_digits(text):
     # type: (str) -> str
     """Marathon writes the time of a version with and without trailing zeros."""
     return re.sub(r"\D", "", text.split("::versions/")[-1]).rstrip("0")
+
+
+def is_healthy(task):
+    # type: (Json) -> bool
+    results = [result for result in task.get("healthCheckResults") or [] if result]
+    return bool(results) and all(result["alive"] for result in results)
 
 
 def count_stable(instances):

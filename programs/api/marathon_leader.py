@@ -24,7 +24,7 @@ class Leader(object):
     def had_to_wait(self):
         # type: () -> bool
         """Pauses unless the leader is ready. After a pause, the caller must read again."""
-        step, obstacle = self.client.step, self._obstacle()
+        step, obstacle = self.client.step, self.obstacle()
         self.slow_since = (self.slow_since or time.time()) if obstacle == IS_SLOW else None
         if obstacle is None:
             return False
@@ -41,7 +41,7 @@ class Leader(object):
         step.wait_for_leader(reason)
         return True
 
-    def _obstacle(self):
+    def obstacle(self):
         # type: () -> Optional[str]
         start = time.time()
         self.client.get("/v2/deployments")

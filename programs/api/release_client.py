@@ -3,13 +3,13 @@
 from typing import List
 
 from programs.api.aliases import Json
+from programs.api.failed_release import roll_back_release
 from programs.api.framework_client import FrameworkClient, Unavailable
 from programs.api.local_marathons import MarathonAway, MarathonError, attempt_at
-from programs.api.marathon_leader import Leader
+from programs.api.marathon_leader import IS_SLOW, Leader
 from programs.api.open_releases import open_releases
 
-# Without `force`, Marathon starts a deployment of the previous definitions.
-FORCE_OF_ACTION = {"roll back": "false", "cancel": "true"}
+ENDING_ACTIONS = ["roll back", "cancel"]
 
 
 class ReleaseClient(object):
@@ -34,14 +34,21 @@ class ReleaseClient(object):
     def end(self, action, deployment_id):
         # type: (str, str) -> None
         """Does nothing if the release has finished, or changes the owner of a persistent volume, which a rollback can delete."""
-        if not any(release["id"] == deployment_id and not release["hasVolumes"] for release in self.releases()):
+        found = [release for release in self.releases() if release["id"] == deployment_id and not release["hasVolumes"]]
+        if not found:
             return
 
         api = self._connect()
-        # A single attempt cannot wait, so this raises MarathonAway unless the leader is ready.
-        Leader(api).had_to_wait()
+        obstacle = Leader(api).obstacle()
+        # A leader that is always slow must not block the fix.
+        if obstacle not in (None, IS_SLOW):
+            raise MarathonAway("its leader %s" % obstacle)
+
         try:
-            status, response = api.call("DELETE", "/v2/deployments/%s?force=%s" % (deployment_id, FORCE_OF_ACTION[action]))
+            if action == "roll back":
+                status, response = roll_back_release(api, found[0])
+            else:
+                status, response = api.call("DELETE", "/v2/deployments/%s?force=true" % deployment_id)
         except Unavailable as error:
             raise MarathonAway("%s" % error)
         if status not in (200, 202, 404):

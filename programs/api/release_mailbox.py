@@ -10,7 +10,7 @@ from typing import List
 
 from programs.api.aliases import Json
 from programs.api.local_marathons import MarathonAway, MarathonError
-from programs.api.release_client import FORCE_OF_ACTION, ReleaseClient
+from programs.api.release_client import ENDING_ACTIONS, ReleaseClient
 from programs.shared.daemon_settings import ZooKeeperUrl  # noqa: F401
 from programs.shared.lock_znode import FREE_RECORD, LockZnode, object_in, with_lock_znode  # noqa: F401
 from programs.shared.zookeeper_client import EPHEMERAL_SEQUENTIAL
@@ -24,7 +24,7 @@ MAILBOX_ANSWER_SECONDS = 12
 def answer_to(question, client):
     # type: (Json, ReleaseClient) -> Json
     try:
-        if question["action"] in list(FORCE_OF_ACTION):
+        if question["action"] in ENDING_ACTIONS:
             client.end(question["action"], question.get("id", ""))
             return {"releases": []}
         return {"releases": client.releases()}
@@ -90,15 +90,21 @@ class MailboxClient(object):
         except EnvironmentError as error:
             raise MarathonAway(str(error))
 
+    def _mailboxes(self, lock):
+        # type: (LockZnode) -> List[str]
+        """The machines may be connecting again."""
+        for _ in range(MAILBOX_ANSWER_SECONDS):
+            names = [name for name in lock.session.children(lock.path) if name.startswith(MAILBOX_NAME % self.key)]
+            if names:
+                return names
+            time.sleep(1)
+        raise MarathonError("none of its machines reports releases to ZooKeeper")
+
     def _ask_each_machine(self, lock, question):
         # type: (LockZnode, Json) -> List[Json]
-        names = [name for name in lock.session.children(lock.path) if name.startswith(MAILBOX_NAME % self.key)]
-        if not names:
-            raise MarathonError("none of its machines reports releases to ZooKeeper")
-
         reason = "none of its machines answers through ZooKeeper"
         # The newest comes first, because the mailbox of a broken session stays for some seconds.
-        for name in reversed(names):
+        for name in reversed(self._mailboxes(lock)):
             answer = exchange_in_mailbox(lock, lock.path + "/" + name, question)
             if "releases" in answer:
                 return answer["releases"]

@@ -1,5 +1,7 @@
 # Fills the hook of steps.sh on a machine whose restarts can cost a Marathon its leader.
 
+RELEASE_FOUND=3
+MARATHON_SILENT=4
 # How long Marathon may take to elect a leader. An update waits for a silent Marathon only once.
 election_seconds=90
 
@@ -11,8 +13,8 @@ wait_for_releases() {
   release_gate find "$1" "$election_seconds" || release_status=$?
   case $release_status in
     0) ;;
-    3) if was_healthy "$1"; then release_gate wait "$1" "$HEALTH_SECONDS"; else release_gate warn "$1" 0; fi ;;
-    4) election_seconds=0 ;;
+    "$RELEASE_FOUND") if was_healthy "$1"; then release_gate wait "$1" "$HEALTH_SECONDS"; else release_gate warn "$1" 0; fi ;;
+    "$MARATHON_SILENT") election_seconds=0 ;;
     *) exit 1 ;;
   esac
 }

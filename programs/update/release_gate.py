@@ -70,10 +70,14 @@ class ReleaseGate(object):
             return RELEASE_FOUND
         return MARATHON_SILENT if None in answers else 0
 
-    def wait(self, marathon, seconds):
-        # type: (Json, int) -> None
+    def wait(self, marathons, seconds):
+        # type: (List[Json], int) -> None
+        answers = [(marathon, self.releases_of(marathon, 0)) for marathon in marathons]
+        # `find` has seen a release. If no Marathon shows it now, a silent one may still have it.
+        awaited = [marathon for marathon, releases in answers if releases]
         try:
-            ReleaseWait(self.client_for(marathon), marathon["timeouts"], seconds, self.say).run()
+            for marathon in awaited or [marathon for marathon, releases in answers if releases is None]:
+                ReleaseWait(self.client_for(marathon), marathon["timeouts"], seconds, self.say).run()
         except ReleaseInTheWay as error:
             sys.exit(self.line("%s, and apply again" % error))
 
@@ -103,11 +107,11 @@ def main():
 
     if action == "find":
         sys.exit(gate.find(marathons, int(seconds)))
-    for marathon in marathons:
-        if action == "warn":
+    elif action == "wait":
+        gate.wait(marathons, int(seconds))
+    else:
+        for marathon in marathons:
             gate.warn(marathon, service)
-        elif gate.releases_of(marathon, int(seconds)):
-            gate.wait(marathon, int(seconds))
 
 
 if __name__ == "__main__":

@@ -69,7 +69,9 @@ class ReleaseWait(object):
         stalled, timeout = self._seconds_without_progress(release), self._own_timeout(release)
 
         if timeout is not None and not release["hasVolumes"] and release["id"] not in self.ended:
-            if release["age"] >= timeout and stalled >= STALL_SECONDS:
+            # A version with a healthy instance works, and may only be slow to start.
+            patience = max(STALL_SECONDS, timeout if release["newHealthy"] else 0)
+            if release["age"] >= timeout and stalled >= patience:
                 self._end(release)
         elif stalled >= self.seconds:
             raise ReleaseInTheWay(
@@ -99,9 +101,12 @@ class ReleaseWait(object):
 
     def _end(self, release):
         # type: (Json) -> None
-        # A second rollback would restore the broken version.
+        # If no version can start, only this update may be able to repair that.
         if any(self.rolled_back.get(name, release["id"]) != release["id"] for name in release["affected"]):
-            self.say("the rollback of %s cannot finish either; canceling it" % describe_release(release))
+            self.say(
+                "warning: the rollback of %s cannot finish either; canceling it, which can cost old instances"
+                % describe_release(release)
+            )
             self.client.end("cancel", release["id"])
         else:
             self.say("%s has exceeded its timeout; rolling it back, so that this apply can continue" % describe_release(release))

@@ -83,6 +83,15 @@ test("a repair goes ahead, and says what it risks", async () => {
   expect(stdout).toContain(`WARNING: the repair of node-2 does not wait for the release of /web, although ${RISK}.`);
 });
 
+test("the restart of a healthy service is no repair, even on a machine with a different problem", async () => {
+  cluster.machine("node-1").broken.add("mesos-master");
+  expect(await run("restart marathon node-1")).toMatchObject({
+    status: 1,
+    stderr: expect.stringContaining("the release of /web"),
+  });
+  expect(cluster.events).toEqual([]);
+});
+
 test("status warns about a release that is still open", async () => {
   expect((await cluster.run("status")).stdout).toContain(`warning: the release of /web: still open, and ${RISK}`);
   finishRelease();

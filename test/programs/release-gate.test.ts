@@ -6,7 +6,7 @@ import { pythonProgram } from "../../lib/core/program";
 import { GuardedMarathon, ReleaseGateInput } from "../../lib/in-place-update/release-gate";
 import { ReleaseReporterSettings } from "../../lib/marathon/release-guard";
 import { FAKE_CLOCK } from "../fakes/fake-clock";
-import { afterChange } from "../fakes/marathon/deployments";
+import { afterChange, versionTime } from "../fakes/marathon/deployments";
 import { FakeMarathon } from "../fakes/marathon/fake-marathon";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
@@ -37,7 +37,7 @@ afterEach(async () => {
 
 /** Starts the release of a running application. All releases of a test are one deployment. */
 function release(cmd: string, { id = WEB, from = "good", more = {} } = {}): void {
-  const definition = { id, instances: 3, healthChecks: [{ path: "/" }], ...more };
+  const definition = { id, instances: 3, healthChecks: [{ protocol: "MESOS_HTTP", path: "/" }], ...more };
   marathon.addDeployed({ ...definition, cmd: from });
   marathon.apps.set(id, afterChange(marathon.apps.get(id), { ...definition, cmd }, 100));
 }
@@ -92,19 +92,43 @@ test.each([WEB, "/shop"])("rolls back a failed release of the stack's own %s, so
 test.each([
   ["is within its timeout", 3600, () => 0],
   ["is making progress", 1, (polls: number) => Math.floor(polls / 25)],
+  ["needs more than a minute for each instance", 100, (polls: number) => 1 + Math.floor(polls / 45)],
 ])("does not roll back a release that %s", async (_, timeout, healthyAfter) => {
   release("slow");
   marathon.progress = (_app, polls) => ({ running: 3, healthy: healthyAfter(polls), done: polls > 80 });
   expect([(await gate("wait", { timeouts: { [WEB]: timeout } })).status, marathon.writes]).toEqual([0, []]);
 });
 
-test("cancels a rollback that cannot finish either, and the old instances survive an election", async () => {
+test("cancels a rollback that cannot finish either", async () => {
   release("better");
   marathon.progress = () => ({ running: 0, healthy: 0, done: false });
   expect(await gate("wait", { timeouts: { [WEB]: 30 } })).toMatchObject({ status: 0 });
   expect(deletions()).toEqual(["force=false", "force=true"]);
-  marathon.elect();
-  expect(marathon.apps.get(WEB)).toMatchObject({ definition: { cmd: "good" }, outdated: 3 });
+  expect(marathon.apps.get(WEB)).toMatchObject({ definition: { cmd: "good" }, deployment: undefined });
+});
+
+test("removes only broken tasks, and restores the version that serves, even after two failed releases", async () => {
+  release("broken", { from: "also broken" });
+  const task = (id: string, version: number, alive: boolean) => ({
+    id,
+    version: versionTime(version),
+    healthCheckResults: [{ alive }],
+  });
+  const tasks = [task("good-1", 1, true), task("good-2", 1, true), task("earlier", 50, false), task("new", 100, false)];
+  const app = { id: WEB, instances: 3, version: versionTime(100), healthChecks: [{ protocol: "HTTP" }], tasks };
+  marathon.hook = ({ method, path }, _request, response) => {
+    if (method === "PUT") {
+      marathon.apps.clear();
+    }
+    return (path === `/v2/apps${WEB}` || path === "/v2/tasks/delete") && Boolean(response.end(JSON.stringify({ app })));
+  };
+  expect(await gate("wait", { timeouts: { [WEB]: 30 } })).toMatchObject({ status: 0 });
+  expect(marathon.requests.flatMap(({ body }) => body ?? [])).toEqual([{ ids: ["new"] }, { version: versionTime(1) }]);
+});
+
+test("fails if Marathon falls silent after it has shown a release", async () => {
+  marathon.elect({ leaderless: Infinity });
+  expect(await gate("wait")).toMatchObject({ status: 1, stderr: expect.stringContaining("during an unfinished release") });
 });
 
 test("rolls back only when the leader is ready", async () => {
@@ -158,7 +182,7 @@ describeUnless(missingServer, "a voter without Marathon", () => {
 
   test.each(PYTHONS)("finds and rolls back a failed release through ZooKeeper, with %s", async (python) => {
     const options = { python, program, key: python, local: undefined, checks: zooKeeper.health, timeouts: { [WEB]: 600 } };
-    expect(await gate("find", options)).toMatchObject({ status: MARATHON_SILENT });
+    expect(await gate("find", { ...options, program: FAKE_CLOCK + program })).toMatchObject({ status: MARATHON_SILENT });
 
     await startReporter(python);
     expect(await gate("find", options)).toMatchObject({ status: 0 });

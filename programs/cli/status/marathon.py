@@ -8,7 +8,7 @@ from typing import Dict, List, Set, Tuple
 from programs.api.aliases import Json
 from programs.api.framework_client import FrameworkClient
 from programs.api.launch_queue import waiting_reasons
-from programs.api.marathon_counts import affected, instance_counts, pod_as_application, version_digits
+from programs.api.marathon_counts import affected, instance_counts, is_healthy, pod_as_application, version_digits
 from programs.api.open_releases import open_releases, seconds_running
 from programs.api.persistent_volumes import declaring_volumes
 from programs.api.step import Step, read_input
@@ -41,12 +41,6 @@ def without_tasks_on(missing, app):
         serving=max(health["serving"] - len(counted), 0),
         missing=[task["host"] for task in tasks],
     )
-
-
-def is_healthy(task):
-    # type: (Json) -> bool
-    results = [result for result in task.get("healthCheckResults") or [] if result]
-    return bool(results) and all(result["alive"] for result in results)
 
 
 def pod_health(missing, pod, deployments):

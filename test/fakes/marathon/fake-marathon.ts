@@ -220,7 +220,9 @@ export class FakeMarathon {
         ? { withOutdatedConfig: old.running > 0 ? { stats: { counts: old } } : undefined }
         : undefined,
       tasksUnhealthy: 0,
-      tasks: embeds("tasks") ? hosts.map((host) => ({ host, ports, state: "TASK_RUNNING" })) : undefined,
+      tasks: embeds("tasks")
+        ? hosts.map((host) => ({ host, ports, state: "TASK_RUNNING", version: versionTime(app.version) }))
+        : undefined,
       deployments: app.deployment === undefined || !isListed ? [] : [{ id: app.deployment.id }],
       lastTaskFailure: this.lastTaskFailure,
     };
