@@ -15,7 +15,8 @@ export function handsOver(observe: Observe): void {
       Number(await machine.run(`systemctl show --value -p ${event}TimestampMonotonic ${unit}`));
     const before = await znodes();
 
-    await machine.run("systemctl stop zookeeper mesos-master");
+    // As at a shutdown, systemd has both jobs at once. In the other order, it would begin the first before it knows the second.
+    await machine.run("systemctl stop mesos-master zookeeper");
     expect(await znodes()).toBeLessThanOrEqual(before - 2);
     expect(await time("InactiveEnter", "mesos-master")).toBeLessThan(await time("ActiveExit", "zookeeper"));
 
@@ -37,7 +38,7 @@ export function handsOver(observe: Observe): void {
       });
     await machine.run(`mkdir -p ${folder}\ncat > ${folder}/tls.conf <<'END'\n${dropIn?.content}END\nsystemctl daemon-reload`);
 
-    await machine.run("kill -ABRT $(systemctl show --value -p MainPID mesos-master)");
+    await machine.run("systemctl kill --kill-who=main --signal=ABRT mesos-master");
     await hasTimeout(/^(75secs|1\.25mins)$/);
 
     await machine.run("systemctl restart mesos-master");

@@ -2,6 +2,7 @@ import assert from "assert";
 import { mkdtempSync, readFileSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
+import { setTimeout } from "timers/promises";
 import {
   ExistingHostsProps,
   MachineCertificates,
@@ -18,11 +19,12 @@ import { eventually } from "../eventually";
 import { emptyStack, newHosts } from "../hosts";
 import { mesosDebFile } from "../machine/mesos-debs";
 import { machineConfigs } from "../machine-configs";
-import { output } from "../tools";
+import { HANGS, output } from "../tools";
 import { become, CLIENT_PORT, ensembleOnLoopback, Member } from "../zookeeper/members";
 import { Master, MASTER_PORT, ZK_PASSWORD } from "./master";
 
 const NUMBERS = [1, 2, 3];
+const MAX_ABORTS = 6;
 
 /** Three machines with ZooKeeper and a master, which has mutual TLS and a password for ZooKeeper. */
 export function masterMachines(props: Partial<MesosMastersProps> = {}, hosts: Partial<ExistingHostsProps> = {}): MachineConfig[] {
@@ -69,12 +71,19 @@ export class LoopbackCluster {
     await this.formed();
   }
 
-  /** Waits until a master has recovered the registry. */
-  public leader(): Promise<Master> {
-    return eventually(
-      600,
-      async () => this.masters.find(({ leadsSince }) => leadsSince !== undefined) ?? assert.fail("no master leads"),
-    );
+  /** Waits until a master has recovered the registry. One abort can cause the next without end. */
+  public async leader(): Promise<Master> {
+    const [end, abortsBefore] = [Date.now() + HANGS, this.aborts];
+    for (;;) {
+      const leader = this.masters.find(({ leadsSince }) => leadsSince !== undefined);
+      if (leader !== undefined) {
+        return leader;
+      }
+
+      const aborts = this.aborts - abortsBefore;
+      assert(aborts < MAX_ABORTS && Date.now() < end, `no master leads after ${aborts} aborts`);
+      await setTimeout(300);
+    }
   }
 
   /** Waits until all masters vote and know the leader, and returns it. */

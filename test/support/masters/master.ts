@@ -84,7 +84,9 @@ export class Master {
   /** Sends a GET, or a PUT if there is a body. */
   public async ask(path: string, body?: unknown): Promise<{ status?: number; text: string }> {
     const { certificate: cert, privateKey: key } = this.setup.certificate;
-    const options = { method: body === undefined ? "GET" : "PUT", ca: cert, cert, key, agent: false };
+    // A real master can leave a request unanswered that arrives during its start.
+    const signal = AbortSignal.timeout(body === undefined ? 30_000 : 120_000);
+    const options = { method: body === undefined ? "GET" : "PUT", ca: cert, cert, key, agent: false, signal };
     const sent = request(`https://${this.address}:${MASTER_PORT}${path}`, options).end(JSON.stringify(body));
     const [response] = await once(sent, "response");
     return { status: response.statusCode, text: await text(response) };
