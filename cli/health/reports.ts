@@ -151,7 +151,7 @@ export interface MarathonReport {
   }>;
   /** Whether an application or a pod has a persistent volume, even if it has no instances. */
   readonly usesVolumes?: boolean;
-  /** The IDs of the applications and pods whose unfinished release still has old instances, which an election would kill. */
+  /** The IDs of the applications and pods in an unfinished release, whose old instances an election would kill. */
   readonly releasing?: readonly string[];
   /** The oldest running deployments, each with the first of its applications and pods, and their number. */
   readonly deployments?: ReadonlyArray<{ readonly first: string; readonly count: number; readonly minutes: number }>;

@@ -9,13 +9,15 @@ from programs.api.marathon_counts import OWN_PROTOCOLS, is_healthy, version_digi
 
 def split_by_version(app):
     # type: (Json) -> Tuple[List[Json], List[Json]]
-    """The running tasks of older versions, and those of the current one."""
+    """The running tasks of other versions, and those of the current one. After a rollback, the others can be later."""
     changed = version_digits(app.get("versionInfo", {}).get("lastConfigChangeAt", app["version"]))
     running = [task for task in app.get("tasks") or [] if task.get("state", "TASK_RUNNING") == "TASK_RUNNING"]
-    return (
-        [task for task in running if version_digits(task["version"]) < changed],
-        [task for task in running if version_digits(task["version"]) >= changed],
-    )
+    is_current = {
+        task["version"]: changed <= version_digits(task["version"]) <= version_digits(app["version"]) for task in running
+    }
+    return [task for task in running if not is_current[task["version"]]], [
+        task for task in running if is_current[task["version"]]
+    ]
 
 
 def remove_broken_surplus(api, app):

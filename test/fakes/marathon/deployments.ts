@@ -14,6 +14,8 @@ export interface StoredApp {
   healthy?: number;
   /** How many of them have no health result, because a new leader has resumed their deployment. */
   forgotten?: number;
+  /** Marathon gives a reverted definition a time in the past, so its statistics show no instance as outdated. */
+  readonly isReverted?: boolean;
   /** Whether its last deployment has finished. */
   isDone?: boolean;
   deployment?: { readonly id: string; readonly action: "Restart" | "Scale"; readonly started: Date };
@@ -65,7 +67,7 @@ export function cancel(services: Map<string, StoredApp>, id: string, version?: n
     } else if (app.original === undefined) {
       services.delete(name);
     } else {
-      services.set(name, afterChange(app, app.original, version));
+      services.set(name, { ...afterChange(app, app.original, version), isReverted: true });
     }
   }
 }

@@ -217,7 +217,7 @@ export class FakeMarathon {
       tasksRunning: running + old.running,
       tasksHealthy: (hasResults ? healthy - (app.forgotten ?? 0) : 0) + old.healthy,
       [lt(this.version, "1.9.0") ? "taskStats" : "tasksStats"]: embeds("taskStats")
-        ? { withOutdatedConfig: old.running > 0 ? { stats: { counts: old } } : undefined }
+        ? { withOutdatedConfig: old.running > 0 && app.isReverted !== true ? { stats: { counts: old } } : undefined }
         : undefined,
       tasksUnhealthy: 0,
       tasks: embeds("tasks")

@@ -60,5 +60,7 @@ export const fixWithRestarts =
 
       machines = { ...machines, ...change };
       const output = await running.deploy(release("fixed", { timeout: Duration.minutes(2) }));
-      expect(output).toMatch(/the release of \/shop has exceeded its timeout[^]*restarting [^]*\/shop is deployed and healthy/);
+      expect(output).toMatch(
+        /the release of \/shop has exceeded its timeout[^]*: waiting for the release[^]*restarting [^]*\/shop is deployed and healthy/,
+      );
     });
