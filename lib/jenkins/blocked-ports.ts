@@ -1,6 +1,7 @@
 import { IConstruct } from "constructs";
 import { VpcSecurityGroupEgressRule } from "../core/aws";
 import { IConnectable } from "../network/connections";
+import { covers, portsOf } from "../network/port-ranges";
 
 /** Returns a test for whether a component's security group lacks an outbound rule for a TCP port. Call it when all constructs exist. */
 export function blockedPorts(scope: IConstruct): (client: IConnectable, port: number) => boolean {
@@ -12,12 +13,6 @@ export function blockedPorts(scope: IConstruct): (client: IConnectable, port: nu
     }
 
     rules ??= scope.node.root.node.findAll().filter((each) => each instanceof VpcSecurityGroupEgressRule);
-    return !rules.some(
-      ({ securityGroupIdInput, ipProtocolInput, fromPortInput = port, toPortInput = port }) =>
-        securityGroupIdInput === _peer.securityGroupId &&
-        ipProtocolInput !== "udp" &&
-        fromPortInput <= port &&
-        port <= toPortInput,
-    );
+    return !rules.some((rule) => rule.securityGroupIdInput === _peer.securityGroupId && covers(portsOf(rule), port));
   };
 }

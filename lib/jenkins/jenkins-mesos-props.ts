@@ -117,8 +117,8 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
   readonly administrator: JenkinsAdministrator;
 
   /**
-   * Plugins from Jenkins' update center, in addition to `plugins`. Each is a short name such as `git`, or has a version, as in `git:5.7.0`. The
-   * plugin `mesos` is always installed, by default in version 2.0.
+   * Plugins from Jenkins' update center, in addition to `plugins`. Each is a short name such as `git`, or has a version, as in `git:5.7.0`.
+   * `git:latest` is the same as `git`. The plugin `mesos` is always installed, by default in version 2.0.
    *
    * `mesos-constructs lock-plugins` writes their versions, dependencies, and checksums to the lock file. Synthesis fails until you run it. It
    * raises a default plugin if a different plugin needs that.

@@ -23,6 +23,7 @@ import { NativeJavaLibrary } from "../packages/native-java-library";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { refusedUser } from "../workloads/placement-checks";
+import { closedPortWarnings } from "../workloads/tcp-servers";
 import { agentMachineRole } from "./agent-machine-role";
 import { blockedPorts } from "./blocked-ports";
 import { configurationWarnings } from "./casc/warnings";
@@ -207,6 +208,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     checkLater(this, () => ({
       warnings: [
         ...gitPortWarnings(this, props.pipelines ?? [], [this, ...this.pools]),
+        ...closedPortWarnings(this, "environment", Object.values(props.environment ?? {}), () => [this]),
         ...sharedSecretsWarnings(this.nodes, this.pools),
         ...ecrWarnings(templates, this.pools),
         ...firewallWarnings(templates, masters),

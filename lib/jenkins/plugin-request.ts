@@ -19,10 +19,16 @@ const NAME_AND_VERSION: ValueType = {
   example: "git or git:5.7.0",
   isLiteral: true,
   accepts: (value) => {
-    const [name, version] = splitPlugin(String(value));
+    const [name, version] = nameAndVersion(String(value));
     return PLUGIN_NAME.test(name) && (version === undefined || (PLUGIN_VERSION.test(version) && /\d/.test(version)));
   },
 };
+
+/** In a plugins.txt, `git:latest` means the same as `git`. */
+function nameAndVersion(text: string): ReturnType<typeof splitPlugin> {
+  const [name, version] = splitPlugin(text);
+  return [name, version === "latest" ? undefined : version];
+}
 
 export interface RequestedPlugins {
   readonly mesos: MesosPlugin;
@@ -42,7 +48,7 @@ export function requestPlugins(
 ): RequestedPlugins {
   checkValue(path, { pluginNames }, NAME_AND_VERSION);
   checkUnique(path, "names in pluginNames", pluginNames, (text) => splitPlugin(text)[0]);
-  const named = new Map(pluginNames.map(splitPlugin));
+  const named = new Map(pluginNames.map(nameAndVersion));
   const ofLibrary = resolvePlugins(path, JenkinsPlugins.MESOS_2_0);
   const listed = resolvePlugins(path, plugins ?? []);
   const own = listed.filter((plugin) => !ofLibrary.some((each) => isDeepStrictEqual(each, plugin)));

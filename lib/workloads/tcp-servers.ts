@@ -5,6 +5,7 @@ import { WarningDetails } from "../core/warning-ids";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, IConnectable } from "../network/connections";
 import { Port } from "../network/port";
+import { covers, portsOf } from "../network/port-ranges";
 
 /** An application with a TCP route. Its functions are complete only during synthesis. */
 export interface TcpServer {
@@ -94,18 +95,7 @@ function isOpenToNetworks(from: Connections, to: Connections, port: number): boo
     .filter(([{ _peer }]) => "securityGroupId" in _peer)
     .every(([{ _scope }, Rule]) =>
       ConnectionRule.resourcesIn(_scope).some(
-        (rule) =>
-          rule instanceof Rule &&
-          rule.cidrIpv4Input !== undefined &&
-          covers({ protocol: rule.ipProtocolInput, fromPort: rule.fromPortInput, toPort: rule.toPortInput }, port),
+        (rule) => rule instanceof Rule && rule.cidrIpv4Input !== undefined && covers(portsOf(rule), port),
       ),
     );
-}
-
-function covers(
-  range: { readonly protocol?: string; readonly fromPort?: number; readonly toPort?: number },
-  port: number,
-): boolean {
-  const { protocol, fromPort = port, toPort = port } = range;
-  return protocol !== "udp" && fromPort <= port && port <= toPort;
 }

@@ -20,6 +20,10 @@ test("the lock stays valid for a new order of the names, and for a renamed const
   );
 });
 
+test("the version latest is the same as no version", () => {
+  expect(downloads({ pluginNames: ["git:latest", "workflow-job", "mesos:latest"] })).toEqual(downloads(GIT));
+});
+
 test("own files join the locked plugins, and the defaults beside them can rise", () => {
   const props = {
     ...GIT,
@@ -49,7 +53,7 @@ test.each<[string, Partial<JenkinsMesosProps>]>([
   ["pluginNames must be locked for Jenkins 2.580.3", { ...GIT, packages: JenkinsPackages.stable({ version: "2.580.3" }) }],
   ["lockFile requires pluginNames", {}],
   ["pluginNames[0] must be the short name", { pluginNames: ["Git plugin"] }],
-  ['version number, got "git:latest"', { pluginNames: ["git:latest"] }],
+  ['version number, got "git:experimental"', { pluginNames: ["git:experimental"] }],
   ['names in pluginNames must be unique, got "git"', { pluginNames: ["git", "git:5"] }],
   ["pluginNames must contain a supported version of the plugin mesos", { pluginNames: ["mesos:3"] }],
   ['whose file is in `plugins`, got "git"', { ...GIT, plugins: [plugin("git", "5")] }],

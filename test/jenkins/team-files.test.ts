@@ -45,6 +45,11 @@ describe("settings that undo the library's defaults", () => {
     expect(warned("jenkins-users-are-administrators", texts)).toEqual(only("is an administrator"));
   });
 
+  test("warns about a realm that trusts headers, even with a strategy", () => {
+    const texts = ["jenkins: { securityRealm: { reverseProxy: { forwardedUser: X-User } } }", strategy("{ globalMatrix: {} }")];
+    expect(warned("jenkins-users-are-administrators", texts)).toEqual(only("trusts login headers"));
+  });
+
   test.each([[signup("False")], ["jenkins: { securityRealm: HudsonPrivate }"], [LDAP, strategy("{ globalMatrix: {} }")]])(
     "accepts the permissions of %j",
     (...texts) => {
@@ -145,6 +150,7 @@ describe("variables", () => {
     ["${trim:${B}}", "for ${B} "],
     ["${json:key:${B}}", "for ${B} "],
     ["^${A ${B}}", "for ${B} "],
+    ["${a()} ${b()}", "for ${...} (site-0.yml, line 1);"],
     ["${LOOP}", "for ${LOOP} "],
     ["${base64:${B}}", "uses a wrong value"],
     ["${readFile:/etc/${SET}}", "no readable file for ${readFile:/etc/a}"],
@@ -153,6 +159,21 @@ describe("variables", () => {
     ["${JENKINS_HOME} ${JENKINS_PORT} ${user.home} ${readFile:/etc/jenkins/administrator-password}", undefined],
   ])("%s: %s", (text, expected) => {
     expect(warned("jenkins-missing-value", message(text), GIVEN)).toEqual(only(expected));
+  });
+
+  test("advises environment only for the names that it accepts", () => {
+    const [plain, path] = warned("jenkins-missing-value", message("${/team/account} ${A}"));
+    expect(plain).toMatch(/for \$\{A\} .* in environment/);
+    expect(path).toContain("for ${/team/account} ");
+    expect(path).not.toContain("environment");
+  });
+
+  test.each([
+    ["/srv/${SET}.groovy", "does not start, because the stack writes no readable file for /srv/a.groovy in jobs.file"],
+    ["/etc/jenkins/administrator-password", undefined],
+    ["${JENKINS_HOME}/seed.groovy", undefined],
+  ])("the script %s of a job: %s", (file, expected) => {
+    expect(warned("jenkins-missing-value", `jobs: [{ script: a }, { file: '${file}' }]`, GIVEN)).toEqual(only(expected));
   });
 
   test("ignores comments and unused anchors", () => {

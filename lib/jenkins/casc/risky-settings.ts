@@ -72,3 +72,12 @@ export function unintendedAdministrators(root: Setting): WarningDetails[] {
   }
   return [];
 }
+
+/** No strategy helps, because a client can name any user and any group. */
+export function trustedHeaders(root: Setting): WarningDetails[] {
+  return root.all("jenkins.securityRealm.reverseProxy|reverseProxySecurityRealm").map(({ label }) => ({
+    id: "jenkins-users-are-administrators",
+    what: `${label} trusts login headers, so every client that reaches Jenkins, including a build, can act as an administrator`,
+    fix: "use a realm that checks logins itself, such as oic of the plugin oic-auth",
+  }));
+}

@@ -5,7 +5,7 @@ import type { JenkinsModel } from "../jenkins-model";
 import { isAtLeast } from "../jenkins-plugins";
 import { managedSettings } from "./managed-settings";
 import { missingValues } from "./missing-values";
-import { controllerBuilds, deletions, plainPasswords, unintendedAdministrators } from "./risky-settings";
+import { controllerBuilds, deletions, plainPasswords, trustedHeaders, unintendedAdministrators } from "./risky-settings";
 import { blockedServers } from "./servers";
 import { Setting } from "./setting";
 import { keysOfOtherPlugins, missingPlugins, outdatedKeys, unknownSections } from "./unknown-keys";
@@ -37,6 +37,7 @@ export function configurationWarnings(
   return [
     ...deletions(root),
     ...managedSettings(root),
+    ...trustedHeaders(root),
     ...unintendedAdministrators(root),
     ...controllerBuilds(root),
     ...plainPasswords(root),

@@ -1,4 +1,5 @@
 import {
+  JenkinsMesos,
   MarathonApplication,
   MarathonPod,
   MesosFramework,
@@ -9,6 +10,7 @@ import {
   Port,
   TraefikDiscovery,
 } from "../../../lib";
+import { LEAST } from "../../jenkins/jenkinses";
 import { archive } from "../../metronome/metronomes";
 import { findings, platform } from "./platform";
 
@@ -44,6 +46,15 @@ test("each kind of client gets a warning about a closed port", () => {
   expect(findings(framework).warnings).toContain("no rule opens the port 5432 to test/Own");
   expect(findings(fromFile("Web", { id: "web", cmd: "web db.marathon:5432" })).warnings).toContain("add /db to its dependencies");
   expect(findings(job("other", { cmd: "psql -h db.marathon.mesos" })).warnings).toBe("");
+});
+
+test.each([false, true])("Jenkins' environment gets a warning unless the port is open: %s", (isOpen) => {
+  const { stack, masters, env, traefik } = withDatabase();
+  const jenkins = new JenkinsMesos(stack, "Jenkins", { masters, ...LEAST, environment: env });
+  if (isOpen) {
+    traefik.connections.allowFrom(jenkins, PORT, "clients of /db");
+  }
+  expect(findings(jenkins).warnings.includes("no rule opens the port 5432 to test/Jenkins")).toBe(!isOpen);
 });
 
 test.each<[string, (cluster: ReturnType<typeof withDatabase>) => unknown]>([
