@@ -150,7 +150,7 @@ export function deploy(
     checkLater(scope, () => ({
       warnings: [
         ...unconnectedHosts(scope, api, workload, part),
-        ...dataWarnings(workload.subject, part, api.masters._pools.all),
+        ...dataWarnings(workload, part, api.masters._pools.all),
         dcosAddressWarning(workload.subject, part, api.masters),
       ],
     }));

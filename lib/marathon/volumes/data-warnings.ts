@@ -4,7 +4,9 @@ import { WarningDetails } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
 import { IMesosAgentPool } from "../../mesos/cluster";
 import { FileJson } from "../../workloads/definition-file";
+import type { Workload } from "../applications/workload";
 import { DataFolder, dataFolderOf } from "./database-images";
+import { isPinned } from "./pinned-hosts";
 import { containersOf, isWithin, Mount, TaskContainer, textsOf } from "./task-containers";
 import { volumeEntries } from "./volume-entries";
 
@@ -19,7 +21,8 @@ const EXPORT_FIRST = "export its data if it already runs, and then";
  *
  * @param definition an application or a pod, as Marathon gets it
  */
-export function dataWarnings(subject: string, definition: FileJson, pools: readonly IMesosAgentPool[]): WarningDetails[] {
+export function dataWarnings(workload: Workload, definition: FileJson, pools: readonly IMesosAgentPool[]): WarningDetails[] {
+  const { subject } = workload;
   const containers = containersOf(definition);
   const volumes: FileJson[] = definition.container?.volumes ?? [];
   const paths = containers.flatMap(({ mounts }) => mounts.map(({ path }) => path));
@@ -44,7 +47,9 @@ export function dataWarnings(subject: string, definition: FileJson, pools: reado
       fix: `${EXPORT_FIRST} ${howToMount(container, name, folder, kindOf(name))}`,
     };
   });
-  return unused.length > 0 ? unused : containers.flatMap((each) => databaseWarning(subject, each, sandboxes) ?? []);
+
+  const canMove = () => !isPinned(workload, definition, pools);
+  return unused.length > 0 ? unused : containers.flatMap((each) => databaseWarning(subject, each, sandboxes, canMove) ?? []);
 }
 
 /** The names of the volumes that no container writes to, each with a container that has it. */
@@ -80,7 +85,12 @@ function isMentioned(path: string, texts: readonly string[], sandboxes: readonly
   return texts.some((text) => pattern.test(text));
 }
 
-function databaseWarning(subject: string, container: TaskContainer, sandboxes: readonly string[]): WarningDetails | undefined {
+function databaseWarning(
+  subject: string,
+  container: TaskContainer,
+  sandboxes: readonly string[],
+  canMove: () => boolean,
+): WarningDetails | undefined {
   const data = dataFolderOf(container);
   if (data === undefined) {
     return undefined;
@@ -106,11 +116,19 @@ function databaseWarning(subject: string, container: TaskContainer, sandboxes: r
     };
   }
 
+  if (mount.hostPath !== undefined && canMove()) {
+    return {
+      id: "database-without-volume",
+      what: `${container.image} in ${subject} keeps its data in ${mount.hostPath} of one agent, but its next task can start on a different agent`,
+      fix: "add a constraint CLUSTER or LIKE on hostname that names the agent with the data. If all agents share that folder, acknowledge this warning",
+    };
+  }
+
   return mount.isWholeDisk === true && data.setting !== undefined && isWithin(mount.path, data.path)
     ? {
         id: "database-on-whole-disk",
         what: `${container.image} in ${subject} can refuse to create its database in ${data.path}, because a new disk of type MOUNT contains lost+found`,
-        fix: `set ${data.setting} to ${posix.join(data.path, "db")} for a new database, but keep the folder of one that has data`,
+        fix: `${howToSet(container, data.setting, posix.join(data.path, "db"))} for a new database, but keep the folder of one that has data`,
       }
     : undefined;
 }
@@ -129,6 +147,11 @@ function mountWith(data: DataFolder, { kind, mounts }: TaskContainer, sandboxes:
 
 function mountPointOf({ path, imageVolume }: DataFolder): string {
   return isWithin(path, imageVolume) ? imageVolume : posix.resolve(SANDBOX, path);
+}
+
+function howToSet({ kind }: TaskContainer, setting: string, value: string): string {
+  const field = kind === "pod" ? "exec.command.argv" : "args";
+  return setting.startsWith("--") ? `use "${setting}=${value}" in ${field}` : `set ${setting} to ${value}`;
 }
 
 function howToMount({ kind }: TaskContainer, name: string, folder: string, volumeKind?: string): string {

@@ -20,8 +20,17 @@ const FOLDERS = new Map([
   ["mysql", at("/var/lib/mysql", "--datadir")],
 ]);
 
-/** The name, the tag, and the digest of one of Docker's official images, also in a mirror. */
-const OFFICIAL = /^(?:docker\.io\/|(?:.+\/)?library\/)?([a-z]+)(?::([\w.-]+))?(@.+)?$/;
+/** The name, the tag, and the digest of one of Docker's official images, also in a mirror or at the top of a registry. */
+const OFFICIAL = /^(?:[^/]*[.:][^/]*\/|localhost\/|(?:.+\/)?library\/)?([a-z]+)(?::([\w.-]+))?(@.+)?$/;
+
+/** The option that sets the data folder. It wins over configuration files. */
+const FOLDER_OPTIONS = new Map([
+  ["mariadb", "--datadir"],
+  ["mongo", "--dbpath"],
+  ["mysql", "--datadir"],
+]);
+
+const LITERAL_PATH = /^\/[^\s$]*$/;
 
 const MOVES_DATA = /^-[Df]|datadir|data_directory|dbpath|config|defaults/;
 
@@ -30,15 +39,34 @@ export function dataFolderOf(container: TaskContainer): DataFolder | undefined {
   const { image = "", command } = container;
   const [, name, tag, digest] = OFFICIAL.exec(image) ?? [];
   const startsServer = command.length === 0 || /^(-.*|postgres|mysqld|mariadbd|mongod)$/.test(command[0]);
-  if (!startsServer || command.some((argument) => MOVES_DATA.test(argument) || isUnresolved(argument))) {
+  if (!startsServer || command.some(isUnresolved)) {
+    return undefined;
+  }
+
+  const standard = FOLDERS.get(name);
+  const path = lastValue(command, FOLDER_OPTIONS.get(name));
+  if (standard !== undefined && path !== undefined && LITERAL_PATH.test(path)) {
+    return { ...standard, path };
+  }
+
+  if (command.some((argument) => MOVES_DATA.test(argument))) {
     return undefined;
   }
   if (name !== "postgres") {
-    return FOLDERS.get(name);
+    return standard;
   }
 
   const major = /^\d+/.exec(tag ?? "")?.[0];
   return major === undefined && digest !== undefined ? undefined : postgresFolder(container, major);
+}
+
+/** Reads `--option=value` and `--option value`. */
+function lastValue(command: readonly string[], option: string | undefined): string | undefined {
+  const values = command.flatMap((argument, index) => {
+    const [name, value = command.at(index + 1)] = argument.split(/=(.*)/s);
+    return name === option ? [value] : [];
+  });
+  return values.at(-1);
 }
 
 /** @param major `undefined` for the latest version */

@@ -9,6 +9,8 @@ export interface Mount {
   readonly persists: boolean;
   /** Name of the persistent or external volume that has the files. */
   readonly volume?: string;
+  /** The folder of the agent's machine that has the files. */
+  readonly hostPath?: string;
   /** Whether the folder is the top of a file system. */
   readonly isWholeDisk?: boolean;
 }
@@ -64,10 +66,14 @@ function volumeMounts(volumes: readonly FileJson[]): Mount[] {
   const mapped = volumes
     .filter(({ hostPath }) => hostPath !== undefined)
     .map(({ containerPath: path, hostPath }): Mount => {
+      if (posix.isAbsolute(hostPath)) {
+        return { path, persists: true, hostPath };
+      }
+
       // Mesos looks for a relative hostPath in the sandbox, and creates it there if no volume has that name.
-      const source = own.find((each) => !posix.isAbsolute(hostPath) && isWithin(hostPath, each.path));
+      const source = own.find((each) => isWithin(hostPath, each.path));
       return source === undefined
-        ? { path, persists: posix.isAbsolute(hostPath) }
+        ? { path, persists: false }
         : { ...source, path, isWholeDisk: source.isWholeDisk && isWithin(source.path, hostPath) };
     });
   return [...own, ...mapped];
@@ -75,13 +81,15 @@ function volumeMounts(volumes: readonly FileJson[]): Mount[] {
 
 /** The folders in Docker's options `--volume SOURCE:TARGET` and `--mount source=SOURCE,target=TARGET`. */
 function dockerMounts(volumes: readonly string[], mounts: readonly string[]): Mount[] {
-  const targets = [
-    ...volumes.map((each) => each.split(":").at(1)),
-    ...mounts
-      .filter((each) => /\b(source|src)=/.test(each))
-      .map((each) => /\b(?:target|destination|dst)=([^,]+)/.exec(each)?.[1]),
+  const pairs: Array<Array<string | undefined>> = [
+    ...volumes.map((each) => each.split(":")),
+    ...mounts.map((each) => [/\b(?:source|src)=([^,]+)/.exec(each)?.[1], /\b(?:target|destination|dst)=([^,]+)/.exec(each)?.[1]]),
   ];
-  return targets.flatMap((path) => (path === undefined ? [] : { path, persists: true }));
+  return pairs.flatMap(([source, path]) =>
+    source === undefined || path === undefined
+      ? []
+      : { path, persists: true, hostPath: posix.isAbsolute(source) ? source : undefined },
+  );
 }
 
 function podContainer(pod: FileJson, { image, exec, environment, volumeMounts: mounts = [] }: FileJson): TaskContainer {
@@ -94,7 +102,7 @@ function podContainer(pod: FileJson, { image, exec, environment, volumeMounts: m
     mounts: mounts.map(({ name, mountPath: path = "" }: FileJson): Mount => {
       const { persistent, host } = pod.volumes?.find((each: FileJson) => each.name === name) ?? {};
       return persistent === undefined
-        ? { path, persists: host !== undefined }
+        ? { path, persists: host !== undefined, hostPath: host }
         : { path, persists: true, volume: name, isWholeDisk: isWholeDisk(persistent) };
     }),
   };

@@ -1,5 +1,5 @@
 import { TerraformVariable } from "cdktf";
-import { MarathonApplication, MarathonPod, Size } from "../../../lib";
+import { DockerEngine, MarathonApplication, MarathonPod, Size } from "../../../lib";
 import { snippets } from "../../support/snippets/snippets";
 import { findings, platform } from "./platform";
 
@@ -12,6 +12,8 @@ const POSTGRES = "/var/lib/postgresql/data";
 
 const mapped = (containerPath: string, hostPath = "data") => ({ containerPath, hostPath });
 const parameter = (key: string, value: string) => ({ parameters: [{ key, value }] });
+
+const ON_HOST = mapped("/data/db", "/srv/mongo");
 
 function warningsOf(
   image: string,
@@ -46,7 +48,20 @@ test.each<[...Case, string]>([
   ["a database in the sandbox", "docker.io/library/mongo:7", [mapped("/data/db")], {}, "which no volume keeps"],
   ["a database without any volume", "mysql:5.7", [], { args: ["--skip-log-bin"] }, "also needs a new ID"],
   ["PostgreSQL at the top of a disk", "postgres:17", [WHOLE_DISK, mapped(POSTGRES)], {}, "keep the folder of one that has data"],
-  ["MySQL at the top of a disk", "mysql:5.7", [WHOLE_DISK, mapped("/var/lib/mysql")], {}, "--datadir to /var/lib/mysql/db"],
+  [
+    "MySQL at the top of a disk",
+    "mysql:5.7",
+    [WHOLE_DISK, mapped("/var/lib/mysql")],
+    {},
+    '"--datadir=/var/lib/mysql/db" in args',
+  ],
+  ["--datadir beside the volume", "mysql:8", [DATA, mapped("/var/lib/mysql")], { args: ["--datadir=/db"] }, "writes to /db,"],
+  ["the last --datadir", "mariadb", [], { args: ["--defaults-file=/my.cnf", "--datadir=/a", "--datadir=/b"] }, "writes to /b,"],
+  ["--dbpath without a volume", "mongo", [], { args: ["mongod", "--dbpath", "/db"] }, "writes to /db,"],
+  ["a copy in a registry", "registry.example.com/mysql:8", [], {}, "which no volume keeps"],
+  ["a copy in a registry with a port", "registry:5000/postgres:17", [], {}, "which no volume keeps"],
+  ["a folder of the machine", "mongo", [ON_HOST], {}, "CLUSTER or LIKE on hostname"],
+  ["a folder of the machine in Docker's parameters", "mongo", [], parameter("volume", "/srv:/data/db"), "in /srv of one agent"],
 ])("warns about %s", (_, image, volumes, fields, message) => {
   expect(warningsOf(image, volumes, fields).split("\n")).toEqual([expect.stringContaining(message)]);
 });
@@ -62,12 +77,37 @@ test.each<Case>([
   ["a subfolder of a disk", "mysql:5.7", [WHOLE_DISK, mapped("/var/lib/mysql", "data/db")], {}],
   ["PGDATA below the top of a disk", "postgres:17", [WHOLE_DISK, mapped(POSTGRES)], { env: { PGDATA: `${POSTGRES}/db` } }],
   ["an option that moves the data", "mysql:8", [DATA, mapped("/db")], { args: ["--datadir=/db"] }],
-  ["a folder of the machine", "mongo", [mapped("/data/db", "/srv/mongo")], {}],
+  ["--datadir below the top of a disk", "mysql:8", [WHOLE_DISK, mapped("/db")], { args: ["--datadir=/db/db"] }],
+  ["a relative --datadir", "mysql:8", [], { args: ["--datadir=db"] }],
+  ["a folder of the machine that a persistent volume pins", "mongo", [ON_HOST, DATA, mapped("/logs")], {}],
+  ["a different vendor's image in a registry", "registry.example.com/bitnami/mysql", [], {}],
   ["a volume of Docker", "mongo", [], parameter("mount", "source=db,target=/data/db")],
   ["a client", "postgres:17", [], { cmd: "psql -f report.sql" }],
   ["a different vendor's image", "bitnami/mysql", [], {}],
 ])("accepts %s", (_, image, volumes, fields) => {
   expect(warningsOf(image, volumes, fields)).toBe("");
+});
+
+describe("a database in a folder of the machine", () => {
+  const cluster = platform({ size: 3, attributes: { pool: "main" } });
+  const [host] = cluster.pool("Single", { size: 1, attributes: { pool: "db" }, docker: DockerEngine.vendor() }).nodes._machines
+    .fqdns;
+
+  test.each([
+    [["hostname", "UNIQUE"], true],
+    [["hostname", "CLUSTER"], true],
+    [["hostname", "LIKE", "agents-.*"], true],
+    [["pool", "CLUSTER", "main"], true],
+    [["hostname", "CLUSTER", host], false],
+    [["hostname", "LIKE", "agents-0001.*"], false],
+    [["pool", "IS", "db"], false],
+  ])("with %j can move: %s", (constraint, canMove) => {
+    const json = { id: `db${count++}`, constraints: [constraint], container: { docker: { image: "mongo" }, volumes: [ON_HOST] } };
+    expect(findings(cluster.fromFile(json.id, json))).toEqual({
+      errors: "",
+      warnings: canMove ? expect.stringContaining("on a different agent") : "",
+    });
+  });
 });
 
 test("the guide's database keeps its files at the top of the volume, with every version", () => {
