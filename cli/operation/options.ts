@@ -18,7 +18,7 @@ export function withOperationOptions(command: Command): Command {
   return command
     .option(
       "--accept-loss <name>",
-      "continue although this application or machine (host name or instance ID) is less healthy than before the operation; can be repeated",
+      "continue although this application or machine (host name or instance ID) is less healthy than before the operation, or although an election endangers this application's unfinished release; can be repeated",
       (name: string, previous: readonly string[] = []) => [...previous, name],
     )
     .option(...GIVE_UP_OPTION)

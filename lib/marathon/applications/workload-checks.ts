@@ -58,7 +58,7 @@ function unknownGroupCount(api: MarathonApi, workload: Workload): ErrorDetails |
     unknown && {
       what: `the constraint GROUP_BY of ${workload.subject} requires the number of values, which the agent pools of this app do not show`,
       got: unknown._field,
-      fix: `add it, as in MarathonConstraint.groupBy("${unknown._field}", 3)`,
+      fix: `add it, as in MarathonConstraint.groupBy("${unknown._field}", 3), or use maxPer("${unknown._field}", 2), which lets instances move when a group is lost`,
     }
   );
 }

@@ -139,7 +139,7 @@ describe("groupBy() without a number", () => {
   });
 
   test("asks for the number if the agents are unknown", () => {
-    expect(placed(options, []).errors).toContain('add it, as in MarathonConstraint.groupBy("rack", 3)');
+    expect(placed(options, []).errors).toContain('add it, as in MarathonConstraint.groupBy("rack", 3), or use maxPer("rack", 2)');
   });
 
   test("stays as it is for versions that count by themselves", () => {
