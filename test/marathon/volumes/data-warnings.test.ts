@@ -90,8 +90,8 @@ test.each<Case>([
 
 describe("a database in a folder of the machine", () => {
   const cluster = platform({ size: 3, attributes: { pool: "main" } });
-  const [host] = cluster.pool("Single", { size: 1, attributes: { pool: "db" }, docker: DockerEngine.vendor() }).nodes._machines
-    .fqdns;
+  const [host] =
+    cluster.pool("Single", { size: 1, attributes: { pool: "db" }, docker: DockerEngine.vendor() }).nodes._machines.fqdns ?? [];
 
   test.each([
     [["hostname", "UNIQUE"], true],
