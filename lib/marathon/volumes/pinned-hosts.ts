@@ -1,5 +1,5 @@
-import { IMesosAgentPool } from "../../mesos/cluster";
 import { isUnresolved } from "../../machine/unresolved";
+import { IMesosAgentPool } from "../../mesos/cluster";
 import { valuesOf } from "../../workloads/agent-values";
 import { isHostname } from "../../workloads/constraints";
 import { FileJson } from "../../workloads/definition-file";
