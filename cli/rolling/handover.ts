@@ -126,7 +126,7 @@ function missingLeaders(
   const quorums = before.quorums.flatMap((quorumBefore, index) => {
     const { name, service, needed, voting, leader } = health.quorums[index];
     const isLeaving = (member?: ClusterMachine) => member === machine && stopped.includes(service);
-    // A master that has won the election still has to read the registry, and aborts after a minute if it cannot.
+    // A master that has won the election still has to read the registry, and aborts if it cannot.
     const serves = (member: ClusterMachine) =>
       name === "ZooKeeper" || health.runs(member, service) || !before.runs(member, service);
     const hasLeader = leader !== undefined && !isLeaving(leader) && serves(leader);

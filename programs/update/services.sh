@@ -72,7 +72,7 @@ confirm_restarts() {
 # has yet to restart. Only the first affected service counts, because two machines that wait would restart in the order of their names again.
 defer_if_leader() {
   [ "$ROUND" = first ] || return 0
-  # Masters come before ZooKeeper, because their election takes much longer.
+  # Masters come before ZooKeeper, because every agent must register again after their election.
   for service in $(echo "$VOTERS" | tr ' ' '\n' | sort); do
     if ! needs_restart "$service" || is_restarted "$service"; then continue; fi
     step="checking whether $service leads"

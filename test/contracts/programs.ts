@@ -108,6 +108,7 @@ export interface Programs {
   "cli.status.releases": { input: ReleasesInput; report: ReleasesReport };
   "installed.agent_identity": object;
   "installed.fill_values": { input: Readonly<Record<string, string>> };
+  "installed.handover": object;
   "installed.keep_alive": object;
   "installed.lifecycle": { input: LifecycleSettings };
   "installed.protect_znodes": object;
