@@ -162,6 +162,10 @@ describe("for a deployed component", () => {
     const machines = { access: MachineAccess.ssh(), hostnamePrefix: "zk", dataVolume };
     cluster.deploy((stack) => new ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), ...machines }));
     cluster.awsOutput = (args) => {
+      // The lock asks which voters run, and the fake cluster answers that.
+      if (args.some((word) => word.startsWith("Name=subnet-id"))) {
+        return undefined;
+      }
       if (/^describe-(instances|volumes)$/.test(args[1])) {
         return JSON.stringify(args[args.indexOf("--filters") + 1].replace(/.*=/, "").split(",").slice(0, 1));
       }
