@@ -38,7 +38,7 @@ export function removalsOf(stack: TerraformStack, path: string): Readonly<Record
 
 /**
  * Runs a step's script locally with the given Python. `texts` replaces strings that are valid only on a real machine. The clock is fake
- * and advances only during pauses, each of which counts as 0.02 s.
+ * and advances only during pauses, each of which counts as 0.02 s. The extra time for elections shrinks by the same factor.
  */
 export function runScript(script: string, python: string, texts: Readonly<Record<string, string>>): Promise<Ran> {
   const text = scriptHere(script, { "/usr/bin/python3": pythonPath(python), ...texts });
@@ -65,7 +65,7 @@ export function runScripts(scripts: readonly string[], texts: Readonly<Record<st
 }
 
 function scriptHere(script: string, texts: Readonly<Record<string, string>>): string {
-  const all = { "PAUSE = 2\n": `PAUSE = 0.02\n${FAKE_CLOCK}`, ...texts };
+  const all = { "PAUSE = 2\n": `PAUSE = 0.02\n${FAKE_CLOCK}`, "MAX_SPARE_SECONDS = 300": "MAX_SPARE_SECONDS = 3", ...texts };
   return Object.entries(all).reduce((text, [from, to]) => text.replaceAll(from, to), script);
 }
 
