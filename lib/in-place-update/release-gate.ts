@@ -25,6 +25,9 @@ export interface ReleaseGateInput {
   readonly marathons: readonly GuardedMarathon[];
 }
 
+/** A shorter text takes less space than a local with its references. */
+const MAX_REPEATED = 100;
+
 const SHELL_FUNCTIONS = shellLibrary("update/release-gate.sh");
 
 /** The commands that make the restarts of an update wait for unfinished releases. */
@@ -44,7 +47,10 @@ export function releaseGateCommands(checks: readonly HealthCheck[], options: Scr
 
 /** The parts of these commands that other machines have too. */
 export function releaseGateParts(options: ScriptOptions): string[] {
-  return marathonsToAsk(options).length === 0 ? [] : [SHELL_FUNCTIONS, pythonProgram("update.release_gate")];
+  const marathons = marathonsToAsk(options);
+  const timeouts = marathons.map((marathon) => `"timeouts":${jsonText(marathon.timeouts)}`);
+  const longTimeouts = timeouts.filter((text) => text.length > MAX_REPEATED);
+  return marathons.length === 0 ? [] : [SHELL_FUNCTIONS, pythonProgram("update.release_gate"), ...longTimeouts];
 }
 
 /** A setup and a check restart nothing, and commands wait for releases themselves. */
