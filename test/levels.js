@@ -170,7 +170,7 @@ const CI = [
   ...inFolder("mesos/security", ["authentication", "task-user", "tls"]),
   "metronome/metronome-service",
   "metronome/jobs/tell",
-  ...inFolder("monitoring", ["discovery", "machine-alarms", "mesos-metrics", "workload-alarms"]),
+  ...inFolder("monitoring", ["discovery", "found-services", "machine-alarms", "mesos-metrics", "workload-alarms"]),
   "network/two-clusters",
   ...inFolder("nodes", [
     "adopted-hosts",

@@ -1,12 +1,11 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../core/errors";
-import { lastingPath } from "../core/lasting-path";
 import { TerraformStack } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { checkFrameworkRegistration } from "../mesos/acls/registration";
 import { IMesosMasters, IMesosAgentPool } from "../mesos/cluster";
 import { checkFrameworkRole, warnAboutOneSidedTls } from "../mesos/cluster-checks";
-import { addClusterService } from "../mesos/cluster-services";
+import { CLUSTER_SERVICES } from "../mesos/cluster-services";
 import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { clientConnection } from "../mesos/security/security-model";
@@ -70,7 +69,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   if (acls !== undefined && framework.hasKeptLogin !== true) {
     checkFrameworkRegistration(scope.node.path, acls, { principal, role });
   }
-  addClusterService(masters, { path: lastingPath(scope), nodes: framework.nodes, connections });
+  CLUSTER_SERVICES.add(masters, { construct: scope, nodes: framework.nodes, connections });
   const allow = (from: Connections, to: Connections, port: number, description: string, ruleScope = scope) =>
     ConnectionRule.between(ruleScope, { from, to, port: Port.tcp(port), description });
   for (const zooKeeper of new Set(zooKeepers)) {

@@ -21,6 +21,7 @@ import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { MarathonPackages } from "../packages/marathon-packages";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { javaOptsWarnings } from "../settings/overridden-options";
+import { CLUSTER_FRAMEWORKS } from "../workloads/cluster-frameworks";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { FrameworkSecrets } from "../workloads/framework-secrets";
 import { warnAboutLaunchTimeout } from "../workloads/launch-timeout";
@@ -107,7 +108,9 @@ export class MarathonService extends Construct implements IMarathonService {
     id: string,
     attributes: MarathonServiceAttributes,
   ): IMarathonService {
-    return new ImportedMarathon(scope, id, attributes);
+    const imported = new ImportedMarathon(scope, id, attributes);
+    CLUSTER_FRAMEWORKS.marathons.add(imported.masters, imported);
+    return imported;
   }
 
   /** Masters that the framework registers with. */
@@ -194,7 +197,8 @@ export class MarathonService extends Construct implements IMarathonService {
       ),
     );
     const access = deployment.metricsAccess(model, this.connections);
-    this._metrics = { ...access, runs: "applications", path: "/metrics", credentials: props.httpCredentials };
+    const hasAuthenticator = Object.values(props.plugins?.plugins ?? {}).some(({ plugin }) => plugin.endsWith(".Authenticator"));
+    this._metrics = { ...access, runs: "applications", path: "/metrics", credentials: props.httpCredentials, hasAuthenticator };
     this.allowEgressToServers(props);
     const marathon = packages._installOn(path, this.nodes.operatingSystem, model.serviceName);
     this.readiness = deployment.install(model, this.connections, (software) =>
@@ -219,6 +223,7 @@ export class MarathonService extends Construct implements IMarathonService {
     this._api = deployments;
     guardReleases(this, model, props);
     this.commands = addOutput(this, this, deployments?.deploymentTarget);
+    CLUSTER_FRAMEWORKS.marathons.add(masters, this);
   }
 
   /**

@@ -15,6 +15,7 @@ import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { unpackedArchive } from "../packages/software";
 import { javaOptsWarnings } from "../settings/overridden-options";
+import { CLUSTER_FRAMEWORKS } from "../workloads/cluster-frameworks";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { FrameworkSecrets } from "../workloads/framework-secrets";
 import { warnAboutLaunchTimeout } from "../workloads/launch-timeout";
@@ -84,7 +85,9 @@ export class MetronomeService extends Construct implements IMetronomeService {
     id: string,
     attributes: MetronomeServiceAttributes,
   ): IMetronomeService {
-    return new ImportedMetronome(scope, id, attributes);
+    const imported = new ImportedMetronome(scope, id, attributes);
+    CLUSTER_FRAMEWORKS.metronomes.add(imported.masters, imported);
+    return imported;
   }
 
   /** Masters that the framework registers with. */
@@ -164,6 +167,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
     const deployments = metronomeApi(this, model, props);
     this._api = deployments;
     this.commands = addOutput(this, this, deployments?.deploymentTarget);
+    CLUSTER_FRAMEWORKS.metronomes.add(masters, this);
   }
 
   /**

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { CloudwatchDashboard, CloudwatchMetricAlarm } from "../core/aws";
 import { lastingPath } from "../core/lasting-path";
-import { Fn, Token } from "../core/terraform";
+import { Fn, Lazy, Token } from "../core/terraform";
 import { INamedNodes } from "../nodes/nodes";
 import { CAPACITY_METRICS } from "./mesos-metrics-model";
 
@@ -29,25 +29,30 @@ const MAX_PATH_LENGTH = 200;
  * Names are global in an account, and CloudWatch overwrites a namesake. So the name includes the VPC and an address, as those of alarms do.
  */
 export function createDashboard(scope: Construct, masters: INamedNodes, namespace: string, period: number): void {
-  const alarms = scope.node.children.filter(
-    (child): child is CloudwatchMetricAlarm => child instanceof CloudwatchMetricAlarm && child.alarmActionsInput !== undefined,
-  );
-  const [{ arn, dimensions }] = alarms.filter(({ namespaceInput }) => namespaceInput === namespace);
-  const body = dashboardBody({
-    region: Token.asString(Fn.element(Fn.split(":", arn), 3)),
-    namespace,
-    cluster: Token.asString(Fn.one(Fn.values(dimensions))),
-    period,
-    alarms: alarms.map((alarm) => ({ title: alarm.node.id, arn: alarm.arn })),
-  });
   const path = lastingPath(scope)
     .replace(/[^\w-]/g, "-")
     .slice(0, MAX_PATH_LENGTH);
   const address = Fn.replace(masters.addresses[0], ".", "-");
   new CloudwatchDashboard(scope, "dashboard", {
     dashboardName: `${path}-${masters._machines.networkContext.network?.vpcId}-${address}`,
-    dashboardBody: Fn.jsonencode(body),
+    // Later services add alarms.
+    dashboardBody: Lazy.stringValue({ produce: () => Fn.jsonencode(bodyFor(scope, namespace, period)) }),
     lifecycle: { ignoreChanges: ["dashboard_name"] },
+  });
+}
+
+function bodyFor(scope: Construct, namespace: string, period: number): object {
+  const alarms = scope.node.children.filter(
+    (child): child is CloudwatchMetricAlarm => child instanceof CloudwatchMetricAlarm && child.alarmActionsInput !== undefined,
+  );
+  const [{ arn, dimensions }] = alarms.filter(({ namespaceInput }) => namespaceInput === namespace);
+
+  return dashboardBody({
+    region: Token.asString(Fn.element(Fn.split(":", arn), 3)),
+    namespace,
+    cluster: Token.asString(Fn.one(Fn.values(dimensions))),
+    period,
+    alarms: alarms.map((alarm) => ({ title: alarm.node.id, arn: alarm.arn })),
   });
 }
 

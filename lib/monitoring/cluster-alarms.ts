@@ -3,11 +3,14 @@ import { CloudwatchMetricAlarm } from "../core/aws";
 import { COMMAND } from "../core/command";
 import { lastingPath } from "../core/lasting-path";
 import { escapeTemplate } from "../core/template-text";
-import { Fn, Token } from "../core/terraform";
+import { Fn, TerraformStack, Token } from "../core/terraform";
 import type { INamedNodes } from "../nodes/nodes";
 import { followNetwork } from "../terraform/aws-provider";
+import { TraefikDiscovery } from "../traefik/traefik-discovery";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { quorumOf } from "../zookeeper/members";
+import { AlarmPlace } from "./machine-alarm-resources";
+import { MachineAlarms } from "./machine-alarms";
 import { ALARM_METRICS, AlarmsModel, healthMeasurement } from "./mesos-metrics-model";
 
 /** A cluster with alarms. */
@@ -22,9 +25,7 @@ export interface WatchedCluster {
   /** Number of ZooKeeper members, if the cluster collects their metrics. */
   readonly zooKeeperMembers?: number;
   readonly expectedAgents: number;
-  readonly frameworks: readonly FrameworkMetrics[];
-  /** The dimension of each public load balancer, by the construct path of its Traefik. */
-  readonly balancers: ReadonlyMap<string, string>;
+  readonly machineAlarms: MachineAlarms;
 }
 
 /** An alarm goes off below the threshold, or without metrics. */
@@ -56,25 +57,145 @@ const STATUS = command("status");
  */
 const REFERENCE_ALARM = "no-elected-master";
 
+const NO_LEADER: Threshold = {
+  metric: `mesos_${ALARM_METRICS.elected}`,
+  threshold: 1,
+  description: `No master leads, so no task can start. Run ${STATUS}.`,
+};
+
 /**
- * Creates the alarms, and returns the value of the dimension `cluster`.
+ * The alarms about a cluster's services and disks.
  *
  * Names and the dimension include the VPC and an address, because construct paths are not unique across stacks. Older clusters have only the
  * path. Terraform ignores changes of both, so that deployed alarms keep their history.
  */
-export function createAlarms(scope: Construct, watched: WatchedCluster): string {
-  const { path, masters, isOneStack, alarms, zooKeeperMembers, expectedAgents, frameworks, balancers } = watched;
-  const { network } = masters._machines.networkContext;
-  followNetwork(scope, network);
-  const unique = `${network?.vpcId} ${masters.addresses[0]}`;
-  const noLeader = {
-    metric: `mesos_${ALARM_METRICS.elected}`,
-    threshold: 1,
-    description: `No master leads, so no task can start. Run ${STATUS}.`,
-  };
-  const thresholds: Record<string, Threshold> = {
+export class ClusterAlarms {
+  /** The value of the dimension `cluster`. */
+  public readonly cluster: string;
+
+  private readonly unique: string;
+
+  public constructor(
+    private readonly scope: Construct,
+    private readonly watched: WatchedCluster,
+  ) {
+    const { network } = watched.masters._machines.networkContext;
+    followNetwork(scope, network);
+    this.unique = `${network?.vpcId} ${watched.masters.addresses[0]}`;
+
+    this.cluster = this.addReference();
+    this.addAll(clusterThresholds(watched));
+  }
+
+  public watchFramework(framework: FrameworkMetrics): void {
+    // Listed frameworks with the same service name share their alarms.
+    this.unwatchFramework(framework);
+    this.addAll(frameworkThresholds(framework));
+  }
+
+  public unwatchFramework(framework: FrameworkMetrics): void {
+    Object.keys(frameworkThresholds(framework)).forEach((name) => this.scope.node.tryRemoveChild(name));
+  }
+
+  public watchListedTraefik(traefik: TraefikDiscovery): void {
+    this.watchErrors(traefik, { ...this.watched.alarms, scope: this.scope });
+  }
+
+  /** A Traefik in a different stack gets its alarm there, because that stack can depend on the stack of the metrics. */
+  public watchFoundTraefik(traefik: TraefikDiscovery): void {
+    const { network } = traefik.nodes._machines.networkContext;
+    if (traefik._publicBalancer === undefined || network === undefined) {
+      return;
+    }
+    if (TerraformStack.of(traefik) === TerraformStack.of(this.scope)) {
+      this.watchListedTraefik(traefik);
+      return;
+    }
+
+    const place = this.watched.machineAlarms.placeFor(traefik, network);
+    this.watchErrors(traefik, place).alarmName = place.nameOf("errors", escapeTemplate(lastingPath(traefik)));
+  }
+
+  private watchErrors(
+    traefik: TraefikDiscovery,
+    { scope, alarmActions, okActions }: Omit<AlarmPlace, "heading" | "nameOf">,
+  ): CloudwatchMetricAlarm {
+    const path = lastingPath(traefik);
+    const name = `${path.replace(/[^\w-]/g, "-")}-errors`;
+    const description =
+      `More than ${ERROR_PERCENT}% of the requests to ${escapeTemplate(path)} fail. Run ${STATUS}. ` +
+      `If all applications are healthy, run ${command("logs /APPLICATION")} and ${command("logs traefik")}.`;
+
+    return new CloudwatchMetricAlarm(scope, name, {
+      ...this.common(name, description),
+      ...errorRate(traefik._publicBalancer?.arnSuffix ?? "", this.watched.alarms.period),
+      alarmActions,
+      okActions,
+      // The relay recognizes an alarm of a different stack by its name, so that name must follow the actions.
+      ...(scope === this.scope ? {} : { lifecycle: undefined }),
+    });
+  }
+
+  /** Returns the value of the dimension `cluster`. */
+  private addReference(): string {
+    const { path, isOneStack } = this.watched;
+    if (!isOneStack) {
+      this.add(REFERENCE_ALARM, NO_LEADER, escapeTemplate(path)).lifecycle = { ignoreChanges: ["alarm_name", "dimensions"] };
+      return path;
+    }
+
+    const description = `A copy of the alarm no-leader without actions. It stores the cluster's dimension, so keep it. If it goes off, run ${STATUS}.`;
+    const reference = this.add(REFERENCE_ALARM, { ...NO_LEADER, description }, `${escapeTemplate(path)} ${this.unique}`);
+    // Machines depend on this alarm, so a new description must not update a deployed one.
+    reference.lifecycle = { ignoreChanges: ["alarm_name", "alarm_description", "dimensions"] };
+    reference.resetAlarmActions();
+    reference.resetOkActions();
+    return Token.asString(Fn.one(Fn.values(reference.dimensions)));
+  }
+
+  private addAll(thresholds: Record<string, Threshold>): void {
+    const cluster = this.watched.isOneStack ? this.cluster : escapeTemplate(this.cluster);
+    Object.entries(thresholds).forEach(([name, threshold]) => this.add(name, threshold, cluster));
+  }
+
+  private add(
+    name: string,
+    { metric, threshold, description, isLimit = false, evaluationPeriods }: Threshold,
+    cluster: string,
+  ): CloudwatchMetricAlarm {
+    const { alarms } = this.watched;
+    return new CloudwatchMetricAlarm(this.scope, name, {
+      ...this.common(name, description),
+      namespace: alarms.namespace,
+      metricName: metric,
+      dimensions: { cluster },
+      // Only the value of the leader or of the fullest disk counts, which is the largest.
+      statistic: "Maximum",
+      comparisonOperator: isLimit ? "GreaterThanThreshold" : "LessThanThreshold",
+      threshold,
+      period: alarms.period,
+      evaluationPeriods: evaluationPeriods ?? alarms.evaluationPeriods,
+      treatMissingData: isLimit ? "ignore" : "breaching",
+    });
+  }
+
+  private common(name: string, description: string) {
+    const { path, alarms } = this.watched;
+    return {
+      alarmName: `${escapeTemplate(lastingPath(this.scope)).replace(/\//g, "-")}-${name} ${this.unique}`,
+      alarmDescription: `Mesos cluster ${escapeTemplate(path)}: ${description}`,
+      evaluationPeriods: alarms.evaluationPeriods,
+      alarmActions: alarms.alarmActions,
+      okActions: alarms.okActions,
+      lifecycle: { ignoreChanges: ["alarm_name"] },
+    };
+  }
+}
+
+function clusterThresholds({ isOneStack, zooKeeperMembers, expectedAgents }: WatchedCluster): Record<string, Threshold> {
+  return {
     ...(zooKeeperMembers === undefined ? {} : { "zookeeper-members": zooKeeperThreshold(zooKeeperMembers) }),
-    ...(isOneStack ? { "no-leader": noLeader } : {}),
+    ...(isOneStack ? { "no-leader": NO_LEADER } : {}),
     "leader-not-recovered": {
       metric: `mesos_${ALARM_METRICS.registrySize}`,
       threshold: 1,
@@ -91,59 +212,7 @@ export function createAlarms(scope: Construct, watched: WatchedCluster): string 
       isLimit: true,
       description: `A disk is over ${DISK_PERCENT}% full. Run ${command("status --all-agents")}, which names the disk.`,
     },
-    ...Object.assign({}, ...frameworks.map(frameworkThresholds)),
   };
-  const common = (name: string, description: string) => ({
-    alarmName: `${escapeTemplate(lastingPath(scope)).replace(/\//g, "-")}-${name} ${unique}`,
-    alarmDescription: `Mesos cluster ${escapeTemplate(path)}: ${description}`,
-    evaluationPeriods: alarms.evaluationPeriods,
-    alarmActions: alarms.alarmActions,
-    okActions: alarms.okActions,
-    lifecycle: { ignoreChanges: ["alarm_name"] },
-  });
-  const makeAlarm = (
-    name: string,
-    { metric, threshold, description, isLimit = false, evaluationPeriods }: Threshold,
-    cluster: string,
-  ) =>
-    new CloudwatchMetricAlarm(scope, name, {
-      ...common(name, description),
-      namespace: alarms.namespace,
-      metricName: metric,
-      dimensions: { cluster },
-      // Only the value of the leader or of the fullest disk counts, which is the largest.
-      statistic: "Maximum",
-      comparisonOperator: isLimit ? "GreaterThanThreshold" : "LessThanThreshold",
-      threshold,
-      period: alarms.period,
-      evaluationPeriods: evaluationPeriods ?? alarms.evaluationPeriods,
-      treatMissingData: isLimit ? "ignore" : "breaching",
-    });
-  for (const [traefik, balancer] of balancers) {
-    const name = `${traefik.replace(/[^\w-]/g, "-")}-errors`;
-    const description =
-      `More than ${ERROR_PERCENT}% of the requests to ${escapeTemplate(traefik)} fail. Run ${STATUS}. ` +
-      `If all applications are healthy, run ${command("logs /APPLICATION")} and ${command("logs traefik")}.`;
-    new CloudwatchMetricAlarm(scope, name, { ...common(name, description), ...errorRate(balancer, alarms.period) });
-  }
-  const withoutActions = {
-    ...noLeader,
-    description: `A copy of the alarm no-leader without actions. It stores the cluster's dimension, so keep it. If it goes off, run ${STATUS}.`,
-  };
-  const reference = isOneStack
-    ? makeAlarm(REFERENCE_ALARM, withoutActions, `${escapeTemplate(path)} ${unique}`)
-    : makeAlarm(REFERENCE_ALARM, noLeader, escapeTemplate(path));
-  // In one stack, machines depend on this alarm, so a new description must not update a deployed one.
-  reference.lifecycle = { ignoreChanges: ["alarm_name", ...(isOneStack ? ["alarm_description"] : []), "dimensions"] };
-  if (isOneStack) {
-    reference.resetAlarmActions();
-    reference.resetOkActions();
-  }
-  const cluster = isOneStack ? Token.asString(Fn.one(Fn.values(reference.dimensions))) : path;
-  Object.entries(thresholds).forEach(([name, threshold]) =>
-    makeAlarm(name, threshold, isOneStack ? cluster : escapeTemplate(path)),
-  );
-  return cluster;
 }
 
 /** The alarm goes off if the loss of another member would lose the quorum. The leader is not one of the followers. */

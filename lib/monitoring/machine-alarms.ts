@@ -5,7 +5,7 @@ import { TerraformStack } from "../core/terraform";
 import { isListToken } from "../core/tokens";
 import { isUnresolved } from "../machine/unresolved";
 import type { IMesosMasters } from "../mesos/cluster";
-import { forEachClusterService } from "../mesos/cluster-services";
+import { CLUSTER_SERVICES } from "../mesos/cluster-services";
 import type { IClusterNetwork } from "../network/cluster-network";
 import { hasVaryingMinimum } from "../nodes/auto-scaling/scaling-group";
 import type { MachineSet } from "../nodes/machine-set";
@@ -20,15 +20,21 @@ import { AlarmsModel } from "./mesos-metrics-model";
  *
  * @param members the machines of ZooKeeper, unless a different cluster watches them
  */
-export function watchMachines(metrics: Construct, masters: IMesosMasters, members: INodes | undefined, model: AlarmsModel): void {
+export function watchMachines(
+  metrics: Construct,
+  masters: IMesosMasters,
+  members: INodes | undefined,
+  model: AlarmsModel,
+): MachineAlarms {
   const alarms = new MachineAlarms(metrics, lastingPath(masters), masters._nodes as INamedNodes, model);
   alarms.watch(masters._nodes);
   alarms.watch(members);
   masters._pools.forEach(metrics, (_, pool) => alarms.watch(pool._nodes));
-  forEachClusterService(masters, ({ nodes }) => alarms.watch(nodes));
+  CLUSTER_SERVICES.forEach(masters, ({ nodes }) => alarms.watch(nodes));
+  return alarms;
 }
 
-class MachineAlarms {
+export class MachineAlarms {
   private readonly watched = new Set<MachineSet>();
   private hasRelay = false;
 
@@ -54,7 +60,7 @@ class MachineAlarms {
     if (!notifies && !watchesSize) {
       return;
     }
-    const ofCluster = this.placeFor(nodes, aws.network);
+    const ofCluster = this.placeFor(machines.nodes, aws.network);
     const place = { ...ofCluster, heading: `${ofCluster.heading}, machines ${escapeTemplate(lastingPath(machines.nodes))}` };
     if (watchesSize) {
       watchGroupSize(place, scaling);
@@ -67,14 +73,14 @@ class MachineAlarms {
   }
 
   /**
-   * The alarms are in the machines' stack, so that `replace` updates them. That stack must not refer to the stack of the metrics, which can
+   * The alarms are in the watched construct's stack, so that `replace` updates them. That stack must not refer to the stack of the metrics, which can
    * depend on it. So if the actions are references, the alarms in other stacks have none, and a relay notifies instead.
    */
-  private placeFor(nodes: INodes, network: IClusterNetwork): AlarmPlace {
+  public placeFor(watched: Construct, network: IClusterNetwork): AlarmPlace {
     const { metrics, alarms } = this;
-    const stack = TerraformStack.of(nodes);
+    const stack = TerraformStack.of(watched);
     const isOneStack = stack === TerraformStack.of(metrics);
-    const id = (isOneStack ? "" : `${lastingPath(metrics)}/`) + lastingPath(nodes._machines.whole.nodes);
+    const id = (isOneStack ? "" : `${lastingPath(metrics)}/`) + lastingPath(watched);
     const scope = new Construct(isOneStack ? metrics : stack, id.replace(/\//g, "--"));
     followNetwork(scope, network);
     const hasReferences = [alarms.alarmActions, alarms.okActions].some((list) => isListToken(list) || list.some(isUnresolved));

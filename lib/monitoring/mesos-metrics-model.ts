@@ -86,6 +86,8 @@ export interface AlarmsModel {
   readonly evaluationPeriods: number;
   readonly expectedAgents?: number;
   readonly agentDisks: boolean;
+  /** Without a choice, the library watches these disks where that is safe. */
+  readonly serviceDisks?: boolean;
   readonly dashboard: boolean;
 }
 
@@ -194,6 +196,7 @@ function resolveAlarms(path: string, alarms: MetricsAlarms, interval: number, cl
     evaluationPeriods = 3,
     expectedAgents,
     agentDisks = false,
+    serviceDisks,
     dashboard = false,
   } = alarms;
   const period = (alarms.period ?? Duration.minutes(1)).toSeconds();
@@ -209,5 +212,5 @@ function resolveAlarms(path: string, alarms: MetricsAlarms, interval: number, cl
   checkValue(path, { "alarms.expectedAgents": expectedAgents }, integer({ min: 1 }));
   checkValue(path, { "alarms.alarmActions": alarmActions, "alarms.okActions": okActions }, ARN);
   const { namespace } = cloudWatch;
-  return { namespace, alarmActions, okActions, period, evaluationPeriods, expectedAgents, agentDisks, dashboard };
+  return { namespace, alarmActions, okActions, period, evaluationPeriods, expectedAgents, agentDisks, serviceDisks, dashboard };
 }

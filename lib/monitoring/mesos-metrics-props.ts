@@ -10,9 +10,9 @@ import { MetricsDestination } from "./metrics-destination";
 /** CloudWatch alarms for a cluster that failed or cannot tolerate another failure, and for its applications and jobs. */
 export interface MetricsAlarms {
   /**
-   * ARNs of actions to start when an alarm goes off (`alarm_actions`), such as SNS topics.
+   * ARNs of actions to start when an alarm fires (`alarm_actions`), such as SNS topics. Use `[]` if the alarms should notify nobody.
    *
-   * @default - none; CloudWatch only shows the alarms
+   * @default - none; CloudWatch only shows the alarms, and synthesis warns
    */
   readonly alarmActions?: string[];
 
@@ -31,7 +31,7 @@ export interface MetricsAlarms {
   readonly period?: Duration;
 
   /**
-   * Number of consecutive bad periods before an alarm goes off (`evaluation_periods`), within a day in total. The election of a new master
+   * Number of consecutive bad periods before an alarm fires (`evaluation_periods`), within a day in total. The election of a new master
    * takes 10 to 30 seconds.
    *
    * @default 3
@@ -39,7 +39,7 @@ export interface MetricsAlarms {
   readonly evaluationPeriods?: number;
 
   /**
-   * Minimum number of active agents. With fewer agents, an alarm goes off.
+   * Minimum number of active agents. With fewer agents, an alarm fires.
    *
    * @default - the number of agents in all pools of the masters, with the minimum of a pool with `scaling`. Required if this app does not
    * define all pools
@@ -49,14 +49,22 @@ export interface MetricsAlarms {
   /**
    * Whether the alarm for full disks includes the agents. All pools then get Telegraf, and their roles may write metrics. They must run on AWS.
    *
-   * @default false - it watches the machines of masters, ZooKeeper, `marathons`, and `metronomes`
+   * @default false
    */
   readonly agentDisks?: boolean;
 
   /**
-   * Traefiks with `publicHttps`. An alarm goes off if more than 5% of the requests to one of their load balancers fail with a status from 500.
+   * Whether the alarm for full disks includes Jenkins, Traefik, and your own frameworks on AWS, even those that you create later. Their
+   * machines then get Telegraf, and their roles may write metrics. The alarm always includes masters, ZooKeeper, `marathons`, and `metronomes`.
    *
-   * @default - none
+   * @default - true, but synthesis skips machines that may not suit Telegraf, such as those with your instance profile, and warns
+   */
+  readonly serviceDisks?: boolean;
+
+  /**
+   * Traefiks with `publicHttps`. An alarm fires if more than 5% of the requests to one of their load balancers fail with a 5xx status.
+   *
+   * @default - every Traefik of the masters that has `publicHttps`, including later ones
    */
   readonly traefiks?: TraefikDiscovery[];
 
@@ -78,18 +86,18 @@ export interface MesosMetricsProps {
   readonly destinations: MetricsDestination[];
 
   /**
-   * Marathon services of the cluster to collect metrics from (/metrics). With `alarms`, an alarm goes off without a leader, and another if an
+   * Marathon services of the cluster to collect metrics from (/metrics). With `alarms`, an alarm fires without a leader, and another if an
    * application or a pod has no healthy instance.
    *
-   * @default - none
+   * @default - every Marathon of the masters, including later ones. Synthesis warns about any that it cannot monitor
    */
   readonly marathons?: IMarathonService[];
 
   /**
-   * Metronome services of the cluster to collect metrics from (/v1/metrics). With `alarms`, an alarm goes off without a leader, and another
+   * Metronome services of the cluster to collect metrics from (/v1/metrics). With `alarms`, an alarm fires without a leader, and another
    * while the last run of a job has failed.
    *
-   * @default - none
+   * @default - every Metronome of the masters, including later ones. Synthesis warns about any that it cannot monitor
    */
   readonly metronomes?: IMetronomeService[];
 

@@ -43,12 +43,15 @@ export interface MachineBuilderProps {
   readonly transform?: (machine: MachineConfig) => MachineConfig;
 }
 
+type RoleListener = (name: string, fragment: () => MachineFragment) => void;
+
 /** The merged roles of one machine, or of all machines in a pool, with the values of their placeholders. */
 export class MachineBuilder {
   /** The Marathons whose releases an update of this machine waits for. Each function is called during synthesis. */
   public readonly marathons: Array<() => GuardedMarathon> = [];
 
-  private readonly roles: MachineRole[] = [];
+  private roles: MachineRole[] = [];
+  private readonly roleListeners: RoleListener[] = [];
   private readonly placeholders = new Map<string, PlaceholderValue>();
   private sum: MachineConfig;
   private changes = 0;
@@ -132,9 +135,20 @@ export class MachineBuilder {
 
   /** Adds a role. Throws an error if it conflicts with another role. */
   public addRole(role: MachineRole): void {
+    this.roleListeners.forEach((listener) => listener(role.name, () => role.configure(this.props.machine)));
     this.sum = this.merge([...this.roles, role]);
     this.roles.push(role);
     this.changes++;
+  }
+
+  /** Lets optional software leave the machine before a new role conflicts with it. */
+  public beforeEachRole(listener: RoleListener): void {
+    this.roleListeners.push(listener);
+  }
+
+  public removeRoles(name: string): void {
+    this.roles = this.roles.filter((role) => role.name !== name);
+    this.refresh();
   }
 
   /** Merges the roles again, because something that they read has changed. */

@@ -227,6 +227,8 @@ export interface FrameworkMetrics {
   readonly path: string;
   /** Credentials, if the endpoint requires authentication. */
   readonly credentials?: { readonly user: string; readonly password: Secret };
+  /** Whether a plugin decides who may use the endpoint. */
+  readonly hasAuthenticator?: boolean;
   /** The authority of a closed cluster, if it signed the certificate of the endpoint. */
   readonly authority?: Secret;
 }

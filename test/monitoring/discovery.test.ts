@@ -125,14 +125,14 @@ describe("services that follow the metrics", () => {
   const withTelegraf = (stack: TerraformStack) =>
     SynthesizedCluster.fromStack(stack).machines.flatMap(({ name, services }) => ("telegraf" in services ? name : []));
 
-  test("get Telegraf and tags only with clusterName", () => {
+  test("get tags only with clusterName, and Traefik gets Telegraf only with it", () => {
     const [named, unnamed] = [withTraefik({}, "a"), withTraefik({})];
     const unit = SynthesizedCluster.fromStack(named).machine("traefik-1").file("/usr/local/lib/systemd/system/traefik.service");
 
     expect(withTelegraf(named).sort()).toEqual(["framework-1", "node-1", "traefik-1"]);
     expect(tagsOf(named, "Framework/framework-1")).toMatchObject({ "mesos-constructs:metrics": "http:9273" });
     expect(unit.content).toContain("--metrics.prometheus=true");
-    expect(withTelegraf(unnamed)).toEqual(["node-1"]);
+    expect(withTelegraf(unnamed)).toEqual(["framework-1", "node-1"]);
     expect(JSON.stringify(Synthesized.of(unnamed).json)).not.toMatch(/mesos-constructs:cluster|metrics\.prometheus/);
   });
 

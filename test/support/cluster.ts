@@ -4,6 +4,7 @@ import { ClusterNetwork, ClusterNetworkProps } from "../../lib";
 import { EARLY_CHECK_ADDRESS, EARLY_CHECK_NAME } from "../../lib/core/early-check";
 import { isOfRecord } from "../../lib/core/record-name";
 import { quoteLiteral, SHARED_TEXT } from "../../lib/core/template-text";
+import { WarningId } from "../../lib/core/warning-ids";
 
 /** A stack with a provider, ready for constructs. */
 export function newStack(id = "test", app: App = Testing.app()): TerraformStack {
@@ -24,10 +25,21 @@ export function newNetwork(stack: TerraformStack, props: Partial<ClusterNetworkP
 
 /** The warnings of all constructs in a stack, each prefixed with its construct path, and without its ID. */
 export function warnings(stack: TerraformStack): string[] {
+  return warningsWhere(stack, () => true);
+}
+
+/** Validates a stack, and returns its warnings with one ID, in the form of `warnings()`. */
+export function warningsWithId(stack: TerraformStack, id: WarningId): string[] {
+  stack.runAllValidations();
+  return warningsWhere(stack, (each) => each === id);
+}
+
+function warningsWhere(stack: TerraformStack, accepts: (id: string) => boolean): string[] {
   return stack.node
     .findAll()
     .flatMap(({ node }) => node.metadata.filter(({ type }) => type === "@cdktf/warn").map(({ data }) => `${node.path}: ${data}`))
-    .map((warning) => warning.replace(/ \[ack: [a-z-]+\]$/, ""));
+    .map((warning) => warning.split(/ \[ack: ([a-z-]+)\]$/))
+    .flatMap(([text, id]) => (accepts(id) ? text : []));
 }
 
 type Resource = Record<string, unknown> & { "//": { metadata: { path: string } } };
