@@ -65,6 +65,14 @@ export interface ClusterNetworkProps {
   readonly s3Endpoint?: boolean;
 
   /**
+   * Number of NAT gateways, which are in the first zones. The other zones share them, and lose the internet and Systems Manager if their
+   * gateway's zone fails. A change keeps all machines, but resets their open connections to the internet.
+   *
+   * @default - one for each zone
+   */
+  readonly natGateways?: number;
+
+  /**
    * Tags for all resources of the network. Each resource also gets its own `Name`.
    *
    * @default - only `Name`

@@ -14,6 +14,8 @@ import { checkProperties } from "../core/check-properties";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { checkTags } from "../core/tags";
 import { TerraformProvider } from "../core/terraform";
+import { checkValue } from "../settings/check-value";
+import { integer, literal } from "../settings/value-types";
 import { followNetwork } from "../terraform/aws-provider";
 import { checkStackOf } from "../terraform/stack-checks";
 import { hasRulesForEach24, splitCidr } from "./addresses";
@@ -130,10 +132,11 @@ export class ClusterNetwork extends Construct implements IClusterNetwork {
     super(scope, id);
     props = checkProperties(this, "ClusterNetworkProps", props);
     const { path } = this.node;
-    const { cidrBlock, domainName, availabilityZones } = props;
+    const { cidrBlock, domainName, availabilityZones, natGateways = availabilityZones.length } = props;
     checkNetwork(path, props, 24);
     checkNewZones(path, availabilityZones);
     checkNewBlocks(path, props);
+    checkValue(path, { natGateways }, literal(integer({ min: 1, max: availabilityZones.length })));
     this.provider = props.provider;
     followNetwork(this, this);
     checkStackOf(this);
@@ -178,13 +181,15 @@ export class ClusterNetwork extends Construct implements IClusterNetwork {
     const blocks = splitCidr(cidrBlock);
     this.subnetCidrBlocks = blocks.slice(0, availabilityZones.length);
     this._publicSubnetCidrBlocks = blocks.slice(MAX_ZONES, MAX_ZONES + availabilityZones.length);
-    const zones = availabilityZones.map((availabilityZone, index) => {
-      return new ZoneSubnets(this, availabilityZone, {
+    const zones: ZoneSubnets[] = [];
+    availabilityZones.forEach((availabilityZone, index) => {
+      zones[index] = new ZoneSubnets(this, availabilityZone, {
         vpcId,
         availabilityZone,
         privateBlock: blocks[index],
         publicBlock: blocks[MAX_ZONES + index],
         publicRoute,
+        sharedGateway: index < natGateways ? undefined : zones[index % natGateways].gateway,
         dhcpOptions: dhcpAssociation,
         tags: (what) => tags(what, availabilityZone),
       });

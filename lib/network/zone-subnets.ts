@@ -8,6 +8,8 @@ export interface NetworkZoneProps {
   readonly publicBlock: string;
   /** Route to the internet, for the NAT gateway. */
   readonly publicRoute: Route;
+  /** The gateway of a different zone, if this zone has none. */
+  readonly sharedGateway?: NatGateway;
   readonly dhcpOptions: VpcDhcpOptionsAssociation;
   /** Returns the tags of a resource by its purpose in this zone. */
   readonly tags: (what: string) => Record<string, string>;
@@ -23,6 +25,7 @@ export class ZoneSubnets extends Construct {
 
   public readonly privateSubnet: Subnet;
   public readonly publicSubnet: Subnet;
+  public readonly gateway: NatGateway;
 
   /** Route table of the private subnet. */
   public readonly routeTable: RouteTable;
@@ -45,13 +48,7 @@ export class ZoneSubnets extends Construct {
       routeTableId: props.publicRoute.routeTableId,
     });
     this.publicSubnetId = publicRoutes.subnetId;
-    const address = new Eip(this, "NatAddress", { domain: "vpc", dependsOn: [props.publicRoute], tags: tags("nat") });
-    const gateway = new NatGateway(this, "NatGateway", {
-      subnetId: this.publicSubnet.id,
-      allocationId: address.allocationId,
-      dependsOn: [publicRoutes],
-      tags: tags("nat"),
-    });
+    this.gateway = props.sharedGateway ?? this.createGateway(props, publicRoutes);
 
     this.privateSubnet = new Subnet(this, "PrivateSubnet", {
       vpcId,
@@ -63,7 +60,7 @@ export class ZoneSubnets extends Construct {
     const natRoute = new Route(this, "PrivateRoute", {
       routeTableId: this.routeTable.id,
       destinationCidrBlock: "0.0.0.0/0",
-      natGatewayId: gateway.id,
+      natGatewayId: this.gateway.id,
     });
     this.association = new RouteTableAssociation(this, "PrivateRoutes", {
       subnetId: this.privateSubnet.id,
@@ -72,5 +69,15 @@ export class ZoneSubnets extends Construct {
     });
     // Taken from the association, because a machine that boots before the NAT gateway and the DHCP options exist cannot install packages.
     this.subnetId = this.association.subnetId;
+  }
+
+  private createGateway({ publicRoute, tags }: NetworkZoneProps, publicRoutes: RouteTableAssociation): NatGateway {
+    const address = new Eip(this, "NatAddress", { domain: "vpc", dependsOn: [publicRoute], tags: tags("nat") });
+    return new NatGateway(this, "NatGateway", {
+      subnetId: this.publicSubnet.id,
+      allocationId: address.allocationId,
+      dependsOn: [publicRoutes],
+      tags: tags("nat"),
+    });
   }
 }
