@@ -61,6 +61,7 @@ const MAY_IMPORT = {
   traefik: [...ON_MESOS, "marathon"],
   monitoring: [...ON_MESOS, "marathon", "metronome", "traefik"],
   move: ON_MESOS,
+  cluster: [...ON_MESOS, "marathon", "metronome", "traefik", "jenkins", "monitoring"],
   testing: ["core", "machine", "cloud-init", "nodes"],
 };
 

@@ -1,4 +1,5 @@
 export * from "./archive-builder";
+export * from "./cluster";
 export * from "./core";
 export { Warnings } from "./core/warnings";
 export * from "./custom-framework";

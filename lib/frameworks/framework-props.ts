@@ -22,10 +22,13 @@ export interface KeyAndCertificate {
 }
 
 /** Properties that all frameworks have. */
-export interface FrameworkProps extends MachineOptions, DaemonProcessProps, AdoptedDaemonProps {
+export interface FrameworkProps extends FrameworkOptions {
   /** Masters that the framework registers with. */
   readonly masters: IMesosMasters;
+}
 
+/** Options that Marathon and Metronome have in common. */
+export interface FrameworkOptions extends MachineOptions, DaemonProcessProps, AdoptedDaemonProps {
   /**
    * Machines to run on, with one instance on each. Other components can share them. Set options such as `instanceType` on these nodes, not here.
    *

@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import satisfies from "semver/functions/satisfies";
+import { Lazy } from "../core/terraform";
 import { secretsFile } from "../frameworks/framework-role";
 import { ImportedFramework } from "../frameworks/imported-framework";
 import { certificateFile } from "../frameworks/java-keystore";
@@ -14,7 +15,8 @@ import { MarathonCapabilities } from "./applications/application-model";
 import { ApplicationRegistry } from "./applications/application-registry";
 import { declaredIds } from "./applications/declared-ids";
 import { Proxy } from "./applications/proxies";
-import { groupCount, NEEDS_GROUP_COUNT } from "./applications/workload-checks";
+import { Workload } from "./applications/workload";
+import { groupCount, NEEDS_GROUP_COUNT, zoneCount } from "./applications/workload-checks";
 import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
 import { MarathonServiceProps } from "./marathon-props";
 import type { MarathonService, MarathonServiceAttributes } from "./marathon-service";
@@ -39,7 +41,7 @@ export interface MarathonApi extends FrameworkApi, MarathonCapabilities {
 export function marathonApi(
   service: MarathonService,
   { apiPorts, serviceName, frameworkName, kept, packages: { version } }: MarathonModel,
-  { allowedSecrets, authentication, httpCredentials, options = {} }: MarathonServiceProps,
+  { allowedSecrets, authentication, httpCredentials, options = {}, resilientApplications }: MarathonServiceProps,
   isClosed: boolean,
 ): (MarathonApi & { readonly deploymentTarget: string }) | undefined {
   const client = {
@@ -57,7 +59,9 @@ export function marathonApi(
     servicePorts: servicePortsOf(options).map(String),
   });
   const principal = kept.shared.flags.mesos_authentication_principal ?? authentication?.principal;
-  const facts = { client, version, options, principal, isClosed, allowedSecrets };
+  const countZones = () => String(zoneCount({ version, options, masters: service.masters }));
+  const resilientZones = resilientApplications === true ? Lazy.stringValue({ produce: countZones }) : undefined;
+  const facts = { client, version, options, principal, isClosed, allowedSecrets, resilientZones };
   const machine = deploymentMachine(service.nodes);
   return (
     machine && {
@@ -96,6 +100,11 @@ function servicePortsOf(options: MarathonOptions): [number, number] {
   return [numberIn(options, "localPortMin"), numberIn(options, "localPortMax")];
 }
 
+function selectsAgents({ constraints = [], resources, role, acceptedResourceRoles }: Workload): boolean {
+  const hasSelector = constraints.some(({ _operator }) => !["UNIQUE", "MAX_PER", "GROUP_BY"].includes(_operator));
+  return hasSelector || Boolean(resources.gpus) || (role ?? acceptedResourceRoles) !== undefined;
+}
+
 const registries = new WeakMap<object, ApplicationRegistry>();
 
 /** @param keepsFeatures whether adopted hosts have features that `options` lacks */
@@ -116,8 +125,13 @@ function apiOn(
   const contents = registries.get(api.identity) ?? new ApplicationRegistry();
   registries.set(api.identity, contents);
   const features = api.isImported || keepsFeatures ? undefined : (options.enableFeatures ?? []);
+  // An import cannot know which agents an application's constraints select.
+  const zonesOf = api.isImported
+    ? (workload: Workload) => (selectsAgents(workload) ? 0 : Number(facts.resilientZones))
+    : (workload: Workload) => zoneCount({ version, options, masters, features }, workload);
   return {
     ...api,
+    resilience: facts.resilientZones === undefined ? undefined : { zonesOf },
     version,
     features,
     servicePorts: servicePortsOf(options),

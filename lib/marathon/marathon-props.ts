@@ -1,5 +1,5 @@
 import { Duration } from "../core/duration";
-import { FrameworkProps, KeyAndCertificate } from "../frameworks/framework-props";
+import { FrameworkOptions, FrameworkProps, KeyAndCertificate } from "../frameworks/framework-props";
 import { OutsideHost } from "../frameworks/outside-host";
 import { Secret } from "../machine/secret";
 import { ZkAuthentication } from "../mesos/security/zk-authentication";
@@ -142,7 +142,10 @@ export interface MarathonPlugins {
 }
 
 /** Properties of a Marathon service. */
-export interface MarathonServiceProps extends FrameworkProps {
+export interface MarathonServiceProps extends MarathonServiceOptions, FrameworkProps {}
+
+/** Options of a Marathon service, without its masters. */
+export interface MarathonServiceOptions extends FrameworkOptions {
   /**
    * Secrets that applications can use in `secretEnv` without a change of this stack. They need this in other stacks and apps. With secrets,
    * Traefik reads Marathon only through a proxy that hides variables.
@@ -150,6 +153,20 @@ export interface MarathonServiceProps extends FrameworkProps {
    * @default - the machines can read each secret that this stack uses in `secretEnv`
    */
   readonly allowedSecrets?: AllowedSecrets;
+
+  /**
+   * Whether applications get defaults for high availability, including those in groups, files, other stacks, and other apps. Pods get none.
+   * An application's own value takes precedence, and turning this on restarts all applications.
+   *
+   * Instances spread over the zones of agents with `zoneAware`, so that the other zones can take those of a lost one. A constraint on `zone`
+   * replaces this rule. A release adds one instance at a time, or a tenth of a large application, and rolls back if it fails. Tasks have 10
+   * seconds to stop. An application without `healthChecks` gets a TCP check if it has a route or a port mapping, or if `cmd` contains `$PORT0`.
+   *
+   * An application with a persistent volume instead avoids agents that lose their disks, and has a minute to stop. Spread it yourself.
+   *
+   * @default false - Marathon's defaults
+   */
+  readonly resilientApplications?: boolean;
 
   /**
    * Packages that install Marathon.

@@ -9,6 +9,7 @@ import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { MesosPackages } from "../packages/mesos-packages";
 import { SettingsCleanup } from "../remote/settings-cleanup";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
+import { AgentPoolDefaults } from "./agents/agent-defaults";
 import { AgentOffer } from "./agents/agent-offer";
 import { possibleZones, ZONE } from "./agents/agent-zones";
 import { Reservation } from "./agents/reserved-resources";
@@ -63,6 +64,9 @@ export interface IMesosMasters extends IConstruct, IConnectable {
    * @internal
    */
   readonly _filtersGpus?: boolean;
+
+  /** @internal */
+  readonly _agentDefaults?: AgentPoolDefaults;
 
   /** @internal */
   readonly _libprocess?: LibprocessFlags;

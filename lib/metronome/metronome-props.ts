@@ -1,5 +1,5 @@
 import { Duration } from "../core/duration";
-import { FrameworkProps, KeyAndCertificate } from "../frameworks/framework-props";
+import { FrameworkOptions, FrameworkProps, KeyAndCertificate } from "../frameworks/framework-props";
 import { OutsideHost } from "../frameworks/outside-host";
 import { ZkAuthentication } from "../mesos/security/zk-authentication";
 import { AllowedSecrets } from "../workloads/allowed-secrets";
@@ -79,7 +79,10 @@ export interface MetronomeLogback {
 }
 
 /** Properties of a Metronome service. */
-export interface MetronomeServiceProps extends FrameworkProps {
+export interface MetronomeServiceProps extends MetronomeServiceOptions, FrameworkProps {}
+
+/** Options of a Metronome service, without its masters. */
+export interface MetronomeServiceOptions extends FrameworkOptions {
   /**
    * Secrets that jobs can use in `secretEnv` without a change of this stack. They need this in other stacks and apps.
    *

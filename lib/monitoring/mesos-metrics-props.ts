@@ -78,13 +78,16 @@ export interface MetricsAlarms {
 }
 
 /** Properties of the metrics of a cluster. */
-export interface MesosMetricsProps {
+export interface MesosMetricsProps extends MesosMetricsOptions {
   /** Masters of the cluster. The library installs Telegraf on their machines, on their ensemble, and on all agent pools that this app defines. */
   readonly masters: IMesosMasters;
 
   /** Destinations of the metrics. At most one can be Prometheus, and at most one CloudWatch. */
   readonly destinations: MetricsDestination[];
+}
 
+/** Options of metrics, without their masters and destinations. */
+export interface MesosMetricsOptions {
   /**
    * Marathon services of the cluster to collect metrics from (/metrics). With `alarms`, an alarm fires without a leader, and another if an
    * application or a pod has no healthy instance.

@@ -1,4 +1,4 @@
-import { Construct } from "constructs";
+import { Construct, IConstruct } from "constructs";
 import { ConfigurationError } from "../core/errors";
 import { lastingId } from "../core/lasting-path";
 import { IClusterNetwork } from "../network";
@@ -7,6 +7,7 @@ import { Connections } from "../network/connections";
 import { hostnamePrefixOf } from "../network/host-names";
 import { readableName } from "../network/names";
 import { followNetwork } from "../terraform/aws-provider";
+import { followDefaultsOf } from "./defaults/machine-defaults";
 import { MachineOptions } from "./machine-options";
 import { NodeGroup } from "./node-group";
 import { INamedNodes, INodes } from "./nodes";
@@ -88,7 +89,7 @@ export function machineOptions(props: MachineOptions): MachineOptions {
 /** The nodes in the properties of a component, or a new group of dedicated machines. */
 export function resolveNodes<Nodes extends INodes>(
   scope: Construct,
-  props: Omit<OwnMachinesProps, "nodes"> & { readonly nodes?: Nodes },
+  props: Omit<OwnMachinesProps, "nodes"> & { readonly nodes?: Nodes; readonly masters?: IConstruct },
   network?: IClusterNetwork,
 ): Nodes | NodeGroup {
   if (props.nodes !== undefined) {
@@ -96,6 +97,7 @@ export function resolveNodes<Nodes extends INodes>(
     checkNotScaling(scope.node.path, props.nodes);
     return props.nodes;
   }
+  followDefaultsOf(scope, props.masters);
   const { size, hostnamePrefix = hostnamePrefixOf(scope) } = props;
   return new NodeGroup(scope, OWN_NODES, {
     ...machineOptions(props),

@@ -36,10 +36,13 @@ export interface NodeGroupMember {
 }
 
 /** Properties of a group of named machines. */
-export interface NodeGroupProps extends MachineOptions {
+export interface NodeGroupProps extends NodeGroupOptions {
   /** Network of the machines. */
   readonly network: IClusterNetwork;
+}
 
+/** Options of a group of machines, without its network. */
+export interface NodeGroupOptions extends MachineOptions {
   /**
    * Number of machines, which are spread over the zones of the network. An alternative to `members`.
    *

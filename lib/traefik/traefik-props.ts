@@ -165,10 +165,13 @@ export interface TraefikMarathonOptions extends PlainOptions {
 }
 
 /** Properties of Traefik. */
-export interface TraefikDiscoveryProps extends MachineOptions, DaemonProcessProps, TraefikMarathonOptions {
+export interface TraefikDiscoveryProps extends TraefikDiscoveryOptions {
   /** Marathon whose applications Traefik discovers. */
   readonly marathon: IMarathonService;
+}
 
+/** Options of Traefik, without its Marathon. */
+export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessProps, TraefikMarathonOptions {
   /**
    * Private domain for application names, in lower case, such as `marathon` for `server.web.marathon`. For names on the internet, set
    * `publicHttps.domainName` instead. Do not use an existing domain, such as the domain of the machines or a public domain.

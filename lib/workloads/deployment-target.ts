@@ -23,6 +23,8 @@ export interface FrameworkFacts<Options> {
   readonly principal?: string;
   readonly isClosed?: boolean;
   readonly allowedSecrets?: AllowedSecrets;
+  /** Set if Marathon has `resilientApplications`: the number of zones with agents, as a string. */
+  readonly resilientZones?: string;
 }
 
 /** Users keep this as JSON in their programs, so new fields must be optional. */

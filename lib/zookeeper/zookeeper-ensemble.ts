@@ -79,14 +79,17 @@ export interface ZooKeeperEnsembleAttributes extends ConnectionsAttributes {
 }
 
 /** Properties of a ZooKeeper ensemble. */
-export interface ZooKeeperEnsembleProps extends OwnMachinesProps, DaemonProcessProps, AdoptedDaemonProps, ServerSettings {
+export interface ZooKeeperEnsembleProps extends ZooKeeperEnsembleOptions, OwnMachinesProps {
   /**
    * Network for dedicated machines. Required without `nodes`.
    *
    * @default - the network of `nodes`
    */
   readonly network?: IClusterNetwork;
+}
 
+/** Options of an ensemble, without its machines. */
+export interface ZooKeeperEnsembleOptions extends DaemonProcessProps, AdoptedDaemonProps, ServerSettings {
   /**
    * Path of an existing `zoo.cfg` on the computer that synthesizes the stack. Its settings apply unless you set their properties. Synthesis
    * warns about each line that it does not use, such as `server.1` and `dataDir`.

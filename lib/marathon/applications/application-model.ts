@@ -13,6 +13,7 @@ import { containerFields } from "./container-definition";
 import { checkDefinition, checkHealthChecks, checkReadiness, healthCheckDefinition } from "./health-definition";
 import { MarathonNetwork } from "./network";
 import { Proxy } from "./proxies";
+import { ReleaseDefaults, releaseDefaults, Resilience, spreadOverZones, withResilientDefaults } from "./resilient-defaults";
 import { withRouteLabels } from "./route-labels";
 import { resolveRoutes, resolveTcpRoutes } from "./route-model";
 import { addressVariables, TcpAddress } from "./tcp-routes";
@@ -31,6 +32,8 @@ export interface MarathonCapabilities {
   readonly contents?: { tcpAddressesOf(id: string): readonly TcpAddress[] };
   /** The number for a constraint GROUP_BY without one, if the version needs it. */
   groupCount?(workload: Workload, field: string): Json | undefined;
+  /** Set with `resilientApplications`. */
+  readonly resilience?: Resilience;
 }
 
 /** An application as a version of Marathon reads it. */
@@ -43,6 +46,8 @@ export interface ApplicationModel {
   readonly secrets: readonly Secret[];
   /** Set if an application of a group differs from the group. */
   readonly autoscaled?: boolean;
+  /** Set with `resilientApplications`. */
+  readonly release?: ReleaseDefaults;
 }
 
 /** One part of a path. It can have several names with dots between them. */
@@ -82,9 +87,29 @@ export function checkApplicationMaps(path: string, options: Partial<MarathonAppl
  */
 export function resolveApplication(
   path: string,
-  options: MarathonApplicationOptions,
+  options: MarathonApplicationOptions & { readonly autoscaled?: boolean },
   marathon: MarathonCapabilities,
   dependencies: readonly string[] = [],
+): ApplicationModel {
+  const { resilience } = marathon;
+  if (resilience === undefined) {
+    return resolveAsGiven(path, options, marathon, dependencies);
+  }
+
+  const complete = withResilientDefaults(options);
+  const application = resolveAsGiven(path, complete, marathon, dependencies);
+  return {
+    ...application,
+    definition: spreadOverZones(application, resilience, options.autoscaled),
+    release: releaseDefaults(complete),
+  };
+}
+
+function resolveAsGiven(
+  path: string,
+  options: MarathonApplicationOptions,
+  marathon: MarathonCapabilities,
+  dependencies: readonly string[],
 ): ApplicationModel {
   const { version } = marathon;
   const id = checkApplicationId(path, "an application", options.id);

@@ -26,13 +26,16 @@ import { MarathonRoute } from "./route-options";
  *
  * @see https://mesosphere.github.io/marathon/api-console/index.html
  */
-export interface MarathonApplicationOptions extends ApplicationFields {
+export interface MarathonApplicationOptions extends MarathonApplicationSettings {
   /**
    * Path of the application, such as `/web/server`. Names can have lowercase letters, digits, dashes, and dots. Changing the ID replaces the
    * application.
    */
   readonly id: string;
+}
 
+/** The definition of an application, without its ID. */
+export interface MarathonApplicationSettings extends ApplicationFields {
   /**
    * Environment variables with values from Parameter Store or Secrets Manager. Unlike `envSecrets` and `secrets`, this needs no plugin.
    * A machine of Marathon fetches the values during the deployment, so plans and the state contain only the references. Clients of its API can

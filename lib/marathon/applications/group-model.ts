@@ -22,6 +22,9 @@ export interface GroupModel {
   readonly dependencies: Readonly<Record<string, readonly string[]>>;
 }
 
+/** `autoscaled` is the default of all applications in the group. */
+type GroupOptions = MarathonInnerGroup & { readonly autoscaled?: boolean };
+
 /** Marathon creates such groups, but answers with other things at their addresses. */
 const GROUP_ADDRESS = text(
   /^(?!.*\/(apps$|versions\/))/,
@@ -30,7 +33,7 @@ const GROUP_ADDRESS = text(
 );
 
 /** Returns the JSON of a group. It has every list, because Marathon keeps the old content of absent lists. */
-export function resolveGroup(path: string, group: MarathonInnerGroup, marathon: MarathonCapabilities): GroupModel {
+export function resolveGroup(path: string, group: GroupOptions, marathon: MarathonCapabilities): GroupModel {
   const model = resolve(path, group, marathon);
   checkValue(path, { id: model.id }, GROUP_ADDRESS);
   if (model.applications.length === 0) {
@@ -54,14 +57,14 @@ export function checkGroupMaps(
   );
 }
 
-function resolve(path: string, group: MarathonInnerGroup, marathon: MarathonCapabilities): GroupModel {
+function resolve(path: string, group: GroupOptions, marathon: MarathonCapabilities): GroupModel {
   const id = checkApplicationId(path, "a group", group.id);
-  const { dependencies = [] } = group;
+  const { dependencies = [], autoscaled } = group;
   const apps = (group.applications ?? []).map((application) => ({
-    ...resolveApplication(path, application, marathon, ids(path, application.dependencies ?? [])),
+    ...resolveApplication(path, { autoscaled, ...application }, marathon, ids(path, application.dependencies ?? [])),
     autoscaled: application.autoscaled,
   }));
-  const groups = (group.groups ?? []).map((inner) => resolve(path, inner, marathon));
+  const groups = (group.groups ?? []).map((inner) => resolve(path, { ...inner, autoscaled }, marathon));
   checkNestedGroups(
     path,
     id,

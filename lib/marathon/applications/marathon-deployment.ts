@@ -29,7 +29,7 @@ export interface MarathonDeploymentOptions {
    * continues with its new instances, unless you set `rollback`. The next apply waits for it, or replaces it if the definition has changed.
    * Waiting for a new leader of Marathon can add up to five minutes.
    *
-   * @default Duration.minutes(5)
+   * @default - 5 minutes. With `resilientApplications`, each step of the release after the second adds a minute
    */
   readonly timeout?: Duration;
 
@@ -38,7 +38,8 @@ export interface MarathonDeploymentOptions {
    * next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays. It also stays if
    * the rollback of a group would delete persistent volumes without your consent.
    *
-   * @default false - Marathon keeps trying, and kills old instances at each election
+   * @default - true with `resilientApplications`, except with persistent or external volumes, or health checks that Marathon itself runs.
+   * Otherwise, Marathon keeps trying, and kills old instances at each election
    */
   readonly rollback?: boolean;
 
@@ -133,7 +134,9 @@ export function deploy(
 ): TerraformResource {
   const { version } = api;
   const { path } = scope.node;
-  const seconds = wholeSeconds(path, "timeout", timeout) ?? DEFAULT_SECONDS;
+  const extraSeconds = Math.max(0, ...parts.map(({ release }) => release?.extraSeconds ?? 0));
+  const seconds = wholeSeconds(path, "timeout", timeout) ?? DEFAULT_SECONDS + extraSeconds;
+  const rollsBack = rollback ?? (parts.length > 0 && parts.every(({ release }) => release?.rollback));
   const common = { kind, id, force, ...(removalPolicy === RemovalPolicy.DESTROY && { destroys: true }) };
   const rules = kind === "pods" ? POD_CATALOGUE.comparison(version) : comparison(version, api.servicePorts);
   const scaled = parts.filter((part) => part.autoscaled ?? autoscaled).map((part) => part.id);
@@ -173,7 +176,7 @@ export function deploy(
       ...definitionInput(kind, definition, rules, version),
       addresses: addresses(),
       ...(scaled.length > 0 && { autoscaled: scaled }),
-      ...(rollback === true && { rollback }),
+      ...(rollsBack === true && { rollback: true }),
     }),
     described: () => ({ definition: kind === "groups" ? inOrderOfIds(definition) : definition, autoscaled: scaled }),
     seconds,

@@ -4,11 +4,12 @@ import { checkLater } from "../../core/check-later";
 import { ErrorDetails } from "../../core/errors";
 import { WarningDetails } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
-import { dockerRootWarning } from "../../mesos/security/docker-root";
+import { dockerPrivilegeWarning, dockerRootWarning } from "../../mesos/security/docker-root";
 import { Agents, canBeEmpty, fewestValues } from "../../workloads/agent-values";
 import { GpuPolicy, gpuRequirements } from "../../workloads/gpu-offers";
 import { AgentRequirements, matchAgents } from "../../workloads/matching-agents";
 import { validatePlacement } from "../../workloads/placement-checks";
+import { matchRoles } from "../../workloads/role-checks";
 import type { MarathonApi } from "../marathon-api";
 import { sharingFindings } from "../pods/shared-cgroups";
 import { Workload } from "./workload";
@@ -35,6 +36,7 @@ export function checkWorkload(scope: Construct, api: MarathonApi, workload: Work
         ...warnings,
         sharing.warning,
         dockerRootWarning(masters._security, subject, dockerTask),
+        dockerPrivilegeWarning(masters, subject, dockerTask),
         emptyPoolWarning(agents, workload),
       ],
       errors: [unknownGroupCount(api, workload), unofferedServicePort(api, workload), sharing.error],
@@ -93,6 +95,24 @@ function unofferedServicePort(
 export function groupCount(service: Service, workload: Workload, field: string): number | undefined {
   const { agents } = matchAgents(service.masters._pools.all, requirementsOf(service, workload));
   return fewestValues(agents, field);
+}
+
+/** The number of zones in which known agents can run a workload, or any workload. It is known at the end of the synthesis. */
+export function zoneCount(service: Service, workload?: Workload): number {
+  const { all, reservations } = service.masters._pools;
+  const pools = all.filter(({ _nodes }) => _nodes !== undefined);
+  if (workload === undefined) {
+    return (
+      fewestValues(
+        pools.map((pool) => ({ pool })),
+        "zone",
+      ) ?? 0
+    );
+  }
+
+  const requirements = { ...requirementsOf(service, workload), roles: usableRoles(service, workload) };
+  const { agents } = matchRoles(matchAgents(pools, requirements).agents, reservations, requirements);
+  return fewestValues(agents, "zone") ?? 0;
 }
 
 function requirementsOf(service: Service, workload: Workload): AgentRequirements {

@@ -7,16 +7,16 @@ import type { MarathonApi } from "../marathon-api";
 import { Workload } from "./workload";
 
 /** Since 1.9, a top-level group has the role of its name. Returns it, if the workload is in such a group. */
-function groupRoleOf({ version }: MarathonApi, { id }: Workload): string[] {
+function groupRoleOf({ version }: Pick<MarathonApi, "version">, { id }: Workload): string[] {
   return satisfies(version, ">=1.9.0") ? id.split("/").slice(1, -1).slice(0, 1) : [];
 }
 
-function enforcesGroupRole({ options }: MarathonApi): boolean {
+function enforcesGroupRole({ options }: Pick<MarathonApi, "options">): boolean {
   return (options.newGroupEnforceRole ?? options.groupRoleBehavior) === "top";
 }
 
 /** The roles whose resources Marathon uses for an application or a pod. */
-export function usableRoles(api: MarathonApi, workload: Workload): UsableRoles | undefined {
+export function usableRoles(api: Pick<MarathonApi, "version" | "options">, workload: Workload): UsableRoles | undefined {
   const { mesosRole = "*", defaultAcceptedResourceRoles, acceptedResourceRolesDefaultBehavior: behavior } = api.options;
   const role = workload.role ?? (enforcesGroupRole(api) ? groupRoleOf(api, workload)[0] : undefined) ?? mesosRole;
   const byDefault =

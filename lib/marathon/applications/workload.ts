@@ -67,7 +67,7 @@ export function applicationWorkload(
     hasHttpCheck: [...(options.healthChecks ?? []), ...(options.readinessChecks ?? [])].some(isHttpCheck),
     hasHostPorts: portMappings.some(({ hostPort }) => hostPort !== undefined),
     network: networks[0]?._name,
-    dockerTask: image === "docker" ? { hasOwnNetwork, parameters: docker?.parameters } : undefined,
+    dockerTask: image === "docker" ? { ...docker, hasOwnNetwork, volumes } : undefined,
     cniNetworks: image === "docker" ? [] : cniNetworksOf(networks, bridgeName),
     volumes: persistent,
     isolators: image === "docker" ? [] : isolatorsOf(container),

@@ -4,6 +4,7 @@ import { HIDDEN_BY_SANDBOX } from "../../machine/sandbox";
 import { hostnamePrefixOf } from "../../network/host-names";
 import { AutoScalingNodes } from "../../nodes/auto-scaling/auto-scaling-nodes";
 import { checkNoMachineOptions, checkNotScaling, machineOptions, OWN_NODES, requireNetwork } from "../../nodes/component-nodes";
+import { followDefaultsOf } from "../../nodes/defaults/machine-defaults";
 import { NodePool } from "../../nodes/node-pool";
 import { INodes } from "../../nodes/nodes";
 import { graceSeconds } from "../operator-api/agent-draining";
@@ -28,6 +29,7 @@ export function agentNodes(pool: Construct, props: MesosAgentPoolProps): INodes 
     checkNotScaling(path, props.nodes);
     return props.nodes;
   }
+  followDefaultsOf(pool, props.masters);
   const options = {
     ...machineOptions(props),
     network: requireNetwork(path, props.network ?? props.masters.network),

@@ -15,10 +15,13 @@ import { TaskMetadata } from "../security/task-metadata";
 import { MesosMountDisk } from "./mount-disks";
 
 /** Properties of `MesosAgentPool`. */
-export interface MesosAgentPoolProps extends MachineOptions, MesosDaemonProps, MesosContainersProps {
+export interface MesosAgentPoolProps extends MesosAgentPoolOptions {
   /** Masters of the agents. */
   readonly masters: IMesosMasters;
+}
 
+/** Options of an agent pool, without its masters. */
+export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps, MesosContainersProps {
   /**
    * Machines to run on: a `NodePool`, or a `NodeGroup` if you want to choose names and addresses. Set options such as `instanceType` on these
    * nodes, not here.

@@ -36,6 +36,7 @@ import { watchLeavingAgents } from "../operator-api/leaving-agents";
 import { AgentAttribute } from "../resources/agent-attributes";
 import { GuardedPort } from "../security/local-firewall";
 import { protectAgentDisks } from "./agent-assets";
+import { withAgentDefaults } from "./agent-defaults";
 import { agentHardware, WORK_VOLUME } from "./agent-hardware";
 import { agentLifecycleRole } from "./agent-lifecycle";
 import { warnAboutSlowPlans } from "./agent-limit";
@@ -127,6 +128,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
   public constructor(scope: Construct, id: string, props: MesosAgentPoolProps) {
     super(scope, id);
     props = withFiles(this, "agent", checkProperties(this, "MesosAgentPoolProps", props, checkAgentSettings));
+    props = withAgentDefaults(this, props);
     const { path } = this.node;
     props.cniNetworks?.forEach(({ _origin }) => _origin && addOrigin(this, _origin));
     const { masters } = props;

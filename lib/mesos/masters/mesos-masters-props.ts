@@ -1,6 +1,7 @@
 import { IClusterNetwork } from "../../network/cluster-network";
 import { OwnMachinesProps } from "../../nodes/component-nodes";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
+import { AgentPoolDefaults } from "../agents/agent-defaults";
 import { ClusterSecurity } from "../closed/cluster-security";
 import { MesosDaemonProps } from "../daemon/mesos-daemon-props";
 import { MesosMasterFlags } from "../flags/master-flags";
@@ -9,7 +10,7 @@ import { MesosTls } from "../security/mesos-tls";
 import { ZkAuthentication } from "../security/zk-authentication";
 
 /** Properties of `MesosMasters`. */
-export interface MesosMastersProps extends OwnMachinesProps, MesosDaemonProps {
+export interface MesosMastersProps extends MesosMastersOptions, OwnMachinesProps {
   /** ZooKeeper ensemble that elects the leading master. It can run on the same `nodes`. */
   readonly zooKeeper: IZooKeeperEnsemble;
 
@@ -19,7 +20,10 @@ export interface MesosMastersProps extends OwnMachinesProps, MesosDaemonProps {
    * @default - the network of the ensemble
    */
   readonly network?: IClusterNetwork;
+}
 
+/** Options of masters, without their machines and their ensemble. */
+export interface MesosMastersOptions extends MesosDaemonProps {
   /**
    * Number of masters that must store a change of the registry, from floor(n/2)+1 to all masters. Required for an even number of masters.
    *
@@ -90,6 +94,13 @@ export interface MesosMastersProps extends OwnMachinesProps, MesosDaemonProps {
    * @default - tasks run as root, and can read all secrets of their agent
    */
   readonly taskUser?: string;
+
+  /**
+   * Defaults of all agent pools of these masters, wherever this app defines them.
+   *
+   * @default - the defaults of `MesosAgentPool`
+   */
+  readonly agentDefaults?: AgentPoolDefaults;
 
   /**
    * Further flags of the masters.

@@ -25,6 +25,7 @@ import { SettingsCleanup } from "../../remote/settings-cleanup";
 import { keepsFlag, resolveKept } from "../../settings/kept-settings";
 import { warnAboutFewVoters } from "../../zookeeper/quorum";
 import { IZooKeeperEnsemble } from "../../zookeeper/zookeeper-ensemble";
+import { AgentPoolDefaults } from "../agents/agent-defaults";
 import { closeMasters } from "../closed/closed-masters";
 import { AgentPoolRegistry, IMesosMasters, MasterEndpoint } from "../cluster";
 import { keepsTls, mastersErrors, registerZkPath, warnAboutKeptUrls } from "../cluster-checks";
@@ -105,6 +106,9 @@ export class MesosMasters extends Construct implements IMesosMasters {
   public readonly _filtersGpus: boolean;
 
   /** @internal */
+  public readonly _agentDefaults?: AgentPoolDefaults;
+
+  /** @internal */
   public readonly _libprocess?: LibprocessFlags;
 
   /** @internal */
@@ -173,6 +177,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this.quorum = model.quorum;
     this._libprocess = keepsTls(model.kept) ? undefined : (props.libprocess ?? {});
     this._filtersGpus = (props.flags?.filterGpuResources ?? true) === true && !keepsFlag(model.kept, "filter_gpu_resources");
+    this._agentDefaults = props.agentDefaults;
     this._faultDomain = { region: props.flags?.domain?.fault_domain?.region };
     this._scheme = model.tls === undefined ? "http" : "https";
     this.connections = componentConnections(this, this.nodes, "Mesos masters", props.securityGroupId);

@@ -1,10 +1,13 @@
 import { WarningDetails } from "../../core/warning-ids";
+import type { IMesosMasters } from "../cluster";
 import { SecurityModel } from "./security-model";
 
 /** A container of the Docker engine. */
 export interface DockerTask {
   /** Whether its definition names a bridge or a different network than the machine's. */
   readonly hasOwnNetwork: boolean;
+  readonly privileged?: boolean;
+  readonly volumes?: ReadonlyArray<{ readonly hostPath?: string }>;
   readonly parameters?: ReadonlyArray<{ readonly key: string; readonly value: string }>;
 }
 
@@ -31,4 +34,32 @@ export function dockerRootWarning(
         fix,
       }
     : undefined;
+}
+
+/** Options of `docker run` that can open the machine to a container. */
+const OPENING_PARAMETERS = ["privileged", "cap-add", "device", "mount", "pid", "volume", "volumes-from"];
+
+/** Pools with the engine of `agentDefaults` do not warn about Docker as a whole, so each container that can leave its isolation does. */
+export function dockerPrivilegeWarning(
+  { _agentDefaults, _security }: IMesosMasters,
+  subject: string,
+  task: DockerTask | undefined,
+): WarningDetails | undefined {
+  if (_agentDefaults?.docker === undefined || _security.closed?.isEnforced !== true || task === undefined) {
+    return undefined;
+  }
+
+  const { privileged, volumes = [], parameters = [] } = task;
+  const causes = [
+    ...(privileged === true ? ["`privileged`"] : []),
+    ...volumes.filter(({ hostPath }) => hostPath?.startsWith("/")).map(({ hostPath }) => `the hostPath ${hostPath}`),
+    ...parameters.filter(({ key }) => OPENING_PARAMETERS.includes(key)).map(({ key }) => `the Docker parameter ${key}`),
+  ];
+  return causes.length === 0
+    ? undefined
+    : {
+        id: "firewall-gap-docker",
+        what: `${subject} may be able to control its agent and read its secrets, through ${causes.join(" and ")}`,
+        fix: "remove that, unless you trust the image as you trust root",
+      };
 }

@@ -9,12 +9,15 @@ import { MetronomeNetwork } from "./network";
  *
  * @see https://dcos.github.io/metronome/docs/generated/api.html
  */
-export interface MetronomeJobOptions extends JobFields {
+export interface MetronomeJobOptions extends MetronomeJobSettings {
   /**
    * Name of the job: lowercase letters, digits, and dashes, in parts with dots between them. Changing the ID replaces the job.
    */
   readonly id: string;
+}
 
+/** The definition of a job, without its ID. */
+export interface MetronomeJobSettings extends JobFields {
   /**
    * When the job runs. Metronome supports one schedule for each job.
    *

@@ -10,7 +10,7 @@ import { readJsonFile } from "../../core/user-file";
 import { warn } from "../../core/warnings";
 import { Secret } from "../../machine/secret";
 import { isUnresolved } from "../../machine/unresolved";
-import { dockerRootWarning } from "../../mesos/security/docker-root";
+import { dockerPrivilegeWarning, dockerRootWarning } from "../../mesos/security/docker-root";
 import { requires } from "../../settings/check-value";
 import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definition-catalogue";
@@ -51,10 +51,13 @@ export interface MetronomeJobAttributes {
 const DEFAULT_SECONDS = 300;
 
 /** Options for deploying a job. */
-export interface MetronomeDeploymentOptions {
+export interface MetronomeDeploymentOptions extends MetronomeDeploymentSettings {
   /** The Metronome service that runs the job. Its machines need `access`, because one of them deploys the job. */
   readonly metronome: IMetronomeService;
+}
 
+/** Options for deploying a job, without its service. */
+export interface MetronomeDeploymentSettings {
   /**
    * Environment variables with values from Parameter Store or Secrets Manager. Unlike `envSecrets` and `secrets`, this needs no plugin.
    * With `fromExport()`, every job gets them.
@@ -247,10 +250,11 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     const requirements = { ...jobRequirements(props, options.mesosUser), ...gpus, roles: isImported ? undefined : roles };
     validatePlacement(this, metronome.masters, requirements, principal);
     const hasOwnNetwork = (props.networks?.[0]?._mode ?? "host") !== "host";
-    const dockerTask = props.docker && { hasOwnNetwork, parameters: props.docker.parameters };
+    const dockerTask = props.docker && { ...props.docker, hasOwnNetwork, volumes: props.volumes };
     checkLater(this, () => ({
       warnings: [
         dockerRootWarning(metronome.masters._security, requirements.subject, dockerTask),
+        dockerPrivilegeWarning(metronome.masters, requirements.subject, dockerTask),
         ...closedPortWarnings(this, requirements.subject, jobTexts(props), () => poolsFor(metronome.masters, requirements)),
       ],
     }));

@@ -84,11 +84,20 @@ const SETTING: ValueType = {
 
 const KEY = text(KMS_KEY_ARN, "the ARN of a key, not of an alias", "arn:aws:kms:<region>:<account>:key/<id>");
 
-/** The defaults of a scope, including those of outer scopes. */
-const DEFAULTS = new WeakMap<
-  IConstruct,
-  { readonly path: string; readonly values: MachineDefaultsProps; readonly keys: VendorKeys }
->();
+interface ScopeDefaults {
+  readonly path: string;
+  /** The values without those of outer scopes. */
+  readonly values: MachineDefaultsProps;
+  readonly keys: VendorKeys;
+}
+
+const DEFAULTS = new WeakMap<IConstruct, ScopeDefaults>();
+
+/** The defaults that `applyTo()` has given to the components of some masters. */
+const DEFAULTS_OF_MASTERS = new WeakMap<IConstruct, MachineDefaults>();
+
+/** The masters of each component with dedicated machines. */
+const MASTERS = new WeakMap<IConstruct, IConstruct>();
 
 /** Path of the first construct in or below a scope that has read its defaults. */
 const READERS = new WeakMap<IConstruct, string>();
@@ -102,6 +111,15 @@ const READERS = new WeakMap<IConstruct, string>();
  * new MachineDefaults(stack, "Defaults", { access: MachineAccess.systemsManager(), tags: { team: "platform" } });
  */
 export class MachineDefaults extends Construct {
+  /**
+   * The defaults that apply in a scope, except for `vendorKeys`. Your own construct can read them to set only the missing ones.
+   *
+   * @param scope an app, a stack, or a construct
+   */
+  public static of(scope: IConstruct): MachineDefaultsProps {
+    return merged(defaultsAround(scope));
+  }
+
   public constructor(scope: Construct, id: string, props: MachineDefaultsProps) {
     super(scope, id);
     props = checkProperties(this, "MachineDefaultsProps", props);
@@ -119,13 +137,59 @@ export class MachineDefaults extends Construct {
     }
     // Reports mistakes here, and not at the first machine.
     outboundSettings(path, props);
-    DEFAULTS.set(scope, { path, values: withDefaults(this, props), keys: resolveVendorKeys(path, props.vendorKeys) });
+    withDefaults(this, props);
+    DEFAULTS.set(scope, { path, values: props, keys: resolveVendorKeys(path, props.vendorKeys) });
+  }
+
+  /**
+   * Also gives these defaults to the agent pools and frameworks that join some masters later, from outside this scope. The defaults of a
+   * scope that contains only such a component take precedence.
+   *
+   * @param masters a `MesosMasters`
+   */
+  public applyTo(masters: IConstruct): void {
+    if (!("zkUrl" in masters && "zooKeeper" in masters)) {
+      throw new ConfigurationError(this.node.path, {
+        what: "applyTo() requires the masters of a cluster",
+        got: masters.node.path,
+        fix: "pass a MesosMasters",
+      });
+    }
+    DEFAULTS_OF_MASTERS.set(masters, this);
   }
 }
 
+/** Lets the machines of a component find the defaults that apply to its masters. */
+export function followDefaultsOf(component: IConstruct, masters: IConstruct | undefined): void {
+  if (masters !== undefined) {
+    MASTERS.set(component, masters);
+  }
+}
+
+/** The defaults for a construct, with the weakest first. */
+function defaultsAround({ node: { scopes } }: IConstruct): ScopeDefaults[] {
+  const masters = scopes.flatMap((scope) => MASTERS.get(scope) ?? []);
+  const clusterScopes = masters.flatMap((each) => DEFAULTS_OF_MASTERS.get(each)?.node.scopes ?? []);
+  return [...new Set([...clusterScopes, ...scopes])].flatMap((scope) => DEFAULTS.get(scope) ?? []);
+}
+
+function merged(defaults: readonly ScopeDefaults[]): MachineDefaultsProps {
+  return inheritable(defaults.reduce<MachineDefaultsProps>((outer, { values }) => override(outer, values), {}));
+}
+
+function inheritable(values: MachineDefaultsProps, ignored: readonly string[] = []): MachineDefaultsProps {
+  return defined(Object.fromEntries(INHERITED.filter((name) => !ignored.includes(name)).map((name) => [name, values[name]])));
+}
+
+function override<Options extends MachineDefaultsProps>(outer: MachineDefaultsProps, options: Options): Options {
+  const inherited = inheritable(outer, options.ignoreDefaults);
+  const tags = inherited.tags === undefined ? options.tags : { ...inherited.tags, ...defined(options.tags ?? {}) };
+  return { ...inherited, ...defined(options), tags };
+}
+
 /** The vendors' keys that the scopes of a construct replace. */
-export function vendorKeysOf({ node }: IConstruct): VendorKeys {
-  return Object.fromEntries(node.scopes.flatMap((scope) => Object.entries(DEFAULTS.get(scope)?.keys ?? {})));
+export function vendorKeysOf(construct: IConstruct): VendorKeys {
+  return Object.fromEntries(defaultsAround(construct).flatMap(({ keys }) => Object.entries(keys)));
 }
 
 /** Completes the options of a construct with the defaults of its scopes. */
@@ -136,13 +200,14 @@ export function withDefaults<Options extends MachineDefaultsProps>(construct: IC
   checkValue(path, { kmsKeyArn }, KEY);
   checkBackup(path, options.backup);
   scopes.filter((scope) => !READERS.has(scope)).forEach((scope) => READERS.set(scope, path));
-  const nearest = scopes.flatMap((scope) => DEFAULTS.get(scope) ?? []).at(-1);
+
+  const defaults = defaultsAround(construct);
+  const nearest = defaults.at(-1);
   if (nearest === undefined) {
     return options;
   }
-  const inherited: MachineDefaultsProps = Object.fromEntries(
-    INHERITED.filter((name) => !ignoreDefaults.includes(name as DefaultSetting)).map((name) => [name, nearest.values[name]]),
-  );
+
+  const inherited = inheritable(merged(defaults), ignoreDefaults);
   const { image, operatingSystem: system = OperatingSystem.UBUNTU_24_04 } = inherited;
   const { operatingSystem = system } = options;
   if (image !== undefined && options.image === undefined && operatingSystem.toString() !== system.toString()) {
@@ -152,8 +217,7 @@ export function withDefaults<Options extends MachineDefaultsProps>(construct: IC
       fix: "set operatingSystem beside that image, set image here too, or add DefaultSetting.IMAGE to ignoreDefaults",
     });
   }
-  const tags = inherited.tags === undefined ? options.tags : { ...inherited.tags, ...defined(options.tags ?? {}) };
-  return { ...defined(inherited), ...defined(options), tags };
+  return override(inherited, options);
 }
 
 function defined<Values extends object>(values: Values): Values {

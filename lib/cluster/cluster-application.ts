@@ -1,0 +1,121 @@
+import { Duration, Size } from "../core";
+import { ConfigurationError } from "../core/errors";
+import {
+  IMarathonApplication,
+  MarathonApplicationProps,
+  MarathonApplicationSettings,
+  MarathonDeploymentOptions,
+  MarathonHealthCheck,
+  MarathonNetwork,
+} from "../marathon";
+import { checkAtMostOne } from "./cluster-checks";
+import { nameFromId } from "./names";
+
+/** Options of `MesosCluster.addApplication()`: those of `MarathonApplication`, and three short forms. */
+export interface ClusterApplicationOptions extends MarathonApplicationSettings, MarathonDeploymentOptions {
+  /**
+   * Path of the application in Marathon. Changing it replaces the application.
+   *
+   * @default - the construct ID in lowercase, such as `/web-shop` for `WebShop`
+   */
+  readonly id?: string;
+
+  /**
+   * Docker image, such as `nginx:1.27`. This is short for `container.docker.image` in a bridge network.
+   *
+   * @default - `cmd` runs in the file system of its agent
+   */
+  readonly image?: string;
+
+  /**
+   * Port on which the container listens. This is short for one entry of `container.portMappings` in a bridge network.
+   *
+   * @default - an `image` has no port and no route. A `cmd` without an image must listen on `$PORT0`
+   */
+  readonly port?: number;
+
+  /**
+   * Path that answers with a 2xx status while an instance can serve. This is short for an entry of `healthChecks` that runs every 10 seconds.
+   *
+   * @default - an instance is healthy while its port accepts connections
+   */
+  readonly healthCheckPath?: string;
+
+  /**
+   * Applications that this one calls. They are deployed first, and the library opens the ports of their routes.
+   *
+   * @default - none
+   */
+  readonly dependencies?: IMarathonApplication[];
+}
+
+/** Marathon's default of a whole CPU would leave small agents no room for a release, and few programs start in its 128 MiB. */
+export const TASK_RESOURCES = { cpus: 0.25, mem: Size.mebibytes(512) };
+
+/** Expands the short forms, and adds the defaults. */
+export function applicationProps(
+  path: string,
+  constructId: string,
+  options: ClusterApplicationOptions,
+): Omit<MarathonApplicationProps, "marathon"> {
+  checkShortForms(path, options);
+  const { image: _image, port: _port, healthCheckPath, ...settings } = options;
+
+  return {
+    id: `/${nameFromId(constructId)}`,
+    instances: isStatelessWebService(options) ? 2 : 1,
+    healthChecks: healthCheckPath === undefined ? undefined : [httpCheck(healthCheckPath)],
+    ...TASK_RESOURCES,
+    ...settings,
+    ...containerSettings(options),
+  };
+}
+
+function checkShortForms(path: string, options: ClusterApplicationOptions): void {
+  const { image, port, healthCheckPath, container, healthChecks, networks, routes = [] } = options;
+  checkAtMostOne(path, { image, "container.docker": container?.docker });
+  checkAtMostOne(path, { port, "container.portMappings": container?.portMappings });
+  checkAtMostOne(path, { healthCheckPath, healthChecks });
+
+  if (port !== undefined && (image ?? container?.docker) === undefined) {
+    throw new ConfigurationError(path, {
+      what: "port requires an image, because a command shares the ports of its agent",
+      got: port,
+      fix: "remove it, and let the command listen on $PORT0",
+    });
+  }
+
+  const needsPort = healthCheckPath !== undefined || routes.length > 0;
+  if (needsPort && image !== undefined && (port ?? container?.portMappings ?? networks) === undefined) {
+    throw new ConfigurationError(path, {
+      what: "port is required for an image with routes or healthCheckPath",
+      fix: "set it to the port on which the container listens, such as 8080",
+    });
+  }
+}
+
+/** A second instance of a worker or a database could do harm. */
+function isStatelessWebService({ healthCheckPath, routes = [], container, labels }: ClusterApplicationOptions): boolean {
+  const speaksHttp = healthCheckPath !== undefined || routes.some(({ tcpPort }) => tcpPort === undefined);
+  return speaksHttp && (container?.volumes ?? []).length === 0 && labels?.MARATHON_SINGLE_INSTANCE_APP !== "true";
+}
+
+function httpCheck(path: string): MarathonHealthCheck {
+  return { path, interval: Duration.seconds(10), timeout: Duration.seconds(9) };
+}
+
+/** In a bridge, even an image that runs as root stays behind the firewall of its agent. */
+function containerSettings({ image, port, container, networks, routes }: ClusterApplicationOptions): MarathonApplicationSettings {
+  if (image === undefined && port === undefined) {
+    return {};
+  }
+
+  const docker = image === undefined ? container?.docker : { image };
+  const portMappings = port === undefined ? container?.portMappings : [{ containerPort: port, hostPort: 0 }];
+  const hasPort = (portMappings ?? networks) !== undefined;
+  return {
+    container: { ...container, docker, portMappings },
+    networks: networks ?? [MarathonNetwork.bridge()],
+    routes: hasPort ? routes : [],
+  };
+}

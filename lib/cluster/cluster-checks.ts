@@ -1,0 +1,36 @@
+import { Construct } from "constructs";
+import { checkProperties } from "../core/check-properties";
+import { ConfigurationError } from "../core/errors";
+import { checkValue } from "../settings/check-value";
+import { literal, text } from "../settings/value-types";
+import { MesosClusterProps } from "./mesos-cluster-props";
+
+/** Host names begin with it, and need room for their part and their number. */
+const NAME = literal(
+  text(
+    /^[a-z]([a-z0-9-]{0,22}[a-z0-9])?$/,
+    "up to 24 lowercase letters, digits, and inner hyphens, beginning with a letter",
+    "prod",
+  ),
+);
+
+/** Checks the properties that no part checks. */
+export function checkClusterProps(cluster: Construct, given: MesosClusterProps): MesosClusterProps {
+  const props = checkProperties(cluster, "MesosClusterProps", given);
+  const { path } = cluster.node;
+  const { name, network, cidrBlock, availabilityZones, alarmActions, metrics } = props;
+
+  checkValue(path, { name }, NAME);
+  checkAtMostOne(path, { network, cidrBlock });
+  checkAtMostOne(path, { network, availabilityZones });
+  checkAtMostOne(path, { alarmActions, "metrics.alarms.alarmActions": metrics?.alarms?.alarmActions });
+  return props;
+}
+
+/** Refuses two properties for the same thing, one of which would have no effect. */
+export function checkAtMostOne(path: string, properties: Record<string, unknown>): void {
+  const given = Object.keys(properties).filter((name) => properties[name] !== undefined);
+  if (given.length > 1) {
+    throw new ConfigurationError(path, { what: `${given.join(" and ")} cannot be combined`, fix: "remove one of them" });
+  }
+}

@@ -1,0 +1,43 @@
+import {
+  IMetronomeJob,
+  MetronomeDeploymentSettings,
+  MetronomeJobProps,
+  MetronomeJobSettings,
+  MetronomeNetwork,
+} from "../metronome";
+import { TASK_RESOURCES } from "./cluster-application";
+import { checkAtMostOne } from "./cluster-checks";
+import { nameFromId } from "./names";
+
+/** Options of `MesosCluster.addJob()`: those of `MetronomeJob`, and a short form for an image. */
+export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploymentSettings {
+  /**
+   * Name of the job in Metronome. Changing it replaces the job.
+   *
+   * @default - the construct ID in lowercase, such as `daily-report` for `DailyReport`
+   */
+  readonly id?: string;
+
+  /**
+   * Docker image, such as `debian:12`. This is short for `docker.image` in a bridge network.
+   *
+   * @default - `cmd` runs in the file system of its agent
+   */
+  readonly image?: string;
+
+  /**
+   * Jobs whose successful runs start this job.
+   *
+   * @default - none; the job runs by its schedule, or on request
+   */
+  readonly dependencies?: IMetronomeJob[];
+}
+
+/** Expands the short form, and adds the defaults. */
+export function jobProps(path: string, constructId: string, options: ClusterJobOptions): Omit<MetronomeJobProps, "metronome"> {
+  const { image, ...settings } = options;
+  checkAtMostOne(path, { image, docker: settings.docker, ucr: settings.ucr });
+
+  const container = image === undefined ? {} : { docker: { image }, networks: [MetronomeNetwork.bridge()] };
+  return { id: nameFromId(constructId), ...TASK_RESOURCES, ...container, ...settings };
+}

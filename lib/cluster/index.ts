@@ -1,0 +1,4 @@
+export { ClusterApplicationOptions } from "./cluster-application";
+export { ClusterJobOptions } from "./cluster-job";
+export * from "./mesos-cluster";
+export * from "./mesos-cluster-props";

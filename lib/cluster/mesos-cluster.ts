@@ -1,0 +1,231 @@
+import { Construct } from "constructs";
+import { MarathonApplication, MarathonService } from "../marathon";
+import { ClusterSecurity, MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
+import { MetronomeJob, MetronomeService } from "../metronome";
+import { MesosMetrics, MetricsDestination } from "../monitoring";
+import { ClusterNetwork, IClusterNetwork } from "../network";
+import { DefaultSetting, MachineDefaults, NodeGroup } from "../nodes";
+import { DockerEngine } from "../packages";
+import { MachineAccess } from "../remote";
+import { TraefikDiscovery } from "../traefik";
+import { ZooKeeperEnsemble } from "../zookeeper";
+import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
+import { checkClusterProps } from "./cluster-checks";
+import { ClusterJobOptions, jobProps } from "./cluster-job";
+import { ClusterSize, PRODUCTION, TRIAL } from "./cluster-sizes";
+import { defaultZones } from "./default-zones";
+import { MesosClusterProps } from "./mesos-cluster-props";
+import { nameFromId } from "./names";
+
+/**
+ * A cluster for production: a network in three zones, ZooKeeper, masters, agents with Docker, Marathon, and Traefik. It is closed, and has
+ * rolling updates through Systems Manager, backups, and alarms.
+ *
+ * It only composes the other constructs. It takes the options of each part, and exposes each part. Pools and applications that you create
+ * yourself, with `masters` or `marathon`, get the same protection.
+ *
+ * Run `mesos-constructs create-secrets` before the first deployment, and after you add a part. In a project from `init`, `npm run deploy` does.
+ *
+ * @example
+ * const cluster = new MesosCluster(stack, "Cluster", { name: "prod" });
+ * cluster.addApplication("Shop", { image: "nginx:1.27", port: 80, healthCheckPath: "/" });
+ */
+export class MesosCluster extends Construct {
+  /** Network of all machines. */
+  public readonly network: IClusterNetwork;
+
+  /** Machines that run ZooKeeper, the masters, Marathon, and Metronome. */
+  public readonly nodes: NodeGroup;
+
+  /** ZooKeeper, which elects the leaders. */
+  public readonly zooKeeper: ZooKeeperEnsemble;
+
+  /** Masters, which offer the agents' resources to the frameworks. */
+  public readonly masters: MesosMasters;
+
+  /** The first agent pool. */
+  public readonly agents: MesosAgentPool;
+
+  /** Marathon, which keeps the applications running. */
+  public readonly marathon: MarathonService;
+
+  /** Traefik, which routes requests to the applications. */
+  public readonly traefik: TraefikDiscovery;
+
+  /** Metrics and alarms. They include the parts that you add later. */
+  public readonly metrics: MesosMetrics;
+
+  private readonly props: MesosClusterProps;
+  private readonly size: ClusterSize;
+  private metronomeService?: MetronomeService;
+
+  public constructor(scope: Construct, id: string, props: MesosClusterProps) {
+    super(scope, id);
+    this.props = checkClusterProps(this, props);
+    this.size = this.props.trial === true ? TRIAL : PRODUCTION;
+
+    const defaults = this.createMachineDefaults();
+    this.network = this.props.network ?? this.createNetwork();
+
+    this.nodes = this.createNodes();
+    this.zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { ...this.props.zooKeeper, nodes: this.nodes });
+    this.masters = this.createMasters();
+    defaults.applyTo(this.masters);
+    this.agents = this.addAgentPool("Agents", this.props.agents);
+
+    this.marathon = this.createMarathon();
+    this.traefik = this.createTraefik();
+    this.metrics = this.createMetrics();
+
+    if (this.props.metronome !== undefined) {
+      this.metronomeService = this.createMetronome();
+    }
+  }
+
+  /** Metronome, which runs the jobs. It is created on first use. */
+  public get metronome(): MetronomeService {
+    return (this.metronomeService ??= this.createMetronome());
+  }
+
+  /**
+   * Adds an application that Marathon keeps running, with the defaults of `resilientApplications`.
+   *
+   * By default, an instance has 0.25 CPUs and 512 MiB. An application with `healthCheckPath` or an HTTP route, and without volumes, has two
+   * instances. Any other application has one.
+   *
+   * @param constructId ID of the construct, such as `Shop`
+   * @param options the image or the command, and any other option of `MarathonApplication`
+   */
+  public addApplication(constructId: string, options: ClusterApplicationOptions): MarathonApplication {
+    const props = applicationProps(`${this.node.path}/${constructId}`, constructId, options);
+    return new MarathonApplication(this, constructId, { ...props, marathon: this.marathon });
+  }
+
+  /**
+   * Adds a job that Metronome runs. By default, a run has 0.25 CPUs and 512 MiB.
+   *
+   * @param constructId ID of the construct, such as `Report`
+   * @param options the command and the schedule, and any other option of `MetronomeJob`
+   */
+  public addJob(constructId: string, options: ClusterJobOptions): MetronomeJob {
+    const props = jobProps(`${this.node.path}/${constructId}`, constructId, options);
+    return new MetronomeJob(this, constructId, { ...props, metronome: this.metronome });
+  }
+
+  /**
+   * Adds an agent pool. By default, it has three fixed agents, or one in a trial.
+   *
+   * @param id ID of the construct, such as `Spot`. It is also a part of the host names
+   * @param options any option of `MesosAgentPool`
+   */
+  public addAgentPool(id: string, options: MesosAgentPoolOptions = {}): MesosAgentPool {
+    const size = options.scaling === undefined ? this.size.agents : undefined;
+    const machines = options.nodes === undefined ? { size, hostnamePrefix: this.hostnamePrefix(id) } : {};
+    return new MesosAgentPool(this, id, { ...machines, ...options, masters: this.masters });
+  }
+
+  /** A company's defaults take precedence over the cluster's. */
+  private createMachineDefaults(): MachineDefaults {
+    const outer = MachineDefaults.of(this);
+    const { machineDefaults: own = {} } = this.props;
+    const inherits = (setting: DefaultSetting) => own.ignoreDefaults?.includes(setting) !== true;
+
+    const access = inherits(DefaultSetting.ACCESS) ? (outer.access ?? MachineAccess.systemsManager()) : undefined;
+    const backup = own.backup ?? (inherits(DefaultSetting.BACKUP) ? (outer.backup ?? {}) : undefined);
+    return new MachineDefaults(this, "Defaults", { access, ...own, backup: backup && { includeAgents: true, ...backup } });
+  }
+
+  private createNetwork(): ClusterNetwork {
+    const { name, cidrBlock = "10.20.0.0/16", availabilityZones = defaultZones(this) } = this.props;
+    return new ClusterNetwork(this, "Network", {
+      cidrBlock,
+      availabilityZones,
+      domainName: `${name}.mesos.internal`,
+      natGateways: this.size.natGateways,
+    });
+  }
+
+  private createNodes(): NodeGroup {
+    return new NodeGroup(this, "Nodes", {
+      instanceType: this.size.instanceType,
+      hostnamePrefix: this.hostnamePrefix("master"),
+      ...this.props.nodes,
+      network: this.network,
+    });
+  }
+
+  private createMasters(): MesosMasters {
+    const { name, masters: options } = this.props;
+    return new MesosMasters(this, "Masters", {
+      cluster: name,
+      security: ClusterSecurity.closed({ parameters: `/mesos/${name}` }),
+      ...options,
+      agentDefaults: {
+        instanceType: this.size.instanceType,
+        zoneAware: true,
+        docker: DockerEngine.distribution(),
+        ...options?.agentDefaults,
+      },
+      nodes: this.nodes,
+      zooKeeper: this.zooKeeper,
+    });
+  }
+
+  private createMarathon(): MarathonService {
+    const { marathon = {} } = this.props;
+    // With task_killing, Traefik stops sending requests to a task before the task closes its port.
+    const enableFeatures = [...new Set(["task_killing", ...(marathon.options?.enableFeatures ?? [])])];
+    return new MarathonService(this, "Marathon", {
+      resilientApplications: true,
+      hostnamePrefix: marathon.size === undefined ? undefined : this.hostnamePrefix("marathon"),
+      ...marathon,
+      // Persistent volumes need a role, and a running framework cannot easily change its role.
+      options: { mesosRole: "marathon", ...marathon.options, enableFeatures },
+      masters: this.masters,
+    });
+  }
+
+  private createMetronome(): MetronomeService {
+    const { metronome = {} } = this.props;
+    return new MetronomeService(this, "Metronome", {
+      hostnamePrefix: metronome.size === undefined ? undefined : this.hostnamePrefix("metronome"),
+      ...metronome,
+      masters: this.masters,
+    });
+  }
+
+  private createTraefik(): TraefikDiscovery {
+    const { name, network: givenNetwork, traefik = {} } = this.props;
+    const machines = {
+      size: this.size.traefikMachines,
+      instanceType: this.size.traefikInstanceType,
+      hostnamePrefix: this.hostnamePrefix("traefik"),
+    };
+    return new TraefikDiscovery(this, "Traefik", {
+      ...(traefik.nodes === undefined && machines),
+      domain: `${name}.apps.internal`,
+      loadBalancer: this.size.hasLoadBalancer,
+      // A company's network can have machines that must not reach the applications.
+      clientCidrs: givenNetwork === undefined ? [this.network.cidrBlock] : undefined,
+      ...traefik,
+      binary: { version: "2.11", ...traefik.binary },
+      marathon: this.marathon,
+    });
+  }
+
+  private createMetrics(): MesosMetrics {
+    const { alarmActions, metrics = {} } = this.props;
+    const hasAlarms = metrics.destinations === undefined || (alarmActions ?? metrics.alarms) !== undefined;
+    return new MesosMetrics(this, "Metrics", {
+      destinations: [MetricsDestination.cloudWatch()],
+      ...metrics,
+      alarms: hasAlarms ? { alarmActions, agentDisks: true, ...metrics.alarms } : undefined,
+      masters: this.masters,
+    });
+  }
+
+  /** The name keeps the machines of two clusters apart, in one network and in the commands. */
+  private hostnamePrefix(part: string): string {
+    return `${this.props.name}-${nameFromId(part)}`;
+  }
+}

@@ -1,0 +1,50 @@
+import { Construct } from "constructs";
+import { Warnings } from "../../core/warnings";
+import { DockerEngine } from "../../packages/docker-engine";
+import type { MesosAgentPoolProps } from "./mesos-agent-pool-props";
+
+/** Defaults of all agent pools of a cluster. A pool's own value takes precedence. */
+export interface AgentPoolDefaults {
+  /**
+   * EC2 instance type of pools without `nodes` and `capacity`.
+   *
+   * @default "t3.medium"
+   */
+  readonly instanceType?: string;
+
+  /**
+   * Whether agents in AWS have their availability zone as the attribute `zone`.
+   *
+   * @default - true only with `scaling`
+   */
+  readonly zoneAware?: boolean;
+
+  /**
+   * Docker engine of the agents. A pool with `flags: { containerizers: ["mesos"] }` gets none.
+   *
+   * Anyone who can deploy a Docker container can become root on its agent. In a closed cluster, synthesis warns about each application and job
+   * whose container has such privileges, instead of about each pool.
+   *
+   * @default - none
+   */
+  readonly docker?: DockerEngine;
+}
+
+/** Completes the properties of a pool with the `agentDefaults` of its masters. */
+export function withAgentDefaults(pool: Construct, props: MesosAgentPoolProps): MesosAgentPoolProps {
+  const { masters, nodes, capacity, flags } = props;
+  if (masters._agentDefaults === undefined) {
+    return props;
+  }
+  const { instanceType, zoneAware, docker } = masters._agentDefaults;
+
+  if (docker !== undefined) {
+    // dockerPrivilegeWarning() takes its place.
+    Warnings.of(pool).acknowledge("firewall-gap-docker");
+  }
+
+  const choosesType = nodes === undefined && capacity === undefined;
+  const isInAws = nodes === undefined || nodes._machines.aws !== undefined;
+  const allowsDocker = flags?.containerizers?.includes("docker") ?? true;
+  return { ...(choosesType && { instanceType }), ...(isInAws && { zoneAware }), ...(allowsDocker && { docker }), ...props };
+}
