@@ -1,14 +1,15 @@
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { PROGRAMS } from "../../../../lib/core/program";
+import { libraryArchive } from "../../../scaffold/library-archive";
+import { archiveName, LibraryPackage } from "../../../scaffold/scaffold";
+import { writeFiles } from "../../../scaffold/write-files";
 import { withFolder } from "../../../subprocess/subprocess";
 import { Danger } from "../dangers/danger";
 import { Inventory } from "../inventory";
 import { previewStack } from "../preview/preview";
 import { Connections } from "../reading/connection";
-import { libraryArchive } from "./library-archive";
 import { Project, projectFiles } from "./project";
-import { archiveName, LibraryPackage } from "./scaffold";
 import { withTrial } from "./trial/process";
 
 /** Writes a project for the cluster of an inventory into an empty folder, with the copy of the library that runs this command. */
@@ -35,11 +36,4 @@ export async function writeProject(
   });
   writeFiles(folder, [...Object.entries(files), [archiveName(library), await libraryArchive(root, library)]]);
   return project;
-}
-
-export function writeFiles(folder: string, files: Iterable<readonly [path: string, content: string | Buffer]>): void {
-  for (const [path, content] of files) {
-    mkdirSync(dirname(join(folder, path)), { recursive: true });
-    writeFileSync(join(folder, path), content, { flag: "wx" });
-  }
 }

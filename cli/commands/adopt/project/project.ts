@@ -1,4 +1,5 @@
 import { groupsOf } from "../../../collections";
+import { LibraryPackage, scaffold } from "../../../scaffold/scaffold";
 import { Danger } from "../dangers/danger";
 import { daemonsOf, Instance, versionOf } from "../instance";
 import { Inventory, InventoryMachine, MarathonState, MetronomeState } from "../inventory";
@@ -10,7 +11,6 @@ import { Program } from "./code/program";
 import { Keeper } from "./comparison/keeper";
 import { noteDifferences } from "./comparison/notes";
 import { Notes } from "./notes";
-import { LibraryPackage, scaffold } from "./scaffold";
 import { addAgents } from "./services/agents";
 import { addFramework, ClusterDraft, FrameworkKind, settingOf } from "./services/frameworks";
 import { Hosts } from "./services/hosts";

@@ -5,8 +5,8 @@ import * as cdktf from "cdktf";
 import { transformSync } from "esbuild";
 import { Danger } from "../../../../cli/commands/adopt/dangers/danger";
 import { Inventory } from "../../../../cli/commands/adopt/inventory";
-import { writeFiles } from "../../../../cli/commands/adopt/project";
 import { Project, projectFiles, ProjectTools } from "../../../../cli/commands/adopt/project/project";
+import { writeFiles } from "../../../../cli/scaffold/write-files";
 import * as library from "../../../../lib";
 import libraryPackage from "../../../../package.json";
 

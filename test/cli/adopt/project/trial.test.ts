@@ -1,11 +1,11 @@
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { writeFiles } from "../../../../cli/commands/adopt/project";
 import { OptionalSetting } from "../../../../cli/commands/adopt/project/code/code";
 import { Program } from "../../../../cli/commands/adopt/project/code/program";
-import { libraryArchive } from "../../../../cli/commands/adopt/project/library-archive";
 import { withTrial } from "../../../../cli/commands/adopt/project/trial/process";
 import { dropRejectedSettings } from "../../../../cli/commands/adopt/project/trial/rejected-settings";
+import { libraryArchive } from "../../../../cli/scaffold/library-archive";
+import { writeFiles } from "../../../../cli/scaffold/write-files";
 import { temporaryFolder } from "../../../support/tools";
 
 const folder = temporaryFolder();

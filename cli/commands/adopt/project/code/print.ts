@@ -1,8 +1,6 @@
+import { WIDTH } from "../../../../scaffold/scaffold";
 import { visibleJson } from "../../../../terminal/escape";
 import { Call, Code, isList, isProperties, Name, withoutRefused } from "./code";
-
-/** The project's `.prettierrc` has the same width. */
-export const WIDTH = 130;
 
 /** Returns a statement such as `const masters = ...;`, formatted like Prettier's output. */
 export function printStatement(start: string, code: Code): string {

@@ -1,8 +1,8 @@
 import { Remedy } from "../../../../../lib/core/errors";
+import { CONTEXT } from "../../../../scaffold/scaffold";
 import { identifiersIn, isList } from "../code/code";
 import { printLine } from "../code/print";
 import { Program, Statement } from "../code/program";
-import { CONTEXT } from "../scaffold";
 
 /** An error of the library, with the position of the statement or the ID of the construct that caused it, if one is known. */
 export interface TrialError {

@@ -1,4 +1,5 @@
-import { WIDTH } from "./code/print";
+/** The project's `.prettierrc` has the same width. */
+export const WIDTH = 130;
 
 /** The library's `package.json`. */
 export interface LibraryPackage {
