@@ -5,7 +5,7 @@ import { Annotations } from "./terraform";
 import { WARNING_IDS, WarningId } from "./warning-ids";
 
 /** Types of a construct's metadata. cdktf prints only its own types. */
-const WARNING = "@cdktf/warn";
+export const WARNING = "@cdktf/warn";
 const ACKNOWLEDGED = "mesos-constructs:acknowledged";
 
 const acknowledged = new WeakMap<IConstruct, readonly string[]>();

@@ -239,7 +239,7 @@ function parseStack(text: string, oneOfMany: boolean): Stack {
   return { name, json: withoutPoolLocals(json), labels: new Map(labels) };
 }
 
-function parseJson(text: string): unknown {
+export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
   } catch {

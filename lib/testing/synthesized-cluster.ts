@@ -11,6 +11,7 @@ import { connectionsIn, dnsRecordLines, edgeLines } from "./network";
 import { resourcesIn } from "./resources";
 import { settingsIn } from "./settings";
 import { SynthesizedStacks } from "./stacks";
+import { isAppManifest, warningsIn } from "./synthesis-warnings";
 import { SynthesizedMachine } from "./synthesized-machine";
 import { namedTexts } from "./yaml-text";
 
@@ -53,16 +54,19 @@ export class SynthesizedCluster {
       });
     }
     stacks.forEach((stack) => stack.prepareStack());
-    return SynthesizedCluster.fromJson(...stacks.map(synthesize));
+    return SynthesizedCluster.fromJson(...stacks.flatMap(synthesize));
   }
 
   /**
    * Reads stacks that are already synthesized, in any language of CDK for Terraform.
    *
-   * @param stacks content of `cdktf.out/stacks/<stack>/cdk.tf.json` for each stack
+   * @param stacks content of `cdktf.out/stacks/<stack>/cdk.tf.json` for each stack. To read `warnings`, add the content of
+   * `cdktf.out/manifest.json`
    */
   public static fromJson(...stacks: string[]): SynthesizedCluster {
-    return new SynthesizedCluster(SynthesizedStacks.parse(stacks));
+    const manifests = stacks.filter(isAppManifest);
+    const configurations = stacks.filter((text) => !manifests.includes(text));
+    return new SynthesizedCluster(SynthesizedStacks.parse(configurations), manifests);
   }
 
   /** Machines, sorted by name. A pool is a single entry. */
@@ -106,9 +110,12 @@ export class SynthesizedCluster {
   public readonly diagram: string;
 
   readonly #stacks: SynthesizedStacks;
+  readonly #manifests: readonly string[];
 
-  private constructor(stacks: SynthesizedStacks) {
+  private constructor(stacks: SynthesizedStacks, manifests: readonly string[]) {
     this.#stacks = stacks;
+    this.#manifests = manifests;
+
     const connections = connectionsIn(stacks);
     this.machines = synthesizedMachines(stacks);
     this.settings = settingsIn(stacks);
@@ -134,6 +141,22 @@ export class SynthesizedCluster {
    */
   public get resources(): Record<string, string> {
     return resourcesIn(this.#stacks);
+  }
+
+  /**
+   * The warnings that `cdktn synth` prints for these stacks, including your own, each as `[construct path] message`. Acknowledged
+   * warnings are omitted. `text` and `compactText` contain no warnings.
+   *
+   * Throws an error if you have called `fromJson()` without the manifest.
+   *
+   * @example
+   *
+   * test("the cluster has no warnings", () => {
+   *   expect(SynthesizedCluster.fromStack(new MyCluster(Testing.app(), "cluster")).warnings).toEqual([]);
+   * });
+   */
+  public get warnings(): string[] {
+    return warningsIn(this.#manifests, this.#stacks.names);
   }
 
   /**
@@ -201,11 +224,12 @@ export class SynthesizedCluster {
   }
 }
 
-/** Synthesizes a stack with the construct paths, which Testing.synth() would omit. */
-function synthesize(stack: TerraformStack): string {
+/** Synthesizes a stack with the construct paths, which Testing.synth() would omit. Returns its JSON and its manifest. */
+function synthesize(stack: TerraformStack): string[] {
   const directory = Testing.fullSynth(stack);
   try {
-    return readFileSync(join(directory, "stacks", stack.node.id, "cdk.tf.json"), "utf8");
+    const files = [join("stacks", stack.node.id, "cdk.tf.json"), "manifest.json"];
+    return files.map((file) => readFileSync(join(directory, file), "utf8"));
   } finally {
     rmSync(directory, { recursive: true });
   }
