@@ -18,13 +18,30 @@ export const CONTEXT = { "mesos-constructs:strictProperties": true, "mesos-const
 const TEST = `import { SynthesizedCluster } from "mesos-constructs";
 import { stack } from "./main";
 
+const cluster = SynthesizedCluster.fromStack(stack);
+
+// After a change, read the difference, and accept it with: npm test -- --updateSnapshot
 test("the cluster", () => {
-  expect(SynthesizedCluster.fromStack(stack).text).toMatchSnapshot();
+  expect(cluster.compactText).toMatchSnapshot();
+});
+
+test("the warnings", () => {
+  expect(cluster.warnings).toMatchSnapshot();
 });
 `;
 
-const JEST_SETUP = `// Only cdktn reads cdktf.json. Without its context, tests would ignore settings such as strictProperties.
+/** `local run` accepts a different output folder only if it has the prefix of cdktf's own folders for tests. */
+const JEST_SETUP = `const { mkdtempSync, rmSync } = require("node:fs");
+const { tmpdir } = require("node:os");
+const { join } = require("node:path");
+
+// Only cdktn reads cdktf.json. Without its context, tests would ignore settings such as strictProperties.
 process.env.CDKTF_CONTEXT_JSON = JSON.stringify(require("./cdktf.json").context ?? {});
+
+// Importing main.ts synthesizes the app. That must not change cdktf.out, which the operating commands read.
+const outdir = mkdtempSync(join(tmpdir(), "cdktf.outdir."));
+process.env.CDKTF_OUTDIR = outdir;
+afterAll(() => rmSync(outdir, { recursive: true }));
 `;
 
 const IGNORED = `node_modules/
@@ -35,18 +52,32 @@ cdktf.log
 terraform.*.tfstate*
 `;
 
-/** The files that every project has. The tools have the versions that the library is tested with. */
-export function scaffold(stackName: string, library: LibraryPackage): Record<string, string> {
-  const json = (value: object) =>
-    `${JSON.stringify(value, undefined, 2).replace(/\[[^\]]*\]/g, (list) => list.replace(/\s+/g, "").replaceAll(",", ", "))}\n`;
-  const tools = ["@swc/core", "@swc/jest", "@types/jest", "@types/node", "cdktn-cli", "jest", "tsx", "typescript"] as const;
+const TOOLS = ["@swc/core", "@swc/jest", "@types/jest", "@types/node", "jest", "tsx", "typescript"];
+
+/** The command that synthesizes and deploys an app. */
+export type Cdk = "cdktn" | "cdktf";
+
+/** What differs between the `package.json` files of projects. */
+export interface PackageOptions {
+  readonly cdk?: Cdk;
+  /** The packages that the app imports, besides the library. */
+  readonly imports?: readonly string[];
+  readonly scripts?: Readonly<Record<string, string>>;
+}
+
+/** The files that every project has. The packages have the versions that the library is tested with. */
+export function scaffold(stackName: string, library: LibraryPackage, options: PackageOptions = {}): Record<string, string> {
+  const { cdk = "cdktn", imports = [], scripts } = options;
+  const versionsOf = (names: readonly string[]) =>
+    Object.fromEntries([...names].sort().map((name) => [name, library.devDependencies[name]]));
+
   return {
     "package.json": json({
       name: `${stackName}-stack`,
       private: true,
-      scripts: { test: "tsc && jest" },
-      dependencies: { [library.name]: `file:${archiveName(library)}` },
-      devDependencies: Object.fromEntries(tools.map((tool) => [tool, library.devDependencies[tool]])),
+      scripts: { test: "tsc && jest", ...scripts },
+      dependencies: { ...versionsOf(imports), [library.name]: `file:${archiveName(library)}` },
+      devDependencies: versionsOf([...TOOLS, `${cdk}-cli`]),
       prettier: { printWidth: WIDTH },
     }),
     "tsconfig.json": json({
@@ -67,9 +98,15 @@ export function scaffold(stackName: string, library: LibraryPackage): Record<str
       sendCrashReports: "false",
       context: CONTEXT,
     }),
-    "jest.config.json": json({ transform: { "\\.ts$": "@swc/jest" }, setupFiles: ["./jest.setup.js"] }),
+    "jest.config.json": json({ transform: { "\\.ts$": "@swc/jest" }, setupFilesAfterEnv: ["./jest.setup.js"] }),
     "jest.setup.js": JEST_SETUP,
     "main.test.ts": TEST,
     ".gitignore": IGNORED,
   };
+}
+
+/** JSON with each list on one line, as Prettier formats it. */
+function json(value: object): string {
+  const onOneLine = (list: string) => list.replace(/\s+/g, "").replaceAll(",", ", ");
+  return `${JSON.stringify(value, undefined, 2).replace(/\[[^\]]*\]/g, onOneLine)}\n`;
 }
