@@ -66,7 +66,7 @@ jobs:
       - name: Install the release, and synthesize the platform
         id: install
         run: |
-          ../../scripts/release
+          ../../scripts/release --wheel
           python3 -m venv .venv
           .venv/bin/pip install ../../dist/mesos_constructs-*.whl
           npm install

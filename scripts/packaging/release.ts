@@ -1,4 +1,4 @@
-/** `scripts/release`: builds the npm package, and a wheel with jsii's bindings, the command, and the manual. */
+/** `scripts/release`: builds the npm package. `--wheel` adds a wheel with jsii's bindings, the command, and the manual. */
 import { spawnSync } from "child_process";
 import { appendFileSync, cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
@@ -12,23 +12,34 @@ const MODULE = jsii.targets.python.module;
 const ARCHIVE = `${name}-${version}.tgz`;
 const WHEEL = `${MODULE}-${version}-py3-none-any.whl`;
 
-function release(folder: string, draft: string): void {
+function release(folder: string, draft: string, hasWheel: boolean): void {
   if (!readFileSync(join(PROJECT, "CHANGELOG.md"), "utf8").includes(`\n## ${version}\n`)) {
     throw new Error(`CHANGELOG.md has no heading "## ${version}"; add one, and say what users get and must do`);
   }
-  const python = pythonWith(join(__dirname, "requirements.txt"));
+
+  // A missing Python must be reported before the long build.
+  const python = hasWheel ? pythonWith(join(__dirname, "requirements.txt")) : undefined;
+
   process.stderr.write(`Building ${ARCHIVE}\n`);
-  run("npm", "pack", "--pack-destination", draft);
+  // With ignore-scripts in the user's configuration, npm would pack the library without building it.
+  run("npm", "pack", "--ignore-scripts=false", "--pack-destination", draft);
+  if (python !== undefined) {
+    buildWheel(python, draft);
+  }
+
+  const files = hasWheel ? [ARCHIVE, WHEEL] : [ARCHIVE];
+  const earlier = storePackages(files, draft, folder, join(PROJECT, "dist"));
+  files.forEach((file) => process.stdout.write(`${join(folder, file)}\n`));
+  if (earlier.length > 0) {
+    process.stderr.write(`${folder} also has ${earlier.join(", ")}; move them away before you install with a wildcard\n`);
+  }
+}
+
+function buildWheel(python: string, draft: string): void {
   process.stderr.write(`Building ${WHEEL}\n`);
   run("node_modules/.bin/jsii-pacmak", "--targets=python", "--code-only", "--no-npmignore", `--outdir=${draft}`);
   addCommandAndManual(join(draft, "python"), join(draft, ARCHIVE));
   run(python, "-m", "build", "--wheel", "--no-isolation", `--outdir=${draft}`, join(draft, "python"));
-
-  const earlier = storePackages([ARCHIVE, WHEEL], draft, folder, join(PROJECT, "dist"));
-  [ARCHIVE, WHEEL].forEach((file) => process.stdout.write(`${join(folder, file)}\n`));
-  if (earlier.length > 0) {
-    process.stderr.write(`${folder} also has ${earlier.join(", ")}; move them away before you install with a wildcard\n`);
-  }
 }
 
 /** Unpacks the npm package into the generated Python project, and replaces jsii's script with one that runs the command from there. */
@@ -50,7 +61,7 @@ function run(command: string, ...args: string[]): void {
 
 const scratch = mkdtempSync(join(tmpdir(), "release-"));
 try {
-  release(process.argv[2], scratch);
+  release(process.argv[2], scratch, process.argv[3] === "--wheel");
 } catch (error) {
   process.stderr.write(`${(error as Error).message}\n`);
   process.exitCode = 1;

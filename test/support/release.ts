@@ -17,7 +17,7 @@ export class PythonProject {
   public async install(): Promise<void> {
     built("build/index.js");
     cpSync(join(PROJECT, "examples/python"), this.folder, { recursive: true });
-    await this.shell(`"${PROJECT}/scripts/release" .`);
+    await this.shell(`"${PROJECT}/scripts/release" --wheel .`);
     const [commands] = /^python3 -m venv .*\n.*pip install .*/m.exec(readFileSync(join(PROJECT, "docs/python.md"), "utf8")) ?? [];
     // The stack names the provider's version, so it must be the one that TypeScript has here.
     await this.shell(`${commands} cdktf-cdktf-provider-aws==${devDependencies["@cdktf/provider-aws"]}`);
