@@ -70,6 +70,10 @@ const EXAMPLES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     "s3://example-software/mesos": "Copy the software into your bucket",
     "s3://example-software/mesos --allow-expired-keys": "Copy it although a vendor's signing key has expired",
   },
+  init: {
+    "--trial": "Start a project with a small cluster",
+    "--name prod --region us-east-2": "Start a project with a production cluster in Ohio",
+  },
   local: { up: "Boot the cluster on this computer", "run -- mesos-constructs status": "Show the health of that cluster" },
   "local up": { "": "Boot the cluster on this computer", "--packages ./debs": "Boot it with your own build of Mesos" },
   "local run": {
@@ -104,7 +108,7 @@ export function addHelp(program: Command): void {
 
 function examplesOf(words: readonly string[]): string {
   // These commands never run below `local run`.
-  const program = ["local", ...LOCKING_COMMANDS].includes(words[0]) ? PLAIN_COMMAND : SHORT_COMMAND;
+  const program = ["init", "local", ...LOCKING_COMMANDS].includes(words[0]) ? PLAIN_COMMAND : SHORT_COMMAND;
   const examples = Object.entries(EXAMPLES[words.join(" ")]).map(
     ([rest, purpose]) => `  # ${purpose}\n  ${[program, ...words, rest].join(" ").trimEnd()}`,
   );

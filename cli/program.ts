@@ -8,6 +8,7 @@ import { costCommand } from "./commands/cost/command";
 import { createSecretsCommand } from "./commands/create-secrets/command";
 import { drainCommand } from "./commands/drain/command";
 import { driftCommand } from "./commands/drift/command";
+import { initCommand } from "./commands/init/command";
 import { listSecretsCommand } from "./commands/list-secrets/command";
 import { localCommand } from "./commands/local/command";
 import { lockPluginsCommand } from "./commands/lock-plugins/command";
@@ -49,7 +50,7 @@ const GROUPS = {
     lockPluginsCommand,
     mirrorCommand,
   ],
-  "Get started:": [localCommand, adoptCommand],
+  "Get started:": [initCommand, localCommand, adoptCommand],
 };
 
 /** The command `mesos-constructs` with all its subcommands. */

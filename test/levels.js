@@ -56,6 +56,7 @@ const CI = [
     "empty-pool",
     "guarded-step",
     "guards",
+    "init",
     "instance-events",
     "instance-ids",
     "logs",

@@ -1,23 +1,35 @@
 import { execFile, spawnSync } from "child_process";
-import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { promisify } from "util";
 import { ModuleKind } from "typescript";
 import { SynthesizedCluster } from "../lib";
-import { UNATTENDED } from "../scripts/embedded-aws/terraform";
 import { Synthesized } from "./support/cluster";
 import { describeUnless } from "./support/describe-unless";
 import { commitProject, ConsumerApp, run, TIMEOUT } from "./support/installed-package";
 import { IS_LONG_RUN } from "./support/long-run";
-import { NEWEST_NODE, OLDEST_NODE, withNode } from "./support/node-versions";
+import { NewProject } from "./support/new-project";
+import { NEWEST_NODE, OLDEST_NODE } from "./support/node-versions";
 import { EXAMPLES } from "./support/scenarios/examples";
 import { snippets } from "./support/snippets/snippets";
 import { platformWithTerrain } from "./support/terrain-app";
 
 const ROOT = join(__dirname, "..");
 
-const QUICK_NPM = { npm_config_prefer_offline: "true", npm_config_audit: "false", npm_config_fund: "false" };
+const LIBRARY = "node_modules/mesos-constructs";
+const STACK = "cdktf.out/stacks/my-cluster/cdk.tf.json";
+
+jest.setTimeout(TIMEOUT);
+
+/** Runs the program beside the stack. Without other programs in its PATH, it can ask nobody. */
+async function expectEarlyCheck({ folder }: NewProject): Promise<void> {
+  const input = JSON.stringify({ stack: "my-cluster", laterStacks: [], values: [] });
+  const options = { cwd: join(folder, STACK, ".."), env: { PATH: folder, EARLY_CHECK_INPUT: input } };
+
+  const { stdout } = await promisify(execFile)(process.execPath, ["early-check.cjs"], options);
+  expect(stdout).toMatch(/^Not checked:[^]*curl is not in the PATH[^]*could not run (\d+) of its \1 checks/);
+}
 
 /** Unlike `npm ping`, this also works with mirrors. */
 const registry = spawnSync("npm", ["view", "cdktf", "version", "--fetch-retries=0"]).status === 0;
@@ -29,7 +41,7 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
   beforeAll(async () => {
     folder = mkdtempSync(join(tmpdir(), "package-"));
     const example = snippets().find(({ code }) => code.includes("new App()"));
-    app = new ConsumerApp(join(folder, "cdktf"), example?.code ?? "");
+    app = new ConsumerApp(join(folder, "app"), example?.code ?? "");
     // An install from a git URL builds the package again, which takes minutes.
     await app.install(IS_LONG_RUN ? await commitProject(join(folder, "repository")) : await tarball());
   }, TIMEOUT);
@@ -60,61 +72,61 @@ describeUnless(registry ? [] : ["an npm registry"], "the npm package", () => {
     expect(app.typeErrors(ModuleKind[module])).toEqual([]);
   });
 
-  test.each([
-    [NEWEST_NODE, "cdktn"],
-    [OLDEST_NODE, "cdktf"],
-  ])(
-    "synthesizes the app of docs/getting-started.md with Node.js %s and %s",
-    async (version, cli) => {
-      // The second page installs the predecessor of cdktn.
-      const guide = ["docs/getting-started.md", "docs/upgrading.md"]
-        .map((page) => readFileSync(join(ROOT, page), "utf8"))
-        .join("");
-      const found = (pattern: RegExp) => pattern.exec(guide)?.[1] ?? `no match for ${pattern}`;
-      const cwd = join(folder, cli);
-      // The folder for cdktf is that of the tests above, so that npm unpacks the AWS provider once less.
-      mkdirSync(cwd, { recursive: true });
-      writeFileSync(join(cwd, "cdktf.json"), found(/```json\n([^`]*)/));
-      writeFileSync(join(cwd, "main.ts"), found(/```ts\n([^`]*)/));
-      const install = found(new RegExp(`(npm install \\S+ ${cli}-cli@[^\n\`]*)`)).replace(/\S+\.tgz/, await tarball());
-      const commands = ["npm init --yes", install, `npx ${cli} synth`, "npx --no-install mesos-constructs --help"];
-      const home = { CDKTF_HOME: cwd, CDKTF_DISABLE_PLUGIN_CACHE_ENV: "1" };
-      const env = { ...process.env, ...UNATTENDED, ...home, ...withNode(version), ...QUICK_NPM };
-      const { stdout } = await promisify(execFile)("sh", ["-c", commands.join(" && ")], { cwd, env });
-      expect(stdout).toContain("create-secrets");
-      const installed = readdirSync(join(cwd, "node_modules/mesos-constructs"));
-      const folders = ["build", "docs", "emulator", "examples", "programs", "test"];
-      expect(installed.filter((name) => !/[A-Z.]/.test(name)).sort()).toEqual(folders);
-      const stack = readFileSync(join(cwd, "cdktf.out/stacks/my-cluster/cdk.tf.json"), "utf8");
-      expect(SynthesizedCluster.fromJson(stack).machines).toHaveLength(3);
-      // Without other programs in its PATH, the early check can ask nobody.
-      const input = JSON.stringify({ stack: "my-cluster", laterStacks: [], values: [] });
-      const options = { cwd: join(cwd, "cdktf.out/stacks/my-cluster"), env: { PATH: cwd, EARLY_CHECK_INPUT: input } };
-      const early = await promisify(execFile)(process.execPath, ["early-check.cjs"], options);
-      expect(early.stdout).toMatch(/^Not checked:[^]*curl is not in the PATH[^]*could not run (\d+) of its \1 checks/);
-    },
-    TIMEOUT,
-  );
+  describe("init from the packed file", () => {
+    let project: NewProject;
 
-  test(
-    "runs the jest setup of docs/testing.md in that app",
-    async () => {
-      const guide = readFileSync(join(ROOT, "docs/testing.md"), "utf8");
-      const cwd = join(folder, "cdktn");
-      const main = readFileSync(join(cwd, "main.ts"), "utf8").replace("const stack", "export const stack");
-      const shell = (command: string) =>
-        promisify(execFile)("sh", ["-c", command], { cwd, env: { ...process.env, ...QUICK_NPM } });
-      [...guide.matchAll(/```\w+ title="(.+)"\n([^`]*)/g)].forEach(([, name, text]) => writeFileSync(join(cwd, name), text));
-      writeFileSync(join(cwd, "main.ts"), main);
-      const { stderr } = await shell(`${/npm install .*/.exec(guide)?.[0]} && npx jest --ci=false`);
-      expect(stderr).toContain("1 snapshot written");
-      writeFileSync(join(cwd, "main.ts"), main.replace("mem:1024", "mem:1536"));
-      await expect(shell("npx jest --ci")).rejects.toThrow(/\n *- .*mem:1024.*\n *\+ .*mem:1536/);
-      writeFileSync(join(cwd, "main.ts"), main.replace('"Masters", {', '"Masters", { colour: "red",'));
-      await expect(shell("npx jest --ci")).rejects.toThrow("the property colour does not exist");
-    },
-    TIMEOUT,
-  );
+    beforeAll(async () => {
+      // npx never deletes what it has installed, so it gets a temporary cache that shares only the downloads.
+      const [cache, usual] = [join(folder, "cache"), await run(ROOT, "npm", "config", "get", "cache")];
+      mkdirSync(cache);
+      symlinkSync(join(usual.trim(), "_cacache"), join(cache, "_cacache"));
+
+      project = new NewProject(join(folder, "newest"), NEWEST_NODE);
+      await project.shell(`npx --cache="${cache}" --yes --package="${await tarball()}" mesos-constructs init`);
+    });
+
+    test("installs the whole library from the project's own copy", () => {
+      const { packages } = JSON.parse(project.read("package-lock.json"));
+      const filesIn = (root: string) => readdirSync(join(root, LIBRARY), { recursive: true, encoding: "utf8" });
+      const folders = readdirSync(join(project.folder, LIBRARY)).filter((name) => !/[A-Z.]/.test(name));
+
+      expect(packages[""].dependencies["mesos-constructs"]).toMatch(/^file:mesos-constructs-[^/]+\.tgz$/);
+      expect(folders.sort()).toEqual(["build", "docs", "emulator", "examples", "programs", "test"]);
+      expect(filesIn(project.folder)).toEqual(expect.arrayContaining(filesIn(join(folder, "app"))));
+    });
+
+    test("leads to a test that passes in CI, and to a stack", async () => {
+      expect(await project.shell("npm test")).toMatch(/Snapshots: +2 passed, 2 total/);
+      expect(readdirSync(project.folder)).not.toContain("cdktf.out");
+
+      expect(await project.shell("npm run synth")).toContain("cdktn synth");
+      expect(SynthesizedCluster.fromJson(project.read(STACK)).settings["Cluster/Hello"]).toContain("instances: 2");
+      await expectEarlyCheck(project);
+    });
+
+    test("has a test that shows a changed flag and a new warning, and leaves the stack alone", async () => {
+      const before = project.read(STACK);
+      project.edit("trial: false", "masters: { flags: { maxAgentPingTimeouts: 7 } }");
+      project.edit("app.synth", 'require("cdktf").Annotations.of(stack).addWarning("no owner");\napp.synth');
+
+      await expect(project.shell("npx jest")).rejects.toThrow(/\+ .*max_agent_ping_timeouts: 7[^]*\+ .*no owner/);
+      expect(project.read(STACK)).toBe(before);
+    });
+
+    test("has a test that uses the context of cdktf.json", async () => {
+      project.edit('"Cluster", {', '"Cluster", { colour: "red",');
+
+      await expect(project.shell("npx jest")).rejects.toThrow(/failed to run[^]*the property colour does not exist/);
+    });
+  });
+
+  test(`init writes a project that works with Node.js ${OLDEST_NODE}`, async () => {
+    const project = new NewProject(join(folder, "oldest"), OLDEST_NODE);
+    await project.shell("../app/node_modules/.bin/mesos-constructs init --trial");
+
+    expect(await project.shell("npm run cost")).toMatch(/cdktf synth[^]*my-cluster: about \d+ US dollars/);
+    await expectEarlyCheck(project);
+  });
 
   test(
     "synthesizes the same cluster with the packages of docs/upgrading.md",

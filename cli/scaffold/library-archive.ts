@@ -1,9 +1,19 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
-import { join, posix } from "node:path";
+import { dirname, join, posix } from "node:path";
 import { buffer } from "node:stream/consumers";
 import { gzipSync } from "node:zlib";
 import { pack } from "tar-stream";
+import { PROGRAMS } from "../../lib/core/program";
 import { LibraryPackage } from "./scaffold";
+
+/** The folder of the library that runs this command. New projects get a copy of it, so they never ask a registry for its name. */
+export const LIBRARY_ROOT = dirname(PROGRAMS);
+
+export const PACKAGE_FILE = join(LIBRARY_ROOT, "package.json");
+
+export function ownLibrary(): LibraryPackage {
+  return JSON.parse(readFileSync(PACKAGE_FILE, "utf8")) as LibraryPackage;
+}
 
 /** Packs an installed or built copy of the library as `npm pack` does. npm would run the build script, which an installed copy lacks. */
 export async function libraryArchive(root: string, { files }: LibraryPackage): Promise<Buffer> {

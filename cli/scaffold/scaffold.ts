@@ -5,6 +5,7 @@ export const WIDTH = 130;
 export interface LibraryPackage {
   readonly name: string;
   readonly version: string;
+  readonly main: string;
   readonly files: readonly string[];
   readonly devDependencies: Readonly<Record<string, string>>;
 }

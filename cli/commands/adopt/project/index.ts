@@ -1,8 +1,5 @@
-import { readFileSync } from "node:fs";
-import { dirname, join } from "node:path";
-import { PROGRAMS } from "../../../../lib/core/program";
-import { libraryArchive } from "../../../scaffold/library-archive";
-import { archiveName, LibraryPackage } from "../../../scaffold/scaffold";
+import { LIBRARY_ROOT, libraryArchive, ownLibrary, PACKAGE_FILE } from "../../../scaffold/library-archive";
+import { archiveName } from "../../../scaffold/scaffold";
 import { writeFiles } from "../../../scaffold/write-files";
 import { withFolder } from "../../../subprocess/subprocess";
 import { Danger } from "../dangers/danger";
@@ -19,9 +16,7 @@ export async function writeProject(
   dangers: readonly Danger[],
   connections: Connections,
 ): Promise<Omit<Project, "files">> {
-  const root = dirname(PROGRAMS);
-  const packageFile = join(root, "package.json");
-  const library = JSON.parse(readFileSync(packageFile, "utf8")) as LibraryPackage;
+  const library = ownLibrary();
   const { files, ...project } = await projectFiles(inventory, dangers, {
     library,
     checkHosts: (json, machineOf) => {
@@ -31,9 +26,9 @@ export async function writeProject(
     withTrial: (definitions, action) =>
       withFolder((scratch) => {
         writeFiles(scratch, definitions);
-        return withTrial(packageFile, scratch, action);
+        return withTrial(PACKAGE_FILE, scratch, action);
       }),
   });
-  writeFiles(folder, [...Object.entries(files), [archiveName(library), await libraryArchive(root, library)]]);
+  writeFiles(folder, [...Object.entries(files), [archiveName(library), await libraryArchive(LIBRARY_ROOT, library)]]);
   return project;
 }

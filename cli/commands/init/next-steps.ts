@@ -1,0 +1,29 @@
+import { LOCAL } from "../../../lib/core/command";
+import { columns } from "../../terminal/output";
+import { Choices, MONTHLY_DOLLARS } from "./choices";
+
+const COMMANDS = [
+  ["npm test", "compare the cluster with its snapshot"],
+  ["npm run synth", "write the Terraform stack into cdktf.out"],
+  ["npm run cost", "estimate the monthly cost"],
+  [`${LOCAL} up`, "boot the cluster on this computer, without AWS"],
+  ["npm run deploy", "create the secrets in AWS, show the plan, and ask"],
+  ["npm run destroy", "delete the cluster"],
+];
+
+/** The last output of the command. */
+export function nextSteps({ name, region, trial }: Choices): string {
+  const commands = columns(COMMANDS).map((line) => `  ${line}`);
+  const cost = trial
+    ? `On AWS, this trial size costs about ${MONTHLY_DOLLARS.trial} US dollars a month, plus traffic and monitoring.\n` +
+      "For production, set trial to false in main.ts."
+    : `On AWS, this production size costs about ${MONTHLY_DOLLARS.production} US dollars a month, plus traffic, monitoring, and a\n` +
+      `load balancer. To start with about ${MONTHLY_DOLLARS.trial}, set trial to true in main.ts before you deploy.`;
+
+  return `
+The project for ${name} in ${region} is ready. Commit it, including the .tgz file.
+
+${commands.join("\n")}
+
+${cost}`;
+}

@@ -1,0 +1,93 @@
+import { spawnSync, SpawnSyncReturns } from "child_process";
+import { mkdtempSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "fs";
+import { join } from "path";
+import { gzipSync } from "zlib";
+import libraryPackage from "../../../package.json";
+import { Project } from "../../support/project";
+import { output } from "../../support/tools";
+
+const ARCHIVE = `mesos-constructs-${libraryPackage.version}.tgz`;
+const BUNDLE = "// the library that runs the command\n";
+
+const NPM = `#!/bin/sh
+echo "$*" >> npm-calls
+if [ "$1" = "$FAILING" ]; then echo "disk full" >&2; exit 1; fi
+`;
+
+const library = new Project();
+let folder: string;
+
+beforeAll(() => {
+  writeFileSync(join(library.folder, "package.json"), JSON.stringify({ ...libraryPackage, files: [libraryPackage.main] }));
+  writeFileSync(join(library.folder, libraryPackage.main), BUNDLE);
+  writeFileSync(join(library.folder, "npm"), NPM, { mode: 0o755 });
+});
+
+beforeEach(() => {
+  folder = mkdtempSync(join(library.folder, "new-"));
+});
+
+afterAll(() => library.remove());
+
+const read = (name: string) => readFileSync(join(folder, name), "utf8");
+
+function init(args: readonly string[] = [], failingStep = ""): SpawnSyncReturns<string> {
+  const env = { ...library.environment, FAILING: failingStep };
+  return spawnSync(process.execPath, [library.program, "init", ...args], { cwd: folder, env, encoding: "utf8" });
+}
+
+function expectRefusal(args: readonly string[], message: string): void {
+  const before = readdirSync(folder);
+
+  expect(init(args)).toMatchObject({ status: 1, stdout: "", stderr: expect.stringContaining(message) });
+  expect(readdirSync(folder)).toEqual(before);
+}
+
+test("writes a project that depends on a copy of the running library, and sets it up", () => {
+  const { status, stdout } = init(["--name", "shop", "--region", "us-east-2", "--trial"]);
+
+  expect(status).toBe(0);
+  expect(stdout).toMatch(/trial size costs about \d+ US dollars/);
+  expect(read("main.ts")).toMatch(/region: "us-east-2"[^]*name: "shop", trial: true/);
+  expect(JSON.parse(read("package.json")).dependencies["mesos-constructs"]).toBe(`file:${ARCHIVE}`);
+  expect(output("tar", ["-xOf", join(folder, ARCHIVE), "package/build/index.js"])).toContain(BUNDLE.trim());
+  expect(read("npm-calls")).toBe("install --include=dev\ntest -- --ci=false\n");
+});
+
+test("accepts a folder with a README and the package", () => {
+  writeFileSync(join(folder, "README.md"), "# Our cluster");
+  output("tar", ["-czf", join(folder, ARCHIVE), "-C", library.folder, libraryPackage.main]);
+  const before = [ARCHIVE, "README.md"].map(read);
+
+  expect(init()).toMatchObject({ status: 0, stdout: expect.stringMatching(/production size costs about \d+ US dollars/) });
+  expect([ARCHIVE, "README.md"].map(read)).toEqual(before);
+});
+
+test("refuses files and broken links that it or npm would overwrite", () => {
+  symlinkSync("missing", join(folder, ".gitignore"));
+  writeFileSync(join(folder, "package-lock.json"), "{}");
+
+  expectRefusal([], "already has .gitignore, package-lock.json; run it in an empty folder");
+});
+
+test("refuses a different build under the package's name", () => {
+  writeFileSync(join(folder, ARCHIVE), gzipSync("// a different library"));
+
+  expectRefusal([], "is not the build that runs this command");
+});
+
+test.each([
+  ["--name", "My Cluster", "--name must"],
+  ["--region", "eu-west-1a", "--region must"],
+  ["--output", "stack", "--output does not apply to init"],
+])("refuses %s %s", (option, value, message) => {
+  expectRefusal([option, value], message);
+});
+
+test("says how to finish if npm fails", () => {
+  const { status, stdout, stderr } = init([], "install");
+
+  expect(status).toBe(1);
+  expect(stdout).not.toContain("is ready");
+  expect(stderr).toMatch(/npm install failed:\ndisk full\n.* run: npm install --include=dev && npm test -- --ci=false\n$/);
+});
