@@ -40,6 +40,7 @@ const CI = [
   "acceptance/platform",
   "acceptance/shell",
   "cli/status",
+  "jenkins/in-cluster",
   "pipeline-workflow",
   "recipes",
   "record/refactored-scenarios",

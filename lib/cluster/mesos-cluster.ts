@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { JenkinsMesos } from "../jenkins";
 import { MarathonApplication, MarathonService } from "../marathon";
 import { ClusterSecurity, MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
 import { MetronomeJob, MetronomeService } from "../metronome";
@@ -11,6 +12,7 @@ import { TraefikDiscovery } from "../traefik";
 import { ZooKeeperEnsemble } from "../zookeeper";
 import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
 import { checkClusterProps } from "./cluster-checks";
+import { ClusterJenkinsOptions, jenkinsProps } from "./cluster-jenkins";
 import { ClusterJobOptions, jobProps } from "./cluster-job";
 import { ClusterSize, PRODUCTION, TRIAL } from "./cluster-sizes";
 import { defaultZones } from "./default-zones";
@@ -122,6 +124,19 @@ export class MesosCluster extends Construct {
     const size = options.scaling === undefined ? this.size.agents : undefined;
     const machines = options.nodes === undefined ? { size, hostnamePrefix: this.hostnamePrefix(id) } : {};
     return new MesosAgentPool(this, id, { ...machines, ...options, masters: this.masters });
+  }
+
+  /**
+   * Adds a Jenkins on a dedicated machine, whose builds run on the cluster's agents. It serves HTTPS with a certificate from the cluster's CA.
+   *
+   * `mesos-constructs ui jenkins` opens it, and shows how to read the password of `admin`. To give your team an address, set `https`.
+   *
+   * @param id ID of the construct, such as `Jenkins`. It also names the machine, the framework, and the password
+   * @param options any option of `JenkinsMesos`
+   */
+  public addJenkins(id: string, options: ClusterJenkinsOptions = {}): JenkinsMesos {
+    const machine = options.nodes === undefined ? { hostnamePrefix: this.hostnamePrefix(id) } : {};
+    return new JenkinsMesos(this, id, { ...machine, ...jenkinsProps(this.masters, id, options) });
   }
 
   /** A company's defaults take precedence over the cluster's. */

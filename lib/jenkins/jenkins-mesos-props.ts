@@ -25,7 +25,7 @@ export interface JenkinsAdministrator {
    */
   readonly user?: string;
 
-  /** Password. Each start of Jenkins sets it again. */
+  /** Password. Each start of Jenkins sets it again. In a closed cluster, you can use `JenkinsMesos.generatedPassword()`. */
   readonly password: Secret;
 }
 
@@ -65,11 +65,8 @@ export interface JenkinsHttps {
   readonly clientCidrs?: string[];
 }
 
-/** Properties of a Jenkins on a Mesos cluster. */
-export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
-  /** Masters of the cluster that runs the agents. */
-  readonly masters: IMesosMasters;
-
+/** Options of a Jenkins, without its cluster and its required properties. */
+export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps {
   /**
    * Exactly one machine to run on. Other components can share it. Set options such as `instanceType` on these nodes, not here.
    *
@@ -87,7 +84,7 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
   /**
    * Prefix for the host name of the dedicated machine: `jenkins` results in jenkins-1.
    *
-   * @default - the construct ID in lower case
+   * @default - the construct ID in lower case. `addJenkins()` puts the cluster's name before it, as in `prod-jenkins`
    */
   readonly hostnamePrefix?: string;
 
@@ -112,9 +109,6 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
    * imported masters.
    */
   readonly nativeJavaLibrary?: NativeJavaLibrary;
-
-  /** The administrator. Jenkins requires a login for everything. Accounts and permissions that you create in Jenkins persist. */
-  readonly administrator: JenkinsAdministrator;
 
   /**
    * Plugins from Jenkins' update center, in addition to `plugins`. Each is a short name such as `git`, or has a version, as in `git:5.7.0`.
@@ -143,9 +137,6 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
    * @default - `JenkinsPlugins.MESOS_2_0` for Jenkins 2.555.3 and later; older versions require a value or `pluginNames`
    */
   readonly plugins?: JenkinsPlugin[];
-
-  /** Kinds of agents, at least one. */
-  readonly agentTemplates: JenkinsAgentTemplate[];
 
   /**
    * Jobs that Jenkins creates at its start if it has no job of the same name. Changes that you make to a job in Jenkins persist. Jenkins creates a
@@ -204,7 +195,7 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
   /**
    * Name of the framework. Plugin 2.0 also uses it as the framework ID. Change it if Jenkins was down for more than seven days.
    *
-   * @default "jenkins"
+   * @default - `jenkins`. With `addJenkins()`, the construct ID in lower case
    */
   readonly frameworkName?: string;
 
@@ -256,7 +247,7 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
    * Certificate with which Jenkins serves only HTTPS on `httpPort`, also to its build agents and its load balancer. A `dockerImage` must then
    * contain `curl`. Requires Jenkins 2.440.1 or later, and plugin 2.0.
    *
-   * @default - plain HTTP on the machine, with a warning in a closed cluster
+   * @default - plain HTTP on the machine, with a warning in a closed cluster. With `addJenkins()`, `JenkinsTls.fromCluster()`
    */
   readonly tls?: JenkinsTls;
 
@@ -317,4 +308,16 @@ export interface JenkinsMesosProps extends MachineOptions, DaemonProcessProps {
    * @default - a new group
    */
   readonly securityGroupId?: string;
+}
+
+/** Properties of a Jenkins on a Mesos cluster. */
+export interface JenkinsMesosProps extends JenkinsMesosOptions {
+  /** Masters of the cluster that runs the agents. */
+  readonly masters: IMesosMasters;
+
+  /** The administrator. Jenkins requires a login for everything. Accounts and permissions that you create in Jenkins persist. */
+  readonly administrator: JenkinsAdministrator;
+
+  /** Kinds of agents, at least one. */
+  readonly agentTemplates: JenkinsAgentTemplate[];
 }

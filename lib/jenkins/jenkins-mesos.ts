@@ -9,7 +9,8 @@ import { warn } from "../core/warnings";
 import { closedFramework } from "../frameworks/closed-framework";
 import { libprocessTls, registerFramework } from "../frameworks/framework-connections";
 import { registrationOf, withRegistration } from "../frameworks/registration";
-import { IMesosAgentPool } from "../mesos/cluster";
+import { Secret } from "../machine/secret";
+import { IMesosAgentPool, IMesosMasters } from "../mesos/cluster";
 import { clientConnection } from "../mesos/security/security-model";
 import { ConnectionRule } from "../network/connection-rule";
 import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
@@ -24,6 +25,7 @@ import { warnAboutDiscontinuedRepository } from "../packages/package-repository"
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { refusedUser } from "../workloads/placement-checks";
 import { closedPortWarnings } from "../workloads/tcp-servers";
+import { administratorPassword, loginOutput } from "./administrator";
 import { agentMachineRole } from "./agent-machine-role";
 import { blockedPorts } from "./blocked-ports";
 import { configurationWarnings } from "./casc/warnings";
@@ -85,6 +87,17 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
    */
   public static fromJenkinsMesosAttributes(scope: Construct, id: string, attributes: JenkinsMesosAttributes): IJenkinsMesos {
     return new ImportedJenkins(scope, id, attributes);
+  }
+
+  /**
+   * A password for `administrator` that `create-secrets` generates together with the other secrets of a closed cluster. Agents cannot read it.
+   * Jenkins' output `read_password` and the command `ui jenkins` show the command that prints it.
+   *
+   * @param masters masters with `security`
+   * @param name name of this Jenkins, such as `jenkins`. The parameter is `frameworks/<name>/administrator` under the cluster's prefix
+   */
+  public static generatedPassword(masters: IMesosMasters, name: string): Secret {
+    return administratorPassword(masters, name);
   }
 
   /** URL of the web UI and the API: the value of `url`, the address of `https`, or one such as `http://jenkins-1.example.com:8080/`. */
@@ -183,6 +196,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     const more = {
       ...(model.url === model.endpoint ? {} : { url: model.url }),
       ...(entrance && { load_balancer: entrance.balancer.dnsName }),
+      ...loginOutput(model, this.nodes),
     };
     this.commands = addOutput(this, { nodes: this.nodes, endpoints: [model.endpoint], port: model.httpPort, more });
     const configure = (scope: Construct, pool: IMesosAgentPool) => this.configurePool(scope, pool, props, model);

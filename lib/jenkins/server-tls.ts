@@ -55,7 +55,7 @@ export function resolveServerTls(
     throw new ConfigurationError(path, {
       what: `tls requires Jenkins ${TLS_SINCE} or later with the plugin mesos 2.0, so that build agents can verify the certificate`,
       got: `Jenkins ${version} with the plugin ${plugin.version}`,
-      fix: "upgrade them, or remove tls",
+      fix: "upgrade them, or create a JenkinsMesos without tls",
     });
   }
   Object.keys(extraFlags).forEach((name) => checkNotReserved(path, "extraFlags", name, [MANAGED]));
@@ -95,7 +95,7 @@ function upgradesForTls(version: string, plugin: MesosPlugin): string[] {
 export function plainHttpWarning(version: string, plugin: MesosPlugin): string {
   const upgrades = upgradesForTls(version, plugin);
   const firstStep = upgrades.length === 0 ? "" : `upgrade to ${upgrades.join(" with ")}, and then `;
-  return `Jenkins takes passwords over plain HTTP, although its cluster is closed; ${firstStep}set tls to JenkinsTls.fromCluster()`;
+  return `Jenkins takes passwords over plain HTTP, although its cluster is closed; ${firstStep}set tls to JenkinsTls.fromCluster(), which is the default in addJenkins() of a MesosCluster`;
 }
 
 /** Returns the options of Jenkins that serve HTTPS on a port. */

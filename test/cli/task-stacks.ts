@@ -2,6 +2,7 @@ import { TerraformStack } from "cdktf";
 import {
   ClusterSecurity,
   JenkinsMesos,
+  JenkinsTls,
   MachineAccess,
   MachineImage,
   MarathonService,
@@ -30,6 +31,21 @@ function addMetronome(stack: TerraformStack): MesosMasters {
 export function closedPlatform(stack: TerraformStack): void {
   withWorkers({}, { masters: { security: ClusterSecurity.closed({ parameters: "/c" }) } })(stack);
   addMetronome(stack);
+}
+
+/** The closed platform with a Jenkins that has the password and the certificate of `addJenkins()`. */
+export function closedJenkins(stack: TerraformStack): void {
+  closedPlatform(stack);
+  const masters = stack.node.findChild("Masters") as MesosMasters;
+  new JenkinsMesos(stack, "Jenkins", {
+    masters,
+    administrator: { password: JenkinsMesos.generatedPassword(masters, "jenkins") },
+    tls: JenkinsTls.fromCluster(),
+    agentTemplates: [{ label: "mesos" }],
+    httpPort: 8090,
+    access: MachineAccess.ssh(),
+    image: MachineImage.ami("ami-1"),
+  });
 }
 
 /** An open cluster with Systems Manager, Marathon, Metronome, Jenkins, Traefik, and a pool with `scaling`. */

@@ -12,7 +12,7 @@ import { Chromium, MISSING_CHROMIUM } from "../support/chromium";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";
 import { PYTHONS } from "../support/pythons";
-import { closedPlatform } from "./task-stacks";
+import { closedJenkins, closedPlatform } from "./task-stacks";
 
 const AGENT = `/.cluster/${AGENTS[2].hostname}:5051`;
 
@@ -150,6 +150,23 @@ test("passes Jenkins' secure session on to a browser without TLS", async () => {
     expect((await browse("/login")).headers["set-cookie"]).toEqual(["JSESSIONID.1=secure; Path=/; HttpOnly"]);
   } finally {
     server.close();
+  }
+});
+
+test("opens a Jenkins with TLS, and says how to read its generated password", async () => {
+  const withJenkins = await TaskCluster.start(closedJenkins);
+  try {
+    withJenkins.services.intercept = () => [200, "Sign in"];
+    const started = withJenkins.start("ui", "jenkins");
+    await started.waitForOutput("until Ctrl-C");
+    const browse = await logIn(started.stdout.trim());
+
+    expect((await browse("/login")).body).toBe("Sign in");
+    expect((await started.signal()).stderr).toContain(
+      "aws ssm get-parameter --region eu-west-1 --name /c/frameworks/jenkins/administrator ",
+    );
+  } finally {
+    withJenkins.stop();
   }
 });
 

@@ -5,6 +5,7 @@ import { chosenCluster, ClusterOptions, SESSION_NEEDS, STACK_OPTION } from "../.
 import { Relays } from "../../tasks/relays";
 import { print, printError } from "../../terminal/output";
 import { openInBrowser } from "./browser";
+import { jenkinsLoginAdvice } from "./jenkins-login";
 import { UiServer } from "./server";
 import { SITE_NAMES, SiteName, siteOf } from "./sites";
 
@@ -52,6 +53,9 @@ async function ui(name: SiteName, { port = 0, open, ...options }: UiOptions): Pr
         openInBrowser(server.gate.loginUrl, folder);
       }
       print(server.gate.loginUrl);
+      if (name === "jenkins") {
+        jenkinsLoginAdvice(cluster, options).forEach((line) => printError(line));
+      }
       printError(`serving the UI of ${name} at this address until Ctrl-C`);
       await handlingInterrupts(
         () => {

@@ -210,6 +210,9 @@ export class TaskCluster {
     const { tls, credential: operator } = this.master;
     [tls?.authority, tls?.certificate].forEach((path) => write(path, cert));
     write(tls?.key, key);
+    this.cluster.machines
+      .flatMap(({ checks }) => checks)
+      .forEach((check) => check.kind === "http" && write(check.tls?.authority, cert));
     write(operator, JSON.stringify({ ...credential(LOGINS.master), agents: credential(LOGINS.agent) }));
     for (const service of this.cluster.machines.flatMap(({ manifest }) => manifest.operations.services)) {
       const { certificate, credentials } = ("client" in service ? service.client : {}) as {
