@@ -134,6 +134,13 @@ export interface MetronomeSchedule {
    *
    * @default "UTC"
    */
+  readonly timeZone?: string;
+
+  /**
+   * The same as `timeZone`, in the spelling of Metronome's API. Set only one of them.
+   *
+   * @default - `timeZone`
+   */
   readonly timezone?: string;
 
   /**

@@ -14,13 +14,16 @@ export function scheduleDefinition(writer: DefinitionWriter, schedule: Metronome
   const {
     id = "default",
     cron,
-    timezone = "UTC",
+    timezone = schedule.timeZone ?? "UTC",
     concurrencyPolicy = MetronomeConcurrencyPolicy.ALLOW,
     enabled = true,
   } = schedule;
   writer.value("schedule.id", id, SCHEDULE_ID);
+  if (schedule.timeZone !== undefined && schedule.timeZone !== timezone) {
+    throw writer.error("schedule.timezone", "must not differ from schedule.timeZone", "remove one of them", timezone);
+  }
   writer.value(
-    "schedule.timezone",
+    schedule.timeZone === undefined ? "schedule.timezone" : "schedule.timeZone",
     timezone,
     timeZone([...ABBREVIATIONS, ...(writer.supports(">=0.5.0") ? [] : ["EST", "HST", "MST", "ROC"])]),
   );

@@ -49,6 +49,10 @@ test("writes a valid definition for Metronome 0.1.9", () => {
   });
 });
 
+test("a schedule takes timeZone, as the schedules of a pool do", () => {
+  expect(schedule({ timeZone: "Europe/Berlin" })).toEqual({ ...schedule({}), timezone: "Europe/Berlin" });
+});
+
 test("always writes required fields, and fields whose defaults differ between versions", () => {
   expect(job({}).definition).toEqual({ id: "cleanup", run: { cpus: 1, mem: 128, disk: 0, cmd: "run-it" } });
   expect(schedule({})).toEqual({
@@ -144,6 +148,8 @@ test.each<[Partial<MetronomeSchedule>, string]>([
   [{ id: "a" }, "at least two lowercase letters"],
   [{ id: "Every-Day" }, "schedule.id of the job"],
   [{ timezone: "Mars/Olympus" }, 'time zone in the IANA database, got "Mars/Olympus"'],
+  [{ timeZone: "Mars/Olympus" }, "schedule.timeZone .* IANA database"],
+  [{ timeZone: "Europe/Berlin", timezone: "UTC" }, "must not differ from schedule.timeZone"],
   [{ timezone: "europe/berlin" }, "time zone in the IANA database"],
   [{ startingDeadline: Duration.seconds(0) }, "startingDeadline .* at least 1"],
   [{ cron: "* * * *" }, 'cron .* must have five fields.* got "\\* \\* \\* \\*"'],
