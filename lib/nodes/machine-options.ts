@@ -25,13 +25,16 @@ export interface MachineOptions extends CommonMachineOptions {
   /**
    * Image of the machines, which must contain `operatingSystem`. Existing instances keep their image until you replace them.
    *
-   * @default - the vendor's latest image for x86_64; required for CentOS 7 and RHEL 7
+   * @default - the vendor's latest image for the processor of `instanceType`, or for x86_64 if the type is a reference; required
+   * for CentOS 7 and RHEL 7
    */
   readonly image?: MachineImage;
 
   /**
    * EC2 instance type of the Nitro generation. Existing instances keep their type until you replace them, and every plan lists them. Burstable
    * types run with unlimited CPU credits, because a throttled voter would disrupt its quorum. AWS charges for usage above the credits.
+   *
+   * Do not switch deployed fixed machines between x86 and Arm: an update would configure the old instances for the new processor.
    *
    * @default "t3.medium"
    */

@@ -86,7 +86,7 @@ test.each<[string, Changes]>([
   ["folder must be the path of a directory", { folder: "$HOME" }],
   ["bucketName must be the name of an S3 bucket", { bucketName: "s3://builds" }],
   ["timeout must be a Duration of whole seconds, at least 1", { timeout: Duration.seconds(0) }],
-  ["image must be for arm64", { instanceType: "m7g.large" }],
+  ["image must be for arm64", { instanceType: "m7g.large", image: MachineImage.lookup({ owner: "self", name: "builder-*" }) }],
   ["image is required", { operatingSystem: OperatingSystem.CENTOS_7 }],
   ["permissionsBoundary cannot be combined", { permissionsBoundary: "arn:boundary", instanceProfileName: "ours" }],
 ])("rejects invalid properties: %s", (message, changes) => {

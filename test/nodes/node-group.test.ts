@@ -296,11 +296,6 @@ describe("a group is an error if", () => {
       /\[test\/Zk\] instanceType must be a Nitro type.*got "t2\.medium"/,
     ],
     [
-      "the default image has a different architecture",
-      { instanceType: "m7g.large" },
-      /\[test\/Zk\] image must be for arm64, like the instance type m7g\.large, got "x86_64"; set image to MachineImage\.lookup/,
-    ],
-    [
       "the image from a lookup has a different architecture",
       { instanceType: "t4g.small", image: MachineImage.lookup({ owner: "1", name: "ubuntu-*" }) },
       /\[test\/Zk\] image must be for arm64, like the instance type t4g\.small, got "x86_64"; .* architecture: "arm64"/,

@@ -1,4 +1,3 @@
-import type { OperatingSystem } from "../../../lib/machine/operating-system";
 import type { Architecture } from "../../../lib/machine/placeholders";
 import { architectureOf } from "../../../lib/nodes/aws/instance-type";
 import type { NodesManifest } from "../../../lib/nodes/manifest";
@@ -14,7 +13,6 @@ const ONLY_AMD64 = [
 
 interface Machines {
   readonly manifest: NodesManifest;
-  readonly system: OperatingSystem;
 }
 
 /** Refuses machines whose programs this computer cannot run. The error names all that must change, so that its advice leads to no further error. */
@@ -37,9 +35,7 @@ export function checkArchitecture(all: readonly Machines[], architecture: Archit
   }
   throw new Failure(
     `instanceType of ${pathsOf(foreign)} must have this computer's architecture, ${architecture}`,
-    architecture === "amd64"
-      ? `use one such as t3.medium, and omit image, ${IF_LOCAL}`
-      : `use one such as t4g.medium, and set image to ${armImageOf(foreign[0].system)}, ${IF_LOCAL}`,
+    `use one such as ${architecture === "amd64" ? "t3.medium" : "t4g.medium"}, and omit image, ${IF_LOCAL}`,
   );
 }
 
@@ -49,9 +45,4 @@ function instanceTypesOf({ scaling, operations: { newInstance } }: NodesManifest
 
 function dcosPackagesOf({ software }: NodesManifest): readonly string[] {
   return software.downloads.flatMap((each) => ("dcosPackages" in each ? (each.dcosPackages ?? []) : []));
-}
-
-/** Local machines boot container images, so this one also serves machines with a different system. */
-function armImageOf({ _facts: { image } }: OperatingSystem): string {
-  return `MachineImage.lookup({ owner: "${image?.owner}", name: "${image?.name.replace("amd64", "arm64")}", architecture: "arm64" })`;
 }

@@ -32,6 +32,9 @@ export function correctedType(instanceType: string): string | undefined {
   return meant === undefined || meant === size ? undefined : `${family}.${multiple}${meant}`;
 }
 
+/** Architectures of images, as EC2 calls them. */
+export const EC2_ARCHITECTURES: Readonly<Record<Architecture, string>> = { amd64: "x86_64", arm64: "arm64" };
+
 /** Processor architecture of an instance type. For a type that is known after apply, this assumes `amd64`. */
 export function architectureOf(instanceType: string): Architecture {
   return GRAVITON.test(instanceType) ? "arm64" : "amd64";

@@ -4,6 +4,8 @@ import { ConfigurationError } from "../../core/errors";
 import { escapeTemplate } from "../../core/template-text";
 import { Fn, Token } from "../../core/terraform";
 import { CANONICAL_ACCOUNT, DEBIAN_ACCOUNT, OperatingSystem } from "../../machine/operating-system";
+import { Architecture } from "../../machine/placeholders";
+import { EC2_ARCHITECTURES } from "./instance-type";
 
 /** Properties of an image that Terraform cannot look up. */
 export interface AmiOptions {
@@ -60,7 +62,7 @@ export class MachineImage {
   }
 
   /** The vendor's latest image of an operating system. @internal */
-  public static _latest(path: string, os: OperatingSystem): MachineImage {
+  public static _latest(path: string, os: OperatingSystem, architecture: Architecture): MachineImage {
     const { image } = os._facts;
     if (image === undefined) {
       throw new ConfigurationError(path, {
@@ -69,7 +71,11 @@ export class MachineImage {
         fix: 'set image to MachineImage.ami("ami-...")',
       });
     }
-    return MachineImage.lookup(image);
+    return MachineImage.lookup({
+      owner: image.owner,
+      name: image.name.replace("amd64", architecture),
+      architecture: EC2_ARCHITECTURES[architecture],
+    });
   }
 
   private constructor(

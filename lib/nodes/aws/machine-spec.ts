@@ -9,7 +9,7 @@ import { isUnresolved } from "../../machine/unresolved";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { outboundSettings } from "../defaults/outbound-settings";
 import { HttpTokens, MachineOptions } from "../machine-options";
-import { architectureOf, correctedType, cpusOf, isBurstable, memoryOf } from "./instance-type";
+import { architectureOf, correctedType, cpusOf, EC2_ARCHITECTURES, isBurstable, memoryOf } from "./instance-type";
 import { MachineImage } from "./machine-image";
 
 /** Checked machine options, including defaults. */
@@ -45,9 +45,6 @@ export const WHOLE_GIBIBYTES: ValueType = {
 /** First version of cloud-init that supports a metadata service with tokens. */
 const IMDS_V2_SINCE = "19.4.0";
 
-/** Architectures of images, as EC2 calls them. */
-const EC2_NAME: Readonly<Record<Architecture, string>> = { amd64: "x86_64", arm64: "arm64" };
-
 /** The version of the image's cloud-init, if it is older than 19.4. */
 export function oldCloudInit({ image, operatingSystem }: Pick<MachineSpec, "image" | "operatingSystem">): string | undefined {
   const version = image._cloudInitVersion ?? operatingSystem.cloudInitVersion;
@@ -67,7 +64,8 @@ export function machineSpec(path: string, options: MachineOptions): MachineSpec 
       fix: "use ExistingHosts, or a newer system",
     });
   }
-  const { rootVolumeSize = Size.gibibytes(20), image = MachineImage._latest(path, operatingSystem) } = options;
+  const architecture = architectureOf(instanceType);
+  const { rootVolumeSize = Size.gibibytes(20), image = MachineImage._latest(path, operatingSystem, architecture) } = options;
   checkValue(path, { instanceType }, INSTANCE_TYPE);
   const meant = correctedType(instanceType);
   if (meant !== undefined) {
@@ -92,8 +90,7 @@ export function machineSpec(path: string, options: MachineOptions): MachineSpec 
       fix: "set keyName, or remove sshCidrs",
     });
   }
-  const architecture = architectureOf(instanceType);
-  const needed = EC2_NAME[architecture];
+  const needed = EC2_ARCHITECTURES[architecture];
   const found = image._architecture ?? needed;
   if (!isUnresolved(found) && !isUnresolved(instanceType) && found !== needed) {
     throw new ConfigurationError(path, {

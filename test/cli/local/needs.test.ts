@@ -98,19 +98,10 @@ describe("on an Arm computer", () => {
     );
   });
 
-  test("one error names all machines, and an instance type and an image that work", () => {
-    const image = {
-      owner: "099720109477",
-      name: "ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-arm64-server-*",
-      architecture: "arm64",
-    };
+  test("one error names all machines, and an instance type that works", () => {
     const check = () => needsOf(cluster(), NO_SOFTWARE, "arm64");
-    expect(check).toThrow(
-      new RegExp(
-        `^instanceType of .*(ZK.*Masters|Masters.*ZK).* t4g.medium, .*"${image.owner}", name: "${image.name.replace("*", "\\*")}"`,
-      ),
-    );
-    const arm = cluster({ instanceType: "t4g.medium", image: mesos.MachineImage.lookup(image) });
+    expect(check).toThrow(/^instanceType of .*(ZK.*Masters|Masters.*ZK).* t4g.medium, and omit image/);
+    const arm = cluster({ instanceType: "t4g.medium" });
     expect(needsOf(arm, NO_SOFTWARE, "arm64").machines).toHaveLength(2);
     expect(() => needsOf(arm, NO_SOFTWARE, "amd64")).toThrow("use one such as t3.medium, and omit image");
   });

@@ -16,3 +16,16 @@ test("Ubuntu images have different owners in GovCloud and China", () => {
   ]);
   expect(ownersOf(OperatingSystem.DEBIAN_12)).toEqual(["136693071363"]);
 });
+
+test.each([
+  ["m7g.large", "ubuntu/images/hvm-ssd-gp3/ubuntu-noble-24.04-arm64-server-*", "arm64", OperatingSystem.UBUNTU_24_04],
+  ["t4g.small", "debian-12-arm64-*", "arm64", OperatingSystem.DEBIAN_12],
+  ["g5.xlarge", "debian-12-amd64-*", "x86_64", OperatingSystem.DEBIAN_12],
+])("the instance type %s selects the vendor's image %s", (instanceType, name, architecture, operatingSystem) => {
+  const stack = newStack();
+  new NodeGroup(stack, "Nodes", { network: newNetwork(stack), size: 1, instanceType, operatingSystem });
+
+  const [{ filter }] = Object.values(Synthesized.of(stack).json.data.aws_ami);
+  expect(filter).toContainEqual({ name: "name", values: [name] });
+  expect(filter).toContainEqual({ name: "architecture", values: [architecture] });
+});
