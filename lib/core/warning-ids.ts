@@ -90,6 +90,7 @@ export const WARNING_IDS = [
   "no-suitable-agent",
   "no-systems-manager-agent",
   "no-zookeeper-exporter",
+  "not-enough-resources",
   "nothing-to-back-up",
   "object-in-text",
   "old-terraform",

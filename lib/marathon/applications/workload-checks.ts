@@ -10,6 +10,7 @@ import { GpuPolicy, gpuRequirements } from "../../workloads/gpu-offers";
 import { AgentRequirements, matchAgents } from "../../workloads/matching-agents";
 import { validatePlacement } from "../../workloads/placement-checks";
 import { matchRoles } from "../../workloads/role-checks";
+import { checkTotalResources } from "../../workloads/total-resources";
 import type { MarathonApi } from "../marathon-api";
 import { sharingFindings } from "../pods/shared-cgroups";
 import { Workload } from "./workload";
@@ -24,7 +25,9 @@ type Service = Pick<MarathonApi, "version" | "options" | "masters" | "features">
 export function checkWorkload(scope: Construct, api: MarathonApi, workload: Workload): void {
   const warnings = checkRoles(scope.node.path, api, workload);
   const roles = api.isImported ? undefined : usableRoles(api, workload);
-  validatePlacement(scope, api.masters, { ...requirementsOf(api, workload), roles }, api.principal);
+  const requirements = { ...requirementsOf(api, workload), roles };
+  validatePlacement(scope, api.masters, requirements, api.principal);
+  checkTotalResources(scope, api.masters, requirements);
   checkLater(scope, () => {
     const { masters } = api;
     const { cgroupSharing, dockerTask, instances, subject } = workload;
