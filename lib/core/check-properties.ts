@@ -4,15 +4,20 @@ import { checkAll, ConfigurationError, ErrorDetails, throwAll } from "./errors";
 import { useOriginsOf } from "./file-origins";
 import { markAsLibraryConstruct } from "./lasting-path";
 import { isPlainObject } from "./plain-object";
-import { example, exported, INTERFACES, isInstance, noun, PRIMITIVES, PropertyTypes } from "./property-types";
+import { howToSet } from "./property-examples";
+import { exported, INTERFACES, isInstance, noun, PRIMITIVES, PropertyTypes } from "./property-types";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
 import { suggest } from "./suggest";
 import { escapeTags } from "./tags";
+import { equivalentOf, fixForUnknown } from "./unknown-properties";
 import { WarningDetails } from "./warning-ids";
 import { warn } from "./warnings";
 
 /** The context key that makes unknown properties an error. */
 const STRICT = "mesos-constructs:strictProperties";
+
+/** It passes options on to its parts, which would report an unknown property again, or even use it. */
+const COMPOSITE = "MesosCluster";
 
 /** Values such as `MachineAccess.ssh()` have no construct yet. The construct that gets the value reports its unknown properties. */
 const UNKNOWN_IN = new WeakMap<object, readonly WarningDetails[]>();
@@ -35,7 +40,7 @@ export function checkProperties<T extends object>(
   checkPackages(construct);
   markAsLibraryConstruct(construct);
   useOriginsOf(construct);
-  const checker = new Checker(construct.node.path);
+  const checker = new Checker(construct.node.path, type === `${COMPOSITE}Props`);
   const checked = checker.check("", type, properties ?? ({} as T));
   checkAll(
     () => report(construct, checker.unknown, checker.errors),
@@ -62,9 +67,12 @@ export function checkArgumentsOf(library: object): void {
       const named = Object.fromEntries(
         parameters.map((parameter, index) => [parameter, parameter.startsWith("...") ? values.slice(index) : values[index]]),
       );
-      const checker = new Checker(`${key}()`);
+      const parent = owner === COMPOSITE ? (this as IConstruct) : undefined;
+      const path = parent !== undefined && typeof values[0] === "string" ? `${parent.node.path}/${values[0]}` : `${key}()`;
+      const checker = new Checker(path, parent !== undefined);
       const checked = checker.check("", key, named);
-      throwAll(checker.errors);
+      // Without the unknown property, the new part could fail with an error that hides the cause.
+      throwAll([...checker.errors, ...(parent === undefined ? [] : strictErrors(parent, path, checker.unknown))]);
       const result = method.apply(
         this,
         parameters.flatMap((each) => (each.startsWith("...") ? checked[each] : [checked[each]])),
@@ -87,9 +95,13 @@ export function checkArgumentsOf(library: object): void {
 
 /** By default, an unknown property is no error, because several constructs can share an object with options. */
 function report(construct: IConstruct, unknown: readonly WarningDetails[], errors: readonly ConfigurationError[] = []): void {
-  const refused = unknown.length > 0 && String(construct.node.tryGetContext(STRICT)) === "true" ? unknown : [];
-  throwAll([...errors, ...refused.map((details) => new ConfigurationError(construct.node.path, details))]);
+  throwAll([...errors, ...strictErrors(construct, construct.node.path, unknown)]);
   unknown.forEach(({ id, what, fix }) => warn(construct, id, `${what}; ${fix}`));
+}
+
+function strictErrors(scope: IConstruct, path: string, unknown: readonly WarningDetails[]): ConfigurationError[] {
+  const isStrict = unknown.length > 0 && String(scope.node.tryGetContext(STRICT)) === "true";
+  return isStrict ? unknown.map((details) => new ConfigurationError(path, details)) : [];
 }
 
 class Checker {
@@ -99,17 +111,22 @@ class Checker {
   /** An error for each missing property and each wrong type. */
   public readonly errors: ConfigurationError[] = [];
 
-  public constructor(private readonly path: string) {}
+  public constructor(
+    private readonly path: string,
+    private readonly dropsUnknown: boolean,
+  ) {}
 
   /** Returns the prepared properties, which are valid only if there are no `errors`. */
   public check<T extends object>(prefix: string, type: string, properties: T): T {
     const types = INTERFACES[type] as PropertyTypes;
     const values = properties as Readonly<Record<string, unknown>>;
-    this.checkNames(prefix, types, values);
-    const changed: Record<string, unknown> = {};
+    const unknown = this.checkNames(prefix, type, values);
+    const changed: Record<string, unknown> = this.dropsUnknown
+      ? Object.fromEntries(unknown.map((name) => [name, undefined]))
+      : {};
     for (const [key, expected] of Object.entries(types)) {
       const name = key.replace("?", "");
-      const value = this.checkType(`${prefix}${name.replace("...", "")}`, expected, values[name] ?? undefined);
+      const value = this.checkType(`${prefix}${name.replace("...", "")}`, expected, values[name] ?? undefined, `${type}.${name}`);
       if (!Object.is(value, values[name])) {
         changed[name] = value;
       }
@@ -129,7 +146,9 @@ class Checker {
         );
   }
 
-  private checkNames(prefix: string, types: PropertyTypes, values: Readonly<Record<string, unknown>>): void {
+  /** Returns the unknown names. */
+  private checkNames(prefix: string, type: string, values: Readonly<Record<string, unknown>>): string[] {
+    const types = INTERFACES[type] as PropertyTypes;
     const isSet = (name: string) => values[name] !== undefined && values[name] !== null;
     const known = Object.keys(types).map((key) => key.replace("?", ""));
     const unset = known.filter((name) => !isSet(name));
@@ -138,22 +157,24 @@ class Checker {
     const unknown = isPlainObject(values) ? Object.keys(values).filter((name) => isSet(name) && !known.includes(name)) : [];
     const misspelled: string[] = [];
     for (const name of unknown) {
-      const meant = unset.find((each) => each.toLowerCase() === name.toLowerCase()) ?? suggest(name, missing);
+      const meant =
+        unset.find((each) => each.toLowerCase() === name.toLowerCase()) ??
+        missing.find((each) => each === equivalentOf(type, name)?.path) ??
+        suggest(name, missing);
       if (meant !== undefined) {
         this.refuse({ what: `there is no property ${prefix}${name}`, fix: `use ${prefix}${meant}` });
         misspelled.push(meant);
         continue;
       }
-      const similar =
-        unset.find((each) => each === SYNONYMS[name]) ?? suggest(name, unset) ?? unset.find((each) => each.startsWith(name));
-      const fix = similar === undefined ? "remove it" : `did you mean ${prefix}${similar}?`;
+      const fix = fixForUnknown(prefix, type, name, unset);
       this.unknown.push({ id: "unknown-property", what: `the property ${prefix}${name} does not exist and has no effect`, fix });
     }
     // An instance of the wrong class is one mistake.
     missing
       .slice(0, isPlainObject(values) ? undefined : 1)
       .filter((name) => !misspelled.includes(name))
-      .forEach((name) => this.refuse({ what: `${prefix}${name} is required`, fix: example(types[name]) }));
+      .forEach((name) => this.refuse({ what: `${prefix}${name} is required`, fix: howToSet(`${type}.${name}`, types[name]) }));
+    return unknown;
   }
 
   private refuse(details: ErrorDetails): void {
@@ -171,9 +192,10 @@ class Checker {
     }
   }
 
-  private checkType(name: string, type: string, value: unknown): unknown {
+  /** @param declaration the interface and the property, such as `NodeGroupProps.size` */
+  private checkType(name: string, type: string, value: unknown, declaration: string): unknown {
     try {
-      return this.prepare(name, type, value);
+      return this.prepare(name, type, value, declaration);
     } catch (error) {
       if (!(error instanceof ConfigurationError)) {
         throw error;
@@ -183,7 +205,7 @@ class Checker {
     }
   }
 
-  private prepare(name: string, type: string, value: unknown): unknown {
+  private prepare(name: string, type: string, value: unknown, declaration: string): unknown {
     if (value === undefined || value === null) {
       return value;
     }
@@ -208,7 +230,7 @@ class Checker {
       // Where an object belongs, somebody can have written a password.
       const isShown = SHOWN.includes(type.replace("[]", "")) ? !isPlainObject(value) : Construct.isConstruct(value);
       const got = isShown && typeof value !== "function" ? value : undefined;
-      const fix = /\.mode$/.test(name) && type === "string" ? 'use octal digits in quotes, such as "0640"' : example(type);
+      const fix = howToSet(declaration, type, value);
       throw new ConfigurationError(this.path, { what: `${name} must be ${noun(type)}`, got, fix });
     }
     if (item !== undefined) {
@@ -216,14 +238,16 @@ class Checker {
         if (each === undefined || each === null) {
           this.refuse({ what: `${name}[${index}] must be ${noun(item)}, not ${each}`, fix: "remove it from the list" });
         }
-        return this.checkType(`${name}[${index}]`, item, each);
+        return this.checkType(`${name}[${index}]`, item, each, declaration);
       });
     }
     if (entry !== undefined) {
       // Terraform converts numbers in maps of text, such as tags.
       Object.entries(value).forEach(([key, each]) => entry === "string" && this.checkText(`${name}.${key}`, each));
       const map = mapValues(value as object, (key, each) =>
-        PRIMITIVES.includes(entry) && !isScalarReference(each) ? each : this.checkType(`${name}.${key}`, entry, each),
+        PRIMITIVES.includes(entry) && !isScalarReference(each)
+          ? each
+          : this.checkType(`${name}.${key}`, entry, each, declaration),
       );
       return /(^|\.)tags$/.test(name) ? escapeTags(map) : map;
     }
@@ -239,16 +263,6 @@ class Checker {
 
 /** The properties whose owners reject an explicit `undefined`, because their default would disrupt a running cluster. */
 const KEEPS_UNDEFINED: Readonly<Record<string, string | undefined>> = { ClosedClusterOptions: "step" };
-
-/** Names that other tools, or other constructs, have for our properties. */
-const SYNONYMS: Readonly<Record<string, string>> = {
-  count: "size",
-  memory: "mem",
-  command: "cmd",
-  ami: "image",
-  spot: "capacity",
-  clientCidrs: "cidrBlocks",
-};
 
 const SHOWN = [...PRIMITIVES, "Duration", "Size"];
 

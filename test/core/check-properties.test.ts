@@ -33,7 +33,7 @@ test.each([
     { cidrBlock: "10.0.0.0/16", availabilityZones: ["eu-west-1a"], domainname: "x" },
     "there is no property domainname; use domainName",
   ],
-  [{ ...NETWORK, domainName: undefined }, 'domainName is required; use text in quotes, such as "name"'],
+  [{ ...NETWORK, domainName: undefined }, 'domainName is required; use text in quotes, such as "mesos.example.internal"'],
   [{ ...NETWORK, availabilityZones: ["eu-west-1"] }, "availabilityZones[0] must be the name of an availability zone"],
   [{ ...NETWORK, cidrBlock: 10 }, "cidrBlock must be a string, got 10; use text in quotes"],
   [{ ...NETWORK, availabilityZones: "eu-west-1a" }, 'availabilityZones must be a list, got "eu-west-1a"; use a list'],

@@ -1,0 +1,64 @@
+/** Finds the property that a user means by a name that an interface lacks. */
+import { FOREIGN_NAMES } from "./foreign-names";
+import { isPlainObject } from "./plain-object";
+import { INTERFACES, PropertyTypes } from "./property-types";
+import { suggest } from "./suggest";
+
+/** A path such as `container.docker.image`, or advice if the interface has no such property. */
+interface Equivalent {
+  readonly path?: string;
+  readonly example?: string;
+  readonly advice?: string;
+}
+
+/** The properties that hold the options of a construct's parts, with the likeliest part first. */
+const PARTS: Readonly<Record<string, readonly string[] | undefined>> = {
+  MesosClusterProps: ["machineDefaults", "agents", "masters", "traefik", "marathon", "zooKeeper", "metrics"],
+};
+
+/**
+ * Returns the fix for an unknown property.
+ *
+ * @param prefix path of the object that has it, such as `options.`
+ * @param unset the properties that a misspelled name can stand for
+ */
+export function fixForUnknown(prefix: string, type: string, name: string, unset: readonly string[]): string {
+  const { path, example, advice } = equivalentOf(type, name) ?? equivalentInParts(type, name) ?? {};
+  if (advice !== undefined) {
+    return advice;
+  }
+
+  const meant = path ?? suggest(name, unset) ?? unset.find((each) => each.startsWith(name));
+  if (meant === undefined) {
+    return "remove it";
+  }
+  return `did you mean ${prefix}${meant}?${example === undefined ? "" : ` Use a value such as ${example}`}`;
+}
+
+/** What an interface has in place of a name from a different tool. */
+export function equivalentOf(type: string, name: string): Equivalent | undefined {
+  const has = (path: string) => typeAt(type, path) !== undefined;
+  return FOREIGN_NAMES.filter(({ names, beside }) => names.includes(name) && (beside === undefined || has(beside)))
+    .map(({ ours, example, advice }) => ({ path: ours?.find(has), example, advice }))
+    .find(({ path, advice }) => (path ?? advice) !== undefined);
+}
+
+function equivalentInParts(type: string, name: string): Equivalent | undefined {
+  for (const part of PARTS[type] ?? []) {
+    const options = String(typeAt(type, part));
+    const found = typeAt(options, name) === undefined ? equivalentOf(options, name) : { path: name };
+    if (found !== undefined) {
+      return { ...found, path: found.path && `${part}.${found.path}` };
+    }
+  }
+  return undefined;
+}
+
+/** The type of the property at a path such as `routes[].host`, if an interface has it. */
+export function typeAt(type: string, path: string): string | undefined {
+  const [name, ...rest] = path.replaceAll("[]", "").split(".");
+  const members = INTERFACES[type.replace("[]", "")];
+  const entries = isPlainObject(members) ? Object.entries(members as PropertyTypes) : [];
+  const found = entries.find(([key]) => key.replace("?", "") === name)?.[1];
+  return found === undefined || rest.length === 0 ? found : typeAt(found, rest.join("."));
+}

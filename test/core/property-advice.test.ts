@@ -1,0 +1,83 @@
+import { Testing } from "cdktf";
+import { Construct } from "constructs";
+import { MesosCluster } from "../../lib";
+import { checkProperties } from "../../lib/core/check-properties";
+import { FOREIGN_NAMES } from "../../lib/core/foreign-names";
+import { INTERFACES } from "../../lib/core/property-types";
+import { typeAt } from "../../lib/core/unknown-properties";
+import { newStack, warnings } from "../support/cluster";
+
+const strictStack = () => newStack("test", Testing.app({ context: { "mesos-constructs:strictProperties": true } }));
+const check = (type: string, props: object) => () => checkProperties(new Construct(strictStack(), "Part"), type, props);
+
+describe("a name from the AWS CDK", () => {
+  test.each([
+    ["MarathonApplicationProps", "image", "container.docker.image?"],
+    ["MarathonApplicationProps", "environment", "env?"],
+    ["MarathonApplicationProps", "desiredCount", "instances?"],
+    ["MarathonApplicationProps", "memoryLimitMiB", "mem? Use a value such as Size.mebibytes(512)"],
+    ["MarathonApplicationProps", "cpu", "cpus? Use a value such as 0.25 for 256 CPU units"],
+    ["MarathonApplicationProps", "containerPort", "container.portMappings?"],
+    ["MetronomeJobProps", "image", "docker.image?"],
+    ["JenkinsAgentTemplate", "image", "dockerImage?"],
+    ["MesosAgentPoolProps", "minCapacity", "scaling? Use a value such as AgentScaling.between(1, 10)"],
+    ["MesosAgentPoolProps", "maxCapacity", "scaling?"],
+    ["MesosAgentPoolProps", "vpc", "network?"],
+    ["NodeGroupProps", "minCapacity", "size?"],
+    ["ZooKeeperEnsembleProps", "machineImage", "image?"],
+    ["MesosClusterProps", "vpc", "network?"],
+    ["MesosClusterProps", "defaultCapacity", "agents.size?"],
+    ["MesosClusterProps", "instanceType", "agents.instanceType?"],
+    ["MesosClusterProps", "tags", "machineDefaults.tags?"],
+    ["MesosClusterProps", "domainName", "traefik.publicHttps.domainName?"],
+  ])("in %s, %s leads to %s", (type, name, advice) => {
+    expect(check(type, { [name]: 1 })).toThrow(`${name} does not exist and has no effect; did you mean ${advice}`);
+  });
+
+  test("leads to a different construct if no property corresponds to it", () => {
+    expect(check("NodeGroupProps", { userData: "" })).toThrow("with a MachineContent");
+  });
+
+  test("is one error if it stands for a required property", () => {
+    expect(check("NodeGroupProps", { vpc: {} })).toThrow(/^\[test\/Part\] there is no property vpc; use network$/);
+  });
+
+  test("leads only to properties that exist", () => {
+    const paths = FOREIGN_NAMES.flatMap(({ ours = [], beside = [] }) => [ours, beside].flat());
+    expect(paths.filter((path) => !Object.keys(INTERFACES).some((type) => typeAt(type, path)))).toEqual([]);
+  });
+
+  test("gets one warning in a MesosCluster, which names the short form", () => {
+    const stack = newStack();
+    const cluster = new MesosCluster(stack, "Cluster", { name: "prod", agents: { desiredSize: 5 } as never });
+    cluster.addApplication("Shop", { image: "shop:1", containerPort: 80 } as never);
+
+    expect(warnings(stack).filter((warning) => warning.includes("does not exist"))).toEqual([
+      expect.stringMatching(/^test\/Cluster: .* did you mean agents\.size\?/),
+      expect.stringMatching(/^test\/Cluster\/Shop: .* did you mean options\.port\?/),
+    ]);
+  });
+
+  test("is refused before a method of a strict MesosCluster misses the value", () => {
+    const cluster = new MesosCluster(strictStack(), "Cluster", { name: "prod" });
+    expect(() => cluster.addJob("Report", { command: "./report" } as never)).toThrow(
+      /^\[test\/Cluster\/Report\] .* did you mean options\.cmd\?/,
+    );
+  });
+});
+
+test.each([
+  ["NodeGroupProps", { backup: true }, "backup must be an object; use {} for the defaults, or an object with any of"],
+  ["NodeGroupProps", { backup: false }, "ignoreDefaults: [DefaultSetting.BACKUP]"],
+  ["NodeGroupProps", { size: "5" }, "use a number without quotes, such as 5"],
+  ["NodeGroupProps", { rootVolumeSize: 50 }, "use Size.gibibytes(50)"],
+  ["NodeGroupProps", { instanceType: {} }, 'such as "m6i.large"'],
+  ["ClusterNetworkProps", {}, 'cidrBlock is required; use text in quotes, such as "10.20.0.0/16"'],
+  ["ClusterNetworkProps", {}, 'availabilityZones is required; use a list, such as ["eu-west-1a"]'],
+  ["MarathonApplicationProps", {}, 'id is required; use text in quotes, such as "/shop"'],
+  ["MetronomeJobProps", { schedule: "@daily" }, 'use an object, such as { cron: "0 3 * * *" }'],
+  ["JenkinsMesosProps", {}, 'agentTemplates is required; use a list, such as [{ label: "java" }]'],
+  ["JenkinsMesosProps", {}, "administrator is required; use an object, such as { password: Secret.fromParameter() }"],
+])("the error for %s with %j has an example that suits the property", (type, props, message) => {
+  expect(check(type, props)).toThrow(message);
+});
