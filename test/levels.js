@@ -201,6 +201,7 @@ const CI = [
   ...inFolder("testing", ["cluster-text", "compact-text", "scaling", "settings", "synthesized-cluster"]),
   ...inFolder("traefik", [
     "application-routes",
+    "http-clients",
     "labels-and-flags",
     "secrets",
     "silent-agents",

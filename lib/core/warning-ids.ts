@@ -136,6 +136,7 @@ export const WARNING_IDS = [
   "traefik-in-one-zone",
   "traefik-name-clash",
   "traefik-on-cluster-machines",
+  "traefik-without-clients",
   "trusts-missing-snapshot",
   "unauthenticated-frameworks",
   "uncompared-instance-types",

@@ -25,10 +25,17 @@ type EgressToCidrProps = Omit<ConnectionRuleProps, "to"> & { readonly cidrBlock:
 
 type Visitor = (scope: Construct, props: ConnectionRuleProps) => void;
 
-const REGISTRIES = new WeakMap<object, { readonly rules: Array<Parameters<Visitor>>; readonly visitors: Visitor[] }>();
+interface Registry {
+  readonly rules: Array<Parameters<Visitor>>;
+  readonly visitors: Visitor[];
+  /** The rules of `byDefault()`, by `keyOf()`. */
+  readonly defaults: Map<string, Parameters<Visitor>>;
+}
 
-function registryOf({ node: { root } }: Construct) {
-  const registry = REGISTRIES.get(root) ?? { rules: [], visitors: [] };
+const REGISTRIES = new WeakMap<object, Registry>();
+
+function registryOf({ node: { root } }: Construct): Registry {
+  const registry: Registry = REGISTRIES.get(root) ?? { rules: [], visitors: [], defaults: new Map() };
   REGISTRIES.set(root, registry);
   return registry;
 }
@@ -51,6 +58,7 @@ export class ConnectionRule extends Construct {
       ConnectionRule.withoutGroups(scope, props, from._peer, to._peer);
       return;
     }
+    ConnectionRule.removeDefault(scope, props);
     if (registerUnique(scope, "edge", from.securityGroupId, to.securityGroupId, port.toString()) !== undefined) {
       return;
     }
@@ -72,6 +80,19 @@ export class ConnectionRule extends Construct {
     followNetwork(to._scope, target ?? source);
     followNetwork(egress, source ?? target);
     followNetwork(ingress, target ?? source);
+  }
+
+  /**
+   * Like `between()`, but the user's rule for the same connection wins, even a later one. A deployed rule must keep its address, because
+   * Terraform can create the new one first, and AWS rejects it as a duplicate.
+   */
+  public static byDefault(scope: Construct, props: ConnectionRuleProps): void {
+    const { rules, defaults } = registryOf(scope);
+    const key = keyOf(props);
+    if (!rules.some(([, rule]) => keyOf(rule) === key)) {
+      ConnectionRule.between(scope, props);
+      defaults.set(key, [scope, props]);
+    }
   }
 
   /** Visits each connection between two components of an app, also those that the app adds later. */
@@ -144,6 +165,15 @@ export class ConnectionRule extends Construct {
     });
   }
 
+  private static removeDefault(scope: Construct, props: ConnectionRuleProps): void {
+    const { defaults } = registryOf(scope);
+    const rule = defaults.get(keyOf(props));
+    if (rule !== undefined) {
+      defaults.delete(keyOf(props));
+      ConnectionRule.remove(...rule);
+    }
+  }
+
   /** If one end has a security group, its rules use the addresses of the other end. */
   private static withoutGroups(scope: Construct, edge: ConnectionRuleProps, from: Peer, to: Peer): void {
     if ("cidrBlocks" in from && "securityGroupId" in to) {
@@ -177,6 +207,10 @@ export class ConnectionRule extends Construct {
 
 function ruleOf({ fromPort, toPort, protocol }: Port, description: string) {
   return { fromPort, toPort, ipProtocol: protocol, description: textOrTemplate(description) };
+}
+
+function keyOf({ from, to, port }: ConnectionRuleProps): string {
+  return JSON.stringify([from._peer, to._peer, port.toString()]);
 }
 
 function edgeId({ from, to, port }: ConnectionRuleProps): string {

@@ -1,9 +1,9 @@
 import lt from "semver/functions/lt";
 import { WarningDetails } from "../core/warning-ids";
 import { isUnresolved } from "../machine/unresolved";
-import { Proxy, Served, TcpProxy } from "../marathon/applications/proxies";
+import { Proxy, Served } from "../marathon/applications/proxies";
 import { PUBLIC_LABEL } from "../marathon/applications/route-labels";
-import { publicLabel } from "../marathon/applications/route-model";
+import { publicLabel, RouteModel } from "../marathon/applications/route-model";
 import { isUnroutedDatabase, Workload } from "../marathon/applications/workload";
 import { IMesosMasters } from "../mesos/cluster";
 import { definitionWarnings, unusableLabels } from "./label-checks";
@@ -19,12 +19,18 @@ const LABEL_OF_2 = /^traefik\.((http|tcp|udp)\.(routers|services|middlewares)|ma
 const LABEL_OF_BOTH = /^traefik\.(enable|tags)$/;
 
 /** Describes Traefik to the applications of its Marathon. */
-export function traefikProxy(model: TraefikModel, masters: IMesosMasters, definitions: Definitions, tcp: TcpProxy): Proxy {
+export function traefikProxy(
+  model: TraefikModel,
+  masters: IMesosMasters,
+  definitions: Definitions,
+  { tcp, admit }: Pick<Proxy, "tcp" | "admit">,
+): Proxy {
   const hasUsableLabels = (each: Workload) =>
     isVersion2(model.version) && isEnabled(model, each) && unusableLabels(model, each).length === 0;
   return {
     usesAgents: model.marathon.forceTaskHostname === true,
     tcp,
+    admit,
     defaultHost: (id, internetFacing) => (internetFacing ? publicHost(model, id) : privateHost(model, id)),
     checkPublicHost: (host, subject) => model.publicHttps && checkPublicHost(model.publicHttps, host, subject),
     serve: (application) => serve(model, masters, application),
@@ -40,8 +46,8 @@ export function traefikProxy(model: TraefikModel, masters: IMesosMasters, defini
 
 /** The addresses at which Traefik serves an application, as far as the stack shows them. */
 function serve(model: TraefikModel, masters: IMesosMasters, application: Workload): Served {
-  const { forceTaskHostname, constraints } = model.marathon;
-  const { labels, network, subject, portCount = 0 } = application;
+  const { forceTaskHostname } = model.marathon;
+  const { network, subject } = application;
   if (!isEnabled(model, application)) {
     return { urls: [], warnings: disabledWarnings(application) };
   }
@@ -52,10 +58,7 @@ function serve(model: TraefikModel, masters: IMesosMasters, application: Workloa
     ...publicWarnings(model, application),
     ...tcpWarnings(model, application),
   ];
-  const portLabel = isVersion2(model.version) ? /^traefik\.http\.services\..*\.port$/i : /^traefik\.port$/;
-  const hasPort = portCount > 0 || Object.keys(labels).some((name) => portLabel.test(name));
-  // With constraints or a template, only Traefik knows what it serves.
-  if (unusable.length > 0 || !hasPort || constraints !== undefined || model.template !== undefined) {
+  if (unusable.length > 0 || !hasPort(model, application) || decidesAtRunTime(model)) {
     return { urls: [], warnings };
   }
   const offered = application.image === "docker" ? [] : masters._pools.all.flatMap(({ _offer }) => _offer?.cniNetworks ?? []);
@@ -90,6 +93,26 @@ function serve(model: TraefikModel, masters: IMesosMasters, application: Workloa
     // An application without routes may need no address.
     warnings: tooLong.length > 0 && application.routes !== undefined ? [...warnings, withoutName] : warnings,
   };
+}
+
+function hasPort(model: TraefikModel, { labels, portCount = 0 }: Workload): boolean {
+  const portLabel = isVersion2(model.version) ? /^traefik\.http\.services\..*\.port$/i : /^traefik\.port$/;
+  return portCount > 0 || Object.keys(labels).some((name) => portLabel.test(name));
+}
+
+/** With constraints or a template, only Traefik knows what it serves. */
+export function decidesAtRunTime({ marathon, template }: TraefikModel): boolean {
+  return marathon.constraints !== undefined || template !== undefined;
+}
+
+/** The HTTP routes that this Traefik can have for an application, including its default route, unless it looks like a database. */
+export function httpRoutesOf(model: TraefikModel, application: Workload): Array<Pick<RouteModel, "internetFacing">> {
+  if (!isEnabled(model, application) || !hasPort(model, application) || isUnroutedDatabase(application)) {
+    return [];
+  }
+
+  const { labels, routes = [{ internetFacing: PUBLIC_LABEL in labels }] } = application;
+  return routes.filter(({ internetFacing }) => !internetFacing || model.publicHttps !== undefined);
 }
 
 /** The label traefik.enable=false, or empty routes, show that the user wants no route. */

@@ -93,6 +93,6 @@ export class TcpClients implements TcpProxy {
   }
 }
 
-function canRun(pool: IMesosAgentPool, client: Workload): boolean {
+export function canRun(pool: IMesosAgentPool, client: Workload): boolean {
   return matchAgents([pool], client).agents.length > 0;
 }

@@ -9,7 +9,7 @@ import { isListToken } from "../core/tokens";
 import { warn } from "../core/warnings";
 import { MachineRole } from "../machine/machine-fragment";
 import { isUnresolved } from "../machine/unresolved";
-import { applicationsBehind } from "../marathon/applications/proxies";
+import { applicationsBehind, Proxy } from "../marathon/applications/proxies";
 import { IMarathonService } from "../marathon/marathon-service";
 import { CLUSTER_SERVICES } from "../mesos/cluster-services";
 import { vpcBlocks } from "../network/addresses";
@@ -30,6 +30,7 @@ import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { dnsmasqRole } from "./dnsmasq-role";
 import { flagWarnings } from "./flag-checks";
+import { HttpClients } from "./http-clients";
 import { Definitions } from "./label-definitions";
 import { MarathonAccess } from "./marathon-access";
 import { PublicEntrance } from "./public-entrance";
@@ -188,15 +189,9 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     access.connect(this.machineConnections);
     this.connect(model, props);
     const hasZone = props.privateZone ?? network !== undefined;
-    const tcp = new TcpClients(this, {
-      ports: model.tcpPorts,
-      masters: marathon.masters,
-      entrance: this.connections,
-      resolvesOn: ({ _machines }) =>
-        (hasZone && _machines.aws !== undefined) || [_machines, _machines.whole].some((each) => this.resolving.has(each)),
-    });
-    applicationsBehind(proxies).forEach((application) => tcp.admit(application));
-    proxies.push(traefikProxy(model, marathon.masters, definitions, tcp));
+    const proxy = traefikProxy(model, marathon.masters, definitions, this.clients(model, props, hasZone));
+    applicationsBehind(proxies).forEach((application) => proxy.admit(application));
+    proxies.push(proxy);
     const { publicHttps } = model;
     this._publicBalancer = publicHttps && this.publish(publicHttps, network);
     this.publicLoadBalancerDnsName = this._publicBalancer?.dnsName;
@@ -269,6 +264,24 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     }
     installDnsmasq(nodes, path, this.domain, addresses);
     this.resolving.add(nodes._machines);
+  }
+
+  private clients(model: TraefikModel, props: TraefikDiscoveryProps, hasZone: boolean): Pick<Proxy, "tcp" | "admit"> {
+    const { marathon, clientCidrs, securityGroupId, loadBalancer } = props;
+    const tcp = new TcpClients(this, {
+      ports: model.tcpPorts,
+      masters: marathon.masters,
+      entrance: this.connections,
+      resolvesOn: ({ _machines }) =>
+        (hasZone && _machines.aws !== undefined) || [_machines, _machines.whole].some((each) => this.resolving.has(each)),
+    });
+
+    const { aws } = this.nodes._machines;
+    const hasOwnGroups = securityGroupId !== undefined || (aws?.spec.options.securityGroupIds ?? []).length > 0;
+    const hasUnknownRules = aws === undefined || (hasOwnGroups && loadBalancer !== true);
+    const http = new HttpClients(this, { model, marathon, entrance: this.connections, hasUnknownRules, clientCidrs });
+
+    return { tcp, admit: (application) => [tcp, http].forEach((clients) => clients.admit(application)) };
   }
 
   private publish(model: PublicModel, known: IClusterNetwork | undefined): ApplicationLoadBalancer {

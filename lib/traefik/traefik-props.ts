@@ -272,9 +272,9 @@ export interface TraefikDiscoveryOptions extends MachineOptions, DaemonProcessPr
   readonly apiPort?: number;
 
   /**
-   * IPv4 networks that can send HTTP requests to the applications.
+   * IPv4 networks that can send HTTP requests to the private routes. If nothing can reach these routes, synthesis warns, unless this is `[]`.
    *
-   * @default - none; `connections.allowFrom()` allows other components
+   * @default - none; an application's `dependencies` allow its agents, and `connections.allowFrom()` allows other components
    */
   readonly clientCidrs?: string[];
 

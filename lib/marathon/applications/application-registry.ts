@@ -67,6 +67,11 @@ export class ApplicationRegistry {
     return [...all].map((each) => ({ application: this.workloads.get(each) as Workload, isNamed: named.includes(each) }));
   }
 
+  /** The applications that wait for this one, or for a group that contains it. */
+  public dependentsOf(id: string): Workload[] {
+    return [...this.dependents.at(id), ...this.dependents.above(id)].flatMap((each) => this.workloads.get(each) ?? []);
+  }
+
   /** Adds an application or a pod. */
   public addApplication(path: string, id: string): void {
     this.checkOutsideGroups({ path, id });

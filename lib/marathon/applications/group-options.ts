@@ -3,7 +3,7 @@ import { MarathonApplicationOptions } from "./application-options";
 /** An application in a group. */
 export interface MarathonGroupedApplication extends MarathonApplicationOptions {
   /**
-   * IDs of applications and groups that must be healthy before this application starts.
+   * IDs of applications and groups that must be healthy before this application starts. They open ports like those of a `MarathonApplication`.
    *
    * @default - none
    */
@@ -37,7 +37,8 @@ export interface MarathonInnerGroup {
   readonly groups?: MarathonInnerGroup[];
 
   /**
-   * IDs of applications and groups that must be healthy before any application of the group starts.
+   * IDs of applications and groups that must be healthy before any application of the group starts. If one has a private HTTP route, the
+   * library opens Traefik's HTTP ports to the pools that can run the group's applications.
    *
    * @default - none
    */

@@ -41,7 +41,10 @@ export interface MarathonApplicationProps extends MarathonApplicationOptions, Ma
    * Applications that must be healthy before this one starts, and that stop after it. To wait for a Terraform resource, such as a database, use
    * `dependsOn` instead.
    *
-   * If one has a route with `tcpPort`, the library opens that port to the agent pools that can run this application. It also sets two variables,
+   * If one has a private HTTP route, the library opens Traefik's HTTP ports to the agent pools that can run this application. All tasks of these
+   * pools can then reach all private HTTP routes. This app must define both the dependency and Traefik.
+   *
+   * If one has a route with `tcpPort`, the library opens that port to the same pools. It also sets two variables,
    * unless you set them: `SHOP_DB_HOST` and `SHOP_DB_PORT` for the application `/shop/db`.
    *
    * @default - none

@@ -55,7 +55,8 @@ export interface MarathonGroupProps extends MarathonDeploymentOptions {
 
   /**
    * Groups that must be healthy before any application of this group starts, and that stop after it. To wait for a Terraform resource, such as a
-   * database, use `dependsOn` instead.
+   * database, use `dependsOn` instead. If one contains a private HTTP route, the library opens Traefik's HTTP ports to the pools that can run this
+   * group's applications.
    *
    * @default - none
    */

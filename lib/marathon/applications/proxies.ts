@@ -12,6 +12,8 @@ export interface Proxy {
   /** Whether it connects to the ports on the agents, even if tasks have their own addresses. */
   readonly usesAgents: boolean;
   readonly tcp: TcpProxy;
+  /** Opens the ports that `dependencies` from and to an application need. */
+  admit(application: Workload): void;
   /** The name of an application. Undefined for the internet, if the proxy is private. */
   defaultHost(id: string, internetFacing: boolean): string | undefined;
   /** Why clients on the internet cannot use a host name. */
@@ -27,8 +29,6 @@ export interface TcpProxy {
   readonly ports: readonly number[];
   /** Where clients connect to. */
   readonly entrance: Connections;
-  /** Opens the ports that an application connects to. */
-  admit(client: Workload): void;
   /** Why a client could not connect to an address on one of these ports. */
   check(client: Workload, address: TcpAddress): Findings;
 }
@@ -63,7 +63,7 @@ export function addToRouting(
 ): () => Findings {
   if (!isPod) {
     applicationsBehind(proxies).push(workload);
-    proxies.forEach(({ tcp }) => tcp.admit(workload));
+    proxies.forEach((proxy) => proxy.admit(workload));
   }
   return () => {
     const { errors, warnings = [] }: Findings = isPod ? { errors: [] } : checkRouting(proxies, workload, isImported);

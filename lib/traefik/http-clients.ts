@@ -1,0 +1,136 @@
+import { Construct } from "constructs";
+import { VpcSecurityGroupIngressRule } from "../core/aws";
+import { checkLater } from "../core/check-later";
+import { TerraformStack } from "../core/terraform";
+import { hasToken } from "../core/tokens";
+import { WarningDetails } from "../core/warning-ids";
+import { applicationsBehind } from "../marathon/applications/proxies";
+import { Workload } from "../marathon/applications/workload";
+import { IMarathonService } from "../marathon/marathon-service";
+import { IMesosAgentPool } from "../mesos/cluster";
+import { ConnectionRule } from "../network/connection-rule";
+import { Connections } from "../network/connections";
+import { Port } from "../network/port";
+import { covers, portsOf } from "../network/port-ranges";
+import { decidesAtRunTime, httpRoutesOf } from "./routes";
+import { canRun } from "./tcp-clients";
+import { entryPointPorts, TraefikModel } from "./traefik-model";
+
+export interface HttpClientsProps {
+  readonly model: TraefikModel;
+  readonly marathon: IMarathonService;
+  /** Where clients connect to. */
+  readonly entrance: Connections;
+  /** Whether the user's security groups or firewalls can have rules that this app does not know. */
+  readonly hasUnknownRules: boolean;
+  readonly clientCidrs?: readonly string[];
+}
+
+/**
+ * Opens Traefik's HTTP ports to the agent pools that can run a caller, in any order of creation. A caller is an application that depends on one
+ * with a private route.
+ */
+export class HttpClients {
+  private readonly callers = new Set<Workload>();
+
+  /** The pools without a caller, each with the scope for its rules. */
+  private readonly closedPools = new Map<IMesosAgentPool, Construct>();
+
+  public constructor(
+    private readonly traefik: Construct,
+    private readonly props: HttpClientsProps,
+  ) {
+    props.marathon.masters._pools.forEach(traefik, (scope, pool) => {
+      this.closedPools.set(pool, this.ruleScope(pool, scope));
+      this.callers.forEach((caller) => this.connect(caller));
+    });
+
+    checkLater(traefik, () => ({ warnings: props.hasUnknownRules ? [] : [this.unconnectedCaller() ?? this.withoutClients()] }));
+  }
+
+  /** Connects an application to its dependencies, and earlier applications to it. */
+  public admit(application: Workload): void {
+    const contents = this.props.marathon._api?.contents;
+    const calls = contents?.dependenciesOf(application.id).some((each) => this.hasPrivateRoute(each.application)) === true;
+    const earlier = this.hasPrivateRoute(application) ? (contents?.dependentsOf(application.id) ?? []) : [];
+
+    for (const caller of [...(calls ? [application] : []), ...earlier].filter((each) => !this.callers.has(each))) {
+      this.callers.add(caller);
+      this.connect(caller);
+    }
+  }
+
+  private hasPrivateRoute(application: Workload): boolean {
+    return httpRoutesOf(this.props.model, application).some(({ internetFacing }) => !internetFacing);
+  }
+
+  /**
+   * Prefers the scope of `allowFrom()`, so that users can add or remove that call without replacing the rule. Traefik's stack must not refer to
+   * a pool in a later stack.
+   */
+  private ruleScope(pool: IMesosAgentPool, createdLast: Construct): Construct {
+    const isInLaterStack = TerraformStack.of(createdLast) !== TerraformStack.of(this.traefik);
+    return isInLaterStack && hasToken(JSON.stringify(pool.connections._peer)) ? createdLast : this.props.entrance._scope;
+  }
+
+  private connect(caller: Workload): void {
+    const { model, entrance } = this.props;
+    // Such a Traefik may serve only other applications, which the caller must not reach.
+    if (decidesAtRunTime(model)) {
+      return;
+    }
+
+    for (const [pool, scope] of [...this.closedPools].filter(([each]) => canRun(each, caller))) {
+      this.closedPools.delete(pool);
+      const rule = { from: pool.connections, to: entrance, description: "tasks to HTTP routes" };
+      entryPointPorts(model).forEach((port) => ConnectionRule.byDefault(scope, { ...rule, port: Port.tcp(port) }));
+    }
+  }
+
+  private unconnectedCaller(): WarningDetails | undefined {
+    const { model, marathon } = this.props;
+    const [reason, fix] = decidesAtRunTime(model)
+      ? [
+          "Traefik's constraints or template decide what it serves",
+          "call its connections.allowFrom() for the agents and its ports",
+        ]
+      : ["this app has no agent pool for it", "import its agents with MesosAgentPool.fromMesosAgentPoolAttributes()"];
+    const openPools = marathon.masters._pools.all.filter((pool) => !this.closedPools.has(pool));
+    const caller = [...this.callers].find((each) => !openPools.some((pool) => canRun(pool, each)));
+
+    return caller === undefined || this.hasInboundRule()
+      ? undefined
+      : {
+          id: "dependency-without-connection",
+          what: `dependencies of ${caller.subject} open no HTTP route, because ${reason}`,
+          fix,
+        };
+  }
+
+  private withoutClients(): WarningDetails | undefined {
+    const { model, marathon, clientCidrs } = this.props;
+    // Every worker has a default route, which matters only if Traefik has no other purpose.
+    const isOnlyPrivate = model.publicHttps === undefined && model.tcpPorts.length === 0;
+    const routed = applicationsBehind(marathon._api?.proxies ?? []).find(
+      (each) => this.hasPrivateRoute(each) && (isOnlyPrivate || each.routes !== undefined),
+    );
+    if (routed === undefined || clientCidrs !== undefined || this.hasInboundRule()) {
+      return undefined;
+    }
+
+    return {
+      id: "traefik-without-clients",
+      what: `no client can reach the private routes, such as that of ${routed.subject}`,
+      fix: "set clientCidrs to your clients' networks, or add the application to the dependencies of its callers",
+    };
+  }
+
+  private hasInboundRule(): boolean {
+    const { model, entrance } = this.props;
+    return this.traefik.node.root.node
+      .findAll()
+      .filter((each): each is VpcSecurityGroupIngressRule => each instanceof VpcSecurityGroupIngressRule)
+      .filter((rule) => rule.securityGroupIdInput === entrance.securityGroupId)
+      .some((rule) => entryPointPorts(model).some((port) => covers(portsOf(rule), port)));
+  }
+}
