@@ -148,6 +148,7 @@ const CI = [
   ...inFolder("marathon/files", ["application-file", "invalid-definitions", "round-trip"]),
   "marathon/options/resolve-options",
   "mesos/agent-info",
+  "mesos/harmful-defaults",
   ...inFolder("mesos/acls", ["acls-of-daemons", "acls-properties", "catalogue"]),
   ...inFolder("mesos/agents", ["agent-lifecycle", "task-output-limit"]),
   "mesos/closed/closed-cluster",

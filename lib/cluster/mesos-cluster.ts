@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { Warnings } from "../core/warnings";
 import { JenkinsMesos } from "../jenkins";
 import { MarathonApplication, MarathonService } from "../marathon";
 import { ClusterSecurity, MesosAgentPool, MesosAgentPoolOptions, MesosMasters } from "../mesos";
@@ -229,12 +230,16 @@ export class MesosCluster extends Construct {
   }
 
   private createMetrics(): MesosMetrics {
-    const { alarmActions, metrics = {} } = this.props;
+    const { alarmActions, metrics = {}, trial } = this.props;
+    if (trial === true) {
+      Warnings.of(this).acknowledge("alarms-without-actions");
+    }
+
     const hasAlarms = metrics.destinations === undefined || (alarmActions ?? metrics.alarms) !== undefined;
     return new MesosMetrics(this, "Metrics", {
       destinations: [MetricsDestination.cloudWatch()],
       ...metrics,
-      alarms: hasAlarms ? { alarmActions, agentDisks: true, ...metrics.alarms } : undefined,
+      alarms: hasAlarms ? { alarmActions, agentDisks: true, serviceDisks: true, ...metrics.alarms } : undefined,
       masters: this.masters,
     });
   }

@@ -1,8 +1,8 @@
 import { Construct } from "constructs";
 import { ConfigurationError, ErrorDetails } from "./errors";
 import { useOriginsOf } from "./file-origins";
-import { WarningDetails } from "./warning-ids";
-import { warn } from "./warnings";
+import { WarningDetails, WarningId } from "./warning-ids";
+import { isAcknowledged, warn } from "./warnings";
 
 /** The results of a check. */
 export interface Findings {
@@ -28,4 +28,24 @@ export function checkLater(scope: Construct, check: () => Findings): void {
     return errors.flatMap((details) => (details === undefined ? [] : textOf(details)));
   };
   scope.node.addValidation({ validate });
+}
+
+const warned = new WeakMap<object, Set<WarningId>>();
+
+/**
+ * Runs a check at the end of the synthesis. Of all constructs with the same subject, only the first one shows its warning.
+ *
+ * @param subject what the constructs share, such as their machines or their cluster
+ */
+export function warnOnce(scope: Construct, subject: object, check: () => WarningDetails | undefined): void {
+  checkLater(scope, () => {
+    const warning = check();
+    const shown = warned.get(subject) ?? new Set<WarningId>();
+    if (warning === undefined || shown.has(warning.id) || isAcknowledged(scope, warning.id)) {
+      return {};
+    }
+
+    warned.set(subject, shown.add(warning.id));
+    return { warnings: [warning] };
+  });
 }

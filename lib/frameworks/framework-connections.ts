@@ -6,6 +6,7 @@ import { checkFrameworkRegistration } from "../mesos/acls/registration";
 import { IMesosMasters, IMesosAgentPool } from "../mesos/cluster";
 import { checkFrameworkRole, warnAboutOneSidedTls } from "../mesos/cluster-checks";
 import { CLUSTER_SERVICES } from "../mesos/cluster-services";
+import { warnAboutMachines } from "../mesos/machine-warnings";
 import { LibprocessTls } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { clientConnection } from "../mesos/security/security-model";
@@ -69,6 +70,7 @@ export function registerFramework(scope: Construct, framework: FrameworkRegistra
   if (acls !== undefined && framework.hasKeptLogin !== true) {
     checkFrameworkRegistration(scope.node.path, acls, { principal, role });
   }
+  warnAboutMachines(scope, framework.nodes, masters);
   CLUSTER_SERVICES.add(masters, { construct: scope, nodes: framework.nodes, connections });
   const allow = (from: Connections, to: Connections, port: number, description: string, ruleScope = scope) =>
     ConnectionRule.between(ruleScope, { from, to, port: Port.tcp(port), description });

@@ -28,6 +28,7 @@ import { componentConnections, resolveNodes } from "../nodes/component-nodes";
 import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
+import { warnAboutDefaults } from "./default-warnings";
 import { dnsmasqRole } from "./dnsmasq-role";
 import { flagWarnings } from "./flag-checks";
 import { HttpClients } from "./http-clients";
@@ -163,6 +164,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     const proxies = marathon._api?.proxies ?? [];
     const definitions = new Definitions(model, applicationsBehind(proxies));
     checkLater(this, () => ({ warnings: flagWarnings(model, definitions) }));
+    warnAboutDefaults(this, nodes, model, props);
     const warning = versionWarning(model, marathon._version);
     if (warning !== undefined) {
       warn(this, "old-traefik", warning);

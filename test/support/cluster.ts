@@ -23,9 +23,25 @@ export function newNetwork(stack: TerraformStack, props: Partial<ClusterNetworkP
   });
 }
 
-/** The warnings of all constructs in a stack, each prefixed with its construct path, and without its ID. */
-export function warnings(stack: TerraformStack): string[] {
+/** Advice for production, which the small stacks of most tests do not follow. Its own tests use `warningsWithId()`. */
+const PRODUCTION_ADVICE: ReadonlySet<string> = new Set<WarningId>([
+  "machines-without-access",
+  "no-task-killing",
+  "old-operating-system",
+  "scaling-without-mirror",
+  "unmaintained-traefik",
+  "traefik-without-clients",
+]);
+
+/** Validates a stack, and returns all of its warnings, for stacks that must be fit for production. */
+export function allWarnings(stack: TerraformStack): string[] {
+  stack.runAllValidations();
   return warningsWhere(stack, () => true);
+}
+
+/** The warnings of a stack except `PRODUCTION_ADVICE`, each prefixed with its construct path, and without its ID. */
+export function warnings(stack: TerraformStack): string[] {
+  return warningsWhere(stack, (id) => !PRODUCTION_ADVICE.has(id));
 }
 
 /** Validates a stack, and returns its warnings with one ID, in the form of `warnings()`. */
@@ -38,7 +54,7 @@ function warningsWhere(stack: TerraformStack, accepts: (id: string) => boolean):
   return stack.node
     .findAll()
     .flatMap(({ node }) => node.metadata.filter(({ type }) => type === "@cdktf/warn").map(({ data }) => `${node.path}: ${data}`))
-    .map((warning) => warning.split(/ \[ack: ([a-z-]+)\]$/))
+    .map((warning) => warning.split(/ \[ack: ([a-z0-9-]+)\]$/))
     .flatMap(([text, id]) => (accepts(id) ? text : []));
 }
 

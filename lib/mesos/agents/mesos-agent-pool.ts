@@ -31,6 +31,7 @@ import { daemonTls } from "../daemon/daemon-health";
 import { checkAgentSettings } from "../daemon/daemon-settings";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
+import { warnAboutMachines } from "../machine-warnings";
 import { drainDuringRollout, graceSeconds, mastersCanDrain } from "../operator-api/agent-draining";
 import { watchLeavingAgents } from "../operator-api/leaving-agents";
 import { AgentAttribute } from "../resources/agent-attributes";
@@ -222,6 +223,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
       new MachineContent(this, "MountDisks", { nodes: this.nodes, before: [this], volumes });
     }
     [...model.warnings, ...(inherited?.warnings ?? [])].forEach(({ id, text }) => warn(this, id, text));
+    warnAboutMachines(this, this.nodes, masters);
     warnAboutSlowPlans(this, this.nodes);
     warnAboutDiscontinuedRepository(this, model.packages, this.nodes.operatingSystem);
     checkLater(this, () => ({

@@ -33,6 +33,7 @@ import { checkMasterSettings } from "../daemon/daemon-settings";
 import { chooseWorkDir } from "../daemon/work-dir";
 import { withFiles } from "../files/with-files";
 import { LibprocessFlags } from "../flags/libprocess-flags";
+import { warnAboutCluster } from "../machine-warnings";
 import { AgentRemoval } from "../operator-api/agent-removal";
 import { behindBarrier } from "../operator-api/cluster-barrier";
 import { resolveSecurity, SecurityModel } from "../security/security-model";
@@ -221,6 +222,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
       closeMasters(this, nodes, security.closed);
     }
     warnAboutZonesOfOtherClusters(this, nodes._machines.networkContext.network);
+    warnAboutCluster(this);
     warnAboutFewVoters(this, "Mesos master", this);
     this.commands = addOutput(this, this);
     model.features.flatMap(({ warnings = [] }) => warnings).forEach(({ id, text }) => warn(this, id, text));

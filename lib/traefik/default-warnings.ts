@@ -1,0 +1,51 @@
+import { Construct } from "constructs";
+import { checkLater } from "../core/check-later";
+import { WarningDetails } from "../core/warning-ids";
+import { warn } from "../core/warnings";
+import { isUnresolved } from "../machine/unresolved";
+import { applicationsBehind } from "../marathon/applications/proxies";
+import { IMarathonService } from "../marathon/marathon-service";
+import { warnAboutMachines } from "../mesos/machine-warnings";
+import { INodes } from "../nodes/nodes";
+import { httpRoutesOf } from "./routes";
+import { isVersion2 } from "./traefik-binary";
+import { TraefikModel } from "./traefik-model";
+import { TraefikDiscoveryProps } from "./traefik-props";
+
+/** Warns about harmful defaults of a Traefik and its Marathon. They stay, because a change would disturb deployed clusters. */
+export function warnAboutDefaults(
+  traefik: Construct,
+  nodes: INodes,
+  model: TraefikModel,
+  { binary = {}, marathon }: TraefikDiscoveryProps,
+): void {
+  warnAboutMachines(traefik, nodes, marathon.masters);
+  checkLater(marathon, () => ({ warnings: [missingTaskKilling(marathon, model)] }));
+
+  if (!isVersion2(model.version) && (binary.version ?? binary.url) === undefined) {
+    const fix = `set binary to { version: "2.11" }, which ignores labels for 1.7 (see docs/publishing.md), or to { version: "${model.version}" } to keep it`;
+    warn(
+      traefik,
+      "unmaintained-traefik",
+      `the default Traefik ${model.version} is from 2021, and gets no security updates; ${fix}`,
+    );
+  }
+}
+
+/** The features of an imported or adopted Marathon can be unknown. */
+function missingTaskKilling({ _api: api }: IMarathonService, model: TraefikModel): WarningDetails | undefined {
+  if (api?.features === undefined) {
+    return undefined;
+  }
+
+  const isEnabled = api.features.some((feature) => feature === "task_killing" || isUnresolved(feature));
+  if (isEnabled || applicationsBehind(api.proxies).every((application) => httpRoutesOf(model, application).length === 0)) {
+    return undefined;
+  }
+
+  return {
+    id: "no-task-killing",
+    what: "releases can lose requests, because Marathon does not report to Traefik that a task is stopping",
+    fix: 'add "task_killing" to options.enableFeatures',
+  };
+}
