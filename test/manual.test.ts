@@ -53,8 +53,8 @@ describe("the README", () => {
   });
 
   test.each([
-    ["reading an application's logs", "docs/shipping.md#read-the-logs"],
-    ["rolling back", "docs/shipping.md#roll-back"],
+    ["reading an application's logs", "docs/applications.md#read-the-logs"],
+    ["rolling back", "docs/applications.md#roll-back"],
     ["detecting a manual change", "docs/drift.md"],
     ["adopting a cluster", "docs/existing-hosts.md"],
     ["the cost of a stack", "docs/testing.md#estimate-the-cost"],
@@ -64,13 +64,6 @@ describe("the README", () => {
     expect(filesLinkedBy("README.md")).toContain(target.split("#")[0]);
     expect(targetsOf(INDEX)).toContain(target);
   });
-});
-
-test("getting started gives its machines access, and reads the log of the application that it deploys", () => {
-  const guide = read("docs/getting-started.md");
-  const [, id] = /new MarathonApplication\(.*id: "([^"]+)"/.exec(guide) ?? [];
-  expect(guide).toMatch(/^new MachineDefaults\(.*access: /m);
-  expect(guide).toContain(`mesos-constructs logs ${id} `);
 });
 
 describe("wording", () => {

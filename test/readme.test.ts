@@ -1,9 +1,13 @@
 import { readdirSync, readFileSync } from "fs";
 import { join } from "path";
-import { markdownFiles } from "./support/manual";
+import { Choices } from "../cli/commands/init/choices";
+import { initCommand } from "../cli/commands/init/command";
+import { projectFiles } from "../cli/commands/init/project";
+import { SynthesizedCluster } from "../lib";
+import { markdownFiles, read } from "./support/manual";
 import { compilerErrors } from "./support/snippets/compile";
-import { run } from "./support/snippets/run";
-import { snippets } from "./support/snippets/snippets";
+import { run, stackOf } from "./support/snippets/run";
+import { Snippet, snippets, withoutApp } from "./support/snippets/snippets";
 
 const ROOT = join(__dirname, "..");
 
@@ -19,23 +23,54 @@ test.each(snippets().map((snippet) => [snippet.name, snippet] as const))(
   },
 );
 
-test("getting started builds on the cluster that the demo deploys", () => {
-  const example = readFileSync(join(ROOT, "examples/small-cluster/stack.ts"), "utf8");
-  const [, body] = /super\(scope, id\);\n([^]*?)\n {2}\}/.exec(example) ?? [];
-  const statements = body.replace(/^ *(\/\/|new AwsProvider).*\n/gm, "").replace(/\bthis\b/g, "stack");
-  const [{ code }] = snippets().filter(({ name }) => name.startsWith("docs/getting-started.md"));
-  // Marathon takes a part of the tasks' memory.
-  expect(code).toContain(statements.replace(/^ {4}/gm, "").replace('"small"', '"my-cluster"').replace("mem:2048", "mem:1024"));
+describe("the README", () => {
+  const [full, additions, composed] = snippets().filter(({ name }) => name.startsWith("README.md"));
+  const synthesized = (snippet: Snippet) => SynthesizedCluster.fromStack(stackOf(withoutApp(snippet)));
+  const block = (opening: string) =>
+    read("README.md")
+      .split(`${opening}\n`)[1]
+      .split(/\n *```/)[0];
+
+  test("has a production stack of at most 20 lines, including the mirror and the backend", () => {
+    const code = full.code + additions.code;
+
+    expect(
+      code
+        .replace(/^import .*\n/gm, "")
+        .trim()
+        .split("\n").length,
+    ).toBeLessThanOrEqual(20);
+  });
+
+  test("has a first stack without warnings", () => {
+    expect(run(withoutApp(full))).toEqual([]);
+  });
+
+  test("shows the real connections of its composed stack", () => {
+    expect(synthesized(composed).edges).toEqual(expect.arrayContaining(block("```text").split("\n")));
+  });
+
+  test("shows the whole difference that one flag makes in the snapshot", () => {
+    const [, property] = /`(masters: .*?)`/.exec(read("README.md")) ?? [];
+    const changed = { ...full, code: full.code.replace('name: "prod",', `$& ${property},`) };
+
+    const diff = block("```diff");
+    const [before, after] = [diff.replace(/^\+.*\n/gm, ""), diff].map((text) => text.replace(/^./gm, ""));
+    expect(synthesized(changed).compactText).toBe(synthesized(full).compactText.replace(before, after));
+  });
 });
 
-test("the README shows the stack and the installation of getting started", () => {
-  const [readme, guide] = ["README.md", "docs/getting-started.md"].map((page) => {
-    const [{ code }] = snippets().filter(({ name }) => name.startsWith(page));
-    const statements = code.replace(/^(import |\/\/).*\n/gm, "").replace(/\bmesos\.(?=[A-Z])/g, "");
-    return [statements, ...(readFileSync(join(ROOT, page), "utf8").match(/^npm (init|install) .*/gm) ?? [])];
-  });
-  expect(readme).toHaveLength(3);
-  expect(readme).toEqual(guide);
+test("getting started uses the names of the project that init writes", () => {
+  const { name, region } = initCommand().opts<Choices>();
+  const files = projectFiles({ name, region, trial: true }, JSON.parse(read("package.json")), process.version);
+  const guide = read("docs/getting-started.md");
+
+  const scripts = [...guide.matchAll(/npm run (\w+)/g)].map(([, script]) => script);
+  expect(Object.keys(JSON.parse(files["package.json"]).scripts)).toEqual(expect.arrayContaining(scripts));
+
+  const [, application] = /addApplication\("(\w+)"/.exec(files["main.ts"]) ?? [];
+  expect(guide).toContain(`mesos-constructs logs /${application.toLowerCase()} `);
+  expect(guide).toContain(`mesos-constructs shell ${name}-master-1`);
 });
 
 test("the architecture describes every folder of the library", () => {
@@ -51,6 +86,7 @@ test("no printed command can download a package with the library's name, which s
       .filter((file) => file.endsWith(".ts"))
       .map((file) => join(folder, file)),
   );
-  const downloads = /\b(npx (?!--no-install)|npm (i|install|exec) )(-\S+ )*(mesos-constructs|git\+https:)/;
+  const downloads =
+    /\b(npx (?!--no-install|--yes --package=\/\S+\.tgz )|npm (i|install|exec) )(-\S+ )*(mesos-constructs|git\+https:)/;
   expect([...markdownFiles(), ...sources].filter((file) => downloads.test(readFileSync(join(ROOT, file), "utf8")))).toEqual([]);
 });

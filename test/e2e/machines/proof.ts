@@ -165,8 +165,8 @@ function describeCluster(topology: Topology): Observe {
     expect(await sandboxFile(ssd, "first", "result")).toMatch(/^written in .*\/frameworks\/.*\n$/);
   });
 
-  observe("the task of docs/getting-started.md runs from a master", async () => {
-    const page = readFileSync(join(__dirname, "../../../docs/getting-started.md"), "utf8");
+  observe("the task of docs/mesos.md runs from a master", async () => {
+    const page = readFileSync(join(__dirname, "../../../docs/mesos.md"), "utf8");
     const [command = "false"] = /^sudo mesos-execute .*/m.exec(page) ?? [];
     expect(await cluster.masters[0].run(command, { timeoutSeconds: 300 })).toContain("TASK_FINISHED");
   });

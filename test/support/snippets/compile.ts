@@ -8,6 +8,8 @@ const ROOT = join(__dirname, "../../..");
 /** The variables that snippets can use without defining them, with their types. */
 export const GIVEN = {
   stack: "TerraformStack",
+  alarmActions: "string[]",
+  cluster: "library.MesosCluster",
   network: "library.ClusterNetwork",
   zooKeeper: "library.ZooKeeperEnsemble",
   masters: "library.MesosMasters",

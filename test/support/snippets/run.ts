@@ -14,6 +14,7 @@ import {
   MarathonPackages,
   MarathonService,
   MesosAgentPool,
+  MesosCluster,
   MesosMasters,
   MetronomeService,
   NativeJavaLibrary,
@@ -43,8 +44,14 @@ const files = (name: string) => ({ url: `https://files.example.com/${name}`, sha
 /** The constructs that snippets refer to. Each is created on first use. */
 class Given {
   public readonly stack = newStack();
+  public readonly alarmActions = ["arn:aws:sns:eu-west-1:123456789012:on-call"];
   private readonly access = MachineAccess.systemsManager();
   private readonly made = new Map<string, unknown>();
+
+  public get cluster() {
+    const { alarmActions } = this;
+    return this.once("cluster", () => new MesosCluster(this.stack, "Cluster", { name: "prod", alarmActions }));
+  }
 
   public get network() {
     return this.once("network", () => newNetwork(this.stack));

@@ -28,7 +28,8 @@ function snippetsOf(file: string): Snippet[] {
   const text = readFileSync(join(ROOT, file), "utf8");
   const titled = [...text.matchAll(/^```\w+ title="(.+)"\n([^]*?)^```$/gm)];
   const files = Object.fromEntries(titled.map(([, path, content]) => [path, content]));
-  return [...text.matchAll(/^```ts\n([^]*?)^```$/gm)].map(({ 1: code, index }) => {
+  return [...text.matchAll(/^( *)```ts\n([^]*?)^\1```$/gm)].map(({ 1: indent, 2: block, index }) => {
+    const code = block.replace(new RegExp(`^${indent}`, "gm"), "");
     const heading = [...text.slice(0, index).matchAll(/^#+ (.*)$/gm)].at(-1)?.[1];
     return { name: `${file}, ${heading}`, code: filledIn(code), files };
   });
@@ -44,9 +45,14 @@ export function isTest({ code }: Snippet): boolean {
   return /^test\(/m.test(code);
 }
 
-/** Whether a snippet uses a variable that it does not define. Sample tests get all variables. */
+/** Whether a snippet uses a variable that it does not define. Sample tests get all separate constructs. */
 export function takes(snippet: Snippet, name: string): boolean {
-  const code = snippet.code.replace(/"[^"\n]*"/g, "");
+  const code = snippet.code.replace(/"[^"\n]*"|(?<!:)\/\/.*/g, "");
   const speaks = new RegExp(`(?<![\\w.])${name}\\b(?!:)`).test(code) && !new RegExp(`const ${name}\\b`).test(code);
-  return speaks || isTest(snippet);
+  return speaks || (isTest(snippet) && name !== "cluster");
+}
+
+/** A complete program without its own app, so that it fills the stack that it gets. */
+export function withoutApp(snippet: Snippet): Snippet {
+  return { ...snippet, code: snippet.code.replace(/^(const app |(export )?const stack |new AwsProvider|app\.synth).*\n/gm, "") };
 }

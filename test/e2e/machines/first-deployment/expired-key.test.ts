@@ -1,10 +1,10 @@
 import { EXPIRED_KEY } from "./faults";
-import { README, VOTERS } from "./programs";
+import { SMALLEST, VOTERS } from "./programs";
 import { askTask, describeStory } from "./story";
 
 describeStory("an expired key", {
-  stack: "the README's stack",
-  program: README,
+  stack: "the smallest stack",
+  program: SMALLEST,
   fault: () => EXPIRED_KEY,
   failing: VOTERS,
   ask: askTask,

@@ -1,12 +1,12 @@
 import { NO_GENERATED_SECRETS, NO_INSTALLER } from "./faults";
-import { CLOSED, README, VOTERS } from "./programs";
+import { CLOSED, SMALLEST, VOTERS } from "./programs";
 import { askTask, describeStory } from "./story";
 
-const readme = { stack: "the README's stack", failing: VOTERS, ask: askTask };
+const smallest = { stack: "the smallest stack", failing: VOTERS, ask: askTask };
 
-describeStory("a missing download", { ...readme, program: README, fault: () => NO_INSTALLER });
+describeStory("a missing download", { ...smallest, program: SMALLEST, fault: () => NO_INSTALLER });
 describeStory("a missing secret", {
-  ...readme,
+  ...smallest,
   program: CLOSED,
   fault: () => NO_GENERATED_SECRETS,
   failing: ["agents-0001", ...VOTERS],

@@ -1,16 +1,39 @@
-import { snippets } from "../../../support/snippets/snippets";
-
 export const STACK_NAME = "my-cluster";
 
 export const VOTERS = ["mesos-1", "mesos-2", "mesos-3"];
 
 export const JENKINS_PASSWORD = "/jenkins/password";
 
-/** The smallest stack, as the README prints it. */
-export const README = snippets().filter(({ name }) => name.startsWith("README.md"))[0].code;
+/** An open cluster whose three machines share all services. */
+export const SMALLEST = `import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
+import { App, TerraformStack } from "cdktf";
+import * as mesos from "mesos-constructs";
+
+const app = new App();
+const stack = new TerraformStack(app, "my-cluster");
+new AwsProvider(stack, "aws", { region: "eu-west-1" });
+new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager() });
+
+const network = new mesos.ClusterNetwork(stack, "Network", {
+  cidrBlock: "10.20.0.0/16",
+  availabilityZones: ["eu-west-1a"],
+  domainName: "mesos.example.internal",
+});
+const nodes = new mesos.NodeGroup(stack, "Nodes", { network, size: 3, hostnamePrefix: "mesos" });
+
+const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
+const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, cluster: "my-cluster" });
+new mesos.MesosAgentPool(stack, "Agents", { nodes, masters, resources: mesos.MesosResources.parse("mem:1024") });
+
+const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
+const cmd = "mkdir site && cd site && echo Hello from $(hostname) | tee index.html && exec python3 -m http.server $PORT0";
+new mesos.MarathonApplication(stack, "Hello", { marathon, id: "/hello", cmd });
+
+app.synth();
+`;
 
 /** The same with generated secrets. Its agents need a dedicated machine. */
-export const CLOSED = README.replace(
+export const CLOSED = SMALLEST.replace(
   'cluster: "my-cluster"',
   'cluster: "my-cluster", security: mesos.ClusterSecurity.closed({ parameters: "/my-cluster" })',
 ).replace('"Agents", { nodes,', '"Agents", { size: 1,');

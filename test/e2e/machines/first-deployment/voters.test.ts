@@ -2,7 +2,7 @@ import { VENDORS } from "../../../../lib/core/vendors";
 import { describeWithTerraform } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
 import { describeMachines } from "../../../support/machine";
-import { README, VOTERS } from "./programs";
+import { SMALLEST, VOTERS } from "./programs";
 import { askTask } from "./story";
 import { Deployment, User } from "./user";
 
@@ -16,7 +16,7 @@ describeWithTerraform("with Terraform", () =>
     const expectSuccess = ({ status, error }: Deployment) => expect(status === 0 ? "" : error).toBe("");
 
     beforeAll(async () => {
-      user = await User.start(README.replace('cluster: "my-cluster"', `${WRONG_FLAG}$&`));
+      user = await User.start(SMALLEST.replace('cluster: "my-cluster"', `${WRONG_FLAG}$&`));
     });
     afterAll(() => user?.stop());
 
