@@ -34,6 +34,8 @@ const BY_TYPE: Readonly<Record<string, string>> = {
   Duration: "Duration.seconds(30), for example",
   any: "any value",
   IConnectable: "a construct with `connections`, such as a MesosAgentPool, or Connections.fromSecurityGroupId()",
+  IMetronomeJob:
+    'a job. To reach an application, open the port of its route, as in traefik.connections.allowFrom(agents, Port.tcp(5432), "jobs to the database")',
   INodes: "a NodeGroup, a NodePool, ExistingHosts, or the `nodes` of a component",
   MachineAccess: "MachineAccess.ssh(), for example",
   MesosResources: 'MesosResources.parse("cpus:2;mem:2048"), for example',

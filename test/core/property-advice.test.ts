@@ -76,6 +76,7 @@ test.each([
   ["ClusterNetworkProps", {}, 'availabilityZones is required; use a list, such as ["eu-west-1a"]'],
   ["MarathonApplicationProps", {}, 'id is required; use text in quotes, such as "/shop"'],
   ["MetronomeJobProps", { schedule: "@daily" }, 'use an object, such as { cron: "0 3 * * *" }'],
+  ["ClusterJobOptions", { dependencies: [{ applicationId: "/db" }] }, "open the port of its route"],
   ["JenkinsMesosProps", {}, 'agentTemplates is required; use a list, such as [{ label: "java" }]'],
   ["JenkinsMesosProps", {}, "administrator is required; use an object, such as { password: Secret.fromParameter() }"],
 ])("the error for %s with %j has an example that suits the property", (type, props, message) => {
