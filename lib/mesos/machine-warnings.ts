@@ -1,14 +1,12 @@
 import { Construct } from "constructs";
 import { checkLater, warnOnce } from "../core/check-later";
 import { COMMAND } from "../core/command";
-import { VENDORS } from "../core/vendors";
 import { WarningDetails } from "../core/warning-ids";
 import { OperatingSystem } from "../machine/operating-system";
-import { urlOf } from "../mirror/software-list";
 import { DefaultSetting } from "../nodes/defaults/default-options";
 import { MachineDefaults } from "../nodes/defaults/machine-defaults";
-import { lockOf } from "../nodes/defaults/software-mirror";
 import { INodes } from "../nodes/nodes";
+import { unmirroredVendor } from "../nodes/unmirrored-vendor";
 import { BackupProps } from "../nodes/volumes/backup-props";
 import { IMesosAgentPool, IMesosMasters } from "./cluster";
 
@@ -59,13 +57,7 @@ function oldSystem({ operatingSystem, _machines }: INodes): WarningDetails | und
 }
 
 function missingMirror(nodes: INodes): WarningDetails | undefined {
-  const { _machines: machines } = nodes;
-  if (machines.scaling === undefined || lockOf(nodes) !== undefined) {
-    return undefined;
-  }
-
-  const urls = machines.software.sources.map(({ repository }) => urlOf(repository));
-  const vendor = Object.values(VENDORS).find(({ packages }) => urls.some((url) => url.startsWith(packages)));
+  const vendor = nodes._machines.scaling && unmirroredVendor(nodes);
   return (
     vendor && {
       id: "scaling-without-mirror",

@@ -158,7 +158,7 @@ describe("dependencies", () => {
     const props = { metronome: new MetronomeService(stack, "Metronome", { masters }), id: "report", cmd: "report" };
 
     expect(() => new MetronomeJob(stack, "Report", { ...props, dependencies: [api() as never] })).toThrow(
-      /must be jobs, not applications, got .*test\/Api.*traefik\.connections\.allowFrom\(agents, Port\.tcp/,
+      /must be a MetronomeJob.*got .*test\/Api.*traefik\.connections\.allowFrom\(agents, Port\.tcp/,
     );
   });
 });

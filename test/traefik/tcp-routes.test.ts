@@ -14,6 +14,7 @@ import {
   TraefikDiscovery,
   TraefikDiscoveryProps,
   ZooKeeperEnsemble,
+  Warnings,
 } from "../../lib";
 import { deployed } from "../marathon/files/loading";
 import { archive, LIBRARY } from "../marathon/marathons";
@@ -53,6 +54,7 @@ function opened(stack: TerraformStack, port = 5432): string[] {
 const urlsOf = (stack: TerraformStack) => Synthesized.of(stack).json.output.application_urls?.value;
 
 function warningsOf(stack: TerraformStack): string[] {
+  Warnings.of(stack).acknowledge("not-enough-resources");
   Synthesized.of(stack);
   return warnings(stack).filter((text) => text.includes("the application /"));
 }

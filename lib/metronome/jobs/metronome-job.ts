@@ -23,7 +23,6 @@ import { validatePlacement } from "../../workloads/placement-checks";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import { closedPortWarnings } from "../../workloads/tcp-servers";
 import type { IMetronomeService } from "../metronome-service";
-import { refuseApplications } from "./application-dependencies";
 import { JobDependencies } from "./dependents";
 import { CATALOGUE } from "./job-catalogue";
 import { readJob } from "./job-file";
@@ -176,7 +175,6 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
   // In Python, a parameter `id` would collide with the inherited property `id`.
   public constructor(scope: Construct, constructId: string, props: MetronomeJobProps) {
     super(scope, constructId);
-    refuseApplications(this.node.path, props?.dependencies);
     props = checkProperties(this, "MetronomeJobProps", props, checkJobMaps);
     const { metronome, dependencies = [], stopCurrentJobRuns = false } = props;
     const { path } = this.node;
