@@ -36,12 +36,15 @@ function synthesize(choices: Choices): { stack: cdktf.TerraformStack; output: st
   return { stack, output };
 }
 
-test.each(["trial", "production"] as const)("the %s size costs what init says, and warns only about alarmActions", (size) => {
+test.each([
+  ["trial", []],
+  ["production", [expect.stringContaining("[ack: alarms-without-actions]")]],
+] as const)("the %s size costs what init says, and has no avoidable warning", (size, warnings) => {
   const { stack, output } = synthesize({ ...CHOICES, name: LONGEST_NAME, trial: size === "trial" });
   const { most } = estimate(readStacks({ output }, []), undefined);
 
   expect(MONTHLY_DOLLARS[size]).toBe(Math.ceil(most / 10) * 10);
-  expect(library.SynthesizedCluster.fromStack(stack).warnings).toEqual([expect.stringContaining("alarmActions")]);
+  expect(library.SynthesizedCluster.fromStack(stack).warnings).toEqual(warnings);
 });
 
 test.each([{ name: `${LONGEST_NAME}a` }, { name: "1st" }, { name: "prod-" }, { region: "us-west-1" }])(

@@ -11,7 +11,7 @@ const BUNDLE = "// the library that runs the command\n";
 
 const NPM = `#!/bin/sh
 echo "$*" >> npm-calls
-if [ "$1" = "$FAILING" ]; then echo "disk full" >&2; exit 1; fi
+if [ -e full ]; then echo "disk full" >&2; exit 1; fi
 `;
 
 const library = new Project();
@@ -31,20 +31,19 @@ afterAll(() => library.remove());
 
 const read = (name: string) => readFileSync(join(folder, name), "utf8");
 
-function init(args: readonly string[] = [], failingStep = ""): SpawnSyncReturns<string> {
-  const env = { ...library.environment, FAILING: failingStep };
-  return spawnSync(process.execPath, [library.program, "init", ...args], { cwd: folder, env, encoding: "utf8" });
+function run(...args: readonly string[]): SpawnSyncReturns<string> {
+  return spawnSync(process.execPath, [library.program, ...args], { cwd: folder, env: library.environment, encoding: "utf8" });
 }
 
 function expectRefusal(args: readonly string[], message: string): void {
   const before = readdirSync(folder);
 
-  expect(init(args)).toMatchObject({ status: 1, stdout: "", stderr: expect.stringContaining(message) });
+  expect(run("init", ...args)).toMatchObject({ status: 1, stdout: "", stderr: expect.stringContaining(message) });
   expect(readdirSync(folder)).toEqual(before);
 }
 
 test("writes a project that depends on a copy of the running library, and sets it up", () => {
-  const { status, stdout } = init(["--name", "shop", "--region", "us-east-2", "--trial"]);
+  const { status, stdout } = run("init", "--name", "shop", "--region", "us-east-2", "--trial");
 
   expect(status).toBe(0);
   expect(stdout).toMatch(/trial size costs about \d+ US dollars/);
@@ -59,7 +58,7 @@ test("accepts a folder with a README and the package", () => {
   output("tar", ["-czf", join(folder, ARCHIVE), "-C", library.folder, libraryPackage.main]);
   const before = [ARCHIVE, "README.md"].map(read);
 
-  expect(init()).toMatchObject({ status: 0, stdout: expect.stringMatching(/production size costs about \d+ US dollars/) });
+  expect(run("init")).toMatchObject({ status: 0, stdout: expect.stringMatching(/production size costs about \d+ US dollars/) });
   expect([ARCHIVE, "README.md"].map(read)).toEqual(before);
 });
 
@@ -85,7 +84,8 @@ test.each([
 });
 
 test("says how to finish if npm fails", () => {
-  const { status, stdout, stderr } = init([], "install");
+  writeFileSync(join(folder, "full"), "");
+  const { status, stdout, stderr } = run("init");
 
   expect(status).toBe(1);
   expect(stdout).not.toContain("is ready");
