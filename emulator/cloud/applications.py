@@ -9,11 +9,11 @@ import ssl
 from pathlib import Path
 
 import fleet
+import load_balancers
 from instance import text_of
 from namespaces import opened_in
 from project import Refusal, needs
-
-Server = tuple[str, int]
+from target_group import Server
 
 
 def connect(server: Server, seconds: int) -> socket.socket:
@@ -51,9 +51,20 @@ def connect_to_host(host: str) -> socket.socket:
     route = next((each for each in needs["routes"] if each["host"] == host), None)
     if route is None:
         return connect_to_any([server for name, servers in task_ports().items() if host_of(name) == host for server in servers])
-    proxies = [each for each in fleet.existing() if fleet.is_reachable(each) and re.fullmatch(route["pattern"], each.fqdn)]
-    connection = connect_to_any([(each.address, route["port"]) for each in proxies])
+
+    connection = connect_to_traefik(route["pattern"], route["port"])
     return ssl._create_unverified_context().wrap_socket(connection, server_hostname=host) if route["hasTls"] else connection
+
+
+def connect_to_traefik(pattern: str, port: int) -> socket.socket:
+    """If the port has a load balancer, that chooses the machine."""
+    machines = [each for each in fleet.existing() if re.fullmatch(pattern, each.fqdn)]
+
+    group = load_balancers.group_with([(each.address, port) for each in machines])
+    if group is not None:
+        return group.connect()
+
+    return connect_to_any([(each.address, port) for each in machines if fleet.is_reachable(each)])
 
 
 def connect_to_any(servers: list[Server]) -> socket.socket:

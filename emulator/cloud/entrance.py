@@ -7,9 +7,7 @@ import contextlib
 import hmac
 import json
 import os
-import select
 import socket
-import ssl
 import subprocess
 from collections.abc import Callable
 from pathlib import Path
@@ -22,6 +20,7 @@ import stand_ins
 from moto.moto_server.werkzeug_app import MotoRequestHandler
 from namespaces import opened_in
 from project import ACCESS_KEY, Json, Refusal, needs
+from relay import copy_both_ways
 from server import turn
 from throwaway import SSH_KEY
 from werkzeug.wrappers import Request, Response
@@ -93,22 +92,6 @@ class Handler(MotoRequestHandler):
         headers = [*own.items(), *((name, value) for name, value in self.headers.items() if name.lower() not in own)]
         other.sendall("\r\n".join([self.requestline, *(f"{name}: {value}" for name, value in headers), "", ""]).encode("latin-1"))
         copy_both_ways(self.connection, other)
-
-
-def copy_both_ways(client: socket.socket, server: socket.socket) -> None:
-    """Ends when the server has sent everything."""
-    server.settimeout(None)
-    peers = {client: server, server: client}
-    with server, contextlib.suppress(OSError):
-        while server in peers:
-            for source in select.select(list(peers), [], [])[0]:
-                source.setblocking(False)
-                with contextlib.suppress(ssl.SSLWantReadError):
-                    if data := source.recv(2**16):
-                        peers[source].setblocking(True)
-                        peers[source].sendall(data)
-                    else:
-                        peers.pop(source).shutdown(socket.SHUT_WR)
 
 
 def is_token(given: str) -> bool:

@@ -6,6 +6,7 @@ import time
 import traceback
 from typing import Any
 
+import load_balancers
 import resources
 import volumes
 import vpc
@@ -61,6 +62,8 @@ def update() -> None:
         for each in new.values():
             machines[each.id] = each
             threading.Thread(target=each.follow, daemon=True).start()
+        with turn:
+            load_balancers.update({each["privateIp"] for each in wanted["loadBalancers"]})
 
 
 def existing() -> list[LocalInstance]:

@@ -1,11 +1,16 @@
-"""Reads instances, security groups, and DNS records from the emulated AWS. The caller must hold the lock of its requests."""
+"""Reads instances, load balancers, security groups, and DNS records from the emulated AWS.
 
+The caller must hold the lock of its requests.
+"""
+
+import functools
 import re
 from collections.abc import Iterator
 from typing import Any
 
-from model import Machine, Record, Rule, Vpc, ec2_hostname
+from model import Interface, Machine, Record, Rule, Vpc, ec2_hostname
 from moto.ec2.models import ec2_backends
+from moto.elbv2.models import elbv2_backends
 from moto.route53.models import route53_backends
 from project import ACCOUNT, GATEWAY, OPERATOR, Json, needs
 from throwaway import OVERLAY, SSH_KEY
@@ -76,6 +81,36 @@ def machine_of(instance: Instance, kind: Json) -> Machine:
     }
 
 
+def load_balancers() -> Iterator[tuple[Any, Any]]:
+    """Each load balancer, after the backend of its region."""
+    for backend in dict.values(elbv2_backends[ACCOUNT]):
+        for balancer in backend.load_balancers.values():
+            yield backend, balancer
+
+
+@functools.cache
+def address_of(balancer: Any) -> str:
+    """A load balancer has one address here. It is at the end of a subnet, where a later machine is least likely to ask for it."""
+    subnet = balancer.subnets[0]
+    taken = {*subnet._subnet_ips, *(each.private_ip_address for each in subnet.ec2_backend.enis.values())}
+    from_the_end = (str(subnet.cidr[-offset]) for offset in range(2, subnet.cidr.num_addresses))
+
+    address = next(each for each in from_the_end if each not in taken)
+    subnet.request_ip(address, balancer)
+    return address
+
+
+def interface_of(balancer: Any) -> Interface:
+    return {"privateIp": address_of(balancer), "securityGroups": sorted(balancer.security_groups or [])}
+
+
+def balancer_records() -> Iterator[Record]:
+    """Only Network Load Balancers listen in the VPC."""
+    for _, balancer in load_balancers():
+        if balancer.type == "network":
+            yield {"name": balancer.dns_name.lower(), "type": "A", "values": [address_of(balancer)]}
+
+
 def subnets() -> list[str]:
     """The blocks of all subnets with a network interface."""
     return sorted({interface.subnet.cidr_block for ec2 in regions() for interface in ec2.enis.values()})
@@ -91,9 +126,10 @@ def vpc_with(machines: list[Machine], cut_off: list[str]) -> Vpc:
     taken = {record["name"] for record in of_zones}
     return {
         "machines": machines,
+        "loadBalancers": [interface_of(balancer) for _, balancer in load_balancers()],
         "rules": [operator, *rules()],
         "zones": [*(zone.name.rstrip(".") for zone in zones if zone.private_zone), "compute.internal", "ec2.internal", *short],
-        "records": [*of_zones, *(record for record in ec2_records() if record["name"] not in taken)],
+        "records": [*of_zones, *balancer_records(), *(record for record in ec2_records() if record["name"] not in taken)],
         "internet": [OPERATOR, GATEWAY],
         "defaultAddress": GATEWAY,
         "cutOff": cut_off,
@@ -103,8 +139,17 @@ def vpc_with(machines: list[Machine], cut_off: list[str]) -> Vpc:
 def records_of(zone: Any) -> Iterator[Record]:
     for record in zone.rrsets:
         name = record.name.rstrip(".").replace("\\052", "*")
-        if record.type in ("A", "PTR", "SRV") and record.records and re.fullmatch(r"[\w*.-]+", name):
-            yield {"name": name, "type": record.type, "values": list(record.records)}
+        values = values_of(record)
+        if record.type in ("A", "PTR", "SRV") and values and re.fullmatch(r"[\w*.-]+", name):
+            yield {"name": name, "type": record.type, "values": values}
+
+
+def values_of(record: Any) -> list[str]:
+    if not record.alias_target:
+        return list(record.records or [])
+
+    target = record.alias_target["DNSName"].rstrip(".").lower()
+    return next((each["values"] for each in balancer_records() if each["name"] == target), [])
 
 
 def ec2_records() -> Iterator[Record]:

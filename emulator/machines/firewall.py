@@ -41,10 +41,11 @@ def nftables(vpc: Vpc) -> str:
 
 
 def matches(vpc: Vpc, direction: str) -> Iterator[tuple[str, str, str]]:
-    """The addresses of each rule's own group and of its peer, and its ports. A group without machines matches nothing."""
+    """The addresses of each rule's own group and of its peer, and its ports. A group without members matches nothing."""
+    members = [*vpc["machines"], *vpc.get("loadBalancers", [])]
 
     def addresses(peer: str) -> str:
-        return peer if "/" in peer else set_of([each["privateIp"] for each in vpc["machines"] if peer in each["securityGroups"]])
+        return peer if "/" in peer else set_of([each["privateIp"] for each in members if peer in each["securityGroups"]])
 
     for rule in vpc["rules"]:
         if rule["direction"] == direction and (own := addresses(rule["securityGroup"])) and (peer := addresses(rule["peer"])):

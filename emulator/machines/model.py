@@ -17,14 +17,17 @@ class Volume(TypedDict):
     snapshotId: NotRequired[str | None]
 
 
-class Machine(TypedDict):
+class Interface(TypedDict):
+    privateIp: str
+    securityGroups: list[str]
+
+
+class Machine(Interface):
     # The scripts in this folder take it as their first argument.
     name: str
     instanceId: str
-    privateIp: str
     subnet: str
     zone: NotRequired[str]
-    securityGroups: list[str]
     volumes: list[Volume]
     # The folders of its root file system, from top to bottom, separated by colons.
     image: str
@@ -61,6 +64,8 @@ class Rule(TypedDict):
 
 class Vpc(TypedDict):
     machines: list[Machine]
+    # The addresses of the namespace `balancers`. They are in no availability zone.
+    loadBalancers: NotRequired[list[Interface]]
     rules: list[Rule]
     # The names of the private DNS zones.
     zones: list[str]

@@ -19,8 +19,6 @@ fi
 
 ip netns add router
 ip netns exec router sysctl -q net.ipv4.ip_forward=1
-# The internet has its own namespace, so that the security groups apply to it too.
-ip netns add internet
 # The link void silently drops packets for powered-off machines and unknown addresses.
 ip -n router -batch - <<'C'
 link set lo up
@@ -28,11 +26,16 @@ link add void type veth peer name hole
 link set void arp off up
 link set hole up
 route add default dev void
-link add internet type veth peer name eth0 netns internet
 C
-wire internet
-ip -n internet link set lo up
-ip -n internet link set eth0 up
+
+# The internet and the load balancers have their own namespaces, so that the security groups apply to them too.
+for namespace in internet balancers; do
+  ip netns add "$namespace"
+  ip -n router link add name "$namespace" type veth peer name eth0 netns "$namespace"
+  wire "$namespace"
+  ip -n "$namespace" link set lo up
+  ip -n "$namespace" link set eth0 up
+done
 
 # This shell stays, because it must reap the processes that lose their parent.
 trap 'exit 143' INT TERM

@@ -35,6 +35,9 @@ def apply(vpc: Vpc) -> None:
             f"route replace default dev eth0 src {vpc['internet'][0]}",
         ],
     )
+    for balancer in vpc.get("loadBalancers", []):
+        ip("router", [f"route replace {balancer['privateIp']} dev balancers"])
+        ip("balancers", [f"addr replace {balancer['privateIp']} dev eth0", "route replace default dev eth0"])
     run_in("router", ["nft", "-f", "-"], nftables(vpc))
     for machine in vpc["machines"]:
         prepare(machine)

@@ -60,7 +60,7 @@ test("knows the routes, zones, and fields of secrets", () => {
 
 test("names only the differences of this stack, and counts each machine of a pool", () => {
   const text = differencesOf(platform, needs).join("\n");
-  expect(text).toContain("Load balancers forward nothing");
+  expect(text).toContain("A load balancer has one address");
   expect(text).toContain("add its agent to Debian's image, for mesos/Agents");
   expect(text).not.toMatch(/scaling|Alarms|SSH|NVMe|only in the emulated API/);
   expect(sizeOf(platform).count).toBe(102);
