@@ -1,5 +1,6 @@
 import { Context } from "./context";
 import { listMachines, Machine } from "./machines";
+import { VOTERS } from "./platform/settings";
 import { explanationOf } from "./shell";
 
 export interface Log {
@@ -27,7 +28,7 @@ export async function machineLogs(context: Context, failure: string): Promise<Lo
   const lastMention = ({ id, name, ec2Name }: Machine) =>
     Math.max(...[id, name, ec2Name].filter(Boolean).map((word) => failure.lastIndexOf(word)));
   const named = all.filter((machine) => lastMention(machine) >= 0).sort((a, b) => lastMention(b) - lastMention(a));
-  const chosen = named.length > 0 ? named : all.filter(({ name }) => name.startsWith("voter"));
+  const chosen = named.length > 0 ? named : all.filter(({ name }) => VOTERS.includes(name));
   return Promise.all(chosen.slice(0, MAX_MACHINES).map((machine) => logOf(context, machine)));
 }
 

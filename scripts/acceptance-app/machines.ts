@@ -1,9 +1,10 @@
 import { Account, Tags, tagValue } from "./account";
+import { machineNameOf } from "./platform/settings";
 import { explanationOf, FailureWithOutput, Shell } from "./shell";
 
 export interface Machine {
   readonly id: string;
-  /** The host name. All machines of a pool with `scaling` have the pool's name instead. */
+  /** The host name without the run's ID. All machines of a pool with `scaling` have the pool's name instead. */
   readonly name: string;
   readonly address: string;
   readonly ec2Name: string;
@@ -41,7 +42,7 @@ export async function listMachines(account: Account): Promise<Machine[]> {
     .filter(({ State, Tags: tags }) => account.isOwn(tags) && State.Name !== "terminated")
     .map((instance) => ({
       id: instance.InstanceId,
-      name: tagValue(instance.Tags, "Name")?.split(".")[0] ?? instance.InstanceId,
+      name: machineNameOf(account.run, tagValue(instance.Tags, "Name")?.split(".")[0] ?? instance.InstanceId),
       address: instance.PrivateIpAddress,
       ec2Name: instance.PrivateDnsName,
       zone: instance.Placement.AvailabilityZone,

@@ -44,7 +44,7 @@ export async function prepare(context: Context): Promise<string> {
   // The cost, the secrets, and the quotas must cover the pools that join later.
   project.edit({ hasSpotPool: true, wakeTime: 0, hasFeatures: !isLocal });
   if (isLocal) {
-    return "This boots up to eleven machines in a privileged container, so their software can become root on this computer.";
+    return "This boots up to fourteen machines in a privileged container, so their software can become root on this computer.";
   }
   await project.run("cdktn", "synth");
   const { most }: { most: number } = JSON.parse(await project.run("mesos-constructs", "cost", "--json"));
@@ -54,7 +54,7 @@ export async function prepare(context: Context): Promise<string> {
     `Its resources have the tag ${RUN_TAG}=${run}.`,
     `Its machines, volumes, and NAT gateways cost up to ${perHour.toFixed(2)} US dollars an hour at Ireland's prices,`,
     `or ${((perHour * timeLimit) / 60).toFixed(2)} if the run reaches its limit of ${timeLimit} minutes.`,
-    "Allow about 3 dollars more for downloads, snapshots, metrics, a load balancer, and one spot notice.",
+    "Allow about 4 dollars more for downloads, snapshots, metrics, a load balancer, and one spot notice.",
   ].join("\n");
 }
 

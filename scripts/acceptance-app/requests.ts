@@ -1,5 +1,5 @@
 import { Context } from "./context";
-import { CLIENT } from "./platform/settings";
+import { CLIENT, TRAEFIKS } from "./platform/settings";
 
 /** What `platform/client.py` has logged. */
 export interface Requests {
@@ -34,7 +34,7 @@ export function requestsBetween(before: Requests | undefined, after: Requests): 
 
 /** Waits until a release has answered the client's last ten requests. */
 export async function waitForRelease({ machines, shell }: Context, release: string): Promise<void> {
-  await shell.waitFor(`the release "${release}" to answer ${CLIENT} through traefik-1`, 5, async () => {
+  await shell.waitFor(`the release "${release}" to answer ${CLIENT} through ${TRAEFIKS.join(" or ")}`, 5, async () => {
     const lines = (await machines.run(CLIENT, `tail -n 10 ${LOG} || true`)).split("\n");
     return lines.every((line) => line.endsWith(` ok ${release}`));
   });

@@ -1,6 +1,7 @@
 import { Check, ensure, Unanswered } from "./checks/check";
 import { Context } from "./context";
 import { Log } from "./machine-logs";
+import { TRAEFIKS } from "./platform/settings";
 import { readRequests, Requests, requestsBetween } from "./requests";
 import { explanationOf, FailureWithOutput, Interruption } from "./shell";
 
@@ -104,7 +105,11 @@ export class Scenario {
       }
       requests = await this.newRequests();
       if (check.losesNoRequest) {
-        ensure(requests?.failed === 0, "requests through traefik-1 have failed", requests?.lastFailures.join("\n"));
+        ensure(
+          requests?.failed === 0,
+          `requests through ${TRAEFIKS.join(" or ")} have failed`,
+          requests?.lastFailures.join("\n"),
+        );
       }
       if (this.context.options.isLocal && emulatorLacks !== undefined) {
         return resultOf("unanswered", `it works in the emulator, but ${emulatorLacks}`);

@@ -2,7 +2,7 @@
 import { readFileSync } from "fs";
 import { join } from "path";
 import { poolSizeMath, ruleWithoutTarget, statusCheckMath } from "../../scripts/acceptance-app/checks/alarms";
-import { scheduledBackup } from "../../scripts/acceptance-app/checks/backups";
+import { hourlyBackups, scheduledBackup } from "../../scripts/acceptance-app/checks/backups";
 import { Unanswered } from "../../scripts/acceptance-app/checks/check";
 import { schedule, spotNotice, targetTracking } from "../../scripts/acceptance-app/checks/pools";
 import { failedLaunch, hooks, refreshOrder } from "../../scripts/acceptance-app/checks/renewal";
@@ -22,7 +22,9 @@ function group(pool: string, readings: string[][], Activities: object[] = []) {
     const ids = readings.length > 1 ? (readings.shift() as string[]) : readings[0];
     const Instances = ids.map((InstanceId) => ({ InstanceId, LifecycleState: "InService" }));
     return {
-      AutoScalingGroups: [{ AutoScalingGroupName: `${pool}.domain`, Tags: OWN_TAGS, DesiredCapacity: ids.length, Instances }],
+      AutoScalingGroups: [
+        { AutoScalingGroupName: `${RUN}-${pool}.domain`, Tags: OWN_TAGS, DesiredCapacity: ids.length, Instances },
+      ],
     };
   };
   return { "autoscaling describe-auto-scaling-groups": describe, "autoscaling describe-scaling-activities": { Activities } };
@@ -122,29 +124,43 @@ test("the checks of alarms fail for wrong values, and without values", async () 
   await expect(ruleWithoutTarget.run(metrics({ matches: [] }))).rejects.toThrow("timed out");
 });
 
-test("scheduled-backup counts only the policy's snapshots, and fails only when they are overdue", async () => {
-  const run = (hours: number, takenBy: string, runTag = RUN) => {
-    const Policy = {
-      PolicyId: "policy-1",
-      State: "ENABLED",
-      Tags: OWN_TAGS,
-      DateCreated: new Date(Date.now() - hours * 3600_000),
-    };
-    const Snapshots = [..."abcdef"].map((Name) => ({
-      State: "completed",
-      Tags: { Name, [OWN_TAGS[0].Key]: runTag, "aws:dlm:lifecycle-policy-id": takenBy },
-    }));
-    const aws = {
-      "dlm get-lifecycle-policies": { Policies: [Policy] },
-      "dlm get-lifecycle-policy": { Policy },
-      "ec2 describe-snapshots": { Snapshots },
-    };
-    return scheduledBackup.run(fakeContext({ aws }));
+/** The policies of the voters and the agents, whose IDs are those of their constructs. */
+function backupPolicies(ageInHours: number, Interval = 1) {
+  const policyOf = (PolicyId: string) => ({
+    PolicyId,
+    Description: `Data volumes of ${RUN} Cluster ${PolicyId}`,
+    State: "ENABLED",
+    Tags: OWN_TAGS,
+    DateModified: new Date(Date.now() - ageInHours * 3600_000),
+    PolicyDetails: { Schedules: [{ CreateRule: { Interval } }] },
+  });
+  return {
+    "dlm get-lifecycle-policies": { Policies: ["Agents", "Nodes"].map(policyOf) },
+    "dlm get-lifecycle-policy": ({ PolicyId }: { PolicyId: string }) => ({ Policy: policyOf(PolicyId) }),
   };
-  await expect(run(1, "policy-1")).resolves.toContain("all volumes");
-  await expect(run(1, "")).rejects.toBeInstanceOf(Unanswered);
-  await expect(run(1, "policy-1", "")).rejects.toThrow("has not copied");
-  await expect(run(3, "")).rejects.toThrow("0 of 6 volumes");
+}
+
+test("hourly-backups fails if a policy has stayed daily", async () => {
+  const run = (interval: number) => hourlyBackups.run(fakeContext({ aws: backupPolicies(0, interval) }));
+  await expect(run(1)).resolves.toContain("to hourly");
+  await expect(run(24)).rejects.toThrow("not hourly");
+});
+
+test("scheduled-backup counts only each policy's snapshots, and fails only when they are overdue", async () => {
+  const run = (hours: number, volumesByPolicy: Record<string, string>, runTag = RUN) => {
+    const Snapshots = Object.entries(volumesByPolicy).flatMap(([policy, volumes]) =>
+      [...volumes].map((Name) => ({
+        State: "completed",
+        Tags: { Name, [OWN_TAGS[0].Key]: runTag, "aws:dlm:lifecycle-policy-id": policy },
+      })),
+    );
+    return scheduledBackup.run(fakeContext({ aws: { ...backupPolicies(hours), "ec2 describe-snapshots": { Snapshots } } }));
+  };
+  await expect(run(1, { Nodes: "abcdef", Agents: "ghi" })).resolves.toContain("all volumes");
+  await expect(run(1, { other: "abcdef" })).rejects.toBeInstanceOf(Unanswered);
+  await expect(run(1, { Nodes: "abcdef" }, "")).rejects.toThrow("has not copied");
+  await expect(run(3, { other: "abcdef" })).rejects.toThrow("0 of 6 volumes");
+  await expect(run(3, { Nodes: "abcdef", Agents: "gh" })).rejects.toThrow("2 of 3 volumes");
 });
 
 test("role accepts only the manual's two policies", async () => {

@@ -12,12 +12,8 @@ async function leftAfterCleanUp(aws: Record<string, unknown>): Promise<string> {
 test("deletes only the run's resources, even if AWS ignores its filters", async () => {
   const deleted = new Set<string>();
   const remove = (input: object) => deleted.add(Object.values(input)[0]);
-  const own = [
-    `/mesos-acceptance/${RUN}/key`,
-    `/mesos-constructs/Z1/${RUN}-Masters/members`,
-    `/mesos-constructs/restore/a.b/${RUN}`,
-  ];
-  const foreign = [`/mesos-acceptance/${RUN}0/key`, `/notes/${RUN}`, "/mesos-constructs/Z1/production-Masters/members"];
+  const own = [`/mesos/${RUN}/key`, `/mesos-constructs/Z1/${RUN}-Masters/members`, `/mesos-constructs/restore/a.b/${RUN}`];
+  const foreign = [`/mesos/${RUN}0/key`, `/notes/${RUN}`, "/mesos-constructs/Z1/production-Masters/members"];
   const records = [RUN, "production"].map((stack, index) => ({
     Name: `/mesos-constructs/stacks/${index}/default-0`,
     Description: recordDescription(stack),

@@ -1,5 +1,6 @@
 /** The answers of AWS here follow its API reference, and none was recorded. */
-import { dashboard, docker, loadBalancer } from "../../scripts/acceptance-app/checks/features";
+import { dashboard, docker } from "../../scripts/acceptance-app/checks/features";
+import { loadBalancer } from "../../scripts/acceptance-app/checks/load-balancer";
 import { upgrade } from "../../scripts/acceptance-app/checks/operations";
 import { fakeContext, OWN_TAGS, RUN } from "./fake-context";
 
@@ -13,11 +14,11 @@ test("load-balancer needs healthy targets, and an answer from an address other t
     const machines = { named: async () => [{ address: "10.20.0.5" }], run: async () => answer };
     return loadBalancer.run(fakeContext({ aws, machines }));
   };
-  await expect(run(["healthy"], "200 10.20.0.9")).resolves.toContain("leads through it");
-  await expect(run([], "200 10.20.0.9")).rejects.toThrow("healthy");
-  await expect(run(["unhealthy"], "200 10.20.0.9")).rejects.toThrow("healthy");
-  await expect(run(["healthy"], "200 10.20.0.5")).rejects.toThrow("through the load balancer");
-  await expect(run(["healthy"], "502 10.20.0.9")).rejects.toThrow("through the load balancer");
+  await expect(run(["healthy", "healthy"], "200 10.20.0.9")).resolves.toContain("leads through it");
+  await expect(run(["healthy"], "200 10.20.0.9")).rejects.toThrow("healthy");
+  await expect(run(["healthy", "unhealthy"], "200 10.20.0.9")).rejects.toThrow("healthy");
+  await expect(run(["healthy", "healthy"], "200 10.20.0.5")).rejects.toThrow("through the load balancer");
+  await expect(run(["healthy", "healthy"], "502 10.20.0.9")).rejects.toThrow("through the load balancer");
 });
 
 test("dashboard fails if it is missing, or if CloudWatch objects to a widget", async () => {
@@ -48,5 +49,5 @@ test("docker needs the local disk and a raised limit", async () => {
 test("upgrade fails if apt is broken afterwards", async () => {
   const run = (apt: string) => upgrade.run(fakeContext({ project: { run: async () => "" }, machines: { run: async () => apt } }));
   await expect(run("")).resolves.toContain("apt still works");
-  await expect(run("E: Conflicting values set for option Signed-By")).rejects.toThrow("apt is broken on voter-1");
+  await expect(run("E: Conflicting values set for option Signed-By")).rejects.toThrow("apt is broken on master-1");
 });

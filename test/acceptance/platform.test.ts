@@ -1,5 +1,8 @@
 import { Testing } from "cdktf";
 import { isOfRecord, recordDescription } from "../../lib/core/record-name";
+import { alarmPrefix } from "../../scripts/acceptance-app/checks/alarms";
+import { iamMarkOf } from "../../scripts/acceptance-app/clean-up/other-kinds";
+import * as names from "../../scripts/acceptance-app/platform/settings";
 import { Platform } from "../../scripts/acceptance-app/platform/stack";
 import { ACCOUNT, RUN } from "./fake-context";
 
@@ -20,7 +23,10 @@ const place = {
   usesDebian: false,
 };
 const edits = { hasSpotPool: true, hasLoad: true, breaksWorkers: true, hasWeightedRecords: true, wakeTime: 0, hasFeatures: true };
-const { provider, resource } = JSON.parse(Testing.synth(new Platform(Testing.app(), { ...place, ...edits }), true));
+const synthesize = (chosen: names.Edits) => Testing.synth(new Platform(Testing.app(), { ...place, ...chosen }), true);
+const text = synthesize(edits);
+const { provider, resource } = JSON.parse(text);
+const first = JSON.parse(synthesize({}));
 
 test("can deploy only into its account, and tags everything", () => {
   expect(provider.aws).toMatchObject([
@@ -36,8 +42,8 @@ test("has only types of resources that the clean-up removes", () => {
 test.each([
   ["aws_route53_zone", "comment", `^${RUN}$`],
   ["aws_s3_bucket", "bucket_prefix", `^mesos-files-${RUN}-`],
-  ["aws_iam_role", "name_prefix", `^${RUN}`],
-  ["aws_iam_instance_profile", "name_prefix", `^${RUN}`],
+  ["aws_iam_role", "name_prefix", iamMarkOf(RUN)],
+  ["aws_iam_instance_profile", "name_prefix", iamMarkOf(RUN)],
   ["aws_cloudwatch_metric_alarm", "alarm_name", `^${RUN}`],
   ["aws_cloudwatch_dashboard", "dashboard_name", `^${RUN}-`],
   ["aws_cloudwatch_event_rule", "name_prefix", "^mesos-alarm-"],
@@ -49,6 +55,23 @@ test.each([
 });
 
 test("gives the stack's record the description that the clean-up looks for", () => {
-  const names = Object.keys(resource.aws_ssm_parameter).filter(isOfRecord);
-  expect(names.map((name) => resource.aws_ssm_parameter[name].description)).toEqual([recordDescription(RUN)]);
+  const records = Object.keys(resource.aws_ssm_parameter).filter(isOfRecord);
+  expect(records.map((name) => resource.aws_ssm_parameter[name].description)).toEqual([recordDescription(RUN)]);
 });
+
+test("has the names that the checks and the clean-up expect of MesosCluster", () => {
+  const machines = [...names.VOTERS, ...names.TRAEFIKS, names.CLIENT, "workers", "spot", "batch"];
+  const expected = [
+    ...machines.map((name) => `"${names.hostnameOf(RUN, name)}.${names.domainOf(RUN)}`),
+    ...["status-check-failed", "pool-too-small"].map((kind) => `"${alarmPrefix(RUN, kind)}`),
+    ...["Nodes", "Agents"].map((part) => `"Data volumes of ${RUN} Cluster ${part}`),
+    `"${names.parametersOf(RUN)}/`,
+    `"${new URL(names.applicationUrlOf(RUN)).origin}`,
+  ];
+  expect(expected.filter((each) => !text.includes(each))).toEqual([]);
+});
+
+test.each(["aws_vpc", "aws_subnet", "aws_route53_zone", "aws_lb", "aws_vpc_security_group_ingress_rule"])(
+  "keeps each %s when its network moves out of the cluster",
+  (type) => expect(Object.keys(resource[type])).toEqual(expect.arrayContaining(Object.keys(first.resource[type]))),
+);

@@ -16,6 +16,8 @@ type Minute = Record<string, number>;
 
 const NO_METRICS = "its services publish no metrics";
 
+export const alarmPrefix = (run: string, kind: string): string => `${run}-Cluster-Metrics-${kind} `;
+
 /** Lets CloudWatch evaluate queries for the last three hours. Returns the minutes in which all of them have a value. */
 async function evaluate({ account }: Context, queries: readonly Query[]): Promise<Minute[]> {
   const input = {
@@ -41,7 +43,7 @@ async function evaluate({ account }: Context, queries: readonly Query[]): Promis
  * @param otherMetric replaces the name of each metric
  */
 async function evaluateAlarm(context: Context, kind: string, otherMetric?: string): Promise<Minute[]> {
-  const input = { AlarmNamePrefix: `${context.options.run}-Metrics-${kind} ` };
+  const input = { AlarmNamePrefix: alarmPrefix(context.options.run, kind) };
   const alarms = await context.account.list<{ Metrics?: Query[] }>("cloudwatch describe-alarms", "MetricAlarms", input);
   const [queries = []] = alarms.map(({ Metrics = [] }) => Metrics).sort((a, b) => b.length - a.length);
   ensure(queries.length > 0, `no alarm ${kind} has metric math`);

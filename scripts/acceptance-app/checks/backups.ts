@@ -1,7 +1,7 @@
 import { Tags, tagValue } from "../account";
 import { backupPolicy, Snapshot, snapshotsOfPolicy } from "../clean-up/backup-policy";
 import { Context } from "../context";
-import { VOTERS } from "../platform/settings";
+import { FIXED_AGENTS, VOTERS } from "../platform/settings";
 import { waitForRelease } from "../requests";
 import { Check, ensure, Unanswered } from "./check";
 import { runJob } from "./operations";
@@ -11,21 +11,49 @@ interface Policy {
   readonly PolicyId: string;
   readonly State: string;
   readonly StatusMessage?: string;
-  readonly DateCreated: string;
-  readonly PolicyDetails: { readonly TargetTags: ReadonlyArray<{ Key: string; Value: string }> };
+  readonly Description: string;
+  readonly DateModified: string;
+  readonly PolicyDetails: {
+    readonly TargetTags: ReadonlyArray<{ Key: string; Value: string }>;
+    readonly Schedules: ReadonlyArray<{ readonly CreateRule: { readonly Interval: number } }>;
+  };
 }
 
-/** ZooKeeper's and the master's. */
-const VOLUMES = 2 * VOTERS.length;
+/** The number of volumes with backups, by the ID of their construct. A voter has one for ZooKeeper, and one for its master. */
+const VOLUMES = { Nodes: 2 * VOTERS.length, Agents: FIXED_AGENTS.length };
+
+type Part = keyof typeof VOLUMES;
+const PARTS = Object.keys(VOLUMES) as Part[];
 
 /** The policy is due each hour, and AWS starts it within a further hour. */
 const FIRST_BACKUP_MINUTES = 135;
 
-async function readPolicy({ account }: Context): Promise<Policy> {
-  const own = await backupPolicy.find(account);
-  ensure(own.length === 1, `the voters need one backup policy, and the run has ${own.length}`);
-  return (await account.call<{ Policy: Policy }>("dlm get-lifecycle-policy", { PolicyId: own[0] })).Policy;
+async function readPolicy({ account }: Context, part: Part): Promise<Policy> {
+  const policies: Policy[] = [];
+  for (const PolicyId of await backupPolicy.find(account)) {
+    policies.push((await account.call<{ Policy: Policy }>("dlm get-lifecycle-policy", { PolicyId })).Policy);
+  }
+
+  const own = policies.filter(({ Description }) => Description.includes(` Cluster ${part}`));
+  ensure(own.length === 1, `${part} needs one backup policy, and has ${own.length}`, policies);
+  return own[0];
 }
+
+/** A run would almost never see the default daily backup. */
+export const hourlyBackups: Check = {
+  name: "hourly-backups",
+  needs: deployment,
+  losesNoRequest: true,
+  async run(context) {
+    await context.project.deploy({ hasHourlyBackups: true });
+
+    for (const part of PARTS) {
+      const { Schedules } = (await readPolicy(context, part)).PolicyDetails;
+      ensure(Schedules[0].CreateRule.Interval === 1, `the backup policy of ${part} is not hourly`, Schedules);
+    }
+    return "a deployment has changed the backups of the voters and the fixed agents from daily to hourly";
+  },
+};
 
 function listSnapshots({ account }: Context): Promise<Snapshot[]> {
   return account.list("ec2 describe-snapshots", "Snapshots", { OwnerIds: ["self"], Filters: account.filters });
@@ -34,11 +62,11 @@ function listSnapshots({ account }: Context): Promise<Snapshot[]> {
 /** Takes the snapshots that the policy would take, because nothing can start a policy early. Returns the time of the last one. */
 async function backUpNow(context: Context): Promise<number> {
   const { account, shell } = context;
-  const [target] = (await readPolicy(context)).PolicyDetails.TargetTags;
+  const [target] = (await readPolicy(context, "Nodes")).PolicyDetails.TargetTags;
   const Filters = [...account.filters, { Name: `tag:${target.Key}`, Values: [target.Value] }];
   const listed = await account.list<{ VolumeId: string; Tags: Tags }>("ec2 describe-volumes", "Volumes", { Filters });
   const volumes = listed.filter((volume) => account.isOwn(volume.Tags));
-  ensure(volumes.length === VOLUMES, `the backup policy selects ${volumes.length} of the voters' ${VOLUMES} volumes`);
+  ensure(volumes.length === VOLUMES.Nodes, `the backup policy selects ${volumes.length} of the voters' ${VOLUMES.Nodes} volumes`);
   const taken: Snapshot[] = [];
   for (const { VolumeId, Tags: tags } of volumes) {
     const TagSpecifications = [{ ResourceType: "snapshot", Tags: tags }];
@@ -90,19 +118,27 @@ export const restore: Check = {
 
 export const scheduledBackup: Check = {
   name: "scheduled-backup",
-  needs: deployment,
+  needs: hourlyBackups,
   emulatorLacks: "its backup policies take no snapshots",
   async run(context) {
-    const { PolicyId, State, StatusMessage, DateCreated } = await readPolicy(context);
-    ensure(State === "ENABLED", `the backup policy has the state ${State}`, StatusMessage);
-    const scheduled = (await snapshotsOfPolicy(context.account, PolicyId)).filter((each) => each.State === "completed");
-    const untagged = scheduled.filter((each) => !context.account.isOwn(each.Tags));
-    ensure(untagged.length === 0, "the policy has not copied the volumes' tags, by which restore finds snapshots", untagged);
-    const count = new Set(scheduled.map((each) => tagValue(each.Tags, "Name"))).size;
-    if (count < VOLUMES && Date.now() < Date.parse(DateCreated) + FIRST_BACKUP_MINUTES * 60_000) {
-      throw new Unanswered("AWS can take two hours for the first backup, and the run does not wait for it");
+    for (const part of PARTS) {
+      await ensureBackedUp(context, part);
     }
-    ensure(count === VOLUMES, `the policy has backed up ${count} of ${VOLUMES} volumes`);
-    return "the policy has backed up all volumes of the voters";
+    return "the policies have backed up all volumes of the voters and the fixed agents";
   },
 };
+
+async function ensureBackedUp(context: Context, part: Part): Promise<void> {
+  const { PolicyId, State, StatusMessage, DateModified } = await readPolicy(context, part);
+  ensure(State === "ENABLED", `the backup policy has the state ${State}`, StatusMessage);
+
+  const scheduled = (await snapshotsOfPolicy(context.account, PolicyId)).filter((each) => each.State === "completed");
+  const untagged = scheduled.filter((each) => !context.account.isOwn(each.Tags));
+  ensure(untagged.length === 0, "the policy has not copied the volumes' tags, by which restore finds snapshots", untagged);
+
+  const count = new Set(scheduled.map((each) => tagValue(each.Tags, "Name"))).size;
+  if (count < VOLUMES[part] && Date.now() < Date.parse(DateModified) + FIRST_BACKUP_MINUTES * 60_000) {
+    throw new Unanswered("AWS can take two hours for the first backup, and the run does not wait for it");
+  }
+  ensure(count === VOLUMES[part], `the policy of ${part} has backed up ${count} of ${VOLUMES[part]} volumes`);
+}

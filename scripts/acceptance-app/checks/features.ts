@@ -1,6 +1,6 @@
-/** Features that cost cents, and join at the end of a run: a load balancer, a dashboard, and an agent with Docker on local disks. */
-import { dashboard as dashboards, targetGroup } from "../clean-up/feature-kinds";
-import { CLIENT, DOCKER_AGENT } from "../platform/settings";
+/** Features that cost cents, and join at the end of a run: a dashboard and an agent with Docker on local disks. */
+import { dashboard as dashboards } from "../clean-up/feature-kinds";
+import { DOCKER_AGENT } from "../platform/settings";
 import { Check, ensure } from "./check";
 import { deployment } from "./setup";
 
@@ -10,42 +10,15 @@ const FEW_OPEN_FILES = 1024;
 export const moreFeatures: Check = {
   name: "more-features",
   needs: deployment,
-  emulatorLacks: "it has no local disks, and its load balancers and dashboards do nothing",
+  emulatorLacks: "it has no local disks, and its dashboards do nothing",
   async run({ project }) {
     await project.deploy({ hasFeatures: true });
     await project.healthyStatus();
-    return "a load balancer, a dashboard, and an agent with Docker on local disks have joined";
+    return "a dashboard and an agent with Docker on local disks have joined";
   },
 };
 
 const OF_FEATURE = { needs: moreFeatures, emulatorLacks: moreFeatures.emulatorLacks };
-
-/** Prints the address that has answered, or nothing. */
-const REQUEST = "curl -fs -o /dev/null --max-time 10 -w '%{http_code} %{remote_ip}' http://web.marathon/ || true";
-
-export const loadBalancer: Check = {
-  ...OF_FEATURE,
-  name: "load-balancer",
-  async run({ account, machines, shell }) {
-    const groups = await targetGroup.find(account);
-    ensure(groups.length > 0, "the run has no target group");
-    for (const TargetGroupArn of groups) {
-      await shell.waitFor("the load balancer to find traefik-1 healthy", 5, async () => {
-        type Target = { TargetHealth: { State: string } };
-        const targets = await account.list<Target>("elbv2 describe-target-health", "TargetHealthDescriptions", {
-          TargetGroupArn,
-        });
-        return targets.length > 0 && targets.every(({ TargetHealth }) => TargetHealth.State === "healthy");
-      });
-    }
-    const [traefik] = await machines.named("traefik-1");
-    await shell.waitFor(`the application to answer ${CLIENT} through the load balancer`, 10, async () => {
-      const [status, address] = (await machines.run(CLIENT, REQUEST)).split(" ");
-      return status === "200" && address !== traefik.address;
-    });
-    return "its targets are healthy, and the application's name leads through it";
-  },
-};
 
 export const dashboard: Check = {
   ...OF_FEATURE,

@@ -1,6 +1,7 @@
 /** Readings of the Auto Scaling groups of a run. */
 import { Tags } from "../account";
 import { Context } from "../context";
+import { hostnameOf } from "../platform/settings";
 import { ensure } from "./check";
 
 export type Pool = "workers" | "spot" | "batch";
@@ -29,7 +30,8 @@ export interface Refresh {
 export async function findGroup({ account }: Context, pool: Pool): Promise<Group | undefined> {
   const input = { Filters: account.filters };
   const groups = await account.list<Group>("autoscaling describe-auto-scaling-groups", "AutoScalingGroups", input);
-  return groups.find((group) => account.isOwn(group.Tags) && group.AutoScalingGroupName.startsWith(`${pool}.`));
+  const prefix = `${hostnameOf(account.run, pool)}.`;
+  return groups.find((group) => account.isOwn(group.Tags) && group.AutoScalingGroupName.startsWith(prefix));
 }
 
 export async function groupOf(context: Context, pool: Pool): Promise<Group> {

@@ -1,7 +1,8 @@
 import { poolSizeMath, ruleWithoutTarget, statusCheckMath } from "./alarms";
-import { restore, scheduledBackup } from "./backups";
+import { hourlyBackups, restore, scheduledBackup } from "./backups";
 import { Check } from "./check";
-import { dashboard, docker, loadBalancer, moreFeatures } from "./features";
+import { dashboard, docker, moreFeatures } from "./features";
+import { loadBalancer } from "./load-balancer";
 import { dns, instanceData, weightedRecords } from "./names";
 import { emptyPlan, job, logs, reboot, replacement, rollback, rollingUpdate, status, upgrade } from "./operations";
 import { morePools, poolRemoval, schedule, spotNotice, targetTracking } from "./pools";
@@ -17,6 +18,8 @@ export const CHECKS: readonly Check[] = [
   deployment,
   status,
   emptyPlan,
+  hourlyBackups,
+  loadBalancer,
   logs,
   job,
   instanceData,
@@ -37,14 +40,13 @@ export const CHECKS: readonly Check[] = [
   targetTracking,
   poolRemoval,
   weightedRecords,
-  failedLaunch,
   ruleWithoutTarget,
   statusCheckMath,
-  // The only Traefik restarts for its load balancer, so this comes after all checks that must lose no request.
   moreFeatures,
-  loadBalancer,
   dashboard,
   docker,
+  // No deployment can follow this check.
+  failedLaunch,
   schedule,
   poolSizeMath,
   scheduledBackup,

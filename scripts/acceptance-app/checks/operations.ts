@@ -1,11 +1,15 @@
 /** The daily work with a running cluster. */
 import { Context } from "../context";
-import { BROKEN_RELEASE, FIXED_AGENT, VOTERS, WORKERS } from "../platform/settings";
+import { BROKEN_RELEASE, FIXED_AGENTS, hostnameOf, machineNameOf, TRAEFIKS, VOTERS, WORKERS } from "../platform/settings";
 import { waitForRelease } from "../requests";
 import { Check, ensure } from "./check";
 import { deployment } from "./setup";
 
 const WITHOUT_OUTAGE = { needs: deployment, losesNoRequest: true };
+
+const AGENTS = FIXED_AGENTS.length + WORKERS;
+
+const hostnamesOf = ({ options }: Context, names: string[]): string[] => names.map((name) => hostnameOf(options.run, name));
 
 export const status: Check = {
   ...WITHOUT_OUTAGE,
@@ -14,7 +18,7 @@ export const status: Check = {
     const { quorums, agents, frameworks = [], marathons } = await project.healthyStatus();
     const connected = frameworks.flatMap((framework) => (framework.connected ? [framework.name] : [])).sort();
     ensure(quorums.filter(({ voting }) => voting === VOTERS.length).length === 2, "a quorum lacks a voter", quorums);
-    ensure(agents.active === WORKERS + 1, `${agents.active} of ${WORKERS + 1} agents are active`);
+    ensure(agents.active === AGENTS, `${agents.active} of ${AGENTS} agents are active`);
     ensure(connected.join() === "marathon,metronome", "a framework is not connected", frameworks);
     ensure(marathons[0]?.applications === 1, "status does not list the application", marathons);
     return "all voters, agents, and frameworks are healthy";
@@ -35,12 +39,13 @@ export const emptyPlan: Check = {
 export const logs: Check = {
   ...WITHOUT_OUTAGE,
   name: "logs",
-  async run({ project }) {
+  async run(context) {
+    const { project } = context;
     const ofTasks = await project.run("mesos-constructs", "logs", "/web");
     const count = ofTasks.match(/^\S+ +\| serving release /gm)?.length ?? 0;
     ensure(count === 2, `logs shows the output of ${count} of 2 tasks`, ofTasks);
     const output = await project.run("mesos-constructs", "logs", "mesos-master", "--tail=3");
-    const missing = VOTERS.filter((name) => !new RegExp(`^${name} `, "m").test(output));
+    const missing = hostnamesOf(context, VOTERS).filter((name) => !new RegExp(`^${name} `, "m").test(output));
     ensure(missing.length === 0, `logs lacks the master of ${missing.join(", ")}`, output);
     return "it shows both tasks of the application, and all masters";
   },
@@ -62,7 +67,7 @@ export const job: Check = {
 
 /** The IDs of the application's processes on each agent. */
 async function webProcesses({ machines }: Context): Promise<string> {
-  const agents = [...(await machines.named(FIXED_AGENT)), ...(await machines.named("workers"))];
+  const agents = [...FIXED_AGENTS, ...(await machines.named("workers"))];
   const found = await Promise.all(agents.map((agent) => machines.run(agent, "pgrep -f '^python3 -u -c' || true")));
   ensure(found.filter(Boolean).length === 2, "the application does not run on two agents");
   return found.sort().join(" ");
@@ -103,11 +108,11 @@ export const rollback: Check = {
   },
 };
 
-async function leadingMaster({ project }: Context): Promise<string> {
+async function leadingMaster({ options, project }: Context): Promise<string> {
   const { quorums } = await project.healthyStatus();
   const leader = quorums.find(({ name }) => name === "Masters")?.leader;
   ensure(leader, "status names no leading master", quorums);
-  return leader;
+  return machineNameOf(options.run, leader);
 }
 
 export const reboot: Check = {
@@ -115,15 +120,15 @@ export const reboot: Check = {
   name: "reboot",
   async run(context) {
     const { project, machines } = context;
-    const names = [await leadingMaster(context), FIXED_AGENT];
+    const names = [await leadingMaster(context), ...FIXED_AGENTS, ...TRAEFIKS];
     const bootIds = () => Promise.all(names.map((name) => machines.run(name, "cat /proc/sys/kernel/random/boot_id")));
     const before = await bootIds();
-    const output = await project.run("mesos-constructs", "reboot", ...names, "--yes");
+    const output = await project.run("mesos-constructs", "reboot", ...hostnamesOf(context, names), "--yes");
     for (const [index, id] of (await bootIds()).entries()) {
       ensure(id !== before[index], `${names[index]} has not rebooted`, output);
     }
     await project.healthyStatus();
-    return "the leading master and an agent have rebooted";
+    return "the leading master, the fixed agents, and Traefik have rebooted";
   },
 };
 
@@ -134,9 +139,10 @@ export const upgrade: Check = {
   ...WITHOUT_OUTAGE,
   name: "upgrade",
   emulatorLacks: "its machines do not have the packages of an image from AWS",
-  async run({ project, machines }) {
-    const names = [VOTERS[0], FIXED_AGENT];
-    await project.run("mesos-constructs", "reboot", ...names, "--upgrade", "--yes");
+  async run(context) {
+    const { project, machines } = context;
+    const names = [VOTERS[0], FIXED_AGENTS[0]];
+    await project.run("mesos-constructs", "reboot", ...hostnamesOf(context, names), "--upgrade", "--yes");
     for (const name of names) {
       const problems = await machines.run(name, APT_PROBLEMS);
       ensure(problems === "", `apt is broken on ${name}`, problems);
@@ -154,7 +160,7 @@ export const replacement: Check = {
     const name = await leadingMaster(context);
     const [before] = await machines.named(name);
     await machines.run(before, `echo ${before.id} > /var/lib/zookeeper/acceptance && sync`);
-    const output = await project.run("mesos-constructs", "replace", name, "--yes");
+    const output = await project.run("mesos-constructs", "replace", hostnameOf(context.options.run, name), "--yes");
     const [after] = await machines.named(name);
     ensure(after.id !== before.id, `${name} still has its old instance`, output);
     ensure(after.address === before.address, `${name} has lost its address`, output);

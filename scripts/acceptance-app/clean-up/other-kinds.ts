@@ -140,6 +140,9 @@ const bucket: Kind = {
   },
 };
 
+/** The part of a run's ID that all its roles and profiles have. The library shortens their names from the start. */
+export const iamMarkOf = (run: string): string => `${run.slice(-6)}-`;
+
 interface InstanceProfile {
   readonly InstanceProfileName: string;
   readonly Roles: ReadonlyArray<{ readonly RoleName: string }>;
@@ -155,7 +158,9 @@ const instanceProfile: Kind = {
   name: "instance profile",
   async find(account) {
     const all = await account.list<InstanceProfile>("iam list-instance-profiles", "InstanceProfiles");
-    const names = all.map(({ InstanceProfileName }) => InstanceProfileName).filter((name) => name.startsWith(account.run));
+    const names = all
+      .map(({ InstanceProfileName }) => InstanceProfileName)
+      .filter((name) => name.includes(iamMarkOf(account.run)));
     return withOwnTag(account, names, async (name) => (await readProfile(account, name)).Tags ?? []);
   },
   async remove(account, InstanceProfileName) {
@@ -170,7 +175,7 @@ const role: Kind = {
   name: "role",
   async find(account) {
     const all = await account.list<{ RoleName: string }>("iam list-roles", "Roles");
-    const names = all.map(({ RoleName }) => RoleName).filter((name) => name.startsWith(account.run));
+    const names = all.map(({ RoleName }) => RoleName).filter((name) => name.includes(iamMarkOf(account.run)));
     return withOwnTag(account, names, (RoleName) => account.list<Tag>("iam list-role-tags", "Tags", { RoleName }));
   },
   async remove(account, RoleName) {

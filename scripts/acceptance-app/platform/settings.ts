@@ -1,8 +1,10 @@
 /** The key of the tag that has the ID of a run. */
 export const RUN_TAG = "mesos-acceptance-run";
 
-export const VOTERS = ["voter-1", "voter-2", "voter-3"];
-export const FIXED_AGENT = "agent-0001";
+/** The names of machines omit the run's ID, with which `hostnameOf()` begins each host name. */
+export const VOTERS = ["master-1", "master-2", "master-3"];
+export const FIXED_AGENTS = ["agents-0001", "agents-0002", "agents-0003"];
+export const TRAEFIKS = ["traefik-1", "traefik-2"];
 export const DOCKER_AGENT = "docker-0001";
 export const CLIENT = "client-1";
 
@@ -15,12 +17,18 @@ export const SPOT_MACHINES = 2;
 /** The release whose health check fails. */
 export const BROKEN_RELEASE = "broken";
 
-export const domainOf = (run: string): string => `${run}.acceptance.internal`;
-export const parametersOf = (run: string): string => `/mesos-acceptance/${run}`;
+/** What `MesosCluster` derives from its name, which is the run's ID. */
+export const hostnameOf = (run: string, machine: string): string => `${run}-${machine}`;
+export const domainOf = (run: string): string => `${run}.mesos.internal`;
+export const parametersOf = (run: string): string => `/mesos/${run}`;
+export const applicationUrlOf = (run: string): string => `http://web.${run}.apps.internal/`;
+
+/** The reverse of `hostnameOf()`. */
+export const machineNameOf = (run: string, hostname: string): string => hostname.replace(`${run}-`, "");
 
 /** Where a run deploys. It never changes. */
 export interface Place {
-  /** The ID of the run, which is also the name of the stack. */
+  /** The ID of the run, which is also the name of the stack and of the cluster. */
   readonly run: string;
   readonly account: string;
   readonly region: string;
@@ -32,6 +40,7 @@ export interface Place {
 /** What the checks change between deployments, as a user would edit the program. */
 export interface Edits {
   readonly hasMirror?: boolean;
+  readonly hasHourlyBackups?: boolean;
   readonly release?: string;
   readonly jobVersion?: string;
   readonly maxCompletedFrameworks?: number;
@@ -49,7 +58,7 @@ export interface Edits {
   readonly hasLoad?: boolean;
   /** When a schedule wakes the pool `batch`, in milliseconds since 1970. Without it, the pool does not exist. */
   readonly wakeTime?: number;
-  /** Whether the platform has a load balancer, a dashboard, and an agent with Docker on local disks. */
+  /** Whether the platform has a dashboard, and an agent with Docker on local disks. */
   readonly hasFeatures?: boolean;
 }
 

@@ -4,12 +4,10 @@ import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { Aspects, TerraformResource, TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import * as mesos from "../../../lib";
-import { BROKEN_RELEASE, domainOf, parametersOf, RUN_TAG, Settings, SPOT_MACHINES, WORKERS } from "./settings";
+import { applicationUrlOf, BROKEN_RELEASE, domainOf, hostnameOf, RUN_TAG, Settings, SPOT_MACHINES, WORKERS } from "./settings";
 
-const CIDR_BLOCK = "10.20.0.0/16";
-
-const CLIENT_UNIT = `[Service]
-ExecStart=/usr/bin/python3 /opt/acceptance/client.py http://web.marathon/ /var/log/requests
+const clientUnit = (url: string): string => `[Service]
+ExecStart=/usr/bin/python3 /opt/acceptance/client.py ${url} /var/log/requests
 Restart=always
 
 [Install]
@@ -20,6 +18,8 @@ const programText = (name: string): string => readFileSync(join(__dirname, name)
 
 /** The platform of a run. This folder becomes a separate project, which imports the installed package in place of `lib`. */
 export class Platform extends TerraformStack {
+  private readonly cluster: mesos.MesosCluster;
+
   public constructor(
     scope: Construct,
     private readonly settings: Settings,
@@ -32,148 +32,127 @@ export class Platform extends TerraformStack {
       assumeRole: roleArn === undefined ? undefined : [{ roleArn }],
       defaultTags: [{ tags: { [RUN_TAG]: run } }],
     });
-    new mesos.MachineDefaults(this, "Defaults", {
-      access: mesos.MachineAccess.systemsManager(),
-      backup: { interval: mesos.Duration.hours(1) },
-      operatingSystem: settings.usesDebian ? mesos.OperatingSystem.DEBIAN_12 : undefined,
-    });
+    if (settings.usesDebian) {
+      new mesos.MachineDefaults(this, "Defaults", { operatingSystem: mesos.OperatingSystem.DEBIAN_12 });
+    }
     if (settings.hasMirror) {
       new mesos.SoftwareMirror(this, "Mirror");
     }
-    const network = new mesos.ClusterNetwork(this, "Network", {
-      cidrBlock: CIDR_BLOCK,
-      availabilityZones: settings.zones,
-      domainName: domainOf(run),
-      sharedPtrDomain: settings.hasWeightedRecords ? domainOf(run) : undefined,
-    });
 
-    const nodes = new mesos.NodeGroup(this, "Voter", { network, instanceType: "m6i.large" });
-    const masters = new mesos.MesosMasters(this, "Masters", {
-      nodes,
-      zooKeeper: new mesos.ZooKeeperEnsemble(this, "ZooKeeper", {
-        nodes,
-        dataVolume: { snapshotIds: settings.zooKeeperSnapshots },
-      }),
-      workDirVolume: { snapshotIds: settings.masterSnapshots },
-      security: mesos.ClusterSecurity.closed({ parameters: parametersOf(run) }),
-      flags: { maxCompletedFrameworks: settings.maxCompletedFrameworks },
-    });
-    // With this feature, Traefik stops sending requests to a task before the task closes its port.
-    const marathon = new mesos.MarathonService(this, "Marathon", { masters, options: { enableFeatures: ["task_killing"] } });
-    const metronome = new mesos.MetronomeService(this, "Metronome", { masters });
-    new mesos.TraefikDiscovery(this, "Traefik", {
-      marathon,
-      size: 1,
-      binary: { version: "2.11" },
-      clientCidrs: [CIDR_BLOCK],
-      loadBalancer: settings.hasFeatures,
-    });
-    new mesos.MesosMetrics(this, "Metrics", {
-      masters,
-      destinations: [mesos.MetricsDestination.cloudWatch()],
-      // The alarms about machines exist only with an action. This topic does not exist, so nobody is notified.
-      alarms: { alarmActions: [`arn:aws:sns:${region}:${account}:${run}`], dashboard: settings.hasFeatures },
-    });
+    this.cluster = this.createCluster();
+    this.addApplication();
+    this.cluster.addJob("Report", { cmd: `echo report ${settings.jobVersion ?? "first"}` });
+    this.addClient();
 
-    this.addAgents(masters);
-    this.addLaterPools(masters, marathon);
-    this.addApplication(marathon);
+    this.addWorkers();
+    this.addLaterPools();
     if (settings.hasFeatures) {
-      this.addDocker(masters, marathon);
+      this.addDocker();
     }
-    new mesos.MetronomeJob(this, "Report", { metronome, id: "report", cmd: `echo report ${settings.jobVersion ?? "first"}` });
-    new mesos.MachineContent(this, "Requests", {
-      nodes: new mesos.NodeGroup(this, "Client", { network, size: 1 }),
-      files: [{ path: "/opt/acceptance/client.py", content: programText("client.py") }],
-      units: [{ name: "client.service", content: CLIENT_UNIT }],
-    }).connections.allowToCidr(CIDR_BLOCK, mesos.Port.tcp(80), "client to Traefik");
+
     Aspects.of(this).add({ visit: (construct) => this.markBeforeTagging(construct) });
   }
 
-  /** One more agent than the application needs, so that its instances can move. */
-  private addAgents(masters: mesos.MesosMasters): void {
-    const { generation = "first", breaksWorkers } = this.settings;
-    new mesos.MesosAgentPool(this, "Agent", { masters, size: 1, attributes: { purpose: "web" } });
-    const workers = new mesos.MesosAgentPool(this, "Workers", {
-      masters,
-      scaling: mesos.AgentScaling.between(WORKERS, WORKERS),
-      attributes: { purpose: "web", generation },
+  /** The first deployment has the defaults. Each further option is the edit of a later check. */
+  private createCluster(): mesos.MesosCluster {
+    const { run, account, region, zones, ...edits } = this.settings;
+    const { zooKeeperSnapshots, masterSnapshots, maxCompletedFrameworks } = edits;
+
+    return new mesos.MesosCluster(this, "Cluster", {
+      name: run,
+      // This topic does not exist, so nobody is notified.
+      alarmActions: [`arn:aws:sns:${region}:${account}:${run}`],
+      ...(edits.hasWeightedRecords ? this.sharedNetwork() : { availabilityZones: zones }),
+      machineDefaults: edits.hasHourlyBackups ? { backup: { interval: mesos.Duration.hours(1) } } : undefined,
+      zooKeeper: zooKeeperSnapshots && { dataVolume: { snapshotIds: zooKeeperSnapshots } },
+      masters: { workDirVolume: masterSnapshots && { snapshotIds: masterSnapshots }, flags: { maxCompletedFrameworks } },
+      metrics: edits.hasFeatures ? { alarms: { dashboard: true } } : undefined,
     });
+  }
+
+  /** Moves the deployed network out of the cluster, as a user would who needs room in it for a second cluster. */
+  private sharedNetwork(): Partial<mesos.MesosClusterProps> {
+    const { run, zones } = this.settings;
+    mesos.FormerPaths.of(this).add(`${run}/Network`, `${run}/Cluster/Network`);
+
+    const network = new mesos.ClusterNetwork(this, "Network", {
+      cidrBlock: "10.20.0.0/16",
+      availabilityZones: zones,
+      domainName: domainOf(run),
+      sharedPtrDomain: domainOf(run),
+    });
+    return { network, traefik: { clientCidrs: [network.cidrBlock] } };
+  }
+
+  private addApplication(): void {
+    const { release = "first" } = this.settings;
+    this.cluster.addApplication("Web", {
+      cmd: 'exec python3 -u -c "$SERVER"',
+      env: { SERVER: programText("server.py"), RELEASE: release, STATUS: release === BROKEN_RELEASE ? "500" : "200" },
+      healthCheckPath: "/",
+    });
+  }
+
+  private addClient(): void {
+    const { run } = this.settings;
+    const { network } = this.cluster;
+    const nodes = new mesos.NodeGroup(this.cluster, "Client", { network, size: 1, hostnamePrefix: hostnameOf(run, "client") });
+
+    const requests = new mesos.MachineContent(this, "Requests", {
+      nodes,
+      files: [{ path: "/opt/acceptance/client.py", content: programText("client.py") }],
+      units: [{ name: "client.service", content: clientUnit(applicationUrlOf(run)) }],
+    });
+    requests.connections.allowToCidr(network.cidrBlock, mesos.Port.tcp(80), "client to Traefik");
+  }
+
+  private addWorkers(): void {
+    const { generation = "first", breaksWorkers } = this.settings;
+    const workers = this.cluster.addAgentPool("Workers", {
+      scaling: mesos.AgentScaling.between(WORKERS, WORKERS),
+      attributes: { generation },
+    });
+
     if (breaksWorkers) {
       const units = [{ name: "broken.service", content: "[Service]\nType=oneshot\nExecStart=/bin/false\n" }];
       new mesos.MachineContent(this, "Broken", { nodes: workers.nodes, before: [workers], units });
     }
   }
 
-  private addLaterPools(masters: mesos.MesosMasters, marathon: mesos.MarathonService): void {
+  private addLaterPools(): void {
     const { hasSpotPool, onDemandBase = 1, hasLoad, wakeTime } = this.settings;
     if (hasSpotPool) {
-      new mesos.MesosAgentPool(this, "Spot", {
-        masters,
+      this.cluster.addAgentPool("Spot", {
         scaling: mesos.AgentScaling.between(SPOT_MACHINES, SPOT_MACHINES + 1),
         capacity: mesos.Capacity.spot({ instanceTypes: ["m6i.large", "m5.large"], onDemandBase }),
         attributes: { purpose: "load" },
       });
     }
     if (hasLoad) {
-      new mesos.MarathonApplication(this, "Load", {
-        marathon,
-        id: "/load",
+      this.cluster.addApplication("Load", {
         cmd: "exec sleep infinity",
         // 90% of each machine, which is above the pool's target.
         cpus: 1.8,
         instances: SPOT_MACHINES,
-        constraints: [mesos.MarathonConstraint.like("purpose", "load")],
+        // AWS can put all spot machines into one zone.
+        constraints: [mesos.MarathonConstraint.like("purpose", "load"), mesos.MarathonConstraint.maxPer("zone", SPOT_MACHINES)],
         routes: [],
       });
     }
     if (wakeTime !== undefined) {
       const time = new Date(wakeTime);
       const schedules = [{ cron: `${time.getUTCMinutes()} ${time.getUTCHours()} * * *`, desiredCapacity: 1 }];
-      new mesos.MesosAgentPool(this, "Batch", { masters, scaling: mesos.AgentScaling.between(0, 1, { schedules }) });
+      this.cluster.addAgentPool("Batch", { scaling: mesos.AgentScaling.between(0, 1, { schedules }) });
     }
   }
 
-  private addDocker(masters: mesos.MesosMasters, marathon: mesos.MarathonService): void {
-    const pool = new mesos.MesosAgentPool(this, "Docker", {
-      masters,
-      size: 1,
-      instanceType: "m6id.large",
-      instanceStore: true,
-      docker: mesos.DockerEngine.vendor(),
-    });
-    mesos.Warnings.of(pool).acknowledge("firewall-gap-docker");
-    new mesos.MarathonApplication(this, "Container", {
-      marathon,
-      id: "/container",
-      cmd: "exec sleep 86400",
-      cpus: 0.1,
+  private addDocker(): void {
+    this.cluster.addAgentPool("Docker", { size: 1, instanceType: "m6id.large", instanceStore: true });
+    this.cluster.addApplication("Container", {
       // Docker Hub limits anonymous pulls.
-      container: {
-        docker: { image: "public.ecr.aws/docker/library/busybox:1.37", parameters: [{ key: "user", value: "nobody" }] },
-      },
+      image: "public.ecr.aws/docker/library/busybox:1.37",
+      cmd: "exec sleep 86400",
       constraints: [mesos.MarathonConstraint.is("instance_store", "true")],
-      routes: [],
-    });
-  }
-
-  /** It follows the manual's advice for releases and drains that lose no request. */
-  private addApplication(marathon: mesos.MarathonService): void {
-    const { release = "first" } = this.settings;
-    const isBroken = release === BROKEN_RELEASE;
-    new mesos.MarathonApplication(this, "Web", {
-      marathon,
-      id: "/web",
-      cmd: 'exec python3 -u -c "$SERVER"',
-      env: { SERVER: programText("server.py"), RELEASE: release, STATUS: isBroken ? "500" : "200" },
-      cpus: 0.1,
-      instances: 2,
-      constraints: [mesos.MarathonConstraint.unique("hostname"), mesos.MarathonConstraint.like("purpose", "web")],
-      taskKillGracePeriod: mesos.Duration.seconds(10),
-      healthChecks: [{ path: "/", interval: mesos.Duration.seconds(10), timeout: mesos.Duration.seconds(9) }],
-      routes: [{}],
-      rollback: true,
-      timeout: isBroken ? mesos.Duration.minutes(2) : undefined,
     });
   }
 

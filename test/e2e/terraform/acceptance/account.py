@@ -33,7 +33,7 @@ def populate():
     boto3.client("route53").create_hosted_zone(Name="20.10.in-addr.arpa", CallerReference="stranger")
     boto3.client("s3").create_bucket(Bucket="mesos-files-20260101", CreateBucketConfiguration={"LocationConstraint": "eu-west-1"})
     boto3.client("events").put_rule(Name="mesos-alarm-20260101", EventPattern='{"source": ["aws.health"]}')
-    for name in ("/mesos-acceptance/notes", "/mesos-constructs/Z1/production-Masters/members"):
+    for name in ("/mesos/prod/notes", "/mesos-constructs/Z1/production-Masters/members"):
         boto3.client("ssm").put_parameter(Name=name, Value="-", Type="String")
 
 

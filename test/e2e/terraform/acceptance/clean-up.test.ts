@@ -78,7 +78,7 @@ describeWithAws("scripts/acceptance in an account with a stranger's resources", 
   test("prints the cost, and changes nothing without a confirmation", async () => {
     const run = new AcceptanceRun([ACCOUNT], env);
     await run.expectStatus(1);
-    expect(run.stderr).toMatch(/cost up to 1\.\d\d US dollars an hour[^]*nothing was changed/);
+    expect(run.stderr).toMatch(/cost up to [12]\.\d\d US dollars an hour[^]*nothing was changed/);
     expectResources(original);
   });
 
