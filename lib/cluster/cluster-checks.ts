@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
+import { TerraformStack } from "../core/terraform";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { MesosClusterProps } from "./mesos-cluster-props";
@@ -21,10 +22,28 @@ export function checkClusterProps(cluster: Construct, given: MesosClusterProps):
   const { name, network, cidrBlock, availabilityZones, alarmActions, metrics } = props;
 
   checkValue(path, { name }, NAME);
+  claimName(cluster, props);
   checkAtMostOne(path, { network, cidrBlock });
   checkAtMostOne(path, { network, availabilityZones });
   checkAtMostOne(path, { alarmActions, "metrics.alarms.alarmActions": metrics?.alarms?.alarmActions });
   return props;
+}
+
+/** The paths of the clusters in each stack, by their provider's alias and their name. */
+const clusters = new WeakMap<TerraformStack, Map<string, string>>();
+
+function claimName(cluster: Construct, { name, network }: MesosClusterProps): void {
+  const stack = TerraformStack.of(cluster);
+  const paths = clusters.get(stack) ?? new Map<string, string>();
+  const key = `${network?.provider?.alias ?? ""}/${name}`;
+  if (paths.has(key)) {
+    throw new ConfigurationError(cluster.node.path, {
+      what: `name must differ from that of ${paths.get(key)}, or both clusters would have the same passwords`,
+      got: name,
+      fix: "give the new cluster a different name",
+    });
+  }
+  clusters.set(stack, paths.set(key, cluster.node.path));
 }
 
 /** Refuses two properties for the same thing, one of which would have no effect. */

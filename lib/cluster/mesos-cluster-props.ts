@@ -108,7 +108,7 @@ export interface MesosClusterProps {
   readonly marathon?: MarathonServiceOptions;
 
   /**
-   * Options of Metronome. Set this, even to `{}`, to keep Metronome when you remove the last job.
+   * Options of Metronome. Set this, even to `{}`, when you remove the last job. Plans refuse to remove both at once.
    *
    * @default - the first job adds Metronome with its defaults
    */

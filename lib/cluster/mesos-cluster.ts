@@ -204,6 +204,8 @@ export class MesosCluster extends Construct {
   private createMetronome(): MetronomeService {
     const { metronome = {} } = this.props;
     return new MetronomeService(this, "Metronome", {
+      // Without options, Metronome would leave with the last job, before it could remove that job.
+      deletionProtection: this.props.metronome === undefined,
       hostnamePrefix: metronome.size === undefined ? undefined : this.hostnamePrefix("metronome"),
       ...metronome,
       masters: this.masters,

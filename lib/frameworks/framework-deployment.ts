@@ -28,6 +28,8 @@ import { FrameworkSoftware } from "./stateful-role";
 export interface StatefulFrameworkProps extends FrameworkProps {
   readonly zooKeeper?: IZooKeeperEnsemble;
   readonly tls?: KeyAndCertificate;
+  /** What the removal of a protected service would do. */
+  readonly lossByRemoval?: string;
 }
 
 /** The machines, the connections, and the cluster of a Marathon or a Metronome. */
@@ -98,6 +100,7 @@ export class FrameworkDeployment {
       port: model.apiPorts[0].port,
       zooKeeper: this.zooKeeper,
       zkPath: isInMemory ? undefined : model.zkPath,
+      lossByRemoval: props.lossByRemoval,
     });
     for (const port of model.apiPorts.map((each) => Port.tcp(each.port))) {
       ConnectionRule.withinGroup(scope, connections, port, `${what} instances to their leader`);

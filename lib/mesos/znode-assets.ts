@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { ConfigurationError } from "../core/errors";
 import { lastingPath } from "../core/lasting-path";
 import { canGoBack, stagesIn } from "../core/stages";
 import { isUnresolved } from "../machine/unresolved";
@@ -16,10 +17,12 @@ export interface Znode {
   readonly zooKeeper: IZooKeeperEnsemble;
   /** Undefined if the service has no state, or keeps it only in memory. */
   readonly zkPath?: string;
+  /** If set, a plan must not remove the service either. It completes "This plan would". */
+  readonly lossByRemoval?: string;
 }
 
 /** Keeps a plan from starting a service with an empty state. An ensemble stays the same while it keeps one of its members. */
-export function protectZnode(owner: Construct, { product, nodes, port, zooKeeper, zkPath }: Znode): void {
+export function protectZnode(owner: Construct, { product, nodes, port, zooKeeper, zkPath, lossByRemoval }: Znode): void {
   const { connectString, _nodes: members } = zooKeeper;
   const loss = `start ${lastingPath(owner)} with an empty state`;
   const servers = (members?.fqdns ?? connectString.split(",")).map((server) => server.replace(/:\d+/, ""));
@@ -31,15 +34,20 @@ export function protectZnode(owner: Construct, { product, nodes, port, zooKeeper
   if (nodes._machines.aws !== undefined && !isUnresolved([...servers, zkPath].join())) {
     StackRecord.of(nodes).protect(() => [
       {
-        rule: "startsAnew",
+        rule: lossByRemoval === undefined ? "startsAnew" : "leavesStack",
         kind: `znode of ${product}`,
         owner,
         // The ID of a `MesosFramework` is in its default zkPath.
         place: owner,
-        loss: `${loss}, instead of the one at zkPath: ${JSON.stringify(zkPath)} in its deployed ensemble`,
+        loss: lossByRemoval ?? `${loss}, instead of the one at zkPath: ${JSON.stringify(zkPath)} in its deployed ensemble`,
         parts: zkPath === undefined ? [] : servers.map((server) => server + zkPath),
       },
     ]);
+  } else if (lossByRemoval !== undefined) {
+    throw new ConfigurationError(owner.node.path, {
+      what: "deletionProtection requires machines in AWS, and a literal domain and zkPath",
+      fix: "remove it",
+    });
   } else if (zkPath !== undefined) {
     StackRecord.of(nodes).pin(owner, {
       key: `${product} on ${[...nodes.fqdns].sort()[0]}:${isUnresolved(port) ? "" : port}`,

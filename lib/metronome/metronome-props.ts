@@ -91,6 +91,14 @@ export interface MetronomeServiceOptions extends FrameworkOptions {
   readonly allowedSecrets?: AllowedSecrets;
 
   /**
+   * Whether plans refuse to remove this service. Jobs that you remove together with it stay in ZooKeeper, and run again if the service
+   * returns. To remove it, first deploy it without its jobs and without this property. A destroy of the stack is not affected.
+   *
+   * @default false
+   */
+  readonly deletionProtection?: boolean;
+
+  /**
    * Archive with Metronome.
    *
    * @default - Metronome 0.6.70 from the DC/OS installer

@@ -1,5 +1,6 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
+import { lastingPath } from "../core/lasting-path";
 import { ITerraformDependable } from "../core/terraform";
 import { warn } from "../core/warnings";
 import { FrameworkDeployment } from "../frameworks/framework-deployment";
@@ -130,7 +131,11 @@ export class MetronomeService extends Construct implements IMetronomeService {
   public constructor(scope: Construct, id: string, props: MetronomeServiceProps) {
     super(scope, id);
     props = checkProperties(this, "MetronomeServiceProps", props, checkMetronomeSettings);
-    const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "metronome", ["flags", "secretFlags"]);
+    const lossByRemoval = props.deletionProtection === true ? abandonedJobs(this) : undefined;
+    const deployment = new FrameworkDeployment(this, { ...props, lossByRemoval }, props.frameworkName ?? "metronome", [
+      "flags",
+      "secretFlags",
+    ]);
     this.masters = props.masters;
     this.nodes = deployment.nodes;
     this.network = deployment.nodes._machines.networkContext.network;
@@ -184,4 +189,9 @@ export class MetronomeService extends Construct implements IMetronomeService {
   public get endpoints(): string[] {
     return endpointsOf(this.nodes.fqdns, this.apiPort);
   }
+}
+
+function abandonedJobs(service: Construct): string {
+  const fix = "first deploy it without jobs and deletionProtection, which in a MesosCluster means `metronome: {}`";
+  return `abandon the jobs of ${lastingPath(service)} in ZooKeeper, where a later Metronome would run them again (${fix})`;
 }

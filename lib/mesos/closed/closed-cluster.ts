@@ -128,7 +128,7 @@ export class ClosedCluster {
     if (isUnresolved(this.options.kmsKeyArn)) {
       throw new ConfigurationError(path, {
         what: "the KMS key of a closed cluster's secrets must be a literal ARN, because create-secrets runs before the apply",
-        fix: "set kmsKeyArn of ClusterSecurity.closed() to the ARN of an existing key",
+        fix: `set \`security\` of the masters to ClusterSecurity.closed({ parameters: "${this.options.parameters}", kmsKeyArn }), with the ARN of an existing key`,
       });
     }
     if (tls !== undefined) {
