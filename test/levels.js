@@ -213,6 +213,7 @@ const CI = [
     "traefik-role",
   ]),
   "zookeeper/quorum-authentication",
+  "cluster/applications",
   "cli/reconfigure/releases",
   "cli/releases",
   "programs/release-gate",

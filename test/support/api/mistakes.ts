@@ -114,6 +114,10 @@ export const MISTAKES: Readonly<Record<string, Mistakes>> = {
     valid: (fixtures) => ({ ...withAgents(fixtures), windows: [{ machines: ["agents-0001"], start: "2030-01-01T00:00:00Z" }] }),
     wrong: { "windows.0.start": 1, "windows.0.duration": 60, "windows.0.down": "yes" },
   },
+  MesosCluster: {
+    valid: () => ({ name: "prod", trial: true }),
+    wrong: { name: 1, trial: "yes", cidrBlock: 16, alarmActions: "pager" },
+  },
   MesosMasters: {
     valid: (fixtures) => ({ ...network(fixtures), zooKeeper: fixtures.of("IZooKeeperEnsemble"), size: 1 }),
     wrong: { ...MACHINES, ...DAEMON, cluster: 1, "flags.maxAgentPingTimeouts": "5", "flags.agent_ping_timeout": 15 },

@@ -181,6 +181,7 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
     resourceEstimator: mesos.ResourceEstimator.fixed(fixtures.of("MesosResources")),
   }),
   MarathonServiceProps: () => ({ size: 1 }),
+  MesosClusterProps: () => ({ trial: true }),
   MesosFrameworkProps: () => ({ command: ["/usr/bin/scheduler"], size: 1 }),
   MesosMastersProps: () => ({ size: 1 }),
   "MesosMastersProps.adoptedSettings": ({ scope }) => ({

@@ -137,8 +137,9 @@ export function allPlaces(): Place[] {
   const constructs = Object.values(TYPES as Record<string, Declaration>).filter(
     ({ initializer }) => initializer?.parameters?.[2] !== undefined,
   );
-  // A shared type is tested with the first construct that uses it.
-  constructs.sort((a, b) => FIRST.indexOf(b.name) - FIRST.indexOf(a.name));
+  // A shared type is tested with the first construct that uses it. A cluster only passes on the options of its parts.
+  const rank = (name: string) => (name === "MesosCluster" ? -2 : FIRST.indexOf(name));
+  constructs.sort((a, b) => rank(b.name) - rank(a.name));
   const ofConstructors = constructs.flatMap(({ name, initializer }) =>
     inside(name, "props", initializer?.parameters?.[2].type ?? {}, (fixtures, props) => {
       new EXPORTS[name](fixtures.scope, "Subject", { ...fixtures.machineOptions, ...(props as object) });

@@ -3,6 +3,7 @@ import { ApiType } from "./api";
 /** The sections of the reference's index, with their constructs in the order in which a stack needs them. */
 const TASKS: Readonly<Record<string, readonly string[]>> = {
   "Build a cluster": [
+    "MesosCluster",
     "ZooKeeperEnsemble",
     "MesosMasters",
     "MesosAgentPool",
