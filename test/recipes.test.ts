@@ -142,6 +142,16 @@ test.each(rows().map((row) => [row.recipe, row] as const))(
   },
 );
 
+test("the book's files lead to properties that exist", () => {
+  const files = String(readFileSync(join(ROOT, "docs/recipes.md"), "utf8").match(/^\| `\/etc\/.*/gm));
+  const named = [...files.matchAll(/`([A-Z]\w+)\.(\w+)`/g)];
+  const constructs = new Set(named.map(([, construct]) => construct));
+  const known = [...constructs].flatMap((construct) => [...propertiesOf(construct)].map((name) => `\`${construct}.${name}\``));
+
+  expect(files).toContain("/etc/mesos-slave/qos_controller");
+  expect(named.map(([text]) => text).filter((text) => !known.includes(text))).toEqual([]);
+});
+
 test("every recipe that the page calls refused is tried", () => {
   const refused = rows().filter((row) => row.refused !== "");
   expect(Object.keys(ATTEMPTS)).toEqual(expect.arrayContaining(refused.map(({ recipe }) => recipe)));

@@ -46,13 +46,13 @@ describe("with the guide's app", () => {
   test("cdktn deploys to the emulated AWS", async () => {
     const { status, output, errors } = await demo([project.folder], withNode(README_NODE));
     expect({ status, errors }).toEqual({ status: 0, errors: [] });
-    expect(output).toMatch(/read back from the emulated AWS[^]* mesos-3 +my-cluster /);
+    expect(output).toMatch(/read back from the emulated AWS[^]* my-cluster-master-3 +my-cluster /);
     expect(output).toContain(`"version" = "${version}"`);
   });
 
   test("reconfigure runs the app", async () => {
     expect(await project.shell(".venv/bin/mesos-constructs reconfigure", terraformEnvironment())).toMatch(/^Changed nothing/);
-    expect(project.read("cdktf.out/stacks/my-cluster/cdk.tf.json")).toContain("mesos-3");
+    expect(project.read("cdktf.out/stacks/my-cluster/cdk.tf.json")).toContain("my-cluster-master-3");
   });
 
   test("local up runs the app, and counts its machines", async () => {
@@ -61,7 +61,7 @@ describe("with the guide's app", () => {
     const settings = `PATH="$PATH:${PROJECT}/node_modules/.bin" XDG_CACHE_HOME="$PWD/.cache" MESOS_CONSTRUCTS_ENGINE="sh $PWD/engine"`;
     const up = project.shell(`${settings} .venv/bin/mesos-constructs local up --ignore-memory`, terraformEnvironment());
     await expect(up).rejects.toMatchObject({
-      stdout: expect.stringMatching(/^Machines: 3, /m),
+      stdout: expect.stringMatching(/^Machines: 5, /m),
       stderr: expect.stringContaining("--yes"),
     });
   });
