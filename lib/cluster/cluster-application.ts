@@ -28,7 +28,8 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   readonly image?: string;
 
   /**
-   * Port on which the container listens. This is short for one entry of `container.portMappings` in a bridge network.
+   * Port on which the container listens. This is short for one entry of `container.portMappings` in a bridge network. With `networks`,
+   * use the long form.
    *
    * @default - an `image` has no port and no route. A `cmd` without an image must listen on `$PORT0`
    */
@@ -64,7 +65,7 @@ export function applicationProps(
   return {
     id: `/${nameFromId(constructId)}`,
     instances: isStatelessWebService(options) ? 2 : 1,
-    healthChecks: healthCheckPath === undefined ? undefined : [httpCheck(healthCheckPath)],
+    healthChecks: healthCheckPath === undefined ? undefined : [httpCheck(options)],
     ...TASK_RESOURCES,
     ...settings,
     ...containerSettings(options),
@@ -72,9 +73,10 @@ export function applicationProps(
 }
 
 function checkShortForms(path: string, options: ClusterApplicationOptions): void {
-  const { image, port, healthCheckPath, container, healthChecks, networks, routes = [] } = options;
+  const { image, port, healthCheckPath, container, healthChecks, networks, routes = [], labels = {} } = options;
   checkAtMostOne(path, { image, "container.docker": container?.docker });
   checkAtMostOne(path, { port, "container.portMappings": container?.portMappings });
+  checkAtMostOne(path, { port, networks });
   checkAtMostOne(path, { healthCheckPath, healthChecks });
 
   if (port !== undefined && (image ?? container?.docker) === undefined) {
@@ -85,7 +87,8 @@ function checkShortForms(path: string, options: ClusterApplicationOptions): void
     });
   }
 
-  const needsPort = healthCheckPath !== undefined || routes.length > 0;
+  const hasRouterLabel = Object.keys(labels).some((name) => /^traefik\.(http|tcp)\./.test(name));
+  const needsPort = healthCheckPath !== undefined || routes.length > 0 || hasRouterLabel;
   if (needsPort && image !== undefined && (port ?? container?.portMappings ?? networks) === undefined) {
     throw new ConfigurationError(path, {
       what: "port is required for an image with routes or healthCheckPath",
@@ -100,8 +103,17 @@ function isStatelessWebService({ healthCheckPath, routes = [], container, labels
   return speaksHttp && (container?.volumes ?? []).length === 0 && labels?.MARATHON_SINGLE_INSTANCE_APP !== "true";
 }
 
-function httpCheck(path: string): MarathonHealthCheck {
-  return { path, interval: Duration.seconds(10), timeout: Duration.seconds(9) };
+/** Checks the port of the first HTTP route. The application itself refuses a route to an unknown port. */
+function httpCheck({
+  healthCheckPath,
+  routes = [],
+  container,
+  portDefinitions = [],
+}: ClusterApplicationOptions): MarathonHealthCheck {
+  const routed = routes.find(({ tcpPort }) => tcpPort === undefined)?.port ?? 0;
+  const names = (container?.portMappings ?? portDefinitions).map(({ name }) => name);
+  const portIndex = typeof routed === "number" ? routed : Math.max(0, names.indexOf(routed));
+  return { path: healthCheckPath, portIndex, interval: Duration.seconds(10), timeout: Duration.seconds(9) };
 }
 
 /** In a bridge, even an image that runs as root stays behind the firewall of its agent. */

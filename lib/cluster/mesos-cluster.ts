@@ -25,7 +25,7 @@ import { nameFromId } from "./names";
  * rolling updates through Systems Manager, backups, and alarms.
  *
  * It only composes the other constructs. It takes the options of each part, and exposes each part. Pools and applications that you create
- * yourself, with `masters` or `marathon`, get the same protection.
+ * yourself, with `masters` or `marathon`, get the same protection. If you create `nodes` for a pool, use the cluster as their scope.
  *
  * Run `mesos-constructs create-secrets` before the first deployment, and after you add a part. In a project from `init`, `npm run deploy` does.
  *

@@ -8,6 +8,7 @@ export const WARNING_IDS = [
   "adopted-zookeeper-url",
   "agents-can-read-secrets",
   "agents-not-drained",
+  "agents-without-zone",
   "alarms-without-actions",
   "all-four-letter-words",
   "application-on-empty-pool",

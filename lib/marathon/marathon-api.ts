@@ -1,5 +1,6 @@
 import { Construct } from "constructs";
 import satisfies from "semver/functions/satisfies";
+import { checkLater } from "../core/check-later";
 import { Lazy } from "../core/terraform";
 import { secretsFile } from "../frameworks/framework-role";
 import { ImportedFramework } from "../frameworks/imported-framework";
@@ -15,6 +16,7 @@ import { MarathonCapabilities } from "./applications/application-model";
 import { ApplicationRegistry } from "./applications/application-registry";
 import { declaredIds } from "./applications/declared-ids";
 import { Proxy } from "./applications/proxies";
+import { poolsWithoutZone } from "./applications/resilient-defaults";
 import { Workload } from "./applications/workload";
 import { groupCount, NEEDS_GROUP_COUNT, zoneCount } from "./applications/workload-checks";
 import { HTTP_CREDENTIALS, MarathonModel } from "./marathon-model";
@@ -59,6 +61,9 @@ export function marathonApi(
     servicePorts: servicePortsOf(options).map(String),
   });
   const principal = kept.shared.flags.mesos_authentication_principal ?? authentication?.principal;
+  if (resilientApplications === true) {
+    checkLater(service, () => ({ warnings: [poolsWithoutZone(service.masters._pools.all)] }));
+  }
   const countZones = () => String(zoneCount({ version, options, masters: service.masters }));
   const resilientZones = resilientApplications === true ? Lazy.stringValue({ produce: countZones }) : undefined;
   const facts = { client, version, options, principal, isClosed, allowedSecrets, resilientZones };

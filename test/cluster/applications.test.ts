@@ -23,7 +23,14 @@ describe("addApplication()", () => {
   cluster.addApplication("Worker", { image: "worker:1" });
   cluster.addApplication("Db", { image: "db:1", port: 5432, routes: [{ tcpPort: 5432 }], container: { volumes: VOLUMES } });
   cluster.addApplication("Root", { image: "tool:1", container: { volumes: [{ containerPath: "/host", hostPath: "/" }] } });
-  cluster.addAgentPool("Local", { instanceType: "m6id.large", instanceStore: true });
+  cluster.addAgentPool("Local", { instanceType: "m6id.large", instanceStore: true, zoneAware: false });
+  cluster.addApplication("Search", {
+    ...SERVER,
+    portDefinitions: [{ name: "peers" }, { name: "api" }],
+    routes: [{ port: "api" }],
+    healthCheckPath: "/",
+    container: { volumes: [VOLUMES[0]] },
+  });
 
   test("runs a web service twice, in a bridge, with a safe release", () => {
     const { definition, rollback, addresses } = inputOf(stack, "Cluster/WebShop");
@@ -55,14 +62,20 @@ describe("addApplication()", () => {
         ["hostname", "UNLIKE", "ip-.*"],
         ["instance_store", "UNLIKE", "true"],
       ],
-      healthChecks: [{ protocol: "MESOS_TCP", maxConsecutiveFailures: 0 }],
+      healthChecks: [{ protocol: "MESOS_TCP", maxConsecutiveFailures: 2147483647 }],
       taskKillGracePeriodSeconds: 60,
     });
     expect(rollback).toBeUndefined();
   });
 
-  test("warns only about a container that can control its agent", () => {
-    expect(warningIds(stack)).toEqual(["test/Cluster/Root firewall-gap-docker"]);
+  test("checks the path at the route's port, and is as patient with a database", () => {
+    expect(inputOf(stack, "Cluster/Search").definition.healthChecks).toMatchObject([
+      { portIndex: 1, maxConsecutiveFailures: 2147483647 },
+    ]);
+  });
+
+  test("warns only about a pool without zones, and a container that can control its agent", () => {
+    expect(warningIds(stack)).toEqual(["test/Cluster/Marathon agents-without-zone", "test/Cluster/Root firewall-gap-docker"]);
   });
 
   test.each<[mesos.ClusterApplicationOptions, string]>([
@@ -119,6 +132,14 @@ describe("an application from outside", () => {
     expect([definition.healthChecks ?? [], rollback]).toEqual([[], undefined]);
   });
 
+  test("never runs twice on a folder of its only agent", () => {
+    const { definition, rollback } = deployed({
+      constraints: [is("hostname", cluster.agents.nodes.fqdns[0])],
+      container: { docker: { image: "db:1" }, volumes: [{ containerPath: "/data", hostPath: "/srv/db" }] },
+    });
+    expect([definition.upgradeStrategy, rollback]).toEqual([{ minimumHealthCapacity: 0, maximumOverCapacity: 0 }, undefined]);
+  });
+
   test("gets a check of the port of its route", () => {
     const { definition } = deployed({ portDefinitions: [{ name: "admin" }, { name: "web" }], routes: [{ port: "web" }] });
     expect(definition.healthChecks).toMatchObject([{ protocol: "MESOS_TCP", portIndex: 1 }]);
@@ -140,9 +161,9 @@ describe("an application from outside", () => {
 
   test("has no upper limit in an autoscaled group", () => {
     const stack = teamStack();
-    const groups = [{ id: "/shop/front", applications: [{ id: "/shop/front/web", ...SERVER }] }];
+    const groups = [{ id: "/shop/front", applications: [{ id: "/shop/front/web", ...SERVER, instances: 2 }] }];
     new mesos.MarathonGroup(stack, "Group", { marathon, id: "/shop", groups, autoscaled: true });
-    expect(inputOf(stack, "Group").definition.groups[0].apps[0].constraints).toEqual([["zone", "GROUP_BY", "2"]]);
+    expect(inputOf(stack, "Group").definition.groups[0].apps[0].constraints).toBeUndefined();
   });
 
   test("can come from a file", () => {

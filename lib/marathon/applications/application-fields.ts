@@ -608,7 +608,8 @@ export interface MarathonHealthCheck {
   readonly ipProtocol?: MarathonIpProtocol;
 
   /**
-   * Number of consecutive failures after which Marathon kills an instance. 0 means never.
+   * Number of consecutive failures after which Marathon kills an instance. 0 means never only for the protocols HTTP, HTTPS,
+   * and TCP. With all others, including the default, 0 kills at the first failure.
    *
    * @default - 3
    */

@@ -100,7 +100,7 @@ export function resolveApplication(
   const application = resolveAsGiven(path, complete, marathon, dependencies);
   return {
     ...application,
-    definition: spreadOverZones(application, resilience, options.autoscaled),
+    definition: spreadOverZones(application, resilience, complete),
     release: releaseDefaults(complete),
   };
 }

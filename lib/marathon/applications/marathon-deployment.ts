@@ -38,7 +38,7 @@ export interface MarathonDeploymentOptions {
    * next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays. It also stays if
    * the rollback of a group would delete persistent volumes without your consent.
    *
-   * @default - true with `resilientApplications`, except with persistent or external volumes, or health checks that Marathon itself runs.
+   * @default - true with `resilientApplications`, except for applications with data, or with health checks that Marathon itself runs.
    * Otherwise, Marathon keeps trying, and kills old instances at each election
    */
   readonly rollback?: boolean;

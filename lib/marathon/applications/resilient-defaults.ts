@@ -1,14 +1,17 @@
 import { Duration } from "../../core/duration";
+import { WarningDetails } from "../../core/warning-ids";
 import { isUnresolved } from "../../machine/unresolved";
 import { STORE_ATTRIBUTE } from "../../mesos/agents/instance-store";
+import { IMesosAgentPool } from "../../mesos/cluster";
 import { ANY_EC2_NAME } from "../../nodes/auto-scaling/possible-names";
+import { isHostname } from "../../workloads/constraints";
 import { Json, JsonObject, lazyJson } from "../../workloads/definition-catalogue";
 import { MarathonHealthCheck } from "./application-fields";
 import type { ApplicationModel } from "./application-model";
 import { MarathonApplicationOptions, MarathonUpgradeStrategy } from "./application-options";
 import { MarathonConstraint } from "./constraint";
 import { MarathonHealthCheckProtocol, MarathonPortProtocol } from "./field-types";
-import { hasPersistentVolume, Workload } from "./workload";
+import { Workload } from "./workload";
 
 /** What the defaults of `resilientApplications` must know about the cluster. */
 export interface Resilience {
@@ -23,6 +26,8 @@ export interface ReleaseDefaults {
   readonly extraSeconds: number;
 }
 
+type Options = MarathonApplicationOptions & { readonly autoscaled?: boolean };
+
 /** With these checks, a rollback can stop the healthy instances first. */
 const CHECKED_BY_MARATHON: readonly unknown[] = [
   MarathonHealthCheckProtocol.HTTP,
@@ -30,27 +35,42 @@ const CHECKED_BY_MARATHON: readonly unknown[] = [
   MarathonHealthCheckProtocol.TCP,
 ];
 
+/** Mesos has no value for "never", and kills at the first failure with 0. */
+const MOST_FAILURES = 2 ** 31 - 1;
+
 /** The default strategy replaces any application in fewer steps. */
 const MOST_STEPS = 20;
 
 /** Adds the defaults that do not depend on the agents. */
-export function withResilientDefaults(options: MarathonApplicationOptions): MarathonApplicationOptions {
+export function withResilientDefaults(options: Options): Options {
   const isPinned = options.container?.volumes?.some(({ persistent }) => persistent !== undefined) === true;
   const keepDisks = [MarathonConstraint.unlike("hostname", ANY_EC2_NAME), MarathonConstraint.unlike(STORE_ATTRIBUTE, "true")];
   const { constraints = [] } = options;
   const missing = keepDisks.filter((added) => !constraints.some((own) => JSON.stringify(own) === JSON.stringify(added)));
 
+  // A database can need longer for its recovery than any limit that we could choose.
+  const patience = keepsData(options) ? { maxConsecutiveFailures: MOST_FAILURES } : {};
+
   return {
     ...options,
     taskKillGracePeriod: options.taskKillGracePeriod ?? Duration.seconds(keepsData(options) ? 60 : 10),
-    healthChecks: options.healthChecks ?? tcpCheck(options),
+    healthChecks: (options.healthChecks ?? tcpCheck(options))?.map((check) => ({ ...patience, ...check })),
     upgradeStrategy: options.upgradeStrategy ?? stepwiseUpgrade(options),
     constraints: isPinned ? [...constraints, ...missing] : options.constraints,
   };
 }
 
-function keepsData({ container }: MarathonApplicationOptions): boolean {
-  return container?.volumes?.some(({ persistent, external }) => (persistent ?? external) !== undefined) === true;
+function keepsData(options: MarathonApplicationOptions): boolean {
+  const { volumes = [] } = options.container ?? {};
+  return volumes.some(({ persistent, external }) => (persistent ?? external) !== undefined) || keepsDataOnAgent(options);
+}
+
+/** An application that can run on any agent writes only logs or caches to its agent's folders. */
+function keepsDataOnAgent({ container, constraints = [] }: MarathonApplicationOptions): boolean {
+  const writes = container?.volumes?.some(({ hostPath, mode = "RW" }) => hostPath?.startsWith("/") && mode === "RW") === true;
+  return (
+    writes && constraints.some(({ _field, _operator }) => isHostname(_field) && ["CLUSTER", "IS", "LIKE"].includes(_operator))
+  );
 }
 
 /** Without a check, Marathon stops the old instances before the new ones listen. Workers have a port too, so only signs of a server count. */
@@ -72,8 +92,6 @@ function tcpCheck(options: MarathonApplicationOptions): MarathonHealthCheck[] | 
       portIndex,
       interval: Duration.seconds(10),
       timeout: Duration.seconds(9),
-      // A database can need longer for its recovery than any limit that we could choose.
-      maxConsecutiveFailures: keepsData(options) ? 0 : undefined,
     },
   ];
 }
@@ -81,6 +99,10 @@ function tcpCheck(options: MarathonApplicationOptions): MarathonHealthCheck[] | 
 /** An election during a release kills one old instance for each additional one. Marathon rounds down, so 1.5 allows exactly one. */
 function stepwiseUpgrade(options: MarathonApplicationOptions): MarathonUpgradeStrategy | undefined {
   const { instances = 1, labels } = options;
+  if (instances === 1 && keepsDataOnAgent(options)) {
+    // The old instance must stop before the new one writes to the same folder.
+    return { minimumHealthCapacity: 0, maximumOverCapacity: 0 };
+  }
   if (keepsData(options) || labels?.MARATHON_SINGLE_INSTANCE_APP === "true") {
     return undefined;
   }
@@ -99,26 +121,38 @@ export function releaseDefaults(options: MarathonApplicationOptions): ReleaseDef
   };
 }
 
-/** Adds a constraint on zones. Instances with persistent volumes get none: they cannot move, so a new zone would keep them from starting. */
+/**
+ * Lets a zone have at most half of the instances, so that two zones can run all of them.
+ *
+ * Instances with data cannot move, so a new zone would keep them from starting. An unknown number has no suitable constraint: GROUP_BY either
+ * waits for a lost zone, or never uses the third one.
+ */
 export function spreadOverZones(
   { definition, workload }: ApplicationModel,
   { zonesOf }: Resilience,
-  autoscaled = false,
+  options: Options,
 ): JsonObject {
-  const { instances = 1, constraints = [] } = workload;
+  const { instances = 1, constraints = [], autoscaled = false } = options;
   const isPlacedByUser = constraints.some(({ _field, _operator, _value }) => {
     return ["zone", "@zone"].includes(_field) || (_operator === "CLUSTER" && _value === undefined);
   });
-  const count = autoscaled || isUnresolved(instances) ? undefined : instances;
-  if (isPlacedByUser || hasPersistentVolume(workload) || (count !== undefined && count < 2)) {
+  if (isPlacedByUser || keepsData(options) || autoscaled || isUnresolved(instances) || instances < 2) {
     return definition;
   }
 
   const own = (definition.constraints ?? []) as Json[];
-  return { ...definition, constraints: lazyJson(() => (zonesOf(workload) < 2 ? own : [...own, zoneConstraint(count)])) };
+  const spread = ["zone", "MAX_PER", String(Math.ceil(instances / 2))];
+  return { ...definition, constraints: lazyJson(() => (zonesOf(workload) < 2 ? own : [...own, spread])) };
 }
 
-/** Both constraints require only two zones, so the instances of a third one can move. MAX_PER also tolerates a full zone. */
-function zoneConstraint(instances: number | undefined): Json {
-  return instances === undefined ? ["zone", "GROUP_BY", "2"] : ["zone", "MAX_PER", String(Math.ceil(instances / 2))];
+/** Marathon refuses an agent that lacks the attribute of a constraint. */
+export function poolsWithoutZone(pools: readonly IMesosAgentPool[]): WarningDetails | undefined {
+  const lacking = pools.filter(({ _attributes }) => _attributes?.every(({ name }) => name !== "zone"));
+  return lacking.length === 0
+    ? undefined
+    : {
+        id: "agents-without-zone",
+        what: `applications cannot spread over ${lacking.map(({ node }) => node.path).join(" and ")}, and those that spread over other pools do not run there`,
+        fix: "set zoneAware, or the attribute `zone` on existing hosts",
+      };
 }
