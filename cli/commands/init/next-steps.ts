@@ -25,5 +25,8 @@ The project for ${name} in ${region} is ready. Commit it, including the .tgz fil
 
 ${commands.join("\n")}
 
+Terraform's state will be the file terraform.${name}.tfstate, which git ignores.
+Keep it safe, or add a backend such as S3Backend before you deploy. A team needs a backend.
+
 ${cost}`;
 }
