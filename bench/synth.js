@@ -12,20 +12,21 @@ const PROJECT = join(__dirname, "..");
 const WORK = join(PROJECT, "node_modules", ".cache", "bench");
 
 const EXAMPLE = join(PROJECT, "examples", "production");
+const STACK = join(PROJECT, "test", "support", "stacks", "dedicated-machines.ts");
 
 const BUDGET = 1.5;
 const ROUNDS = 21;
 
 /**
- * Compares the production example with a plain cdktf program that writes the same stack. Both are JavaScript, because the start of a compiler
+ * Compares a closed cluster of 15 machines with a plain cdktf program that writes the same stack. Both are JavaScript, because the start of a compiler
  * would hide their difference.
  *
  * @param {boolean} once
  */
 function synthBenchmark(once) {
-  const source = readFileSync(join(EXAMPLE, "stack.ts"), "utf8");
-  const example = transformSync(source.replace("../../lib", join(PROJECT, "build")), { loader: "ts", format: "cjs" }).code;
-  const ours = app("production", example, "ProductionCluster");
+  const source = readFileSync(STACK, "utf8");
+  const example = transformSync(source.replace("../../../lib", join(PROJECT, "build")), { loader: "ts", format: "cjs" }).code;
+  const ours = app("production", example, "DedicatedMachines");
   const first = ours.run();
   const theirs = app("by-hand", byHand(ours.stack()), "Cluster");
   const firstByHand = theirs.run();
@@ -60,6 +61,6 @@ function app(name, source, stackClass) {
 }
 
 module.exports = {
-  title: "the production example against the same resources by hand in cdktf, in processor time of the whole process",
+  title: "a closed cluster of 15 machines against the same resources by hand in cdktf, in processor time of the whole process",
   run: synthBenchmark,
 };

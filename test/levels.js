@@ -41,6 +41,7 @@ const CI = [
   "acceptance/shell",
   "cli/status",
   "jenkins/in-cluster",
+  "examples",
   "pipeline-workflow",
   "recipes",
   "record/refactored-scenarios",

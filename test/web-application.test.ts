@@ -4,7 +4,6 @@ import { createServer } from "net";
 import { setTimeout } from "timers/promises";
 import { parse } from "yaml";
 import { SynthesizedCluster } from "../lib";
-import { warnings } from "./support/cluster";
 import { EXAMPLES, stacksOf } from "./support/scenarios/examples";
 
 async function freePort(): Promise<number> {
@@ -15,10 +14,9 @@ async function freePort(): Promise<number> {
   return port;
 }
 
-test("the example's web application asks for its password", async () => {
-  const stacks = stacksOf(EXAMPLES["web-application"]());
+test("the example's web application asks for its password, and stops gracefully", async () => {
+  const stacks = stacksOf(EXAMPLES.applications());
   const { cmd, env } = parse(SynthesizedCluster.fromStack(...stacks).settings["web/Web"]);
-  expect(stacks.flatMap((stack) => warnings(stack))).toEqual([]);
   const port = await freePort();
   const task = spawn("sh", ["-c", cmd], {
     env: { PATH: process.env.PATH, ...env, PASSWORD: "pä ss", PORT0: port },
@@ -33,6 +31,11 @@ test("the example's web application asks for its password", async () => {
       await setTimeout(50);
     }
     expect([await status("/health"), await status("/"), await status("/", "pä ss")]).toEqual([200, 401, 200]);
+
+    const exit = once(task, "exit");
+    task.kill();
+    expect(await status("/health")).toBe(200);
+    expect(await exit).toEqual([0, null]);
   } finally {
     task.kill();
   }

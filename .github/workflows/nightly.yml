@@ -51,7 +51,7 @@ jobs:
     timeout-minutes: 120
     defaults:
       run:
-        # A test checks that this example synthesizes the stack of docs/platform.md.
+        # A test checks that this example synthesizes the stack of examples/production, which has all services.
         working-directory: examples/python
     env:
       AWS_EC2_METADATA_DISABLED: "true"

@@ -1,6 +1,7 @@
 import { App } from "cdktf";
-import { Applications } from "./stack";
+import { Applications, SharedCluster } from "./stack";
 
 const app = new App();
-new Applications(app, "applications");
+const { cluster } = new SharedCluster(app, "cluster");
+new Applications(app, "web", cluster);
 app.synth();

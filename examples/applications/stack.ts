@@ -1,80 +1,84 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import {
-  ClusterNetwork,
-  DockerEngine,
+  AgentScaling,
+  Capacity,
   Duration,
-  MachineAccess,
   MarathonApplication,
   MarathonConstraint,
   MarathonGroup,
   MarathonNetwork,
-  MarathonService,
-  MesosAgentPool,
-  MesosMasters,
+  MesosCluster,
   MetronomeConcurrencyPolicy,
   MetronomeJob,
   MetronomeRestartPolicy,
-  MetronomeService,
-  NodeGroup,
   Secret,
   Size,
-  ZooKeeperEnsemble,
+  Warnings,
 } from "../../lib";
 
 /**
- * A cluster with Marathon and Metronome, and the applications and the job of "Apache Mesos Cookbook". `cdktn deploy` waits until all
- * applications are healthy. If you delete one from this file, the next deploy removes it.
+ * The platform team's stack: a cluster with a public entry point, and spot agents beside its fixed ones. It knows no application.
  *
- * Before you deploy, put Marathon's password into Systems Manager, as `/applications/marathon/password`.
+ * It leaves out a software mirror.
  */
-export class Applications extends TerraformStack {
+export class SharedCluster extends TerraformStack {
+  public readonly cluster: MesosCluster;
+
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
 
-    const network = new ClusterNetwork(this, "Network", {
-      cidrBlock: "10.20.0.0/16",
-      availabilityZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
-      domainName: "mesos.example.internal",
+    this.cluster = new MesosCluster(this, "Cluster", {
+      name: "shared",
+      alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"],
+      traefik: { publicHttps: { domainName: "apps.example.com", hostedZoneId: "Z0123456789ABCDEFGHIJ" } },
+      // With these two options, a team's new secret or first job does not change this stack.
+      marathon: { allowedSecrets: { parameterPaths: ["/apps"] } },
+      metronome: {},
     });
-    const access = MachineAccess.systemsManager();
-    const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.xlarge", access });
-    const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "applications" });
-    new MesosAgentPool(this, "Agents", { masters, size: 3, docker: DockerEngine.vendor(), attributes: { disk: "ssd" } });
 
-    const marathon = new MarathonService(this, "Marathon", {
-      masters,
-      httpCredentials: { user: "applications", password: Secret.fromParameter("/applications/marathon/password") },
+    // Until you add a SoftwareMirror, each launch of an agent depends on the vendors' servers.
+    Warnings.of(this).acknowledge("scaling-without-mirror");
+    this.cluster.addAgentPool("Spot", {
+      scaling: AgentScaling.between(1, 20),
+      capacity: Capacity.spot({ instanceTypes: ["m6i.large", "m5.large", "m6a.large"] }),
     });
-    const metronome = new MetronomeService(this, "Metronome", { masters });
+  }
+}
 
-    // Recipe 6.3: a web server. The agent chooses its port.
-    const server = new MarathonApplication(this, "WebServer", {
+/** An application team's stack, with recipes of "Apache Mesos Cookbook". A release changes only this stack. */
+export class Applications extends TerraformStack {
+  public constructor(scope: Construct, id: string, { marathon, metronome }: MesosCluster) {
+    super(scope, id);
+
+    // Recipe 6.3: a web server. https://web.apps.example.com asks for the user "guest" and the password.
+    new MarathonApplication(this, "Web", {
       marathon,
-      id: "/web/server",
-      cmd: "python3 -m http.server $PORT0",
+      id: "/web",
+      cmd: 'exec python3 -c "$SERVER"',
+      env: { SERVER: readFileSync(join(__dirname, "server.py"), "utf8") },
+      secretEnv: { PASSWORD: Secret.fromParameter("/apps/web/password") },
+      instances: 2,
       cpus: 0.1,
       mem: Size.mebibytes(64),
-      disk: Size.mebibytes(64),
-      instances: 2,
-      healthChecks: [{ path: "/", interval: Duration.seconds(10) }],
-      labels: { "traefik.enable": "true" },
       constraints: [MarathonConstraint.unique("hostname")],
+      healthChecks: [{ path: "/health", interval: Duration.seconds(10) }],
+      routes: [{ internetFacing: true }],
     });
 
-    // Recipe 6.4: a web server in a Docker container with a bridge network.
-    new MarathonApplication(this, "DockerServer", {
+    // Recipe 6.4: a web server in a Docker container with a bridge network. Its only route is private.
+    const nginx = new MarathonApplication(this, "Nginx", {
       marathon,
-      id: "/web/docker",
+      id: "/nginx",
       cpus: 0.1,
       mem: Size.mebibytes(64),
       container: { docker: { image: "nginx:1.27" }, portMappings: [{ containerPort: 80, name: "http" }] },
       networks: [MarathonNetwork.bridge()],
       healthChecks: [{ path: "/" }],
-      dependencies: [server],
     });
 
     // Two applications in one deployment.
@@ -91,7 +95,7 @@ export class Applications extends TerraformStack {
     new MetronomeJob(this, "Vegeta", {
       metronome,
       id: "vegeta",
-      cmd: "echo GET http://web.example.internal | ./vegeta attack -duration=5s | ./vegeta report",
+      cmd: `echo GET ${nginx.url} | ./vegeta attack -duration=5s | ./vegeta report`,
       cpus: 0.1,
       mem: Size.mebibytes(32),
       artifacts: [{ uri: "https://files.example.internal/vegeta-12.12.0.tar.gz" }],
@@ -100,7 +104,7 @@ export class Applications extends TerraformStack {
       schedule: {
         id: "every-5-minutes",
         cron: "*/5 * * * *",
-        timezone: "Europe/Warsaw",
+        timeZone: "Europe/Warsaw",
         startingDeadline: Duration.minutes(1),
         concurrencyPolicy: MetronomeConcurrencyPolicy.FORBID,
       },

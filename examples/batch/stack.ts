@@ -5,34 +5,46 @@ import {
   AgentScaling,
   Capacity,
   ClusterNetwork,
+  ClusterSecurity,
   DockerEngine,
   MachineAccess,
+  MachineDefaults,
   MesosAgentPool,
   MesosMasters,
   MetronomeJob,
+  MetronomeNetwork,
   MetronomeService,
   NodeGroup,
   Size,
+  Warnings,
   ZooKeeperEnsemble,
 } from "../../lib";
 
-/** A cluster for batch work. Its agents are spot instances, and store sandboxes and Docker's images on their local NVMe disks. */
+/**
+ * A cluster for batch work, without Marathon and Traefik. Its agents are spot instances, and store sandboxes and Docker's images
+ * on their local NVMe disks.
+ *
+ * It leaves out alarms and a software mirror.
+ */
 export class Batch extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
+    new MachineDefaults(this, "Defaults", { access: MachineAccess.systemsManager(), backup: {} });
 
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.20.0.0/16",
       availabilityZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
       domainName: "mesos.example.internal",
     });
-    const access = MachineAccess.systemsManager();
-    const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.large", access });
+    const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.large" });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "batch" });
+    const security = ClusterSecurity.closed({ parameters: "/mesos/batch" });
+    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, security, cluster: "batch" });
 
-    new MesosAgentPool(this, "Workers", {
+    // Until you add a SoftwareMirror, each launch of an agent depends on the vendors' servers.
+    Warnings.of(this).acknowledge("scaling-without-mirror");
+    const workers = new MesosAgentPool(this, "Workers", {
       masters,
       scaling: AgentScaling.between(0, 10, {
         timeZone: "Europe/Dublin",
@@ -49,17 +61,20 @@ export class Batch extends TerraformStack {
       rootVolumeSize: Size.gibibytes(20),
       docker: DockerEngine.vendor(),
     });
+    // Whoever can create a job can become root on these agents through Docker, so run only jobs that you trust.
+    Warnings.of(workers).acknowledge("firewall-gap-docker");
 
     const metronome = new MetronomeService(this, "Metronome", { masters });
     new MetronomeJob(this, "Sort", {
       metronome,
       id: "sort",
       docker: { image: "debian:12" },
+      networks: [MetronomeNetwork.bridge()],
       cmd: "cd $MESOS_SANDBOX && seq 1000000000 | sort -S 2G -T . > sorted",
       cpus: 4,
       mem: Size.gibibytes(4),
       disk: Size.gibibytes(100),
-      schedule: { id: "weekdays", cron: "0 9 * * 1-5", timezone: "Europe/Dublin" },
+      schedule: { id: "weekdays", cron: "0 9 * * 1-5", timeZone: "Europe/Dublin" },
     });
   }
 }

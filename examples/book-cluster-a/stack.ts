@@ -11,6 +11,7 @@ import {
   OperatingSystem,
   PackageRepository,
   RepositoryKey,
+  Warnings,
   ZooKeeperEnsemble,
   ZooKeeperPackages,
 } from "../../lib";
@@ -18,6 +19,8 @@ import {
 /**
  * Cluster A of "Apache Mesos Cookbook", with the book's names, addresses, and IDs: ten CentOS 7 machines. Three of them run a master and
  * ZooKeeper.
+ *
+ * It leaves out authentication, three zones, rolling updates, backups, alarms, and a software mirror.
  */
 export class BookClusterA extends TerraformStack {
   public constructor(scope: Construct, id: string) {
@@ -25,11 +28,15 @@ export class BookClusterA extends TerraformStack {
     new AwsProvider(this, "aws", { region: "eu-west-1" });
 
     // The book's machines share one network, so all of them are in one zone.
+    Warnings.of(this).acknowledge("quorum-in-one-zone");
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.10.0.0/16",
       availabilityZones: ["eu-west-1a"],
       domainName: "mesos.example.internal",
     });
+
+    // Security groups forget idle connections, which CentOS 7 cannot keep alive. An election can stall after five quiet days.
+    Warnings.of(this).acknowledge("idle-connections");
 
     // CentOS 7 images and Mesosphere's packages are no longer public. Use your own.
     const centos7 = { network, operatingSystem: OperatingSystem.CENTOS_7, image: MachineImage.ami("ami-0c1f3a8058fde8814") };

@@ -19,6 +19,8 @@ import {
  * a master and ZooKeeper. Terraform sets them up over SSH, without AWS. As in the book, Mesos is built from source, and ZooKeeper 3.4.8 comes
  * from its tarball. Describe your build in the Terraform variables `mesos_url` and `mesos_sha256`. To install packages instead, pass
  * `{ fromPackages: true }` in main.ts.
+ *
+ * It leaves out authentication, three zones, backups, alarms, and a software mirror.
  */
 export class BookClusterB extends TerraformStack {
   public constructor(scope: Construct, id: string, { fromPackages = false } = {}) {

@@ -7,31 +7,22 @@ import { DataAwsVpc } from "@cdktf/provider-aws/lib/data-aws-vpc";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
-import {
-  ClusterNetwork,
-  DockerEngine,
-  Duration,
-  IClusterNetwork,
-  MachineAccess,
-  MachineDefaults,
-  MesosAgentPool,
-  MesosMasters,
-  NodeGroup,
-  ZooKeeperEnsemble,
-} from "../../lib";
+import { ClusterNetwork, ClusterSecurity, Duration, IClusterNetwork, MachineDefaults, MesosCluster } from "../../lib";
 import { NodeExporter } from "./node-exporter";
 
+const SECRETS_KEY = "arn:aws:kms:eu-west-1:123456789012:key/1234abcd-12ab-34cd-56ef-1234567890ab";
+
 /**
- * A cluster that follows a company's rules. It uses a provider with an alias, the company's VPC and DNS zones, and defaults for all machines: a
- * permissions boundary, a KMS key, backups, tags, a proxy, and a certificate authority. Agents pull images from ECR, and every machine runs the
- * company's own component.
+ * A cluster that follows a company's rules. It uses a provider with an alias, the company's VPC and DNS zones, and the company's
+ * defaults for all machines. Agents pull images from ECR, and every machine runs the company's own component.
+ *
+ * It leaves out a software mirror.
  */
 export class CompanyCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     const provider = new AwsProvider(this, "aws", { alias: "staging", region: "eu-west-1" });
     new MachineDefaults(this, "Defaults", {
-      access: MachineAccess.systemsManager(),
       permissionsBoundary: "arn:aws:iam::123456789012:policy/workload-boundary",
       kmsKeyArn: new DataAwsKmsAlias(this, "key", { provider, name: "alias/mesos" }).targetKeyArn,
       backup: { retention: Duration.days(30) },
@@ -39,20 +30,25 @@ export class CompanyCluster extends TerraformStack {
       proxy: { url: "http://proxy.corp.example.com:3128", noProxy: ["corp.example.com"] },
       caCertificates: [readFileSync(join(__dirname, "company-ca.pem"), "utf8")],
     });
-    const network = this.companyNetwork(provider);
 
-    const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "mesos-master" });
-    const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: "staging", operatorCidrs: ["172.16.8.0/24"] });
-    const agents = new MesosAgentPool(this, "Agents", {
-      masters,
-      size: 4,
-      hostnamePrefix: "mesos-agent",
-      docker: DockerEngine.vendor(),
-      ecrRepositories: ["123456789012.dkr.ecr.eu-west-1.amazonaws.com/platform/*"],
+    const cluster = new MesosCluster(this, "Cluster", {
+      name: "staging",
+      network: this.companyNetwork(provider),
+      alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"],
+      masters: {
+        // create-secrets runs before Terraform, so it needs a key with a literal ARN.
+        security: ClusterSecurity.closed({ parameters: "/mesos/staging", kmsKeyArn: SECRETS_KEY }),
+        operatorCidrs: ["172.16.8.0/24"],
+      },
+      agents: { size: 4, ecrRepositories: ["123456789012.dkr.ecr.eu-west-1.amazonaws.com/platform/*"] },
+      // Machines reach the names under corp.example.com without the proxy.
+      traefik: { domain: "apps.corp.example.com", clientCidrs: ["172.20.0.0/16"] },
     });
-    new NodeExporter(this, "MasterMetrics", { nodes, prometheusCidr: "172.16.9.0/24" });
-    new NodeExporter(this, "AgentMetrics", { nodes: agents.nodes, prometheusCidr: "172.16.9.0/24" });
+
+    const prometheusCidr = "172.16.9.0/24";
+    new NodeExporter(this, "MasterMetrics", { nodes: cluster.nodes, prometheusCidr });
+    new NodeExporter(this, "AgentMetrics", { nodes: cluster.agents.nodes, prometheusCidr });
+    new NodeExporter(this, "TraefikMetrics", { nodes: cluster.traefik.nodes, prometheusCidr });
   }
 
   private companyNetwork(provider: AwsProvider): IClusterNetwork {

@@ -52,7 +52,7 @@ export function addPostgresWithClient(
   traefik: TraefikDiscovery,
   password: Secret,
 ): void {
-  // Its address is db.marathon:5432, on whichever agent and port its task runs.
+  // Its address is db.data.apps.internal:5432, on whichever agent and port its task runs.
   const db = new MarathonApplication(scope, "Database", {
     marathon,
     id: "/db",

@@ -7,50 +7,47 @@ import { Construct } from "constructs";
 import { buildSync } from "esbuild";
 import {
   ClusterNetwork,
+  ClusterSecurity,
   FrameworkProgram,
   MachineAccess,
+  MachineDefaults,
   MesosAgentPool,
   MesosFramework,
   MesosMasters,
   NodeGroup,
-  Secret,
   ZooKeeperEnsemble,
 } from "../../lib";
 
 /**
- * A cluster with a custom framework, as in chapter 4 of "Apache Mesos Cookbook". `cdktn deploy` waits until the scheduler has subscribed.
+ * A cluster that runs only a custom framework, as in chapter 4 of "Apache Mesos Cookbook". A deployment waits until the scheduler
+ * has subscribed.
  *
- * Before you deploy, create the Systems Manager parameters /framework/agents, /framework/operator, and /framework/commands. The scheduler's API
- * runs any command without authentication, so its port is closed. Connect with the `forward_port` command that the deploy prints.
+ * It leaves out alarms and a software mirror.
  */
 export class FrameworkCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
+    new MachineDefaults(this, "Defaults", { access: MachineAccess.systemsManager(), backup: {} });
 
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.20.0.0/16",
       availabilityZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
       domainName: "mesos.example.internal",
     });
-    const credential = (principal: string) => ({ principal, secret: Secret.fromParameter(`/framework/${principal}`) });
-    const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", access: MachineAccess.systemsManager() });
+    const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master" });
     const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const masters = new MesosMasters(this, "Masters", {
-      nodes,
-      zooKeeper,
-      authentication: { agents: credential("agents"), operator: credential("operator") },
-      taskUser: "tasks",
-    });
-    new MesosAgentPool(this, "Agents", { masters, size: 2 });
+    const security = ClusterSecurity.closed({ parameters: "/mesos/framework" });
+    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, security });
+    new MesosAgentPool(this, "Agents", { masters, size: 2, instanceType: "m6i.large" });
 
+    // The scheduler's API runs any command without authentication, so no security group opens its port.
     new MesosFramework(this, "Commands", {
       masters,
       program: bundleScheduler(),
       packages: ["nodejs"],
       command: ["node", "scheduler.js"],
       role: "commands",
-      authentication: credential("commands"),
       port: 8000,
       healthCheckPath: "/health",
       dataVolume: {},

@@ -7,6 +7,7 @@ import {
   ClusterSecurity,
   Duration,
   JenkinsMesos,
+  JenkinsTls,
   MachineAccess,
   MachineDefaults,
   MarathonApplication,
@@ -16,7 +17,6 @@ import {
   MesosMasters,
   MesosMetrics,
   MesosQuota,
-  MesosResources,
   MetricsDestination,
   MetronomeService,
   NodeGroup,
@@ -29,18 +29,19 @@ import {
 const secret = (name: string) => Secret.fromParameter(`/platform/${name}`);
 
 /**
- * All services. Three machines of a closed cluster run ZooKeeper, a master, Marathon, and Metronome. Agents and Traefik have dedicated
- * machines. Prometheus reads the metrics, and CloudWatch has the alarms. Jenkins has a separate cluster, so that no build runs beside an application.
+ * A cluster for production from the seven constructs, without `MesosCluster`. Prometheus reads its metrics, and CloudWatch has
+ * its alarms and a dashboard.
  *
- * Before you deploy:
- * - Run `npx cdktn synth` and `npx --no-install mesos-constructs create-secrets` in this folder. The second one first builds the library.
- * - Put Traefik's certificate and Jenkins' password into Systems Manager, below `/platform/`.
+ * It leaves out a software mirror.
  */
 export class Platform extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
-    new MachineDefaults(this, "Defaults", { backup: { interval: Duration.hours(6), retention: Duration.days(14) } });
+    new MachineDefaults(this, "Defaults", {
+      access: MachineAccess.systemsManager(),
+      backup: { interval: Duration.hours(6), retention: Duration.days(14), includeAgents: true },
+    });
 
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.20.0.0/16",
@@ -49,13 +50,10 @@ export class Platform extends TerraformStack {
     });
     // The operators' own network, such as a VPN. Keep it small, because Metronome has no login.
     const operatorCidrs = ["10.99.0.0/24"];
-    const access = MachineAccess.systemsManager();
 
-    const nodes = new NodeGroup(this, "Nodes", { network, access, hostnamePrefix: "master", instanceType: "m6i.xlarge" });
-    const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", {
-      nodes,
-      heapSize: Size.gibibytes(1),
-    });
+    // Three machines run ZooKeeper, the masters, Marathon, and Metronome.
+    const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.xlarge" });
+    const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes, heapSize: Size.gibibytes(1) });
     const masters = new MesosMasters(this, "Masters", {
       nodes,
       zooKeeper,
@@ -63,25 +61,42 @@ export class Platform extends TerraformStack {
       security: ClusterSecurity.closed({ parameters: "/platform/mesos" }),
       operatorCidrs,
     });
-    new MesosAgentPool(this, "Agents", { masters, access, size: 6, batchSize: 2, instanceType: "m6i.2xlarge", operatorCidrs });
+    new MesosAgentPool(this, "Agents", {
+      masters,
+      size: 6,
+      zoneAware: true,
+      batchSize: 2,
+      instanceType: "m6i.2xlarge",
+      operatorCidrs,
+    });
 
     const marathon = new MarathonService(this, "Marathon", {
       masters,
       heapSize: Size.gibibytes(2),
       javaOpts: ["-XX:+UseG1GC"],
-      options: { taskLaunchTimeout: Duration.minutes(10) },
+      // Applications spread over zones, stop gracefully, and roll back.
+      resilientApplications: true,
+      // With task_killing, Traefik stops sending requests to a task before the task closes its port.
+      options: { enableFeatures: ["task_killing"], taskLaunchTimeout: Duration.minutes(10) },
       operatorCidrs,
     });
-    const metronome = new MetronomeService(this, "Metronome", {
+    new MetronomeService(this, "Metronome", { masters, heapSize: Size.gibibytes(1), operatorCidrs });
+
+    new JenkinsMesos(this, "Jenkins", {
       masters,
-      heapSize: Size.gibibytes(1),
+      administrator: { password: secret("jenkins/password") },
+      tls: JenkinsTls.fromCluster(),
+      agentTemplates: [{ label: "java", cpus: 1, mem: Size.gibibytes(2) }],
+      heapSize: Size.gibibytes(2),
+      instanceType: "m6i.large",
       operatorCidrs,
     });
+
     // The apply waits for the certificate until the parent domain delegates to this zone.
     const publicZone = new Route53Zone(this, "PublicZone", { name: "apps.example.com" });
-    const traefik = new TraefikDiscovery(this, "Traefik", {
+    new TraefikDiscovery(this, "Traefik", {
       marathon,
-      access,
+      loadBalancer: true,
       domain: "marathon",
       groupsAsSubDomains: true,
       // The certificate must name each application, such as server.web.marathon.
@@ -93,15 +108,19 @@ export class Platform extends TerraformStack {
 
     new MesosMetrics(this, "Metrics", {
       masters,
-      marathons: [marathon],
-      metronomes: [metronome],
-      destinations: [MetricsDestination.prometheus({ cidrBlocks: operatorCidrs }), MetricsDestination.cloudWatch()],
-      alarms: { agentDisks: true, traefiks: [traefik] },
+      destinations: [
+        // Prometheus finds the machines by this name. The blocks contain the addresses of its servers.
+        MetricsDestination.prometheus({ clusterName: "platform", cidrBlocks: operatorCidrs }),
+        MetricsDestination.cloudWatch(),
+      ],
+      alarms: { alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"], agentDisks: true, dashboard: true },
     });
 
     // Frameworks in the role batch get at most half of the resources.
     new MesosQuota(this, "Batch", { masters, role: "batch", limits: { cpus: 24, mem: Size.gibibytes(96) } });
+
     // Its addresses are https://server.web.marathon in the network, and https://web-server.apps.example.com on the internet.
+    // To lose no request in a release, your own program must serve for two more seconds after SIGTERM.
     new MarathonApplication(this, "WebServer", {
       marathon,
       id: "/web/server",
@@ -112,23 +131,6 @@ export class Platform extends TerraformStack {
       constraints: [MarathonConstraint.unique("hostname")],
       healthChecks: [{ path: "/" }],
       routes: [{ internetFacing: false }, { internetFacing: true }],
-    });
-
-    // Every build can become root on this cluster. Security groups keep it from the daemons of the closed one.
-    const ci = new NodeGroup(this, "Ci", { network, access, instanceType: "m6i.xlarge" });
-    const ciMasters = new MesosMasters(this, "CiMasters", {
-      nodes: ci,
-      zooKeeper: new ZooKeeperEnsemble(this, "CiZooKeeper", { nodes: ci }),
-    });
-    new MesosAgentPool(this, "CiAgents", { nodes: ci, masters: ciMasters, resources: MesosResources.parse("mem:12288") });
-    new JenkinsMesos(this, "Jenkins", {
-      masters: ciMasters,
-      access,
-      administrator: { password: secret("jenkins/password") },
-      agentTemplates: [{ label: "java", cpus: 1, mem: Size.gibibytes(2) }],
-      heapSize: Size.gibibytes(2),
-      instanceType: "m6i.large",
-      operatorCidrs,
     });
   }
 }

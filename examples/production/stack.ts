@@ -1,73 +1,40 @@
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
+import { Route53Zone } from "@cdktf/provider-aws/lib/route53-zone";
+import { SnsTopic } from "@cdktf/provider-aws/lib/sns-topic";
+import { SnsTopicSubscription } from "@cdktf/provider-aws/lib/sns-topic-subscription";
 import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
-import {
-  ClusterNetwork,
-  ClusterSecurity,
-  Duration,
-  MachineDefaults,
-  MesosAgentPool,
-  MesosMasters,
-  MesosResource,
-  MesosResources,
-  Size,
-  ZooKeeperEnsemble,
-} from "../../lib";
+import { Duration, MesosCluster } from "../../lib";
+
+const DOMAIN = "apps.example.com";
 
 /**
- * A closed cluster: three ZooKeeper machines and three masters in three zones, and two pools of agents with different attributes. The batch
- * agents are reserved for the role `batch`.
+ * A cluster for production, with a public application, a nightly job, and Jenkins.
  *
- * Before you deploy, run `npx cdktn synth` and `npx --no-install mesos-constructs create-secrets` in this folder. The second one first
- * builds the library.
+ * It leaves out a software mirror.
  */
 export class ProductionCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
     new AwsProvider(this, "aws", { region: "eu-west-1" });
-    new MachineDefaults(this, "Defaults", { backup: { interval: Duration.hours(6), retention: Duration.days(14) } });
 
-    const network = new ClusterNetwork(this, "Network", {
-      cidrBlock: "10.20.0.0/16",
-      availabilityZones: ["eu-west-1a", "eu-west-1b", "eu-west-1c"],
-      domainName: "mesos.example.internal",
-    });
-    // The operators' own network, such as a VPN.
-    const operatorCidrs = ["10.99.0.0/24"];
+    const pager = new SnsTopic(this, "Pager", { name: "prod-alarms" });
+    new SnsTopicSubscription(this, "OnCall", { topicArn: pager.arn, protocol: "email", endpoint: "on-call@example.com" });
 
-    const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { network, hostnamePrefix: "zk", heapSize: Size.gibibytes(1) });
-    const masters = new MesosMasters(this, "Masters", {
-      zooKeeper,
-      cluster: "production",
-      security: ClusterSecurity.closed({ parameters: "/production/mesos" }),
-      hostnamePrefix: "master",
-      instanceType: "m6i.large",
-      operatorCidrs,
+    // The first deployment waits for its certificate until the parent domain delegates to this zone.
+    const zone = new Route53Zone(this, "PublicZone", { name: DOMAIN });
+
+    const cluster = new MesosCluster(this, "Cluster", {
+      name: "prod",
+      alarmActions: [pager.arn],
+      traefik: { publicHttps: { domainName: DOMAIN, hostedZoneId: zone.zoneId } },
+      // Each part takes its own options. This one becomes the file /etc/mesos-master/offer_timeout.
+      masters: { flags: { offerTimeout: Duration.minutes(5) } },
     });
 
-    new MesosAgentPool(this, "WebAgents", {
-      masters,
-      size: 6,
-      hostnamePrefix: "web",
-      instanceType: "m6i.xlarge",
-      attributes: { rack: "web", disk: "ssd" },
-      resources: MesosResources.of([
-        MesosResource.cpus(4),
-        MesosResource.mem(Size.gibibytes(14)),
-        MesosResource.disk(Size.gibibytes(90)),
-        MesosResource.ports([{ begin: 31000, end: 32000 }]),
-      ]),
-      workDirVolume: { size: Size.gibibytes(100) },
-      operatorCidrs,
-    });
-    new MesosAgentPool(this, "BatchAgents", {
-      masters,
-      size: 3,
-      hostnamePrefix: "batch",
-      instanceType: "c6i.2xlarge",
-      attributes: { rack: "batch" },
-      resources: MesosResources.parse("cpus(batch):8;mem(batch):14336;ports(batch):[31000-32000]"),
-      operatorCidrs,
-    });
+    // To lose no request in a release, your own image must serve for two more seconds after its stop signal.
+    cluster.addApplication("Shop", { image: "nginx:1.27", port: 80, healthCheckPath: "/", routes: [{ internetFacing: true }] });
+    cluster.addJob("Report", { cmd: "echo Report of $(date)", schedule: { cron: "0 3 * * *" } });
+    cluster.addJenkins("Jenkins");
   }
 }

@@ -1,54 +1,41 @@
-"""The complete platform of the manual, in Python."""
+"""A cluster for production, with a public application, a nightly job, and Jenkins.
+
+It leaves out a software mirror.
+"""
 
 import mesos_constructs as mesos
 from cdktf import App, TerraformStack
 from cdktf_cdktf_provider_aws.provider import AwsProvider
+from cdktf_cdktf_provider_aws.route53_zone import Route53Zone
+from cdktf_cdktf_provider_aws.sns_topic import SnsTopic
+from cdktf_cdktf_provider_aws.sns_topic_subscription import SnsTopicSubscription
+
+DOMAIN = "apps.example.com"
 
 app = App()
-stack = TerraformStack(app, "platform")
+stack = TerraformStack(app, "production")
 AwsProvider(stack, "aws", region="eu-west-1")
-mesos.MachineDefaults(stack, "Defaults", access=mesos.MachineAccess.systems_manager(), backup=mesos.BackupProps())
-network = mesos.ClusterNetwork(
+
+pager = SnsTopic(stack, "Pager", name="prod-alarms")
+SnsTopicSubscription(stack, "OnCall", topic_arn=pager.arn, protocol="email", endpoint="on-call@example.com")
+
+# The first deployment waits for its certificate until the parent domain delegates to this zone.
+zone = Route53Zone(stack, "PublicZone", name=DOMAIN)
+
+cluster = mesos.MesosCluster(
     stack,
-    "Network",
-    cidr_block="10.20.0.0/16",
-    availability_zones=["eu-west-1a", "eu-west-1b", "eu-west-1c"],
-    domain_name="mesos.example.internal",
+    "Cluster",
+    name="prod",
+    alarm_actions=[pager.arn],
+    traefik=mesos.TraefikDiscoveryOptions(public_https=mesos.TraefikPublicHttps(domain_name=DOMAIN, hosted_zone_id=zone.zone_id)),
+    # Each part takes its own options. This one becomes the file /etc/mesos-master/offer_timeout.
+    masters=mesos.MesosMastersOptions(flags=mesos.MesosMasterFlags(offer_timeout=mesos.Duration.minutes(5))),
 )
 
-nodes = mesos.NodeGroup(stack, "Nodes", network=network, instance_type="m6i.xlarge")
-zoo_keeper = mesos.ZooKeeperEnsemble(stack, "ZooKeeper", nodes=nodes)
-security = mesos.ClusterSecurity.closed(parameters="/platform")
-masters = mesos.MesosMasters(stack, "Masters", nodes=nodes, zoo_keeper=zoo_keeper, security=security)
-mesos.MesosAgentPool(stack, "Agents", masters=masters, size=3)
-capacity = mesos.Capacity.spot(instance_types=["m6i.large", "m5.large", "m6a.large"])
-mesos.MesosAgentPool(stack, "Spot", masters=masters, scaling=mesos.AgentScaling.between(1, 50), capacity=capacity)
-
-marathon = mesos.MarathonService(stack, "Marathon", masters=masters)
-mesos.MetronomeService(stack, "Metronome", masters=masters)
-mesos.JenkinsMesos(
-    stack,
-    "Jenkins",
-    masters=masters,
-    administrator=mesos.JenkinsAdministrator(password=mesos.Secret.from_parameter("/jenkins/password")),
-    agent_templates=[mesos.JenkinsAgentTemplate(label="linux")],
-)
-mesos.TraefikDiscovery(
-    stack,
-    "Traefik",
-    marathon=marathon,
-    client_cidrs=["10.20.0.0/16"],
-    public_https=mesos.TraefikPublicHttps(domain_name="apps.example.com", hosted_zone_id="Z0123456789ABCDEFGHIJ"),
-)
-mesos.MarathonApplication(
-    stack,
-    "Web",
-    marathon=marathon,
-    id="/web",
-    cmd="mkdir site && exec python3 -m http.server --directory site $PORT0",
-    secret_env={"DATABASE_PASSWORD": mesos.Secret.from_parameter("/web/database")},
-    routes=[mesos.MarathonRoute(internet_facing=True)],
-)
+# To lose no request in a release, your own image must serve for two more seconds after its stop signal.
+cluster.add_application("Shop", image="nginx:1.27", port=80, health_check_path="/", routes=[mesos.MarathonRoute(internet_facing=True)])
+cluster.add_job("Report", cmd="echo Report of $(date)", schedule=mesos.MetronomeSchedule(cron="0 3 * * *"))
+cluster.add_jenkins("Jenkins")
 
 if __name__ == "__main__":
     app.synth()

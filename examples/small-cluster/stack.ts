@@ -9,10 +9,15 @@ import {
   MesosMasters,
   MesosResources,
   NodeGroup,
+  Warnings,
   ZooKeeperEnsemble,
 } from "../../lib";
 
-/** A small cluster on Ubuntu 24.04: three machines, each with a ZooKeeper server, a master, and an agent. */
+/**
+ * A cluster to learn with: three machines, each with a ZooKeeper server, a master, and an agent.
+ *
+ * It leaves out authentication, three zones, backups, alarms, and a software mirror.
+ */
 export class SmallCluster extends TerraformStack {
   public constructor(scope: Construct, id: string) {
     super(scope, id);
@@ -20,6 +25,7 @@ export class SmallCluster extends TerraformStack {
     new MachineDefaults(this, "Defaults", { access: MachineAccess.systemsManager() });
 
     // Each zone adds a NAT gateway. Use three zones if the cluster must survive the loss of one.
+    Warnings.of(this).acknowledge("quorum-in-one-zone");
     const network = new ClusterNetwork(this, "Network", {
       cidrBlock: "10.20.0.0/16",
       availabilityZones: ["eu-west-1a"],

@@ -5,19 +5,7 @@ import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { Route53Zone } from "@cdktf/provider-aws/lib/route53-zone";
 import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
-import {
-  AgentScaling,
-  ClusterNetwork,
-  ClusterSecurity,
-  MachineAccess,
-  MachineDefaults,
-  MarathonService,
-  MesosAgentPool,
-  MesosMasters,
-  NodeGroup,
-  TraefikDiscovery,
-  ZooKeeperEnsemble,
-} from "../../lib";
+import { AgentScaling, ClusterNetwork, MesosCluster, Warnings } from "../../lib";
 
 const REGION = "eu-west-1";
 const VPC_NAME = "corp";
@@ -35,12 +23,15 @@ export class ReverseZone extends TerraformStack {
   }
 }
 
-/** A closed cluster in the shared subnets. It reads no other stack's state, so it could also be in its own app. */
+/**
+ * A cluster in the shared subnets. It reads no other stack's state, so it could also be in its own app.
+ *
+ * It leaves out a software mirror.
+ */
 export class Cluster extends TerraformStack {
   public constructor(scope: Construct, name: "staging" | "production") {
     super(scope, name);
     new AwsProvider(this, "aws", { region: REGION });
-    new MachineDefaults(this, "Defaults", { access: MachineAccess.systemsManager() });
 
     const vpcId = new DataAwsVpc(this, "vpc", { tags: { Name: VPC_NAME } }).id;
     const network = ClusterNetwork.fromAttributes(this, "Network", {
@@ -57,13 +48,15 @@ export class Cluster extends TerraformStack {
       sharedPtrDomain: "example.internal",
     });
 
-    const nodes = new NodeGroup(this, "Nodes", { network, hostnamePrefix: "master", instanceType: "m6i.large" });
-    const zooKeeper = new ZooKeeperEnsemble(this, "ZooKeeper", { nodes });
-    const security = ClusterSecurity.closed({ parameters: `/${name}/mesos` });
-    const masters = new MesosMasters(this, "Masters", { nodes, zooKeeper, cluster: name, security });
-    new MesosAgentPool(this, "Workers", { masters, scaling: SCALING[name] });
-    const marathon = new MarathonService(this, "Marathon", { masters });
-    new TraefikDiscovery(this, "Traefik", { marathon, domain: `${name}-apps.example.internal`, clientCidrs: [VPC_BLOCK] });
+    // Until you add a SoftwareMirror, each launch of an agent depends on the vendors' servers.
+    Warnings.of(this).acknowledge("scaling-without-mirror");
+    new MesosCluster(this, "Cluster", {
+      name,
+      network,
+      alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"],
+      agents: { scaling: SCALING[name] },
+      traefik: { clientCidrs: [VPC_BLOCK] },
+    });
   }
 }
 

@@ -88,7 +88,7 @@ test("only the record has the version, so a new one runs no step", () => {
 });
 
 test("a stack with only applications has the record too", () => {
-  const stacks = stacksOf(EXAMPLES["web-application"]());
+  const stacks = stacksOf(EXAMPLES.applications());
   expect(stacks.map((stack) => "mesos_constructs" in JSON.parse(Testing.synth(stack)).output)).toEqual([true, true]);
 });
 

@@ -33,7 +33,7 @@ test.each([
 
 test.each([
   ["small-cluster", "**6 on-demand vCPUs**"],
-  ["production", "**60 on-demand vCPUs**"],
+  ["production", "**18 on-demand vCPUs**"],
 ])("the costs of %s name its vCPUs", (name, expected) => {
   expect(vcpus(EXAMPLES[name]())).toBe(expected);
 });

@@ -32,7 +32,7 @@ function lifeOfSnapshot(volume: Tags, [first, ...later]: Tags[]): Call[] {
   ];
 }
 
-test.each(["complete", "company", "platform", "production", "web-application"])(
+test.each(["company", "platform", "production", "composed/dedicated-machines"])(
   "each backup of %s can tag its snapshots in every order, and touches no others",
   async (name) => {
     const stack = STACKS[name]();

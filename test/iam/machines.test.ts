@@ -83,9 +83,9 @@ function withOtherSources(): TerraformStack {
 
 /** Calls that no file of a machine names, by stack and role. */
 const FURTHER: Record<string, Record<string, Call[]>> = {
-  complete: { Nodes: [parameter("/web/database")] },
-  "web-application": { Nodes: [parameter("/apps/web/password")] },
-  company: { "Agents/Nodes": pull("platform/web") },
+  database: { "Cluster/Nodes": [parameter("/database/password")] },
+  applications: { "Cluster/Nodes": [parameter("/apps/web/password")] },
+  company: { "Cluster/Agents/Nodes": pull("platform/web") },
   "other sources": { "Agents/Nodes": [decrypt("ssm"), decrypt("secretsmanager")] },
 };
 
@@ -142,7 +142,7 @@ test.each(Object.entries(ALL))(
 );
 
 test("these stacks have every kind of call", () => {
-  const calls = ["company", "web-application", "other sources"].flatMap((name) =>
+  const calls = ["company", "applications", "other sources"].flatMap((name) =>
     [...callsByRole(ALL[name](), FURTHER[name]).values()].flat(),
   );
   expect([...new Set(calls.map(([action]) => action))].sort()).toEqual([

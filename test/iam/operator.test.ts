@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "fs";
 import { join } from "path";
+import { AgentScaling, MesosAgentPool, MesosMasters } from "../../lib";
 import { Synthesized } from "../support/cluster";
 import { filesIn } from "../support/manual";
 import { DEPLOY_POLICY, linkRole, passRole } from "./deploy-policy";
@@ -9,9 +10,13 @@ import { STACKS } from "./stacks";
 const ROOT = join(__dirname, "../..");
 const read = (file: string) => readFileSync(join(ROOT, file), "utf8");
 
-test("the manual's policy for Systems Manager reaches the machines of the complete platform, and no others", async () => {
+test("the manual's policy for Systems Manager reaches the machines of fixed and autoscaling pools, and no others", async () => {
   const [, json = ""] = /```json\n([^`]*ssm:SendCommand[^`]*)```/.exec(read("docs/machines.md")) ?? [];
-  const stack = Synthesized.of(STACKS.complete());
+  const platform = STACKS.platform();
+  const masters = platform.node.findChild("Masters") as MesosMasters;
+  new MesosAgentPool(platform, "Spot", { masters, scaling: AgentScaling.between(1, 50) });
+
+  const stack = Synthesized.of(platform);
   const names = [
     ...Object.values(stack.resources("aws_instance")).map(({ tags }) =>
       (tags as { Name: string }).Name.replace("${each.key}", "agents-0001"),
@@ -20,7 +25,7 @@ test("the manual's policy for Systems Manager reaches the machines of the comple
       (group) => /"Name" = "([^"]+)"/.exec(JSON.stringify(group).replaceAll('\\"', '"'))?.[1] ?? "",
     ),
   ];
-  expect(names.map((name) => name.split(".")[0])).toEqual(expect.arrayContaining(["nodes-1", "agents-0001", "spot"]));
+  expect(names.map((name) => name.split(".")[0])).toEqual(expect.arrayContaining(["master-1", "agents-0001", "spot"]));
   const send = (name: string): Call => ["ssm:SendCommand", arn("ec2", "instance/i-1"), { "ssm:resourceTag/Name": name }];
   // The evaluator knows no documents without an account, such as AWS-RunShellScript.
   const allowed: Call[] = [...names.map(send), ["ssm:GetCommandInvocation", "*"], ["ssm:CancelCommand", "*"]];

@@ -11,7 +11,7 @@ import {
   OperatingSystem,
   ZooKeeperEnsemble,
 } from "../../lib";
-import { EXAMPLES } from "../support/scenarios/examples";
+import { ClosedAndOpen } from "../support/stacks/closed-and-open";
 
 function outputsOf(stack: TerraformStack) {
   const { mesos_constructs: _, ...outputs } = JSON.parse(Testing.synth(stack)).output;
@@ -93,7 +93,7 @@ test("the commands are properties, which other stacks can use", () => {
 });
 
 test("every service with a web UI has an output", () => {
-  const outputs: Record<string, { value: { forward_port?: string } }> = outputsOf(EXAMPLES.platform());
+  const outputs: Record<string, { value: { forward_port?: string } }> = outputsOf(new ClosedAndOpen(Testing.app(), "platform"));
   const ports = Object.values(outputs).flatMap(({ value }) => value.forward_port?.split("=").pop() ?? []);
   expect(ports.sort()).toEqual(["5050", "5050", "8080", "8088", "8443", "9942"]);
 });

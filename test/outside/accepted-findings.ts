@@ -9,7 +9,7 @@ export const ACCEPTED_IN_SCRIPTS: readonly Accepted[] = [
   },
   {
     finding: "SC2016",
-    at: /^(applications|batch|book-cluster-b|platform|\S*14\.04)\/\S+: runcmd$/,
+    at: /^(applications|batch|book-cluster-b|company|composed|database|jenkins|platform|production|two-clusters|\S*14\.04)\/\S+: runcmd$/,
     reason: "The check of an archive is a quoted command, which gets its `$1` from `sh -c`.",
   },
   {
@@ -34,8 +34,7 @@ export const ACCEPTED_IN_UPDATES: readonly Accepted[] = [
 ];
 
 /** Findings that the company of the example does not have: what they ask for is a choice there. */
-const OTHERS =
-  "(applications|batch|book-cluster-a|framework|monitoring|platform|production|small-cluster|two-clusters|web-application)";
+const OTHERS = "(?!company:)[^:]+";
 
 /** What checkov finds in the plans of the examples. */
 export const ACCEPTED_IN_PLANS: readonly Accepted[] = [
@@ -51,7 +50,7 @@ export const ACCEPTED_IN_PLANS: readonly Accepted[] = [
   },
   {
     finding: "CKV2_AWS_11",
-    at: new RegExp(`^${OTHERS}: aws_vpc\\.Network_`),
+    at: new RegExp(`^${OTHERS}: aws_vpc\\.(Cluster_)?Network_`),
     reason: "Flow logs cost extra, and where they go is the account's to say: an aws_flow_log takes the network's `vpcId`.",
   },
   {
@@ -89,13 +88,20 @@ export const ACCEPTED_IN_PLANS: readonly Accepted[] = [
 
 /** Wildcards in the policies of IAM that the examples make or attach. */
 export const ACCEPTED_WILDCARDS: readonly Accepted[] = [
-  ...["production/mesos/tls/batch", "production/mesos/tls/web", "platform/mesos/tls/agents", "web/mesos/tls/agents"].flatMap(
-    (pool) =>
-      ["agent/certificate", "agent/private-key", "executor/certificate", "executor/private-key"].map((file) => ({
-        finding: `Deny NotResource arn:aws:ssm:eu-west-1:ACCOUNT:parameter/${pool}-????.mesos.example.internal/mesos-${file}`,
-        at: /Agents_Nodes_secrets_/,
-        reason: "The machines of a pool share one role. The pattern stands for their numbers.",
-      })),
+  ...[
+    "mesos/ci/tls/ci-agents-????.ci.mesos.internal",
+    "mesos/data/tls/data-agents-????.data.mesos.internal",
+    "mesos/framework/tls/agents-????.mesos.example.internal",
+    "mesos/prod/tls/prod-agents-????.prod.mesos.internal",
+    "mesos/shared/tls/shared-agents-????.shared.mesos.internal",
+    "mesos/staging/tls/staging-agents-????.mesos.corp.example.com",
+    "platform/mesos/tls/agents-????.mesos.example.internal",
+  ].flatMap((pool) =>
+    ["agent/certificate", "agent/private-key", "executor/certificate", "executor/private-key"].map((file) => ({
+      finding: `Deny NotResource arn:aws:ssm:eu-west-1:ACCOUNT:parameter/${pool}/mesos-${file}`,
+      at: /Agents_Nodes_secrets_/,
+      reason: "The machines of a pool share one role. The pattern stands for their numbers.",
+    })),
   ),
   {
     finding: "Allow Resource *",
@@ -109,7 +115,7 @@ export const ACCEPTED_WILDCARDS: readonly Accepted[] = [
   },
   {
     finding: "Deny NotResource arn:aws:ssm:eu-west-1:ACCOUNT:parameter/apps/*",
-    at: /^web-application: aws_iam_role_policy\.Nodes_secrets_/,
+    at: /^applications: aws_iam_role_policy\.Cluster_Nodes_secrets_/,
     reason: "The example allows this path, so that applications get new secrets without a change of the cluster.",
   },
   {
@@ -131,12 +137,12 @@ export const ACCEPTED_WILDCARDS: readonly Accepted[] = [
   })),
   {
     finding: "Allow Resource *",
-    at: /^company: aws_iam_role_policy\.Agents_Nodes_permissions_/,
+    at: /^company: aws_iam_role_policy\.Cluster_Agents_Nodes_permissions_/,
     reason: "ecr:GetAuthorizationToken has no resources.",
   },
   {
     finding: "Allow Resource arn:aws:ecr:eu-west-1:ACCOUNT:repository/platform/*",
-    at: /^company: aws_iam_role_policy\.Agents_Nodes_permissions_/,
+    at: /^company: aws_iam_role_policy\.Cluster_Agents_Nodes_permissions_/,
     reason: "The example lets its agents pull from all repositories with this prefix.",
   },
   {

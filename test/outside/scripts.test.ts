@@ -46,7 +46,13 @@ describeUnless(missingShellcheck, "shellcheck", () => {
 
   test("reports only accepted findings in update scripts and their wrappers", () => {
     // One with secrets, one with downloads, one with the DC/OS installer, one with Telegraf, and one with the other package manager: of the rest the scripts are the same.
-    const running = ["security", "marathon/1.4-archive", "applications", "monitoring", "book-cluster-a"].flatMap((scenario) =>
+    const running = [
+      "security",
+      "marathon/1.4-archive",
+      "composed/open-frameworks",
+      "composed/open-monitoring",
+      "book-cluster-a",
+    ].flatMap((scenario) =>
       [...machineConfigs(SCENARIOS[scenario]())].slice(0, 2).map(([path, machine]) => ({
         place: `${path}: change`,
         text: asRoot({ text: renderScript(machine) }).text,

@@ -11,7 +11,7 @@ import { EXAMPLES } from "../support/scenarios/examples";
 import { inFolder } from "../support/tools";
 
 describe("a new version of the Python programs", () => {
-  const machines = ["company", "web-application"].flatMap((name) => [...machineConfigs(EXAMPLES[name]()).values()]);
+  const machines = ["company", "applications"].flatMap((name) => [...machineConfigs(EXAMPLES[name]()).values()]);
 
   test("restarts neither agents, nor Docker, nor frameworks", () => {
     const restarts = machines.flatMap((machine) =>
@@ -28,7 +28,9 @@ describe("a new version of the Python programs", () => {
       "/usr/local/sbin/mesos-agent-identity",
       "/usr/local/sbin/mesos-handover",
       "/usr/local/sbin/mesos-keep-alive mesos-master",
+      "/usr/local/sbin/mesos-workload-health",
       "/usr/local/sbin/protect-znodes mesos-znodes",
+      "/usr/local/sbin/s3-copy",
       "/usr/local/sbin/write-secrets",
     ]);
   });

@@ -1,10 +1,10 @@
 import { TerraformStack, Testing } from "cdktf";
 import { Construct } from "constructs";
-import { Platform } from "../../examples/platform/stack";
 import { FormerPaths } from "../../lib";
 import { RECORD_NAME } from "../../lib/core/record-name";
 import { SCENARIOS } from "../support/scenarios";
 import { stacksOf } from "../support/scenarios/examples";
+import { ClosedAndOpen } from "../support/stacks/closed-and-open";
 
 /** Changes the arguments with which a program creates a construct of the library. */
 // eslint-disable-next-line no-var -- the imports above already call the library
@@ -76,7 +76,7 @@ test.each(Object.keys(SCENARIOS))("%s deploys the same if every construct is ren
   expect(differences(SCENARIOS[name](), refactored(SCENARIOS[name]))).toEqual([]);
 });
 
-test("the platform deploys the same if its stack is renamed too", () => {
-  const renamed = refactored(() => new Platform(Testing.app(), "renamed-platform"));
-  expect(differences(new Platform(Testing.app(), "platform"), renamed)).toEqual([]);
+test("two clusters deploy the same if their stack is renamed too", () => {
+  const renamed = refactored(() => new ClosedAndOpen(Testing.app(), "renamed-platform"));
+  expect(differences(new ClosedAndOpen(Testing.app(), "platform"), renamed)).toEqual([]);
 });

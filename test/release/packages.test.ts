@@ -1,12 +1,11 @@
 import { readdirSync, statSync, writeFileSync } from "fs";
 import { join } from "path";
-import { ModuleKind, transpileModule } from "typescript";
+import { ModuleKind, ScriptTarget, transpileModule } from "typescript";
 import { version } from "../../package.json";
 import { PROJECT } from "../../scripts/embedded-aws/folders";
 import { TIMEOUT } from "../support/installed-package";
-import { brokenLinks, filesIn } from "../support/manual";
+import { brokenLinks, filesIn, read } from "../support/manual";
 import { PythonProject } from "../support/release";
-import { platformSnippet } from "../support/snippets/snippets";
 import { temporaryFolder } from "../support/tools";
 
 jest.setTimeout(TIMEOUT);
@@ -42,15 +41,18 @@ test("the wheel has the programs of machines and of the emulator, and they stay 
 
 describe("the example in Python", () => {
   const CONTEXT = "CDKTF_CONTEXT_JSON=$(node --print 'JSON.stringify(require(\"./cdktf.json\").context)')";
-  const stackIn = (folder: string) => JSON.parse(project.read(`${folder}/stacks/platform/cdk.tf.json`));
+  const stackIn = (folder: string) => JSON.parse(project.read(`${folder}/stacks/production/cdk.tf.json`));
 
   beforeAll(() => project.shell(`${CONTEXT} .venv/bin/python main.py`));
 
-  test("synthesizes the same stack as the manual's complete platform in TypeScript", async () => {
-    const { code } = platformSnippet();
-    const { outputText } = transpileModule(code, { compilerOptions: { module: ModuleKind.CommonJS } });
-    writeFileSync(join(project.folder, "platform.js"), outputText.replace('"mesos-constructs"', '"./package/"'));
-    await project.shell(`${CONTEXT} CDKTF_OUTDIR=typescript NODE_PATH="${PROJECT}/node_modules" node platform.js`);
+  test("synthesizes the same stack as the example production in TypeScript", async () => {
+    const main = read("examples/production/main.ts").replace(/^import .*"\.\/stack";$/m, "");
+    const code = read("examples/production/stack.ts") + main;
+    const { outputText } = transpileModule(code, {
+      compilerOptions: { module: ModuleKind.CommonJS, target: ScriptTarget.ES2022 },
+    });
+    writeFileSync(join(project.folder, "production.js"), outputText.replace('"../../lib"', '"./package/"'));
+    await project.shell(`${CONTEXT} CDKTF_OUTDIR=typescript NODE_PATH="${PROJECT}/node_modules" node production.js`);
     expect(Object.keys(stackIn("cdktf.out").resource.aws_instance).length).toBeGreaterThan(3);
     expect(stackIn("cdktf.out")).toEqual(stackIn("typescript"));
   });
@@ -61,7 +63,7 @@ describe("the example in Python", () => {
     expect(await project.shell(`${npx} mesos-constructs cost`)).toMatch(/US dollars a month/);
     await expect(project.shell(".venv/bin/mesos-constructs cost other")).rejects.toMatchObject({
       code: 1,
-      stderr: "mesos-constructs: cdktf.out has no stack other; use one of platform\n",
+      stderr: "mesos-constructs: cdktf.out has no stack other; use one of production\n",
     });
   });
 

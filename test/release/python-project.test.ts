@@ -1,7 +1,7 @@
 import { writeFileSync } from "fs";
-import { join } from "path";
+import { basename, join } from "path";
 import { version } from "../../package.json";
-import { PROJECT } from "../../scripts/embedded-aws/folders";
+import { PROJECT, WORK } from "../../scripts/embedded-aws/folders";
 import { terraformEnvironment } from "../../scripts/embedded-aws/terraform-environment";
 import { demo } from "../support/demo";
 import { TIMEOUT } from "../support/installed-package";
@@ -21,9 +21,9 @@ beforeAll(() => project.install());
 test("the example's snapshot test shows a changed property", async () => {
   expect(await project.shell(".venv/bin/pytest --snapshot-update")).toContain("1 snapshot generated");
   expect(await project.shell(".venv/bin/pytest")).toContain("1 snapshot passed");
-  write("main.py", project.read("main.py").replace("mkdir site", "mkdir -p site"));
+  write("main.py", project.read("main.py").replace("minutes(5)", "minutes(7)"));
   await expect(project.shell(".venv/bin/pytest")).rejects.toMatchObject({
-    stdout: expect.stringMatching(/- .*mkdir site.*\n.*\+ .*mkdir -p site/),
+    stdout: expect.stringMatching(/- .*offer_timeout: 5mins.*\n.*\+ .*offer_timeout: 7mins/),
   });
 });
 
@@ -31,12 +31,12 @@ test("objects keep their classes, and a wrong value raises the library's message
   write(
     "mistake.py",
     `from main import *
-print(type(masters.nodes).__name__)
-mesos.MesosAgentPool(stack, "Large", masters=masters, size=12000)`,
+print(type(cluster.masters.nodes).__name__)
+mesos.MesosAgentPool(stack, "Large", masters=cluster.masters, size=12000)`,
   );
   await expect(project.shell(".venv/bin/python mistake.py")).rejects.toMatchObject({
     stdout: "NodeGroup\n",
-    stderr: expect.stringMatching(/\nRuntimeError: .*\[platform\/Large.*size must be .* got 12000/),
+    stderr: expect.stringMatching(/\nRuntimeError: .*\[production\/Large.*size must be .* got 12000/),
   });
 });
 
@@ -46,8 +46,8 @@ describe("with the guide's app", () => {
   test("cdktn deploys to the emulated AWS", async () => {
     const { status, output, errors } = await demo([project.folder], withNode(README_NODE));
     expect({ status, errors }).toEqual({ status: 0, errors: [] });
-    expect(output).toMatch(/read back from the emulated AWS[^]* my-cluster-master-3 +my-cluster /);
-    expect(output).toContain(`"version" = "${version}"`);
+    expect(output).toMatch(/read back from the emulated AWS[^]*mesos-master\/cluster +my-cluster\n/);
+    expect(read("outputs.txt", join(WORK, "demo", basename(project.folder)))).toContain(`"version" = "${version}"`);
   });
 
   test("reconfigure runs the app", async () => {

@@ -1,10 +1,10 @@
 import { Testing } from "cdktf";
 import fc from "fast-check";
-import { twoClusters } from "../../examples/two-clusters/stack";
 import { SynthesizedCluster } from "../../lib";
 import { compacted } from "../../lib/testing/compact-text";
 import { expandText } from "../support/expand-text";
 import { IS_LONG_RUN } from "../support/long-run";
+import { twoClusters } from "../support/stacks/shared-subnets";
 
 const linesOf = (text: string) => text.split("\n");
 
@@ -111,7 +111,7 @@ test("hostile texts expand to exactly their original", () => {
   expect(references).toBeGreaterThan(10);
 });
 
-describe("the two clusters of the example", () => {
+describe("two similar clusters", () => {
   const { staging, production } = twoClusters(Testing.app());
   const { text, compactText } = SynthesizedCluster.fromStack(staging, production);
 

@@ -1,9 +1,9 @@
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "fs";
 import { join } from "path";
-import { Testing } from "cdktf";
+import { TerraformStack, Testing } from "cdktf";
 import { SynthesizedMachine } from "../../../lib/testing";
 import { EmbeddedAws, withoutMachines } from "../../../scripts/embedded-aws/embedded-aws";
-import { EXAMPLES } from "../../support/scenarios/examples";
+import { SCENARIOS } from "../../support/scenarios";
 import { Terraform } from "../../support/terraform";
 
 /** The parameters that the user of the example `platform` creates. */
@@ -14,8 +14,10 @@ export const PLATFORM_SECRETS = [
 ];
 
 export interface ExampleProps {
-  /** The folder of the example. */
+  /** The folder of the example, or the name of a scenario. */
   readonly name: string;
+  /** A stack that extends the example. */
+  readonly create?: () => TerraformStack;
   /** Its machines are elsewhere, or must run before it is whole: it is only planned. */
   readonly onlyPlanned?: boolean;
   /** A configuration of Terraform that makes what is in its AWS before. */
@@ -39,10 +41,10 @@ export class AppliedExample {
    * @param folder a new folder for its files
    */
   public static async start(props: ExampleProps, aws: EmbeddedAws, folder: string): Promise<AppliedExample> {
-    const { name, onlyPlanned = false, before, prepare, variables = {} } = props;
-    mkdirSync(folder);
+    const { name, create = SCENARIOS[name], onlyPlanned = false, before, prepare, variables = {} } = props;
+    mkdirSync(folder, { recursive: true });
     // A synthesis blocks this process, which the commands of other examples need for their provider. So it precedes the first wait.
-    const terraform = synthesized(name, withSystemsManager(aws, folder), folder);
+    const terraform = synthesized(create(), withSystemsManager(aws, folder), folder);
     await prepare?.(aws);
     if (before !== undefined) {
       const existing = join(folder, "existing");
@@ -98,10 +100,9 @@ export class AppliedExample {
   }
 }
 
-/** Terraform for an example, whose stack this writes into the folder. */
-export function synthesized(name: string, aws: Pick<EmbeddedAws, "environment">, folder: string): Terraform {
+/** Terraform for a stack, which this writes into the folder. */
+export function synthesized(stack: TerraformStack, aws: Pick<EmbeddedAws, "environment">, folder: string): Terraform {
   const terraform = new Terraform(folder, aws);
-  const stack = EXAMPLES[name]();
   // Runs the aspects, which set the provider of a network.
   Testing.synth(stack);
   terraform.write(stack);

@@ -1,6 +1,7 @@
 import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
+import { Testing } from "cdktf";
 import { reviewOf, risksOf } from "../../../cli/commands/review/review";
 import { deniedCalls } from "../../iam/deploy-policy";
 import { ACCEPTED_IN_PLANS, ACCEPTED_WILDCARDS } from "../../outside/accepted-findings";
@@ -9,6 +10,7 @@ import { unexpected } from "../../support/outside/accepted";
 import { checkov } from "../../support/outside/checkov";
 import { Document, managedPoliciesOf, policiesOf, unknownPoliciesOf, wildcards } from "../../support/outside/iam";
 import { EXAMPLES } from "../../support/scenarios/examples";
+import { ClosedAndOpen } from "../../support/stacks/closed-and-open";
 import { providerFolder } from "../../support/terraform-providers";
 import { AppliedExample, ExampleProps, MadeMachine, PLATFORM_SECRETS } from "./applied-example";
 
@@ -28,6 +30,7 @@ const PROPS: readonly ExampleProps[] = [
   { name: "company", before: join(__dirname, "company-before.tf") },
   {
     name: "platform",
+    create: () => new ClosedAndOpen(Testing.app(), "platform"),
     prepare: async (aws) => {
       for (const name of PLATFORM_SECRETS) {
         await putParameter(aws, name, `${MARK} ${name}`);
@@ -39,9 +42,8 @@ const PROPS: readonly ExampleProps[] = [
   { name: "database", onlyPlanned: true },
   { name: "framework", onlyPlanned: true },
   { name: "jenkins", onlyPlanned: true },
-  { name: "monitoring", onlyPlanned: true },
-  { name: "web-application", onlyPlanned: true },
-  // Its own test applies it.
+  { name: "composed/open-monitoring", onlyPlanned: true },
+  { name: "composed/open-frameworks", onlyPlanned: true },
   { name: "two-clusters", onlyPlanned: true, before: join(__dirname, "company-before.tf") },
 ];
 
@@ -112,14 +114,12 @@ describeWithAws("the example", (aws) => {
   test("production creates its machines", async () => {
     const { machines } = await example("production");
     expect(names(machines)).toEqual([
-      ...["batch-0001", "batch-0002", "batch-0003"],
-      ...["master-1", "master-2", "master-3"],
-      ...["web-0001", "web-0002", "web-0003", "web-0004", "web-0005", "web-0006"],
-      ...["zk-1", "zk-2", "zk-3"],
+      ...["prod-agents-0001", "prod-agents-0002", "prod-agents-0003", "prod-jenkins-1"],
+      ...["prod-master-1", "prod-master-2", "prod-master-3", "prod-traefik-1", "prod-traefik-2"],
     ]);
     // References that only Terraform could fill are filled on the machines of a pool too.
-    const agent = machines.find(({ machine }) => machine.name === "web-0002")?.machine;
-    expect(agent?.file("/etc/mesos-agent/hostname").content).toBe("web-0002.mesos.example.internal\n");
+    const agent = machines.find(({ machine }) => machine.name === "prod-agents-0002")?.machine;
+    expect(agent?.file("/etc/mesos-agent/hostname").content).toBe("prod-agents-0002.prod.mesos.internal\n");
     expect(agent?.file("/etc/mesos-agent/ip").content).toMatch(/^10\.20\.\d+\.\d+\n$/);
     expect(JSON.stringify(agent?.files)).toMatch(/nvme-Amazon_Elastic_Block_Store_vol[0-9a-f]+ /);
   });
@@ -129,13 +129,13 @@ describeWithAws("the example", (aws) => {
     // Only provider 6 has this attribute.
     expect(JSON.stringify(await terraform.resources())).toContain('"primary_network_interface":[{');
     expect(await terraform.plannedChanges()).toEqual([]);
-    expect(machines).toHaveLength(7);
+    expect(machines).toHaveLength(9);
     const resources = await terraform.resources();
     const valuesOf = (wanted: string, name: string) =>
       resources.flatMap(({ type, values }) => (type === wanted ? [values[name]] : []));
-    expect(valuesOf("aws_iam_role", "permissions_boundary")).toEqual(Array(3).fill(expect.stringMatching(/workload-boundary$/)));
+    expect(valuesOf("aws_iam_role", "permissions_boundary")).toEqual(Array(5).fill(expect.stringMatching(/workload-boundary$/)));
     expect(valuesOf("aws_ebs_volume", "kms_key_id")).toEqual(Array(10).fill(expect.stringMatching(/^arn:aws:kms:/)));
-    expect(machines.map(({ machine }) => machine.services["node-exporter"])).toEqual(Array(7).fill("started"));
+    expect(machines.map(({ machine }) => machine.services["node-exporter"])).toEqual(Array(9).fill("started"));
   });
 
   test("platform has an empty plan after an apply, and contains no secret values from AWS", async () => {
@@ -157,9 +157,11 @@ describeWithAws("the example", (aws) => {
         ]),
       ),
       ...Object.fromEntries(["1", "2", "3", "4", "5", "6"].map((n) => [`agents-000${n}`, "local-firewall mesos-agent telegraf"])),
-      ...Object.fromEntries(["1", "2"].map((n) => [`traefik-${n}`, "local-firewall task-filter traefik traefik-public"])),
+      ...Object.fromEntries(
+        ["1", "2"].map((n) => [`traefik-${n}`, "local-firewall task-filter telegraf traefik traefik-public"]),
+      ),
       ...Object.fromEntries(["1", "2", "3"].map((n) => [`ci-${n}`, "mesos-agent mesos-master zookeeper"])),
-      "jenkins-1": "jenkins",
+      "jenkins-1": "jenkins telegraf",
     });
     // Also where the text is compressed, references are filled.
     for (const { machine, privateIp } of machines.filter(({ machine: { name } }) => name.startsWith("master-"))) {
@@ -176,8 +178,8 @@ describeWithAws("the example", (aws) => {
     // Besides, a master is asked about agents, for the quota and the application.
     const updated = [...new Set(toldMachines.map((id) => hostnames[id]))];
     expect(updated).toHaveLength(15);
-    // Jenkins and its cluster do not wait for the closed one.
-    expect(updated.filter((name) => !/^(ci|jenkins)-/.test(name)).slice(0, 3)).toEqual(["master-1", "master-2", "master-3"]);
+    // The open cluster does not wait for the closed one.
+    expect(updated.filter((name) => !name.startsWith("ci-")).slice(0, 3)).toEqual(["master-1", "master-2", "master-3"]);
     const agents = updated.filter((name) => name.startsWith("agents-"));
     const batches = [0, 2, 4].map((first) => agents.slice(first, first + 2).sort());
     expect(batches.map((batch) => batch.join(" "))).toEqual([
@@ -198,13 +200,17 @@ describeWithAws("the example", (aws) => {
     async (name) => {
       // This example looks up a KMS key with a data source of its own.
       const own = name === "company" ? ["kms:DescribeKey", "kms:ListAliases"] : [];
-      expect(await deniedCalls((await example(name)).aws)).toEqual(own.map((action) => expect.stringContaining(action)));
+      const denied = await deniedCalls((await example(name)).aws);
+      // The example production has its own topic.
+      expect(denied.filter((call) => name !== "production" || !call.includes("sns:"))).toEqual(
+        own.map((action) => expect.stringContaining(action)),
+      );
     },
   );
 
   // Its steps need machines that run, which an AWS on this machine does not have: it is not applied.
-  test("applications plans a deployment step and a cleanup resource for each application and job", async () => {
-    const { plan } = await example("applications");
+  test("an open cluster plans a deployment step and a cleanup resource for each application and job", async () => {
+    const { plan } = await example("composed/open-frameworks");
     const { resource_changes: changes } = JSON.parse(plan) as { resource_changes: PlannedChange[] };
     const steps = changes
       .filter(({ type }) => type === "null_resource")
@@ -227,7 +233,7 @@ describeWithAws("the example", (aws) => {
     let all: AppliedExample[];
     beforeAll(async () => {
       all = await Promise.all(examples.values());
-      expect(all.map(({ name }) => name).sort()).toEqual(Object.keys(EXAMPLES).sort());
+      expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(EXAMPLES)));
     });
 
     test("pass the gate of review", () => {

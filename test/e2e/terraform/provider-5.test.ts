@@ -7,11 +7,18 @@ import { PROVIDER_5, withProvider5 } from "../../../scripts/embedded-aws/provide
 import { providerOf } from "../../../scripts/embedded-aws/providers";
 import { deniedCalls } from "../../iam/deploy-policy";
 import { describeWithAws } from "../../support/embedded-aws";
+import { COMPOSED } from "../../support/scenarios/composed";
 import { Terraform } from "../../support/terraform";
 import { savedDirectory } from "../../support/user-files";
 import { synthesized } from "./applied-example";
 
-describeWithAws("the example production with AWS provider 5", (aws) => {
+const PROGRAM = `const { App } = require("cdktf");
+  const { DedicatedMachines } = require("./test/support/stacks/dedicated-machines.ts");
+  const app = new App();
+  new DedicatedMachines(app, "production");
+  app.synth();`;
+
+describeWithAws("a closed cluster with AWS provider 5", (aws) => {
   let folder: string;
   let terraform: Terraform;
 
@@ -19,7 +26,7 @@ describeWithAws("the example production with AWS provider 5", (aws) => {
     folder = savedDirectory({});
     // This process has loaded the bindings of provider 6.
     const env = { ...process.env, ...withProvider5(), CDKTF_OUTDIR: join(folder, "out") };
-    await promisify(execFile)(process.execPath, ["--require", "tsx/cjs", "examples/production/main.ts"], { cwd: PROJECT, env });
+    await promisify(execFile)(process.execPath, ["--require", "tsx/cjs", "--eval", PROGRAM], { cwd: PROJECT, env });
     terraform = new Terraform(folder, aws(), undefined, [PROVIDER_5, providerOf("@cdktf/provider-null")]);
     terraform.writeJson(JSON.parse(readFileSync(join(folder, "out/stacks/production/cdk.tf.json"), "utf8")));
     await terraform.apply();
@@ -41,7 +48,7 @@ describeWithAws("the example production with AWS provider 5", (aws) => {
     copyFileSync(join(folder, "terraform.tfstate"), join(upgraded, "terraform.tfstate"));
     // The provider computes these attributes, which the old state lacks.
     const computed = /^aws_nat_gateway\.\S+: update regional_nat_gateway_address, secondary_allocation_ids$/;
-    expect(await synthesized("production", aws(), upgraded).plannedChanges()).toEqual(
+    expect(await synthesized(COMPOSED["composed/dedicated-machines"](), aws(), upgraded).plannedChanges()).toEqual(
       Array(3).fill(expect.stringMatching(computed)),
     );
   });

@@ -2,12 +2,13 @@ import { mkdirSync, mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { TerraformStack, Testing } from "cdktf";
-import { twoClusters } from "../../../examples/two-clusters/stack";
+import * as example from "../../../examples/two-clusters/stack";
 import { withoutMachines } from "../../../scripts/embedded-aws/embedded-aws";
 import { deniedCalls } from "../../iam/deploy-policy";
 import { installAwsCli } from "../../support/aws-cli";
 import { Synthesized, warnings } from "../../support/cluster";
 import { callEc2, describeWithAws } from "../../support/embedded-aws";
+import { twoClusters } from "../../support/stacks/shared-subnets";
 import { Terraform } from "../../support/terraform";
 import { output } from "../../support/tools";
 
@@ -20,7 +21,7 @@ interface RecordSet {
   readonly ResourceRecords: ReadonlyArray<{ readonly Value: string }>;
 }
 
-/** Three subnets of the size /23. The example's larger subnets would only add records, and time. */
+/** Three subnets of the size /23. The stack's larger subnets would only add records, and time. */
 const BLOCKS_OF_24 = 6;
 
 /** Three masters, and two machines of Traefik. */
@@ -32,7 +33,7 @@ const jsonOf = (stack: TerraformStack) => JSON.stringify(Synthesized.of(stack).j
 const clusterJson = (name: Name) => jsonOf(twoClusters(Testing.app())[name]).replaceAll(".0/20", ".0/23");
 
 test("the clusters of the example read no state, and have no warnings", () => {
-  const { staging, production } = twoClusters(Testing.app());
+  const { staging, production } = example.twoClusters(Testing.app());
   for (const stack of [staging, production]) {
     stack.prepareStack();
     expect(Object.keys(Synthesized.of(stack).json.data)).not.toContain("terraform_remote_state");
@@ -41,7 +42,7 @@ test("the clusters of the example read no state, and have no warnings", () => {
 });
 
 // Each test continues with the clusters of the previous one.
-describeWithAws("the two clusters of the example", (aws) => {
+describeWithAws("two clusters in the same subnets", (aws) => {
   const folder = mkdtempSync(join(tmpdir(), "two-clusters-"));
   let stacks: Record<Name | "zone", Terraform>;
 

@@ -57,7 +57,7 @@ test("a destroy of examples/platform runs every cleanup before it removes rules,
   // Cleanups need no connections from the internet.
   const needed = addresses(
     stack,
-    /^aws_(vpc_security_group_\w+_rule|nat_gateway|route)\.(?!\w+_Internet\d)|^aws_instance\.(?!Ci|Jenkins|Traefik)/,
+    /^aws_(vpc_security_group_\w+_rule|nat_gateway|route)\.(?!\w+_Internet\d)|^aws_instance\.(?!Jenkins|Traefik)/,
   );
   const cleanups = addresses(stack, /^terraform_data\.(Marathon_Told|Metronome_Told|Masters_settings)_/);
   expect(cleanups).toHaveLength(3);

@@ -1,6 +1,6 @@
 import { TerraformStack, Testing } from "cdktf";
 import { Construct } from "constructs";
-import { Applications } from "../../../examples/applications/stack";
+import { Applications, SharedCluster } from "../../../examples/applications/stack";
 import { Batch } from "../../../examples/batch/stack";
 import { BookClusterA } from "../../../examples/book-cluster-a/stack";
 import { BookClusterB } from "../../../examples/book-cluster-b/stack";
@@ -8,12 +8,10 @@ import { CompanyCluster } from "../../../examples/company/stack";
 import { DatabaseCluster } from "../../../examples/database/stack";
 import { FrameworkCluster } from "../../../examples/framework/stack";
 import { TeamJenkins } from "../../../examples/jenkins/stack";
-import { MonitoredCluster } from "../../../examples/monitoring/stack";
 import { Platform } from "../../../examples/platform/stack";
 import { ProductionCluster } from "../../../examples/production/stack";
 import { SmallCluster } from "../../../examples/small-cluster/stack";
 import { Cluster } from "../../../examples/two-clusters/stack";
-import { WebApplication, WebCluster } from "../../../examples/web-application/stack";
 import { withLockedPlugins } from "../locked-plugins";
 
 const STACKS: Record<string, new (scope: Construct, id: string) => TerraformStack> = {
@@ -24,10 +22,8 @@ const STACKS: Record<string, new (scope: Construct, id: string) => TerraformStac
   company: CompanyCluster,
   framework: FrameworkCluster,
   platform: Platform,
-  applications: Applications,
   database: DatabaseCluster,
   batch: Batch,
-  monitoring: MonitoredCluster,
 };
 
 /** The stack that has each example's machines, keyed by the example's folder. */
@@ -36,11 +32,11 @@ export const EXAMPLES: Record<string, () => TerraformStack> = {
   jenkins: withLockedPlugins(() => new TeamJenkins(Testing.app(), "jenkins")),
   // Staging differs only in its name and its size.
   "two-clusters": () => new Cluster(Testing.app(), "production"),
-  "web-application": () => {
+  applications: () => {
     const app = Testing.app();
-    const cluster = new WebCluster(app, "cluster");
-    new WebApplication(app, "web", cluster.marathon);
-    return cluster;
+    const stack = new SharedCluster(app, "cluster");
+    new Applications(app, "web", stack.cluster);
+    return stack;
   },
 };
 

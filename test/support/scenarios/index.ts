@@ -2,6 +2,7 @@ import { TerraformStack } from "cdktf";
 import { ACLS } from "./acls";
 import { ARCHIVES } from "./archives";
 import { CNI } from "./cni";
+import { COMPOSED } from "./composed";
 import { CONTAINERS } from "./containers";
 import { CUSTOM_FRAMEWORK } from "./custom-framework";
 import { EXAMPLES } from "./examples";
@@ -15,6 +16,7 @@ import { ZOOKEEPER } from "./zookeeper";
 /** Every stack that has golden files, keyed by their folder. */
 export const SCENARIOS: Record<string, () => TerraformStack> = {
   ...EXAMPLES,
+  ...COMPOSED,
   ...SYSTEMS,
   ...ARCHIVES,
   ...SERVICES,

@@ -19,11 +19,6 @@ export function snippets(): Snippet[] {
   return ["README.md", ...pages.map((file) => `docs/${file}`)].flatMap(snippetsOf);
 }
 
-/** The stack of the page "A complete platform", which has every component. */
-export function platformSnippet(): Snippet {
-  return snippetsOf("docs/platform.md")[0];
-}
-
 function snippetsOf(file: string): Snippet[] {
   const text = readFileSync(join(ROOT, file), "utf8");
   const titled = [...text.matchAll(/^```\w+ title="(.+)"\n([^]*?)^```$/gm)];
