@@ -9,10 +9,12 @@ import { savedDirectory } from "./support/user-files";
 
 jest.setTimeout(1_200_000);
 
-/** Function, address, host name, cluster, myid, and quorum. */
-const ROWS = [1, 2, 3].map(
-  (n) => new RegExp(`ZooKeeper \\+ Mesos master \\+ Mesos agent +10\\.20\\.\\d+\\.\\d+ +mesos-${n} +small +${n} +2\\b`),
-);
+const ROWS = [
+  /ZooKeeperEnsemble .* mesos-1, mesos-2, mesos-3\n/,
+  /mesos-2\.mesos\.example\.internal +A 10\.20\.(\d+)\.(\d+) +PTR \2\.\1\.20\.10\.in-addr\.arpa\n/,
+  /Masters +5050\/tcp +Agents, Masters\n/,
+  /mesos-1 +\/etc\/mesos-master\/cluster +small\n/,
+];
 
 const app = (change = "") => `const { App, LocalBackend, TerraformOutput } = require("${PROJECT}/node_modules/cdktf");
   const { Route53Zone } = require("${PROJECT}/node_modules/@cdktf/provider-aws/lib/route53-zone");
@@ -55,9 +57,9 @@ test("with the newest Node.js, the demo deploys a user's app, prints it, and kee
   expect(launcher).toMatch(/\/emulated$/);
   expect(existsSync(launcher)).toBe(false);
   expect(output).toContain("read back from the emulated AWS");
-  expect(output).toMatch(/"shell" = "aws ssm start-session --region eu-west-1 --target i-[0-9a-f]+"/);
   ROWS.forEach((row) => expect(output).toMatch(row));
   const written = (path: string) => readFileSync(join(WORK, "demo", basename(project), path), "utf8");
+  expect(written("outputs.txt")).toMatch(/"shell" = "aws ssm start-session --region eu-west-1 --target i-[0-9a-f]+"/);
   expect(written("cluster.mmd")).toContain("mesos-1 to -3");
   expect(written("mesos-2/rootfs/etc/mesos-master/quorum")).toBe("2\n");
 });

@@ -1,8 +1,7 @@
 import { execFileSync } from "child_process";
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "fs";
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "fs";
 import { basename, join, relative, resolve } from "path";
 import { SynthesizedCluster, SynthesizedMachine } from "../../lib/testing";
-import { clusterTable } from "../../lib/testing/cluster-table";
 import { announce, setActivity } from "../embedded-aws/activity";
 import { EmbeddedAws, withoutMachines } from "../embedded-aws/embedded-aws";
 import { PROJECT, WORK } from "../embedded-aws/folders";
@@ -15,11 +14,14 @@ import { terraformEnvironment } from "../embedded-aws/terraform-environment";
 import { CdkCli } from "./cdk-cli";
 import { checkIsolation, isolated, Stack, stackTexts } from "./isolation";
 import { keepRunning } from "./keep";
+import { report } from "./report";
+import { State } from "./state";
 
 const EXAMPLE = process.argv[2];
 const KEEP = process.argv[3] === "--keep";
 const NAME = EXAMPLE === PROJECT ? "small-cluster" : basename(EXAMPLE);
 const MACHINES = join(WORK, "demo", NAME);
+const OUTPUTS = join(MACHINES, "outputs.txt");
 
 /** The CLI runs here and not in the example's folder, whose state may be that of a real cluster. */
 const DEPLOYMENT = join(WORK, "deployment", `${NAME}-${process.pid}`);
@@ -33,15 +35,15 @@ async function main(): Promise<void> {
   const stacks = texts.map((text) => JSON.parse(text) as Stack);
   const [reason] = missingFor(() => setUp(stacks));
   if (reason === undefined) {
-    await deploy(stacks);
-    say("The emulated AWS has stopped, and its cluster is gone. To see the machines run: scripts/demo --boot\n");
+    await deploy(stacks, cluster);
+    say("The emulated AWS has stopped, and its cluster is gone. To see the machines run: scripts/demo --boot");
   } else {
     cluster.writeTo(MACHINES);
     say(`The cluster, as it would be deployed:\n\n${cluster.table}`);
+    showFiles(cluster, cluster.machines);
   }
   // A failure skips this, which keeps the log.
   rmSync(DEPLOYMENT, { recursive: true });
-  showFiles(cluster);
   if (reason !== undefined) {
     say(`Synthesized but not deployed: ${reason}`);
     process.exitCode = KEEP ? 1 : 0;
@@ -86,7 +88,7 @@ function setUp(stacks: readonly Stack[]): void {
   pythonWithMoto();
 }
 
-async function deploy(stacks: readonly Stack[]): Promise<void> {
+async function deploy(stacks: readonly Stack[], cluster: SynthesizedCluster): Promise<void> {
   setActivity("Starting the emulated AWS");
   const aws = await EmbeddedAws.start();
   try {
@@ -113,8 +115,11 @@ async function deploy(stacks: readonly Stack[]): Promise<void> {
     setActivity("Reading the cluster from the emulated AWS");
     const machines = running().map(({ userData, privateIp }) => SynthesizedMachine.fromUserData(userData, privateIp));
     machines.forEach((machine) => machine.writeTo(join(MACHINES, machine.name)));
-    say(`The outputs (their commands need real machines):\n\n${outputs(environment)}`);
-    say(`The cluster, read back from the emulated AWS:\n\n${clusterTable(machines)}`);
+    const state = new State(DEPLOYMENT);
+    writeFileSync(OUTPUTS, outputs(state, environment));
+    say(`\nThe cluster, read back from the emulated AWS and Terraform's state:\n${report(state, machines)}`);
+    say(`The outputs, with the addresses of the services: ${relative(PROJECT, OUTPUTS)}`);
+    showFiles(cluster, machines);
     if (KEEP) {
       await keepRunning(cli, environment, EXAMPLE);
     }
@@ -130,20 +135,19 @@ function providersOf(stacks: readonly Stack[]): Provider[] {
 }
 
 /** The outputs of all stacks, without the line breaks that the CLI adds. */
-function outputs(env: NodeJS.ProcessEnv): string {
-  const states = readdirSync(DEPLOYMENT).filter((file) => file.endsWith(".tfstate"));
+function outputs({ files }: State, env: NodeJS.ProcessEnv): string {
   const options = { cwd: DEPLOYMENT, env, encoding: "utf8" } as const;
-  return states
+  return files
     .map((state) => execFileSync(terraformProgram().command, ["output", "-no-color", `-state=${state}`], options))
     .join("\n");
 }
 
-function showFiles({ diagram }: SynthesizedCluster): void {
-  const [machine] = readdirSync(MACHINES);
+function showFiles({ diagram }: SynthesizedCluster, machines: readonly SynthesizedMachine[]): void {
+  const [machine] = machines.map(({ name }) => name).sort();
   const folder = relative(PROJECT, MACHINES);
   writeFileSync(join(MACHINES, "cluster.mmd"), diagram);
   say(`A Mermaid diagram of the cluster: ${folder}/cluster.mmd`);
-  say(`The files of each machine: ${folder}/<machine>/rootfs/. For example: ls ${folder}/${machine}/rootfs/etc`);
+  say(`The files of each machine: ${folder}/<machine>/rootfs/. For example: ls ${folder}/${machine}/rootfs/etc\n`);
 }
 
 function say(text: string): void {
