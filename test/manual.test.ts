@@ -57,7 +57,7 @@ describe("the README", () => {
     ["rolling back", "docs/applications.md#roll-back"],
     ["detecting a manual change", "docs/drift.md"],
     ["adopting a cluster", "docs/existing-hosts.md"],
-    ["the cost of a stack", "docs/testing.md#estimate-the-cost"],
+    ["the cost of a stack", "docs/account.md#estimate-the-cost"],
     ["trying a change without AWS", "docs/testing.md#plan-and-apply-without-aws"],
     ["the limits of the tests", TESTED],
   ])("links to the page about %s, and the manual to its section", (_, target) => {

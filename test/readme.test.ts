@@ -43,7 +43,7 @@ describe("the README", () => {
   });
 
   test("has a first stack without warnings", () => {
-    expect(run(withoutApp(full))).toEqual([]);
+    expect(synthesized(full).warnings).toEqual([]);
   });
 
   test("shows the real connections of its composed stack", () => {

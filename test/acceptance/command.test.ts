@@ -50,7 +50,7 @@ test("each check comes after those that it depends on", () => {
 
 test("the role's second policy has only permissions that the manual lists for its commands", () => {
   const rows =
-    page("company.md")
+    page("account.md")
       .match(/^\| `(check|create-secrets|logs)`.*/gm)
       ?.join() ?? "";
   const actions: string[] = JSON.parse(page("acceptance-policy.json")).Statement.flatMap(

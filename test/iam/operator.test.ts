@@ -129,7 +129,7 @@ describe("the manual's policy for deployments", () => {
 });
 
 describe("the manual's tables of permissions", () => {
-  const [, tables = ""] = /^## Permissions\n([^]*?)^## /m.exec(read("docs/company.md")) ?? [];
+  const [, tables = ""] = /^## Permissions\n([^]*?)^## /m.exec(read("docs/account.md")) ?? [];
   let service = "";
   // An action without a prefix has the service of the previous one.
   const actions = [...tables.matchAll(/^\|.*?\|(.*)\|$/gm)]

@@ -140,6 +140,10 @@ test("errors, guides, and examples recommend the vendor's engine", () => {
     "lib",
     "cli",
   ]);
-  // These two warn about the distribution's engine.
-  expect(found.trimEnd().split("\n").sort()).toEqual(["docs/containers.md", "lib/mesos/containers/docker-feature.ts"]);
+  // MesosCluster installs the distribution's engine, and the other two describe its limits.
+  expect(found.trimEnd().split("\n").sort()).toEqual([
+    "docs/containers.md",
+    "lib/cluster/mesos-cluster.ts",
+    "lib/mesos/containers/docker-feature.ts",
+  ]);
 });

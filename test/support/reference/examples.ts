@@ -34,7 +34,7 @@ function costs(stack: TerraformStack): string {
     `**About ${range(cost.least, cost.most)} US dollars**, [without traffic and taxes](../README.md#costs).`,
     table(heading, rows),
     ...(unpriced.length > 0 ? [`The estimate has no price for: ${unpriced.join("; ")}.`] : []),
-    `The account's [quotas](../../docs/company.md#quotas) must allow ${vcpus(stack)}.`,
+    `The account's [quotas](../../docs/account.md#quotas) must allow ${vcpus(stack)}.`,
   );
 }
 
