@@ -2,7 +2,7 @@ import { IConstruct } from "constructs";
 import { ConfigurationError } from "./errors";
 import { suggest } from "./suggest";
 import { Annotations } from "./terraform";
-import { WARNING_IDS, WarningId } from "./warning-ids";
+import { Warning, WARNING_IDS, WarningId } from "./warning-ids";
 
 /** Types of a construct's metadata. cdktf prints only its own types. */
 export const WARNING = "@cdktf/warn";
@@ -60,6 +60,10 @@ export function warn(scope: IConstruct, id: WarningId, text: string): void {
     // eslint-disable-next-line no-restricted-syntax
     Annotations.of(scope).addWarning(message);
   }
+}
+
+export function warnAll(scope: IConstruct, warnings: readonly Warning[]): void {
+  warnings.forEach(({ id, text }) => warn(scope, id, text));
 }
 
 export function isAcknowledged(scope: IConstruct, id: WarningId): boolean {

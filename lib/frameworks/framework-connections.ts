@@ -106,8 +106,8 @@ function guardFromTasks(
   port: number,
 ): void {
   const isKnown = [pool, masters].some((construct) => TerraformStack.of(construct) === TerraformStack.of(nodes));
-  if (pool._guardedPorts !== undefined && isKnown) {
-    pool._guardedPorts.push({ port, addresses: nodes._machines.privateIps });
+  if (pool._facts !== undefined && isKnown) {
+    pool._facts.guardedPorts.push({ port, addresses: nodes._machines.privateIps });
     pool._nodes?._machines.refresh();
     return;
   }
@@ -125,11 +125,11 @@ export function frameworkCluster(masters: IMesosMasters, zooKeeper = masters.zoo
     connectString: zooKeeper.connectString,
     masters: clientConnection(masters.zkUrl, masters._security),
     taskUser: masters._security.taskUser,
-    mesosVersion: masters._packages?.mesosVersion,
+    mesosVersion: masters._facts?.packages.mesosVersion,
   };
 }
 
 /** Returns the TLS settings of libprocess for frameworks of these masters. */
-export function libprocessTls({ _security: { tls }, _packages }: IMesosMasters): LibprocessTls | undefined {
-  return tls === undefined ? undefined : { tls, build: _packages?._build };
+export function libprocessTls({ _security: { tls }, _facts }: IMesosMasters): LibprocessTls | undefined {
+  return tls === undefined ? undefined : { tls, build: _facts?.packages._build };
 }

@@ -153,7 +153,7 @@ export class FrameworkDeployment {
 
   private library(): InstalledLibrary {
     const { scope, props, nodes } = this;
-    const { _packages: packages } = props.masters;
+    const packages = props.masters._facts?.packages;
     const library =
       props.nativeJavaLibrary ??
       (packages !== undefined && hasJavaBindings(packages) ? NativeJavaLibrary.packages(packages) : undefined);

@@ -115,7 +115,7 @@ export function templateWarnings(
   isConfigured: boolean,
   masters: IMesosMasters,
 ): Warning[] {
-  if (pool._offer?.hasGpus === true && masters._filtersGpus === true) {
+  if (pool._offer?.hasGpus === true && masters._facts?.filtersGpus === true) {
     return [];
   }
   return templates

@@ -80,7 +80,7 @@ export function checkAgentVersion(path: string, agents: MesosPackages, masters: 
 }
 
 export function checkFaultDomain(agents: Construct, nodes: INodes, masters: IMesosMasters, hasDomain: boolean): void {
-  const mastersHaveOne = masters._faultDomain && masters._faultDomain.region !== undefined;
+  const mastersHaveOne = masters._facts && masters._facts.region !== undefined;
   if (hasDomain && mastersHaveOne === false) {
     throw new ConfigurationError(agents.node.path, {
       what: `flags.domain requires flags.domain of the masters ${masters.node.path}, which would reject the agents`,
@@ -103,8 +103,8 @@ export function keepsTls({ entries }: KeptSettings): boolean {
 
 /** Unlike `tls`, the property `libprocess` applies to one construct only. */
 export function warnAboutOneSidedTls(scope: Construct, masters: IMesosMasters, own: LibprocessFlags = {}): void {
-  const withTls = [masters._libprocess, own].filter((flags) => flags?.sslEnabled === true);
-  if (masters._libprocess !== undefined && withTls.length === 1 && withTls[0]?.sslSupportDowngrade !== true) {
+  const withTls = [masters._facts?.libprocess, own].filter((flags) => flags?.sslEnabled === true);
+  if (masters._facts?.libprocess !== undefined && withTls.length === 1 && withTls[0]?.sslSupportDowngrade !== true) {
     warn(
       scope,
       "one-sided-tls",

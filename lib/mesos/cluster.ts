@@ -5,18 +5,13 @@ import { IClusterNetwork } from "../network/cluster-network";
 import { IConnectable } from "../network/connections";
 import { Port } from "../network/port";
 import { INamedNodes, INodes } from "../nodes/nodes";
-import { ReadinessProbe } from "../nodes/updates/readiness-probe";
-import { MesosPackages } from "../packages/mesos-packages";
-import { SettingsCleanup } from "../remote/settings-cleanup";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
-import { AgentPoolDefaults } from "./agents/agent-defaults";
 import { AgentOffer } from "./agents/agent-offer";
 import { possibleZones, ZONE } from "./agents/agent-zones";
+import type { PoolFacts } from "./agents/pool-facts";
 import { Reservation } from "./agents/reserved-resources";
-import { LibprocessFlags } from "./flags/libprocess-flags";
-import type { AgentRemoval } from "./operator-api/agent-removal";
+import type { MastersFacts } from "./masters/masters-facts";
 import { AgentAttribute } from "./resources/agent-attributes";
-import { GuardedPort } from "./security/local-firewall";
 import { SecurityModel } from "./security/security-model";
 
 /** Masters of a Mesos cluster: created by this library, or imported. */
@@ -51,43 +46,10 @@ export interface IMesosMasters extends IConstruct, IConnectable {
   readonly _scheme?: string;
 
   /** @internal */
-  readonly _packages?: MesosPackages;
-
-  /**
-   * The masters' fault domain, without a region if they have none.
-   * @internal
-   */
-  readonly _faultDomain?: { readonly region?: { readonly name: string } };
-
-  /**
-   * Whether only frameworks with the capability GPU_RESOURCES get offers from agents with GPUs.
-   * @internal
-   */
-  readonly _filtersGpus?: boolean;
-
-  /** @internal */
-  readonly _agentDefaults?: AgentPoolDefaults;
-
-  /** @internal */
-  readonly _libprocess?: LibprocessFlags;
-
-  /** @internal */
-  readonly _readiness?: ReadinessProbe;
+  readonly _facts?: MastersFacts;
 
   /** @internal */
   readonly _api?: MasterEndpoint;
-
-  /**
-   * Removes settings from the running cluster. Only for machines with `access`.
-   * @internal
-   */
-  readonly _settings?: SettingsCleanup;
-
-  /**
-   * Drains agents that leave the stack. Only for machines with `access`.
-   * @internal
-   */
-  readonly _agentRemoval?: AgentRemoval;
 }
 
 /** Agents of a Mesos cluster: created by this library, or imported. */
@@ -110,28 +72,13 @@ export interface IMesosAgentPool extends IConstruct, IConnectable {
   readonly _scheme?: string;
 
   /** @internal */
-  readonly _containerizers?: readonly string[];
-
-  /** @internal */
-  readonly _hasSecretResolver?: boolean;
+  readonly _facts?: PoolFacts;
 
   /** @internal */
   readonly _attributes?: readonly AgentAttribute[];
 
   /** @internal */
   readonly _offer?: AgentOffer;
-
-  /**
-   * Ports that the firewall of a closed cluster keeps from tasks. Refresh the nodes after you add one.
-   * @internal
-   */
-  readonly _guardedPorts?: GuardedPort[];
-
-  /**
-   * Why an apply that replaces the machines of this pool with `scaling` cannot wait for applications.
-   * @internal
-   */
-  readonly _whyNoWaiting?: string;
 }
 
 /** HTTP endpoints of masters, for programs on their machines. */
@@ -185,6 +132,6 @@ export function canHaveAttribute({ _attributes: known, _nodes: nodes }: IMesosAg
 }
 
 /** Whether the agents of a pool have no Docker containerizer. */
-export function lacksDocker({ _containerizers: known }: IMesosAgentPool): boolean {
-  return known?.includes("docker") === false;
+export function lacksDocker({ _facts: known }: IMesosAgentPool): boolean {
+  return known?.containerizers.includes("docker") === false;
 }

@@ -1,32 +1,20 @@
 import { Construct, IConstruct } from "constructs";
 import { checkProperties } from "../core/check-properties";
-import { lastingPath } from "../core/lasting-path";
 import { ITerraformDependable } from "../core/terraform";
-import { warn } from "../core/warnings";
-import { FrameworkDeployment } from "../frameworks/framework-deployment";
-import { ApiPort, endpointsOf, STATSD_PORT } from "../frameworks/framework-model";
+import { ApiPort, endpointsOf } from "../frameworks/framework-model";
 import { FrameworkAttributes } from "../frameworks/framework-props";
-import { allowEgressTo } from "../frameworks/outside-host";
 import { IMesosMasters } from "../mesos/cluster";
 import { IClusterNetwork } from "../network/cluster-network";
 import { Connections, IConnectable } from "../network/connections";
-import { Port } from "../network/port";
 import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
-import { unpackedArchive } from "../packages/software";
-import { javaOptsWarnings } from "../settings/overridden-options";
 import { CLUSTER_FRAMEWORKS } from "../workloads/cluster-frameworks";
 import { FrameworkMetrics } from "../workloads/framework-api";
-import { FrameworkSecrets } from "../workloads/framework-secrets";
-import { warnAboutLaunchTimeout } from "../workloads/launch-timeout";
-import { closeMetronome } from "./closed-metronome";
-import { ImportedMetronome, metronomeApi, MetronomeApi } from "./metronome-api";
-import { managedOptions } from "./metronome-java-options";
-import { patternWarning } from "./metronome-log";
-import { resolveMetronome } from "./metronome-model";
+import { ImportedMetronome, MetronomeApi, metronomeApi } from "./metronome-api";
 import { MetronomeServiceProps } from "./metronome-props";
-import { metronomeRole } from "./metronome-role";
+import { chooseMachines, createSecurityGroup, installMetronome, resolveSettings } from "./metronome-setup";
+import { warnAboutMetronome } from "./metronome-warnings";
 import { checkMetronomeSettings } from "./options/resolve-options";
 
 /** A Metronome service that this library defines or imports. */
@@ -131,48 +119,34 @@ export class MetronomeService extends Construct implements IMetronomeService {
   public constructor(scope: Construct, id: string, props: MetronomeServiceProps) {
     super(scope, id);
     props = checkProperties(this, "MetronomeServiceProps", props, checkMetronomeSettings);
-    const lossByRemoval = props.deletionProtection === true ? abandonedJobs(this) : undefined;
-    const deployment = new FrameworkDeployment(this, { ...props, lossByRemoval }, props.frameworkName ?? "metronome", [
-      "flags",
-      "secretFlags",
-    ]);
     this.masters = props.masters;
+
+    // By default, the machines of the masters.
+    const deployment = chooseMachines(this, props);
     this.nodes = deployment.nodes;
-    this.network = deployment.nodes._machines.networkContext.network;
-    const { path } = this.node;
-    const { closed } = deployment;
-    props = closed === undefined ? props : closeMetronome(this, this.nodes, props, closed);
-    const model = resolveMetronome(path, props, deployment.cluster);
+    this.network = this.nodes._machines.network;
+
+    const settings = resolveSettings(this, deployment, props);
+    const { model } = settings;
     this.frameworkName = model.frameworkName;
     this.zkUrl = model.zkUrl;
     this.apiPort = model.apiPorts[0];
     this.port = this.apiPort.port;
-    this.connections = deployment.connect(model, props.options?.mesosRole);
+
+    this.connections = createSecurityGroup(this, deployment, settings);
+
+    this.readiness = installMetronome(this, deployment, settings);
+
+    // For jobs, metrics, and operators.
+    const api = metronomeApi(this, model, settings.props);
+    this._api = api;
     this._metrics = { ...deployment.metricsAccess(model, this.connections), runs: "jobs", path: "/v1/metrics" };
-    const { statsd } = props;
-    if (statsd !== undefined) {
-      const port = Port.udp(statsd.port ?? STATSD_PORT);
-      allowEgressTo(this.nodes._machines.networkContext, this.connections, statsd, port, "Metronome to StatsD");
-    }
-    const { masters, allowedSecrets } = props;
-    const hasPlugin = props.options?.pluginConf !== undefined;
-    const secrets = FrameworkSecrets.of(this).define({ nodes: this.nodes, masters, allowedSecrets, hasPlugin });
-    const { archive, directory } = model;
-    const metronome = archive === undefined ? deployment.installer.metronome(directory) : unpackedArchive(archive, directory);
-    this.readiness = deployment.install(model, this.connections, (software) =>
-      metronomeRole(path, { ...software, metronome, secrets }, model),
-    );
-    warnAboutLaunchTimeout(this, "options.schedulerTaskLaunchTimeout", props.options?.schedulerTaskLaunchTimeout);
-    const managed = managedOptions(model, this.nodes._machines.builders[0].outbound);
-    javaOptsWarnings(managed, props.javaOpts).forEach(({ id, text }) => warn(this, id, text));
-    const warning = patternWarning(model.logback.pattern);
-    if (warning !== undefined) {
-      warn(this, "damaged-log-pattern", warning);
-    }
-    const deployments = metronomeApi(this, model, props);
-    this._api = deployments;
-    this.commands = addOutput(this, this, deployments?.deploymentTarget);
-    CLUSTER_FRAMEWORKS.metronomes.add(masters, this);
+    this.commands = addOutput(this, this, api?.deploymentTarget);
+
+    warnAboutMetronome(this, settings);
+
+    // Last, because existing constructs use the service at once.
+    CLUSTER_FRAMEWORKS.metronomes.add(this.masters, this);
   }
 
   /**
@@ -189,9 +163,4 @@ export class MetronomeService extends Construct implements IMetronomeService {
   public get endpoints(): string[] {
     return endpointsOf(this.nodes.fqdns, this.apiPort);
   }
-}
-
-function abandonedJobs(service: Construct): string {
-  const fix = "first deploy it without jobs and deletionProtection, which in a MesosCluster means `metronome: {}`";
-  return `abandon the jobs of ${lastingPath(service)} in ZooKeeper, where a later Metronome would run them again (${fix})`;
 }

@@ -80,14 +80,14 @@ export class ClusterMove extends Construct {
       place: VoterPlace.of(component).address,
     });
     voters.forEach((component) => VoterPlace.of(component).expectMove());
-    masters._agentRemoval?.spare(from.flatMap(hostsOf).map(({ fqdn }) => fqdn));
+    masters._facts.agentRemoval?.spare(from.flatMap(hostsOf).map(({ fqdn }) => fqdn));
     const produce = (): MoveLocal => ({
       mesosConstructsMove: {
         from: groups,
         ...asTemplates({
           path,
           zooKeeper: ensemble && describe(ensemble, ensemble._version),
-          masters: { ...describe(masters, masters._packages.mesosVersion), requiresLogin: masters._api.requiresLogin },
+          masters: { ...describe(masters, masters._facts.packages.mesosVersion), requiresLogin: masters._api.requiresLogin },
           secrets: files.map((file) => ({ ...file, kmsKeyArn: keyOf(masters, file.parameter) })),
           connections: rules.connections,
         }),

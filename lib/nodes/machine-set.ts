@@ -204,6 +204,26 @@ export class MachineSet {
     return this.props.machines.map(({ builder }) => builder);
   }
 
+  /** Undefined for existing hosts. */
+  public get network(): NetworkContext["network"] {
+    return this.networkContext.network;
+  }
+
+  /** How the machines reach the internet. It is the same for all of them. */
+  public get outbound(): MachineBuilder["outbound"] {
+    return this.builders[0].outbound;
+  }
+
+  /** The user's key for the machines' disks and secrets. */
+  public get kmsKeyArn(): string | undefined {
+    return this.aws?.spec.options.kmsKeyArn;
+  }
+
+  /** Whether the machines have `securityGroupIds`, whose rules the library does not know. */
+  public get hasUserSecurityGroups(): boolean {
+    return (this.aws?.spec.options.securityGroupIds ?? []).length > 0;
+  }
+
   /** The names and the size of a `NodePool`. */
   public get pool(): NodesManifest["pool"] {
     return this.props.pool;

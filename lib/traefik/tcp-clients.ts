@@ -56,8 +56,8 @@ export class TcpClients implements TcpProxy {
     const { path } = this.traefik.node;
     const pools = masters._pools.all.filter((pool) => canRun(pool, client));
     const isClosed = masters._security.closed?.isEnforced === true;
-    const blocking = pools.find(({ _guardedPorts = [] }) =>
-      _guardedPorts.some((guarded) => isClosed && guarded.port === port && guarded.addresses === undefined),
+    const blocking = pools.find(({ _facts }) =>
+      _facts?.guardedPorts.some((guarded) => isClosed && guarded.port === port && guarded.addresses === undefined),
     );
     const unresolving = pools.find(({ _nodes }) => host === undefined && _nodes !== undefined && !resolvesOn(_nodes));
     const withoutPools: WarningDetails = {

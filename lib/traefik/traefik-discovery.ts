@@ -1,48 +1,35 @@
 import { Construct, IConstruct } from "constructs";
-import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
-import { lastingId, markAsLibraryConstruct } from "../core/lasting-path";
+import { markAsLibraryConstruct } from "../core/lasting-path";
 import { checkPort } from "../core/ports";
 import { ITerraformDependable } from "../core/terraform";
 import { isListToken } from "../core/tokens";
-import { warn } from "../core/warnings";
-import { MachineRole } from "../machine/machine-fragment";
 import { isUnresolved } from "../machine/unresolved";
-import { applicationsBehind, Proxy } from "../marathon/applications/proxies";
 import { IMarathonService } from "../marathon/marathon-service";
-import { CLUSTER_SERVICES } from "../mesos/cluster-services";
-import { vpcBlocks } from "../network/addresses";
 import { ApplicationLoadBalancer } from "../network/application-load-balancer";
 import { parseAddress } from "../network/cidr";
-import { IClusterNetwork } from "../network/cluster-network";
-import { ConnectionRule } from "../network/connection-rule";
 import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
 import { checkSameVpc } from "../network/network-context";
-import { NetworkLoadBalancer } from "../network/network-load-balancer";
 import { Port } from "../network/port";
-import { registerHostname } from "../network/unique-names";
-import { WildcardDnsZone } from "../network/wildcard-zone";
-import { checkRealZones } from "../nodes/aws/zone-checks";
-import { componentConnections, resolveNodes } from "../nodes/component-nodes";
-import { addOutput, ConnectCommands } from "../nodes/component-outputs";
+import { ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
-import { warnAboutDefaults } from "./default-warnings";
 import { dnsmasqRole } from "./dnsmasq-role";
-import { flagWarnings } from "./flag-checks";
-import { HttpClients } from "./http-clients";
-import { Definitions } from "./label-definitions";
-import { MarathonAccess } from "./marathon-access";
-import { PublicEntrance } from "./public-entrance";
-import { PublicModel } from "./public-model";
-import { traefikProxy, versionWarning } from "./routes";
-import { TcpClients } from "./tcp-clients";
 import { checkDomain } from "./traefik-domain";
-import { withMetrics } from "./traefik-metrics";
-import { checkTraefikSettings, entryPointPorts, healthPath, resolveTraefik, TraefikModel } from "./traefik-model";
+import { checkTraefikSettings, entryPointPorts } from "./traefik-model";
+import {
+  admitApplications,
+  claimDomain,
+  createPrivateDnsZone,
+  createPrivateLoadBalancer,
+  createPublicLoadBalancer,
+  createSecurityGroup,
+  openPorts,
+} from "./traefik-network";
 import { TraefikDiscoveryProps } from "./traefik-props";
-import { traefikRole } from "./traefik-role";
+import { addTraefikOutput, chooseMachines, installTraefik, resolveSettings } from "./traefik-setup";
+import { warnAboutSettings, warnAboutSingleAvailabilityZone } from "./traefik-warnings";
 
 /** A Traefik that this app defines or imports. */
 export interface ITraefikDiscovery extends IConstruct, IConnectable {
@@ -140,101 +127,38 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
   public constructor(scope: Construct, id: string, props: TraefikDiscoveryProps) {
     super(scope, id);
     props = checkProperties(this, "TraefikDiscoveryProps", props, checkTraefikSettings);
-    const { path } = this.node;
-    const { marathon } = props;
-    this.marathon = marathon;
-    const size = props.size ?? (props.nodes === undefined ? 2 : undefined);
-    const nodes = resolveNodes(this, { ...props, size }, props.network ?? marathon.network);
-    this.nodes = nodes;
-    const { operatingSystem } = nodes;
-    const { architecture, aws, networkContext } = nodes._machines;
-    const tags = aws?.tags;
-    const { network, domainName } = networkContext;
-    checkSameVpc(path, "Traefik", network, "Marathon", marathon.network);
-    const access = new MarathonAccess(this, nodes, props);
-    const context = {
-      architecture,
-      domainName,
-      balancerBlocks: network && (network._publicSubnetCidrBlocks ?? vpcBlocks(network)),
-    };
-    const resolve = () =>
-      resolveTraefik(path, { ...context, ...access.settings }, { ...props, basicAuth: access.settings.basicAuth });
-    const model = resolve();
+    this.marathon = props.marathon;
+
+    // New machines, unless `nodes` is set.
+    this.nodes = chooseMachines(this, props);
+
+    const settings = resolveSettings(this, props);
+    const { model } = settings;
     this.domain = model.domain;
-    const proxies = marathon._api?.proxies ?? [];
-    const definitions = new Definitions(model, applicationsBehind(proxies));
-    checkLater(this, () => ({ warnings: flagWarnings(model, definitions) }));
-    warnAboutDefaults(this, nodes, model, props);
-    const warning = versionWarning(model, marathon._version);
-    if (warning !== undefined) {
-      warn(this, "old-traefik", warning);
-    }
     this.ports = entryPointPorts(model).map((port) => Port.tcp(port));
-    const ports = [...entryPointPorts(model), ...model.tcpPorts];
-    this.machineConnections = componentConnections(this, this.nodes, "Traefik", props.securityGroupId);
-    const loadBalancer =
-      props.loadBalancer === true
-        ? new NetworkLoadBalancer(this, "LoadBalancer", {
-            network: this.requireNetwork("loadBalancer", network),
-            name: lastingId(this),
-            ports,
-            healthCheck: { port: model.apiPort, path: healthPath(model) },
-            tags,
-          })
-        : undefined;
+    warnAboutSettings(this, settings, props);
+
+    this.machineConnections = createSecurityGroup(this, props);
+    const loadBalancer = props.loadBalancer === true ? createPrivateLoadBalancer(this, model) : undefined;
     this.loadBalancerDnsName = loadBalancer?.dnsName;
     this.connections = loadBalancer?.connections ?? this.machineConnections;
-    loadBalancer?.targetGroupArns.forEach((arn, index) => {
-      const targets = new Construct(loadBalancer, `Machines${ports[index]}`);
-      aws?.machines.forEach((machine) => machine.addToTargetGroup(targets, arn));
-    });
-    access.connect(this.machineConnections);
-    this.connect(model, props);
-    const hasZone = props.privateZone ?? network !== undefined;
-    const proxy = traefikProxy(model, marathon.masters, definitions, this.clients(model, props, hasZone));
-    applicationsBehind(proxies).forEach((application) => proxy.admit(application));
-    proxies.push(proxy);
-    const { publicHttps } = model;
-    this._publicBalancer = publicHttps && this.publish(publicHttps, network);
+    openPorts(this, settings, props);
+    admitApplications(this, settings, props, this.resolving);
+
+    // Only with `publicHttps`.
+    this._publicBalancer = createPublicLoadBalancer(this, model, props);
     this.publicLoadBalancerDnsName = this._publicBalancer?.dnsName;
-    if (publicHttps !== undefined && model.flags.some(([flag]) => /^metrics\.prometheus/i.test(flag))) {
-      const port = Port.tcp(publicHttps.healthPort);
-      props.operatorCidrs?.forEach((cidr) => this.machineConnections.allowFromCidr(cidr, port, "metrics of the public Traefik"));
+
+    this.readiness = installTraefik(this, settings);
+
+    // For operators and clients.
+    this.commands = addTraefikOutput(this, model);
+    claimDomain(this);
+    if (settings.hasZone) {
+      createPrivateDnsZone(this, loadBalancer);
     }
-    // MesosMetrics can turn on the metrics later, which replaces the role.
-    let current = access.role(() => traefikRole(path, operatingSystem, resolve()));
-    const role: MachineRole = { name: path, configure: (machine) => current.configure(machine) };
-    const enableMetrics = () => {
-      current = access.role(() => traefikRole(path, operatingSystem, withMetrics(path, resolve()).model));
-      nodes._machines.refresh();
-      return withMetrics(path, model).ports;
-    };
-    this.readiness = new ReadinessProbe(this, { nodes, role, service: "traefik" });
-    nodes._machines.add({ role, connections: this.machineConnections, connectsTo: [marathon._nodes] });
-    CLUSTER_SERVICES.add(marathon.masters, { construct: this, nodes, connections: this.machineConnections, enableMetrics });
-    const fix = "add a machine in a different zone, for example with a larger `size`";
-    checkRealZones(this, { id: "traefik-in-one-zone", nodes, needed: 1, loss: "all of Traefik", fix });
-    const endpoints = nodes.fqdns.map((fqdn) => `http://${fqdn}:${model.apiPort}`);
-    const masters = marathon._nodes?._machines.services.find(({ kind }) => kind === "marathon")?.masters;
-    nodes._machines.services.push({ kind: "traefik", masters, port: model.apiPort });
-    const more = publicHttps && {
-      public_url: `https://${publicHttps.domainName}`,
-      public_load_balancer: this.publicLoadBalancerDnsName ?? "",
-    };
-    this.commands = addOutput(this, { nodes, endpoints, port: model.apiPort, more });
-    const [label, ...parent] = this.domain.split(".");
-    if (domainName === parent.join(".")) {
-      // The domain would hide a machine with this host name.
-      registerHostname(this, networkContext, label);
-    }
-    if (hasZone) {
-      new WildcardDnsZone(this, "Zone", {
-        network: this.requireNetwork("privateZone", network),
-        domain: this.domain,
-        target: loadBalancer ?? nodes._machines.privateIps,
-        tags,
-      });
-    }
+
+    warnAboutSingleAvailabilityZone(this);
   }
 
   /**
@@ -250,13 +174,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
 
   public resolveOn(nodes: INodes): void {
     const { path } = this.node;
-    checkSameVpc(
-      path,
-      "machines that ask",
-      nodes._machines.networkContext.network,
-      "Traefik",
-      this.nodes._machines.networkContext.network,
-    );
+    checkSameVpc(path, "machines that ask", nodes._machines.network, "Traefik", this.nodes._machines.network);
     const addresses = this.nodes._machines.privateIps;
     if (this.loadBalancerDnsName !== undefined || isListToken(addresses)) {
       throw new ConfigurationError(path, {
@@ -266,62 +184,6 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     }
     installDnsmasq(nodes, path, this.domain, addresses);
     this.resolving.add(nodes._machines);
-  }
-
-  private clients(model: TraefikModel, props: TraefikDiscoveryProps, hasZone: boolean): Pick<Proxy, "tcp" | "admit"> {
-    const { marathon, clientCidrs, securityGroupId, loadBalancer } = props;
-    const tcp = new TcpClients(this, {
-      ports: model.tcpPorts,
-      masters: marathon.masters,
-      entrance: this.connections,
-      resolvesOn: ({ _machines }) =>
-        (hasZone && _machines.aws !== undefined) || [_machines, _machines.whole].some((each) => this.resolving.has(each)),
-    });
-
-    const { aws } = this.nodes._machines;
-    const hasOwnGroups = securityGroupId !== undefined || (aws?.spec.options.securityGroupIds ?? []).length > 0;
-    const hasUnknownRules = aws === undefined || (hasOwnGroups && loadBalancer !== true);
-    const http = new HttpClients(this, { model, marathon, entrance: this.connections, hasUnknownRules, clientCidrs });
-
-    return { tcp, admit: (application) => [tcp, http].forEach((clients) => clients.admit(application)) };
-  }
-
-  private publish(model: PublicModel, known: IClusterNetwork | undefined): ApplicationLoadBalancer {
-    const network = this.requireNetwork("publicHttps", known, "remove it, or run Traefik on a NodeGroup");
-    return new PublicEntrance(this, "Public", { model, network, nodes: this.nodes, machines: this.machineConnections }).balancer;
-  }
-
-  private requireNetwork(
-    property: string,
-    network: IClusterNetwork | undefined,
-    fix = "remove it, and use resolveOn()",
-  ): IClusterNetwork {
-    if (network === undefined) {
-      throw new ConfigurationError(this.node.path, {
-        what: `${property} is not supported on existing hosts, because their network is unknown`,
-        fix,
-      });
-    }
-    return network;
-  }
-
-  private connect(model: TraefikModel, { clientCidrs, operatorCidrs }: TraefikDiscoveryProps): void {
-    const apiPort = Port.tcp(model.apiPort);
-    const { machineConnections: machines, connections: entrance, marathon } = this;
-    marathon.masters._pools.forEach(this, (ruleScope, pool) =>
-      pool.taskPorts.forEach((port) =>
-        ConnectionRule.between(ruleScope, { from: machines, to: pool.connections, port, description: "Traefik to tasks" }),
-      ),
-    );
-    if (entrance !== machines) {
-      [...this.ports, apiPort, ...model.tcpPorts.map((port) => Port.tcp(port))].forEach((port) =>
-        ConnectionRule.between(this, { from: entrance, to: machines, port, description: "load balancer to Traefik" }),
-      );
-    }
-    clientCidrs?.forEach((cidr) =>
-      this.ports.forEach((port) => entrance.allowFromCidr(cidr, port, "clients of the applications")),
-    );
-    operatorCidrs?.forEach((cidr) => machines.allowFromCidr(cidr, apiPort, "operators to Traefik"));
   }
 }
 

@@ -15,10 +15,10 @@ const OFFER_TO_ALL = "set flags.filterGpuResources of the masters to false";
 
 /** Whether the masters or the framework keep work away from agents with GPUs. Imported masters count as having Mesos' default. */
 export function gpuRequirements(
-  { _filtersGpus = true }: IMesosMasters,
+  { _facts }: IMesosMasters,
   { hasCapability, keepsGpusFree = false, fix = OFFER_TO_ALL }: GpuPolicy,
 ): Pick<AgentRequirements, "gpuAgents"> {
-  if (_filtersGpus && hasCapability === false) {
+  if (_facts?.filtersGpus !== false && hasCapability === false) {
     return { gpuAgents: { reason: "not offered", fix } };
   }
   return keepsGpusFree ? { gpuAgents: { reason: "declined", fix } } : {};

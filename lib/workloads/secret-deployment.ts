@@ -57,7 +57,7 @@ export function warnWithoutSecretStore(scope: Construct, service: IConstruct, su
   const isInVariable = environments.some((variables) => Object.values(variables ?? {}).some(refersToStore));
   checkLater(scope, () => {
     const pools = holder.masters._pools.all;
-    const canResolve = pools.length === 0 || pools.some(({ _hasSecretResolver }) => _hasSecretResolver !== false);
+    const canResolve = pools.length === 0 || pools.some(({ _facts }) => _facts?.hasSecretResolver !== false);
     const missing = isInVariable ? `${service.node.path} has no plugin` : "no agent has flags.secretResolver";
     const warning: WarningDetails = {
       id: "no-secret-store",

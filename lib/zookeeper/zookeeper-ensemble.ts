@@ -1,39 +1,26 @@
 import { Construct, IConstruct } from "constructs";
-import { checkLater } from "../core/check-later";
 import { checkProperties } from "../core/check-properties";
 import { ConfigurationError } from "../core/errors";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { Size } from "../core/size";
-import { stagesIn } from "../core/stages";
 import { ITerraformDependable, Token } from "../core/terraform";
-import { warn } from "../core/warnings";
-import { MachineRole } from "../machine/machine-fragment";
 import { IClusterNetwork } from "../network/cluster-network";
-import { ConnectionRule } from "../network/connection-rule";
 import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
-import { Port } from "../network/port";
-import { componentConnections, OwnMachinesProps, resolveNodes } from "../nodes/component-nodes";
+import { OwnMachinesProps, resolveNodes } from "../nodes/component-nodes";
 import { INamedNodes } from "../nodes/nodes";
-import { QuorumGuard } from "../nodes/updates/quorum-guard";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { DataVolumeProps } from "../nodes/volumes/data-volume-props";
-import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { ZooKeeperPackages } from "../packages/zookeeper-packages";
 import { AdoptedDaemonProps } from "../settings/adopted-settings";
 import { checkValue } from "../settings/check-value";
-import { javaOptsWarnings } from "../settings/overridden-options";
 import { DaemonProcessProps } from "../settings/process-props";
 import { text } from "../settings/value-types";
 import { withConfigFile } from "./config-file";
-import { missingExporter } from "./exporter";
-import { idleElectionWarning } from "./idle-elections";
-import { ELECTION_PORT, QUORUM_PORT, quorumOf } from "./members";
-import { checkStaysClosed, managedOptions } from "./pass-through";
-import { warnAboutFewVoters } from "./quorum";
-import { QuorumAuthentication, resolveQuorumAuthentication } from "./quorum-authentication";
+import { createSecurityGroup, installZooKeeper, resolveSettings } from "./ensemble-setup";
+import { warnAboutEnsemble, warnAboutSettings } from "./ensemble-warnings";
+import { QuorumAuthentication } from "./quorum-authentication";
 import { ServerSettings } from "./server-settings";
-import { checkSrvrEnabled, checkZooKeeperSettings, resolveZooKeeper, riskySettings } from "./zookeeper-model";
-import { memberIds, zooKeeperRole } from "./zookeeper-role";
+import { checkZooKeeperSettings } from "./zookeeper-model";
 
 /** A ZooKeeper ensemble that this app defines or imports. */
 export interface IZooKeeperEnsemble extends IConstruct, IConnectable {
@@ -261,76 +248,29 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
   public constructor(scope: Construct, id: string, props: ZooKeeperEnsembleProps) {
     super(scope, id);
     props = withConfigFile(this, checkProperties(this, "ZooKeeperEnsembleProps", props, checkZooKeeperSettings));
-    const { path } = this.node;
-    const nodes = resolveNodes(this, props, props.network);
-    const { operatingSystem } = nodes;
-    const { networkContext } = nodes._machines;
-    const packages = props.packages ?? ZooKeeperPackages._default(operatingSystem);
-    const { zooKeeper: stage } = stagesIn(this)?.groups[nodes.node.path] ?? {};
-    const model = resolveZooKeeper(path, nodes, packages._installOn(path, operatingSystem), props, stage);
-    riskySettings(model).forEach(({ id, text }) => warn(this, id, text));
-    const managed = managedOptions(operatingSystem._isAdopted);
-    javaOptsWarnings(managed, model.javaOpts).forEach(({ id, text }) => warn(this, id, text));
-    checkLater(this, () => ({ warnings: [missingExporter(operatingSystem, model)] }));
-    if (networkContext.network !== undefined) {
-      checkLater(this, () => ({ warnings: [idleElectionWarning(operatingSystem, model)] }));
-    }
-    const { voters, leaving } = model;
-    this.nodes = nodes;
-    this.network = networkContext.network;
+
+    // New machines, unless `nodes` is set.
+    this.nodes = resolveNodes(this, props, props.network);
+    this.network = this.nodes._machines.network;
+
+    const model = resolveSettings(this, props);
     this.connectString = model.connectString;
     this.clientPort = model.clientPort;
+    this.ids = model.members.map(({ myId }) => myId);
+    warnAboutSettings(this, model);
+
+    this.connections = createSecurityGroup(this, model, props);
+
+    // With a data volume for each member, and a guard for the quorum.
+    const { readiness, authenticateMembers } = installZooKeeper(this, model, props);
+    this.readiness = readiness;
+
+    // For masters, metrics, and moves.
+    this._authenticateMembers = authenticateMembers;
     this._fourLetterWords = model.fourLetterWords;
     this._version = model.installed.version;
-    this.ids = model.members.map(({ myId }) => myId);
-    this.connections = componentConnections(this, this.nodes, "ZooKeeper ensemble", props.securityGroupId);
-    ConnectionRule.withinGroup(this, this.connections, Port.tcp(QUORUM_PORT), "ZooKeeper followers to their leader");
-    ConnectionRule.withinGroup(this, this.connections, Port.tcp(ELECTION_PORT), "ZooKeeper leader election");
-    if (nodes._machines.access !== undefined) {
-      checkSrvrEnabled(path, model);
-      ConnectionRule.withinGroup(this, this.connections, Port.tcp(this.clientPort), "ZooKeeper members ask each other");
-    }
-    let { quorumAuthentication } = model;
-    const move = stagesIn(this)?.move;
-    const old = move?.voters.includes(path) === true ? (move.oldMembers ?? []) : [];
-    const withOld = { ...model, members: [...old, ...model.members], voters: [...old, ...voters], hasOldMembers: old.length > 0 };
-    const role: MachineRole = {
-      name: path,
-      configure: (machine) =>
-        zooKeeperRole(path, operatingSystem, { ...withOld, quorumAuthentication }, nodes._machines.aws !== undefined).configure(
-          machine,
-        ),
-    };
-    this._authenticateMembers = (authentication) => {
-      checkStaysClosed(path, model);
-      quorumAuthentication ??= resolveQuorumAuthentication(path, model.installed.version, authentication);
-      if (authentication.serverRequireSasl === true && !quorumAuthentication.serverRequireSasl) {
-        throw new ConfigurationError(path, {
-          what: "quorumAuthentication.serverRequireSasl must be true in a closed cluster",
-          got: false,
-          fix: "finish the switch to quorum authentication before you close the cluster",
-        });
-      }
-      nodes._machines.refresh();
-    };
-    const component = { nodes, role, service: "zookeeper" };
-    this.readiness = new ReadinessProbe(this, component);
-    new QuorumGuard(this, {
-      ...component,
-      members: memberIds(voters),
-      leaving: memberIds(leaving),
-      zooKeeperVersion: this._version,
-    });
-    nodes._machines.add({
-      role,
-      serialUpdates: "members of ZooKeeper",
-      leaderLast: true,
-      connections: this.connections,
-      volumes: [{ name: "zookeeper", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(20) }],
-    });
-    const names = voters.map(({ hostname }) => hostname);
-    warnAboutFewVoters(this, "ZooKeeper member", { nodes, voters: names, quorum: quorumOf(voters.length) });
-    warnAboutDiscontinuedRepository(this, packages, nodes.operatingSystem);
+
+    warnAboutEnsemble(this, model, props);
   }
 
   /** @internal */

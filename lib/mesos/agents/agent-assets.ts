@@ -5,7 +5,7 @@ import { StackRecord } from "../../record/stack-record";
 import type { IMesosAgentPool, IMesosMasters } from "../cluster";
 
 /** Keeps a plan from deleting the disks of agents if the masters would not look for persistent volumes first. */
-export function protectAgentDisks(pool: IMesosAgentPool, nodes: INodes, { _agentRemoval, _pools }: IMesosMasters): void {
+export function protectAgentDisks(pool: IMesosAgentPool, nodes: INodes, { _facts, _pools }: IMesosMasters): void {
   const machines = nodes._machines;
   StackRecord.of(nodes).protect(() =>
     volumeAsset(pool, machines, "mesos-agent").map((disks) => ({
@@ -15,7 +15,7 @@ export function protectAgentDisks(pool: IMesosAgentPool, nodes: INodes, { _agent
       agents: {
         count: machines.pool?.size ?? disks.parts.length,
         hasVolumes: _pools.volumePlacements.some((canBeOn) => canBeOn(pool)),
-        check: _agentRemoval?.drains(nodes) === true ? _agentRemoval : undefined,
+        check: _facts?.agentRemoval?.drains(nodes) === true ? _facts.agentRemoval : undefined,
       },
     })),
   );

@@ -33,10 +33,10 @@ export interface AgentPoolDefaults {
 /** Completes the properties of a pool with the `agentDefaults` of its masters. */
 export function withAgentDefaults(pool: Construct, props: MesosAgentPoolProps): MesosAgentPoolProps {
   const { masters, nodes, capacity, flags } = props;
-  if (masters._agentDefaults === undefined) {
+  if (masters._facts?.agentDefaults === undefined) {
     return props;
   }
-  const { instanceType, zoneAware, docker } = masters._agentDefaults;
+  const { instanceType, zoneAware, docker } = masters._facts.agentDefaults;
 
   if (docker !== undefined) {
     // dockerPrivilegeWarning() takes its place.

@@ -19,7 +19,7 @@ export function zoneSettings(path: string, nodes: INodes, props: MesosAgentPoolP
     });
   }
   // Frameworks avoid agents whose region differs from the masters'.
-  const region = masters._faultDomain?.region;
+  const region = masters._facts?.region;
   const domain = flags?.domain ?? (region && { fault_domain: { region, zone: { name: ZONE } } });
   return { attributes: { zone: ZONE, ...attributes }, ...(domain && { flags: { ...flags, domain } }) };
 }

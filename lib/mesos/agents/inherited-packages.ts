@@ -14,10 +14,8 @@ interface InheritedPackages {
  *
  * @returns `undefined` for imported masters
  */
-export function inheritPackages(
-  { _packages: packages, _nodes: masters }: IMesosMasters,
-  agents: INodes,
-): InheritedPackages | undefined {
+export function inheritPackages({ _facts, _nodes: masters }: IMesosMasters, agents: INodes): InheritedPackages | undefined {
+  const packages = _facts?.packages;
   if (packages === undefined || masters === undefined) {
     return undefined;
   }

@@ -127,7 +127,7 @@ export function drainDuringRollout(scope: Construct, { masters, nodes, model, ma
 
 /** Whether the versions of masters and agents have `DRAIN_AGENT`. */
 export function supportsDrains({ masters, model }: Pick<DrainedAgents, "masters" | "model">): boolean {
-  return [masters._packages, model.packages].every((each) => each !== undefined && isAtLeast(each._build, "1.9.0"));
+  return [masters._facts?.packages, model.packages].every((each) => each !== undefined && isAtLeast(each._build, "1.9.0"));
 }
 
 /** `healthTimeout` with its default. A pool with `scaling` has `access` only among its options. */
@@ -142,7 +142,7 @@ export function graceSeconds(path: string, maxGracePeriod: Duration | undefined)
 
 /** Whether rolling updates of the machines have masters that can drain agents. */
 export function mastersCanDrain(scope: Construct, masters: IMesosMasters, nodes: INodes): boolean {
-  const build = masters._packages?._build;
+  const build = masters._facts?.packages._build;
   return missingAccess(scope, masters, nodes) === undefined && build !== undefined && isAtLeast(build, "1.9.0");
 }
 

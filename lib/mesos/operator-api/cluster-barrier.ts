@@ -29,7 +29,8 @@ class ClusterBarrier extends TerraformResource {
   public override toTerraform(): object {
     const { masters } = this;
     // Terraform removes applications before the drain of removed agents waits for them.
-    const drains = masters._agentRemoval === undefined ? [] : [masters._agentRemoval.lastStep];
+    const removal = masters._facts?.agentRemoval;
+    const drains = removal === undefined ? [] : [removal.lastStep];
     addDependency(this, [...this.host.dependsOn, ...clusterParts(this.cdktfStack, masters), ...drains]);
     return super.toTerraform();
   }

@@ -28,12 +28,12 @@ export function watchLeavingAgents(pool: Construct, agents: DrainedAgents): stri
 /** Warns about the pools whose replacement does not wait for the applications of a Marathon. Imported masters have no fix. */
 export function warnAboutReplacements(marathon: Construct, masters: IMesosMasters): void {
   checkLater(marathon, () => ({
-    warnings: masters._pools.all.map(({ node, _whyNoWaiting: reason }) =>
-      reason === undefined || masters._nodes === undefined
+    warnings: masters._pools.all.map(({ node, _facts }) =>
+      _facts?.whyNoWaiting === undefined || masters._nodes === undefined
         ? undefined
         : {
             id: "replacement-does-not-wait",
-            what: `a change of ${node.path} replaces its machines without waiting for applications (${reason})`,
+            what: `a change of ${node.path} replaces its machines without waiting for applications (${_facts.whyNoWaiting})`,
             fix: "put the pool and masters with `access` into one stack, and set authentication.operator if they require a login",
           },
     ),
@@ -74,7 +74,7 @@ function drainBeforeRemoval(pool: Construct, agents: DrainedAgents): void {
     healthSeconds: recoverySeconds(nodes),
   };
   const group = nodes instanceof AutoScalingNodes ? () => nodes.groupInAws() : undefined;
-  masters._agentRemoval?.add({ nodes, input: { ...api.input, ...options }, group });
+  masters._facts?.agentRemoval?.add({ nodes, input: { ...api.input, ...options }, group });
   if (names !== undefined) {
     new PoolSize(pool, {
       size: names.size,

@@ -86,7 +86,8 @@ export class MasterApi {
     const { path } = scope.node;
     // Triggers contain these reasons if the masters cannot drain a pool.
     const name = lastingPath(masters);
-    const { _api: api, _packages: packages, _nodes: nodes, _settings: settings, _security: security } = masters;
+    const { _api: api, _nodes: nodes, _security: security } = masters;
+    const { packages, settings } = masters._facts ?? {};
     const error = (what: string, fix: string) => new ConfigurationError(path, { what, fix });
     if (api === undefined || packages === undefined || nodes === undefined) {
       throw error(`cannot configure the imported masters ${name}`, "create this construct in the app that defines them");

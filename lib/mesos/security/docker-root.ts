@@ -41,11 +41,11 @@ const OPENING_PARAMETERS = ["privileged", "cap-add", "device", "mount", "pid", "
 
 /** Pools with the engine of `agentDefaults` do not warn about Docker as a whole, so each container that can leave its isolation does. */
 export function dockerPrivilegeWarning(
-  { _agentDefaults, _security }: IMesosMasters,
+  { _facts, _security }: IMesosMasters,
   subject: string,
   task: DockerTask | undefined,
 ): WarningDetails | undefined {
-  if (_agentDefaults?.docker === undefined || _security.closed?.isEnforced !== true || task === undefined) {
+  if (_facts?.agentDefaults?.docker === undefined || _security.closed?.isEnforced !== true || task === undefined) {
     return undefined;
   }
 

@@ -1,0 +1,51 @@
+import { Construct } from "constructs";
+import { IMesosAgentPool } from "../mesos/cluster";
+import { ConnectionRule } from "../network/connection-rule";
+import { Port } from "../network/port";
+import { INodes } from "../nodes/nodes";
+import { agentMachineRole } from "./agent-machine-role";
+import { javaForJenkins } from "./java-for-jenkins";
+import type { JenkinsMesos } from "./jenkins-mesos";
+import { JenkinsModel } from "./jenkins-model";
+import { ResolvedJenkins } from "./jenkins-setup";
+
+/** Prepares `pools`, or all pools of the cluster. Returns their list, which is complete at the end of the synthesis. */
+export function preparePoolsForBuilds(jenkins: JenkinsMesos, settings: ResolvedJenkins): readonly IMesosAgentPool[] {
+  const { model, props } = settings;
+  const pools: IMesosAgentPool[] = [];
+  const prepare = (scope: Construct, pool: IMesosAgentPool) => {
+    pools.push(pool);
+    connectPool(scope, pool, jenkins, model);
+    if (pool._nodes !== undefined) {
+      installAgentSoftware(jenkins.node.path, pool._nodes, settings);
+    }
+  };
+
+  if (props.pools === undefined) {
+    props.masters._pools.forEach(jenkins, prepare);
+  } else {
+    props.pools.forEach((pool) => prepare(jenkins, pool));
+  }
+  return pools;
+}
+
+function connectPool(scope: Construct, pool: IMesosAgentPool, jenkins: JenkinsMesos, model: JenkinsModel): void {
+  const allow = (port: number, description: string) =>
+    ConnectionRule.between(scope, { from: pool.connections, to: jenkins.connections, port: Port.tcp(port), description });
+  allow(model.httpPort, "Jenkins agents fetch their program");
+  allow(model.slaveAgentPort, "Jenkins agents to Jenkins");
+}
+
+function installAgentSoftware(path: string, { operatingSystem, _machines }: INodes, { model, props }: ResolvedJenkins): void {
+  const { templates, agentUser } = model.cloud;
+  const needsJava = templates.some(({ dockerImage }) => dockerImage === undefined);
+  const java = needsJava
+    ? javaForJenkins(path, "agentJava", model.version, operatingSystem, props.agentJava ?? props.java)
+    : undefined;
+
+  const { taskUser, closed } = props.masters._security;
+  const newUser = ["root", closed?.taskUser ?? taskUser].includes(agentUser) ? undefined : agentUser;
+  _machines.add({
+    role: agentMachineRole(path, newUser, java?._installOn(path, operatingSystem, _machines.architecture), model.jobs),
+  });
+}

@@ -1,0 +1,84 @@
+import { checkLater } from "../core/check-later";
+import { warn, warnAll } from "../core/warnings";
+import { IMesosAgentPool } from "../mesos/cluster";
+import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
+import { javaOptsWarnings } from "../settings/overridden-options";
+import { refusedUser } from "../workloads/placement-checks";
+import { closedPortWarnings } from "../workloads/tcp-servers";
+import { blockedPorts } from "./blocked-ports";
+import { configurationWarnings } from "./casc/warnings";
+import { gitPortWarnings } from "./git-ports";
+import { managedOptions } from "./jenkins-java-options";
+import type { JenkinsMesos } from "./jenkins-mesos";
+import { isAtLeast } from "./jenkins-plugins";
+import { ResolvedJenkins } from "./jenkins-setup";
+import { plainHttpWarning } from "./server-tls";
+import {
+  ecrWarnings,
+  firewallWarnings,
+  roleWarnings,
+  sharedSecretsWarnings,
+  templateWarnings,
+  unplacedTemplates,
+} from "./template-placement";
+
+export function warnAboutSettings(jenkins: JenkinsMesos, { model, props }: ResolvedJenkins): void {
+  const { masters, javaOpts } = props;
+  warnAll(jenkins, javaOptsWarnings(managedOptions(model, jenkins.nodes._machines.outbound), javaOpts));
+
+  if (masters._security.closed !== undefined && model.tls === undefined) {
+    warn(jenkins, "jenkins-without-tls", plainHttpWarning(model.version, model.cloud.plugin));
+  }
+}
+
+/** Finds what would keep builds from running on the pools. Certain failures are errors. */
+export function warnAboutBuilds(
+  jenkins: JenkinsMesos,
+  { model, props }: ResolvedJenkins,
+  pools: readonly IMesosAgentPool[],
+): void {
+  const { masters } = props;
+  const { _machines } = jenkins.nodes;
+  const { templates } = model.cloud;
+  masters._pools.forEach(jenkins, (_, pool) =>
+    warnAll(jenkins, templateWarnings(templates, pool, props.pools?.includes(pool) !== false, masters)),
+  );
+
+  checkLater(jenkins, () => ({
+    errors: [refusedUser(masters, "agentUser", model.cloud.agentUser, model.authentication?.principal)],
+  }));
+
+  checkLater(jenkins, () => {
+    const isBlocked = blockedPorts(jenkins);
+    return { warnings: configurationWarnings(model, _machines.builders[0].original, (port) => isBlocked(jenkins, port)) };
+  });
+
+  checkLater(jenkins, () => unplacedTemplates(templates, pools, masters));
+
+  checkLater(jenkins, () => ({
+    warnings: [
+      ...gitPortWarnings(jenkins, props.pipelines ?? [], [jenkins, ...pools]),
+      ...closedPortWarnings(jenkins, "environment", Object.values(props.environment ?? {}), () => [jenkins]),
+      ...sharedSecretsWarnings(jenkins.nodes, pools),
+      ...ecrWarnings(templates, pools),
+      ...firewallWarnings(templates, masters),
+      ...roleWarnings(templates, pools, masters, model.cloud.role),
+    ],
+  }));
+}
+
+export function warnAboutSoftware(jenkins: JenkinsMesos, { model, props }: ResolvedJenkins): void {
+  // The masters already warn about their own packages.
+  if (props.nativeJavaLibrary !== undefined) {
+    warnAboutDiscontinuedRepository(jenkins, props.nativeJavaLibrary);
+  }
+
+  // The stable releases 2.580.x got the library back.
+  if (isAtLeast(model.version, "2.579") && !model.version.startsWith("2.580.")) {
+    warn(
+      jenkins,
+      "untested-jenkins",
+      `Jenkins ${model.version} can lack a library that the plugin mesos requires (Commons Lang 2); use 2.580.2, or test this version first`,
+    );
+  }
+}

@@ -1,0 +1,132 @@
+import { ConfigurationError } from "../core/errors";
+import { FrameworkDeployment } from "../frameworks/framework-deployment";
+import { GRAPHITE_PORT, STATSD_PORT } from "../frameworks/framework-model";
+import { allowEgressTo, OutsideHost } from "../frameworks/outside-host";
+import { ConnectionRule } from "../network/connection-rule";
+import { Connections } from "../network/connections";
+import { Port } from "../network/port";
+import { requireBatches } from "../nodes/auto-scaling/replacement-step";
+import { INodes } from "../nodes/nodes";
+import { ReadinessProbe } from "../nodes/updates/readiness-probe";
+import { MarathonPackages } from "../packages/marathon-packages";
+import { FrameworkMetrics } from "../workloads/framework-api";
+import { FrameworkSecrets } from "../workloads/framework-secrets";
+import { closeMarathon } from "./closed-marathon";
+import { MarathonModel, resolveMarathon } from "./marathon-model";
+import { LogstashProtocol, MarathonServiceProps } from "./marathon-props";
+import { marathonRole } from "./marathon-role";
+import type { MarathonService } from "./marathon-service";
+import { InternalStoreBackend } from "./options/option-enums";
+import { readOnlyApi, ReadOnlyApi } from "./read-only-api";
+import { guardReleases } from "./release-guard";
+
+/** What the properties of a Marathon resolve to. */
+export interface ResolvedMarathon {
+  /** With the defaults of a closed cluster. */
+  readonly props: MarathonServiceProps;
+  readonly model: MarathonModel;
+  readonly secrets: FrameworkSecrets;
+  readonly readOnlyApi: ReadOnlyApi;
+}
+
+/** Applies the defaults, and lets the machines read `allowedSecrets`. */
+export function resolveSettings(
+  service: MarathonService,
+  deployment: FrameworkDeployment,
+  given: MarathonServiceProps,
+): ResolvedMarathon {
+  const { path } = service.node;
+  const { nodes, closed } = deployment;
+  const { packages = MarathonPackages._fromInstaller(deployment.installer) } = given;
+  const props = closeMarathon(path, given, closed);
+  const model = resolveMarathon(path, { ...props, packages }, deployment.cluster);
+
+  const { masters, allowedSecrets } = props;
+  const hasPlugin = loadsPlugin(props, "RunSpecTaskProcessor");
+  const secrets = FrameworkSecrets.of(service).define({ nodes, masters, allowedSecrets, hasPlugin });
+  const proxy = readOnlyApi(path, { nodes, model, closed, secrets }, props);
+
+  if (props.options?.ha === false && service.nodes.hostnames.length > 1) {
+    throw new ConfigurationError(path, {
+      what: "options.ha: false requires a single machine, because every instance would lead and overwrite the state of the others",
+      got: service.nodes.hostnames.length,
+      fix: "remove the option, or set size: 1",
+    });
+  }
+  return { props, model, secrets, readOnlyApi: proxy };
+}
+
+/** Connects the instances to the cluster, to tasks, to operators, and to the servers for metrics and logs. */
+export function createSecurityGroup(
+  service: MarathonService,
+  deployment: FrameworkDeployment,
+  { model, props }: ResolvedMarathon,
+): Connections {
+  const isInMemory = props.options?.internalStoreBackend === InternalStoreBackend.MEM;
+  const connections = deployment.connect(model, props.options?.mesosRole, isInMemory);
+
+  const description = "Marathon to tasks, for health checks";
+  service.masters._pools.forEach(service, (ruleScope, pool) =>
+    pool.taskPorts.forEach((port) =>
+      ConnectionRule.between(ruleScope, { from: connections, to: pool.connections, port, description }),
+    ),
+  );
+
+  allowEgressToServers(service.nodes, connections, props);
+  return connections;
+}
+
+function allowEgressToServers(
+  nodes: INodes,
+  connections: Connections,
+  { graphite, statsd, logstash }: MarathonServiceProps,
+): void {
+  const allow = (to: OutsideHost, port: Port, what: string) =>
+    allowEgressTo(nodes._machines.networkContext, connections, to, port, `Marathon to ${what}`);
+
+  if (graphite !== undefined) {
+    allow(graphite, Port.tcp(graphite.port ?? GRAPHITE_PORT), "Graphite");
+  }
+  if (statsd !== undefined) {
+    allow(statsd, Port.udp(statsd.port ?? STATSD_PORT), "StatsD");
+  }
+  if (logstash !== undefined) {
+    const { port, protocol = LogstashProtocol.UDP } = logstash;
+    allow(logstash, protocol === LogstashProtocol.UDP ? Port.udp(port) : Port.tcp(port), "Logstash");
+  }
+}
+
+/** Gives each machine the service, and makes updates of the cluster's machines wait for its applications. */
+export function installMarathon(
+  service: MarathonService,
+  deployment: FrameworkDeployment,
+  { model, props, secrets }: ResolvedMarathon,
+): ReadinessProbe {
+  const { path } = service.node;
+  const marathon = model.packages._installOn(path, service.nodes.operatingSystem, model.serviceName);
+  const readiness = deployment.install(model, service.connections, (software) =>
+    marathonRole(path, { ...software, marathon, secrets }, model),
+  );
+
+  service.masters._pools.forEach(service, (_, pool) => requireBatches(pool._nodes));
+  guardReleases(service, model, props);
+  return readiness;
+}
+
+export function describeMetrics(
+  service: MarathonService,
+  deployment: FrameworkDeployment,
+  { model, props }: ResolvedMarathon,
+): FrameworkMetrics {
+  return {
+    ...deployment.metricsAccess(model, service.connections),
+    runs: "applications",
+    path: "/metrics",
+    credentials: props.httpCredentials,
+    hasAuthenticator: loadsPlugin(props, "Authenticator"),
+  };
+}
+
+function loadsPlugin({ plugins }: MarathonServiceProps, kind: string): boolean {
+  return Object.values(plugins?.plugins ?? {}).some(({ plugin }) => plugin.endsWith(`.${kind}`));
+}

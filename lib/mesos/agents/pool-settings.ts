@@ -1,0 +1,97 @@
+import { Construct } from "constructs";
+import { checkProperties } from "../../core/check-properties";
+import { addOrigin } from "../../core/file-origins";
+import { Warning } from "../../core/warning-ids";
+import { checkSameVpc } from "../../network/network-context";
+import { Permission } from "../../nodes/aws/permissions";
+import { resolveKept } from "../../settings/kept-settings";
+import { checkAgentMachines } from "../closed/closed-machines";
+import { checkAgentVersion } from "../cluster-checks";
+import { checkClusterSubnets } from "../containers/cni-feature";
+import { checkAgentSettings } from "../daemon/daemon-settings";
+import { chooseWorkDir } from "../daemon/work-dir";
+import { withFiles } from "../files/with-files";
+import { mastersCanDrain } from "../operator-api/agent-draining";
+import { GuardedPort } from "../security/local-firewall";
+import { withAgentDefaults } from "./agent-defaults";
+import { agentHardware } from "./agent-hardware";
+import { zoneSettings } from "./agent-zones";
+import { ecrAccess } from "./ecr-access";
+import { inheritPackages } from "./inherited-packages";
+import { instanceStoreSettings } from "./instance-store";
+import { MesosAgentModel, resolveAgents } from "./mesos-agent-model";
+import type { MesosAgentPool } from "./mesos-agent-pool";
+import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
+import { withMountDisks } from "./mount-disks";
+
+/** The model of a pool, and what else its properties resolve to. */
+export interface PoolSettings {
+  readonly model: MesosAgentModel;
+  /** The model reads this same list, so that frameworks can add to it. */
+  readonly guardedPorts: GuardedPort[];
+  readonly permissions: readonly Permission[];
+  readonly warnings: readonly Warning[];
+}
+
+/** Checks the properties, and completes them from the user's files and the masters' `agentDefaults`. */
+export function readProperties(pool: Construct, given: MesosAgentPoolProps): MesosAgentPoolProps {
+  const checked = checkProperties(pool, "MesosAgentPoolProps", given, checkAgentSettings);
+  const props = withAgentDefaults(pool, withFiles(pool, "agent", checked));
+  props.cniNetworks?.forEach(({ _origin }) => _origin && addOrigin(pool, _origin));
+  return props;
+}
+
+/** Adds the settings that follow from the zones and the local disks of the machines. */
+export function withMachineSettings({ node, nodes }: MesosAgentPool, props: MesosAgentPoolProps): MesosAgentPoolProps {
+  const withZones = { ...props, ...zoneSettings(node.path, nodes, props) };
+  return { ...withZones, ...instanceStoreSettings(node.path, nodes, withZones) };
+}
+
+/** Applies the defaults, and what the agents inherit from their masters. */
+export function resolveSettings(pool: MesosAgentPool, props: MesosAgentPoolProps): PoolSettings {
+  const { masters, nodes } = pool;
+  const { path } = pool.node;
+  checkMachinesFitCluster(pool, props);
+
+  const guardedPorts = [
+    { port: masters.zooKeeper.clientPort, addresses: masters.zooKeeper._nodes?.addresses },
+    { port: masters.port, addresses: masters._nodes?.addresses },
+  ];
+  const inherited = props.packages === undefined ? inheritPackages(masters, nodes) : undefined;
+  const ecr = ecrAccess(path, props.ecrRepositories, nodes._machines.aws?.instanceProfile.partition);
+  const hardware = agentHardware(path, nodes, props);
+
+  const context = {
+    os: nodes.operatingSystem,
+    zkUrl: masters.zkUrl,
+    masterUrls: (masters._api?.hosts ?? []).map((fqdn) => `${masters._scheme}://${fqdn}:${masters.port}`),
+    security: masters._security,
+    servers: guardedPorts,
+    mastersDrain: mastersCanDrain(pool, masters, nodes),
+    kept: resolveKept(path, nodes, props, ["javaOpts", "secretJavaOpts"]),
+    hardware,
+  };
+  const { mountDisks = [] } = props;
+  const model = resolveAgents(path, context, {
+    ...props,
+    ecrRegistries: ecr.registries,
+    packages: props.packages ?? inherited?.packages,
+    resources:
+      mountDisks.length === 0 ? props.resources : withMountDisks(path, mountDisks, hardware?.workVolume, props.resources),
+    workDir: chooseWorkDir(pool, nodes, "/var/lib/mesos-agent", props.workDir),
+  });
+
+  if (!nodes.operatingSystem._isAdopted) {
+    checkAgentVersion(path, model.packages, masters._facts?.packages);
+  }
+  return { model, guardedPorts, permissions: ecr.permissions, warnings: [...model.warnings, ...(inherited?.warnings ?? [])] };
+}
+
+function checkMachinesFitCluster(pool: MesosAgentPool, { masters, cniNetworks }: MesosAgentPoolProps): void {
+  const { path } = pool.node;
+  const { network, cidrBlocks } = pool.nodes._machines.networkContext;
+  checkSameVpc(path, "agents", network, "masters", masters.network);
+  checkSameVpc(path, "agents", network, "ensemble", masters.zooKeeper.network);
+  checkClusterSubnets(path, cniNetworks, cidrBlocks);
+  checkAgentMachines(pool, pool.nodes, masters._security.closed);
+}

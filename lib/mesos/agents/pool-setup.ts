@@ -1,0 +1,87 @@
+import { ConnectionRule } from "../../network/connection-rule";
+import { Connections } from "../../network/connections";
+import { Port } from "../../network/port";
+import { componentConnections } from "../../nodes/component-nodes";
+import { MachineContent } from "../../nodes/content/machine-content";
+import { drainDuringRollout, graceSeconds } from "../operator-api/agent-draining";
+import { watchLeavingAgents } from "../operator-api/leaving-agents";
+import { protectAgentDisks } from "./agent-assets";
+import { WORK_VOLUME } from "./agent-hardware";
+import { agentLifecycleRole } from "./agent-lifecycle";
+import { addInstanceStore } from "./instance-store";
+import { MesosAgentModel } from "./mesos-agent-model";
+import type { MesosAgentPool } from "./mesos-agent-pool";
+import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
+import { mesosAgentRole } from "./mesos-agent-role";
+import { PoolFacts } from "./pool-facts";
+import { PoolSettings } from "./pool-settings";
+
+/** Connects the agents to the masters, to ZooKeeper, and to operators. Frameworks add the rules for tasks. */
+export function createSecurityGroup(pool: MesosAgentPool, props: MesosAgentPoolProps): Connections {
+  const { masters } = pool;
+  const { zooKeeper } = masters;
+  const connections = componentConnections(pool, pool.nodes, "Mesos agents", props.securityGroupId);
+
+  const allow = (from: Connections, to: Connections, port: number, description: string) =>
+    ConnectionRule.between(pool, { from, to, port: Port.tcp(port), description });
+  allow(connections, masters.connections, masters.port, "Mesos agents to masters");
+  allow(masters.connections, connections, pool.port, "Mesos masters to agents");
+  allow(connections, zooKeeper.connections, zooKeeper.clientPort, "Mesos agents to ZooKeeper");
+  props.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, Port.tcp(pool.port), "operators to the Mesos agents"));
+  return connections;
+}
+
+/** Gives each machine the service and its disks, and drains agents before they restart or leave. */
+export function installAgents(
+  pool: MesosAgentPool,
+  { model, permissions }: PoolSettings,
+  props: MesosAgentPoolProps,
+): Pick<PoolFacts, "whyNoWaiting"> {
+  const { masters, nodes, connections } = pool;
+  const drained = { masters, nodes, model, maxGracePeriod: props.maxGracePeriod };
+  const hasWorkVolume = nodes._machines.scaling === undefined && !model.offer.hasInstanceStore;
+  const roleName = model.packages.agentServiceName;
+
+  nodes._machines.add({
+    role: mesosAgentRole(pool.node.path, nodes.operatingSystem, model),
+    connections,
+    permissions,
+    connectsTo: [masters._nodes, masters.zooKeeper._nodes],
+    hooks: drainDuringRollout(pool, drained),
+    volumes: hasWorkVolume ? [{ name: "mesos-agent", roleName, props: props.workDirVolume ?? {}, defaultSize: WORK_VOLUME }] : [],
+  });
+  if (model.offer.hasInstanceStore) {
+    addInstanceStore(pool, nodes, model);
+  }
+
+  const whyNoWaiting = watchLeavingAgents(pool, drained);
+  protectAgentDisks(pool, nodes, masters);
+
+  addLifecycleService(pool, model, props);
+  addMountDisks(pool, props);
+  return { whyNoWaiting };
+}
+
+function addLifecycleService(pool: MesosAgentPool, model: MesosAgentModel, { maxGracePeriod }: MesosAgentPoolProps): void {
+  const { path } = pool.node;
+  const { operatingSystem: os, _machines: machines } = pool.nodes;
+  if (machines.scaling === undefined) {
+    return;
+  }
+
+  const grace = graceSeconds(path, maxGracePeriod);
+  machines.add({ role: agentLifecycleRole(path, { os, model, group: machines.scaling, graceSeconds: grace }) });
+  // A machine that cannot register is replaced, and one that is destroyed must still reach the masters.
+  machines.startAfter(ConnectionRule.resourcesIn(pool));
+}
+
+function addMountDisks(pool: MesosAgentPool, { mountDisks = [] }: MesosAgentPoolProps): void {
+  if (mountDisks.length === 0) {
+    return;
+  }
+
+  const { aws } = pool.nodes._machines;
+  const volumes = mountDisks.map(({ role: _, ...volume }) => volume);
+  volumes.forEach(({ deviceName }) => aws?.volumes.ofAgents.add(deviceName.slice("/dev/".length)));
+  new MachineContent(pool, "MountDisks", { nodes: pool.nodes, before: [pool], volumes });
+}

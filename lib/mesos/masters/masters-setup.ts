@@ -1,0 +1,144 @@
+import { Construct } from "constructs";
+import { checkLater } from "../../core/check-later";
+import { pythonProgram } from "../../core/program";
+import { Size } from "../../core/size";
+import { stagesIn } from "../../core/stages";
+import { ConnectionRule } from "../../network/connection-rule";
+import { Connections } from "../../network/connections";
+import { checkSameVpc } from "../../network/network-context";
+import { Port } from "../../network/port";
+import { componentConnections, resolveNodes } from "../../nodes/component-nodes";
+import { INamedNodes } from "../../nodes/nodes";
+import { QuorumGuard } from "../../nodes/updates/quorum-guard";
+import { ReadinessProbe } from "../../nodes/updates/readiness-probe";
+import { sticky } from "../../remote/management-host";
+import { SettingsCleanup } from "../../remote/settings-cleanup";
+import { resolveKept } from "../../settings/kept-settings";
+import { mastersErrors, registerZkPath } from "../cluster-checks";
+import { chooseWorkDir } from "../daemon/work-dir";
+import { AgentRemoval } from "../operator-api/agent-removal";
+import { behindBarrier } from "../operator-api/cluster-barrier";
+import { resolveSecurity, SecurityModel } from "../security/security-model";
+import { protectZnode } from "../znode-assets";
+import { MastersFacts } from "./masters-facts";
+import { MASTER_SERVICE, MesosMasterModel, resolveMasters } from "./mesos-master-model";
+import { mesosMasterRole } from "./mesos-master-role";
+import type { MesosMasters } from "./mesos-masters";
+import { MesosMastersProps } from "./mesos-masters-props";
+
+export function chooseMachines(masters: Construct, props: MesosMastersProps): INamedNodes {
+  const nodes = resolveNodes(masters, props, props.network ?? props.zooKeeper.network);
+  checkSameVpc(masters.node.path, "masters", nodes._machines.network, "ensemble", props.zooKeeper.network);
+  return nodes;
+}
+
+/** Applies the defaults, and the current stage of a resize. */
+export function resolveSettings(
+  masters: MesosMasters,
+  props: MesosMastersProps,
+): { model: MesosMasterModel; security: SecurityModel } {
+  const { nodes } = masters;
+  const { path } = masters.node;
+  const security = resolveSecurity(path, props, nodes._machines.kmsKeyArn);
+  const quorum = stagesIn(masters)?.groups[nodes.node.path]?.quorum ?? props.quorum;
+
+  const context = {
+    os: nodes.operatingSystem,
+    hostnames: nodes.hostnames,
+    fqdns: nodes.fqdns,
+    connectString: props.zooKeeper.connectString,
+    security,
+    kept: resolveKept(path, nodes, props, ["javaOpts", "secretJavaOpts"]),
+  };
+  const workDir = chooseWorkDir(masters, nodes, "/var/lib/mesos-master", props.workDir);
+  const model = resolveMasters(path, context, { ...props, quorum, workDir });
+
+  return { model, security: withAuthorization(security, model, props) };
+}
+
+/** Later frameworks extend the ACLs, so each reader gets the current ones. */
+function withAuthorization(security: SecurityModel, model: MesosMasterModel, props: MesosMastersProps): SecurityModel {
+  return {
+    ...security,
+    hasFrameworkFlag: props.flags?.authenticateFrameworks,
+    acls: {
+      get acls() {
+        return security.frameworkRoles.extend(model.acls) ?? model.acls ?? {};
+      },
+      build: model.packages._build,
+      authorizer: props.flags?.authorizers,
+    },
+  };
+}
+
+/** Refuses a second service at the same path in ZooKeeper, and plans that would abandon the state there. */
+export function claimZnode(masters: MesosMasters, { zkUrl, zkPath }: MesosMasterModel): void {
+  const { nodes, zooKeeper } = masters;
+  registerZkPath(masters, zooKeeper, zkUrl, zkPath);
+  protectZnode(masters, { product: "Mesos", nodes, zooKeeper, zkPath });
+}
+
+/** Connects the masters to each other, to ZooKeeper, and to operators. Agents and frameworks add their own rules. */
+export function createSecurityGroup(masters: MesosMasters, model: MesosMasterModel, props: MesosMastersProps): Connections {
+  const connections = componentConnections(masters, masters.nodes, "Mesos masters", props.securityGroupId);
+  const port = Port.tcp(model.port);
+
+  ConnectionRule.withinGroup(masters, connections, port, "Mesos masters among themselves");
+  ConnectionRule.between(masters, {
+    from: connections,
+    to: props.zooKeeper.connections,
+    port: Port.tcp(props.zooKeeper.clientPort),
+    description: "Mesos masters to ZooKeeper",
+  });
+  props.operatorCidrs?.forEach((cidr) => connections.allowFromCidr(cidr, port, "operators to the Mesos masters"));
+  return connections;
+}
+
+/** Gives each machine the service and its data volume, and refuses plans that could lose the quorum. */
+export function installMasters(masters: MesosMasters, model: MesosMasterModel, props: MesosMastersProps): ReadinessProbe {
+  const { nodes } = masters;
+  const role = mesosMasterRole(masters.node.path, nodes.operatingSystem, model);
+  const component = { nodes, role, service: MASTER_SERVICE };
+
+  new QuorumGuard(masters, { ...component, members: nodes.hostnames, quorum: model.quorum });
+
+  nodes._machines.add({
+    role,
+    serialUpdates: "Mesos masters",
+    leaderLast: true,
+    connections: masters.connections,
+    volumes: [{ name: "mesos-master", props: props.workDirVolume ?? {}, defaultSize: Size.gibibytes(10) }],
+    connectsTo: [props.zooKeeper._nodes],
+  });
+  nodes._machines.services.push({ kind: "masters", zooKeeper: props.zooKeeper._nodes?._machines.manifestPath });
+
+  followCredentialsAndAcls(masters);
+  return new ReadinessProbe(masters, component);
+}
+
+/** Later frameworks add to both. */
+function followCredentialsAndAcls(masters: MesosMasters): void {
+  const { nodes, _security: security } = masters;
+  security.authentication.onCredentialAdded(() => nodes._machines.refresh());
+  security.frameworkRoles.onAclAdded(() => nodes._machines.refresh());
+
+  checkLater(masters, () => {
+    const needsOperator = nodes._machines.access !== undefined && masters._api.requiresLogin;
+    return { errors: mastersErrors(security, needsOperator) };
+  });
+}
+
+/** Adds the steps that reset settings and drain agents when they leave the stack. They need `access`. */
+export function addRemovalSteps(masters: MesosMasters): Pick<MastersFacts, "settings" | "agentRemoval"> {
+  const { nodes } = masters;
+  const host = nodes._machines.managementHost;
+  if (host === undefined) {
+    return {};
+  }
+
+  const settings = new SettingsCleanup(masters, "settings", behindBarrier(masters, sticky(host), masters), () => ({
+    program: pythonProgram("api.remove_setting"),
+    args: nodes.operatingSystem._isAdopted ? ["adopted"] : [],
+  }));
+  return { settings, agentRemoval: new AgentRemoval(masters, sticky(host)) };
+}

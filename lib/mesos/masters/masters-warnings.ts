@@ -1,0 +1,38 @@
+import { checkLater } from "../../core/check-later";
+import { Annotations } from "../../core/terraform";
+import { warnAll } from "../../core/warnings";
+import { idleWarning } from "../../machine/keep-alive";
+import { warnAboutZonesOfOtherClusters } from "../../network/zone-owners";
+import { warnAboutDiscontinuedRepository } from "../../packages/package-repository";
+import { warnAboutFewVoters } from "../../zookeeper/quorum";
+import { warnAboutKeptUrls } from "../cluster-checks";
+import { warnAboutCluster } from "../machine-warnings";
+import { MesosMasterModel } from "./mesos-master-model";
+import type { MesosMasters } from "./mesos-masters";
+import { MesosMastersProps } from "./mesos-masters-props";
+
+export function warnAboutSettings(masters: MesosMasters, model: MesosMasterModel, props: MesosMastersProps): void {
+  if (masters.network !== undefined && masters.nodes.hostnames.length > 1) {
+    const effect = "the leading master can fail over after 5 days without a new agent";
+    checkLater(masters, () => ({
+      warnings: [idleWarning(masters.nodes.operatingSystem, effect, "use a newer operatingSystem")],
+    }));
+  }
+
+  if ((props.security ?? props.authentication) === undefined && props.flags?.authenticateFrameworks !== true) {
+    Annotations.of(masters).addInfo(
+      "without `security` or `authentication`, every task and every client that reaches the ports of Mesos can run programs as root on the agents",
+    );
+  }
+
+  warnAboutKeptUrls(masters, model.kept);
+}
+
+export function warnAboutMasters(masters: MesosMasters, model: MesosMasterModel): void {
+  warnAboutZonesOfOtherClusters(masters, masters.network);
+  warnAboutCluster(masters);
+  warnAboutFewVoters(masters, "Mesos master", masters);
+
+  model.features.forEach(({ warnings = [] }) => warnAll(masters, warnings));
+  warnAboutDiscontinuedRepository(masters, model.packages, masters.nodes.operatingSystem);
+}

@@ -1,0 +1,75 @@
+import { Construct } from "constructs";
+import { lastingPath } from "../core/lasting-path";
+import { FrameworkDeployment } from "../frameworks/framework-deployment";
+import { STATSD_PORT } from "../frameworks/framework-model";
+import { allowEgressTo } from "../frameworks/outside-host";
+import { Connections } from "../network/connections";
+import { Port } from "../network/port";
+import { ReadinessProbe } from "../nodes/updates/readiness-probe";
+import { unpackedArchive } from "../packages/software";
+import { FrameworkSecrets } from "../workloads/framework-secrets";
+import { closeMetronome } from "./closed-metronome";
+import { MetronomeModel, resolveMetronome } from "./metronome-model";
+import { MetronomeServiceProps } from "./metronome-props";
+import { metronomeRole } from "./metronome-role";
+import type { MetronomeService } from "./metronome-service";
+
+/** What the properties of a Metronome resolve to. */
+export interface ResolvedMetronome {
+  /** With the defaults of a closed cluster. */
+  readonly props: MetronomeServiceProps;
+  readonly model: MetronomeModel;
+}
+
+export function chooseMachines(service: Construct, props: MetronomeServiceProps): FrameworkDeployment {
+  const lossByRemoval = props.deletionProtection === true ? abandonedJobs(service) : undefined;
+  const name = props.frameworkName ?? "metronome";
+  return new FrameworkDeployment(service, { ...props, lossByRemoval }, name, ["flags", "secretFlags"]);
+}
+
+function abandonedJobs(service: Construct): string {
+  const fix = "first deploy it without jobs and deletionProtection, which in a MesosCluster means `metronome: {}`";
+  return `abandon the jobs of ${lastingPath(service)} in ZooKeeper, where a later Metronome would run them again (${fix})`;
+}
+
+export function resolveSettings(
+  service: MetronomeService,
+  { nodes, closed, cluster }: FrameworkDeployment,
+  given: MetronomeServiceProps,
+): ResolvedMetronome {
+  const props = closed === undefined ? given : closeMetronome(service, nodes, given, closed);
+  return { props, model: resolveMetronome(service.node.path, props, cluster) };
+}
+
+/** Connects the instances to the cluster, to operators, and to StatsD. */
+export function createSecurityGroup(
+  { nodes }: MetronomeService,
+  deployment: FrameworkDeployment,
+  { model, props }: ResolvedMetronome,
+): Connections {
+  const connections = deployment.connect(model, props.options?.mesosRole);
+
+  const { statsd } = props;
+  if (statsd !== undefined) {
+    const port = Port.udp(statsd.port ?? STATSD_PORT);
+    allowEgressTo(nodes._machines.networkContext, connections, statsd, port, "Metronome to StatsD");
+  }
+  return connections;
+}
+
+/** Gives each machine the service, and lets it read `allowedSecrets`. */
+export function installMetronome(
+  service: MetronomeService,
+  deployment: FrameworkDeployment,
+  { model, props }: ResolvedMetronome,
+): ReadinessProbe {
+  const { masters, allowedSecrets } = props;
+  const hasPlugin = props.options?.pluginConf !== undefined;
+  const secrets = FrameworkSecrets.of(service).define({ nodes: service.nodes, masters, allowedSecrets, hasPlugin });
+
+  const { archive, directory } = model;
+  const metronome = archive === undefined ? deployment.installer.metronome(directory) : unpackedArchive(archive, directory);
+  return deployment.install(model, service.connections, (software) =>
+    metronomeRole(service.node.path, { ...software, metronome, secrets }, model),
+  );
+}

@@ -1,0 +1,18 @@
+import { warn, warnAll } from "../core/warnings";
+import { javaOptsWarnings } from "../settings/overridden-options";
+import { warnAboutLaunchTimeout } from "../workloads/launch-timeout";
+import { managedOptions } from "./metronome-java-options";
+import { patternWarning } from "./metronome-log";
+import type { MetronomeService } from "./metronome-service";
+import { ResolvedMetronome } from "./metronome-setup";
+
+export function warnAboutMetronome(service: MetronomeService, { model, props }: ResolvedMetronome): void {
+  warnAboutLaunchTimeout(service, "options.schedulerTaskLaunchTimeout", props.options?.schedulerTaskLaunchTimeout);
+  const managed = managedOptions(model, service.nodes._machines.outbound);
+  warnAll(service, javaOptsWarnings(managed, props.javaOpts));
+
+  const warning = patternWarning(model.logback.pattern);
+  if (warning !== undefined) {
+    warn(service, "damaged-log-pattern", warning);
+  }
+}

@@ -1,0 +1,156 @@
+import { Construct } from "constructs";
+import { ConfigurationError } from "../core/errors";
+import { lastingId } from "../core/lasting-path";
+import { applicationsBehind } from "../marathon/applications/proxies";
+import { ApplicationLoadBalancer } from "../network/application-load-balancer";
+import { IClusterNetwork } from "../network/cluster-network";
+import { ConnectionRule } from "../network/connection-rule";
+import { Connections } from "../network/connections";
+import { NetworkLoadBalancer } from "../network/network-load-balancer";
+import { Port } from "../network/port";
+import { registerHostname } from "../network/unique-names";
+import { WildcardDnsZone } from "../network/wildcard-zone";
+import { componentConnections } from "../nodes/component-nodes";
+import { MachineSet } from "../nodes/machine-set";
+import { HttpClients } from "./http-clients";
+import { PublicEntrance } from "./public-entrance";
+import { traefikProxy } from "./routes";
+import { TcpClients } from "./tcp-clients";
+import type { TraefikDiscovery } from "./traefik-discovery";
+import { entryPointPorts, healthPath, TraefikModel } from "./traefik-model";
+import { TraefikDiscoveryProps } from "./traefik-props";
+import { ResolvedTraefik } from "./traefik-setup";
+
+export function createSecurityGroup(traefik: TraefikDiscovery, { securityGroupId }: TraefikDiscoveryProps): Connections {
+  return componentConnections(traefik, traefik.nodes, "Traefik", securityGroupId);
+}
+
+export function createPrivateLoadBalancer(traefik: TraefikDiscovery, model: TraefikModel): NetworkLoadBalancer {
+  const { aws } = traefik.nodes._machines;
+  const ports = [...entryPointPorts(model), ...model.tcpPorts];
+  const loadBalancer = new NetworkLoadBalancer(traefik, "LoadBalancer", {
+    network: requireNetwork(traefik, "loadBalancer"),
+    name: lastingId(traefik),
+    ports,
+    healthCheck: { port: model.apiPort, path: healthPath(model) },
+    tags: aws?.tags,
+  });
+
+  loadBalancer.targetGroupArns.forEach((arn, index) => {
+    const targets = new Construct(loadBalancer, `Machines${ports[index]}`);
+    aws?.machines.forEach((machine) => machine.addToTargetGroup(targets, arn));
+  });
+  return loadBalancer;
+}
+
+/** Connects Traefik to Marathon, to tasks, to its load balancer, to `clientCidrs`, and to operators. */
+export function openPorts(
+  traefik: TraefikDiscovery,
+  { model, access }: ResolvedTraefik,
+  { clientCidrs, operatorCidrs }: TraefikDiscoveryProps,
+): void {
+  const apiPort = Port.tcp(model.apiPort);
+  const { machineConnections: machines, connections: entrance, marathon } = traefik;
+
+  access.connect(machines);
+  marathon.masters._pools.forEach(traefik, (ruleScope, pool) =>
+    pool.taskPorts.forEach((port) =>
+      ConnectionRule.between(ruleScope, { from: machines, to: pool.connections, port, description: "Traefik to tasks" }),
+    ),
+  );
+
+  if (entrance !== machines) {
+    [...traefik.ports, apiPort, ...model.tcpPorts.map((port) => Port.tcp(port))].forEach((port) =>
+      ConnectionRule.between(traefik, { from: entrance, to: machines, port, description: "load balancer to Traefik" }),
+    );
+  }
+
+  clientCidrs?.forEach((cidr) =>
+    traefik.ports.forEach((port) => entrance.allowFromCidr(cidr, port, "clients of the applications")),
+  );
+  operatorCidrs?.forEach((cidr) => machines.allowFromCidr(cidr, apiPort, "operators to Traefik"));
+}
+
+/**
+ * Opens the routes of existing and later applications to their clients.
+ *
+ * @param resolving the machines of `resolveOn()`, which can follow later
+ */
+export function admitApplications(
+  traefik: TraefikDiscovery,
+  { model, proxies, definitions, hasZone }: ResolvedTraefik,
+  props: TraefikDiscoveryProps,
+  resolving: ReadonlySet<MachineSet>,
+): void {
+  const { marathon, clientCidrs, securityGroupId, loadBalancer } = props;
+  const tcp = new TcpClients(traefik, {
+    ports: model.tcpPorts,
+    masters: marathon.masters,
+    entrance: traefik.connections,
+    resolvesOn: ({ _machines }) =>
+      (hasZone && _machines.aws !== undefined) || [_machines, _machines.whole].some((each) => resolving.has(each)),
+  });
+
+  const { aws, hasUserSecurityGroups } = traefik.nodes._machines;
+  const hasOwnGroups = securityGroupId !== undefined || hasUserSecurityGroups;
+  const hasUnknownRules = aws === undefined || (hasOwnGroups && loadBalancer !== true);
+  const http = new HttpClients(traefik, { model, marathon, entrance: traefik.connections, hasUnknownRules, clientCidrs });
+
+  const proxy = traefikProxy(model, marathon.masters, definitions, {
+    tcp,
+    admit: (application) => [tcp, http].forEach((clients) => clients.admit(application)),
+  });
+  applicationsBehind(proxies).forEach((application) => proxy.admit(application));
+  proxies.push(proxy);
+}
+
+/** Only with `publicHttps`. */
+export function createPublicLoadBalancer(
+  traefik: TraefikDiscovery,
+  { publicHttps, flags }: TraefikModel,
+  { operatorCidrs }: TraefikDiscoveryProps,
+): ApplicationLoadBalancer | undefined {
+  if (publicHttps === undefined) {
+    return undefined;
+  }
+
+  const { nodes, machineConnections: machines } = traefik;
+  const network = requireNetwork(traefik, "publicHttps", "remove it, or run Traefik on a NodeGroup");
+  const { balancer } = new PublicEntrance(traefik, "Public", { model: publicHttps, network, nodes, machines });
+
+  if (flags.some(([flag]) => /^metrics\.prometheus/i.test(flag))) {
+    const port = Port.tcp(publicHttps.healthPort);
+    operatorCidrs?.forEach((cidr) => machines.allowFromCidr(cidr, port, "metrics of the public Traefik"));
+  }
+  return balancer;
+}
+
+/** Refuses a machine whose name the domain would hide. */
+export function claimDomain(traefik: TraefikDiscovery): void {
+  const { networkContext } = traefik.nodes._machines;
+  const [label, ...parent] = traefik.domain.split(".");
+  if (networkContext.domainName === parent.join(".")) {
+    registerHostname(traefik, networkContext, label);
+  }
+}
+
+export function createPrivateDnsZone(traefik: TraefikDiscovery, loadBalancer: NetworkLoadBalancer | undefined): void {
+  const { aws, privateIps } = traefik.nodes._machines;
+  new WildcardDnsZone(traefik, "Zone", {
+    network: requireNetwork(traefik, "privateZone"),
+    domain: traefik.domain,
+    target: loadBalancer ?? privateIps,
+    tags: aws?.tags,
+  });
+}
+
+function requireNetwork(traefik: TraefikDiscovery, property: string, fix = "remove it, and use resolveOn()"): IClusterNetwork {
+  const { network } = traefik.nodes._machines;
+  if (network === undefined) {
+    throw new ConfigurationError(traefik.node.path, {
+      what: `${property} is not supported on existing hosts, because their network is unknown`,
+      fix,
+    });
+  }
+  return network;
+}

@@ -1,0 +1,94 @@
+import { Construct } from "constructs";
+import { MachineRole } from "../machine/machine-fragment";
+import { applicationsBehind, Proxy } from "../marathon/applications/proxies";
+import { CLUSTER_SERVICES } from "../mesos/cluster-services";
+import { vpcBlocks } from "../network/addresses";
+import { checkSameVpc } from "../network/network-context";
+import { resolveNodes } from "../nodes/component-nodes";
+import { addOutput, ConnectCommands } from "../nodes/component-outputs";
+import { INodes } from "../nodes/nodes";
+import { ReadinessProbe } from "../nodes/updates/readiness-probe";
+import { Definitions } from "./label-definitions";
+import { MarathonAccess } from "./marathon-access";
+import type { TraefikDiscovery } from "./traefik-discovery";
+import { withMetrics } from "./traefik-metrics";
+import { resolveTraefik, TraefikModel } from "./traefik-model";
+import { TraefikDiscoveryProps } from "./traefik-props";
+import { traefikRole } from "./traefik-role";
+
+/** What the properties of a Traefik resolve to. */
+export interface ResolvedTraefik {
+  readonly model: TraefikModel;
+  /** Resolves the model again, because an application's first secret changes how Traefik reads Marathon. */
+  readonly currentModel: () => TraefikModel;
+  readonly access: MarathonAccess;
+  /** All proxies of the same Marathon. */
+  readonly proxies: Proxy[];
+  readonly definitions: Definitions;
+  readonly hasZone: boolean;
+}
+
+export function chooseMachines(traefik: Construct, props: TraefikDiscoveryProps): INodes {
+  const { marathon } = props;
+  const size = props.size ?? (props.nodes === undefined ? 2 : undefined);
+  const nodes = resolveNodes(traefik, { ...props, size }, props.network ?? marathon.network);
+  checkSameVpc(traefik.node.path, "Traefik", nodes._machines.network, "Marathon", marathon.network);
+  return nodes;
+}
+
+export function resolveSettings(traefik: TraefikDiscovery, props: TraefikDiscoveryProps): ResolvedTraefik {
+  const { nodes, marathon } = traefik;
+  const { architecture, networkContext } = nodes._machines;
+  const { network, domainName } = networkContext;
+  const access = new MarathonAccess(traefik, nodes, props);
+
+  const context = {
+    architecture,
+    domainName,
+    balancerBlocks: network && (network._publicSubnetCidrBlocks ?? vpcBlocks(network)),
+  };
+  const currentModel = () =>
+    resolveTraefik(traefik.node.path, { ...context, ...access.settings }, { ...props, basicAuth: access.settings.basicAuth });
+  const model = currentModel();
+
+  const proxies = marathon._api?.proxies ?? [];
+  const definitions = new Definitions(model, applicationsBehind(proxies));
+  return { model, currentModel, access, proxies, definitions, hasZone: props.privateZone ?? network !== undefined };
+}
+
+/** Gives each machine the service, and makes it known to the cluster's metrics and to the commands. */
+export function installTraefik(traefik: TraefikDiscovery, settings: ResolvedTraefik): ReadinessProbe {
+  const { nodes, marathon, machineConnections: connections } = traefik;
+  const { role, enableMetrics } = roleWithOptionalMetrics(traefik, settings);
+  nodes._machines.add({ role, connections, connectsTo: [marathon._nodes] });
+
+  CLUSTER_SERVICES.add(marathon.masters, { construct: traefik, nodes, connections, enableMetrics });
+  const masters = marathon._nodes?._machines.services.find(({ kind }) => kind === "marathon")?.masters;
+  nodes._machines.services.push({ kind: "traefik", masters, port: settings.model.apiPort });
+
+  return new ReadinessProbe(traefik, { nodes, role, service: "traefik" });
+}
+
+/** MesosMetrics can turn on the metrics later, which replaces the role. */
+function roleWithOptionalMetrics({ node: { path }, nodes }: TraefikDiscovery, { model, currentModel, access }: ResolvedTraefik) {
+  const { operatingSystem } = nodes;
+  let current = access.role(() => traefikRole(path, operatingSystem, currentModel()));
+  const role: MachineRole = { name: path, configure: (machine) => current.configure(machine) };
+
+  const enableMetrics = () => {
+    current = access.role(() => traefikRole(path, operatingSystem, withMetrics(path, currentModel()).model));
+    nodes._machines.refresh();
+    return withMetrics(path, model).ports;
+  };
+  return { role, enableMetrics };
+}
+
+export function addTraefikOutput(traefik: TraefikDiscovery, { apiPort, publicHttps }: TraefikModel): ConnectCommands | undefined {
+  const { nodes } = traefik;
+  const endpoints = nodes.fqdns.map((fqdn) => `http://${fqdn}:${apiPort}`);
+  const more = publicHttps && {
+    public_url: `https://${publicHttps.domainName}`,
+    public_load_balancer: traefik.publicLoadBalancerDnsName ?? "",
+  };
+  return addOutput(traefik, { nodes, endpoints, port: apiPort, more });
+}

@@ -1,0 +1,30 @@
+import { checkLater } from "../core/check-later";
+import { warn } from "../core/warnings";
+import { checkRealZones } from "../nodes/aws/zone-checks";
+import { warnAboutDefaults } from "./default-warnings";
+import { flagWarnings } from "./flag-checks";
+import { versionWarning } from "./routes";
+import type { TraefikDiscovery } from "./traefik-discovery";
+import { TraefikDiscoveryProps } from "./traefik-props";
+import { ResolvedTraefik } from "./traefik-setup";
+
+export function warnAboutSettings(
+  traefik: TraefikDiscovery,
+  { model, definitions }: ResolvedTraefik,
+  props: TraefikDiscoveryProps,
+): void {
+  const { nodes, marathon } = traefik;
+  checkLater(traefik, () => ({ warnings: flagWarnings(model, definitions) }));
+  warnAboutDefaults(traefik, nodes, model, props);
+
+  const warning = versionWarning(model, marathon._version);
+  if (warning !== undefined) {
+    warn(traefik, "old-traefik", warning);
+  }
+}
+
+export function warnAboutSingleAvailabilityZone(traefik: TraefikDiscovery): void {
+  const { nodes } = traefik;
+  const fix = "add a machine in a different zone, for example with a larger `size`";
+  checkRealZones(traefik, { id: "traefik-in-one-zone", nodes, needed: 1, loss: "all of Traefik", fix });
+}

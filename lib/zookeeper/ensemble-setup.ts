@@ -1,0 +1,118 @@
+import { ConfigurationError } from "../core/errors";
+import { Size } from "../core/size";
+import { stagesIn } from "../core/stages";
+import { MachineRole } from "../machine/machine-fragment";
+import { ConnectionRule } from "../network/connection-rule";
+import { Connections } from "../network/connections";
+import { Port } from "../network/port";
+import { componentConnections } from "../nodes/component-nodes";
+import { INamedNodes } from "../nodes/nodes";
+import { QuorumGuard } from "../nodes/updates/quorum-guard";
+import { ReadinessProbe } from "../nodes/updates/readiness-probe";
+import { ZooKeeperPackages } from "../packages/zookeeper-packages";
+import { ELECTION_PORT, QUORUM_PORT } from "./members";
+import { checkStaysClosed } from "./pass-through";
+import { QuorumAuthentication, resolveQuorumAuthentication } from "./quorum-authentication";
+import type { ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
+import { checkSrvrEnabled, resolveZooKeeper, ZooKeeperModel } from "./zookeeper-model";
+import { memberIds, zooKeeperRole } from "./zookeeper-role";
+
+/** Applies the defaults, and the current stage of a resize. */
+export function resolveSettings(ensemble: ZooKeeperEnsemble, props: ZooKeeperEnsembleProps): ZooKeeperModel {
+  const { nodes } = ensemble;
+  const { path } = ensemble.node;
+  const installed = packagesFor(nodes, props)._installOn(path, nodes.operatingSystem);
+  const stage = stagesIn(ensemble)?.groups[nodes.node.path]?.zooKeeper;
+  return resolveZooKeeper(path, nodes, installed, props, stage);
+}
+
+export function packagesFor({ operatingSystem }: INamedNodes, { packages }: ZooKeeperEnsembleProps): ZooKeeperPackages {
+  return packages ?? ZooKeeperPackages._default(operatingSystem);
+}
+
+/** Lets the members reach each other. Clients add their own rules. */
+export function createSecurityGroup(
+  ensemble: ZooKeeperEnsemble,
+  model: ZooKeeperModel,
+  props: ZooKeeperEnsembleProps,
+): Connections {
+  const { nodes } = ensemble;
+  const connections = componentConnections(ensemble, nodes, "ZooKeeper ensemble", props.securityGroupId);
+  ConnectionRule.withinGroup(ensemble, connections, Port.tcp(QUORUM_PORT), "ZooKeeper followers to their leader");
+  ConnectionRule.withinGroup(ensemble, connections, Port.tcp(ELECTION_PORT), "ZooKeeper leader election");
+
+  if (nodes._machines.access !== undefined) {
+    checkSrvrEnabled(ensemble.node.path, model);
+    ConnectionRule.withinGroup(ensemble, connections, Port.tcp(model.clientPort), "ZooKeeper members ask each other");
+  }
+  return connections;
+}
+
+interface InstalledEnsemble {
+  readonly readiness: ReadinessProbe;
+  /** Turns on quorum authentication, unless the members already have it. */
+  readonly authenticateMembers: (authentication: QuorumAuthentication) => void;
+}
+
+/** Gives each machine the service and its data volume, and refuses plans that could lose the quorum. */
+export function installZooKeeper(
+  ensemble: ZooKeeperEnsemble,
+  model: ZooKeeperModel,
+  props: ZooKeeperEnsembleProps,
+): InstalledEnsemble {
+  const { nodes } = ensemble;
+  const { role, authenticateMembers } = closableRole(ensemble, model);
+  const component = { nodes, role, service: "zookeeper" };
+
+  new QuorumGuard(ensemble, {
+    ...component,
+    members: memberIds(model.voters),
+    leaving: memberIds(model.leaving),
+    zooKeeperVersion: model.installed.version,
+  });
+
+  nodes._machines.add({
+    role,
+    serialUpdates: "members of ZooKeeper",
+    leaderLast: true,
+    connections: ensemble.connections,
+    volumes: [{ name: "zookeeper", props: props.dataVolume ?? {}, defaultSize: Size.gibibytes(20) }],
+  });
+  return { readiness: new ReadinessProbe(ensemble, component), authenticateMembers };
+}
+
+/** The masters of a closed cluster are created after their ensemble, and then change its role. */
+function closableRole(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel) {
+  const { nodes } = ensemble;
+  const { path } = ensemble.node;
+  const isInAws = nodes._machines.aws !== undefined;
+  const withOld = withOldMembers(ensemble, model);
+
+  let { quorumAuthentication } = model;
+  const role: MachineRole = {
+    name: path,
+    configure: (machine) =>
+      zooKeeperRole(path, nodes.operatingSystem, { ...withOld, quorumAuthentication }, isInAws).configure(machine),
+  };
+
+  const authenticateMembers = (authentication: QuorumAuthentication) => {
+    checkStaysClosed(path, model);
+    quorumAuthentication ??= resolveQuorumAuthentication(path, model.installed.version, authentication);
+    if (authentication.serverRequireSasl === true && !quorumAuthentication.serverRequireSasl) {
+      throw new ConfigurationError(path, {
+        what: "quorumAuthentication.serverRequireSasl must be true in a closed cluster",
+        got: false,
+        fix: "finish the switch to quorum authentication before you close the cluster",
+      });
+    }
+    nodes._machines.refresh();
+  };
+  return { role, authenticateMembers };
+}
+
+/** During a move, the members on the old hosts vote too. */
+function withOldMembers(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel) {
+  const move = stagesIn(ensemble)?.move;
+  const old = move?.voters.includes(ensemble.node.path) === true ? (move.oldMembers ?? []) : [];
+  return { ...model, members: [...old, ...model.members], voters: [...old, ...model.voters], hasOldMembers: old.length > 0 };
+}

@@ -1,0 +1,30 @@
+import { checkLater } from "../core/check-later";
+import { warnAll } from "../core/warnings";
+import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
+import { javaOptsWarnings } from "../settings/overridden-options";
+import { packagesFor } from "./ensemble-setup";
+import { missingExporter } from "./exporter";
+import { idleElectionWarning } from "./idle-elections";
+import { quorumOf } from "./members";
+import { managedOptions } from "./pass-through";
+import { warnAboutFewVoters } from "./quorum";
+import type { ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
+import { riskySettings, ZooKeeperModel } from "./zookeeper-model";
+
+export function warnAboutSettings(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel): void {
+  const { operatingSystem } = ensemble.nodes;
+  warnAll(ensemble, riskySettings(model));
+  warnAll(ensemble, javaOptsWarnings(managedOptions(operatingSystem._isAdopted), model.javaOpts));
+
+  checkLater(ensemble, () => ({ warnings: [missingExporter(operatingSystem, model)] }));
+  if (ensemble.network !== undefined) {
+    checkLater(ensemble, () => ({ warnings: [idleElectionWarning(operatingSystem, model)] }));
+  }
+}
+
+export function warnAboutEnsemble(ensemble: ZooKeeperEnsemble, model: ZooKeeperModel, props: ZooKeeperEnsembleProps): void {
+  const { nodes } = ensemble;
+  const voters = model.voters.map(({ hostname }) => hostname);
+  warnAboutFewVoters(ensemble, "ZooKeeper member", { nodes, voters, quorum: quorumOf(voters.length) });
+  warnAboutDiscontinuedRepository(ensemble, packagesFor(nodes, props), nodes.operatingSystem);
+}
