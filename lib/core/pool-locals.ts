@@ -1,4 +1,6 @@
+import { withoutZoneAsTrigger, withZoneAsTrigger } from "./interface-trigger";
 import { mapTexts } from "./plain-object";
+import { isTextLocal, withoutTextLocals, withTextLocals } from "./text-locals";
 
 type Block = Readonly<Record<string, unknown>>;
 
@@ -16,6 +18,8 @@ const ALL_REFERENCE = /\blocal\.mesos_all_(\w+)-([\w-]+)/g;
 const EACH = "mesos_each_";
 const EACH_REFERENCE = /^\$\{local\.(mesos_each_[\w-]+)\}$/;
 const REDUCED = /^\$\{\{for key, value in \((.*)\) : key => \{[^{}]*\}\}\}$/s;
+
+const LONG_ARGUMENTS = ["user_data", "user_data_base64", "provisioner"];
 
 const ADDRESS = /(?<![\w.-])\w+\.[\w-]+/g;
 const INDEXED_ADDRESS = /(?<![\w.-])\w+\.[\w-]+(?=\[each\.key\])/g;
@@ -45,15 +49,18 @@ export function withPoolLocals<Json extends StackBlocks>(json: Json, addresses: 
     locals[localName(ALL, address)] = `\${${address}}`;
     return `local.${localName(ALL, address)}`;
   };
-  const resource = mapBlocks(json, (block, address) => {
+  const resource = mapBlocks(json, (original, address) => {
     if (!addresses.has(address)) {
-      return block;
+      return original;
     }
-    const { for_each: forEach, depends_on: dependsOn, lifecycle } = block;
+
+    const block = withZoneAsTrigger(original);
+    const { for_each: forEach, depends_on: dependsOn } = block;
     const result: Record<string, unknown> = mapTexts<Block>(block, (text) => text.replace(INDEXED_ADDRESS, throughLocal));
-    if (lifecycle !== undefined) {
-      // Terraform accepts only resources in replace_triggered_by.
-      result.lifecycle = lifecycle;
+    const triggers = (block.lifecycle as Block | undefined)?.replace_triggered_by;
+    if (triggers !== undefined) {
+      // Terraform accepts only resources here.
+      result.lifecycle = { ...(result.lifecycle as Block), replace_triggered_by: triggers };
     }
     if (dependsOn !== undefined) {
       result.depends_on = mapTexts(dependsOn, (text) => text.replace(/^\w+\.[\w-]+$/, throughLocal));
@@ -62,7 +69,7 @@ export function withPoolLocals<Json extends StackBlocks>(json: Json, addresses: 
       locals[localName(EACH, address)] = reduced(forEach.replace(ADDRESS, throughLocal), block);
       result.for_each = `\${local.${localName(EACH, address)}}`;
     }
-    return result;
+    return forEach === undefined ? result : withShortTexts(result, locals);
   });
   return { ...json, resource, locals };
 }
@@ -70,19 +77,28 @@ export function withPoolLocals<Json extends StackBlocks>(json: Json, addresses: 
 /** Reverts `withPoolLocals()`, for readers that follow the references between resources. */
 export function withoutPoolLocals<Json extends StackBlocks>(json: Json): Json {
   const all = Object.entries(json.locals ?? {});
-  const others = all.filter(([name]) => !name.startsWith(ALL) && !name.startsWith(EACH));
+  const others = all.filter(([name]) => !name.startsWith(ALL) && !name.startsWith(EACH) && !isTextLocal(name));
   if (others.length === all.length) {
     return json;
   }
   const original = (text: string) =>
     text.replace(EACH_REFERENCE, (_, name: string) => String(json.locals?.[name]).replace(REDUCED, "${$1}"));
-  const resource = mapBlocks(json, (block) => mapTexts<Block>(block, (text) => withDirectReferences(original(text))));
+  const reverted = (text: string) => withDirectReferences(original(withoutTextLocals(text, json.locals ?? {})));
+  const resource = mapBlocks(json, (block) => withoutZoneAsTrigger(mapTexts<Block>(block, reverted)));
   return { ...json, resource, locals: Object.fromEntries(others) };
 }
 
 /** Replaces each local that has all instances of a block with the address of that block. */
 export function withDirectReferences(text: string): string {
   return text.replace(ALL_REFERENCE, "$1.$2");
+}
+
+/** Moves the constant parts of a block's user data and scripts into locals. */
+function withShortTexts(block: Block, locals: Record<string, unknown>): Block {
+  // Destroy provisioners cannot read locals.
+  const canMove = (name: string) => block[name] !== undefined && !JSON.stringify(block[name]).includes('"when":');
+  const shortened = (name: string) => [name, mapTexts(block[name], (text) => withTextLocals(text, locals))];
+  return { ...block, ...Object.fromEntries(LONG_ARGUMENTS.filter(canMove).map(shortened)) };
 }
 
 /** Terraform copies the whole value of `for_each` for every instance, so this keeps only the attributes that the block reads. */

@@ -117,11 +117,12 @@ export class NodePool extends Construct implements INodes {
       lifecycle: { ignoreChanges: ["subnet_id"] },
     });
     const each = TerraformIterator.fromResources(networkInterface);
-    if (size > MAX_SMALL_POOL) {
+    const isLargePool = size > MAX_SMALL_POOL;
+    if (isLargePool) {
       referThroughLocals(this, each);
     }
     const privateIp = eachItem("value.private_ip");
-    aws.setMachines([new MachineResources(this, { aws, networkInterface, hostname: prefix, privateIp, tags, each })]);
+    aws.setMachines([new MachineResources(this, { aws, networkInterface, hostname: prefix, privateIp, tags, each, isLargePool })]);
     if (access === undefined && props.batchSize !== undefined) {
       throw new ConfigurationError(path, {
         what: "batchSize has no effect without access",

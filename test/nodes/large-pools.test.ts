@@ -47,10 +47,11 @@ function referencesBetweenLoops(stack: TerraformStack): string[] {
       .filter(([name, block]) => "for_each" in block && !name.includes("agentremoval"))
       .map(([name, block]) => ({ type, address: `${type}.${name}`, block })),
   );
+  const withoutAdvice = (value: unknown) => JSON.stringify(value).replace(/-replace='[^']*'/g, "");
   return loops.flatMap(({ type, address, block }) =>
     Object.entries(block).flatMap(([argument, value]) =>
       loops
-        .filter((other) => other.address !== address && JSON.stringify(value).includes(other.address))
+        .filter((other) => other.address !== address && withoutAdvice(value).includes(other.address))
         .map((other) => `${type}.${argument} -> ${other.type}`),
     ),
   );
@@ -61,14 +62,36 @@ describe("a large pool", () => {
     ["Systems Manager", access],
     ["SSH", MachineAccess.ssh({ privateKeyPath: "~/.ssh/key" })],
     ["no access", undefined],
-  ])("with %s has no reference between two blocks with for_each that a local can replace", (_, each) => {
+  ])("with %s has no reference between two blocks with for_each", (_, each) => {
     const { stack, pool } = cluster({ access: each, keyName: "operator" });
     pool._machines.aws?.machines[0].addToTargetGroup(stack, "arn");
-    expect(referencesBetweenLoops(stack)).toEqual([
-      "aws_instance.lifecycle -> aws_network_interface",
-      "aws_instance.lifecycle -> aws_ebs_volume",
-    ]);
+    expect(referencesBetweenLoops(stack)).toEqual([]);
     expect(cycleIn(stack)).toBeUndefined();
+  });
+
+  test.each([
+    ["availability_zone", "eu-west-1a"],
+    ["lifecycle.ignore_changes", "all"],
+  ])("keeps the trigger of its interfaces if %s is overridden", (name, value) => {
+    const { stack, instance } = cluster();
+    instance.addOverride(name, value);
+    expect(referencesBetweenLoops(stack)).toEqual(["aws_instance.lifecycle -> aws_network_interface"]);
+  });
+
+  test("has its user data and its scripts in locals", () => {
+    const { resource } = Synthesized.of(cluster().stack).json;
+    const blocks = Object.values({ ...resource.aws_instance, ...resource.null_resource }).filter((block) => "for_each" in block);
+    const lengths = blocks.map((block) => JSON.stringify(block.user_data_base64 ?? block.provisioner).length);
+
+    expect(lengths).toHaveLength(7);
+    expect(Math.max(...lengths)).toBeLessThan(2000);
+  });
+
+  test("keeps the text of a destroy provisioner, which cannot read locals", () => {
+    const { stack, instance } = cluster();
+    const provisioner = [{ "local-exec": { when: "destroy", command: "true; ".repeat(100) } }];
+    instance.addOverride("provisioner", provisioner);
+    expect(Synthesized.of(stack).json.resource.aws_instance[instance.friendlyUniqueId].provisioner).toEqual(provisioner);
   });
 
   test("iterates over locals with only the attributes that each block reads", () => {

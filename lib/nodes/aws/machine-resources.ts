@@ -21,6 +21,7 @@ import { zoneOf } from "./location";
 import { INSTANCE_IGNORE_CHANGES, instanceArguments, instanceDigestInput, rootDisk } from "./machine-spec";
 import { BootRecord } from "./pending-configuration";
 import { UserData } from "./user-data";
+import { refuseVolumeAlone, replaceWithVolume } from "./volume-replacement";
 
 export interface MachineResourcesProps {
   readonly aws: AwsMachines;
@@ -33,6 +34,7 @@ export interface MachineResourcesProps {
   readonly tags: Record<string, string>;
   /** Iterator over the interfaces of a pool. */
   readonly each?: ResourceTerraformIterator;
+  readonly isLargePool?: boolean;
 }
 
 /** A data volume of a machine, or of each machine in a pool. */
@@ -198,10 +200,6 @@ export class MachineResources implements Machine {
       // The final snapshot gets the same tags.
       tags: { ...tags, Name: `${tags.Name} ${name}`, ...aws.volumes.backupTags(name, kmsKeyId) },
     });
-    // EC2 cannot delete an attached volume, so replacing only the volume would wait for its whole timeout.
-    const trigger = `${terraformAddress(volume)}${each === undefined ? "" : "[each.key]"}.id`;
-    const { lifecycle } = instance;
-    instance.lifecycle = { ...lifecycle, replaceTriggeredBy: [...(lifecycle?.replaceTriggeredBy ?? []), trigger] };
     reportFinalSnapshot(volume, request);
     const instances = each && TerraformIterator.fromResources(instance);
     const volumeId = each === undefined ? volume.id : Token.asString(ref(`${volume.fqn}[each.key].id`));
@@ -214,6 +212,13 @@ export class MachineResources implements Machine {
       skipDestroy: true,
       lifecycle: { ignoreChanges: ["device_name"] },
     });
+
+    if (this.props.isLargePool === true) {
+      refuseVolumeAlone(scope.node.path, { name, instance, volume, attachment });
+    } else {
+      replaceWithVolume(instance, volume);
+    }
+
     // A boot waits for its volumes without a time limit.
     if (this.bootStep !== undefined) {
       addDependency(this.bootStep, [attachment]);
