@@ -122,7 +122,9 @@ export class NodePool extends Construct implements INodes {
       referThroughLocals(this, each);
     }
     const privateIp = eachItem("value.private_ip");
-    aws.setMachines([new MachineResources(this, { aws, networkInterface, hostname: prefix, privateIp, tags, each, isLargePool })]);
+    aws.setMachines([
+      new MachineResources(this, { aws, networkInterface, hostname: prefix, privateIp, tags, each, isLargePool }),
+    ]);
     if (access === undefined && props.batchSize !== undefined) {
       throw new ConfigurationError(path, {
         what: "batchSize has no effect without access",

@@ -3,7 +3,7 @@ import { TerraformStack } from "../../core/terraform";
 import { warn } from "../../core/warnings";
 import { INodes } from "../../nodes/nodes";
 
-/** Up to this number, a plan takes about twice as long as that of a hand-written loop. See docs/development/benchmarks.md. */
+/** Plans are measured up to this number. See docs/development/benchmarks.md. */
 const MEASURED_AGENTS = 300;
 
 /** The agents of each stack that have their own Terraform resources. */

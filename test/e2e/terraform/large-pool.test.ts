@@ -54,7 +54,8 @@ describeWithAws("a deployed large pool", (aws) => {
   afterAll(() => rmSync(folder, { recursive: true }));
 
   test("keeps the machines that it had as a small pool", async () => {
-    expect(await terraform.apply()).toMatch(/Apply complete! .* 0 destroyed/);
+    expect(await terraform.apply()).not.toMatch(/^aws_\S+: Destroying/m);
+    expect(aws().machines()).toHaveLength(MAX_SMALL_POOL + 2);
   });
 
   test("refuses to replace only a volume", async () => {
