@@ -17,6 +17,7 @@ const { synthesized } = require("./synthesized");
  * @type {Record<string, { what: string, stacks: Array<["pool" | "loop" | "hosts", number]>, time: number, memory?: number, isDeployed?: boolean }>}
  */
 const CASES = {
+  100: { what: "first plan, 100 agents against a loop", ...poolOf(100) },
   300: { what: "first plan, 300 agents against a loop", ...poolOf(300) },
   1000: { what: "first plan, 1,000 agents against a loop", ...poolOf(1000) },
   unchanged: { what: "plan without changes, 300 agents against a loop", ...poolOf(300), isDeployed: true },
