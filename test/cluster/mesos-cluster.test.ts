@@ -10,7 +10,7 @@ import { asCommandsRead } from "../support/reference/examples";
 import { newCluster, PAGER, warningIds } from "./clusters";
 
 const resourcesIn = (output: Synthesized, type: string, path: string) =>
-  Object.entries(output.resources(type)).flatMap(([each, resource]) => (each.startsWith(`${path}/`) ? resource : []));
+  Object.entries(output.resources(type)).flatMap(([each, resource]) => (each.startsWith(`${path}/`) ? [resource] : []));
 
 describe("the defaults", () => {
   const { stack, cluster } = newCluster();

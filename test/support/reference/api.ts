@@ -28,6 +28,8 @@ export interface ApiType extends Member {
   readonly members?: readonly Member[];
 }
 
+export const CLUSTER = "MesosCluster";
+
 export const isConstruct = ({ base }: ApiType) => base === "constructs.Construct";
 
 /** The public types, and how they refer to each other. */
@@ -47,6 +49,14 @@ export class Api {
 
   public parentsOf({ interfaces = [] }: ApiType): ApiType[] {
     return interfaces.flatMap((fqn) => (fqn in this.types ? [this.types[fqn], ...this.parentsOf(this.types[fqn])] : []));
+  }
+
+  /** The construct that a cluster creates from these options. */
+  public partFor(options: ApiType): ApiType | undefined {
+    const shared = options.name.startsWith("Cluster") ? this.parentsOf(options)[0] : options;
+    return this.usedBy(this.types[`mesos-constructs.${CLUSTER}`]).includes(options)
+      ? this.all.filter(isConstruct).find((each) => this.parentsOf(this.propsOf(each)).includes(shared))
+      : undefined;
   }
 
   /** Own and inherited properties, without the inherited options of machines. */

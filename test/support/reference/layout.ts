@@ -1,5 +1,5 @@
 import { dirname } from "path";
-import { Api, ApiType, isConstruct } from "./api";
+import { Api, ApiType, CLUSTER, isConstruct } from "./api";
 
 /** Pages for types that several constructs use. A type belongs to the first subject that matches its source file. */
 export const SUBJECTS = [
@@ -48,7 +48,9 @@ export class Layout {
       types: this.reachedFrom(type),
     }));
     for (const type of described.filter((each) => !this.pages.has(each))) {
-      const users = reaches.filter(({ types }) => types.has(type)).map(({ page }) => page);
+      const reaching = reaches.filter(({ types }) => types.has(type)).map(({ page }) => page);
+      // A cluster takes the options of all parts, whose types stay on their pages.
+      const users = reaching.length > 1 ? reaching.filter((page) => page !== CLUSTER) : reaching;
       // Classes of constants, such as JenkinsPlugins, are not the type of any property, so use the constructs in their folder.
       const neighbors = constructs.filter((each) => folderOf(each) === folderOf(type)).map(({ name }) => name);
       const [only, ...others] = new Set(users.length > 0 ? users : neighbors);

@@ -15,7 +15,28 @@ export class Tables {
   ) {}
 
   public of(type: ApiType): string {
+    const part = this.api.partFor(type);
+    if (part !== undefined) {
+      return this.optionsOfPart(type, part);
+    }
     return type.datatype ? this.options(type) : this.members(type);
+  }
+
+  /** Lists only what differs from the part's own page. */
+  private optionsOfPart(type: ApiType, part: ApiType): string {
+    const { api } = this;
+    const props = api.propsOf(part);
+    const [own, ofPart] = [type, props].map((each) => api.propertiesOf(each));
+    const [hasMachines, partHasMachines] = [type, props].map((each) => api.parentsOf(each).includes(api.machineOptions));
+
+    const missing = [
+      ...ofPart.filter(({ name }) => !own.some((each) => each.name === name)).map(({ name }) => `\`${name}\``),
+      ...(partHasMachines && !hasMachines ? ["the options of machines"] : []),
+    ];
+    return blocks(
+      `Accepts the properties of ${this.layout.linkTo(part)}, except for ${new Intl.ListFormat("en").format(missing)}.`,
+      this.options({ ...type, interfaces: [], properties: own.filter((each) => !ofPart.includes(each)) }),
+    );
   }
 
   /** The properties that users set, with required ones first. */
