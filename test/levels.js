@@ -224,6 +224,7 @@ const FULL = [
   // Machines and applies.
   "e2e/terraform/edits/all",
   "e2e/machines/acceptance",
+  "e2e/machines/init",
   "e2e/machines/first-deployment",
   "e2e/machines/reconfigure",
   "e2e/machines/move",
@@ -269,6 +270,7 @@ const NEEDS_VARIABLES = {
   "monitoring/real-telegraf": ["TELEGRAF"],
   "e2e/machines/acceptance": ["MESOS_DEBS", "DCOS_INSTALLER", "TELEGRAF"],
   "e2e/machines/database": ["MESOS_DEBS", "DCOS_INSTALLER"],
+  "e2e/machines/init": ["MESOS_DEBS", "DCOS_INSTALLER"],
   "e2e/machines/monitoring": ["MESOS_DEBS", "DCOS_INSTALLER", "TELEGRAF"],
   "e2e/machines/jenkins": ["MESOS_DEBS", "JENKINS_FILES"],
   "e2e/machines/real-platform": ["MESOS_DEBS", "DCOS_INSTALLER"],
