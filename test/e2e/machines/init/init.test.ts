@@ -50,6 +50,12 @@ describeMachines("the project from init, with real Mesos, Marathon, and Traefik"
     );
   });
 
+  test("keeps the addresses of its web UIs", async () => {
+    const overview = await project.local("list");
+    expect(overview.match(/^UI of \w+ +http/gm)).toHaveLength(3);
+    expect(await project.local("list")).toBe(overview);
+  });
+
   test("loses no request in a good release", () =>
     expectNoLoss("a release", async (answers) => {
       const release = String(Date.now());
