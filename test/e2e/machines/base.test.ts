@@ -13,7 +13,7 @@ describeMachines("the root file system that machines boot from", () => {
   test("has a container to boot in", async () => {
     const found = await engine();
     const words = await emulatorArguments(found, ["--rm", "--network=none"], ["ls", "/run/netns"]);
-    expect(await found.run(...words)).toBe("internet\nrouter");
+    expect(await found.run(...words)).toBe("balancers\ninternet\nrouter");
   });
 
   test("gets a layer with the packages that most machines need", async () => {
