@@ -30,7 +30,7 @@ import { nameFromId } from "./names";
  * Run `mesos-constructs create-secrets` before the first deployment, and after you add a part. In a project from `init`, `npm run deploy` does.
  *
  * @example
- * const cluster = new MesosCluster(stack, "Cluster", { name: "prod" });
+ * const cluster = new MesosCluster(stack, "Cluster", { name: "prod", alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"] });
  * cluster.addApplication("Shop", { image: "nginx:1.27", port: 80, healthCheckPath: "/" });
  */
 export class MesosCluster extends Construct {
