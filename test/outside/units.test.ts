@@ -161,7 +161,7 @@ describeUnless(missingSystemdAnalyze, "systemd-analyze", () => {
   });
 
   test("fails when a service loses a setting", () => {
-    const { files } = kinds.find(({ name }) => name === "production/zk-1") as (typeof kinds)[number];
+    const { files } = kinds.find(({ name }) => name === "production/prod-master-1") as (typeof kinds)[number];
     const weaker = files.map(({ path, content }) => ({
       path,
       content: content.replace("SystemCallFilter=@system-service\n", ""),

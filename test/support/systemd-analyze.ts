@@ -34,7 +34,8 @@ export function unitComplaints(files: ReadonlyArray<{ readonly path: string; rea
         write(command.split(" ")[0].replace(/^[-@:+!]+/, ""), "#!/bin/sh\n", 0o755);
       }
     }
-    const units = files.map(({ path }) => basename(path)).filter((name) => !name.endsWith(".conf"));
+    // A scope exists only at run time, so systemd loads none from a file.
+    const units = files.map(({ path }) => basename(path)).filter((name) => !/\.(conf|scope)$/.test(name));
     const { status, stderr } = spawnSync("systemd-analyze", [`--root=${root}`, "verify", ...units], { encoding: "utf8" });
     return status === 0 ? stderr : `status ${status}: ${stderr}`;
   });
