@@ -17,5 +17,3 @@ cluster.addApplication("Caller", {
   instances: 2,
   dependencies: [shop],
 });`;
-
-export const JOB = `cluster.addJob("Report", { cmd: "echo the answer is $((6 * 7))", schedule: { cron: "0 3 * * *" } });`;

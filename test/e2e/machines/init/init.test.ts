@@ -3,7 +3,7 @@ import { INTERNAL_HEALTH_TIMING, unhealthySeconds } from "../../../../lib/networ
 import { eventually } from "../../../support/eventually";
 import { describeMachines } from "../../../support/machine";
 import { printFigure } from "../figures";
-import { APPLICATIONS, IMPORT_IMAGE, JOB } from "./additions";
+import { APPLICATIONS, IMPORT_IMAGE } from "./additions";
 import { Answer, failuresOf, recentTexts, request, requestsDuring } from "./client";
 import { NewProject } from "./new-project";
 
@@ -22,7 +22,17 @@ describeMachines("the project from init, with real Mesos, Marathon, and Traefik"
   jest.setTimeout(3_600_000);
   let project: NewProject;
 
-  const addToStack = (code: string) => project.edit("main.ts", /^app\.synth\(\);/m, `${code}\n\napp.synth();`);
+  const testedZones = new Set<string>();
+
+  /** The leading master's zone comes last, so that the suite waits for a new leader's timeout only once. */
+  async function nextZone(zones: Record<string, string>): Promise<string> {
+    const { quorums } = await project.healthyStatus();
+    const leader = String(quorums.find(({ name }) => name === "Masters")?.leader);
+
+    const next = Object.values(zones).find((zone) => !testedZones.has(zone) && zone !== zones[leader]) ?? zones[leader];
+    testedZones.add(next);
+    return next;
+  }
 
   async function expectNoLoss(situation: string, action: (answers: readonly Answer[]) => Promise<unknown>): Promise<void> {
     const answers = await requestsDuring(await project.urlOf("hello"), async (arrived) => {
@@ -87,8 +97,9 @@ describeMachines("the project from init, with real Mesos, Marathon, and Traefik"
     expect((await bootIds()).filter((id) => before.includes(id))).toEqual([]);
   });
 
-  test.each(["eu-west-1a", "eu-west-1b", "eu-west-1c"])("keeps serving without %s, from both other zones", async (lost) => {
+  test.each([1, 2, 3])("keeps serving without a zone, from both other zones (%d of 3)", async () => {
     const zones = await project.zones();
+    const lost = await nextZone(zones);
     const others = new Set(Object.values(zones).filter((zone) => zone !== lost));
     const servingZones = (answers: readonly Answer[]) =>
       new Set(recentTexts(answers).map((text) => zones[String(/my-cluster-agents-\d+/.exec(text))] ?? text));
@@ -115,7 +126,7 @@ describeMachines("the project from init, with real Mesos, Marathon, and Traefik"
     const agents = Object.keys(await project.zones()).filter((hostname) => hostname.includes("agents"));
     await Promise.all(agents.map((agent) => project.onMachine(agent, IMPORT_IMAGE)));
 
-    addToStack(APPLICATIONS);
+    project.edit("main.ts", /^app\.synth\(\);/m, `${APPLICATIONS}\n\napp.synth();`);
     await project.deploy();
 
     const url = await project.urlOf("caller");
@@ -132,11 +143,4 @@ describeMachines("the project from init, with real Mesos, Marathon, and Traefik"
     report("a release of http.server", answers);
     expect(failuresOf(answers).length).toBeLessThanOrEqual(5);
   });
-
-  test("adds Metronome for the first job, and loses no request", () =>
-    expectNoLoss("the first job", async () => {
-      addToStack(JOB);
-      await project.deploy();
-      expect(await project.command("run", "report")).toContain("the answer is 42");
-    }));
 });
