@@ -102,6 +102,10 @@ export const MISTAKES: Readonly<Record<string, Mistakes>> = {
       "flags.isolation": "cgroups/cpu",
     },
   },
+  MesosCluster: {
+    valid: () => ({ name: "prod", trial: true }),
+    wrong: { name: 1, trial: "yes", cidrBlock: 16, alarmActions: "pager" },
+  },
   MesosFramework: {
     valid: (fixtures) => ({ ...masters(fixtures), command: ["/usr/bin/scheduler"] }),
     wrong: { command: "/usr/bin/scheduler", port: "8080", role: 1 },
@@ -113,10 +117,6 @@ export const MISTAKES: Readonly<Record<string, Mistakes>> = {
   MesosMaintenance: {
     valid: (fixtures) => ({ ...withAgents(fixtures), windows: [{ machines: ["agents-0001"], start: "2030-01-01T00:00:00Z" }] }),
     wrong: { "windows.0.start": 1, "windows.0.duration": 60, "windows.0.down": "yes" },
-  },
-  MesosCluster: {
-    valid: () => ({ name: "prod", trial: true }),
-    wrong: { name: 1, trial: "yes", cidrBlock: 16, alarmActions: "pager" },
   },
   MesosMasters: {
     valid: (fixtures) => ({ ...network(fixtures), zooKeeper: fixtures.of("IZooKeeperEnsemble"), size: 1 }),
