@@ -1,4 +1,4 @@
-import { Duration, MarathonPod, SynthesizedCluster, TraefikDiscovery, TraefikDiscoveryProps } from "../../lib";
+import { Duration, MarathonPod, SynthesizedCluster, TraefikDiscovery, TraefikDiscoveryProps, Warnings } from "../../lib";
 import { deployed } from "../marathon/files/loading";
 import { Synthesized, warnings } from "../support/cluster";
 import { Application, PUBLIC_HTTPS, published } from "./published";
@@ -10,6 +10,7 @@ const R = "traefik.http.routers";
 function warningsOf(applications: Application[], props: Partial<TraefikDiscoveryProps> = {}): string {
   const { stack } = published(applications, { publicHttps: PUBLIC_HTTPS, ...props });
   stack.runAllValidations();
+  Warnings.of(stack).acknowledge("not-enough-resources");
   return warnings(stack)
     .filter((text) => /^test\/(App|Traefik)/.test(text))
     .join("\n");
