@@ -74,6 +74,21 @@ export const ACCEPTED_IN_PLANS: readonly Accepted[] = [
     ["CKV2_AWS_61", "Terraform deletes the objects that no machine needs any more."],
     ["CKV2_AWS_62", "Nothing has to react to a new object."],
   ].map(([finding, reason]) => ({ finding, at: /: aws_s3_bucket\.\S*_storedfiles_bucket_/, reason })),
+  ...[
+    ["CKV_AWS_91", "A Network Load Balancer logs only TLS listeners, and this one passes TCP on."],
+    ["CKV_AWS_150", "The load balancer has no data, and the protection would stop every destroy."],
+    ["CKV2_AWS_20", "The internal load balancer passes TCP on, and cannot redirect. `https` of Traefik adds TLS."],
+  ].map(([finding, reason]) => ({ finding, at: /: aws_lb\.(Cluster_)?Traefik_LoadBalancer_/, reason })),
+  {
+    finding: "CKV_AWS_26",
+    at: /^production: aws_sns_topic\.Pager/,
+    reason: "Alarms contain no secrets, and CloudWatch cannot publish to a topic with the key that AWS manages.",
+  },
+  {
+    finding: "CKV2_AWS_34",
+    at: /: aws_ssm_parameter\.mesos_constructs_record_/,
+    reason: "The record of a stack has only paths, names, and digests, which plans must compare.",
+  },
   {
     finding: "CKV2_AWS_38",
     at: /: aws_route53_zone\.PublicZone$/,
@@ -103,6 +118,11 @@ export const ACCEPTED_WILDCARDS: readonly Accepted[] = [
       reason: "The machines of a pool share one role. The pattern stands for their numbers.",
     })),
   ),
+  ...["certificate", "private-key"].map((file) => ({
+    finding: `Deny NotResource arn:aws:ssm:eu-west-1:ACCOUNT:parameter/platform/mesos/tls/agents-????.mesos.example.internal/telegraf/${file}`,
+    at: /^platform: \S+Agents_Nodes_secrets_/,
+    reason: "The same holds for the certificates with which Telegraf serves Prometheus.",
+  })),
   {
     finding: "Allow Resource *",
     at: /^arn:aws:iam::aws:policy\/AmazonSSMManagedInstanceCore$/,
@@ -137,17 +157,7 @@ export const ACCEPTED_WILDCARDS: readonly Accepted[] = [
   })),
   {
     finding: "Allow Resource *",
-    at: /^company: aws_iam_role_policy\.Cluster_Agents_Nodes_permissions_/,
-    reason: "ecr:GetAuthorizationToken has no resources.",
-  },
-  {
-    finding: "Allow Resource arn:aws:ecr:eu-west-1:ACCOUNT:repository/platform/*",
-    at: /^company: aws_iam_role_policy\.Cluster_Agents_Nodes_permissions_/,
-    reason: "The example lets its agents pull from all repositories with this prefix.",
-  },
-  {
-    finding: "Allow Resource *",
-    at: /^platform: aws_iam_role_policy\.Agents_Nodes_permissions_/,
+    at: /^platform: \S+\.Agents_Nodes_permissions_|^composed\/open-monitoring: \S+\.Nodes_permissions_|Traefik_Nodes_permissions_/,
     reason: "cloudwatch:PutMetricData knows no resources; a condition keeps the machines to the namespace of the metrics.",
   },
 ];

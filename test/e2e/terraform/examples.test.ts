@@ -175,12 +175,14 @@ describeWithAws("the example", (aws) => {
     const hostnames = Object.fromEntries(
       instances.map(({ id, tags }) => [id, (tags as Record<string, string>).Name.split(".")[0]]),
     ) as Record<string, string>;
-    // Besides, a master is asked about agents, for the quota and the application.
-    const updated = [...new Set(toldMachines.map((id) => hostnames[id]))];
-    expect(updated).toHaveLength(15);
-    // The open cluster does not wait for the closed one.
-    expect(updated.filter((name) => !name.startsWith("ci-")).slice(0, 3)).toEqual(["master-1", "master-2", "master-3"]);
-    const agents = updated.filter((name) => name.startsWith("agents-"));
+    const told = toldMachines.map((id) => hostnames[id]);
+    expect(new Set(told).size).toBe(15);
+
+    // A machine's first step only waits for its boot. The open cluster does not wait for the closed one.
+    const updated = new Set(told.filter((name, index) => told.indexOf(name) < index && !name.startsWith("ci-")));
+    expect([...updated].slice(0, 3)).toEqual(["master-1", "master-2", "master-3"]);
+
+    const agents = told.filter((name, index) => name.startsWith("agents-") && told.lastIndexOf(name) === index);
     const batches = [0, 2, 4].map((first) => agents.slice(first, first + 2).sort());
     expect(batches.map((batch) => batch.join(" "))).toEqual([
       "agents-0001 agents-0002",
@@ -236,9 +238,14 @@ describeWithAws("the example", (aws) => {
       expect(all.map(({ name }) => name)).toEqual(expect.arrayContaining(Object.keys(EXAMPLES)));
     });
 
-    test("pass the gate of review", () => {
+    test("pass the gate of review, except for a new zone in a company's domain", () => {
       const risky = all.filter(({ name, plan }) => risksOf(reviewOf(name, JSON.parse(plan), {})).length > 0);
-      expect(risky.map(({ name }) => name)).toEqual([]);
+      expect(risky.map(({ name }) => name)).toEqual(["company"]);
+
+      // A private zone under a public domain could hide names from the other machines of an existing VPC.
+      const review = reviewOf("company", JSON.parse(risky[0].plan), {});
+      expect(risksOf(review)).toEqual(["unknown"]);
+      expect(review.resources.filter(({ isUnknown }) => isUnknown).map(({ type }) => type)).toEqual(["aws_route53_zone"]);
     });
 
     test("have only accepted checkov findings", () => {
