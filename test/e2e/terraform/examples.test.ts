@@ -178,9 +178,11 @@ describeWithAws("the example", (aws) => {
     const told = toldMachines.map((id) => hostnames[id]);
     expect(new Set(told).size).toBe(15);
 
-    // A machine's first step only waits for its boot. The open cluster does not wait for the closed one.
-    const updated = new Set(told.filter((name, index) => told.indexOf(name) < index && !name.startsWith("ci-")));
-    expect([...updated].slice(0, 3)).toEqual(["master-1", "master-2", "master-3"]);
+    // The boots come first, in any order, and a step can have several commands. A second round updates a leader that has waited.
+    const masters = told.filter((name) => name.startsWith("master-"));
+    const turns = masters.filter((name, index) => name !== masters[index - 1]);
+    expect(turns.join(" ")).toContain("master-1 master-2 master-3 master-1 master-2");
+    expect(told.lastIndexOf("master-3")).toBeLessThan(told.lastIndexOf("agents-0001"));
 
     const agents = told.filter((name, index) => name.startsWith("agents-") && told.lastIndexOf(name) === index);
     const batches = [0, 2, 4].map((first) => agents.slice(first, first + 2).sort());
