@@ -6,7 +6,7 @@ import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { MesosClusterProps } from "./mesos-cluster-props";
 
-/** Host names begin with it, and need room for their part and their number. */
+/** Host names begin with the cluster's name, and need room for a suffix such as `-agents-0001`. */
 const NAME = literal(
   text(
     /^[a-z]([a-z0-9-]{0,22}[a-z0-9])?$/,

@@ -9,7 +9,7 @@ const LETTERS: Readonly<Record<string, string | undefined>> = {
   "cn-north-1": "abd",
 };
 
-/** Each account has two of its zones, with letters that differ between accounts. */
+/** Each account has only two of this region's zones, with letters that differ between accounts. */
 const SMALL_REGION = "us-west-1";
 
 /** Three zones in the region of a stack. They must be literals, because they become construct IDs and parts of certificates. */

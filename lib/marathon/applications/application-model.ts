@@ -17,7 +17,7 @@ import { ReleaseDefaults, releaseDefaults, Resilience, spreadOverZones, withResi
 import { withRouteLabels } from "./route-labels";
 import { resolveRoutes, resolveTcpRoutes } from "./route-model";
 import { addressVariables, TcpAddress } from "./tcp-routes";
-import { applicationWorkload, Workload } from "./workload";
+import { applicationWorkload, hasLastingVolume, isPinnedByVolume, Workload } from "./workload";
 
 /** What the JSON of an application depends on. */
 export interface MarathonCapabilities {
@@ -270,7 +270,7 @@ function upgradeStrategy(writer: DefinitionWriter, options: MarathonApplicationO
     }
     return { minimumHealthCapacity: 0, maximumOverCapacity: 0 };
   }
-  const persists = container?.volumes?.some(({ persistent, external }) => (persistent ?? external) !== undefined) === true;
+  const persists = hasLastingVolume(container);
   if (given === undefined && !persists) {
     return undefined;
   }
@@ -287,7 +287,7 @@ function upgradeStrategy(writer: DefinitionWriter, options: MarathonApplicationO
 
 /** Writes the strategy of applications with persistent volumes, because Marathon has a different default for them. */
 function unreachableStrategy(writer: DefinitionWriter, { unreachableStrategy: given, container }: MarathonApplicationOptions) {
-  const isPinned = container?.volumes?.some(({ persistent }) => persistent !== undefined) === true;
+  const isPinned = isPinnedByVolume(container);
   const hasDisabled = ">=1.4.2";
   if (given === undefined) {
     return isPinned && writer.supports(hasDisabled) ? "disabled" : undefined;

@@ -136,7 +136,7 @@ export function deploy(
   const { path } = scope.node;
   const extraSeconds = Math.max(0, ...parts.map(({ release }) => release?.extraSeconds ?? 0));
   const seconds = wholeSeconds(path, "timeout", timeout) ?? DEFAULT_SECONDS + extraSeconds;
-  const rollsBack = rollback ?? (parts.length > 0 && parts.every(({ release }) => release?.rollback));
+  const rollsBack = rollback ?? parts.every(({ release }) => release?.rollback);
   const common = { kind, id, force, ...(removalPolicy === RemovalPolicy.DESTROY && { destroys: true }) };
   const rules = kind === "pods" ? POD_CATALOGUE.comparison(version) : comparison(version, api.servicePorts);
   const scaled = parts.filter((part) => part.autoscaled ?? autoscaled).map((part) => part.id);

@@ -11,7 +11,7 @@ import type { ApplicationModel } from "./application-model";
 import { MarathonApplicationOptions, MarathonUpgradeStrategy } from "./application-options";
 import { MarathonConstraint } from "./constraint";
 import { MarathonHealthCheckProtocol, MarathonPortProtocol } from "./field-types";
-import { Workload } from "./workload";
+import { hasLastingVolume, isPinnedByVolume, Workload } from "./workload";
 
 /** What the defaults of `resilientApplications` must know about the cluster. */
 export interface Resilience {
@@ -38,12 +38,12 @@ const CHECKED_BY_MARATHON: readonly unknown[] = [
 /** Mesos has no value for "never", and kills at the first failure with 0. */
 const MOST_FAILURES = 2 ** 31 - 1;
 
-/** The default strategy replaces any application in fewer steps. */
+/** Limits the default timeout of a release. The default strategy needs fewer steps for any number of instances. */
 const MOST_STEPS = 20;
 
 /** Adds the defaults that do not depend on the agents. */
 export function withResilientDefaults(options: Options): Options {
-  const isPinned = options.container?.volumes?.some(({ persistent }) => persistent !== undefined) === true;
+  const isPinned = isPinnedByVolume(options.container);
   const keepDisks = [MarathonConstraint.unlike("hostname", ANY_EC2_NAME), MarathonConstraint.unlike(STORE_ATTRIBUTE, "true")];
   const { constraints = [] } = options;
   const missing = keepDisks.filter((added) => !constraints.some((own) => JSON.stringify(own) === JSON.stringify(added)));
@@ -61,8 +61,7 @@ export function withResilientDefaults(options: Options): Options {
 }
 
 function keepsData(options: MarathonApplicationOptions): boolean {
-  const { volumes = [] } = options.container ?? {};
-  return volumes.some(({ persistent, external }) => (persistent ?? external) !== undefined) || keepsDataOnAgent(options);
+  return hasLastingVolume(options.container) || keepsDataOnAgent(options);
 }
 
 /** An application that can run on any agent writes only logs or caches to its agent's folders. */

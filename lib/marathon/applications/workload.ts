@@ -115,3 +115,13 @@ function isolatorsOf({ volumes = [], linuxInfo = {} }: MarathonContainer): Neede
     "namespaces/ipc": (linuxInfo.ipcMode ?? linuxInfo.shmSize) !== undefined,
   });
 }
+
+/** Whether a persistent volume ties a container to its agent. */
+export function isPinnedByVolume({ volumes = [] }: MarathonContainer = {}): boolean {
+  return volumes.some(({ persistent }) => persistent !== undefined);
+}
+
+/** Whether a container has a persistent or an external volume, which outlasts its task. */
+export function hasLastingVolume({ volumes = [] }: MarathonContainer = {}): boolean {
+  return volumes.some(({ persistent, external }) => (persistent ?? external) !== undefined);
+}
