@@ -52,6 +52,7 @@ class Program {
     ["TerraformStack", "cdktf"],
   ]);
   statements = [];
+  ids = new Set();
 
   constructor(known) {
     this.known = known;
@@ -74,7 +75,7 @@ class Program {
     this.statements.push(statement);
   }
 
-  create(address, id, { for_each: forEach, depends_on: dependsOn = [], ...config }) {
+  create(address, id, { for_each: forEach, depends_on: dependsOn = [], provisioner, ...config }) {
     const variable = variableOf(address);
     const each = `each_of_${variable}`;
     const properties = Object.entries(config).map(([name, value]) => this.property(name, value, each));
@@ -85,7 +86,17 @@ class Program {
     if (dependsOn.length > 0) {
       properties.push(`dependsOn: [${dependsOn.map(variableOf).join(", ")}]`);
     }
-    this.add(`const ${variable} = new ${this.classOf(address)}(this, "${id}", { ${properties.join(", ")} });`);
+
+    // Resources of different types can share a name in Terraform, but not a construct ID.
+    const constructId = this.ids.has(id) ? variable : id;
+    this.ids.add(id);
+    this.add(`const ${variable} = new ${this.classOf(address)}(this, "${constructId}", { ${properties.join(", ")} });`);
+    if (constructId !== id) {
+      this.add(`${variable}.overrideLogicalId("${id}");`);
+    }
+    if (provisioner !== undefined) {
+      this.add(`${variable}.addOverride("provisioner", ${JSON.stringify(provisioner)});`);
+    }
   }
 
   classOf(address) {

@@ -9,6 +9,11 @@ class TerraformData extends TerraformResource {
     this.attributes = { input, triggers_replace: triggersReplace };
   }
 
+  /** @returns {string} */
+  get id() {
+    return this.getStringAttribute("id");
+  }
+
   synthesizeAttributes() {
     return this.attributes;
   }
