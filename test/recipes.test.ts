@@ -65,7 +65,7 @@ const PROOFS: Readonly<Record<string, readonly string[]>> = {
   "5.11": ["test/mesos/containers/sysdig.test.ts"],
   "6.1": ["test/marathon/marathon-service.test.ts"],
   "6.2": ["test/marathon/marathon-service.test.ts"],
-  "6.3": ["test/marathon/applications/deploy.integ.test.ts", "test/marathon/applications/trouble.long.test.ts"],
+  "6.3": ["test/marathon/applications/deploy.integ.test.ts", "test/marathon/applications/trouble.integ.test.ts"],
   "6.4": ["test/marathon/applications/definitions.test.ts"],
   "6.5": ["test/traefik/traefik-discovery.test.ts", "test/e2e/machines/discovery.test.ts"],
   "6.6": ["test/marathon/marathon-secrets.integ.test.ts"],
