@@ -74,7 +74,8 @@ describeWithAws("the descriptions in an applied stack", (aws) => {
         .map(([, { id, tags }]) => ({ id, words: (tags as { Name: string }).Name.split(" ") }))
         .filter(({ words: [fqdn] }) => fqdn.startsWith(`${name}.`))
         .map(({ id, words: [, roleName] }) => ({ id, roleName }));
-      const machine = deployed.of({ instanceId: instance?.id, instance, hostname: name, address: privateIp, volumes } as never);
+      const { id: instanceId, availability_zone: zone } = instance ?? {};
+      const machine = deployed.of({ instanceId, zone, hostname: name, address: privateIp, volumes } as never);
       expect(Object.fromEntries(machine.files.map(({ path, content }) => [path, content?.toString()]))).toEqual(
         Object.fromEntries(files.map(({ path, content }) => [path, content])),
       );

@@ -30,12 +30,17 @@ function platformJson(): { resource: Blocks; data: Blocks } {
     cidrBlock: "10.20.0.0/20",
     secondaryCidrBlocks: ["100.64.0.0/16"],
     availabilityZones: ["eu-west-1a", "eu-west-1b"],
+    sharedPtrDomain: "example.internal",
   });
   const nodes = new mesos.NodeGroup(stack, "Nodes", { network, size: 1, instanceType: "m6i.xlarge" });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { nodes });
   const security = mesos.ClusterSecurity.closed({ parameters: "/production/mesos" });
   const masters = new mesos.MesosMasters(stack, "Masters", { nodes, zooKeeper, security });
-  const pool = new mesos.MesosAgentPool(stack, "Agents", { masters, scaling: mesos.AgentScaling.between(1, 2) });
+  const schedules = [
+    { cron: "0 7 * * *", minCapacity: 2 },
+    { cron: "0 19 * * *", minCapacity: 1 },
+  ];
+  const pool = new mesos.MesosAgentPool(stack, "Agents", { masters, scaling: mesos.AgentScaling.between(1, 2, { schedules }) });
   // Too large for user data, so it needs a bucket.
   const files = [{ path: "/etc/large", content: randomBytes(20_000).toString("base64") }];
   new mesos.MachineContent(stack, "Content", { nodes: pool.nodes, files });
@@ -46,7 +51,8 @@ function platformJson(): { resource: Blocks; data: Blocks } {
     hostedZoneId: new Route53Zone(stack, "Zone", { name: "example.com" }).zoneId,
   };
   new mesos.TraefikDiscovery(stack, "Traefik", { marathon, size: 1, publicHttps });
-  new mesos.MesosMetrics(stack, "Metrics", { masters, destinations: [mesos.MetricsDestination.cloudWatch()], alarms: {} });
+  const alarms = { alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"], dashboard: true };
+  new mesos.MesosMetrics(stack, "Metrics", { masters, destinations: [mesos.MetricsDestination.cloudWatch()], alarms });
   new mesos.ArchiveBuilder(stack, "Build", { network, commands: ["mkdir a"], folder: "a" });
   // Emulated machines do not boot. The tests in iam/operator read the calls of the steps from their scripts.
   const json = JSON.parse(JSON.stringify(Synthesized.of(stack).json), (key, value) =>
