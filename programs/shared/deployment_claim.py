@@ -23,7 +23,7 @@ ELECTION_SECONDS = 10
 
 
 class ClusterBusy(Exception):
-    """A command holds the cluster. The text ends with a fix that the caller completes."""
+    """A command holds the cluster's lock. The text ends with a fix that the caller completes."""
 
 
 def field_of(parent, key, kind):
@@ -80,7 +80,7 @@ class OperationRecord(object):
         if self.holder.get("allowsUpdates") is True:
             return None
         if self.holder:
-            return "%s holds the cluster; wait until it has finished" % describe_run(self.holder)
+            return "%s holds the cluster's lock; wait until it has finished" % describe_run(self.holder)
         if unfinished:
             return "%s has stopped in a step on %s; run it again to finish it, or with --give-up" % (
                 describe_run(self.operation),

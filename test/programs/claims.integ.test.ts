@@ -17,7 +17,7 @@ import { removeLock, withSession } from "../support/zookeeper/znodes";
 const URL = `zk://127.82.0.1:${CLIENT_PORT}/`;
 const RUN = { by: "ada@laptop\u001b", command: "reboot --all", since: 1_800_000_000 };
 const NAMED = "`reboot --all`, which ada@laptop? started at 2027-01-15 08:00 UTC,";
-const HOLDS = `${NAMED} holds the cluster; wait until it has finished, and apply again`;
+const HOLDS = `${NAMED} holds the cluster's lock; wait until it has finished, and apply again`;
 const stoppedOn = (machine: string, isVoter: boolean) => ({ operation: { ...RUN, step: [{ machine, isVoter }] } });
 
 const setRecord = (record: object) =>

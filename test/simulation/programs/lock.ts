@@ -141,7 +141,9 @@ export class Claim {
 
 function obstacleIn({ holder, operation }: StoredRecord, isInTheWay: (operation: Operation) => boolean): string | undefined {
   if (holder !== undefined) {
-    return holder.allowsUpdates === true ? undefined : `\`${holder.command}\` holds the cluster; wait until it has finished`;
+    return holder.allowsUpdates === true
+      ? undefined
+      : `\`${holder.command}\` holds the cluster's lock; wait until it has finished`;
   }
   if (operation !== undefined && isInTheWay(operation)) {
     return `\`${operation.command}\` has stopped in a step; run it again to finish it, or with --give-up`;
