@@ -53,7 +53,7 @@ export class FrameworkDeployment {
     private readonly scope: Construct,
     private readonly props: StatefulFrameworkProps,
     frameworkName: string,
-    lacking?: ReadonlyArray<keyof AdoptedSettings>,
+    unsupportedAdoptedSettings?: ReadonlyArray<keyof AdoptedSettings>,
   ) {
     const { path } = scope.node;
     const { masters, zooKeeper = masters.zooKeeper } = props;
@@ -61,7 +61,7 @@ export class FrameworkDeployment {
     this.nodes = frameworkNodes(scope, props);
     checkSameVpc(path, "instances", this.nodes._machines.network, "ensemble", zooKeeper.network);
     this.installer = new DcosInstaller(path, props.dcosInstallerUrl);
-    const kept = resolveKept(path, this.nodes, props, lacking);
+    const kept = resolveKept(path, this.nodes, props, unsupportedAdoptedSettings);
     warnAboutKeptUrls(scope, kept);
     this.cluster = { ...frameworkCluster(masters, zooKeeper), kept: this.nodes.operatingSystem._isAdopted ? kept : undefined };
     this.closed = closedFramework(scope, masters, this.nodes, frameworkName);

@@ -95,7 +95,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     super(scope, id);
     props = checkProperties(this, "JenkinsMesosProps", props, checkJenkinsSettings);
 
-    // One new machine, unless `nodes` is set.
+    // One instance, its A and PTR records, and an IAM role, unless `nodes` has an existing machine.
     this.nodes = createMachine(this, props);
 
     const settings = resolveSettings(this, props);
@@ -106,11 +106,13 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     this.connections = createSecurityGroup(this, this.nodes, "Jenkins", props.securityGroupId);
     registerAndConnectToCluster(this, settings);
     openPortToOperators(this, settings);
+
+    // Internal, unless `internetFacing` is set. With `hostedZoneId`, also DNS records, and by default a certificate.
     const entrance =
       props.https && createHttpsLoadBalancer(this, props.https, { model, nodes: this.nodes, machines: this.connections });
     this.loadBalancerDnsName = entrance?.balancer.dnsName;
 
-    // With a data volume for its home.
+    // User data, and a data volume for its home.
     this.readiness = installJenkins(this, settings);
 
     // Software on the agents, and their rules to reach Jenkins.

@@ -152,7 +152,7 @@ export class MarathonService extends Construct implements IMarathonService {
     props = checkProperties(this, "MarathonServiceProps", props, checkMarathonSettings);
     this.masters = props.masters;
 
-    // The machines of the masters, unless `size` asks for new ones, or `nodes` is set.
+    // `nodes`, or the machines of the masters. With `size` or imported masters, new instances with their records and IAM role.
     const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "marathon");
     this.nodes = deployment.nodes;
     this.network = this.nodes._machines.network;
@@ -169,6 +169,7 @@ export class MarathonService extends Construct implements IMarathonService {
     deployment.refusePlansThatAbandonZnode(model, { isInMemory: keepsStateInMemory(settings) });
     openPorts(this, deployment, settings);
 
+    // User data, which also installs Java and libmesos.
     this.readiness = installMarathon(this, deployment, settings);
     makeRollingUpdatesWaitForApplications(this, settings);
 

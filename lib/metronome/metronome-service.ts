@@ -19,6 +19,9 @@ import { installMetronome, lossByRemoval, openPorts, resolveSettings } from "./m
 import { warnAboutMetronome } from "./metronome-warnings";
 import { checkMetronomeSettings } from "./options/resolve-options";
 
+/** Metronome has no command-line flags. */
+const UNSUPPORTED_ADOPTED_SETTINGS = ["flags", "secretFlags"] as const;
+
 /** A Metronome service that this library defines or imports. */
 export interface IMetronomeService extends IConstruct, IConnectable {
   /** Masters that the framework registers with. */
@@ -123,8 +126,8 @@ export class MetronomeService extends Construct implements IMetronomeService {
     props = checkProperties(this, "MetronomeServiceProps", props, checkMetronomeSettings);
     this.masters = props.masters;
 
-    // The machines of the masters, unless `size` asks for new ones, or `nodes` is set.
-    const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "metronome", ["flags", "secretFlags"]);
+    // `nodes`, or the machines of the masters. With `size` or imported masters, new instances with their records and IAM role.
+    const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "metronome", UNSUPPORTED_ADOPTED_SETTINGS);
     this.nodes = deployment.nodes;
     this.network = this.nodes._machines.network;
 
@@ -140,6 +143,7 @@ export class MetronomeService extends Construct implements IMetronomeService {
     deployment.refusePlansThatAbandonZnode(model, { lossByRemoval: lossByRemoval(this, props) });
     openPorts(this, deployment, settings);
 
+    // User data, which also installs Java and libmesos.
     this.readiness = installMetronome(this, deployment, settings);
 
     // For jobs, metrics, and operators.

@@ -129,9 +129,10 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     props = checkProperties(this, "TraefikDiscoveryProps", props, checkTraefikSettings);
     this.marathon = props.marathon;
 
-    // New machines, unless `nodes` is set.
+    // Instances, their A and PTR records, and an IAM role, unless `nodes` has existing machines.
     this.nodes = createMachines(this, props);
 
+    // In a closed cluster or with secrets, this also installs a read-only proxy on Marathon's machines.
     const settings = resolveSettings(this, props);
     const { model } = settings;
     this.domain = model.domain;
@@ -145,10 +146,11 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     openPorts(this, settings, props);
     becomeProxyOfApplications(this, settings, props, this.resolving);
 
-    // Only with `publicHttps`.
+    // Only with `publicHttps`. With its `hostedZoneId`, also DNS records, and by default a certificate.
     this._publicBalancer = createPublicLoadBalancer(this, model, props);
     this.publicLoadBalancerDnsName = this._publicBalancer?.dnsName;
 
+    // Through user data.
     this.readiness = installTraefik(this, settings);
 
     // For operators and clients.

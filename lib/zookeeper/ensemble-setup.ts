@@ -5,6 +5,7 @@ import { Size } from "../core/size";
 import { MachineRole } from "../machine/machine-fragment";
 import { ConnectionRule } from "../network/connection-rule";
 import { Port } from "../network/port";
+import { resolveNodes } from "../nodes/component-nodes";
 import { INamedNodes } from "../nodes/nodes";
 import { QuorumGuard } from "../nodes/updates/quorum-guard";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
@@ -14,6 +15,10 @@ import { QuorumAuthentication, resolveQuorumAuthentication } from "./quorum-auth
 import type { ZooKeeperEnsemble, ZooKeeperEnsembleProps } from "./zookeeper-ensemble";
 import { checkSrvrEnabled, resolveZooKeeper, ZooKeeperModel } from "./zookeeper-model";
 import { memberIds, zooKeeperRole } from "./zookeeper-role";
+
+export function createMachines(ensemble: ZooKeeperEnsemble, props: ZooKeeperEnsembleProps): INamedNodes {
+  return resolveNodes(ensemble, props, props.network);
+}
 
 /** Applies the defaults, and the current stage of a resize. */
 export function resolveSettings(ensemble: ZooKeeperEnsemble, props: ZooKeeperEnsembleProps): ZooKeeperModel {

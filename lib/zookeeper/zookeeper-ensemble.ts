@@ -5,7 +5,7 @@ import { Size } from "../core/size";
 import { ITerraformDependable, Token } from "../core/terraform";
 import { IClusterNetwork } from "../network/cluster-network";
 import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
-import { createSecurityGroup, OwnMachinesProps, resolveNodes } from "../nodes/component-nodes";
+import { createSecurityGroup, OwnMachinesProps } from "../nodes/component-nodes";
 import { INamedNodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { DataVolumeProps } from "../nodes/volumes/data-volume-props";
@@ -16,7 +16,7 @@ import { checkValue } from "../settings/check-value";
 import { DaemonProcessProps } from "../settings/process-props";
 import { text } from "../settings/value-types";
 import { withConfigFile } from "./config-file";
-import { installZooKeeper, openPorts, resolveSettings } from "./ensemble-setup";
+import { createMachines, installZooKeeper, openPorts, resolveSettings } from "./ensemble-setup";
 import { warnAboutEnsemble, warnAboutSettings } from "./ensemble-warnings";
 import { QuorumAuthentication } from "./quorum-authentication";
 import { ServerSettings } from "./server-settings";
@@ -249,8 +249,8 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     super(scope, id);
     props = withConfigFile(this, checkProperties(this, "ZooKeeperEnsembleProps", props, checkZooKeeperSettings));
 
-    // New machines, unless `nodes` is set.
-    this.nodes = resolveNodes(this, props, props.network);
+    // Instances, their A and PTR records, and an IAM role, unless `nodes` has existing machines.
+    this.nodes = createMachines(this, props);
     this.network = this.nodes._machines.network;
 
     const model = resolveSettings(this, props);
@@ -262,7 +262,7 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     this.connections = createSecurityGroup(this, this.nodes, "ZooKeeper ensemble", props.securityGroupId);
     openPorts(this, model);
 
-    // With a data volume for each member, and a guard for the quorum.
+    // User data, a data volume for each member, and a guard for the quorum.
     const { readiness, authenticateMembers } = installZooKeeper(this, model, props);
     this.readiness = readiness;
 

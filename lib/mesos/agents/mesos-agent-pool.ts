@@ -6,6 +6,7 @@ import { Port } from "../../network/port";
 import { createSecurityGroup } from "../../nodes/component-nodes";
 import { INodes } from "../../nodes/nodes";
 import { ReadinessProbe } from "../../nodes/updates/readiness-probe";
+import { createWildcardPtrRecords } from "../closed/closed-machines";
 import { IMesosAgentPool, IMesosMasters } from "../cluster";
 import { warnAboutKeptUrls } from "../cluster-checks";
 import { daemonTls } from "../daemon/daemon-health";
@@ -86,7 +87,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     props = readProperties(this, props);
     this.masters = props.masters;
 
-    // A fixed number of new machines or an Auto Scaling group, unless `nodes` is set.
+    // Instances with A and PTR records or an Auto Scaling group, and an IAM role, unless `nodes` has existing machines.
     this.nodes = createMachines(this, props);
     props = withMachineSettings(this, props);
 
@@ -99,10 +100,14 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     this._attributes = model.attributes;
     warnAboutKeptUrls(this, model.kept);
 
+    // Only for an autoscaling pool in a closed cluster.
+    createWildcardPtrRecords(this.nodes, this.masters._security.closed);
+
+    // Frameworks add the rules for the ports of tasks.
     this.connections = createSecurityGroup(this, this.nodes, "Mesos agents", props.securityGroupId);
     openPorts(this, props);
 
-    // With their disks, and the steps that drain them.
+    // User data, Docker if it is set, and the data volumes of a fixed pool. With `access`, also the steps that drain agents.
     const { whyReplacementsCannotWait } = installAgents(this, settings, props);
 
     // For frameworks and their workloads.

@@ -59,13 +59,19 @@ export function checkAgentMachines(scope: Construct, nodes: INodes, closed: Clos
   const { aws, scaling } = nodes._machines;
   if (aws !== undefined && scaling !== undefined) {
     checkLiteralZones(scope.node.path, aws.network);
-    nodes._machines.startAfter([sharedPtrRecords(aws.network)]);
   }
   const profile = nodes._machines.userInstanceProfile;
   if (profile !== undefined) {
     Annotations.of(scope).addInfo(
       `the role of the instance profile ${profile} must deny all other secrets of the closed cluster; AmazonSSMManagedInstanceCore allows every parameter`,
     );
+  }
+}
+
+/** Machines of an autoscaling pool have no PTR records of their own. In a closed cluster, they need the network's wildcard records. */
+export function createWildcardPtrRecords({ _machines: machines }: INodes, closed: ClosedCluster | undefined): void {
+  if (closed !== undefined && machines.aws !== undefined && machines.scaling !== undefined) {
+    machines.startAfter([sharedPtrRecords(machines.aws.network)]);
   }
 }
 

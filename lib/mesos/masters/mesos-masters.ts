@@ -93,7 +93,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     props = withFiles(this, "master", checkProperties(this, "MesosMastersProps", props, checkMasterSettings));
     this.zooKeeper = props.zooKeeper;
 
-    // New machines, unless `nodes` is set.
+    // Instances, their A and PTR records, and an IAM role, unless `nodes` has existing machines.
     this.nodes = createMachines(this, props);
     this.network = this.nodes._machines.network;
 
@@ -109,7 +109,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     this.connections = createSecurityGroup(this, this.nodes, "Mesos masters", props.securityGroupId);
     openPorts(this, model, props);
 
-    // With a data volume for each master, and a guard for the quorum.
+    // User data, a data volume for each master, and a guard for the quorum. Steps on the machines exist only with `access`.
     const readiness = installMasters(this, model, props);
     const removalSteps = addStepsForRemovedAgentsAndSettings(this);
     if (security.closed !== undefined) {

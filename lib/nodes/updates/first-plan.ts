@@ -11,7 +11,8 @@ const VARIABLES = "/etc/default/";
 /**
  * Makes the plan that creates a machine print each long file as "known after apply". Otherwise, programs and units would be most of that plan.
  * The triggers keep their values, so no deployed step runs again, and later plans show every difference. Call it during synthesis.
- * A pool's files appear only once, and are not folded: if they depended on all interfaces, `review` would take them for values of the network's stack.
+ *
+ * Pools do not use it. A plan prints their files only once, and `review` would wrongly report that those files depend on the network's stack.
  *
  * @param triggers the contents of a machine, as Terraform templates
  * @param networkInterface unlike the instance, it persists when a machine is replaced
