@@ -170,20 +170,22 @@ describe("the warning about slow plans", () => {
   const slowPlans = (stack: TerraformStack) => warnings(stack).filter((text) => text.includes("plans slow down"));
 
   test("counts all agents of a stack without scaling", () => {
-    const { stack, masters } = cluster({ size: 300 });
+    const { stack, masters } = cluster({ size: 1000 });
     new MesosAgentPool(stack, "Spot", { masters, scaling: AgentScaling.between(1, 500) });
     expect(slowPlans(stack)).toEqual([]);
     new MesosAgentPool(stack, "More", { masters, size: 1 });
     expect(slowPlans(stack)).toEqual([
-      "test/More: a stack should have at most 300 agents without `scaling`, because its plans slow down faster than it grows, " +
-        "got 301; use `scaling` instead of `size`, or spread the agents over several stacks",
+      "test/More: a stack should have at most 1000 agents without `scaling`, because its plans slow down faster than it grows, " +
+        "got 1001; use `scaling` instead of `size`, or spread the agents over several stacks",
     ]);
   });
 
-  test("does not suggest scaling for existing hosts", () => {
+  test("has a lower limit for existing hosts, and does not suggest scaling", () => {
     const stack = emptyStack();
     // A pool on 301 hosts would take seconds to build.
     warnAboutSlowPlans(stack, Object.assign(newHosts(stack, [1]), { hostnames: Array<string>(301).fill("host") }));
-    expect(slowPlans(stack)).toEqual([expect.stringMatching(/got 301; spread the agents over several stacks$/)]);
+    expect(slowPlans(stack)).toEqual([
+      expect.stringMatching(/at most 300 agents on existing hosts, .* got 301; spread the agents over several stacks$/),
+    ]);
   });
 });
