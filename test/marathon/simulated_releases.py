@@ -53,3 +53,14 @@ class Releases(unittest.TestCase):
 
     def test_no_spare_instance_blocks_the_rollback(self):
         self.assertEqual([self.outcome(count, 0) for count in (2, 3, 10)], [(1, False), (2, False), (9, False)])
+
+    def test_a_rollback_deploys_any_former_definition_as_a_new_version(self):
+        self.marathon, self.count, self.lowest, self.fields = Applications(), 0, 0, {}
+        for cmd in ("good", "broken", "also broken"):
+            self.release(cmd)
+
+        self.marathon.roll_back("/web", "1", force=True)
+
+        app = self.marathon.definitions["/web"]
+        self.assertEqual(app["cmd"], "good")
+        self.assertNotIn(app["version"], ("1", "2", "3"))

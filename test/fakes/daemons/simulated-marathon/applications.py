@@ -22,6 +22,10 @@ class Unsupported(Exception):
     pass
 
 
+class UnknownVersion(Exception):
+    pass
+
+
 class Locked(Exception):
     """Its argument is the ID of the deployment that holds the lock."""
 
@@ -35,8 +39,8 @@ class Applications:
         self.restarts = {}
         # By application: the instances of its current version, including those that wait for an offer.
         self.scheduled = {}
-        # By application: its definition before the last change.
-        self.originals = {}
+        # By application: all its definitions, with the current one last.
+        self.histories = {}
         # By application, and only in a leader's memory: how many instances may exist, and the new tasks that have replaced an old one.
         self.capacities, self.replacements = {}, {}
         self.lock = threading.Lock()
@@ -55,9 +59,10 @@ class Applications:
             raise Unsupported(unsupported)
         if app["id"] in self.deployments and not force:
             raise Locked(self.deployments[app["id"]]["id"])
-        self.originals[app["id"]] = self.definitions.get(app["id"])
+        history = self.histories.setdefault(app["id"], [])
+        history.append(app)
         self.definitions[app["id"]] = app
-        actions = [{"action": "RestartApplication" if self.originals[app["id"]] else "ScaleApplication", "app": app["id"]}]
+        actions = [{"action": "RestartApplication" if len(history) > 1 else "ScaleApplication", "app": app["id"]}]
         self.deployments[app["id"]] = {"id": str(uuid.uuid4()), "version": version, "affectedApps": [app["id"]], "affectedPods": [],
                                        "steps": [{"actions": actions}], "currentActions": actions, "currentStep": 1, "totalSteps": 1}
         self.publish("api_post_event", appDefinition=app)
@@ -67,11 +72,18 @@ class Applications:
         return {"version": version, "deploymentId": deployment_id}
 
     def revert(self, app_id: str) -> dict:
-        """The former definition gets a new version, so its old instances are replaced too."""
-        original = self.originals[app_id]
-        if original is None:
+        """Undoes the last change."""
+        history = self.histories[app_id]
+        if len(history) == 1:
             return self.delete(app_id)
-        return self.put({name: value for name, value in original.items() if not name.startswith("version")}, force=True)
+        return self.roll_back(app_id, history[-2]["version"], force=True)
+
+    def roll_back(self, app_id: str, version: str, force: bool) -> dict:
+        """The former definition gets a new version, so its old instances are replaced too."""
+        former = next((app for app in self.histories[app_id] if app["version"] == version), None)
+        if former is None:
+            raise UnknownVersion
+        return self.put({name: value for name, value in former.items() if not name.startswith("version")}, force)
 
     def resume(self) -> None:
         """A new leader repeats the unconfirmed kills, and begins each deployment again."""
@@ -93,6 +105,7 @@ class Applications:
             self.doomed.add(task["id"])
             self.kills.put(task)
         self.deployments.pop(app_id, None)
+        del self.histories[app_id]
         self.publish("app_terminated_event", appId=app_id)
         return {"version": _now(), "deploymentId": str(uuid.uuid4())}
 

@@ -6,7 +6,7 @@ from applications import Applications
 from kazoo.exceptions import KazooException
 from scheduler import Scheduler, zookeeper
 
-FIELDS = ("definitions", "tasks", "deployments", "originals", "scheduled", "doomed", "next_port")
+FIELDS = ("definitions", "tasks", "deployments", "histories", "scheduled", "doomed", "next_port")
 
 
 class State:
