@@ -38,3 +38,19 @@ test("a state that becomes empty does not make the machines count as gone", asyn
   expect((await cluster.run("replace", "--yes", "zk-1")).stderr).toContain("the state of mesos has become empty during this run");
   expect(cluster.events).toEqual([]);
 });
+
+test("a state that cannot be read after the apply does not make the next run replace the machine again", async () => {
+  const { terraform } = cluster;
+  const replacements = () => cluster.events.filter((event) => event.startsWith("replace"));
+  terraform.beforeCommand = ({ args }) => {
+    if (args[0] === "state" && replacements().length > 0) {
+      throw new Error("Connection timed out");
+    }
+  };
+  const { stderr } = await cluster.run("replace", "--yes", "zk-1");
+
+  terraform.beforeCommand = () => undefined;
+  expect(await cluster.run("replace", "--yes", "zk-1")).toMatchObject({ status: 0 });
+  expect(replacements()).toEqual(["replace zk-1"]);
+  expect(stderr).toContain("zk-1: replaced, but not checked");
+});

@@ -30,6 +30,7 @@ export class FixedMachines {
     }
     for await (const { batch, position } of guard.batches([...reasons.keys()])) {
       printError(`planning the replacement of ${namesOf(batch)}`);
+      let hasApplied = false;
       await replaceInstances(guard.health, batch, volumes, (apply) =>
         guard.step(batch, {
           ...outcomeOf(batch),
@@ -43,9 +44,12 @@ export class FixedMachines {
           run: async () => {
             guard.summary.note(batch, "being replaced by Terraform");
             await apply();
+            hasApplied = true;
+            guard.summary.note(batch, "replaced, but not checked");
             await batch[0].nodes.stack.readState();
           },
-          findUnchanged: () => this.withOldInstances(batch),
+          // If only the reading of the state has failed, the next run must keep the new instances.
+          findUnchanged: async () => (hasApplied ? [] : this.withOldInstances(batch)),
         }),
       );
       printError(`replaced ${namesOf(batch)} (${position})`);
