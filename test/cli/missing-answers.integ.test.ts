@@ -49,6 +49,9 @@ test("a state that cannot be read after the apply does not make the next run rep
   };
   const { stderr } = await cluster.run("replace", "--yes", "zk-1");
 
+  // The new instance is still booting.
+  cluster.machine("zk-1").broken.add("zookeeper");
+  cluster.onPause = () => cluster.machine("zk-1").broken.clear();
   terraform.beforeCommand = () => undefined;
   expect(await cluster.run("replace", "--yes", "zk-1")).toMatchObject({ status: 0 });
   expect(replacements()).toEqual(["replace zk-1"]);
