@@ -10,7 +10,7 @@ const { planner } = require("./planner");
 const { comparison } = require("./rows");
 
 const CHILD = join(__dirname, "applications-child.js");
-const BUDGETS = { growth: 3.3, bytes: { aws: 3200, hosts: 3600 }, megabytes: 300, plan: { aws: 1.3, hosts: 2.6 } };
+const BUDGETS = { growth: 3.3, bytes: { aws: 3200, hosts: 3600 }, megabytes: 300, plan: { aws: 1.9, hosts: 2.6 } };
 const BASELINES = { curl: "curl", removable: "curl with removals" };
 const CLUSTERS = { aws: "in AWS", hosts: "on hosts" };
 

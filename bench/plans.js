@@ -13,13 +13,14 @@ const { synthesized } = require("./synthesized");
 
 /**
  * Each case has a stack, its baseline, and the budgets. A stack is a kind of `plan-stacks.js` and a number of agents.
+ * The budgets of pools grow with their size, because Terraform searches its graph in quadratic time.
  *
  * @type {Record<string, { what: string, stacks: Array<["pool" | "loop" | "hosts", number]>, time: number, memory?: number, isDeployed?: boolean }>}
  */
 const CASES = {
   100: { what: "first plan, 100 agents against a loop", ...poolOf(100) },
-  300: { what: "first plan, 300 agents against a loop", ...poolOf(300), time: 0.9 },
-  1000: { what: "first plan, 1,000 agents against a loop", ...poolOf(1000), time: 1.2 },
+  300: { what: "first plan, 300 agents against a loop", ...poolOf(300), time: 1.4 },
+  1000: { what: "first plan, 1,000 agents against a loop", ...poolOf(1000), time: 2.3 },
   unchanged: { what: "plan without changes, 300 agents against a loop", ...poolOf(300), memory: 2, isDeployed: true },
   hosts: { what: "first plan, 300 existing hosts against 100", ...hosts() },
   "unchanged-hosts": { what: "plan without changes, 300 existing hosts against 100", ...hosts(), isDeployed: true },

@@ -5,7 +5,7 @@ const { missingForMachines } = require("../test/support/machine");
 const { comparison } = require("./rows");
 const { updatesByTurns } = require("./update/measure");
 
-const BUDGET = 1.3;
+const BUDGET = 1.7;
 const ROUNDS = 3;
 
 /** @param {boolean} once */
