@@ -10,7 +10,12 @@ const { planner } = require("./planner");
 const { comparison } = require("./rows");
 
 const CHILD = join(__dirname, "applications-child.js");
-const BUDGETS = { growth: 3.3, bytes: { aws: 3200, hosts: 3600 }, megabytes: 300, plan: { aws: 1.9, hosts: 2.6 } };
+const BUDGETS = {
+  growth: 3.3,
+  bytes: { aws: 3200, hosts: 3600 },
+  megabytes: 300,
+  plan: { aws: { curl: 1.9, removable: 1.5 }, hosts: { curl: 2.6, removable: 1.6 } },
+};
 const BASELINES = { curl: "curl", removable: "curl with removals" };
 const CLUSTERS = { aws: "in AWS", hosts: "on hosts" };
 
@@ -64,7 +69,7 @@ async function applicationsBenchmark(once) {
         for (const [writer, name] of Object.entries(BASELINES)) {
           const what = `plan, ${many} applications against ${name}, ${where}`;
           const against = timesOf(synth(cluster, writer, count));
-          rows.push(comparison({ what, unit: "ms", values, against, budget: BUDGETS.plan[cluster] }));
+          rows.push(comparison({ what, unit: "ms", values, against, budget: BUDGETS.plan[cluster][writer] }));
         }
       }
     }

@@ -95,7 +95,7 @@ export class JenkinsMesos extends Construct implements IJenkinsMesos {
     super(scope, id);
     props = checkProperties(this, "JenkinsMesosProps", props, checkJenkinsSettings);
 
-    // One instance, its A and PTR records, and an IAM role, unless `nodes` has an existing machine.
+    // Unless `nodes` is set: one instance, its A and PTR records, an IAM role, and a bucket if the user data is too large.
     this.nodes = createMachine(this, props);
 
     const settings = resolveSettings(this, props);

@@ -152,7 +152,8 @@ export class MarathonService extends Construct implements IMarathonService {
     props = checkProperties(this, "MarathonServiceProps", props, checkMarathonSettings);
     this.masters = props.masters;
 
-    // `nodes`, or the machines of the masters. With `size` or imported masters, new instances with their records and IAM role.
+    // Unless `nodes` is set, the service shares the machines of the masters. With `size` or imported masters, it gets instances,
+    // their A and PTR records, an IAM role, and a bucket if the user data is too large.
     const deployment = new FrameworkDeployment(this, props, props.frameworkName ?? "marathon");
     this.nodes = deployment.nodes;
     this.network = this.nodes._machines.network;

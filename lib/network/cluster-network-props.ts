@@ -67,7 +67,7 @@ export interface ClusterNetworkProps {
   /**
    * Number of NAT gateways, which are in the first zones. The other zones share them, and lose the internet and Systems Manager if their
    * gateway's zone fails. A change keeps all machines, but resets their open connections to the internet. If you lower the number,
-   * Terraform deletes a gateway before it changes the routes, so its zones have no internet until then.
+   * the zones that lose their gateway have no internet until Terraform has deleted it and changed their routes.
    *
    * @default - one for each zone
    */

@@ -129,7 +129,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     props = checkProperties(this, "TraefikDiscoveryProps", props, checkTraefikSettings);
     this.marathon = props.marathon;
 
-    // Instances, their A and PTR records, and an IAM role, unless `nodes` has existing machines.
+    // Unless `nodes` is set: instances, their A and PTR records, an IAM role, and a bucket if the user data is too large.
     this.nodes = createMachines(this, props);
 
     // In a closed cluster or with secrets, this also installs a read-only proxy on Marathon's machines.
@@ -150,10 +150,10 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     this._publicBalancer = createPublicLoadBalancer(this, model, props);
     this.publicLoadBalancerDnsName = this._publicBalancer?.dnsName;
 
-    // Through user data.
+    // User data that installs and configures Traefik.
     this.readiness = installTraefik(this, settings);
 
-    // For operators and clients.
+    // For operators and clients. In AWS, the private zone exists unless `privateZone` is false.
     this.commands = addTraefikOutput(this, model);
     claimDomain(this);
     if (settings.hasZone) {

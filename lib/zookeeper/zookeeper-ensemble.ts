@@ -249,7 +249,7 @@ export class ZooKeeperEnsemble extends Construct implements IZooKeeperEnsemble {
     super(scope, id);
     props = withConfigFile(this, checkProperties(this, "ZooKeeperEnsembleProps", props, checkZooKeeperSettings));
 
-    // Instances, their A and PTR records, and an IAM role, unless `nodes` has existing machines.
+    // Unless `nodes` is set: instances, their A and PTR records, an IAM role, and a bucket if the user data is too large.
     this.nodes = createMachines(this, props);
     this.network = this.nodes._machines.network;
 

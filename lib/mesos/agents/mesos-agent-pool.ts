@@ -87,7 +87,8 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     props = readProperties(this, props);
     this.masters = props.masters;
 
-    // Instances with A and PTR records or an Auto Scaling group, and an IAM role, unless `nodes` has existing machines.
+    // Unless `nodes` is set: instances, their A and PTR records, an IAM role, and a bucket if the user data is too large.
+    // With `scaling`, an Auto Scaling group takes the place of the instances and their records.
     this.nodes = createMachines(this, props);
     props = withMachineSettings(this, props);
 
@@ -103,11 +104,12 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     // Only for an autoscaling pool in a closed cluster.
     createWildcardPtrRecords(this.nodes, this.masters._security.closed);
 
-    // Frameworks add the rules for the ports of tasks.
+    // Marathon and Traefik add the rules for the ports of tasks.
     this.connections = createSecurityGroup(this, this.nodes, "Mesos agents", props.securityGroupId);
     openPorts(this, props);
 
-    // User data, Docker if it is set, and the data volumes of a fixed pool. With `access`, also the steps that drain agents.
+    // User data, Docker if it is set, and the work volumes of a fixed pool without instance store.
+    // With `access`, also the steps that drain agents.
     const { whyReplacementsCannotWait } = installAgents(this, settings, props);
 
     // For frameworks and their workloads.

@@ -93,7 +93,7 @@ export class MesosMasters extends Construct implements IMesosMasters {
     props = withFiles(this, "master", checkProperties(this, "MesosMastersProps", props, checkMasterSettings));
     this.zooKeeper = props.zooKeeper;
 
-    // Instances, their A and PTR records, and an IAM role, unless `nodes` has existing machines.
+    // Unless `nodes` is set: instances, their A and PTR records, an IAM role, and a bucket if the user data is too large.
     this.nodes = createMachines(this, props);
     this.network = this.nodes._machines.network;
 

@@ -100,7 +100,8 @@ function cutOffMachines(plan: PlanJson): string[] {
   const wayOut = (users: readonly Change[]): Change[] => {
     const associations = linked("aws_route_table_association", "subnet_id", users, "subnet_id");
     const routes = linked("aws_route", "route_table_id", associations, "route_table_id");
-    // With fewer `natGateways`, a route moves to the deployed gateway of a different zone.
+    // With fewer `natGateways`, a route moves to the deployed gateway of a different zone. The short interruption is accepted and
+    // documented: `create_before_destroy` would avoid it, but would spread to the subnets, whose blocks cannot exist twice.
     const ids = routes.map((route) => valueOf(route, "after", "nat_gateway_id") ?? valueOf(route, "before", "nat_gateway_id"));
     const gateways = deployed(plan, "aws_nat_gateway").filter((gateway) => ids.includes(valueOf(gateway, "before", "id")));
     const next = gateways.length > 0 ? wayOut(gateways) : linked("aws_internet_gateway", "id", routes, "gateway_id");
