@@ -66,7 +66,7 @@ describeWithTerraform("with Terraform", () =>
       expect(error).toContain("zookeeper on mesos-2 has no data, and must not start without a quorum of the others");
       expect(await Promise.all(VOTERS.map(stateOf))).toEqual(["active", "inactive", "inactive"]);
       const { output } = await user.run("status", "--plan-timeout=0");
-      expect(output).toMatch(/mesos-2, mesos-3 have lost their data[^]*restore --lost-quorum/);
+      expect(output).toMatch(/mesos-2, mesos-3 have lost their data[^]*restore my-cluster --lost-quorum/);
     });
   }),
 );
