@@ -15,11 +15,16 @@ function cloudConfig(config: object): string {
   return `#cloud-config\n${JSON.stringify({ manage_etc_hosts: false, ...config })}\n`;
 }
 
-/** Gives a bench of a VPC, which ends after the tests of its group. */
-function benchOf(vpc: Vpc, options = {}): () => Bench {
+/**
+ * Gives a bench of a VPC, which ends after the tests of its group.
+ *
+ * @param offline the machines that no rule lets reach the packages, so that their apt fails
+ */
+function benchOf(vpc: Vpc, offline: readonly string[] = []): () => Bench {
   let bench: Bench;
   beforeAll(async () => {
-    bench = await Bench.start(vpc, options);
+    bench = await Bench.start(vpc);
+    offline.forEach((hostname) => bench.machine(hostname).expectBrokenBoot());
     await bench.powerOn();
     await Promise.all(bench.machines.map((machine) => machine.cloudInit()));
   });
@@ -236,7 +241,7 @@ describeMachines("the bench network", () => {
       rule("ingress", "sg-2", "10.20.0.0/28", 7004),
     ],
   };
-  const bench = benchOf(vpc);
+  const bench = benchOf(vpc, ["two", "three"]);
   const machines = (): Machine[] => ["one", "two", "three"].map((name) => bench().machine(name));
 
   test("allows a connection only if both ends have a rule", async () => {

@@ -105,12 +105,22 @@ describeMachines("a machine with an unreliable vendor", () => {
     }
   }
 
+  /** cloud-init tries the packages only once, so its unit fails although our commands then install them. All else must be sound. */
+  function recovered(userData: string, outages: object, look: (machine: Machine) => Promise<void>, options: BenchOptions = {}) {
+    const lookAndCheck = async (machine: Machine) => {
+      await look(machine);
+      await machine.run("systemctl reset-failed cloud-final");
+      await machine.checkSoundness();
+    };
+    return booted(userData, outages, lookAndCheck, { ...options, isBroken: true });
+  }
+
   const messages = (machine: Machine) => machine.run("journalctl -u cloud-final -o cat | grep ^mesos-constructs:");
   const installed = (machine: Machine) => machine.run("dpkg-query -W -f='${Version}' aventer-mesos");
   const state = async (machine: Machine) => (await machine.services()).daemon.active;
 
   test.concurrent("boots after the key, and then a download, failed for five minutes", () =>
-    booted(renderCloudConfig(clusterd("complete", {}, DOWNLOAD)), { asc: 300, jar: 615 }, async (machine) => {
+    recovered(renderCloudConfig(clusterd("complete", {}, DOWNLOAD)), { asc: 300, jar: 615 }, async (machine) => {
       expect(await messages(machine)).not.toContain("stopped");
       expect([await installed(machine), await machine.run("cat /opt/a.jar"), await state(machine)]).toEqual([
         PREFERRED,
@@ -122,7 +132,7 @@ describeMachines("a machine with an unreliable vendor", () => {
   );
 
   test.concurrent("boots after the index, and then the package, failed", () =>
-    booted(renderCloudConfig(clusterd("pruned")), { Release: 60, "\\.deb": 300 }, async (machine) => {
+    recovered(renderCloudConfig(clusterd("pruned")), { Release: 60, "\\.deb": 300 }, async (machine) => {
       expect(await messages(machine)).toContain(`ignore cloud-init's error\n${FALLBACK}\n`);
       expect([await installed(machine), await state(machine), await secondsSlept(machine)]).toEqual([NEWEST, "active", 315]);
     }),
@@ -136,7 +146,7 @@ describeMachines("a machine with an unreliable vendor", () => {
       expect(await machine.run("rpm -q mesos")).toMatch(/^mesos-1\.11\.0-/);
       expect([await state(machine), await secondsSlept(machine)]).toEqual(["active", 35]);
     };
-    await booted(userData, { repomd: 15, "\\.rpm": 35 }, look, { vendor, format: "yum" });
+    await recovered(userData, { repomd: 15, "\\.rpm": 35 }, look, { vendor, format: "yum" });
   });
 
   test.concurrent("takes the newest 1.x, and keeps it until the user sets a version", () =>
