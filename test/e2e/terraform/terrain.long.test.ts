@@ -48,7 +48,8 @@ describeWithAws("the example platform with CDK Terrain's libraries", (aws) => {
   });
 
   test("creates its machines, and then has an empty plan", async () => {
-    expect(aws().machines()).toHaveLength(15);
+    // Three voters, six agents, Jenkins, and two for Traefik.
+    expect(aws().machines()).toHaveLength(12);
     expect(await terraform.plannedChanges()).toEqual([]);
   });
 
