@@ -12,7 +12,7 @@ import fleet
 import load_balancers
 from instance import text_of
 from namespaces import opened_in
-from project import Refusal, needs
+from project import Json, Refusal, needs
 from target_group import Server
 
 
@@ -52,11 +52,15 @@ def connect_to_host(host: str) -> socket.socket:
     if route is None:
         return connect_to_any([server for name, servers in task_ports().items() if host_of(name) == host for server in servers])
 
-    connection = connect_to_traefik(route["pattern"], route["port"])
-    return ssl._create_unverified_context().wrap_socket(connection, server_hostname=host) if route["hasTls"] else connection
+    return connect_to_site(route, host)
 
 
-def connect_to_traefik(pattern: str, port: int) -> socket.socket:
+def connect_to_site(site: Json, host: str) -> socket.socket:
+    connection = connect_to_machines(site["pattern"], site["port"])
+    return ssl._create_unverified_context().wrap_socket(connection, server_hostname=host) if site["hasTls"] else connection
+
+
+def connect_to_machines(pattern: str, port: int) -> socket.socket:
     """If the port has a load balancer, that chooses the machine."""
     machines = [each for each in fleet.existing() if re.fullmatch(pattern, each.fqdn)]
 

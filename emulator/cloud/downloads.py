@@ -15,6 +15,7 @@ from typing import Any
 from urllib.parse import unquote, urlsplit
 
 import requests
+from own_names import site_of
 from project import Json, Refusal, needs
 from throwaway import OVERLAY, add_to_machines
 from werkzeug.utils import send_file
@@ -161,9 +162,11 @@ def keeping(url: str, body: Iterator[bytes]) -> Iterator[bytes]:
 
 
 class OutsideOnly(requests.Session):
-    """Refuses the container's own servers and the computer's metadata service, also behind a redirect."""
+    """Refuses the container's own servers, the computer's metadata service, and the real cluster, also behind a redirect."""
 
     def send(self, request: Any, **options: Any) -> Any:
+        if site_of(request.url) is not None:
+            raise Refusal(f"{urlsplit(request.url).hostname} belongs to the real cluster")
         # With a proxy, only that can resolve the name.
         with contextlib.suppress(socket.gaierror):
             for *_, (text, *_) in socket.getaddrinfo(urlsplit(request.url).hostname, None):

@@ -20,7 +20,7 @@ import stand_ins
 from moto.moto_server.werkzeug_app import MotoRequestHandler
 from namespaces import opened_in
 from project import ACCESS_KEY, Json, Refusal, needs
-from relay import copy_both_ways
+from relay import copy_both_ways, forward_request
 from server import turn
 from throwaway import SSH_KEY
 from werkzeug.wrappers import Request, Response
@@ -64,7 +64,7 @@ class Handler(MotoRequestHandler):
                 name, _, port = self.path.rpartition(":")
                 self.tunnel(name, int(port), b"HTTP/1.1 200 OK\r\n\r\n")
             elif domain == "localhost":
-                self.forward(host)
+                forward_request(self, applications.connect_to_host(host), {"host": host})
             else:
                 self.rfile = self.connection.makefile("rb")
                 super().run_wsgi()
@@ -84,14 +84,6 @@ class Handler(MotoRequestHandler):
         machine.sessions.add(other)
         copy_both_ways(self.connection, other)
         machine.sessions.discard(other)
-
-    def forward(self, host: str) -> None:
-        other = applications.connect_to_host(host)
-        # Each request needs the new host name, so a connection has only one, unless it becomes a WebSocket.
-        own = {"host": host, "connection": "upgrade" if "Upgrade" in self.headers else "close"}
-        headers = [*own.items(), *((name, value) for name, value in self.headers.items() if name.lower() not in own)]
-        other.sendall("\r\n".join([self.requestline, *(f"{name}: {value}" for name, value in headers), "", ""]).encode("latin-1"))
-        copy_both_ways(self.connection, other)
 
 
 def is_token(given: str) -> bool:

@@ -1,4 +1,4 @@
-"""Gets every TCP connection that leaves the VPC, and plays AWS, the stack's proxy, and all other servers.
+"""Gets every TCP connection that leaves the VPC, and plays AWS, the stack's proxy, its load balancers for HTTPS, and all other servers.
 
 Only downloads go further. Machines and their tasks therefore cannot join a real cluster, or write to a real database.
 """
@@ -8,8 +8,10 @@ import ssl
 from typing import Any
 
 import account
+import applications
 import downloads
 import fleet
+import own_names
 import vpc
 from moto.moto_server.werkzeug_app import MotoRequestHandler
 from project import ACCESS_KEY, GATEWAY
@@ -27,6 +29,8 @@ def take_all_connections() -> None:
 
 class Handler(MotoRequestHandler):
     request: socket.socket
+    # A forwarded request must not leave bytes in a buffer.
+    rbufsize = 0
 
     def setup(self) -> None:
         # Clients of other protocols can wait for a greeting.
@@ -39,6 +43,11 @@ class Handler(MotoRequestHandler):
         self.wfile.write(b"HTTP/1.1 200 OK\r\n\r\n")
         self.setup()
         self.close_connection = False
+
+    def run_wsgi(self) -> None:
+        if not own_names.serve(self, applications.connect_to_site):
+            self.rfile = self.connection.makefile("rb")
+            super().run_wsgi()
 
     def make_environ(self) -> dict[str, Any]:
         return {**super().make_environ(), "wsgi.url_scheme": "https" if isinstance(self.request, ssl.SSLSocket) else "http"}

@@ -12,7 +12,15 @@ ACCESS_KEY = f"AKIA0000{ACCOUNT}"
 OPERATOR = "198.51.100.30"
 GATEWAY = "198.51.100.10"
 
-needs: dict[str, Json] = {"machines": [], "downloads": [], "replaced": [], "routes": [], "secrets": {}}
+needs: dict[str, Json] = {
+    "machines": [],
+    "downloads": [],
+    "replaced": [],
+    "routes": [],
+    "sites": [],
+    "softwareHosts": [],
+    "secrets": {},
+}
 
 
 class Refusal(Exception):

@@ -31,6 +31,7 @@ def create() -> None:
         add_to_machines(path, AUTHORITY.read_text())
     java = f"keytool -importcert -noprompt -cacerts -storepass changeit -file /{source}"
     add_to_machines("etc/systemd/system/cloud-config.service.d/java.conf", f"[Service]\nExecStartPre=-{java}\n")
+    add_to_machines("usr/local/sbin/docker", Path(__file__).with_name("trusting-docker.sh").read_text(), 0o755)
     # Machines have no local disks, so the directories of `instanceStore` stay on their root disk.
     add_to_machines("etc/systemd/system/data-volume-instance-store.service.d/skip.conf", "[Unit]\nConditionPathExists=!/\n")
 

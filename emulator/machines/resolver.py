@@ -4,6 +4,9 @@ from model import Vpc
 
 PID_FILE = "/run/unbound.pid"
 
+# By default, unbound answers that no name in these zones exists.
+BUILT_IN_ZONES = ("test", "invalid", "onion", "home.arpa")
+
 
 def unbound(vpc: Vpc) -> str:
     names = [record["name"] for record in vpc["records"]]
@@ -28,6 +31,7 @@ def unbound(vpc: Vpc) -> str:
         'module-config: "iterator"',
         "access-control: 0.0.0.0/0 allow",
         "interface-automatic: yes",
+        *(f'local-zone: "{name}." nodefault' for name in BUILT_IN_ZONES),
         *(f'local-zone: "{name}." {kind}' for name, kind in zones.items()),
         *(f"local-data: '{each}'" for each in data),
         "remote-control:",

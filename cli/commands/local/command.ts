@@ -110,7 +110,8 @@ async function down({ purge }: { readonly purge?: boolean }): Promise<void> {
     await engine.run("volume", "rm", "--force", CACHE);
     const names = (await engine.run("images", "--format={{.Repository}}:{{.Tag}}")).split("\n");
     for (const image of new Set(names.filter((name) => name.startsWith(`${IMAGES}:`)))) {
-      await engine.run("rmi", image);
+      // A killed build leaves containers, which would keep the image.
+      await engine.run("rmi", "--force", image);
     }
     print("Removed the images and the cache.");
   }

@@ -8,7 +8,7 @@ import { PROVIDERS } from "./redirect";
 
 /** What does not work as on AWS, by the type of resource that shows that a stack relies on it. */
 const BY_RESOURCE = {
-  aws_lb: "A load balancer has one address, which survives the loss of any zone. Machines reach only those for TCP.",
+  aws_lb: "A load balancer has one address, which survives the loss of any zone. Those for HTTPS admit all machines.",
   aws_autoscaling_group:
     "Pools with scaling keep their size, get no spot interruptions, and renew machines without waiting for the new ones.",
   aws_autoscaling_schedule: "Schedules never run. A pool keeps the limits of the time at which it was deployed.",

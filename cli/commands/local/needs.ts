@@ -1,6 +1,4 @@
-import { basename } from "node:path";
 import type { NodesManifest } from "../../../lib/contracts/manifests/nodes";
-import { escapeRegExp } from "../../../lib/core/regular-expressions";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
 import type { Architecture } from "../../../lib/machine/placeholders";
 import { groupsOf } from "../../collections";
@@ -8,10 +6,12 @@ import { Failure } from "../../failure";
 import { parameterNames, secretsOf } from "../../secrets/generated";
 import { buildsOf, manifestsOf } from "../../stacks/manifests";
 import { resourcesOf } from "../../stacks/resources";
-import { CROSS_STACK, literal, Stack } from "../../stacks/stacks";
+import { literal, Stack } from "../../stacks/stacks";
 import { checkArchitecture } from "./architecture";
 import { DEBIAN } from "./images";
+import { patternOf } from "./machine-pattern";
 import { Block, Configuration } from "./redirect";
+import { Route, routesOf, Site, sitesOf, softwareHostsOf } from "./sites";
 import { Software } from "./software";
 import { StandIns, standInsOf } from "./stand-ins";
 
@@ -29,23 +29,16 @@ export interface System {
   readonly packages: readonly string[];
 }
 
-/** An address of an application at Traefik. */
-export interface Route {
-  readonly application: string;
-  readonly host: string;
-  readonly path: string;
-  /** Matches the names of Traefik's machines. */
-  readonly pattern: string;
-  readonly port: number;
-  readonly hasTls: boolean;
-}
-
 /** What the emulator must know about the stacks, beyond what Terraform creates in it. */
 export interface Needs extends Software {
   readonly systems: readonly System[];
   /** The instances to boot. `pattern` matches the tag `Name`, or the name of their Auto Scaling group. */
   readonly machines: ReadonlyArray<Record<"pattern" | "image" | "login", string>>;
   readonly routes: readonly Route[];
+  /** The names of the cluster that belong to no application. */
+  readonly sites: readonly Site[];
+  /** The servers of downloads and images. No wildcard in `sites` covers them. */
+  readonly softwareHosts: readonly string[];
   readonly standIns: StandIns;
   readonly secrets: {
     /** The parameters that Terraform or `create-secrets` creates. */
@@ -83,6 +76,8 @@ export function needsOf(stacks: readonly Stack[], software: Software, architectu
     systems,
     machines,
     routes: stacks.flatMap((stack) => routesOf(stack, stacks)),
+    sites: stacks.flatMap(sitesOf),
+    softwareHosts: softwareHostsOf(stacks, software),
     standIns,
     secrets: secretNamesOf(stacks),
   };
@@ -106,47 +101,6 @@ function systemOf({ path, kind, operations: { operatingSystem } }: NodesManifest
     );
   }
   return { system: found[0], baseImage: found[1] };
-}
-
-function patternOf({ pool, scaling, operations: { machines, domainName } }: NodesManifest): string {
-  const pattern = (name: string) =>
-    name
-      .split(/\$\{.*\}|<known after apply>/)
-      .map(escapeRegExp)
-      .join(".*");
-  const hostnames = pool === undefined ? machines.map(({ hostname }) => pattern(hostname)) : [`${pattern(pool.prefix)}-\\d+`];
-  return scaling === undefined ? `(${hostnames.join("|")})\\.${pattern(domainName)}` : pattern(scaling.name);
-}
-
-function routesOf(stack: Stack, all: readonly Stack[]): Route[] {
-  // Staging and production can each have a Traefik. A stack with applications reads the state of its cluster.
-  const states = stack.json.data?.terraform_remote_state ?? {};
-  const stacks = [stack, ...all.filter(({ directory = "" }) => CROSS_STACK + basename(directory) in states), ...all];
-  const [traefik] = stacks
-    .flatMap(manifestsOf)
-    .flatMap((manifest) =>
-      manifest.operations.services.flatMap((service) => (service.kind === "traefik" ? { manifest, apiPort: service.port } : [])),
-    );
-  const outputs = stacks.flatMap(({ json }) => Object.values(json.output ?? {}).map(({ value }) => value as Block | null));
-  const publicDomains = outputs.flatMap((value) =>
-    typeof value?.public_url === "string" ? value.public_url.replace("https://", ".") : [],
-  );
-  const urls = (stack.json.output?.application_urls?.value ?? {}) as Record<string, string[]>;
-  return Object.entries(traefik === undefined ? {} : urls).flatMap(([application, list]) =>
-    [list]
-      .flat()
-      .filter((url) => literal(String(url)) && URL.canParse(url) && url.startsWith("http"))
-      .map((url) => {
-        const { hostname: host, pathname: path, port, protocol } = new URL(url);
-        const hasTls = protocol === "https:";
-        // The load balancer would end TLS, and use the port after that of Traefik's API.
-        const isPublic = hasTls && publicDomains.some((domain) => `.${host}`.endsWith(domain));
-        const server = isPublic
-          ? { port: traefik.apiPort + 1, hasTls: false }
-          : { port: Number(port || (hasTls ? 443 : 80)), hasTls };
-        return { application, host, path, pattern: patternOf(traefik.manifest), ...server };
-      }),
-  );
 }
 
 /** A secret and its field, in JSON at any depth of quoting. */

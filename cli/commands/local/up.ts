@@ -13,6 +13,7 @@ import { withProgress, withReminders, withStateOnFailure } from "../../terminal/
 import { CACHE, Emulator } from "./emulator";
 import { Engine, lastLines } from "./engine";
 import { printOverview } from "./overview";
+import { progressOf } from "./progress";
 import { inGibibytes, lastSynthesis, Synthesis } from "./synthesize";
 import { Workspace } from "./workspace";
 
@@ -159,12 +160,7 @@ async function waitForBoots(emulator: Emulator, { size }: Synthesis): Promise<vo
 async function step(workspace: Workspace, words: readonly string[]): Promise<void> {
   const { cwd, env } = workspace.prepare();
   const [name, log] = [`${words[0]} ${words[1]}`, `${words[1]}.log`];
-  const progress = (seconds: number) => {
-    const text = workspace.read(log);
-    const done = text.match(/: (Creation|Modifications) complete/g)?.length;
-    const [, awaited] = [...text.slice(-2000).matchAll(/\((\S+)\): Still creating/g)].at(-1) ?? [];
-    return `${done ? `: ${done} resources are done` : ""}${awaited ? `, waiting for ${awaited}` : ""} (${seconds} s)`;
-  };
+  const progress = (seconds: number) => progressOf(workspace.read(log), seconds);
   // With CI, the CLI prints lines instead of repainting the screen.
   const options = { cwd, env: { ...env, CI: "true", FORCE_COLOR: "0", DISABLE_VERSION_CHECK: "1" }, seconds: Infinity };
   const logged = () => ["-c", 'exec "$@" > "$0" 2>&1', workspace.path(log), ...words];

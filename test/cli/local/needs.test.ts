@@ -58,6 +58,31 @@ test("knows the routes, zones, and fields of secrets", () => {
   expect(needs.secrets.fields).toEqual({ [DATABASE]: ["password"] });
 });
 
+test("knows the cluster's other names, and the servers of software among them", () => {
+  const stacks = synthesized((stack) => {
+    const certificateArn = "arn:aws:acm:eu-west-1:123456789012:certificate/12345678-1234-1234-1234-123456789012";
+    const traefik = { publicHttps: { domainName: "example.com", certificateArn } };
+    const cluster = new mesos.MesosCluster(stack, "Cluster", { name: "prod", traefik });
+    const routes = [{ internetFacing: true, host: "shop.example.org" }, { host: "admin.example.org" }];
+    cluster.addApplication("Shop", { image: "registry.example.com:5000/shop:1", port: 80, routes });
+    cluster.addJenkins("Jenkins", { https: { domainName: "ci.example.org", certificateArn, clientCidrs: ["10.0.0.0/8"] } });
+  });
+  const traefik = { pattern: expect.stringContaining("traefik"), port: 8089, hasTls: false, isHttps: true };
+
+  expect(needsOf(stacks, { downloads: [{ url: "https://files.example.com/a.tgz" }], replaced: [] }, "amd64")).toMatchObject({
+    routes: [
+      { host: "shop.example.org", ...traefik },
+      { host: "admin.example.org", port: 80, isHttps: false },
+    ],
+    sites: [
+      { host: "example.com", ...traefik },
+      { host: "*.example.com", ...traefik },
+      { host: "ci.example.org", pattern: expect.stringContaining("jenkins"), hasTls: true, isHttps: true },
+    ],
+    softwareHosts: ["files.example.com", "registry.example.com"],
+  });
+});
+
 test("names only the differences of this stack, and counts each machine of a pool", () => {
   const text = differencesOf(platform, needs).join("\n");
   expect(text).toContain("A load balancer has one address");

@@ -56,6 +56,20 @@ test("local up refuses an engine on a different computer", async () => {
   expect((await project.run("local", "up")).stderr).toContain("docker runs its containers on a different computer");
 });
 
+test("local down --purge removes its images even if a killed build still uses them", async () => {
+  write(
+    "docker",
+    `#!/bin/sh
+case $1 in
+  info) echo '{"MemTotal": 1}' ;;
+  images) echo localhost/mesos-constructs:debian-12; echo example/shop:1 ;;
+  rmi) [ $2 = --force ] && echo $3 >> ~/removed ;;
+esac`,
+  );
+  expect((await project.run("local", "down", "--purge")).status).toBe(0);
+  expect(readFileSync(join(project.folder, "removed"), "utf8")).toBe("localhost/mesos-constructs:debian-12\n");
+});
+
 test("local run runs nothing without a local cluster", async () => {
   expect(await project.run("local", "run", "--", "echo", "ran")).toEqual({
     status: 1,
