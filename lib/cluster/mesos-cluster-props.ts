@@ -103,14 +103,14 @@ export interface MesosClusterProps {
   /**
    * Options of Marathon. The feature `task_killing` is added to `options.enableFeatures`.
    *
-   * @default - `resilientApplications`, and the role `marathon`
+   * @default - `resilientApplications`, `readyForSecrets`, and the role `marathon`
    */
   readonly marathon?: MarathonServiceOptions;
 
   /**
    * Options of Metronome. Set this, even to `{}`, when you remove the last job. Plans refuse to remove both at once.
    *
-   * @default - the first job adds Metronome with its defaults
+   * @default - the first job adds Metronome, with `readyForSecrets`
    */
   readonly metronome?: MetronomeServiceOptions;
 

@@ -193,6 +193,7 @@ export class MesosCluster extends Construct {
     const enableFeatures = [...new Set(["task_killing", ...(marathon.options?.enableFeatures ?? [])])];
     return new MarathonService(this, "Marathon", {
       resilientApplications: true,
+      readyForSecrets: true,
       hostnamePrefix: marathon.size === undefined ? undefined : this.hostnamePrefix("marathon"),
       ...marathon,
       // Persistent volumes need a role, and a running framework cannot easily change its role.
@@ -206,6 +207,7 @@ export class MesosCluster extends Construct {
     return new MetronomeService(this, "Metronome", {
       // Without options, Metronome would leave with the last job, before it could remove that job.
       deletionProtection: this.props.metronome === undefined,
+      readyForSecrets: true,
       hostnamePrefix: metronome.size === undefined ? undefined : this.hostnamePrefix("metronome"),
       ...metronome,
       masters: this.masters,
@@ -213,7 +215,12 @@ export class MesosCluster extends Construct {
   }
 
   private createTraefik(): TraefikDiscovery {
-    const { name, network: givenNetwork, traefik = {} } = this.props;
+    const { name, network: givenNetwork, traefik = {}, trial } = this.props;
+    if (trial === true && (traefik.nodes ?? traefik.size) === undefined) {
+      // The trial has chosen the single machine, not the user.
+      Warnings.of(this).acknowledge("traefik-in-one-zone");
+    }
+
     const machines = {
       size: this.size.traefikMachines,
       instanceType: this.size.traefikInstanceType,

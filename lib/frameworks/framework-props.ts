@@ -30,6 +30,14 @@ export interface FrameworkProps extends FrameworkOptions {
 /** Options that Marathon and Metronome have in common. */
 export interface FrameworkOptions extends MachineOptions, DaemonProcessProps, AdoptedDaemonProps {
   /**
+   * Whether to hide the variables of tasks from the framework's log and from Traefik, even while no task has a secret. Adding the first
+   * `secretEnv`, or removing the last one, then restarts no service. This grants no access to secrets.
+   *
+   * @default - true in a `MesosCluster`; otherwise false, which hides variables only with `secretEnv` or `allowedSecrets`
+   */
+  readonly readyForSecrets?: boolean;
+
+  /**
    * Machines to run on, with one instance on each. Other components can share them. Set options such as `instanceType` on these nodes, not here.
    *
    * @default - the machines of the masters; dedicated machines if `size` is set or the masters are imported

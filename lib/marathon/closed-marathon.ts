@@ -6,7 +6,7 @@ import { MarathonServiceProps } from "./marathon-props";
 export function closeMarathon(path: string, given: MarathonServiceProps, closed?: ClosedFramework): MarathonServiceProps {
   const { httpPort, readOnlyPort, options: { disableHttp, backupLocation } = {} } = given;
   if (closed === undefined) {
-    if (readOnlyPort !== undefined && given.allowedSecrets === undefined) {
+    if (readOnlyPort !== undefined && given.allowedSecrets === undefined && given.readyForSecrets !== true) {
       throw new ConfigurationError(path, {
         what: "readOnlyPort requires a closed cluster or allowedSecrets",
         got: readOnlyPort,

@@ -65,7 +65,7 @@ export interface MarathonLog {
   readonly warnings: readonly Warning[];
 }
 
-/** @param hasSecrets whether applications have secrets */
+/** @param hasSecrets whether applications have secrets, or Marathon is ready for them */
 export function marathonLog(
   { packages, serviceName, secretVariables, tls, javaOpts, options }: MarathonModel,
   hasSecrets = false,

@@ -34,7 +34,7 @@ const CHECK_PASSWORD =
 export interface MarathonSoftware extends FrameworkSoftware {
   readonly marathon: InstalledMarathon;
   /** Whether applications have secrets. It can change until the synthesis. */
-  readonly secrets: { readonly isUsed: boolean };
+  readonly secrets: { readonly hidesVariables: boolean };
 }
 
 /** Returns what an instance of Marathon adds to its machine. */
@@ -49,7 +49,7 @@ function configure(name: string, software: MarathonSoftware, given: MarathonMode
   const { serviceName, tls, plugins, authentication } = model;
   const { java, marathon } = software;
 
-  const log = marathonLog(model, software.secrets.isUsed);
+  const log = marathonLog(model, software.secrets.hidesVariables);
   const own: MarathonOption[] = [
     ...log.options,
     { name: "hostname", value: machine.fqdn },

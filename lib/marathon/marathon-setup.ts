@@ -41,9 +41,9 @@ export function resolveSettings(
   const props = closeMarathon(path, given, closed);
   const model = resolveMarathon(path, { ...props, packages }, deployment.cluster);
 
-  const { masters, allowedSecrets } = props;
+  const { masters, allowedSecrets, readyForSecrets } = props;
   const hasPlugin = loadsPlugin(props, "RunSpecTaskProcessor");
-  const secrets = FrameworkSecrets.of(service).define({ nodes, masters, allowedSecrets, hasPlugin });
+  const secrets = FrameworkSecrets.of(service).define({ nodes, masters, allowedSecrets, readyForSecrets, hasPlugin });
   const proxy = readOnlyApi(path, { nodes, model, closed, secrets }, props);
 
   if (props.options?.ha === false && service.nodes.hostnames.length > 1) {

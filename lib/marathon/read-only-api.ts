@@ -13,8 +13,8 @@ import { MarathonModel } from "./marathon-model";
 import { MarathonHttpCredentials, MarathonServiceProps } from "./marathon-props";
 
 /**
- * Marathon has one user, who can do everything. This proxy on its machines can only read applications. Without secrets, it is nginx. With secrets,
- * it is a program that also hides every field that routing does not need.
+ * Marathon has one user, who can do everything. This proxy on its machines can only read applications. It is nginx, unless Marathon
+ * is ready for secrets. Then it is a program that also hides every field that routing does not need.
  */
 export interface ReadOnlyApi {
   readonly endpoints: string[];
@@ -31,8 +31,8 @@ interface ProxiedMarathon {
   readonly nodes: INodes;
   readonly model: MarathonModel;
   readonly closed?: ClosedFramework;
-  /** Whether applications have secrets. It can change until the synthesis. */
-  readonly secrets: { readonly isUsed: boolean };
+  /** The value can change until the synthesis. */
+  readonly secrets: { readonly hidesVariables: boolean };
 }
 
 const USER = "marathon-reader";
@@ -92,7 +92,7 @@ export function readOnlyApi(
 
   const configure = (machine: MachineFacts): MachineFragment =>
     combineFragments(
-      secrets.isUsed || access === undefined || httpCredentials === undefined
+      secrets.hidesVariables || access === undefined || httpCredentials === undefined
         ? filter(machine)
         : nginx(machine, access.login, httpCredentials),
       {

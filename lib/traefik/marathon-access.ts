@@ -88,7 +88,7 @@ export class MarathonAccess {
 
   private useProxy(): void {
     const { _nodes: instances, _readOnlyApi: api } = this.props.marathon;
-    if (this.proxy === undefined && this.secrets.isUsed && api !== undefined) {
+    if (this.proxy === undefined && this.secrets.hidesVariables && api !== undefined) {
       this.proxy = api;
       instances?._machines.add({ role: api.role });
     }

@@ -15,6 +15,7 @@ export interface SecretHolder {
   readonly nodes: INodes;
   readonly masters: IMesosMasters;
   readonly allowedSecrets?: AllowedSecrets;
+  readonly readyForSecrets?: boolean;
   /** Whether a plugin can resolve the framework's own field `secrets`. */
   readonly hasPlugin: boolean;
 }
@@ -36,7 +37,7 @@ export class FrameworkSecrets {
     return [...(byApp.get(scope.node.root)?.values() ?? [])].filter(({ isUsed }) => isUsed);
   }
 
-  /** Whether the framework has or allows secrets. The first `secretEnv` sets it, so roles must read it when they configure a machine. */
+  /** Whether the framework has or allows secrets. */
   public isUsed = false;
 
   /** Undefined for an imported service. */
@@ -49,6 +50,11 @@ export class FrameworkSecrets {
   private readonly guards: TerraformResource[] = [];
 
   private constructor(public readonly service: IConstruct) {}
+
+  /** Whether logs and Traefik get no variables. The first `secretEnv` can change it, so roles must read it when they configure a machine. */
+  public get hidesVariables(): boolean {
+    return this.isUsed || this.holder?.readyForSecrets === true;
+  }
 
   /** Grants `allowedSecrets`. The service calls this before it adds its role to the machines. */
   public define(holder: SecretHolder): this {

@@ -79,6 +79,17 @@ test("a trial with an application and a job costs less than 250 dollars, and has
   expect(JSON.stringify(alarms)).toMatch(/job/i);
 });
 
+test.each<[Partial<mesos.MesosClusterProps>, boolean]>([
+  [{ trial: true }, false],
+  [{ trial: true, traefik: { size: 2 } }, true],
+  [{}, true],
+])("with %j, plans check the zones of Traefik: %s", (props, isChecked) => {
+  const json = JSON.stringify(Synthesized.of(newCluster(props).stack).json);
+
+  expect(json.includes("[ack: traefik-in-one-zone]")).toBe(isChecked);
+  expect(json).toContain("[ack: quorum-in-one-zone]");
+});
+
 test("each part takes its own options, and keeps the other defaults", () => {
   const { stack } = newCluster({
     nodes: { size: 5 },
