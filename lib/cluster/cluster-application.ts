@@ -1,6 +1,4 @@
-import { Duration, Size } from "../core";
 import { ConfigurationError } from "../core/errors";
-import { indexOfPort } from "../core/ports";
 import {
   IMarathonApplication,
   MarathonApplicationProps,
@@ -9,6 +7,7 @@ import {
   MarathonHealthCheck,
   MarathonNetwork,
 } from "../marathon";
+import { servingPortIndex, withApplicationDefaults } from "./application-defaults";
 import { checkAtMostOne } from "./cluster-checks";
 import { nameFromId } from "./names";
 
@@ -22,7 +21,8 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   readonly id?: string;
 
   /**
-   * Docker image, such as `nginx:1.27`. This is short for `container.docker.image` in a bridge network.
+   * Docker image, such as `nginx:1.27`. This is short for `container.docker.image` in a bridge network. With the tag `latest`, or without a
+   * tag, each new instance pulls it again, unless the application has a writable volume.
    *
    * @default - `cmd` runs in the file system of its agent
    */
@@ -32,12 +32,16 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
    * Port on which the container listens. This is short for one entry of `container.portMappings` in a bridge network. With `networks`,
    * use the long form.
    *
+   * In both forms, the container gets this port as `PORT`, and `0.0.0.0` as `HOST`, unless you set these variables. If `cmd` or `args` uses
+   * `$HOST`, they keep Marathon's values: the port and the name of the agent.
+   *
    * @default - an `image` has no port and no route. A `cmd` without an image must listen on `$PORT0`
    */
   readonly port?: number;
 
   /**
-   * Path that answers with a 2xx status while an instance can serve. This is short for an entry of `healthChecks` that runs every 10 seconds.
+   * Path that answers with a 2xx status while an instance can serve. This is short for `healthChecks: [{ path }]`, at the port of the
+   * first HTTP route. In both forms, the check runs every 10 seconds, and a new instance has five minutes to pass it.
    *
    * @default - an instance is healthy while its port accepts connections
    */
@@ -51,9 +55,6 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   readonly dependencies?: IMarathonApplication[];
 }
 
-/** Marathon's default of a whole CPU would leave small agents no room for a release, and few programs start in its 128 MiB. */
-export const TASK_RESOURCES = { cpus: 0.25, mem: Size.mebibytes(512) };
-
 /** Expands the short forms, and adds the defaults. */
 export function applicationProps(
   path: string,
@@ -63,14 +64,13 @@ export function applicationProps(
   checkShortForms(path, options);
   const { image: _image, port: _port, healthCheckPath, ...settings } = options;
 
-  return {
+  return withApplicationDefaults({
     id: `/${nameFromId(constructId)}`,
     instances: isStatelessWebService(options) ? 2 : 1,
-    healthChecks: healthCheckPath === undefined ? undefined : [httpCheck(options)],
-    ...TASK_RESOURCES,
     ...settings,
     ...containerSettings(options),
-  };
+    ...(healthCheckPath !== undefined && { healthChecks: [{ path: healthCheckPath, portIndex: servingPortIndex(options) }] }),
+  });
 }
 
 function checkShortForms(path: string, options: ClusterApplicationOptions): void {
@@ -99,21 +99,21 @@ function checkShortForms(path: string, options: ClusterApplicationOptions): void
 }
 
 /** A second instance of a worker or a database could do harm. */
-function isStatelessWebService({ healthCheckPath, routes = [], container, labels }: ClusterApplicationOptions): boolean {
-  const speaksHttp = healthCheckPath !== undefined || routes.some(({ tcpPort }) => tcpPort === undefined);
+function isStatelessWebService(options: ClusterApplicationOptions): boolean {
+  const { healthCheckPath, healthChecks = [], routes = [], container, labels } = options;
+  const hasHttpCheck = healthCheckPath !== undefined || (healthChecks.some(isHttpCheck) && !limitsInstances(options));
+  const speaksHttp = hasHttpCheck || routes.some(({ tcpPort }) => tcpPort === undefined);
   return speaksHttp && (container?.volumes ?? []).length === 0 && labels?.MARATHON_SINGLE_INSTANCE_APP !== "true";
 }
 
-/** Checks the port of the first HTTP route. The application itself refuses a route to an unknown port. */
-function httpCheck({
-  healthCheckPath,
-  routes = [],
-  container,
-  portDefinitions = [],
-}: ClusterApplicationOptions): MarathonHealthCheck {
-  const routed = routes.find(({ tcpPort }) => tcpPort === undefined)?.port ?? 0;
-  const portIndex = Math.max(0, indexOfPort(container?.portMappings ?? portDefinitions, routed));
-  return { path: healthCheckPath, portIndex, interval: Duration.seconds(10), timeout: Duration.seconds(9) };
+/** With `healthChecks`, such an application may be deployed on agents that have no room for a second instance. */
+function limitsInstances({ constraints = [], container, requirePorts = false }: ClusterApplicationOptions): boolean {
+  const hasFixedPort = requirePorts || (container?.portMappings ?? []).some(({ hostPort = 0 }) => hostPort !== 0);
+  return hasFixedPort || constraints.length > 0;
+}
+
+function isHttpCheck({ protocol, command }: MarathonHealthCheck): boolean {
+  return protocol?.includes("HTTP") ?? command === undefined;
 }
 
 /** In a bridge, even an image that runs as root stays behind the firewall of its agent. */

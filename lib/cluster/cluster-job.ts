@@ -5,9 +5,9 @@ import {
   MetronomeJobSettings,
   MetronomeNetwork,
 } from "../metronome";
-import { TASK_RESOURCES } from "./cluster-application";
 import { checkAtMostOne } from "./cluster-checks";
 import { nameFromId } from "./names";
+import { isLatest, TASK_RESOURCES } from "./task-defaults";
 
 /** Options of `MesosCluster.addJob()`: those of `MetronomeJob`, and a short form for an image. */
 export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploymentSettings {
@@ -19,7 +19,8 @@ export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploy
   readonly id?: string;
 
   /**
-   * Docker image, such as `debian:12`. This is short for `docker.image` in a bridge network.
+   * Docker image, such as `debian:12`. This is short for `docker.image` in a bridge network. With the tag `latest`, or without a tag,
+   * each run pulls it again.
    *
    * @default - `cmd` runs in the file system of its agent
    */
@@ -39,5 +40,15 @@ export function jobProps(path: string, constructId: string, options: ClusterJobO
   checkAtMostOne(path, { image, docker: settings.docker, ucr: settings.ucr });
 
   const container = image === undefined ? {} : { docker: { image }, networks: [MetronomeNetwork.bridge()] };
-  return { id: nameFromId(constructId), ...TASK_RESOURCES, ...container, ...settings };
+  return withJobDefaults({ id: nameFromId(constructId), ...container, ...settings });
+}
+
+function withJobDefaults<Settings extends MetronomeJobSettings>(settings: Settings): Settings {
+  const { docker, ucr } = settings;
+  return {
+    ...TASK_RESOURCES,
+    ...settings,
+    docker: docker && isLatest(docker.image) ? { ...docker, forcePullImage: docker.forcePullImage ?? true } : docker,
+    ucr: ucr && isLatest(ucr.image) ? { ...ucr, forcePull: ucr.forcePull ?? true } : ucr,
+  };
 }
