@@ -29,6 +29,8 @@ export interface ClusterSettingProps {
   readonly common?: object;
   /** Timeout of the program, which reads it as `seconds`. */
   readonly seconds: number;
+  /** How long the program can wait in all, if it renews its timeout. @default - `seconds` */
+  readonly maxSeconds?: number;
   /** Whether the program gets the losses that the operator has accepted as its arguments. @default false */
   readonly readsConsent?: boolean;
   /** How to reset the setting when it is removed from the stack. */
@@ -54,7 +56,7 @@ export class ClusterSetting extends Construct {
   public constructor(
     scope: Construct,
     id: string,
-    { host, values, program, input, common, seconds, removal, described, readsConsent = false }: ClusterSettingProps,
+    { host, values, program, input, common, seconds, maxSeconds, removal, described, readsConsent = false }: ClusterSettingProps,
   ) {
     super(scope, id);
     const path = lastingPath(scope);
@@ -77,7 +79,7 @@ export class ClusterSetting extends Construct {
     this.step = new RemoteStep(this, "values", {
       access,
       target,
-      seconds,
+      seconds: maxSeconds ?? seconds,
       triggers: () => ({
         ...valueTriggers(values),
         ...(described && removal && descriptionTrigger(removal.settings.instanceOf({ key: removal.key, path }), described())),

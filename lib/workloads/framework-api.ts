@@ -26,7 +26,10 @@ export interface FrameworkPrograms {
 }
 
 /** An application, a group, a pod, or a job. */
-export interface Deployment extends Pick<ClusterSettingProps, "values" | "input" | "described" | "seconds" | "readsConsent"> {
+export interface Deployment extends Pick<
+  ClusterSettingProps,
+  "values" | "input" | "described" | "seconds" | "maxSeconds" | "readsConsent"
+> {
   /** Replaces the entry point of the framework's deploy program. */
   readonly program?: string;
   /** ID in the framework. */
@@ -102,6 +105,7 @@ export function frameworkApi(
         input,
         described,
         seconds,
+        maxSeconds,
         dependencies,
         after,
         options,
@@ -137,6 +141,7 @@ export function frameworkApi(
         described,
         readsConsent,
         seconds,
+        maxSeconds,
         removal: {
           settings: cleanup,
           key,

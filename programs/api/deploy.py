@@ -1,4 +1,4 @@
-"""Creates or updates an application, a group, or a pod, and waits until all instances are healthy.
+"""Creates or updates an application, a group, or a pod, and waits until all instances are healthy and have kept running.
 
 An unchanged definition is a no-op.
 """
@@ -123,23 +123,25 @@ def deploy(step):
     differed = start_deployment(resource)
 
     step.if_left = "a deployment of %s can still be open; %s. %s" % (resource.id, step.again, ELECTION_RISK) if differed else None
-    progress = Progress(resource)
+    # Without a version to return to, instances may fail until the timeout, for example while their database starts.
+    progress = Progress(resource, step.config.get("maxSeconds", 0), gives_up=bool(previous and differed))
     lines = progress.wait()
+    verdict = progress.clock.verdict()
     outcome = roll_back(resource, previous) if lines and previous and differed else []
     step.if_left = None
 
     if outcome:
-        step.time_out("\n  ".join(lines + outcome + risk_lines(resource)))
+        step.fail("%s: %s" % (verdict, "\n  ".join(lines + outcome + risk_lines(resource))))
     if lines and rolls_back:
         lines.append(
             "no rollback, because " + ("this apply changed nothing" if previous else "no healthy version ran before this apply")
         )
-    if lines and progress.is_deploying:
+    if lines and (progress.is_deploying or any(each.restarts() for each in progress.failures.values())):
         lines.append(
             "the new instances stay, and Marathon keeps trying; to go back, restore the last good definition and " + step.again
         )
     if lines:
-        step.time_out("\n  ".join(lines + risk_lines(resource)))
+        step.fail("%s: %s" % (verdict, "\n  ".join(lines + risk_lines(resource))))
     log("%s is deployed and healthy" % resource.id)
     log_addresses(resource)
 

@@ -13,7 +13,10 @@ from programs.api.marathon_client import MarathonResource, wait_until_done
 from programs.api.marathon_comparison import applications_by_id
 from programs.api.marathon_counts import OWN_PROTOCOLS, instance_counts, pod_as_application
 from programs.api.marathon_leader import Leader
+from programs.api.release_advice import failure_advice, health_advice, lacks_image
+from programs.api.release_clock import ReleaseClock
 from programs.api.release_failures import Failures, pod_attempts, pod_failure
+from programs.api.release_watch import Watch
 from programs.api.step import Step, log
 
 MAX_LISTED = 10
@@ -29,7 +32,8 @@ def statuses(resource, current):
         return [app for _, app in sorted(applications_by_id(current).items())]
     if resource.kind == "pods":
         status = pod_as_application(current, resource.deployments())
-        return [dict(status, lastTaskFailure=pod_failure(current), attempts=pod_attempts(current))]
+        since = [item.get("statusSince") for item in current.get("instances", []) if item["status"] == "STABLE"]
+        return [dict(status, lastTaskFailure=pod_failure(current), attempts=pod_attempts(current), stableSince=since)]
     return [current]
 
 
@@ -43,13 +47,17 @@ def failure_lines(step, app, failures, shows_older):
     # type: (Step, Json, Failures, bool) -> List[str]
     """With `shows_older`, they include a failure from before this wait."""
     lines, failure, restarts = [], failures.last, failures.restarts()
-    if restarts:
+    # Without an image, there is no output to read.
+    if restarts and not lacks_image(failure):
         count = " (%d %s)" % (restarts, "restart" if restarts == 1 else "restarts") if step.is_overdue() else ""
-        lines.append("instances ended and started again%s; read their output with the command logs --previous" % count)
+        lines.append("instances ended and started again%s; read their output with logs %s --previous" % (count, app["id"]))
     if failure and (shows_older or failures.is_recent):
         place = "".join(text % failure[name] for text, name in ((" of %s", "container"), (" on %s", "host")) if failure.get(name))
         cause = " ".join(step.hide(failure[name]) for name in ("state", "message") if failure.get(name))
-        lines.append("last failure%s: %s" % (place, cause))
+        lines.append("last failure%s: %s" % (place, " ".join(cause.split())))
+        lines += failure_advice(app, failure)
+    elif restarts and step.is_overdue() and not app.get("healthChecks"):
+        lines.append("Marathon has recorded no failure, so they probably exited with status 0; use a job for work that ends")
     return lines
 
 
@@ -74,7 +82,10 @@ def status_lines(step, app, queued, failures):
     # type: (Step, Json, Json, Failures) -> List[str]
     running, healthy, outdated = instance_counts(app)
     older = ", and %d of an older version" % outdated if outdated else ""
-    lines = ["%d of %d instances started, %d healthy%s" % (running, app["instances"], healthy, older)]
+    # A worker between two crashes counts as healthy.
+    is_crashing = step.is_overdue() and healthy == app["instances"] and failures.restarts()
+    health = "but they do not keep running" if is_crashing else "%d healthy" % healthy
+    lines = ["%d of %d instances started, %s%s" % (running, app["instances"], health, older)]
     timed_out = step.is_overdue()
     if timed_out or healthy >= app["instances"]:
         lines += ["deployment %s is still running" % item["id"] for item in app.get("deployments") or []]
@@ -83,6 +94,9 @@ def status_lines(step, app, queued, failures):
     lines += failure_lines(step, app, failures, timed_out or delay > 0)
     if timed_out and healthy < running:
         lines.append("%d started, but did not pass the health checks" % (running - healthy))
+    # A recorded failure explains more, and Mesos' kill of an unhealthy task leaves none.
+    if timed_out and not failures.last and (healthy < running or failures.restarts()):
+        lines += health_advice(app)
     if timed_out and may_have_lost_results(app):
         lines.append("after an election during a deployment, Marathon can lack their results; if so, restart the application")
     if delay > 0 or queued.get("count"):
@@ -104,11 +118,15 @@ def pending_lines(resource, pending, failures):
 
 
 class Progress(object):
-    """Waits until all instances of the current version are healthy."""
+    """Waits until all instances of the current version are healthy, and have kept running."""
 
-    def __init__(self, resource):
-        # type: (MarathonResource) -> None
+    def __init__(self, resource, max_seconds, gives_up):
+        # type: (MarathonResource, int, bool) -> None
+        """With `gives_up`, repeated failures end the wait before its timeout. A missing image always does."""
         self.resource = resource
+        self.gives_up = gives_up
+        self.clock = ReleaseClock(resource.step, max_seconds)
+        self.watch = Watch(resource.step)
         self.leader = Leader(resource)
         self.earlier_waits = resource.step.leader_waits
         self.is_deploying = False
@@ -124,7 +142,7 @@ class Progress(object):
     def _poll(self):
         # type: () -> List[str]
         resource = self.resource
-        current = resource.read()
+        current = resource.read(["counts", "deployments", "lastTaskFailure", "taskStats", "tasks"])
         apps = statuses(resource, current)
         # Without health checks, each poll can see a different attempt of an instance that keeps crashing.
         failed = [app["id"] for app in apps if self.failures.setdefault(app["id"], Failures()).update(app)]
@@ -133,7 +151,30 @@ class Progress(object):
         if current is None:
             return ["%s no longer exists in Marathon" % resource.id]
         self._restart_left_behind([] if self.is_deploying or resource.kind == "pods" else pending)
-        return pending_lines(resource, pending, self.failures) if pending else []
+
+        self.clock.note_progress(apps)
+        for app in apps:
+            # Marathon can list a new deployment late, so the old instances can have looked ready.
+            if app["id"] in failed or instance_counts(app)[2]:
+                self.watch.start_over(app["id"])
+        if any(self._is_hopeless(self.failures[app_id]) for app_id in failed):
+            self.clock.give_up()
+        return pending_lines(resource, pending, self.failures) if pending else self._watch_lines(apps)
+
+    def _is_hopeless(self, failures):
+        # type: (Failures) -> bool
+        return (self.gives_up or lacks_image(failures.last)) and failures.keeps_failing(self.clock.improved_at)
+
+    def _watch_lines(self, apps):
+        # type: (List[Json]) -> List[str]
+        watched = [app for app in apps if time.time() < self.watch.end_for(app)]
+        if not watched:
+            return []
+
+        self.clock.allow_watch(max(map(self.watch.end_for, watched)))
+        if self.resource.step.is_overdue():
+            return pending_lines(self.resource, watched, self.failures)
+        return ["%s: watching for %d s whether the new instances keep running" % (self.resource.id, self.watch.seconds)]
 
     def _reason_to_restart(self, app):
         # type: (Json) -> Optional[str]
@@ -160,6 +201,7 @@ class Progress(object):
             if status == 200:
                 log("restarting %s, because %s" % (app_id, reasons[app_id]))
                 self.restarted.add(app_id)
+                self.clock.start_over(app_id)
                 if reasons[app_id] == LOST_RESULTS:
                     step.extend_to(time.time() + step.config["seconds"])
         self.left_behind = found

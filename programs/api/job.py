@@ -43,6 +43,8 @@ def deploy_job(step):
     for request in pending:
         log("Metronome accepted these changes, but does not report them: " + "; ".join(request[0]))
     log("%s is up to date" % job_id)
+    if ("PUT", "/v1/jobs/" + job_id) in sent:
+        log("a deployment does not run %s; try it with the command run %s, or check status after its next run" % (job_id, job_id))
 
 
 if __name__ == "__main__":

@@ -114,7 +114,8 @@ def wait_until_done(step, pending):
         timed_out = step.is_overdue()
         lines = pending()
         done = 0 if lines else done + 1
-        if done == 2 or (lines and timed_out):
+        # The poll itself can have moved the deadline.
+        if done == 2 or (lines and timed_out and step.is_overdue()):
             return lines
         if lines and next_report <= time.time() < step.deadline:
             for line in lines:

@@ -1,17 +1,26 @@
 """Follows the failures of applications and pods from poll to poll.
 
-Marathon keeps the last failure of an application. It reports that of a pod only until the instance starts again, which can take
-less than a second. After that, only the number of the attempt in the IDs of its containers shows the restart.
+Marathon keeps the last failure of an application. It records none for a task that exits with 0, or that Mesos kills for its
+health check, so only the missing task shows those.
+
+It reports the failure of a pod only until the instance starts again, which can take less than a second. After that, only the
+number of the attempt in the IDs of its containers shows the restart.
 """
 
 import re
-from typing import Dict, Optional
+import time
+from typing import Dict, List, Optional
 
 from programs.api.aliases import Json
 from programs.api.marathon_counts import version_digits
+from programs.api.marathon_tasks import ENDED
 
 # The end of a task's ID: the instance, the container, and since Marathon 1.8 the number of the attempt.
 POD_TASK = re.compile(r"[0-9a-f]{12}\.([^.]+)(?:\.(\d+))?$")
+
+# A shorter series of failures can end by itself, for example when a new permission takes effect.
+REPEATED_FAILURES = 3
+FAILING_SECONDS = 60
 
 
 def pod_failure(pod):
@@ -55,9 +64,9 @@ def pod_attempts(pod):
     return attempts
 
 
-def is_of_earlier_release(failure, app):
+def is_of_earlier_release(task, app):
     # type: (Json, Json) -> bool
-    changed, started = app.get("versionInfo", {}).get("lastConfigChangeAt"), failure.get("version")
+    changed, started = app.get("versionInfo", {}).get("lastConfigChangeAt"), task.get("version")
     return bool(changed and started and version_digits(started) < version_digits(changed))
 
 
@@ -70,6 +79,10 @@ class Failures(object):
         # Whether the last failure has happened during this wait.
         self.is_recent = False
         self._has_looked = False
+        # The times of the polls that have found a failure.
+        self._times = []  # type: List[float]
+        self._tasks = {}  # type: Dict[str, Json]
+        self._ended_tasks = 0
         self._first_attempts = {}  # type: Dict[str, int]
         self._attempts = {}  # type: Dict[str, int]
 
@@ -84,10 +97,29 @@ class Failures(object):
         for instance, attempt in app.get("attempts", {}).items():
             self._first_attempts.setdefault(instance, attempt)
             self._attempts[instance] = attempt
+        self._count_ended_tasks(app)
         self._has_looked = True
-        return is_new or self.restarts() > restarts
+
+        has_failed = is_new or self.restarts() > restarts
+        if has_failed:
+            self._times.append(time.time())
+        return has_failed
 
     def restarts(self):
         # type: () -> int
-        """How often the instances of a pod have restarted during this wait."""
-        return sum(attempt - self._first_attempts[instance] for instance, attempt in self._attempts.items())
+        """How many restarts this wait has seen."""
+        return self._ended_tasks + sum(attempt - self._first_attempts[instance] for instance, attempt in self._attempts.items())
+
+    def keeps_failing(self, since):
+        # type: (float) -> bool
+        times = [each for each in self._times if each >= since]
+        return len(times) >= REPEATED_FAILURES and times[-1] - times[0] >= FAILING_SECONDS
+
+    def _count_ended_tasks(self, app):
+        # type: (Json) -> None
+        before = [name for name, task in self._tasks.items() if not is_of_earlier_release(task, app)]
+        self._tasks = {task["id"]: task for task in app.get("tasks") or [] if "id" in task and task.get("state") not in ENDED}
+
+        # Marathon itself ends the tasks beyond a lower number of instances.
+        surplus = max(0, len(before) - app["instances"])
+        self._ended_tasks += max(0, len(set(before).difference(self._tasks)) - surplus)

@@ -85,7 +85,7 @@ def roll_back(resource, previous):
         answer = resource.change("PUT", query, body)
     if answer[0] not in (200, 201):
         return ["Marathon refused to roll back %s: %s" % (target, resource.error_text(*answer))]
-    lines = Progress(resource).wait()
+    lines = Progress(resource, MAX_ROLLBACK_SECONDS, gives_up=True).wait()
     if lines:
         return ["rolled back %s, which is not healthy yet:" % target] + lines
     return ["rolled back %s, which is healthy; the next apply tries the release again" % target]

@@ -51,7 +51,7 @@ function marathonDefinitions(
   removal: Removal,
   described: JsonObject,
 ): Definition[] {
-  const { force = false, seconds } = removal;
+  const { force = false, seconds, maxSeconds } = removal;
   const definitionOf = (kind: DefinitionKind, definition: JsonObject, parts = [definition]): Definition => ({
     kind: NOUNS[kind],
     name: String(definition.id),
@@ -62,6 +62,7 @@ function marathonDefinitions(
       id: definition.id,
       force,
       seconds,
+      ...(maxSeconds !== undefined && { maxSeconds }),
       ...definitionInput(kind, definition, kind === "pods" ? rules.pod : rules.application, version),
       autoscaled: (described.autoscaled as string[]).filter((id) => parts.some((part) => part.id === id)),
     },

@@ -172,7 +172,7 @@ export async function repairSettings(
     await operation.confirmLock();
     summary.note(subject, "sent again, and possibly not healthy");
     await withReminders(`restoring the ${subject} (${index + 1} of ${repairs.length})`, () =>
-      runScript(machine, script, { seconds: Number(definition.input.seconds) + 120 }),
+      runScript(machine, script, { seconds: Number(definition.input.maxSeconds ?? definition.input.seconds) + 180 }),
     ).catch(({ message }: Error) => {
       throw new Failure(`cannot restore the ${subject}: ${message}`, "correct this, and run the command again to continue");
     });

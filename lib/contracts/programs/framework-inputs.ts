@@ -20,6 +20,8 @@ export interface MarathonTarget {
   readonly force: boolean;
   /** Whether the user has set `RemovalPolicy.DESTROY`, which is consent to delete persistent volumes. */
   readonly destroys?: boolean;
+  /** If it is set, each new instance of a release renews `seconds`, up to this total. */
+  readonly maxSeconds?: number;
 }
 
 export interface MarathonDefinition extends MarathonTarget {

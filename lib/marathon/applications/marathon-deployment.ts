@@ -5,6 +5,7 @@ import { ITerraformDependable, TerraformResource } from "../../core/terraform";
 import { Secret } from "../../machine/secret";
 import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definition-catalogue";
+import { Deployment } from "../../workloads/framework-api";
 import { RemovalPolicy } from "../../workloads/removal-policy";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import { MarathonApi } from "../marathon-api";
@@ -29,13 +30,16 @@ export interface MarathonDeploymentOptions {
    * continues with its new instances, unless you set `rollback`. The next apply waits for it, or replaces it if the definition has changed.
    * Waiting for a new leader of Marathon can add up to five minutes.
    *
-   * @default - 5 minutes. With `resilientApplications`, each step of the release after the second adds a minute
+   * After that wait, the instances must keep running for a minute, or for half of this time if that is shorter.
+   *
+   * @default - 5 minutes. With `resilientApplications`, each new instance gets the `gracePeriod` of its health check, and at least 5 minutes
    */
   readonly timeout?: Duration;
 
   /**
-   * Whether to restore the previous version if a release is not healthy after `timeout`. The apply waits for that version, and still fails. The
-   * next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays. It also stays if
+   * Whether to restore the previous version if a release is not healthy after `timeout`, or if its instances keep failing for a minute.
+   * The apply waits for that version, and still fails.
+   * The next apply tries the release again. If no healthy version ran before, as in a first deployment, the new one stays. It also stays if
    * the rollback of a group would delete persistent volumes without your consent.
    *
    * @default - true with `resilientApplications`, except for applications with data, or with health checks that Marathon itself runs.
@@ -107,6 +111,23 @@ export function fileOptions(options: MarathonFileOptions): MarathonFileOptions {
 
 const DEFAULT_SECONDS = 300;
 
+/** Some users turn off the kills of a health check with a grace period of years. */
+const LONGEST_DEFAULT_SECONDS = 6 * 3600;
+
+type Timeouts = Pick<Deployment, "seconds" | "maxSeconds">;
+
+/** A broken release fails after the time for one instance. A good one can need that for each step of each application, and for a pull. */
+function defaultTimeouts(parts: DeploymentDefinition["parts"]): Timeouts {
+  const releases = parts.flatMap(({ release }) => release ?? []);
+  if (releases.length === 0) {
+    return { seconds: DEFAULT_SECONDS };
+  }
+
+  const slowest = Math.max(...releases.map(({ stepSeconds }) => stepSeconds));
+  const total = releases.reduce((sum, { stepSeconds, steps }) => sum + (DEFAULT_SECONDS + stepSeconds) * Math.max(1, steps), 0);
+  return { seconds: Math.min(slowest, LONGEST_DEFAULT_SECONDS), maxSeconds: Math.min(total, LONGEST_DEFAULT_SECONDS) };
+}
+
 /** An application, a group, or a pod as Marathon reads it. */
 export interface DeploymentDefinition {
   readonly kind: DefinitionKind;
@@ -134,10 +155,16 @@ export function deploy(
 ): TerraformResource {
   const { version } = api;
   const { path } = scope.node;
-  const extraSeconds = Math.max(0, ...parts.map(({ release }) => release?.extraSeconds ?? 0));
-  const seconds = wholeSeconds(path, "timeout", timeout) ?? DEFAULT_SECONDS + extraSeconds;
+  const given = wholeSeconds(path, "timeout", timeout);
+  const { seconds, maxSeconds }: Timeouts = given === undefined ? defaultTimeouts(parts) : { seconds: given };
   const rollsBack = rollback ?? parts.every(({ release }) => release?.rollback);
-  const common = { kind, id, force, ...(removalPolicy === RemovalPolicy.DESTROY && { destroys: true }) };
+  const common = {
+    kind,
+    id,
+    force,
+    ...(maxSeconds && { maxSeconds }),
+    ...(removalPolicy === RemovalPolicy.DESTROY && { destroys: true }),
+  };
   const rules = kind === "pods" ? POD_CATALOGUE.comparison(version) : comparison(version, api.servicePorts);
   const scaled = parts.filter((part) => part.autoscaled ?? autoscaled).map((part) => part.id);
 
@@ -183,6 +210,7 @@ export function deploy(
     }),
     described: () => ({ definition: kind === "groups" ? inOrderOfIds(definition) : definition, autoscaled: scaled }),
     seconds,
+    maxSeconds,
     // Only the deployment of a group can remove applications.
     readsConsent: kind === "groups",
     removal: { input: common, path: `/v2/${kind}${id}?force=true` },

@@ -23,8 +23,10 @@ export interface Resilience {
 /** The defaults for the deployment of an application. */
 export interface ReleaseDefaults {
   readonly rollback: boolean;
-  /** Time that the release needs beyond the default timeout. */
-  readonly extraSeconds: number;
+  /** The time that one instance may take to become healthy, and to replace an old one. */
+  readonly stepSeconds: number;
+  /** The most steps that a release needs. */
+  readonly steps: number;
 }
 
 type Options = MarathonApplicationOptions & { readonly autoscaled?: boolean };
@@ -41,6 +43,10 @@ const MOST_FAILURES = 2 ** 31 - 1;
 
 /** Limits the default timeout of a release. The default strategy needs fewer steps for any number of instances. */
 const MOST_STEPS = 20;
+
+/** Marathon's defaults for a health check. The grace period is also the time that an agent has to pull an image. */
+const GRACE_SECONDS = 300;
+const INTERVAL_SECONDS = 60;
 
 /** Adds the defaults that do not depend on the agents. */
 export function withResilientDefaults(options: Options): Options {
@@ -110,14 +116,23 @@ function stepwiseUpgrade(options: MarathonApplicationOptions): MarathonUpgradeSt
 }
 
 /** @param options the result of `withResilientDefaults()` */
-export function releaseDefaults(options: MarathonApplicationOptions): ReleaseDefaults {
-  const { instances = 1, healthChecks = [], upgradeStrategy: { maximumOverCapacity = 1 } = {} } = options;
-  const perStep = Math.max(1, Math.floor(instances * maximumOverCapacity));
-  const steps = isUnresolved(instances) ? 3 : Math.min(MOST_STEPS, Math.ceil(instances / perStep));
+export function releaseDefaults(options: Options): ReleaseDefaults {
+  const { instances = 1, autoscaled = false, healthChecks = [], taskKillGracePeriod } = options;
+  const startSeconds = healthChecks.map(({ gracePeriod, delay, interval }) => {
+    return Math.max(secondsOr(gracePeriod, GRACE_SECONDS), secondsOr(delay, 0)) + secondsOr(interval, INTERVAL_SECONDS);
+  });
+
   return {
     rollback: !keepsData(options) && !healthChecks.some(({ protocol }) => CHECKED_BY_MARATHON.includes(protocol)),
-    extraSeconds: Math.max(0, steps - 2) * 60,
+    stepSeconds: Math.max(GRACE_SECONDS, ...startSeconds) + secondsOr(taskKillGracePeriod, 0),
+    steps: autoscaled || isUnresolved(instances) ? MOST_STEPS : Math.min(MOST_STEPS, instances),
   };
+}
+
+/** References are negative numbers. */
+function secondsOr(duration: Duration | undefined, fallback: number): number {
+  const seconds = duration?.toSeconds() ?? fallback;
+  return seconds < 0 ? fallback : seconds;
 }
 
 /**

@@ -14,7 +14,7 @@ import { History } from "./history";
 import { Election, Leader } from "./leader";
 import { Definition, normalizedApp } from "./normalized-app";
 import { podSchema } from "./pods";
-import { advance, podStatus, Progress } from "./progress";
+import { advance, podStatus, Progress, startTime } from "./progress";
 import { contentErrors, Kind, readRequest, RequestContent } from "./read-request";
 
 /** A request that Marathon received. */
@@ -203,7 +203,7 @@ export class FakeMarathon {
   private appResponse(id: string, embeds: (name: string) => boolean): Definition {
     const app = this.apps.get(id) as StoredApp;
     const full = normalizedApp(app.definition, this.version, this.settings.role);
-    const { running, healthy, hosts, isListed = true } = advance(app, full, this.progress);
+    const { running, healthy, hosts, isListed = true, attempt = 1, isNew } = advance(app, full, this.progress);
     const ports = ((full.portDefinitions ?? (full.container as Definition | undefined)?.portMappings ?? []) as unknown[]).map(
       (_, index) => 31_000 + index,
     );
@@ -221,7 +221,14 @@ export class FakeMarathon {
         : undefined,
       tasksUnhealthy: 0,
       tasks: embeds("tasks")
-        ? hosts.map((host) => ({ host, ports, state: "TASK_RUNNING", version: versionTime(app.version) }))
+        ? hosts.map((host) => ({
+            id: `${id.slice(1)}.instance-${app.version}-${host}._app.${attempt}`,
+            startedAt: startTime(isNew),
+            host,
+            ports,
+            state: "TASK_RUNNING",
+            version: versionTime(app.version),
+          }))
         : undefined,
       deployments: app.deployment === undefined || !isListed ? [] : [{ id: app.deployment.id }],
       lastTaskFailure: this.lastTaskFailure,

@@ -10,13 +10,18 @@ export interface Progress {
   readonly done: boolean;
   /** Whether Marathon lists the deployment with the application. @default true */
   readonly isListed?: boolean;
-  /** The attempt of each instance of a pod. @default 1 */
+  /** The attempt of each instance. @default 1 */
   readonly attempt?: number;
+  /** Whether the instances have only just started. @default - they have run for years */
+  readonly isNew?: boolean;
   /** The exit status of a pod whose instance waits for its next attempt. Only then does Marathon report its failure. */
   readonly exitStatus?: number;
 }
 
 type ProgressOf = (app: Definition, polls: number) => Progress;
+
+/** Programs take a time in the future for the present, whatever their fake clock says. */
+export const startTime = (isNew = false) => (isNew ? "2999-01-01T00:00:00.000Z" : versionTime(0));
 
 /** Advances a deployment by one poll. */
 export function advance(app: StoredApp, definition: Definition, progressOf: ProgressOf): Progress & { readonly hosts: string[] } {
@@ -40,9 +45,11 @@ export function podStatus(id: string, pod: StoredApp, marathonVersion: string, p
     healthy,
     attempt = 1,
     exitStatus,
+    isNew,
   } = advance(pod, { ...spec, instances: (spec.scaling as Definition).instances }, progressOf);
   const instance = (host: string, isHealthy: boolean, version: number) => ({
     ...podInstance(spec, host, isHealthy, attempt),
+    statusSince: startTime(isNew),
     specReference: `/v2/pods${id}::versions/${versionTime(version)}`,
   });
   return {

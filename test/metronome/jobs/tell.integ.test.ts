@@ -29,6 +29,7 @@ afterEach(async () => {
 
 const { schedule } = VEGETA as Required<Options>;
 const UP_TO_DATE = "vegeta is up to date\n";
+const NOT_RUN = "a deployment does not run vegeta; try it with the command run vegeta, or check status after its next run\n";
 
 describe.each(PYTHONS)("with %s", (command) => {
   const python = pythonNamed(command) ?? command;
@@ -38,7 +39,7 @@ describe.each(PYTHONS)("with %s", (command) => {
     expect(await deployJob(address, VEGETA, undefined, python)).toEqual({
       status: 0,
       stderr: "",
-      stdout: `creating vegeta\ncreating the schedule every-5-minutes of vegeta\n${UP_TO_DATE}`,
+      stdout: `creating vegeta\ncreating the schedule every-5-minutes of vegeta\n${UP_TO_DATE}${NOT_RUN}`,
     });
     expect(await deployJob(address, VEGETA, undefined, python)).toEqual({ status: 0, stderr: "", stdout: UP_TO_DATE });
     expect(metronome.writes).toEqual(["POST /v1/jobs", "POST /v1/jobs/vegeta/schedules"]);
@@ -48,7 +49,7 @@ describe.each(PYTHONS)("with %s", (command) => {
     await deployJob(address, VEGETA, undefined, python);
     metronome.writes.length = 0;
     const changed = await deployJob(address, { ...VEGETA, mem: Size.mebibytes(64), env: { RATE: "\u00fc" } }, undefined, python);
-    expect(changed.stdout).toBe(`vegeta.run.env.RATE: added\nvegeta.run.mem: 32 -> 64\n${UP_TO_DATE}`);
+    expect(changed.stdout).toBe(`vegeta.run.env.RATE: added\nvegeta.run.mem: 32 -> 64\n${UP_TO_DATE}${NOT_RUN}`);
     const timed = await deployJob(
       address,
       {

@@ -16,6 +16,7 @@ FIXED = {"disk": 0, "gpus": 0, "executor": "", "backoffFactor": 1.15, "requirePo
 IGNORED = {"backoffSeconds", "maxLaunchDelaySeconds", "unreachableStrategy", "taskKillGracePeriodSeconds"}
 UNIQUE = ["hostname", "UNIQUE"]
 LIVE = ("TASK_STAGING", "TASK_STARTING", "TASK_RUNNING", "TASK_KILLING")
+FAILED = ("TASK_FAILED", "TASK_ERROR", "TASK_LOST", "TASK_DROPPED", "TASK_GONE", "TASK_GONE_BY_OPERATOR", "TASK_UNKNOWN")
 
 
 class Unsupported(Exception):
@@ -43,6 +44,10 @@ class Applications:
         self.histories = {}
         # By application, and only in a leader's memory: how many instances may exist, and the new tasks that have replaced an old one.
         self.capacities, self.replacements = {}, {}
+        # By application: its last failed task. A task that has finished, or that Mesos has killed, is no failure.
+        self.failures = {}
+        # The simulated Mesos cannot.
+        self.runs_containers = False
         self.lock = threading.Lock()
         # No port is used twice, so that a stale route fails.
         self.next_port = 31000
@@ -52,7 +57,7 @@ class Applications:
         version = _now()
         app = {**DEFAULTS, **FIXED, **definition, "version": version, "versionInfo": {"lastConfigChangeAt": version, "lastScalingAt": version}}
         app["healthChecks"] = [{**CHECK_DEFAULTS, **check} for check in app["healthChecks"]]
-        unsupported = [*(definition.keys() - {"id", *DEFAULTS, *FIXED, *IGNORED}), *(name for name in FIXED if app[name] != FIXED[name]),
+        unsupported = [*(definition.keys() - {"id", *DEFAULTS, *FIXED, *IGNORED, *["container"] * self.runs_containers}), *(name for name in FIXED if app[name] != FIXED[name]),
                        *(each for each in app["constraints"] if each != UNIQUE),
                        *(check["protocol"] for check in app["healthChecks"] if check["protocol"] != "MESOS_HTTP")]
         if unsupported:
@@ -106,6 +111,7 @@ class Applications:
             self.kills.put(task)
         self.deployments.pop(app_id, None)
         del self.histories[app_id]
+        self.failures.pop(app_id, None)
         self.publish("app_terminated_event", appId=app_id)
         return {"version": _now(), "deploymentId": str(uuid.uuid4())}
 
@@ -122,7 +128,7 @@ class Applications:
     def add_task(self, app: dict, host: str, agent_id: str) -> dict:
         restarts = self.restarts.get((app["id"], app["version"]))
         task_id = restarts.pop() if restarts else f"{app['id'][1:].replace('/', '_')}.instance-{uuid.uuid1()}._app.1"
-        ports = [self.next_port + index for index in range(len(app["portDefinitions"]))]
+        ports = [self.next_port + index for index in range(len(_declared_ports(app)))]
         self.next_port += len(ports)
         self.tasks[task_id] = {"id": task_id, "appId": app["id"], "host": host, "slaveId": agent_id, "state": "TASK_STAGING", "version": app["version"],
                                "ports": ports, "stagedAt": _now(), "healthCheckResults": []}
@@ -138,6 +144,9 @@ class Applications:
             task["state"] = status["state"]
             if task["state"] == "TASK_RUNNING":
                 task["startedAt"] = _now()
+            if task["state"] in FAILED:
+                self.failures[app_id] = {**{name: task[name] for name in ("appId", "host", "state", "version")}, "taskId": task["id"],
+                                         "message": status.get("message", ""), "timestamp": _now()}
             if task["state"] not in LIVE:
                 del self.tasks[task["id"]]
                 if task["id"] not in self.doomed:
@@ -175,11 +184,28 @@ class Applications:
         return {**app, **{f"tasks{name.title()}": count for name, count in _counts(tasks).items()},
                 "deployments": [{"id": self.deployments[app_id]["id"]}] if app_id in self.deployments else [],
                 **({"tasksStats": {"withOutdatedConfig": {"stats": {"counts": _counts(old)}}} if old else {}} if "taskStats" in embed else {}),
+                **({"lastTaskFailure": self.failures[app_id]} if "lastTaskFailure" in embed and app_id in self.failures else {}),
                 **({"tasks": [dict(task) for task in tasks]} if "tasks" in embed else {})}
 
     def publish(self, kind: str, **fields: object) -> None:
         for subscriber in list(self.subscribers):
             subscriber.put({"eventType": kind, "timestamp": _now(), **fields})
+
+
+def task_variables(app: dict, task: dict) -> dict:
+    """Marathon's variables have the agent's name and ports, even in a bridge. Those of the definition replace them."""
+    ports = [str(port) for port in task["ports"]]
+    variables = {"HOST": task["host"], **({"PORT": ports[0], "PORTS": ",".join(ports)} if ports else {})}
+    for index, (declared, port) in enumerate(zip(_declared_ports(app), ports, strict=True)):
+        variables[f"PORT{index}"] = port
+        variables[f"PORT_{declared.get('containerPort') or declared.get('port') or port}"] = port
+        if "name" in declared:
+            variables[f"PORT_{declared['name'].upper()}"] = port
+    return {**variables, **app["env"]}
+
+
+def _declared_ports(app: dict) -> list[dict]:
+    return app.get("container", {}).get("portMappings", app["portDefinitions"])
 
 
 def _restart_strategy(app: dict, existing: int, healthy: int) -> tuple[int, int]:

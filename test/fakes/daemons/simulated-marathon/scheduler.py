@@ -11,7 +11,7 @@ import threading
 import time
 
 import logback
-from applications import Applications
+from applications import Applications, task_variables
 from kazoo.client import KazooClient
 from kazoo.exceptions import KazooException
 from kazoo.handlers.threading import KazooTimeoutError
@@ -137,7 +137,7 @@ class Scheduler:
 
 def task_info(app: dict, task: dict, offers_ports: bool) -> dict:
     """The simulated Mesos offers no ports."""
-    variables = {**app["env"], "HOST": task["host"], **{f"PORT{index}": str(port) for index, port in enumerate(task["ports"])}}
+    variables = task_variables(app, task)
     ports = {"name": "ports", "type": "RANGES", "ranges": {"range": [{"begin": port, "end": port} for port in task["ports"]]}}
     info = {"name": ".".join(reversed(app["id"][1:].split("/"))), "task_id": {"value": task["id"]}, "agent_id": {"value": task["slaveId"]},
             "resources": [{"name": name, "type": "SCALAR", "scalar": {"value": app[name]}} for name in ("cpus", "mem")] + [ports] * offers_ports,

@@ -1,0 +1,47 @@
+"""Names the likely cause of a failed release, and the next step."""
+
+import re
+from typing import List, Optional
+
+from programs.api.aliases import Json
+
+# Mesos quotes the command of Docker's client, and its error.
+FAILED_PULL = re.compile(r"Failed to run '[^']* pull ")
+MISSING_IMAGE = re.compile(r"manifest unknown|not found|does not exist")
+# Mesos does not pass on that Docker has killed a container for its memory.
+KILLED = re.compile(r"exited with status 137\b|Memory limit exceeded")
+
+
+def lacks_image(failure):
+    # type: (Optional[Json]) -> bool
+    message = (failure or {}).get("message") or ""
+    return bool(FAILED_PULL.search(message) and MISSING_IMAGE.search(message))
+
+
+def failure_advice(app, failure):
+    # type: (Json, Json) -> List[str]
+    message = failure.get("message") or ""
+    if FAILED_PULL.search(message):
+        return ["the agent cannot pull the image; check its name and tag, and the pool's access to the registry"]
+    if KILLED.search(message) and "mem" in app:
+        return ["the instance was killed, probably because it needs more than %d MiB of memory; raise mem" % app["mem"]]
+    return []
+
+
+def health_advice(app):
+    # type: (Json) -> List[str]
+    """For instances that run, but do not pass their check. The status of a pod does not describe its checks."""
+    checks = app["healthChecks"] if isinstance(app.get("healthChecks"), list) else []
+    check = next((each for each in checks if each.get("protocol") != "COMMAND"), None)
+    if check is None:
+        return []
+
+    container, index = app.get("container") or {}, check.get("portIndex") or 0
+    mappings = container.get("portMappings") or (container.get("docker") or {}).get("portMappings") or []
+    mapped = mappings[index].get("containerPort") if index < len(mappings) else None
+    address = "0.0.0.0:%s" % (check.get("port") or mapped or "$PORT%d" % index)
+    answer = "" if "TCP" in check.get("protocol", "") else ", and answer GET %s" % (check.get("path") or "/")
+    return [
+        "the program must listen on %s%s" % (address, answer),
+        "if it only starts slowly, raise gracePeriod in healthChecks, and the deployment's timeout",
+    ]

@@ -1,0 +1,72 @@
+"""Decides how long the wait for a release lasts.
+
+The optional input `maxSeconds` lets each new instance renew the timeout, up to that total.
+"""
+
+import time
+from typing import Dict, List, Tuple
+
+from programs.api.aliases import Json
+from programs.api.marathon_counts import instance_counts
+from programs.api.step import PAUSE, Step
+
+
+class ReleaseClock(object):
+    """Moves the deadline of a step."""
+
+    def __init__(self, step, max_seconds):
+        # type: (Step, int) -> None
+        self.step = step
+        self.limit = time.time() + max_seconds
+        self.has_given_up = False
+        self.has_overtime = False
+        # When an application last had more healthy instances than ever before in this wait.
+        self.improved_at = time.time()
+        # For each application, its highest numbers of running and of healthy instances.
+        self.best = {}  # type: Dict[str, Tuple[int, int]]
+
+    def note_progress(self, apps):
+        # type: (List[Json]) -> None
+        """Only a new maximum counts, so an instance that keeps restarting gains no time."""
+        step = self.step
+        for app in apps:
+            running, healthy, _ = instance_counts(app)
+            most_running, most_healthy = self.best.get(app["id"], (0, 0))
+            self.best[app["id"]] = (max(running, most_running), max(healthy, most_healthy))
+
+            if healthy > most_healthy:
+                self.improved_at = time.time()
+            if (running > most_running or healthy > most_healthy) and "maxSeconds" in step.config:
+                self._extend_to(min(self.limit, time.time() + step.config["seconds"]))
+
+    def start_over(self, app_id):
+        # type: (str) -> None
+        self.best.pop(app_id, None)
+
+    def allow_watch(self, end):
+        # type: (float) -> None
+        """Instances that were healthy in time get one chance to show that they keep running."""
+        needed = end + 3 * PAUSE
+        if needed > self.step.deadline and not self.has_overtime:
+            self.has_overtime = True
+            self._extend_to(needed)
+
+    def give_up(self):
+        # type: () -> None
+        self.has_given_up = True
+        self.step.deadline = time.time()
+
+    def verdict(self):
+        # type: () -> str
+        """Why the wait has ended without success."""
+        config = self.step.config
+        if self.has_given_up:
+            return "instances keep failing"
+        if "maxSeconds" in config and time.time() < self.limit:
+            return "timed out after %d s without progress" % config["seconds"]
+        return "timed out after %d s" % config.get("maxSeconds", config["seconds"])
+
+    def _extend_to(self, deadline):
+        # type: (float) -> None
+        if not self.has_given_up:
+            self.step.deadline = max(self.step.deadline, deadline)
