@@ -30,6 +30,6 @@ export function planLines(health: ClusterHealth, { batches, reasons, leadsOf, im
   });
   return [
     ...(rows.length > 0 ? columns([["Step", "Machines", "Reason", ""], ...rows]) : []),
-    ...interruptionLines(health, batches, impactOn, leadsOf),
+    ...interruptionLines(health, batches, impactOn, { leadsOf }),
   ];
 }

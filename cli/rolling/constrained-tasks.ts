@@ -2,7 +2,7 @@ import { ClusterMachine } from "../cluster/cluster-machine";
 import { namesOf } from "../cluster/names";
 import { ClusterHealth } from "../health/cluster-health";
 import { ifAnswered } from "../health/reading";
-import { MesosReport } from "../health/reports";
+import { MarathonReport, MesosReport } from "../health/reports";
 import { shortList } from "../terminal/formats";
 import { Batch } from "./order";
 
@@ -45,6 +45,13 @@ export function constrainedTaskLines(health: ClusterHealth, absences: readonly B
       });
     });
   });
+}
+
+/** Whether the constraints of an application forbid all of its instances on one agent. */
+export function keepsApart({ constrained = [], listed }: MarathonReport, id: string): boolean {
+  const [, , wanted = 0] = listed.find(([each]) => each === id) ?? [];
+  const constraints = constrained.find(({ ids }) => ids.includes(id))?.constraints ?? [];
+  return constraints.some((constraint) => roomFor(constraint, 1, wanted) < wanted);
 }
 
 function lineFor(constraint: Constraint, ids: readonly string[], agents: Batch): string {

@@ -8,6 +8,7 @@ import { giveUp } from "../../operation/give-up";
 import { Operation } from "../../operation/operation";
 import { stackWords, withOperationOptions } from "../../operation/options";
 import { withoutAcceptedLosses } from "../../patching/pending-work";
+import { applicationOutageLines } from "../../rolling/application-outages";
 import { Guard } from "../../rolling/guard";
 import { Impact } from "../../rolling/impact";
 import { Batch, batchesOf } from "../../rolling/order";
@@ -161,11 +162,9 @@ function drainPlan(health: ClusterHealth, batches: readonly Batch[]): string[] {
       ? "already drained; wait for the applications"
       : `kill the tasks within ${agentsOf(batch[0].nodes)?.grace} seconds, and wait for the applications`,
   ]);
-  const drained = new Set(batches.flat());
-  const drainsAllAgents = health.machines.every((machine) => drained.has(machine) || health.agentState(machine) !== "active");
   return [
     ...columns([["Step", "Agents", ""], ...rows]),
-    ...(drainsAllAgents ? ["INTERRUPTION: this app has no other active agent, so the tasks may have nowhere to go."] : []),
+    ...applicationOutageLines(health, batches, () => DRAIN),
     ...pinnedTaskLines(health, batches.flat(), () => DRAIN),
   ];
 }

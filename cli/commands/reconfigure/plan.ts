@@ -3,6 +3,7 @@ import { Cluster, Nodes } from "../../cluster/cluster";
 import { Failure } from "../../failure";
 import { ClusterHealth } from "../../health/cluster-health";
 import { countedElectionLines } from "../../health/elections";
+import { stoppedApplicationLines } from "../../rolling/application-outages";
 import { frameworksUsing, mastersUsing } from "../../rolling/stops";
 import { Stack } from "../../stacks/stacks";
 import { shortList } from "../../terminal/formats";
@@ -55,7 +56,12 @@ export async function planOf(
       await resize.synthesize(stage);
     }
     const remaining = { ...change, now: stageWithKeptVoters ?? change.now };
-    texts.push(planText(remaining, stages), ...electionsOf(remaining, stages, cluster), ...warnings);
+    texts.push(
+      planText(remaining, stages),
+      ...electionsOf(remaining, stages, cluster),
+      ...outagesOf(change, health),
+      ...warnings,
+    );
     const clients = isResumed ? [] : await clientsOf(zooKeeperMachinesIn(health, change.path), health.machines);
     if (clients.length > 0) {
       texts.push(`These clients of ZooKeeper are not in the stack, and keep their lists: ${clients.join(", ")}.`);
@@ -86,6 +92,13 @@ function electionsOf({ path, now, begunIn }: VoterChange, stages: readonly Stage
   );
   const all = withUnfinishedStep(counts, begunIn === undefined ? [] : [now], ({ machines }) => machines.length);
   return countedElectionLines(all, frameworksUsing(cluster, [path]));
+}
+
+/** The voters that leave can also run agents. */
+function outagesOf({ path, goal }: VoterChange, health: ClusterHealth): string[] {
+  const leaving = health.machines.filter(({ nodes, hostname }) => nodes.path === path && !goal.machines.includes(hostname));
+  const stops = leaving.map((machine) => ({ agents: [machine], isCertain: true }));
+  return stoppedApplicationLines(health, stops);
 }
 
 function checkHealthy(change: VoterChange, health: ClusterHealth): void {

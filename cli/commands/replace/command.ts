@@ -11,7 +11,7 @@ import { Guard } from "../../rolling/guard";
 import { lacksZooKeeperQuorum } from "../../rolling/guarded-call";
 import { replacement } from "../../rolling/impact";
 import { batchesOf } from "../../rolling/order";
-import { checkVolumeLosses, clientOutages, pinnedTaskLines } from "../../rolling/pinned-tasks";
+import { checkVolumeLosses, clientOutages } from "../../rolling/pinned-tasks";
 import { checkSteps } from "../../rolling/plan";
 import { isRepair } from "../../rolling/repairs";
 import { MACHINE_NAMES, MachineOptions, repeatable, STACK_OPTION } from "../../rolling/selection";
@@ -102,12 +102,7 @@ async function replaceMachines(
   }
 
   const outages = clientOutages(health, replaced, replacement(volumes), operation.acceptedApplications);
-  const plan = [
-    ...operationNotes,
-    planText(selection, batches),
-    ...pinnedTaskLines(health, inPools, () => replacement()),
-    ...outages.lines,
-  ];
+  const plan = [...operationNotes, planText(selection, batches), ...outages.lines];
   await confirm(plan.filter(Boolean).join("\n"), options.yes);
 
   operation.mayBeDown = outages.mayBeDown;

@@ -23,9 +23,11 @@ export function planText(
     return [namesOf(batch), shortList([...new Set(batch.map((machine) => String(reasons.get(machine))))]), remarks.join("; ")];
   });
 
+  const poolBatches = batchesOf(health, poolMachines);
+  const renewed = [...renewals.keys()].flatMap((pool) => health.runningIn(pool));
   const rows = [
     ...fixedRows,
-    ...batchesOf(health, poolMachines).map((batch) => [namesOf(batch), "named", "tasks end before the new machines start"]),
+    ...poolBatches.map((batch) => [namesOf(batch), "named", "tasks end before the new machines start"]),
     ...[...renewals].map(([{ name }, { reason, isEmpty }]) => [
       name,
       reason,
@@ -54,7 +56,7 @@ export function planText(
     ...refilling.map(({ name }) => `Named machines have left ${name}. This run waits for their replacements.`),
     ...(resumed.length > 0 ? [`An earlier run has replaced ${namesOf(resumed)}. This run checks and finishes that.`] : []),
     ...(rows.length > 0 ? columns([["Step", "Machines", "Reason", ""], ...rows]) : []),
-    ...interruptionLines(health, batches, () => replacement(volumes)),
+    ...interruptionLines(health, [...batches, ...poolBatches], () => replacement(volumes), { renewed }),
     ...losses,
     ...notes,
   ].join("\n");

@@ -10,6 +10,7 @@ import { Terraform } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { ElectingService, postponedElectionLines, Stops } from "../../health/elections";
 import { Operation } from "../../operation/operation";
+import { unknownOutageLines } from "../../rolling/application-outages";
 import { guardedCall } from "../../rolling/guarded-call";
 import { FRAMEWORK_NAMES, frameworksUsing, mastersUsing } from "../../rolling/stops";
 import { withReminders } from "../../terminal/progress";
@@ -62,6 +63,7 @@ export class OldMembers {
       ),
       `This terminates ${this.hostnames.join(", ")} together. All their services are down until you deploy the stack.`,
       ...postponedElectionLines(this.stopsIn(cluster), "you deploy the stack"),
+      ...unknownOutageLines(cluster.machines.filter(({ instanceId }) => this.instances.includes(String(instanceId)))),
       ...(this.volumes.length === 0 ? [] : ["These volumes leave the stack, and stay in your account until you delete them:"]),
       ...this.volumes.map(({ id, name }) => `  ${id}  ${name}`),
     ];

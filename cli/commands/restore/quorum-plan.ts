@@ -1,4 +1,5 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
+import { frameworksOf } from "../../cluster/frameworks";
 import { namesOf } from "../../cluster/names";
 import { ClusterHealth } from "../../health/cluster-health";
 import { electionLines, postponedElectionLines } from "../../health/elections";
@@ -7,7 +8,10 @@ import { CertainLoss, DataLoss, goneVolumes, subjectOf } from "../../health/lost
 import { emptyZooKeepers, otherLosses, toCreate, toTerminate } from "../../health/lost-members";
 import { isStray } from "../../health/problems";
 import { isSeenWorking, unknownMembers } from "../../health/voter-data";
+import { stoppedApplicationLines } from "../../rolling/application-outages";
 import { replacement } from "../../rolling/impact";
+import { byNodes } from "../../rolling/order";
+import { outagesIn, serviceOutageLines } from "../../rolling/outages";
 import { repairWarnings } from "../../rolling/releases";
 import { mastersUsing, stopsOf } from "../../rolling/stops";
 import { Source } from "./sources";
@@ -42,7 +46,9 @@ export function planText(health: ClusterHealth, losses: readonly DataLoss[], sou
     ...ifAny(inState, `This terminates ${namesOf(inState)} together, so that none returns with different data.`),
     ...ifAny(strays, `This terminates the instances of ${namesOf(strays)} that are not in Terraform's state.`),
     ...electionsOf(health, terminated),
+    ...serviceOutageLines(stoppedServices(health, terminated)),
     ...ifAny(agents, `The tasks on ${namesOf(agents)} end.`),
+    ...stoppedApplicationLines(health, [{ agents, isCertain: true }]),
     ...ifAny(
       created,
       `The new instances of ${namesOf(created)} boot with the synthesized stack, including its undeployed changes.`,
@@ -51,6 +57,13 @@ export function planText(health: ClusterHealth, losses: readonly DataLoss[], sou
     ...ifAny(oldVolumeLines, "These volumes leave the stack, and stay in your account until you delete them:", ...oldVolumeLines),
     ...ifAny(costs, "What can be lost:", ...costs.map((cost) => `  ${cost}`)),
   ].join("\n");
+}
+
+/** The services without elections, such as Traefik, that run only on the terminated machines. */
+function stoppedServices(health: ClusterHealth, terminated: readonly ClusterMachine[]): string[] {
+  const electing = [...health.quorums, ...frameworksOf(health.cluster)].map(({ service }) => service);
+  const services = byNodes(terminated).flatMap((batch) => outagesIn(health, batch, [], replacement()));
+  return services.filter((service) => !electing.includes(service));
 }
 
 /** The terminated machines can also run members of a working quorum, or a framework. */
