@@ -62,7 +62,7 @@ export function referenceWarnings(
       const fix =
         definitions.length > 0
           ? `copy its labels from ${definitions[0].application.subject}, because the public Traefik reads only public applications`
-          : "correct the name, or define it in the application's labels";
+          : `correct the name, or define it ${placeToDefine(kind, name)}`;
       const what = `${use.user} refers to the ${noun} ${name}, which its Traefik does not have`;
       return isElsewhere(model, kind, name) ? [] : [{ id: "undefined-in-traefik", what, fix }];
     }
@@ -78,6 +78,17 @@ export function referenceWarnings(
       ...referenceWarnings(model, all, { ...use, uses: referencesOf(definition) }, [...path, definition]),
     ];
   });
+}
+
+/** Labels can define only Marathon's routers, services, and middlewares. */
+function placeToDefine(kind: string, name: string): string {
+  if (kind === "certificatesResolvers") {
+    return "in extraFlags of Traefik";
+  }
+  const isForLabels = /^(http|tcp|udp)\./.test(kind) && !/@(?!marathon$)/.test(name);
+  return isForLabels
+    ? "in the application's labels"
+    : "with a provider in extraFlags of Traefik, and refer to it as NAME@PROVIDER";
 }
 
 /** Whether the library's file, Traefik itself, or a provider in `extraFlags` can have a definition. */

@@ -92,19 +92,40 @@ describe("routes", () => {
   });
 
   test.each([
-    "traefik.http.routers.other.rule",
-    "Traefik.HTTP.routers.other.middlewares",
-    "traefik.http.routers.a_0.entryPoints",
-    "traefik.http.services.a_0.loadbalancer.server.port",
-    "traefik.tcp.routers.a_0.rule",
-    "traefik.frontend.rule",
-    "traefik.admin.weight",
-    "traefik.enable",
-    "traefik.http.routers.a_0.middlewares",
-    "mesos-constructs.internetFacing",
-  ])("reject the label %s", (name) => {
+    ["traefik.http.routers.other.rule", "`host` and `path`"],
+    ["Traefik.HTTP.routers.other.middlewares", "`middlewares`"],
+    ["traefik.http.routers.a_0.entryPoints", "`internetFacing`"],
+    ["traefik.http.routers.a_0.tls.certresolver", "`publicHttps`"],
+    ["traefik.http.services.a_0.loadbalancer.server.port", "set `port`"],
+    ["traefik.tcp.routers.a_0.rule", "`tcpPort`"],
+    ["traefik.udp.routers.a.entrypoints", "replace all routes with labels"],
+    ["traefik.frontend.rule", "`host` and `path`"],
+    ["traefik.enable", "set `routes` to"],
+    ["traefik.http.routers.a_0.middlewares", "`middlewares`"],
+    ["mesos-constructs.internetFacing", "`internetFacing`"],
+  ])("reject the label %s, and advise %s", (name, advice) => {
     const application = { id: "/a", routes: [{ internetFacing: true }], labels: { [name]: "false" } };
-    expect(() => published([application], null)).toThrow("must not define routing beside routes");
+    expect(() => published([application], null)).toThrow(new RegExp(`must not define routing beside routes.*; .*${advice}`));
+  });
+
+  test.each([
+    [
+      "traefik.http.services.web.loadbalancer.sticky.cookie",
+      "traefik.http.services.shop_web_0.loadbalancer.sticky.cookie",
+      "true",
+    ],
+    ["traefik.http.routers.web.priority", "traefik.http.routers.shop_web_0.priority", "5"],
+    ["traefik.admin.weight", "traefik.weight", "5"],
+  ])("reject the label %s, and accept the advised %s", (refused, advised, value) => {
+    expect(() => labelsOf({ routes: [{}], labels: { [refused]: value } })).toThrow(`rename it to ${advised}`);
+    expect(labelsOf({ routes: [{}], labels: { [advised]: value } })).toMatchObject({ [advised]: value });
+  });
+
+  test("do not advise labels for a transport, which labels cannot define", () => {
+    const labels = { "traefik.http.services.a_0.loadbalancer.serverstransport": "slow" };
+    expect(warningsOf([{ id: "/a", routes: [{}], labels }], { binary: { version: "2.11" } })).toEqual([
+      expect.stringContaining("define it with a provider in extraFlags"),
+    ]);
   });
 
   test("accept middlewares", () => {
@@ -156,7 +177,7 @@ describe("an internet-facing route", () => {
 
   test.each([
     ["traefik.frontend.auth.basic.users", "of Traefik 1 cannot protect a route with internetFacing"],
-    ["traefik.frontend.whiteList.sourceRange", "of Traefik 1 cannot protect a route with internetFacing"],
+    ["traefik.frontend.whiteList.sourceRange", "labels below traefik.http.middlewares.NAME.ipallowlist"],
     [
       "traefik.http.middlewares.office.ipallowlist.sourcerange",
       "set traefik.http.middlewares.office.ipallowlist.ipstrategy.depth to 1",

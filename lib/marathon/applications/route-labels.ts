@@ -1,6 +1,7 @@
 import { isUnresolved } from "../../machine/unresolved";
 import { Json, JsonObject, lazyJson } from "../../workloads/definition-catalogue";
 import { DefinitionWriter } from "../../workloads/definition-writer";
+import { fixForRoutingLabel } from "./label-conflicts";
 import { hostsOf, Proxy } from "./proxies";
 import { needsDomain, RouteModel, RouteTarget, TcpRouteModel } from "./route-model";
 
@@ -18,18 +19,8 @@ export const ALL_CONNECTIONS = "HostSNI(`*`)";
 /** A router without entry points is on all of them. Its default priority is at most the length of its rule, so it loses against this one. */
 export const TCP_PRIORITY = 1_000_000;
 
-/** Labels that decide which requests an application gets. A router without entry points would be public. */
-const ROUTING = [
-  /^traefik\.(enable$|tcp|udp|http(?!\.middlewares\.))/i,
-  /^traefik\.(.+\.)?(port|portIndex|portName|frontend\.(rule|entryPoints))$/,
-  /^traefik\.(?!frontend\.|backend\.|http\.).+\.(weight|protocol|backend|frontend\..+)$/,
-];
-
 /** Credentials and allowed addresses of Traefik 1. */
 const PROTECTION_IN_1 = /^traefik\.frontend\.(auth|whiteList)/i;
-
-/** The name of a router or a service of Traefik 2, and an option that routes do not set. */
-const FURTHER_OPTION = /^traefik\.http\.(?:routers|services)\.([^.]+)\.(?:priority$|loadbalancer\.(?!server\.port$))/i;
 
 /**
  * Returns an application's labels with those of its routes. They are for both Traefik 1 and 2, so a change of the version restarts nothing.
@@ -45,21 +36,11 @@ export function withRouteLabels(
   const names = routeNames(id, routes);
   const enable = String(routes.length + tcpRoutes.length > 0);
 
-  const conflict = Object.keys(writer.texts("labels", labels) ?? {}).find(
-    (name) =>
-      isUnresolved(name) ||
-      name.toLowerCase() === PUBLIC_LABEL.toLowerCase() ||
-      (ROUTING.some((pattern) => pattern.test(name)) &&
-        !(name === "traefik.enable" && labels[name] === enable) &&
-        !names.includes(FURTHER_OPTION.exec(name)?.[1] ?? "")),
-  );
-  if (conflict !== undefined) {
-    throw writer.error(
-      "labels",
-      "must not define routing beside routes",
-      "remove this label, and use the properties of a route",
-      conflict,
-    );
+  for (const label of Object.keys(writer.texts("labels", labels) ?? {})) {
+    const fix = label === "traefik.enable" && labels[label] === enable ? undefined : fixForConflict(label, names);
+    if (fix !== undefined) {
+      throw writer.error("labels", "must not define routing beside routes", fix, label);
+    }
   }
 
   const hasPublic = routes.some(({ internetFacing }) => internetFacing);
@@ -86,6 +67,15 @@ export function routeNames(id: string, routes: readonly RouteTarget[]): string[]
   return routes.map((_, index) => `${id.slice(1).replaceAll("/", "_").replaceAll(".", "__")}_${index}`);
 }
 
+function fixForConflict(label: string, names: readonly string[]): string | undefined {
+  if (isUnresolved(label)) {
+    return "use a literal name for this label, so that synthesis can check it";
+  }
+  return label.toLowerCase() === PUBLIC_LABEL.toLowerCase()
+    ? "remove this label, and set `internetFacing` of a route"
+    : fixForRoutingLabel(label, names);
+}
+
 /** Refuses labels that look as if they protect a public route, but do not. */
 function checkProtection(
   writer: DefinitionWriter,
@@ -97,7 +87,10 @@ function checkProtection(
   const ignored = names.find((name) => PROTECTION_IN_1.test(name));
   if (ignored !== undefined && publicRoutes.length > 0) {
     const what = "of Traefik 1 cannot protect a route with internetFacing";
-    throw writer.error("labels", what, "replace this label with `middlewares` of the route", ignored);
+    const method = /\.auth\.(digest|forward)/i.exec(ignored)?.[1] ?? "basic";
+    const type = /whiteList/i.test(ignored) ? "ipallowlist" : `${method}auth`;
+    const fix = `replace it with labels below traefik.http.middlewares.NAME.${type}, and add NAME to \`middlewares\` of the route`;
+    throw writer.error("labels", what, fix, ignored);
   }
   for (const middleware of publicRoutes.flatMap(({ middlewares }) => middlewares)) {
     const prefix = `traefik.http.middlewares.${middleware.replace(/@marathon$/, "")}.`.toLowerCase();
