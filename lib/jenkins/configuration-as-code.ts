@@ -5,6 +5,7 @@ import { readTextFile } from "../settings/user-file";
 import { managedSettings } from "./casc/managed-settings";
 import { LIBRARY_FILE, mergeFile } from "./casc/merge";
 import { Setting } from "./casc/setting";
+import { ambiguousChoices } from "./casc/single-choices";
 import { givenValues, pluginOption } from "./casc/value-sources";
 import { Lookup } from "./casc/variables";
 import { unloadableYaml } from "./casc/yaml-checks";
@@ -57,6 +58,7 @@ export function readConfigurationAsCode(
   const root = new Setting(merged, values);
   const refusals = [
     ...managedSettings(root).filter(({ isRefused }) => isRefused),
+    ...ambiguousChoices(root),
     ...(isDefaultPlugin ? unloadableYaml(root) : []),
   ];
   mapChecked(refusals, (details) => {

@@ -94,6 +94,30 @@ describe("YAML as the plugin reads it", () => {
     expect(warned("jenkins-runs-builds", texts, OVERRIDE)).toEqual([]);
   });
 
+  test.each([
+    ["securityRealm", "local", "pam", {}],
+    ["securityRealm", "local", "pam", OVERRIDE],
+    ["authorizationStrategy", "globalMatrix", "roleBased", {}],
+    ["markupFormatter", "plainText", "rawHtml", OLD_PLUGIN],
+  ])("refuses two files with different types for %s", (key, first, second, props) => {
+    const texts = [first, second].map((type) => `jenkins: { ${key}: { ${type}: {} } }`);
+    expect(() => model({ ...files(...texts), ...props })).toThrow(
+      new RegExp(`jenkins.${key} must name one type.* ${first} .*site-0.yml.* ${second} .*site-1.yml.*; keep one`),
+    );
+  });
+
+  test("refuses two types in one item of a list", () => {
+    expect(() => model(files("jenkins: { views: [{ all: {}, list: {} }] }"))).toThrow("start a new item for each type");
+  });
+
+  test.each([
+    ["securityRealm: { local: { allowsSignup: false } }", "securityRealm: { local: { users: [] } }"],
+    ["securityRealm: { local: {} }", "securityRealm: { pam: ~ }"],
+    ["views: [{ all: {} }]", "views: [{ list: {} }]"],
+  ])("merges %j with %j", (...texts) => {
+    expect(() => model(files(...texts.map((text) => `jenkins: { ${text} }`)))).not.toThrow();
+  });
+
   test("a mapping cannot override a text", () => {
     expect(() => model({ ...files("tool: { a: b }", "tool: { a: {} }"), ...OVERRIDE })).toThrow("both set tool.a");
   });
