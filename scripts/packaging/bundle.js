@@ -79,7 +79,8 @@ async function bundleLibrary() {
 
 /** @type {() => Promise<string[]>} */
 async function bundleCommand() {
-  const { metafile } = await build({ ...COMMON, entryPoints: ["cli/main.ts"], outfile: "build/cli/main.js" });
+  const entryPoints = { main: "cli/main.ts", deploy: "cli/deploy-script/main.ts" };
+  const { metafile } = await build({ ...COMMON, entryPoints, outdir: "build/cli" });
   const sources = Object.keys(metafile.inputs);
   if (sources.some((path) => /node_modules\/(cdktf|constructs|@cdktf)\//.test(path))) {
     throw new Error("cli must import only pure code of the library; use `import type` for the rest");

@@ -63,11 +63,12 @@ test.each([
   ["nothing", 0, "synth\ncreate-secrets\ndeploy --skip-synth --auto-approve\n"],
   ["create-secrets", 1, "synth\ncreate-secrets\n"],
   ["synth", 1, "synth\n"],
-])("the script deploy runs its steps in order if %s fails", (failing, status, stdout) => {
-  for (const name of ["cdktn", "mesos-constructs"]) {
+])("with cdktf, the script deploy runs its steps in order if %s fails", (failing, status, stdout) => {
+  for (const name of ["cdktf", "mesos-constructs"]) {
     writeFileSync(join(scratch, name), `#!/bin/sh\necho "$*"\n[ "$1" != ${failing} ]\n`, { mode: 0o755 });
   }
-  const script = `${JSON.parse(FILES["package.json"]).scripts.deploy} --auto-approve`;
+  const files = projectFiles(CHOICES, libraryPackage, "v20.9.0");
+  const script = `${JSON.parse(files["package.json"]).scripts.deploy} --auto-approve`;
 
   expect(spawnSync("/bin/sh", ["-c", script], { env: { PATH: scratch }, encoding: "utf8" })).toMatchObject({ status, stdout });
 });

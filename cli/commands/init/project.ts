@@ -49,7 +49,11 @@ function scripts(cdk: Cdk, { name: command }: LibraryPackage): Record<string, st
   return {
     synth: `${cdk} synth`,
     cost: `${cdk} synth && ${command} cost`,
-    deploy: `${cdk} synth && ${command} create-secrets && ${cdk} deploy --skip-synth`,
+    // cdktf repaints the screen, so its output cannot be shortened. Without exec, the shell would not wait after Ctrl-C.
+    deploy:
+      cdk === "cdktn"
+        ? `exec node node_modules/${command}/build/cli/deploy.js`
+        : `${cdk} synth && ${command} create-secrets && ${cdk} deploy --skip-synth`,
     destroy: `${cdk} destroy`,
   };
 }

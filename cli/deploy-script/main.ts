@@ -1,0 +1,44 @@
+/** What `npm run deploy` runs. Projects name the path of its bundle, build/cli/deploy.js, so that path must not change. */
+import { PLAIN_COMMAND } from "../../lib/core/command";
+import { printColored } from "../terminal/dialog";
+import { escapeUncaughtErrors, print, printError } from "../terminal/output";
+import { surviveWriteErrors } from "../terminal/streams";
+import { DeploymentLog } from "./deployment-log";
+import { deploymentResult, notStarted, synthesisErrors } from "./result";
+import { Steps } from "./steps";
+
+/** Returns the exit status of the last step that ran. */
+async function deploy(args: readonly string[]): Promise<number> {
+  const steps = new Steps();
+  const end = (status: number, result: readonly string[]) => {
+    (status === 0 ? print : printError)(["", ...result].join("\n"));
+    return status;
+  };
+
+  const synthesis: string[] = [];
+  const onLine = (line: string) => {
+    synthesis.push(line);
+    printColored(line);
+  };
+  const synthesized = await steps.run("cdktn", ["synth"], { stdout: onLine, stderr: onLine });
+  if (synthesized !== 0) {
+    return end(synthesized, notStarted("the synthesis", steps.isInterrupted, synthesisErrors(synthesis)));
+  }
+
+  const created = await steps.run(PLAIN_COMMAND, ["create-secrets"]);
+  if (created !== 0) {
+    return end(created, notStarted("create-secrets", steps.isInterrupted));
+  }
+
+  const log = new DeploymentLog(printColored, printError);
+  const status = await steps.run("cdktn", ["deploy", "--skip-synth", ...args], log);
+  return end(status, deploymentResult(log, { status, isInterrupted: steps.isInterrupted }));
+}
+
+escapeUncaughtErrors();
+surviveWriteErrors();
+process.exitCode = 1;
+deploy(process.argv.slice(2)).then(
+  (status) => (process.exitCode = status),
+  ({ message }: Error) => printError(`mesos-constructs: ${message}`),
+);

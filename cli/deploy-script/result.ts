@@ -1,0 +1,100 @@
+import { advised, COMMAND } from "../../lib/core/command";
+import { printable } from "../terminal/escape";
+import { causeOf } from "./causes";
+import { DeploymentLog } from "./deployment-log";
+import { addressLines } from "./outputs";
+import { StackLog } from "./stack-log";
+
+const MAX_CAUSES = 3;
+const DEPLOY = advised("npm run deploy");
+const RETRY = "Correct the cause, and run the same command again.";
+
+export interface Ending {
+  readonly status: number;
+  readonly isInterrupted: boolean;
+}
+
+const indented = (lines: readonly string[]) => lines.map((line) => `  ${line}`);
+
+/** The last lines of a deployment. cdktn also exits with 0 if it has applied nothing, so its status proves no success. */
+export function deploymentResult(log: DeploymentLog, ending: Ending): string[] {
+  const stacks = [...log.stacks.values()];
+  return [
+    ...stacks.flatMap((stack) => (log.isDeployed(stack) ? successOf(stack) : failureOf(stack, ending))),
+    ...indented(addressLines(log.outputs)),
+    ...nextSteps(stacks, log, ending),
+  ];
+}
+
+function successOf({ name, summary }: StackLog): string {
+  return summary === undefined ? `Deployed ${name}.` : `Deployed ${name}: ${summary}.`;
+}
+
+function failureOf({ name, awaitsApproval, errors }: StackLog, { status, isInterrupted }: Ending): string[] {
+  if (awaitsApproval && status === 0) {
+    return [`The plan of ${name} was not approved, so it was not applied.`];
+  }
+  if (isInterrupted || errors.length === 0) {
+    return [`The deployment of ${name} ${isInterrupted ? "was interrupted" : "did not finish"}.`];
+  }
+
+  const causes = errors.slice(0, MAX_CAUSES).flatMap((error) => {
+    const [first = error.title, ...rest] = causeOf(error);
+    return error.resource === undefined || first.startsWith("[")
+      ? [first, ...rest]
+      : [`${error.resource}:`, ...indented([first, ...rest])];
+  });
+  const others = errors.slice(MAX_CAUSES).map(({ resource, title }) => resource ?? title);
+  return [
+    `The deployment of ${name} failed:`,
+    ...indented(causes),
+    ...indented(others.length > 0 ? [`Further errors: ${others.join(", ")}`] : []),
+  ];
+}
+
+function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, isInterrupted }: Ending): string[] {
+  if (status === 0 && stacks.length > 0 && stacks.every((stack) => log.isDeployed(stack))) {
+    const names = stacks.map(({ name }) => name).join(" ");
+    return [`Health:       ${COMMAND} status`, `All outputs:  ${advised("npx cdktn")} output ${names}`];
+  }
+  const errors = stacks.flatMap((stack) => stack.errors);
+  if (errors.some(({ title }) => /^Failed to (save|persist|serialize) state/.test(title))) {
+    return ["Terraform could not save its state. Follow its instructions above before you deploy again."];
+  }
+  if (isInterrupted) {
+    return ["To finish the deployment, run the same command again."];
+  }
+  if (status === 0) {
+    return log.needsTerminal ? [`The approval needs a terminal. To skip the approval, run: ${DEPLOY} -- --auto-approve`] : [];
+  }
+  if (errors.length === 0) {
+    return [`cdktn failed with the exit status ${status}; see its output above.`, RETRY];
+  }
+
+  const causes = errors.flatMap(causeOf).join("\n");
+  if (causes.includes("-migrate-state")) {
+    return [`To copy the state to the new backend, run: ${DEPLOY} -- --migrate-state`];
+  }
+
+  const application = /(\/[a-z0-9./-]+): last failure/.exec(causes)?.[1];
+  const lacksAdvice = application !== undefined && !causes.includes("--previous");
+  return [...(lacksAdvice ? [`Read the output of the failed instances: ${COMMAND} logs ${application} --previous`] : []), RETRY];
+}
+
+/** The last lines if a step before Terraform has not succeeded. */
+export function notStarted(step: string, isInterrupted: boolean, causes: readonly string[] = []): string[] {
+  return isInterrupted
+    ? ["Nothing was deployed, because the command was interrupted."]
+    : [
+        `Nothing was deployed, because ${step} failed${causes.length > 0 ? ":" : "; see its output above."}`,
+        ...indented(causes),
+        RETRY,
+      ];
+}
+
+/** The message of the app's exception, without its stack trace. */
+export function synthesisErrors(output: readonly string[]): string[] {
+  const lines = output.map((line) => printable(line).trim()).filter((line) => line !== "");
+  const message = /^\w*Error(?: \[\w+\])?: (\S[^]*?)\nat /m.exec(lines.join("\n"))?.[1];
+  return message?.split("\n") ?? [];
+}

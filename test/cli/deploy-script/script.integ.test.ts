@@ -1,0 +1,103 @@
+import { spawn } from "child_process";
+import { once } from "events";
+import { writeFileSync } from "fs";
+import { join } from "path";
+import { projectFiles } from "../../../cli/commands/init/project";
+import libraryPackage from "../../../package.json";
+import { PROJECT } from "../../../scripts/embedded-aws/folders";
+import { terraformEnvironment } from "../../../scripts/embedded-aws/terraform-environment";
+import { README_NODE, withNode } from "../../support/node-versions";
+import { output, temporaryFolder } from "../../support/tools";
+
+const BUNDLE = "build/cli/deploy.js";
+const FILES = projectFiles({ name: "prod", region: "eu-west-1" }, libraryPackage, README_NODE);
+const SCRIPT: string = JSON.parse(FILES["package.json"]).scripts.deploy;
+
+/** A stack whose only step fails as a release does. */
+const APP = `const { App, TerraformResource, TerraformStack } = require("${PROJECT}/node_modules/cdktf");
+const app = new App();
+const command = 'from programs.api.step import Step; Step({"seconds": 5, "path": "prod/Shop"}).time_out("unhealthy\\\\n  rolled back")';
+const provisioners = [{ type: "local-exec", command, interpreter: ["python3", "-Bc"], environment: { PYTHONPATH: "${PROJECT}" } }];
+new TerraformResource(new TerraformStack(app, "prod"), "Shop", { terraformResourceType: "terraform_data", provisioners });
+app.synth();
+`;
+
+const folder = temporaryFolder();
+
+beforeAll(() => {
+  const options = ["--bundle", "--platform=node", `--outfile=${join(folder, "node_modules/mesos-constructs", BUNDLE)}`];
+  output(join(PROJECT, "node_modules/.bin/esbuild"), [
+    join(PROJECT, "cli/deploy-script/main.ts"),
+    "--log-level=error",
+    ...options,
+  ]);
+});
+
+/** Starts a command with shell code in place of cdktn and the library's command. */
+function start(command: string, code: string, env = process.env) {
+  ["cdktn", "mesos-constructs"].forEach((name) => writeFileSync(join(folder, name), `#!/bin/sh\n${code}\n`, { mode: 0o755 }));
+  const child = spawn("sh", ["-c", `${command} 2>&1`], {
+    cwd: folder,
+    env: { ...env, PATH: `${folder}:${env.PATH}` },
+    detached: true,
+    timeout: 200_000,
+  });
+  let text = "";
+  child.stdout.on("data", (data) => (text += data));
+  return { child, ended: once(child, "close").then(([status]) => ({ status, text })) };
+}
+
+test("the package has the program", () => {
+  expect(libraryPackage.files).toContain(BUNDLE);
+});
+
+test.each([
+  ["deploy", "synth\ncreate-secrets\ndeploy --skip-synth staging --auto-approve\n\ncdktn failed"],
+  ["create-secrets", "synth\ncreate-secrets\n\nNothing was deployed, because create-secrets failed"],
+  ["synth", "synth\n\nNothing was deployed, because the synthesis failed"],
+])("stops if %s fails, and keeps its exit status", async (failing, text) => {
+  const { ended } = start(`${SCRIPT} staging --auto-approve`, `echo "$*"; [ "$1" != ${failing} ] || exit 3`);
+
+  expect(await ended).toEqual({ status: 3, text: expect.stringContaining(text) });
+});
+
+test("ends with the message of the app's exception", async () => {
+  const { text } = await start(SCRIPT, `node -e 'throw new Error("[prod] name is wrong")'`).ended;
+
+  expect(text).toContain("the synthesis failed:\n  [prod] name is wrong\nCorrect");
+});
+
+test("after Ctrl-C, waits until the state is saved", async () => {
+  const code = `[ "$1" = deploy ] || exit 0; trap 'sleep 1; echo saved; exit 0' INT; echo applying; while :; do sleep 1; done`;
+  const { child, ended } = start(SCRIPT, code);
+  await once(child.stdout, "data");
+  process.kill(-Number(child.pid), "SIGINT");
+
+  expect(await ended).toEqual({ status: 130, text: expect.stringContaining("saved\n\nTo finish the deployment") });
+});
+
+test("in a terminal, shows a question before its line ends, and passes on the answer", async () => {
+  const inTerminal = `python3 -c 'import pty; pty.spawn(["sh", "-c", "${SCRIPT}"])'`;
+  const { child, ended } = start(
+    inTerminal,
+    `[ "$1" = deploy ] || exit 0; printf '? Approve'; read -r answer; echo "got $answer"`,
+  );
+  await once(child.stdout, "data");
+  child.stdin.write("yes\n");
+
+  expect((await ended).text).toMatch(/\? Approve[^]*got yes/);
+});
+
+test("with real cdktn and Terraform, a failed release ends with its cause, and without a stack trace", async () => {
+  writeFileSync(join(folder, "main.js"), APP);
+  writeFileSync(join(folder, "cdktf.json"), FILES["cdktf.json"]);
+  const code = `case $1 in synth) node --no-deprecation main.js ;; deploy) exec "${PROJECT}/node_modules/.bin/cdktn" "$@" ;; esac`;
+  const env = { ...terraformEnvironment(), ...withNode(README_NODE), DISABLE_VERSION_CHECK: "1", CDKTF_OUTDIR: "cdktf.out" };
+  const { status, text } = await start(`${SCRIPT} --auto-approve`, code, env).ended;
+
+  expect(text).toContain("Plan: 1 to add");
+  expect(text).toContain("\nShop: Creating...");
+  expect(text).toMatch(/prod failed:\n {2}\[prod\/Shop\] timed out after 5 s: unhealthy\n {4}rolled back\nCorrect.*\n$/);
+  expect(text).not.toMatch(/undefined|Debug Information|^ +at /m);
+  expect(status).toBe(1);
+});
