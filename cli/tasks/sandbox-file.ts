@@ -1,10 +1,13 @@
 import { MAX_LINE } from "../terminal/streams";
+import { isExecutorLine, LINE_START_BYTES } from "./executor-lines";
 import { Sandbox } from "./sandbox";
 import { documentOf, Unavailable } from "./service";
 
 /** `programs/installed/limit-task-output.sh` and `mesos-docker.sh` keep this much of a file's end. */
 const KEPT_BYTES = 50_000_000;
 const SEARCH_BYTES = 16_384;
+/** The health checks of a few hours. A search through all of them would take minutes. */
+const MAX_SKIPPED_BYTES = 16 * SEARCH_BYTES;
 const PROBE_BYTES = 256;
 const NEWLINE = 10;
 
@@ -39,19 +42,32 @@ export class SandboxFile {
     return new Unavailable(`its agent no longer has the file ${this.name}`);
   }
 
-  /** The offset of the last lines. It reads no more than they usually take, and `isCut` if they take more. */
-  public async startOfLast(lines: number, size: number): Promise<{ offset: number; isCut: boolean }> {
-    const earliest = Math.max(size - lines * MAX_LINE, 0);
-    let left = lines;
+  /**
+   * The offset of the last lines. It reads no more than they usually take, and `isCut` if they take more.
+   *
+   * @param skipsExecutor whether to count only the task's own lines
+   */
+  public async startOfLast(lines: number, size: number, skipsExecutor: boolean): Promise<{ offset: number; isCut: boolean }> {
+    let earliest = Math.max(size - lines * MAX_LINE, 0);
+    let [left, lineEnd] = [lines, size];
     // The last byte belongs to the last line, even if it is a newline.
-    for (let end = size - 1; end > earliest; end -= SEARCH_BYTES) {
+    for (let end = size - 1; end > earliest;) {
       const start = Math.max(end - SEARCH_BYTES, earliest);
-      const data = await this.read(start, end - start);
-      for (let index = data.length - 1; index >= 0; index--) {
-        if (data[index] === NEWLINE && --left === 0) {
-          return { offset: start + index + 1, isCut: false };
+      const data = await this.read(start, Math.min(end + LINE_START_BYTES, size) - start);
+      for (let index = end - start; index > 0; index--) {
+        if (data[index - 1] !== NEWLINE) {
+          continue;
         }
+        const offset = start + index;
+        const maySkip = skipsExecutor && size - offset < MAX_SKIPPED_BYTES;
+        if (maySkip && isExecutorLine(data.toString("latin1", index, index + LINE_START_BYTES))) {
+          earliest = Math.max(earliest - (lineEnd - offset), 0);
+        } else if (--left === 0) {
+          return { offset, isCut: false };
+        }
+        lineEnd = offset;
       }
+      end = start;
     }
     return { offset: earliest, isCut: earliest > 0 && lines > 0 };
   }

@@ -1,5 +1,6 @@
 import { printError, Stream, STREAMS } from "../terminal/output";
 import { allWritten, Sink } from "../terminal/streams";
+import { withoutExecutorLines } from "./executor-lines";
 import { Mesos } from "./mesos";
 import { Sandbox } from "./sandbox";
 import { SandboxFile } from "./sandbox-file";
@@ -26,6 +27,15 @@ function allWrittenOrInterrupted(interrupt?: AbortSignal): Promise<void> {
   });
 }
 
+interface OutputOptions {
+  /** The number of existing lines to print from each file. By default, all. */
+  readonly tail?: number;
+  /** Whether to omit the routine messages of Mesos' executor. */
+  readonly hidesExecutor?: boolean;
+  /** Ends the copy of a large backlog. */
+  readonly interrupt?: AbortSignal;
+}
+
 /** Passes on each byte of a growing file once. After an error, it continues at the same byte. */
 class FileReader {
   private isOpen = false;
@@ -38,9 +48,8 @@ class FileReader {
   public constructor(
     private readonly file: SandboxFile,
     public readonly sink: Sink,
-    private readonly tail: number,
     private readonly onGap: (reason: string) => void,
-    private readonly interrupt?: AbortSignal,
+    private readonly options: OutputOptions,
   ) {}
 
   /** Returns false if the file does not exist yet. */
@@ -73,8 +82,9 @@ class FileReader {
   }
 
   private async open(size: number): Promise<void> {
-    const { file, tail } = this;
-    const { offset, isCut } = tail === Infinity ? { offset: 0, isCut: false } : await file.startOfLast(tail, size);
+    const { file } = this;
+    const { tail = Infinity, hidesExecutor = false } = this.options;
+    const { offset, isCut } = tail === Infinity ? { offset: 0, isCut: false } : await file.startOfLast(tail, size, hidesExecutor);
     if (isCut) {
       this.onGap(`the last lines of ${file.name} are too long; use --tail all`);
     }
@@ -86,7 +96,7 @@ class FileReader {
   /** Returns false if the file does not continue the bytes so far. */
   private async copy(file: SandboxFile, end: number): Promise<boolean> {
     while (this.offset < end) {
-      if (this.interrupt?.aborted === true && end - this.offset > LAST_BYTES) {
+      if (this.options.interrupt?.aborted === true && end - this.offset > LAST_BYTES) {
         this.onGap(`the command was interrupted before the end of ${this.file.name}`);
         return true;
       }
@@ -101,7 +111,7 @@ class FileReader {
       } else if (data.length > overlap.length && overlap.equals(data.subarray(0, overlap.length))) {
         this.sink.write(data.subarray(overlap.length));
         this.moveTo(start + data.length, data.subarray(-OVERLAP_BYTES));
-        await allWrittenOrInterrupted(this.interrupt);
+        await allWrittenOrInterrupted(this.options.interrupt);
       } else {
         return false;
       }
@@ -120,11 +130,7 @@ export class TaskOutput {
   private readonly readers: readonly FileReader[];
   private readonly gaps = new Set<string>();
 
-  /**
-   * @param tail the number of existing lines to print from each file
-   * @param interrupt ends the copy of a large backlog
-   */
-  public constructor(mesos: Mesos, task: Task, sinkOf: (stream: Stream) => Sink, tail = Infinity, interrupt?: AbortSignal) {
+  public constructor(mesos: Mesos, task: Task, sinkOf: (stream: Stream) => Sink, options: OutputOptions) {
     const onGap = (reason: string) => {
       if (!this.gaps.has(reason)) {
         printError(`output of ${task.name} can be missing: ${reason}`);
@@ -132,9 +138,11 @@ export class TaskOutput {
       this.gaps.add(reason);
     };
     const sandbox = new Sandbox(mesos, task);
-    this.readers = STREAMS.map(
-      (stream) => new FileReader(new SandboxFile(sandbox, stream), sinkOf(stream), tail, onGap, interrupt),
-    );
+    this.readers = STREAMS.map((stream) => {
+      const hidesExecutor = options.hidesExecutor === true && stream === "stderr";
+      const sink = hidesExecutor ? withoutExecutorLines(sinkOf(stream)) : sinkOf(stream);
+      return new FileReader(new SandboxFile(sandbox, stream), sink, onGap, { ...options, hidesExecutor });
+    });
   }
 
   public get hasGaps(): boolean {

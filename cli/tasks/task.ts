@@ -1,5 +1,6 @@
 import { Failure } from "../failure";
 import { printable } from "../terminal/escape";
+import { lackOfMemory } from "./memory";
 
 interface Id {
   readonly value: string;
@@ -24,6 +25,9 @@ export interface TaskJson {
   readonly state: string;
   readonly statuses?: readonly TaskStatus[];
   readonly container?: { readonly type: string };
+  readonly resources?: ReadonlyArray<{ readonly name: string; readonly scalar?: { readonly value: number } }>;
+  /** An unlimited amount is the string "Infinity". */
+  readonly limits?: { readonly mem?: { readonly value: number | string } };
   readonly health_check?: object;
 }
 
@@ -149,7 +153,9 @@ export class Task {
     const { state, reason, message, healthy } = this.status;
     const time = new Date(this.updated * 1000).toISOString().replace(/\.\d+/, "");
     const health = healthy === false ? "its health check failed" : this.wasKilledBeforeHealthy && "it was not healthy";
-    const causes = [message?.trim().slice(0, 1000), reason, health].filter(Boolean);
+    const causes = [message?.trim().slice(0, 1000), reason, health, lackOfMemory(state, message, this.memoryLimit)].filter(
+      Boolean,
+    );
     const event = this.isLost ? "can still run, but is out of contact since" : "ended at";
     return printable(`${this.name} ${event} ${time} with ${state}${causes.length > 0 ? `: ${causes.join("; ")}` : ""}`);
   }
@@ -178,5 +184,12 @@ export class Task {
 
   public get container(): NonNullable<TaskStatus["container_status"]> {
     return this.status.container_status ?? {};
+  }
+
+  /** In MiB. A task can have memory from several reservations. */
+  private get memoryLimit(): number {
+    const { limits, resources = [] } = this.json;
+    const requested = resources.filter(({ name }) => name === "mem").reduce((sum, { scalar }) => sum + (scalar?.value ?? 0), 0);
+    return Number(limits?.mem?.value ?? requested);
   }
 }

@@ -107,6 +107,22 @@ test.each([
   expect((await tasks.run("logs", "/web", "--previous", "--raw")).stdout).toBe(`${expected}\n`);
 });
 
+test("omits the executor's routine messages, and does not count them for --tail", async () => {
+  const logged = (level: string, file: string) => `${level}0101 12:00:00.123456  4711 ${file}.cpp:1154] message\n`;
+  const kept = ["own\n", logged("I", "server"), logged("W", "health_checker")];
+  const text = ["older\n", ...kept].map((line) => line + logged("I", "checker_process").repeat(400)).join("");
+  const { name } = tasks.services.addTask("/web").write(text, "stderr");
+  const stdout = kept.map((line) => `${name} | ${line}`).join("");
+  expect(await tasks.run("logs", "/web", "--tail", "3")).toEqual({ status: 0, stdout, stderr: "" });
+  expect((await tasks.run("logs", "/web", "--raw")).stderr === text).toBe(true);
+});
+
+test("explains the status 137 with the task's memory", async () => {
+  const task = tasks.services.addTask("/web").write("").update("TASK_FAILED", { message: "Container exited with status 137" });
+  task.fields = { resources: [{ name: "mem", scalar: { value: 64 } }] };
+  expect((await tasks.run("logs", "/web", "--previous")).stderr).toContain("it probably needed more than its 64 MiB of memory");
+});
+
 test("reads the containers of a pod, and fails for a task whose agent has left", async () => {
   const { services } = tasks;
   services.addPodAttempt(1, ["proxy"])[0].write("hello\n");

@@ -30,7 +30,10 @@ export function logsCommand(): Command {
     )
     .option("--task <name>", "only this task, as the prefix of its lines names it")
     .addOption(
-      new Option("--raw", "pass on the two streams of one task without prefixes; implies --tail all")
+      new Option(
+        "--raw",
+        "pass on the two streams of one task without prefixes, and with the routine messages of Mesos' executor; implies --tail all",
+      )
         .conflicts("follow")
         .implies({ tail: Infinity }),
     )

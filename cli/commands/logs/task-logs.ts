@@ -79,7 +79,7 @@ function whyNoOutput({ isRunning, wasNeverLaunched, isOfPod }: Task): string {
     return "has no output, because it never started";
   }
   const afterRestart = isOfPod ? ", and serves no earlier attempt of a pod after its own restart" : "";
-  return `has no output on its agent, which deletes old sandboxes${afterRestart}`;
+  return `has no output on its agent, which deletes the sandboxes of ended tasks over time, or at once if its disk is nearly full${afterRestart}; the command status shows the disks`;
 }
 
 /** Adds each write to a queue instead. */
@@ -97,7 +97,7 @@ async function printTasks(mesos: Mesos, tasks: readonly Task[], { tail, raw }: T
       const sink = raw ? sinkFor(stream) : labeledSink(task.name);
       return index === 0 ? sink : queued(sink, waiting);
     };
-    const output = new TaskOutput(mesos, task, sinkOf, tail);
+    const output = new TaskOutput(mesos, task, sinkOf, { tail, hidesExecutor: !raw });
     const exists = await errors.catchAndPrintOnce(`the output of ${task.name}`, () => output.read(true));
     output.flush();
     if (exists === undefined || output.hasGaps || task.isLost || (!exists && task.hasEnded)) {
@@ -122,7 +122,8 @@ async function printTasks(mesos: Mesos, tasks: readonly Task[], { tail, raw }: T
 export async function followLogs(mesos: Mesos, id: string, options: TaskLogOptions): Promise<never> {
   const list = new TaskList(mesos, taskPattern(id));
   const current = async () => (await list.current()).filter((task) => isChosen(task, options));
-  const outputOf = (task: Task, tail?: number) => new TaskOutput(mesos, task, () => labeledSink(task.name), tail);
+  const outputOf = (task: Task, tail?: number) =>
+    new TaskOutput(mesos, task, () => labeledSink(task.name), { tail, hidesExecutor: true });
   const errors = new ErrorLog();
 
   let tasks = await current();
