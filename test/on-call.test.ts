@@ -1,6 +1,14 @@
 import { basename, join } from "path";
 import * as ts from "typescript";
-import { AgentScaling, MesosAgentPool, MesosMetrics, MetricsDestination, MetronomeService, TraefikDiscovery } from "../lib";
+import {
+  AgentScaling,
+  DockerEngine,
+  MesosAgentPool,
+  MesosMetrics,
+  MetricsDestination,
+  MetronomeService,
+  TraefikDiscovery,
+} from "../lib";
 import { LIBRARY } from "./marathon/marathons";
 import { archive } from "./metronome/metronomes";
 import { Synthesized } from "./support/cluster";
@@ -95,12 +103,17 @@ test("the rows of alarms name exactly the alarms of a cluster with all services"
   const { stack, marathon, traefik } = published([]);
   const { masters } = marathon;
   new MesosAgentPool(stack, "Batch", { masters, scaling: AgentScaling.between(0, 5) });
+  new MesosAgentPool(stack, "Containers", { masters, size: 1, docker: DockerEngine.distribution() });
   new MesosMetrics(stack, "Metrics", {
     masters,
     marathons: [marathon],
     metronomes: [new MetronomeService(stack, "Metronome", { masters, archive: archive(), nativeJavaLibrary: LIBRARY })],
     destinations: [MetricsDestination.cloudWatch()],
-    alarms: { alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"], traefiks: [traefik as TraefikDiscovery] },
+    alarms: {
+      agentDisks: true,
+      alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"],
+      traefiks: [traefik as TraefikDiscovery],
+    },
   });
   const alarms = Object.values(Synthesized.of(stack).resources("aws_cloudwatch_metric_alarm"));
   const names = alarms.map(({ alarm_name: name }) => /-Metrics-(\S+)/.exec(String(name))?.[1].replace(stack.node.id, "..."));

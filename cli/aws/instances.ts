@@ -1,5 +1,5 @@
 import { ClusterMachine } from "../cluster/cluster-machine";
-import { groupsOf } from "../collections";
+import { chunksOf, groupsOf } from "../collections";
 import { AwsCli } from "./aws-cli";
 import { checkLocation, locationText } from "./location";
 
@@ -8,6 +8,9 @@ export type Located = Pick<ClusterMachine, "location" | "nodes">;
 
 /** `aws ec2 wait` gives up after ten minutes. */
 const WAIT_SECONDS = 720;
+
+/** EC2 accepts 200 values in the filters of one call. */
+export const IDS_PER_CALL = 190;
 
 /** The AWS CLI in the region of a machine, with the profile and the role of its provider. */
 export function awsFor({ location, nodes }: Located): AwsCli {
@@ -85,9 +88,11 @@ export async function creationTimes(machines: readonly ClusterMachine[]): Promis
   const times = new Map<string, number>();
   for (const group of byLocation(machines)) {
     const ids = group.flatMap(({ volumes }) => volumes.flatMap(({ id }) => id ?? []));
-    const args = ["ec2", "describe-volumes", "--filters", `Name=volume-id,Values=${ids.join(",")}`];
-    const found = await callAws<string[][]>(group[0], [...args, "--query", "Volumes[].[VolumeId, CreateTime]"]);
-    found.forEach(([id, time]) => times.set(id, Date.parse(time)));
+    for (const chunk of chunksOf(ids, IDS_PER_CALL)) {
+      const args = ["ec2", "describe-volumes", "--filters", `Name=volume-id,Values=${chunk.join(",")}`];
+      const found = await callAws<string[][]>(group[0], [...args, "--query", "Volumes[].[VolumeId, CreateTime]"]);
+      found.forEach(([id, time]) => times.set(id, Date.parse(time)));
+    }
   }
   return times;
 }

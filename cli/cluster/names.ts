@@ -81,3 +81,8 @@ export function machinesNamed(
   const set = new Set(chosen);
   return all.filter((machine) => set.has(machine));
 }
+
+/** A host name without its domain. An address stays as it is. */
+export function shortHost(host: string): string {
+  return host.replace(/^(?![\d.]+$)([^.]+).*/, "$1");
+}

@@ -273,6 +273,20 @@ export class ClusterHealth {
     return this.isHeld(machine) || isAgreed ? entries[0] : undefined;
   }
 
+  /** Asks the first machine on which a service is healthy. */
+  public async ask<Report>(
+    nodes: Nodes,
+    service: string,
+    question: (machine: ClusterMachine) => Promise<Report>,
+  ): Promise<Answer<Report>> {
+    const from = nodes.machines.find((machine) => this.runs(machine, service));
+    if (from === undefined) {
+      const reason = nodes.access === undefined ? "its machines have no `access`" : "it is healthy on no machine";
+      return { nodes, report: new NoAnswer(new Error(reason)) };
+    }
+    return { nodes, from, report: await readingOf(question(from)) };
+  }
+
   private async readVolumes(): Promise<void> {
     const absent = this.quorums.flatMap(({ members, voting }) => [...members.keys()].filter((each) => !voting.includes(each)));
     this.missingVolumes =
@@ -314,20 +328,6 @@ export class ClusterHealth {
         ),
       );
     }
-  }
-
-  /** Asks the first machine on which a service is healthy. */
-  private async ask<Report>(
-    nodes: Nodes,
-    service: string,
-    question: (machine: ClusterMachine) => Promise<Report>,
-  ): Promise<Answer<Report>> {
-    const from = nodes.machines.find((machine) => this.runs(machine, service));
-    if (from === undefined) {
-      const reason = nodes.access === undefined ? "its machines have no `access`" : "it is healthy on no machine";
-      return { nodes, report: new NoAnswer(new Error(reason)) };
-    }
-    return { nodes, from, report: await readingOf(question(from)) };
   }
 
   /** A machine that commands cannot reach can still vote, so the other members' view counts too. */

@@ -118,7 +118,7 @@ export function listProblems(problems: readonly Problem[]): ListedProblem[] {
   });
 }
 
-/** Everything that keeps a cluster from being healthy. */
+/** The problems of machines, quorums, and services. `status` adds those of applications and jobs, and operations count their instances. */
 export function healthProblems(health: ClusterHealth): Problem[] {
   return [
     ...health.machines.flatMap((machine) => machineProblems(health, machine)),
@@ -323,21 +323,11 @@ function serviceProblems(health: ClusterHealth): Problem[] {
         return unanswered("Marathon", service, answer, answer.report);
       }
 
-      const { leader: host, unhealthy, deployments = [], releasing = [] } = answer.report;
+      const { leader: host, deployments = [], releasing = [] } = answer.report;
       const leader =
         answer.nodes.machines.find(({ fqdn, address }) => [fqdn, address].includes(host)) ?? (answer.from as ClusterMachine);
       const inLog = (id: string) => log(leader, `${service} | grep ${id}`);
       return [
-        ...unhealthy.map(({ id, healthy, wanted, outdated = 0, missing = [] }) => {
-          const others = [
-            ...(outdated === 0 ? [] : [`${outdated} of an older version`]),
-            ...(missing.length === 0
-              ? []
-              : [`${missing.length} on ${missing.length === 1 ? "a missing agent" : "missing agents"}`]),
-          ];
-          const what = `${healthy} of ${wanted} instances are healthy${others.length === 0 ? "" : `, not counting ${others.join(" and ")}`}`;
-          return failed(`application ${id}`, what, inLog(id), "application");
-        }),
         ...deployments.map(({ first, count, minutes }) => {
           const subject = `deployment of ${first}${count > 1 ? ` and ${count - 1} more` : ""}`;
           const goBack = () => `to go back, deploy the last good definition; for the cause, run ${inLog(first)()}`;

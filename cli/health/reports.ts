@@ -1,13 +1,15 @@
 import { inflateSync } from "node:zlib";
 import { pythonProgram } from "../../lib/bundler/program";
-import type { MarathonManifest } from "../../lib/contracts/manifests/operations";
-import type { MastersEndpoint } from "../../lib/contracts/programs/masters-inputs";
+import type { MarathonManifest, MetronomeManifest } from "../../lib/contracts/manifests/operations";
+import type { FrameworkClientInput } from "../../lib/contracts/programs/framework-inputs";
+import type { MastersEndpoint, MesosClientInput } from "../../lib/contracts/programs/masters-inputs";
 import { HEALTH_RECORD } from "../../lib/in-place-update/health";
 import { clientTls, HealthCheck, lacksAuthority, MesosMasterHealth } from "../../lib/machine/health-check";
 import { ClusterMachine } from "../cluster/cluster-machine";
 import { clientOn } from "../cluster/frameworks";
 import type { MachineStatusInput, MarathonStatusInput, MesosStatusInput, ReleasesInput } from "../cluster/program-contracts";
 import { runProgram } from "../cluster/remote";
+import type { CrashesReport, MetronomeReport } from "./workload-reports";
 
 /**
  * The states of a ZooKeeper member or a master. If machines disagree about a member, the first of their states counts.
@@ -51,6 +53,8 @@ export interface MachineReport {
   readonly drains: Readonly<Record<string, OperatorDrain>>;
   /** The step and the cause, if the first boot has failed, and no deployment has finished the setup since. */
   readonly bootFailure: string | null;
+  /** Why its Docker engine cannot start containers, if the stack installs one. */
+  readonly dockerProblem?: string | null;
 }
 
 /** What updates of the system, and earlier runs of `reboot` and `restart`, have left to do on a machine. */
@@ -209,6 +213,14 @@ export function askMarathon(
   return ask(machine, "marathon", { ...clientOn(machine, client), seconds: 0, missing });
 }
 
+export function askMetronome(machine: ClusterMachine, { client }: MetronomeManifest): Promise<MetronomeReport> {
+  return ask(machine, "metronome", { ...clientOn(machine, client), seconds: 0 });
+}
+
+export async function askForCrashes(master: ClusterMachine, checks: readonly HealthCheck[]): Promise<CrashesReport> {
+  return ask(master, "crashes", { masters: mastersInput(master, checks), acls: ["viewTasks"] });
+}
+
 /** Asks the Marathon on a machine, given its health check. */
 export function askForReleases(machine: ClusterMachine, { service, url }: ReleasesInput): Promise<ReleasesReport> {
   return ask(machine, "releases", { service, url });
@@ -234,6 +246,8 @@ const AWAITED = {
   machine: "the health of",
   mesos: "the state of Mesos from",
   marathon: "the state of Marathon from",
+  metronome: "the jobs of Metronome from",
+  crashes: "the crashed tasks from",
   releases: "the releases of Marathon from",
 } as const;
 
@@ -242,6 +256,8 @@ interface StatusPrograms {
   readonly machine: { readonly input: MachineStatusInput; readonly report: MachineReport };
   readonly mesos: { readonly input: MesosStatusInput; readonly report: ListedMesosReport };
   readonly marathon: { readonly input: MarathonStatusInput; readonly report: MarathonReport };
+  readonly metronome: { readonly input: FrameworkClientInput; readonly report: MetronomeReport };
+  readonly crashes: { readonly input: MesosClientInput; readonly report: CrashesReport };
   readonly releases: { readonly input: ReleasesInput; readonly report: ReleasesReport };
 }
 

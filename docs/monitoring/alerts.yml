@@ -86,6 +86,15 @@ groups:
             Mesos cluster {{ $labels.cluster }}: The disk {{ $labels.path }} of {{ $labels.instance }} is over 85% full. Run `npx
             --no-install mesos-constructs status --all-agents`, and make room on the disk.
 
+      - alert: MesosDockerDown
+        expr: max by (cluster, instance) (docker_health_failing{job="mesos"}) > 0
+        for: 2m
+        labels: { severity: critical, alarm: docker-down }
+        annotations:
+          description: >-
+            Mesos cluster {{ $labels.cluster }}: Docker does not run on {{ $labels.instance }}, so containers fail there. Run `npx
+            --no-install mesos-constructs status --all-agents`.
+
       - alert: MesosMarathonNoLeader
         expr: |
           mesos:expected{of="marathon"} > 0
@@ -131,8 +140,8 @@ groups:
         annotations:
           description: >-
             Mesos cluster {{ $labels.cluster }}: The last run of a job of {{ $labels.framework }} has failed. Run `npx
-            --no-install mesos-constructs logs JOB` for each job to find it. Correct the cause, and repeat the job with `npx
-            --no-install mesos-constructs run JOB`.
+            --no-install mesos-constructs status`, which names the job and the cause. Correct the cause, and repeat the job with
+            `npx --no-install mesos-constructs run JOB`.
 
       # The entry point `traefik` serves only the dashboard and the health checks.
       - alert: MesosTraefikErrors

@@ -5,7 +5,7 @@ import { OperatingSystem } from "../machine/operating-system";
 import { jsonText } from "../machine/reference-escapes";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { frameworkAccess } from "./input-roles";
-import { healthMeasurement, MetricsModel } from "./mesos-metrics-model";
+import { ALARM_METRICS, healthMeasurement, MetricsModel } from "./mesos-metrics-model";
 import { DIRECTORY, inputFile } from "./telegraf-role";
 
 const PROGRAM = "/usr/local/sbin/mesos-workload-health";
@@ -41,6 +41,13 @@ export function eventsInputRole(name: string, os: OperatingSystem, model: Metric
       ],
     }),
   };
+}
+
+/** Reports whether Docker's service has stopped. Telegraf does not ask the engine, because access to its socket would make Telegraf root. */
+export function dockerInputRole(name: string, model: MetricsModel): MachineRole {
+  const print = (value: number) => `echo ${healthMeasurement("docker")} ${ALARM_METRICS.failing}=${value}i`;
+  const options = repeating(model, `systemctl --quiet is-active docker && ${print(0)} || ${print(1)}`);
+  return { name, configure: () => ({ files: [inputFile(model, "docker-engine", "execd", options)] }) };
 }
 
 /** Counts the applications or jobs that fail, because the frameworks' own metrics do not. */

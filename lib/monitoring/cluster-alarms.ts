@@ -63,6 +63,15 @@ const NO_LEADER: Threshold = {
   description: `No master leads, so no task can start. Run ${STATUS}.`,
 };
 
+const DOCKER_ALARM = "docker-down";
+
+const DOCKER_DOWN: Threshold = {
+  metric: `${healthMeasurement("docker")}_${ALARM_METRICS.failing}`,
+  threshold: 0,
+  isLimit: true,
+  description: `Docker does not run on an agent, so containers fail there. Run ${command("status --all-agents")}, which names the agent.`,
+};
+
 /**
  * The alarms about a cluster's services and disks.
  *
@@ -85,6 +94,13 @@ export class ClusterAlarms {
 
     this.cluster = this.addReference();
     this.addAll(clusterThresholds(watched));
+  }
+
+  /** All pools share one alarm. */
+  public watchDocker(): void {
+    if (this.scope.node.tryFindChild(DOCKER_ALARM) === undefined) {
+      this.addAll({ [DOCKER_ALARM]: DOCKER_DOWN });
+    }
   }
 
   public watchFramework(framework: FrameworkMetrics): void {
@@ -251,7 +267,7 @@ function frameworkThresholds({ serviceName, runs }: FrameworkMetrics): Record<st
           [`${serviceName}-job-failed`]: {
             ...failing,
             evaluationPeriods: 1,
-            description: `The last run of a job of ${serviceName} has failed. Run ${command("logs JOB")} for each job to find it. Correct the cause, and repeat the job with ${command("run JOB")}.`,
+            description: `The last run of a job of ${serviceName} has failed. Run ${STATUS}, which names the job and the cause. Correct the cause, and repeat the job with ${command("run JOB")}.`,
           },
         }),
   };

@@ -9,6 +9,7 @@ import { Connections } from "../network/connections";
 import { INodes } from "../nodes/nodes";
 import { checkProperties } from "../properties/check-properties";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
+import { dockerInputRole } from "./alarm-inputs";
 import { createDashboard } from "./cloudwatch-dashboard";
 import { ClusterAlarms } from "./cluster-alarms";
 import { Collectors } from "./collectors";
@@ -67,7 +68,10 @@ export class MesosMetrics extends Construct {
     this.collectFromEnsemble(zooKeeper);
     this.services.addListed(listed);
     if (collectsAllMetrics(model) || model.alarms?.agentDisks === true) {
-      masters._pools.forEach(this, (_, pool) => this.collectFrom("agent", pool));
+      masters._pools.forEach(this, (_, pool) => {
+        this.collectFrom("agent", pool);
+        this.collectFromDocker(pool, alarms);
+      });
     }
     this.services.discover(props);
 
@@ -105,6 +109,19 @@ export class MesosMetrics extends Construct {
       const inputs = isMaster || collectsAllMetrics(this.model) ? [mesosInputRole(this.node.path, this.model, daemon)] : [];
       const alarmed = isMaster || this.model.alarms?.agentDisks === true;
       this.collectors.require({ nodes: _nodes, connections, inputs, alarmed });
+    }
+  }
+
+  private collectFromDocker({ _nodes: nodes, connections }: MesosDaemons, alarms?: ClusterAlarms): void {
+    const hasDocker = nodes?._machines.builders.every(({ original }) => original.services?.some(({ name }) => name === "docker"));
+    // A deployed autoscaling pool would replace its machines to get the input.
+    if (nodes === undefined || !hasDocker || nodes._machines.scaling !== undefined) {
+      return;
+    }
+    const alarmed = this.model.alarms?.agentDisks === true;
+    this.collectors.require({ nodes, connections, inputs: [dockerInputRole(this.node.path, this.model)], alarmed });
+    if (alarmed) {
+      alarms?.watchDocker();
     }
   }
 

@@ -3,14 +3,13 @@
 Without a leader, an instance of the framework cannot answer. The program then fails, and the missing metric sets off the alarm.
 """
 
-import calendar
 import io
 import json
 import sys
-import time
 from typing import Any, Dict
 
 from programs.shared.http_client import Unreachable, basic_authorization, send, trusting
+from programs.shared.job_history import has_job_failed
 
 
 def read_list(settings, path):
@@ -42,20 +41,6 @@ def is_pod_down(pod):
     # type: (Dict[str, Any]) -> bool
     wanted = pod["spec"].get("scaling", {}).get("instances", 1)
     return wanted > 0 and not any(instance["status"] == "STABLE" for instance in pod.get("instances", []))
-
-
-def seconds_of(text):
-    # type: (str) -> float
-    """Reads a time of Metronome, such as 2026-10-25T02:30:00.250+0200."""
-    offset = (int(text[-4:-2]) * 60 + int(text[-2:])) * (-60 if text[-5] == "-" else 60)
-    return calendar.timegm(time.strptime(text[:19], "%Y-%m-%dT%H:%M:%S")) + float(text[19:-5] or 0) - offset
-
-
-def has_job_failed(job):
-    # type: (Dict[str, Any]) -> bool
-    history = job.get("historySummary") or {}
-    failure, success = history.get("lastFailureAt"), history.get("lastSuccessAt")
-    return failure is not None and (success is None or seconds_of(failure) > seconds_of(success))
 
 
 def count_failing(settings):

@@ -127,8 +127,8 @@ time.time = lambda now=time.time(): now
 `;
 }
 
-/** The commands that `status` has sent beyond one for each question: three machines, the masters, Marathon, the lock, and ten agents. */
-const furtherParts = () => cluster.requests.filter((request) => request === "aws send-command").length - 16;
+/** The commands that `status` has sent beyond one for each question: three machines, the masters, their crashed tasks, Marathon, the lock, and ten agents. */
+const furtherParts = () => cluster.requests.filter((request) => request === "aws send-command").length - 17;
 
 /** Runs the real programs against the server. */
 function usePython(python: string): void {

@@ -79,9 +79,7 @@ test("names the next command for agents, applications, disks, certificates, back
     expect.stringMatching(
       /^failed: agents-0001: the agent is drained => if .* interrupted, run it again; .* drain --undo agents-0001$/,
     ),
-    expect.stringMatching(
-      /^failed: application \/web: 1 of 2 instances are healthy => ssh .* sudo journalctl -u marathon \| grep \/web$/,
-    ),
+    expect.stringMatching(/^failed: application \/web: 1 of 2 instances are healthy => npx .* logs \/web$/),
     `warning: node-3: / is at least 80% full => ssh ubuntu@${node.address}, and there: sudo du -axh -d 3 / | sort -h | tail`,
     expect.stringMatching(
       /^warning: node-3: the certificate of \/etc\/certificate.pem expires on 20.* => npx --no-install mesos-constructs rotate$/,
@@ -106,7 +104,7 @@ test("reads the root disks of the ten agents with the fullest workDir", async ()
   cluster.machine("agents-0002").isReachable = false;
   expect(await problems()).toEqual([
     expect.stringMatching(/^failed: agents-0011: \/ is at least 95% full => ssh .* sudo du /),
-    expect.stringMatching(/^warning: agents-0002: the root disk was not checked: Connection timed out => ssh /),
+    expect.stringMatching(/^warning: agents-0002: its disks and services were not checked: Connection timed out => ssh /),
   ]);
   expect(cluster.requests).not.toContain("run on agents-0010");
 });

@@ -22,6 +22,7 @@ import type {
 } from "../../cli/commands/drift/contracts";
 import type { SecretsReport } from "../../cli/commands/rotate/machine-secrets";
 import type { ListedMesosReport, MachineReport, MarathonReport, ReleasesReport } from "../../cli/health/reports";
+import type { CrashesReport, MetronomeReport } from "../../cli/health/workload-reports";
 import type { OldHostReport } from "../../cli/move/old-hosts";
 import type { VoterState } from "../../cli/move/voters";
 import type { Workload } from "../../cli/move/workload";
@@ -40,6 +41,7 @@ import type {
   DrainInput,
   LoggingLevelSetting,
   MaintenanceSetting,
+  MesosClientInput,
   OperatorRecordInput,
   QuotaSetting,
   RenewInput,
@@ -102,9 +104,11 @@ export interface Programs {
   "cli.restart.metronome_leader": { input: FrameworkClientInput; report: LeaderReport };
   "cli.rotate.changed_secrets": { input: readonly SecretFileInput[]; report: SecretsReport };
   "cli.shell.enter": object;
+  "cli.status.crashes": { input: MesosClientInput; report: CrashesReport };
   "cli.status.machine": { input: MachineStatusInput; report: MachineReport };
   "cli.status.marathon": { input: MarathonStatusInput; report: MarathonReport };
   "cli.status.mesos": { input: MesosStatusInput; report: ListedMesosReport };
+  "cli.status.metronome": { input: FrameworkClientInput; report: MetronomeReport };
   "cli.status.releases": { input: ReleasesInput; report: ReleasesReport };
   "installed.agent_identity": object;
   "installed.fill_values": { input: Readonly<Record<string, string>> };

@@ -2,6 +2,7 @@ import { TerraformStack } from "cdktf";
 import {
   AgentScaling,
   ClusterSecurity,
+  DockerEngine,
   Duration,
   MarathonService,
   MesosAgentPool,
@@ -48,11 +49,12 @@ export function monitored({ clusterName, isClosed = false, hasAlarms = false, ci
     metronomes: [metronome],
     interval: Duration.seconds(5),
     destinations: [prometheus(clusterName), ...(hasAlarms ? [MetricsDestination.cloudWatch()] : [])],
-    alarms: hasAlarms ? { alarmActions: [TOPIC], traefiks: [traefik], dashboard: true } : undefined,
+    alarms: hasAlarms ? { alarmActions: [TOPIC], traefiks: [traefik], dashboard: true, agentDisks: true } : undefined,
   });
   new MesosAgentPool(stack, "Workers", { masters, scaling: AgentScaling.between(2, 5) });
   if (hasAlarms) {
     new MesosAgentPool(stack, "Batch", { masters, scaling: AgentScaling.between(0, 5) });
+    new MesosAgentPool(stack, "Containers", { masters, size: 1, docker: DockerEngine.distribution() });
   }
   return stack;
 }

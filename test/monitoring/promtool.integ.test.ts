@@ -27,6 +27,7 @@ const LEADER = 'mesos_master_elected{instance="node-1"}';
 const AGENTS = 'mesos_master_slaves_active{instance="node-1"}';
 const REGISTRY = 'mesos_registrar_registry_size_bytes{instance="node-1"}';
 const DISK = 'disk_used_percent{instance="node-1",path="/"}';
+const DOCKER = 'docker_health_failing{instance="agents-0001"}';
 const EVENTS = 'ec2_scheduled_events{instance="node-1"}';
 const EVENTS_UNKNOWN = 'ec2_events_unknown{instance="node-1"}';
 const TRAEFIK = 'traefik_config_reloads_total{traefik="t"}';
@@ -47,6 +48,7 @@ const HEALTHY: Series = {
   [FOLLOWERS]: "2x30",
   'zookeeper_znode_count{instance="node-1"}': "9x30",
   [DISK]: "85x30",
+  [DOCKER]: ZERO,
   [EVENTS]: ZERO,
   [EVENTS_UNKNOWN]: ZERO,
   [framework("leader", "marathon")]: ONE,
@@ -86,6 +88,7 @@ const CASES: Array<[name: string, changes: Series, alerts: string[]]> = [
   ["the leader has no registry", { [REGISTRY]: undefined }, ["MesosLeaderNotRecovered"]],
   ["an agent is lost", { [AGENTS]: "119x30" }, ["MesosAgentsLost"]],
   ["all pools may be empty", { ...withCounts(3, 0), [AGENTS]: ZERO }, []],
+  ["Docker is down", { [DOCKER]: ONE }, ["MesosDockerDown"]],
   ["a disk is full", { [DISK]: "86x30" }, ["MesosDiskFull"]],
   ["one of two Marathons has no leader", { [framework("leader", "marathon-batch")]: undefined }, ["MesosMarathonNoLeader"]],
   ["an application is down", { [framework("failing", "marathon")]: ONE }, ["MesosApplicationDown"]],

@@ -190,6 +190,8 @@ describeUnless(TELEGRAF === undefined ? ["TELEGRAF"] : [], "the real Telegraf wi
       const alarms = Object.values(Synthesized.of(stack).resources("aws_cloudwatch_metric_alarm"));
       const watched = alarms.filter(({ namespace }) => namespace === "Mesos").map(({ metric_name }) => String(metric_name));
       const needed = new Set([...watched, ...Object.values(CAPACITY_METRICS).map((name) => `mesos_${name}`)]);
+      // Only agents send this one.
+      needed.delete("docker_health_failing");
       await eventually(60, async () => {
         expect({ names: new Set(sent.map(({ MetricName }) => MetricName)), log: problems() }).toMatchObject({ names: needed });
         expect(namesIn(scrape())).toEqual(

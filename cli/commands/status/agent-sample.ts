@@ -1,9 +1,8 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
-import { PoolMember } from "../../cluster/scaling-pool";
 import { CONNECTIONS } from "../../cluster/update-script";
 import { inShell } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
-import { Disk, ofAgents } from "../../health/disks-and-certificates";
+import { Disk, disksOf, ofAgents } from "../../health/disks-and-certificates";
 import { Problem, warning } from "../../health/problems";
 import { NoAnswer, readingOf } from "../../health/reading";
 import { askMachine, MachineReport } from "../../health/reports";
@@ -14,12 +13,13 @@ export const SAMPLED_AGENTS = 10;
 
 interface Sample {
   readonly reports: ReadonlyMap<ClusterMachine, MachineReport>;
+  /** The disks of all machines, with the sampled agents' own figures. */
   readonly disks: readonly Disk[];
   readonly problems: readonly Problem[];
 }
 
 /**
- * Asks agents what the masters cannot see: their root disks, and their pending restarts. Each costs a connection, so the default is those with the
+ * Asks agents what the masters cannot see: their disks, their Docker, and their pending restarts. Each costs a connection, so the default is those with the
  * fullest `workDir` in each group or pool.
  */
 export async function sampleAgents(health: ClusterHealth, asksAll: boolean): Promise<Sample> {
@@ -37,14 +37,16 @@ export async function sampleAgents(health: ClusterHealth, asksAll: boolean): Pro
   const problems: Problem[] = [];
   answers.forEach((answer, index) => {
     if (answer instanceof NoAnswer) {
-      problems.push(warning(sample[index], `the root disk was not checked: ${answer.error.message}`, inShell("df -h")));
+      problems.push(warning(sample[index], `its disks and services were not checked: ${answer.error.message}`, inShell("df -h")));
     } else {
       reports.set(sample[index], answer);
     }
   });
-  // With `scaling`, `workDir` is on the root disk, which the masters have reported.
-  const disks = [...reports].flatMap(([machine, report]) =>
-    report.disks.filter(({ path }) => path === "/" && !(machine instanceof PoolMember)).map((disk) => ({ machine, ...disk })),
-  );
+  // The masters' figure for `workDir` counts root's reserve as free. It stays only if it is higher, as for a file system that a report omits.
+  const isSuperseded = ({ machine, percent }: Disk) => reports.get(machine)?.disks.some((own) => own.percent >= percent) === true;
+  const disks = [
+    ...disksOf(health).filter((disk) => !isSuperseded(disk)),
+    ...[...reports].flatMap(([machine, report]) => report.disks.map((disk) => ({ machine, ...disk }))),
+  ];
   return { reports, disks, problems };
 }

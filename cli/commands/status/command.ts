@@ -3,7 +3,6 @@ import { Command, InvalidArgumentError } from "commander";
 import { Cluster } from "../../cluster/cluster";
 import { withoutOverduePickups } from "../../cluster/pickup-times";
 import { ClusterHealth } from "../../health/cluster-health";
-import { disksOf } from "../../health/disks-and-certificates";
 import { connectionFailure, healthProblems, listProblems, Problem } from "../../health/problems";
 import { required } from "../../health/reading";
 import { Stack, StackOptions, stackReader, STACKS_ARGUMENT } from "../../stacks/stacks";
@@ -12,6 +11,7 @@ import { shortList } from "../../terminal/formats";
 import { print, printError } from "../../terminal/output";
 import { failedBootsOfAgents } from "./agent-boots";
 import { sampleAgents } from "./agent-sample";
+import { dockerProblems } from "./docker";
 import { instanceWarnings, readInstanceStatuses } from "./instance-events";
 import { moveScreen, moveStatusOf } from "./move";
 import { operationsOf, withAdviceOfOperations } from "./operation";
@@ -22,6 +22,8 @@ import { isLostInEc2, recoveryOf } from "./recovery";
 import { pendingScreen, problemScreen, screen, screenWithoutMachines, uncheckedIn } from "./screen";
 import { statusOf } from "./status";
 import { lastBackup, upkeepProblems } from "./upkeep";
+import { workloadProblems } from "./workload-problems";
+import { readWorkloads, Workloads } from "./workloads";
 import { withLostZones, zoneWarnings } from "./zones";
 
 const NOT_HEALTHY = 2;
@@ -40,12 +42,15 @@ export function statusCommand(): Command {
     .summary("show the health of a running cluster, and the next command for each problem")
     .description(
       "Shows the machines, zones, quorums, agents, frameworks, and applications of a running cluster, with their addresses, and its disks, pending changes and reboots, backups, and " +
-        "certificates. Warns about EC2's scheduled events and failed status checks. For a lost quorum, it lists the steps of the recovery. Exits with 0 if it is healthy, even with warnings, with 2 if it is not, and with 1 if the command cannot tell. " +
+        "certificates. Names failing applications and jobs, with the cause. Warns about EC2's scheduled events and failed status checks. For a lost quorum, it lists the steps of the recovery. Exits with 0 if it is healthy, even with warnings, with 2 if it is not, and with 1 if the command cannot tell. " +
         "Changes nothing in the cluster or its state, but initializes Terraform if a stack's folder needs it. Needs Terraform, the AWS CLI, and the machines' access.",
     )
     .argument(...STACKS_ARGUMENT)
     .option("--json", "print JSON instead of text")
-    .option("--all-agents", "ask every agent for its root disk and pending reboots, instead of ten of each group or pool")
+    .option(
+      "--all-agents",
+      "ask every agent for its disks, its Docker, and pending reboots, instead of ten of each group or pool",
+    )
     .option("--wait", "wait until the cluster is healthy")
     .option(
       "--timeout <minutes>",
@@ -85,7 +90,7 @@ async function showStatus(
 ): Promise<void> {
   // After a wait, an early answer would be out of date.
   const early = wait === true ? undefined : readInstanceStatuses(cluster);
-  const [{ health, found }, backup] = await Promise.all([
+  const [{ health, workloads, found }, backup] = await Promise.all([
     waitUntilHealthy(cluster, wait === true ? timeout : 0),
     lastBackup(cluster),
   ]);
@@ -104,7 +109,12 @@ async function showStatus(
   if (unreached !== undefined && !isLostInEc2(health)) {
     if (json !== true) {
       const off = found.filter(({ subject }) => typeof subject !== "string" && health.isOff(subject));
-      print(screenWithoutMachines(statusOf(health, [...off, ...backup.problems], [], { lastBackup: backup.time }), unchecked));
+      print(
+        screenWithoutMachines(
+          statusOf(health, workloads, [...off, ...backup.problems], [], { lastBackup: backup.time }),
+          unchecked,
+        ),
+      );
       await showInstanceWarnings();
     }
     throw unreached;
@@ -117,7 +127,7 @@ async function showStatus(
     operationsOf(health),
   ]);
   const restarts = pendingRestarts(health, sample.reports, held.operations);
-  const disks = [...disksOf(health), ...sample.disks];
+  const { disks } = sample;
   const stages = cluster.stacks.flatMap((stack) => stageProblemsOf(cluster, stack));
   const others = {
     operations: held.operations.length > 0 ? held.operations : undefined,
@@ -128,6 +138,7 @@ async function showStatus(
 
   const problemsWith = (late: readonly Problem[]) => [
     ...ofBoots,
+    ...dockerProblems(health, sample.reports),
     ...found
       .filter(({ subject }) => !ofBoots.some((cause) => cause.subject === subject))
       .map((problem) => withAdviceOfOperations(health, held.operations, problem)),
@@ -135,7 +146,7 @@ async function showStatus(
     ...[...stages, ...late, ...restarts.problems, ...backup.problems, ...zoneWarnings(health)],
   ];
 
-  const status = statusOf(health, problemsWith([]), disks, others, stacks);
+  const status = statusOf(health, workloads, problemsWith([]), disks, others, stacks);
   if (status.healthy) {
     // Without a group's machines, nobody has checked their agents.
     cluster.pools.forEach((pool) => required(health.groupOf(pool)));
@@ -162,14 +173,18 @@ function number(text: string): number {
 }
 
 /** The first state without failures, or the last one within the time. */
-async function waitUntilHealthy(cluster: Cluster, timeout: number): Promise<{ health: ClusterHealth; found: Problem[] }> {
+async function waitUntilHealthy(
+  cluster: Cluster,
+  timeout: number,
+): Promise<{ health: ClusterHealth; workloads: Workloads; found: Problem[] }> {
   const end = Date.now() + timeout * 60_000;
   for (let printed = ""; ; await setTimeout(PAUSE_MILLISECONDS)) {
     const health = await ClusterHealth.of(cluster, { inspect: true });
-    const found = withLostZones(health, [...healthProblems(health), ...(await capacityProblems(health))]);
+    const [workloads, ofPools] = await Promise.all([readWorkloads(health), capacityProblems(health)]);
+    const found = withLostZones(health, [...healthProblems(health), ...workloadProblems(health, workloads), ...ofPools]);
     const failures = listProblems(found).filter(({ severity }) => severity === "failed");
     if (failures.length === 0 || Date.now() >= end) {
-      return { health, found };
+      return { health, workloads, found };
     }
     const names = failures.flatMap(({ subject, machines }) => (machines.length > 0 ? machines : subject));
     const text = `waiting for ${shortList([...new Set(names)])}`;

@@ -118,7 +118,7 @@ function versionRow({ stacks }: Status): string[] {
 }
 
 function summary(status: Status, unchecked: Unchecked): string[][] {
-  const { quorums, agents, frameworks, marathons, pendingRestarts, firstCertificateExpiry: expiry } = status;
+  const { quorums, agents, frameworks, marathons, metronomes, pendingRestarts, firstCertificateExpiry: expiry } = status;
   const leading = (leader?: string) => (leader === undefined ? "no leader" : `leader ${leader}`);
   const reserve = (mayFail: number, leader?: string) =>
     mayFail < 0 ? ", no quorum" : leader === undefined ? "" : `, ${mayFail || "no"} more may fail`;
@@ -144,6 +144,10 @@ function summary(status: Status, unchecked: Unchecked): string[][] {
       unhealthyCount === undefined
         ? "unknown"
         : `${leading(leader)}, ${applications - unhealthyCount} of ${applications} applications healthy`,
+    ]),
+    ...metronomes.map(({ name, jobs, failingCount }) => [
+      metronomes.length > 1 ? name : "Metronome",
+      jobs === undefined ? "unknown" : `${jobs} ${jobs === 1 ? "job" : "jobs"}, ${failingCount || "none"} failing`,
     ]),
     ...(status.operations ?? []).map(({ description }) => ["Operation", description]),
     versionRow(status),

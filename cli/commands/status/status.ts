@@ -1,16 +1,18 @@
 import { ClusterMachine } from "../../cluster/cluster-machine";
-import { rangesOf } from "../../cluster/names";
+import { rangesOf, shortHost } from "../../cluster/names";
 import { ScalingPool } from "../../cluster/scaling-pool";
 import { agentsOf, areAsked, ClusterHealth } from "../../health/cluster-health";
 import { certificatesOf, Disk } from "../../health/disks-and-certificates";
 import { ListedProblem, listProblems, Problem } from "../../health/problems";
-import { ifAnswered } from "../../health/reading";
+import { ifAnswered, NoAnswer } from "../../health/reading";
 import { zonesOf } from "../../health/zones";
 import { Stack } from "../../stacks/stacks";
 import { applicationsOf, ListedApplication } from "./applications";
 import type { OperationStatus } from "./operation";
 import { RestartSummary } from "./pending-restarts";
 import type { Recovery } from "./recovery";
+import { hiddenCrashes, keepsCrashing } from "./workload-problems";
+import { crashesIn, Workloads } from "./workloads";
 
 /** The output of `status --json`. Unknown values are omitted. */
 export interface Status {
@@ -49,8 +51,16 @@ export interface Status {
     /** The first 200 applications and pods, by ID. */
     readonly listed?: readonly ListedApplication[];
     readonly unhealthyCount?: number;
-    /** At most 200 IDs. */
+    /** At most 200 IDs of those that lack instances, and 200 of those that keep crashing. */
     readonly unhealthy?: readonly string[];
+  }>;
+  readonly metronomes: ReadonlyArray<{
+    readonly name: string;
+    readonly jobs?: number;
+    /** The number of jobs whose last run has failed. */
+    readonly failingCount?: number;
+    /** At most 200 IDs. */
+    readonly failing?: readonly string[];
   }>;
   /** The version of the library that deployed each stack. Version 0.1.0 recorded none. */
   readonly stacks: ReadonlyArray<{ readonly name: string; readonly deployedWith?: string }>;
@@ -68,6 +78,7 @@ export interface Status {
 
 export function statusOf(
   health: ClusterHealth,
+  workloads: Workloads,
   problems: readonly Problem[],
   disks: readonly Disk[],
   others: Pick<Status, "operations" | "pendingRestarts" | "lastBackup" | "recovery">,
@@ -104,16 +115,24 @@ export function statusOf(
       reports.length === 0
         ? undefined
         : reports.flatMap(({ frameworks }) => frameworks.map(({ name, connected }) => ({ name, connected }))),
-    marathons: health.marathons
-      .map((answer) => ({ ...answer, report: ifAnswered(answer.report) }))
-      .map(({ marathon, nodes: own, report }) => ({
+    marathons: health.marathons.map(({ marathon, nodes: own, report }) => {
+      if (report instanceof NoAnswer) {
+        return { name: marathon.service };
+      }
+      const crashing = hiddenCrashes(report, crashesIn(health, workloads, marathon)).filter(keepsCrashing);
+      return {
         name: marathon.service,
-        leader: report?.leader.replace(/^(?![\d.]+$)([^.]+).*/, "$1"),
-        applications: report?.applications,
-        listed: report && applicationsOf(report, own, stacks),
-        unhealthyCount: report?.unhealthyCount,
-        unhealthy: report?.unhealthy.map(({ id }) => id),
-      })),
+        leader: report.leader && shortHost(report.leader),
+        applications: report.applications,
+        listed: applicationsOf(report, own, stacks),
+        unhealthyCount: report.unhealthyCount + crashing.length,
+        unhealthy: [...report.unhealthy, ...crashing].map(({ id }) => id),
+      };
+    }),
+    metronomes: workloads.metronomes.map(({ metronome, report }) => {
+      const { jobs, failingCount, failing } = ifAnswered(report) ?? {};
+      return { name: metronome.service, jobs, failingCount, failing: failing?.map(({ id }) => id) };
+    }),
     stacks: health.cluster.stacks.map(({ name, terraform }) => ({ name, deployedWith: terraform.deployedWith })),
     ...others,
     firstCertificateExpiry,

@@ -1,4 +1,4 @@
-import { byLocation, callAws } from "../../aws/instances";
+import { byLocation, callAws, creationTimes, IDS_PER_CALL } from "../../aws/instances";
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { awsCommand } from "../../cluster/remote";
@@ -9,7 +9,7 @@ import { DISK_PERCENT, forDisk } from "../../health/advice";
 import { ClusterHealth } from "../../health/cluster-health";
 import { certificatesOf, Disk } from "../../health/disks-and-certificates";
 import { failed, notChecked, Problem, warning } from "../../health/problems";
-import { NoAnswer } from "../../health/reading";
+import { ifAnswered, NoAnswer, readingOf } from "../../health/reading";
 
 const CERTIFICATE_DAYS = { warning: 30, failed: 7 };
 const HOUR = 3600_000;
@@ -49,9 +49,6 @@ export function upkeepProblems(health: ClusterHealth, disks: readonly Disk[]): P
   return [...full, ...expiring, ...silent, ...(instances instanceof NoAnswer ? [notChecked("EC2", instances.error)] : [])];
 }
 
-/** EC2 accepts 200 values in the filters of one call. */
-const IDS_PER_CALL = 190;
-
 /** The time from which all volumes that `backup` covers have a snapshot that `restore` finds. */
 export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; isUnknown?: boolean; problems: Problem[] }> {
   const volumesOf = ({ volumes, nodes: { restorable = [], backup } }: ClusterMachine) =>
@@ -79,15 +76,16 @@ export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; isUnk
     return { isUnknown: true, problems: [notChecked("backup", error as Error)] };
   }
 
-  const timeOf = (machine: ClusterMachine, { needsTags = true } = {}) => {
-    const times = volumesOf(machine).map(({ id, name }) =>
-      snapshots
-        .filter(({ VolumeId }) => VolumeId === id)
-        .filter((snapshot) => !needsTags || hasTags(snapshot, `${machine.fqdn} ${name}`, machine.nodes.backup?.tag))
-        .reduce((newest, { StartTime }) => Math.max(newest, Date.parse(StartTime)), 0),
-    );
-    return Math.min(...times);
-  };
+  const newestOf = (machine: ClusterMachine, { id, name }: ClusterMachine["volumes"][number], needsTags = true) =>
+    snapshots
+      .filter(({ VolumeId }) => VolumeId === id)
+      .filter((snapshot) => !needsTags || hasTags(snapshot, `${machine.fqdn} ${name}`, machine.nodes.backup?.tag))
+      .reduce((newest, { StartTime }) => Math.max(newest, Date.parse(StartTime)), 0);
+  const timeOf = (machine: ClusterMachine) => Math.min(...volumesOf(machine).map((volume) => newestOf(machine, volume)));
+
+  // A volume of unknown age counts as old.
+  const withoutSnapshot = machines.filter((machine) => machine.nodes.backup !== undefined && timeOf(machine) === 0);
+  const created = ifAnswered(await readingOf(creationTimes(withoutSnapshot)));
 
   const problems = machines.flatMap((machine) => {
     const { backup } = machine.nodes;
@@ -97,11 +95,13 @@ export async function lastBackup(cluster: Cluster): Promise<{ time?: Date; isUnk
     // AWS starts a snapshot within an hour of its time, and then needs time to complete it.
     const hours = backup.intervalHours + 2;
     const isLate = (time: number) => Date.now() - time > hours * HOUR;
-    if (!isLate(timeOf(machine))) {
-      return [];
+    const lacking = volumesOf(machine).filter((volume) => isLate(newestOf(machine, volume)));
+    const untaken = lacking.filter((volume) => isLate(newestOf(machine, volume, false)));
+    if (untaken.some(({ id = "" }) => isLate(created?.get(id) ?? 0))) {
+      return warning(machine, `no snapshot of the last ${hours} hours`, () => awsCommand(machine, "dlm get-lifecycle-policies"));
     }
-    return isLate(timeOf(machine, { needsTags: false }))
-      ? warning(machine, `no snapshot of the last ${hours} hours`, () => awsCommand(machine, "dlm get-lifecycle-policies"))
+    return untaken.length === lacking.length
+      ? []
       : warning(
           machine,
           `the snapshots of the last ${hours} hours lack the tags Name and ${backup.tag} of their volume, which \`restore\` needs`,

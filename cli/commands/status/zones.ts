@@ -35,7 +35,7 @@ function applicationsWaitingFor(health: ClusterHealth, machines: ReadonlySet<Clu
     .map(({ id }) => id);
 }
 
-/** Warns about each zone whose loss would cost a quorum, or all of a Traefik. */
+/** Warns about each zone whose loss would cost a quorum, or all of a Traefik. A single Traefik machine, as in a trial, cannot be spread. */
 export function zoneWarnings(health: ClusterHealth): Problem[] {
   const zonesOfMachines = (machines: Iterable<ClusterMachine>) => [...machines].map(({ zone }) => zone);
   const risks = [
@@ -44,7 +44,7 @@ export function zoneWarnings(health: ClusterHealth): Problem[] {
       zones: crowdedZones(zonesOfMachines(members.keys()), needed),
     })),
     ...health.cluster.nodes
-      .filter(({ services }) => services.some(({ kind }) => kind === "traefik"))
+      .filter(({ services, machines }) => machines.length > 1 && services.some(({ kind }) => kind === "traefik"))
       .map(({ machines }) => ({ loss: "all of Traefik", zones: crowdedZones(zonesOfMachines(machines), 1) })),
   ];
   return [...new Set(risks.flatMap(({ zones }) => zones))].sort().map((zone) => {

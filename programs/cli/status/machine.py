@@ -10,6 +10,7 @@ from typing import Any, Dict, List, Optional, Tuple
 from programs.cli.pem import certificates_in
 from programs.cli.report import in_parallel, report
 from programs.cli.start_times import read_or_empty
+from programs.cli.status.docker import docker_problem
 from programs.cli.status.members import member_state, members_of, problem_of
 from programs.cli.status.restarts import pending_restarts
 from programs.cli.status.voter_data import data_of
@@ -108,6 +109,7 @@ def main():
             "restarts": pending_restarts(params["services"]),
             "drains": operators_of_drains(),
             "bootFailure": boot_failure(),
+            "dockerProblem": docker_problem() if "docker" in params["services"] else None,
         }
     )
 

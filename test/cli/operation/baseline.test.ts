@@ -23,7 +23,6 @@ test("a baseline has the instances, and what still works on each flawed machine"
       [fqdn("node-1")]: ["zookeeper", "mesos-master"],
       [fqdn("agent-1")]: [],
       [fqdn("agent-2")]: ["active agent"],
-      "application /web": [],
       worker: [],
     },
     silentMasters: [],

@@ -157,7 +157,8 @@ function describePlatform(): void {
       expect(await status()).toMatchObject({ healthy: false, marathons: [{ unhealthy: ["/shop"] }] });
       expect(await apply({ shop: "second" })).toContain("/shop is deployed and healthy");
       expect(await platform.marathon("/v2/deployments")).toEqual([]);
-      expect(await status()).toMatchObject({ healthy: true });
+      const failures = (await status()).problems.filter(({ severity }) => severity === "failed");
+      expect(failures).toMatchObject([{ subject: "job failing", what: expect.stringContaining("exited with status 3") }]);
     });
     expect(answers).toEqual([answerOf("second")]);
   });

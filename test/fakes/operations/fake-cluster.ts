@@ -13,7 +13,7 @@ import { FakeMachine } from "./fake-machine";
 import { FakeParameters } from "./fake-parameters";
 import { changeAgents, recordOperator, runPatchScript } from "./fake-patching";
 import { FakeRecord } from "./fake-record";
-import { machineReport, marathonReport, mesosReport } from "./fake-reports";
+import { IDLE_WORKLOADS, machineReport, marathonReport, mesosReport } from "./fake-reports";
 import { FakeSecrets } from "./fake-secrets";
 import { FakeTerraform } from "./fake-terraform";
 import { InProcess } from "./in-process";
@@ -347,6 +347,10 @@ export class FakeCluster {
     }
     if (script.includes("leader of Metronome")) {
       return encodeReport({ leader: this.leaderOf("metronome")?.fqdn ?? null });
+    }
+    const [, idle] = Object.entries(IDLE_WORKLOADS).find(([request]) => script.includes(request)) ?? [];
+    if (idle !== undefined) {
+      return encodeReport(idle);
     }
     const subject = "checks" in input ? "machine" : "masters" in input ? "masters" : "marathon";
     if (this.losesAnswer(subject)) {

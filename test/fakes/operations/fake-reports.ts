@@ -6,9 +6,16 @@ import type {
   MemberState,
   PersistentVolume,
 } from "../../../cli/health/reports";
+import type { CrashesReport, MetronomeReport } from "../../../cli/health/workload-reports";
 import type { FakeCluster } from "./fake-cluster";
 import { FakeMachine } from "./fake-machine";
 import { pendingRestarts } from "./fake-patching";
+
+/** The reports of a cluster without crashes and jobs, by a text that only their program contains. */
+export const IDLE_WORKLOADS: Record<string, CrashesReport | MetronomeReport> = {
+  '"isLooping"': { crashes: [] },
+  '"failingCount"': { jobs: 0, failingCount: 0, failing: [] },
+};
 
 export function machineReport(cluster: FakeCluster, machine: FakeMachine): MachineReport {
   const { checks } = machine;

@@ -31,6 +31,7 @@ const PROGRAMS: Record<string, PythonProgram> = {
   "cli.move.voter": voter,
   "cli.move.workload": workload,
   "cli.operation.record": exchangeRecord,
+  "cli.status.crashes": () => ({ crashes: [] }),
   "cli.status.machine": reportMachine,
   "cli.status.marathon": reportMarathon,
   "cli.status.mesos": reportMesos,

@@ -38,7 +38,7 @@ export function adviceOf({ output, kind, line }: Run): string[] {
   return [...commandsIn(error), ...options.map((option) => `${line.replace(" --yes", "")} ${option}`)];
 }
 
-/** The commands that `status --json` suggests, in its order. */
+/** The commands that `status --json` suggests, in its order, without those that only read. */
 export function adviceOfStatus(run: Run): string[] {
   if (!run.process.stdout.startsWith("{")) {
     return adviceOf(run);
@@ -50,6 +50,6 @@ export function adviceOfStatus(run: Run): string[] {
   const deployments = texts.some((text) => text.startsWith("terraform ")) ? [DEPLOY] : [];
   const syntheses = texts.filter((text) => text === SYNTHESIZE);
   return [...syntheses, ...texts.flatMap(commandsIn), ...deployments, ...(move === undefined ? [] : ["reconfigure"])].filter(
-    (line) => !line.startsWith("status"),
+    (line) => !/^(status|logs)/.test(line),
   );
 }

@@ -1,0 +1,30 @@
+"""Reports the jobs of Metronome whose last run has failed."""
+
+from programs.api.aliases import Json
+from programs.api.framework_client import FrameworkClient
+from programs.api.step import Step, read_input
+from programs.cli.report import MAX_REPORTED, report
+from programs.shared.job_history import has_job_failed, seconds_of
+
+
+def failure_of(job):
+    # type: (Json) -> Json
+    history = job["historySummary"]
+    return {
+        "id": job["id"],
+        "failedAt": seconds_of(history["lastFailureAt"]),
+        "succeededAt": seconds_of(history["lastSuccessAt"]) if history.get("lastSuccessAt") else None,
+        "isScheduled": any(schedule.get("enabled", True) for schedule in job.get("schedules", [])),
+    }
+
+
+def main():
+    # type: () -> None
+    jobs = FrameworkClient(Step(read_input())).get("/v1/jobs?embed=historySummary&embed=schedules")
+    failing = [failure_of(job) for job in jobs if has_job_failed(job)]
+    failing.sort(key=lambda job: (not job["isScheduled"], job["id"]))
+    report({"jobs": len(jobs), "failingCount": len(failing), "failing": failing[:MAX_REPORTED]})
+
+
+if __name__ == "__main__":
+    main()
