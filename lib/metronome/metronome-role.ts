@@ -23,7 +23,7 @@ const USER = "metronome";
 export interface MetronomeSoftware extends FrameworkSoftware {
   readonly metronome: Software;
   /** Whether jobs have secrets. It can change until the synthesis. */
-  readonly secrets: { readonly isUsed: boolean };
+  readonly secrets: { readonly hidesVariables: boolean };
 }
 
 /** Returns what an instance of Metronome adds to its machine. */
@@ -76,7 +76,7 @@ function configure(name: string, software: MetronomeSoftware, given: MetronomeMo
   const role = combineFragments(service, {
     files: [
       { path: defaults, content: environmentAssignments(name, variables) },
-      { path: logback, content: logbackXml(model.logback, software.secrets.isUsed) },
+      { path: logback, content: logbackXml(model.logback, software.secrets.hidesVariables) },
     ],
     downloads: software.metronome.downloads,
   });

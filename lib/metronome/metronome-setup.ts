@@ -59,9 +59,15 @@ export function installMetronome(
   deployment: FrameworkDeployment,
   { model, props }: ResolvedMetronome,
 ): ReadinessProbe {
-  const { masters, allowedSecrets } = props;
+  const { masters, allowedSecrets, readyForSecrets } = props;
   const hasPlugin = props.options?.pluginConf !== undefined;
-  const secrets = FrameworkSecrets.of(service).define({ nodes: service.nodes, masters, allowedSecrets, hasPlugin });
+  const secrets = FrameworkSecrets.of(service).define({
+    nodes: service.nodes,
+    masters,
+    allowedSecrets,
+    readyForSecrets,
+    hasPlugin,
+  });
 
   const { archive, directory } = model;
   const metronome = archive === undefined ? deployment.installer.metronome(directory) : unpackedArchive(archive, directory);

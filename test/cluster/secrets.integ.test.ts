@@ -25,7 +25,8 @@ const withoutSecrets = platformWith({});
 
 test.each<[string, Secrets]>([
   ["an application's only secret", { application: { PASSWORD } }],
-  ["several secrets", { application: { PASSWORD, TOKEN } }],
+  ["a job's only secret", { job: { PASSWORD } }],
+  ["several secrets", { application: { PASSWORD, TOKEN }, job: { PASSWORD, TOKEN } }],
 ])("adding or removing %s changes no machine", (_, secrets) => {
   expect(platformWith(secrets)).toEqual(withoutSecrets);
 });

@@ -16,5 +16,5 @@ export const SOFTWARE = {
   operatingSystem,
   java: JavaRuntime.distribution(8)._installOn("Stack/Framework", operatingSystem, "amd64"),
   library: LIBRARY._installOn("Stack/Framework", operatingSystem),
-  secrets: { isUsed: false, hidesVariables: false },
+  secrets: { hidesVariables: false },
 };
