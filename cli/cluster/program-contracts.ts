@@ -24,6 +24,8 @@ export interface MesosStatusInput extends MesosClientInput {
 export interface MarathonStatusInput extends FrameworkClientInput {
   /** The host names of agents whose instances do not count. */
   readonly missing?: readonly string[];
+  /** Whether to report where instances run, for which Marathon must list all tasks. */
+  readonly listsHosts?: boolean;
 }
 
 export interface LeaderReport {

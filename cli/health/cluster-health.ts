@@ -96,6 +96,7 @@ export class ClusterHealth {
     const marathons = cluster.nodes.flatMap((nodes) =>
       nodes.services.flatMap((marathon) => (marathon.kind === "marathon" ? { nodes, marathon } : [])),
     );
+    const { listsHosts = questions.inspect !== true } = questions;
     [health.masters, health.marathons] = await Promise.all([
       Promise.all(
         masters.map(({ nodes, service }) =>
@@ -104,7 +105,7 @@ export class ClusterHealth {
       ),
       Promise.all(
         marathons.map(async ({ nodes, marathon }) => ({
-          ...(await health.ask(nodes, marathon.service, (machine) => askMarathon(machine, marathon))),
+          ...(await health.ask(nodes, marathon.service, (machine) => askMarathon(machine, marathon, { listsHosts }))),
           marathon,
         })),
       ),
@@ -139,7 +140,7 @@ export class ClusterHealth {
 
   /** Reads the cluster again, with the same question about checkpoints. */
   public again(replaced?: readonly ClusterMachine[]): Promise<ClusterHealth> {
-    return ClusterHealth.of(this.cluster, { checkpoints: this.questions.checkpoints, replaced });
+    return ClusterHealth.of(this.cluster, { checkpoints: this.questions.checkpoints, listsHosts: false, replaced });
   }
 
   /** The fixed machines, and those that Auto Scaling groups have in service. */
@@ -324,7 +325,7 @@ export class ClusterHealth {
         this.marathons.map(async (answer) =>
           answer.from === undefined || answer.report instanceof NoAnswer
             ? answer
-            : { ...answer, report: await readingOf(askMarathon(answer.from, answer.marathon, missing)) },
+            : { ...answer, report: await readingOf(askMarathon(answer.from, answer.marathon, { missing })) },
         ),
       );
     }

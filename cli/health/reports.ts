@@ -146,6 +146,8 @@ export interface MarathonReport {
     /** The agent of each instance that is not counted because that agent is missing. */
     readonly missing?: readonly string[];
   }>;
+  /** The agents with healthy instances, by the ID of their application or pod. Empty without `listsHosts`. */
+  readonly hosts?: Readonly<Record<string, readonly string[]>>;
   /** Why instances have not started, by the ID of their application or pod. */
   readonly waiting?: Readonly<Record<string, string>>;
   /** The applications and pods without persistent volumes, by their constraints. Each has a field, an operator, and maybe a value. */
@@ -177,6 +179,8 @@ export interface MesosQuestions {
   readonly checkpoints?: boolean;
   /** Whether to read the disks and certificates of all agents, and to discount the instances of applications on missing agents. */
   readonly inspect?: boolean;
+  /** Whether to ask Marathon where instances run. Only plans need that. True by default, except with `inspect`. */
+  readonly listsHosts?: boolean;
   /** Machines with a new instance. Their agents count only if they answer. */
   readonly replaced?: readonly ClusterMachine[];
 }
@@ -204,13 +208,13 @@ export async function askMesos(
   };
 }
 
-/** @param missing host names of the agents whose instances must not count. Marathon calls them healthy until Mesos gives the agent up */
+/** Without `missing`, the instances on a lost agent count as healthy until Mesos gives that agent up. */
 export function askMarathon(
   machine: ClusterMachine,
   { client }: MarathonManifest,
-  missing?: readonly string[],
+  questions?: Pick<MarathonStatusInput, "missing" | "listsHosts">,
 ): Promise<MarathonReport> {
-  return ask(machine, "marathon", { ...clientOn(machine, client), seconds: 0, missing });
+  return ask(machine, "marathon", { ...clientOn(machine, client), seconds: 0, ...questions });
 }
 
 export function askMetronome(machine: ClusterMachine, { client }: MetronomeManifest): Promise<MetronomeReport> {

@@ -9,8 +9,6 @@ import { keepsApart } from "./constrained-tasks";
 import { canEndTasks, Impact, needsDrain } from "./impact";
 import { Batch } from "./order";
 
-type ReportWithHosts = MarathonReport & { readonly hosts?: Readonly<Record<string, readonly string[]>> };
-
 /** Agents whose tasks end at the same time. */
 export interface AgentStop {
   readonly agents: Batch;
@@ -69,7 +67,7 @@ function mayHaveTasks(health: ClusterHealth, machine: ClusterMachine): boolean {
   return machine.hasAgent && !health.isPoweredOff(machine) && !isEmpty;
 }
 
-function linesFor(health: ClusterHealth, report: ReportWithHosts, stops: readonly AgentStop[]): string[] {
+function linesFor(health: ClusterHealth, report: MarathonReport, stops: readonly AgentStop[]): string[] {
   const stopOf = new Map(stops.flatMap((stop) => stop.agents.map(({ fqdn }) => [fqdn, stop] as const)));
   // Marathon calls the instances on a lost agent healthy until Mesos gives that agent up.
   const isLost = (machine: ClusterMachine) =>

@@ -227,6 +227,22 @@ test("counts the healthy instances of all versions for the guarded step, and rep
   expect(checkedReport("cli.status.marathon", stdout)).toMatchObject({ listed: [["/web", 1, 4, 3]], usesVolumes: true });
 });
 
+test.each(PYTHONS)("%s reports the agents with healthy instances", async (python) => {
+  const task = (host: string, alive: boolean) => ({ host, healthCheckResults: [{ alive }] });
+  const apps = [
+    { id: "/web", instances: 4, tasks: [task("a", true), task("a", true), task("b", false), { host: "c" }] },
+    { id: "/worker", instances: 2, tasks: [{ host: "b" }, { host: "c", state: "TASK_STAGING" }] },
+  ];
+  const pods = [{ ...pod("/pod"), instances: [{ status: "STABLE", agentHostname: "c" }] }];
+  const original = { ...DOCUMENTS };
+  Object.assign(DOCUMENTS, { "/v2/apps": { apps }, "/v2/pods/::status": pods });
+  const running = promisify(execFile)(pythonPath(python), ["-c", toServer() + pythonProgram("cli.status.marathon")]);
+  running.child.stdin?.end(JSON.stringify({ endpoints: [`http://node-3.${DOMAIN}:8080`], seconds: 0, listsHosts: true }));
+  const { stdout } = await running.finally(() => Object.assign(DOCUMENTS, original));
+  const hosts = { "/web": ["a"], "/worker": ["b"], "/pod": ["c"] };
+  expect(checkedReport("cli.status.marathon", stdout)).toMatchObject({ hosts });
+});
+
 test.each(PYTHONS)("%s counts no instance on an agent that a new leader still waits for", async (python) => {
   usePython(python);
   const [here, gone] = [agent(1).hostname, "lost.example.com"];

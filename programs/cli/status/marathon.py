@@ -1,6 +1,7 @@
 """Reports the leader of Marathon, its running deployments, and the healthy instances of its applications and pods.
 
 Besides those of the client, the input can have the field `missing`: the host names of agents whose instances do not count.
+With `listsHosts`, the report also says where the healthy instances run.
 """
 
 from typing import Dict, List, Set, Tuple
@@ -75,10 +76,29 @@ def by_constraints(apps, pods):
     return [{"constraints": key, "ids": sorted(names)} for key, names in sorted(groups.items())]
 
 
-def marathon_status(client, missing):
-    # type: (FrameworkClient, Set[str]) -> Json
+def serving_hosts(app):
+    # type: (Json) -> List[str]
+    running = [task for task in app.get("tasks") or [] if task.get("state", "TASK_RUNNING") == "TASK_RUNNING"]
+    healthy = [task for task in running if is_healthy(task)]
+    # An application can have no health check, and a new leader can lack the results.
+    unchecked = [task for task in running if not any(task.get("healthCheckResults") or [])]
+    return sorted({task["host"] for task in healthy or unchecked})
+
+
+def hosts_by_id(apps, pods):
+    # type: (List[Json], List[Json]) -> Dict[str, List[str]]
+    hosts = {app["id"]: serving_hosts(app) for app in apps}
+    for pod in pods:
+        stable = [item for item in pod.get("instances", []) if item["status"] == "STABLE"]
+        hosts[pod["id"]] = sorted({item["agentHostname"] for item in stable if item.get("agentHostname")})
+    return hosts
+
+
+def marathon_status(client, missing, lists_hosts):
+    # type: (FrameworkClient, Set[str], bool) -> Json
     deployments = sorted(filter(affected, client.get("/v2/deployments")), key=lambda item: item["version"])
-    apps = client.get("/v2/apps?embed=apps.counts&embed=apps.taskStats" + ("&embed=apps.tasks" if missing else ""))["apps"]
+    tasks = "&embed=apps.tasks" if missing or lists_hosts else ""
+    apps = client.get("/v2/apps?embed=apps.counts&embed=apps.taskStats" + tasks)["apps"]
     healths = [without_tasks_on(missing, app) if missing else application_health(app) for app in apps]
     # Marathon has pods since 1.4.
     pods = client.get("/v2/pods/::status", [])
@@ -92,6 +112,7 @@ def marathon_status(client, missing):
         "unhealthy": unhealthy[:MAX_REPORTED],
         "unhealthyCount": len(unhealthy),
         "waiting": dict(sorted(waiting_reasons(client).items())[:MAX_REPORTED]) if unhealthy else {},
+        "hosts": hosts_by_id(apps, pods) if lists_hosts else {},
         "constrained": by_constraints(apps, pods),
         "usesVolumes": bool(declaring_volumes(apps, pods)),
         "releasing": sorted(name for release in open_releases(deployments, apps, pods) for name in release["atRisk"]),
@@ -102,7 +123,7 @@ def marathon_status(client, missing):
 def main():
     # type: () -> None
     params = read_input()
-    report(marathon_status(FrameworkClient(Step(params)), set(params.get("missing", []))))
+    report(marathon_status(FrameworkClient(Step(params)), set(params.get("missing", [])), params.get("listsHosts", False)))
 
 
 if __name__ == "__main__":

@@ -78,7 +78,7 @@ export function mesosReport(
 export function marathonReport(
   cluster: FakeCluster,
   { fqdn }: FakeMachine,
-  { missing = [] }: { missing?: string[] },
+  { missing = [], listsHosts }: { missing?: string[]; listsHosts?: boolean },
 ): Omit<MarathonReport, "leader"> & { readonly leader?: string } {
   const all = [
     ...cluster.unhealthyApplications.map((id) => ({ id, healthy: 1, wanted: 2, old: 0 })),
@@ -87,6 +87,7 @@ export function marathonReport(
       return { id, old: 0, ...counts, healthy: counts.healthy - lost.length, missing: lost };
     }),
   ];
+  const placed = listsHosts === true ? Object.entries(cluster.applications) : [];
   const unhealthy = all.filter(({ healthy, wanted }) => healthy < wanted);
   return {
     leader: cluster.servicesWithoutLeader.has("marathon") ? undefined : (cluster.leaderOf("marathon")?.fqdn ?? fqdn),
@@ -98,6 +99,7 @@ export function marathonReport(
     unhealthy: unhealthy.slice(0, 200),
     releasing: all.filter(({ old }) => old > 0).map(({ id }) => id),
     unhealthyCount: unhealthy.length,
+    hosts: Object.fromEntries(placed.map(([id, { agents = [] }]) => [id, agents.map((name) => cluster.machine(name).fqdn)])),
     ...placements.get(cluster),
     usesVolumes: cluster.all.some((machine) => persistentVolumes.get(machine)?.some(({ application }) => application !== null)),
   };
