@@ -4,10 +4,10 @@ import {
   MarathonApplicationProps,
   MarathonApplicationSettings,
   MarathonDeploymentOptions,
-  MarathonHealthCheck,
   MarathonNetwork,
 } from "../marathon";
 import { servingPortIndex, withApplicationDefaults } from "./application-defaults";
+import { defaultInstances } from "./application-instances";
 import { checkAtMostOne } from "./cluster-checks";
 import { nameFromId } from "./names";
 
@@ -66,7 +66,7 @@ export function applicationProps(
 
   return withApplicationDefaults({
     id: `/${nameFromId(constructId)}`,
-    instances: isStatelessWebService(options) ? 2 : 1,
+    instances: defaultInstances(options),
     ...settings,
     ...containerSettings(options),
     ...(healthCheckPath !== undefined && { healthChecks: [{ path: healthCheckPath, portIndex: servingPortIndex(options) }] }),
@@ -96,24 +96,6 @@ function checkShortForms(path: string, options: ClusterApplicationOptions): void
       fix: "set it to the port on which the container listens, such as 8080",
     });
   }
-}
-
-/** A second instance of a worker or a database could do harm. */
-function isStatelessWebService(options: ClusterApplicationOptions): boolean {
-  const { healthCheckPath, healthChecks = [], routes = [], container, labels } = options;
-  const hasHttpCheck = healthCheckPath !== undefined || (healthChecks.some(isHttpCheck) && !limitsInstances(options));
-  const speaksHttp = hasHttpCheck || routes.some(({ tcpPort }) => tcpPort === undefined);
-  return speaksHttp && (container?.volumes ?? []).length === 0 && labels?.MARATHON_SINGLE_INSTANCE_APP !== "true";
-}
-
-/** With `healthChecks`, such an application may be deployed on agents that have no room for a second instance. */
-function limitsInstances({ constraints = [], container, requirePorts = false }: ClusterApplicationOptions): boolean {
-  const hasFixedPort = requirePorts || (container?.portMappings ?? []).some(({ hostPort = 0 }) => hostPort !== 0);
-  return hasFixedPort || constraints.length > 0;
-}
-
-function isHttpCheck({ protocol, command }: MarathonHealthCheck): boolean {
-  return protocol?.includes("HTTP") ?? command === undefined;
 }
 
 /** In a bridge, even an image that runs as root stays behind the firewall of its agent. */

@@ -11,6 +11,7 @@ import { DockerEngine } from "../packages";
 import { MachineAccess } from "../remote";
 import { TraefikDiscovery } from "../traefik";
 import { ZooKeeperEnsemble } from "../zookeeper";
+import { warnAboutOneInstance } from "./application-instances";
 import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
 import { checkClusterProps } from "./cluster-checks";
 import { ClusterJenkinsOptions, jenkinsProps } from "./cluster-jenkins";
@@ -93,7 +94,7 @@ export class MesosCluster extends Construct {
   /**
    * Adds an application that Marathon keeps running, with the defaults of `resilientApplications`.
    *
-   * By default, an instance has 0.25 CPUs and 512 MiB. An application with `healthCheckPath` or an HTTP route, and without volumes, has two
+   * By default, an instance has 0.25 CPUs and 512 MiB. An application with an HTTP health check or an HTTP route, and without volumes, has two
    * instances. Any other application has one.
    *
    * @param constructId ID of the construct, such as `Shop`
@@ -101,7 +102,9 @@ export class MesosCluster extends Construct {
    */
   public addApplication(constructId: string, options: ClusterApplicationOptions): MarathonApplication {
     const props = applicationProps(`${this.node.path}/${constructId}`, constructId, options);
-    return new MarathonApplication(this, constructId, { ...props, marathon: this.marathon });
+    const application = new MarathonApplication(this, constructId, { ...props, marathon: this.marathon });
+    warnAboutOneInstance(application, options);
+    return application;
   }
 
   /**
@@ -188,12 +191,13 @@ export class MesosCluster extends Construct {
   }
 
   private createMarathon(): MarathonService {
-    const { marathon = {} } = this.props;
+    const { marathon = {}, traefik } = this.props;
     // With task_killing, Traefik stops sending requests to a task before the task closes its port.
     const enableFeatures = [...new Set(["task_killing", ...(marathon.options?.enableFeatures ?? [])])];
     return new MarathonService(this, "Marathon", {
       resilientApplications: true,
-      readyForSecrets: true,
+      // A template can read fields that Traefik would no longer get.
+      readyForSecrets: traefik?.template === undefined,
       hostnamePrefix: marathon.size === undefined ? undefined : this.hostnamePrefix("marathon"),
       ...marathon,
       // Persistent volumes need a role, and a running framework cannot easily change its role.

@@ -99,6 +99,7 @@ export const WARNING_IDS = [
   "old-operating-system",
   "old-terraform",
   "old-traefik",
+  "one-instance-by-default",
   "one-sided-tls",
   "only-agents-with-gpus",
   "overridden-java-option",

@@ -33,7 +33,8 @@ export interface FrameworkOptions extends MachineOptions, DaemonProcessProps, Ad
    * Whether to hide the variables of tasks from the framework's log and from Traefik, even while no task has a secret. Adding the first
    * `secretEnv`, or removing the last one, then restarts no service. This grants no access to secrets.
    *
-   * @default - true in a `MesosCluster`; otherwise false, which hides variables only with `secretEnv` or `allowedSecrets`
+   * @default - true in a `MesosCluster`, except for a Marathon whose Traefik has a `template`. Otherwise false, which
+   * hides variables only with `secretEnv` or `allowedSecrets`
    */
   readonly readyForSecrets?: boolean;
 

@@ -38,6 +38,12 @@ test("readyForSecrets: false hides variables only after the first secret", () =>
   expect(platformWith({ application: { PASSWORD } }, props).machines).toEqual(withoutSecrets.machines);
 });
 
+test("a template of Traefik keeps all fields of applications until the first secret", () => {
+  const traefik = { binary: { version: "1.7.33" }, template: "[backends]" };
+
+  expect(platformWith({}, { traefik })).toEqual(platformWith({}, { traefik, marathon: { readyForSecrets: false } }));
+});
+
 test("a cluster without secrets gets no warning about them", () => {
   const { stack } = newCluster({ trial: true, marathon: { javaOpts: ["-Dlogback.configurationFile=/etc/own.xml"] } });
 

@@ -1,9 +1,9 @@
 import { TerraformVariable } from "cdktf";
-import { ClusterApplicationOptions, Duration, MachineAccess, MarathonNetwork, Secret } from "../../lib";
+import { ClusterApplicationOptions, Duration, MachineAccess, MarathonConstraint, MarathonNetwork, Secret } from "../../lib";
 import { applicationProps } from "../../lib/cluster/cluster-application";
 import { jobProps } from "../../lib/cluster/cluster-job";
 import { newStack } from "../support/cluster";
-import { inputOf, newCluster } from "./clusters";
+import { inputOf, newCluster, warningIds } from "./clusters";
 
 const SHOP = { image: "shop:1", port: 3000 };
 const propsOf = (options: ClusterApplicationOptions) => applicationProps("test", "Shop", options);
@@ -62,6 +62,15 @@ describe("agents pull an image again", () => {
     const volumes = [{ containerPath: "/data", hostPath: "/srv/db" }];
     expect(propsOf({ image: "postgres", container: { volumes } }).container?.docker).toEqual({ image: "postgres" });
   });
+});
+
+test("an application with healthChecks that fits only once still synthesizes, with a warning", () => {
+  const { stack, cluster } = newCluster({ trial: true });
+  const options = { ...SHOP, healthChecks: [{ path: "/" }], constraints: [MarathonConstraint.unique("hostname")] };
+  cluster.addApplication("Shop", options);
+  cluster.addApplication("Chosen", { ...options, instances: 1 });
+
+  expect(warningIds(stack)).toEqual(["test/Cluster/Shop one-instance-by-default"]);
 });
 
 describe("a release", () => {
