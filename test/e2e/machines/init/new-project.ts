@@ -15,7 +15,8 @@ const KEPT_FOLDER = process.env.KEEP_CLUSTER;
 
 /** A project that `init` has written, with its local cluster. The file `log` beside it has the output of all commands. */
 export class NewProject {
-  private readonly root = KEPT_FOLDER ?? mkdtempSync(join(tmpdir(), "init-"));
+  public readonly root = KEPT_FOLDER ?? mkdtempSync(join(tmpdir(), "init-"));
+  public readonly packages = join(this.root, "packages");
   private readonly folder = join(this.root, "project");
   private readonly shell = new Shell(join(this.root, "log"), new AbortController().signal);
   private readonly env = {
@@ -35,9 +36,8 @@ export class NewProject {
   }
 
   public async boot(): Promise<void> {
-    const packages = join(this.root, "packages");
-    copyPackages(packages);
-    await this.local("up", "--yes", "--image", "debian:12", "--packages", packages);
+    copyPackages(this.packages);
+    await this.local("up", "--yes", "--image", "debian:12", "--packages", this.packages);
   }
 
   public async remove(): Promise<void> {
@@ -69,8 +69,12 @@ export class NewProject {
     return outputOf(await this.attempt("mesos-constructs", "local", ...args));
   }
 
-  public command(...args: string[]): Promise<string> {
-    return this.local("run", "--", "mesos-constructs", ...args);
+  public attemptCommand(...args: string[]): Promise<Ended> {
+    return this.attempt("mesos-constructs", "local", "run", "--", "mesos-constructs", ...args);
+  }
+
+  public async command(...args: string[]): Promise<string> {
+    return outputOf(await this.attemptCommand(...args));
   }
 
   /** Runs a script as the image's user, and returns its output. */
@@ -88,10 +92,10 @@ export class NewProject {
     return Object.fromEntries([...rows].map(([, hostname, zone]) => [hostname, zone]));
   }
 
-  /** The address of an application's private route. Any other address would bypass the load balancer and Traefik. */
+  /** The address of an application's route. Any other address would bypass the load balancer and Traefik. */
   public async urlOf(name: string): Promise<string> {
     const overview = await this.local("list");
-    const url = new RegExp(`http://${name}\\.my-cluster\\.apps\\.internal\\.localhost:\\S+`);
+    const url = new RegExp(`http://${name}\\.([\\w-]+\\.apps\\.internal|apps\\.example\\.com)\\.localhost:\\S+`);
     expect(overview).toMatch(url);
     return String(url.exec(overview));
   }

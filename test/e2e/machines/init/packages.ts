@@ -1,7 +1,9 @@
 import { cpSync } from "fs";
 import { basename, join } from "path";
+import { JenkinsPackages, JenkinsPlugins } from "../../../../lib";
+import { HEALTH_REPORT } from "../../../../lib/jenkins/paths";
 import { condaPackage } from "../../../../scripts/embedded-aws/conda";
-import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";
+import { daemonScript, FakeDownloads, JENKINS_POSTINST, JENKINS_UNIT } from "../../../fakes/vendors/fake-downloads";
 import { packFakeTelegraf } from "../../../fakes/vendors/fake-telegraf";
 import { mesosDebs } from "../../../support/machine/mesos-debs";
 import { realTraefikRelease } from "../../../support/real-traefik";
@@ -17,6 +19,21 @@ export function copyPackages(folder: string): void {
   cpSync(downloads.folder, folder, options);
   cpSync(mesosDebs(), folder, options);
   cpSync(String(process.env.DCOS_INSTALLER), join(folder, "dcos_generate_config.sh"), options);
+  downloads.remove();
+}
+
+/** Adds a Jenkins that only answers its health check, with its plugins and a link in place of Ubuntu's Java. */
+export function copyFakeJenkins(folder: string): void {
+  const downloads = new FakeDownloads();
+  const files = {
+    "usr/bin/jenkins": daemonScript("answering-jenkins").replace("HEALTH_REPORT", HEALTH_REPORT),
+    "lib/systemd/system/jenkins.service": JENKINS_UNIT,
+  };
+  downloads.package("jenkins", JenkinsPackages.stable().version, files, JENKINS_POSTINST);
+  JenkinsPlugins.MESOS_2_0.forEach(({ name }) => downloads.file(`${name}.hpi`, name));
+  downloads.package("openjdk-21-jre-headless", "99", {}, "ln -sfn java-17-openjdk-amd64 /usr/lib/jvm/java-21-openjdk-amd64");
+
+  cpSync(downloads.folder, folder, { recursive: true });
   downloads.remove();
 }
 
