@@ -13,7 +13,7 @@ import { FakeMachine } from "./fake-machine";
 import { FakeParameters } from "./fake-parameters";
 import { changeAgents, recordOperator, runPatchScript } from "./fake-patching";
 import { FakeRecord } from "./fake-record";
-import { IDLE_WORKLOADS, machineReport, marathonReport, mesosReport } from "./fake-reports";
+import { machineReport, marathonReport, mesosReport, workloadReport } from "./fake-reports";
 import { FakeSecrets } from "./fake-secrets";
 import { FakeTerraform } from "./fake-terraform";
 import { InProcess } from "./in-process";
@@ -333,8 +333,7 @@ export class FakeCluster {
     if (!script.includes("\nINPUT")) {
       return this.runScript?.(script) ?? runPatchScript(this, machine, script) ?? this.rotateOn(machine, script);
     }
-    const [, json] = /^PROGRAM\n(.*)\nINPUT/m.exec(script) ?? [];
-    const input = JSON.parse(json);
+    const input = JSON.parse(/^PROGRAM\n(.*)\nINPUT/m.exec(script)?.[1] ?? "");
     if ("healthRecord" in input) {
       return encodeReport(this.operation.answer(input, this.hasZooKeeper));
     }
@@ -345,12 +344,9 @@ export class FakeCluster {
     if (script.includes(agentsProgram("record_operator"))) {
       return recordOperator(this, machine, input);
     }
-    if (script.includes("leader of Metronome")) {
-      return encodeReport({ leader: this.leaderOf("metronome")?.fqdn ?? null });
-    }
-    const [, idle] = Object.entries(IDLE_WORKLOADS).find(([request]) => script.includes(request)) ?? [];
-    if (idle !== undefined) {
-      return encodeReport(idle);
+    const ofWorkloads = workloadReport(this, script);
+    if (ofWorkloads !== undefined) {
+      return encodeReport(ofWorkloads);
     }
     const subject = "checks" in input ? "machine" : "masters" in input ? "masters" : "marathon";
     if (this.losesAnswer(subject)) {

@@ -1,4 +1,5 @@
 // What the programs in `programs/cli/status` would report of a `FakeCluster`.
+import type { LeaderReport } from "../../../cli/cluster/program-contracts";
 import type {
   ListedMesosReport,
   MachineReport,
@@ -11,11 +12,16 @@ import type { FakeCluster } from "./fake-cluster";
 import { FakeMachine } from "./fake-machine";
 import { pendingRestarts } from "./fake-patching";
 
-/** The reports of a cluster without crashes and jobs, by a text that only their program contains. */
-export const IDLE_WORKLOADS: Record<string, CrashesReport | MetronomeReport> = {
-  '"isLooping"': { crashes: [] },
-  '"failingCount"': { jobs: 0, failingCount: 0, failing: [] },
-};
+/** Answers the scripts about Metronome and about crashes. The cluster has no jobs, and no task has crashed. */
+export function workloadReport(cluster: FakeCluster, script: string): LeaderReport | MetronomeReport | CrashesReport | undefined {
+  if (script.includes("leader of Metronome")) {
+    return { leader: cluster.leaderOf("metronome")?.fqdn ?? null };
+  }
+  if (script.includes('"failingCount"')) {
+    return { jobs: 0, failingCount: 0, failing: [] };
+  }
+  return script.includes('"isLooping"') ? { crashes: [] } : undefined;
+}
 
 export function machineReport(cluster: FakeCluster, machine: FakeMachine): MachineReport {
   const { checks } = machine;
