@@ -165,6 +165,7 @@ test.each(PYTHONS)("%s names the jobs whose last run has failed, and no cause fr
     expect.stringMatching(/^warning: job manual: its last run failed at .*; it started no task, .*: run manual$/),
   ]);
   expect((await cluster.run("status")).stdout).toMatch(/^Metronome +4 jobs, 2 failing$/m);
+  expect((await cluster.run("status", "--wait", "--timeout=0.5")).stderr).not.toContain("waiting for");
 });
 
 test("says that jobs and crashes were not checked if the services refuse", async () => {

@@ -51,7 +51,7 @@ export function statusCommand(): Command {
       "--all-agents",
       "ask every agent for its disks, its Docker, and pending reboots, instead of ten of each group or pool",
     )
-    .option("--wait", "wait until the cluster is healthy")
+    .option("--wait", "wait until the cluster is healthy, but not for the next run of a failed job")
     .option(
       "--timeout <minutes>",
       "end --wait with the first check that finishes after this time; a check can take minutes if AWS does not answer",
@@ -182,7 +182,8 @@ async function waitUntilHealthy(
     const health = await ClusterHealth.of(cluster, { inspect: true });
     const [workloads, ofPools] = await Promise.all([readWorkloads(health), capacityProblems(health)]);
     const found = withLostZones(health, [...healthProblems(health), ...workloadProblems(health, workloads), ...ofPools]);
-    const failures = listProblems(found).filter(({ severity }) => severity === "failed");
+    // The next run of a failed job can be weeks away.
+    const failures = listProblems(found).filter(({ severity, subject }) => severity === "failed" && !subject.startsWith("job "));
     if (failures.length === 0 || Date.now() >= end) {
       return { health, workloads, found };
     }
