@@ -77,7 +77,7 @@ function nextSteps(stacks: readonly StackLog[], log: DeploymentLog, { status, is
   }
 
   const application = /(\/[a-z0-9./-]+): last failure/.exec(causes)?.[1];
-  const lacksAdvice = application !== undefined && !causes.includes("--previous");
+  const lacksAdvice = application !== undefined && !/--previous|cannot pull the image/.test(causes);
   return [...(lacksAdvice ? [`Read the output of the failed instances: ${COMMAND} logs ${application} --previous`] : []), RETRY];
 }
 

@@ -8,8 +8,10 @@ const CHECK_SECONDS = 10;
 
 /** Adds the defaults of `addApplication()` to the long form, field by field. */
 export function withApplicationDefaults<Settings extends MarathonApplicationSettings>(settings: Settings): Settings {
-  const { container, networks, healthChecks, env } = settings;
-  const variables = listeningVariables(settings, servingPortIndex(settings));
+  const { container, networks, healthChecks, env, routes } = settings;
+  // A database needs none of a web server's defaults, and is down while its definition changes.
+  const isDatabase = hasWritableVolume(container) && routes?.every(({ tcpPort }) => tcpPort !== undefined) === true;
+  const variables = isDatabase ? {} : listeningVariables(settings, servingPortIndex(settings));
   const mapsPorts = container?.docker !== undefined && (container.portMappings ?? []).length > 0;
 
   return {
@@ -17,7 +19,7 @@ export function withApplicationDefaults<Settings extends MarathonApplicationSett
     ...settings,
     container: container && withPullDefault(container),
     networks: networks ?? (mapsPorts ? [MarathonNetwork.bridge()] : undefined),
-    healthChecks: healthChecks?.map(withCheckTimes),
+    healthChecks: healthChecks?.map((check) => (isDatabase && check.path === undefined ? check : withCheckTimes(check))),
     env: Object.keys(variables).length === 0 ? env : { ...variables, ...env },
   };
 }
@@ -28,20 +30,26 @@ export function servingPortIndex({ routes = [], container, portDefinitions = [] 
   return Math.max(0, indexOfPort(container?.portMappings ?? portDefinitions, routed));
 }
 
+function hasWritableVolume({ volumes = [] }: MarathonContainer = {}): boolean {
+  return volumes.some(({ secret, mode = "RW" }) => secret === undefined && mode === "RW");
+}
+
 /** A restart must not upgrade a database, whose new version could convert or refuse its files. */
 function withPullDefault(container: MarathonContainer): MarathonContainer {
-  const { docker, volumes = [] } = container;
-  const canKeepData = volumes.some(({ secret, mode = "RW" }) => secret === undefined && mode === "RW");
-  if (docker === undefined || !isLatest(docker.image) || canKeepData) {
+  const { docker } = container;
+  if (docker === undefined || !isLatest(docker.image) || hasWritableVolume(container)) {
     return container;
   }
   return { ...container, docker: { ...docker, forcePullImage: docker.forcePullImage ?? true } };
 }
 
-/** With Marathon's interval, each step of a release would wait for up to a minute. A command can be too expensive to run more often. */
+/**
+ * With Marathon's interval, each step of a release would wait for up to a minute. A command can be too expensive to run more often, and the
+ * user's number of failures would be reached sooner.
+ */
 function withCheckTimes(check: MarathonHealthCheck): MarathonHealthCheck {
-  const { command, interval, timeout = Duration.seconds(CHECK_SECONDS - 1) } = check;
-  if (command !== undefined || interval !== undefined || timeout.toSeconds() >= CHECK_SECONDS) {
+  const { command, interval, maxConsecutiveFailures, timeout = Duration.seconds(CHECK_SECONDS - 1) } = check;
+  if ((command ?? interval ?? maxConsecutiveFailures) !== undefined || timeout.toSeconds() >= CHECK_SECONDS) {
     return check;
   }
   return { ...check, interval: Duration.seconds(CHECK_SECONDS), timeout };

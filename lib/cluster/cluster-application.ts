@@ -32,8 +32,8 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
    * Port on which the container listens. This is short for one entry of `container.portMappings` in a bridge network. With `networks`,
    * use the long form.
    *
-   * In both forms, the container gets this port as `PORT`, and `0.0.0.0` as `HOST`, unless you set these variables. If `cmd` or `args` uses
-   * `$HOST`, they keep Marathon's values: the port and the name of the agent.
+   * In both forms, the container gets this port as `PORT`, and `0.0.0.0` as `HOST`, unless you set these variables. If a command
+   * announces `$HOST`, they keep Marathon's values: the port and the name of the agent.
    *
    * @default - an `image` has no port and no route. A `cmd` without an image must listen on `$PORT0`
    */

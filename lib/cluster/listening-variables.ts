@@ -1,5 +1,10 @@
 import { MarathonApplicationSettings } from "../marathon";
 
+/** Uses of `$HOST` that ask for an address to listen on, such as `--host $HOST` and `${HOST:-0.0.0.0}`. */
+const LISTENS_ON_HOST = /\s(--host|--bind|--binding|--listen|-b|-H)[ =]"?\$\{?HOST\b|\$\{HOST:?-0\.0\.0\.0/g;
+
+const uses = (command: string, variable: string) => new RegExp(`\\$\\{?${variable}\\b`).test(command);
+
 /**
  * The variables that tell an image where to listen, without those that the user sets. Marathon gives them the agent's name and port, at
  * which nothing arrives inside a container with its own network.
@@ -7,7 +12,7 @@ import { MarathonApplicationSettings } from "../marathon";
  * @param portIndex the entry of `container.portMappings` that gets the requests
  */
 export function listeningVariables(settings: MarathonApplicationSettings, portIndex: number): Record<string, string> {
-  const { container, cmd = "", args = [], env, secretEnv, envSecrets } = settings;
+  const { container, cmd = "", args = [], healthChecks = [], env, secretEnv, envSecrets } = settings;
   const mapping = container?.portMappings?.[portIndex];
   if (container?.docker === undefined || mapping === undefined) {
     return {};
@@ -15,10 +20,11 @@ export function listeningVariables(settings: MarathonApplicationSettings, portIn
 
   const own = { ...env, ...secretEnv, ...envSecrets };
   const command = [cmd, args].flat().join(" ");
-  const uses = (variable: string) => new RegExp(`\\$\\{?${variable}\\b`).test(command);
+  const checks = healthChecks.map((check) => check.command ?? "").join(" ");
 
-  // Such a command was written for Marathon, and announces the agent's address to others.
-  if (uses("HOST") && !("HOST" in own)) {
+  // Such commands were written for Marathon. They announce the agent's address, or check the task through it.
+  const needsAgent = uses(command.replace(LISTENS_ON_HOST, ""), "HOST") || (uses(checks, "HOST") && uses(checks, "PORT\\w+"));
+  if (needsAgent && !("HOST" in own)) {
     return {};
   }
 
@@ -29,9 +35,10 @@ export function listeningVariables(settings: MarathonApplicationSettings, portIn
     variables.PORT = port;
 
     // A command that also names the container's port listens there, and needs the agent's port for something else.
-    const namesPort = uses("PORT") || command.split(/\D+/).includes(port);
-    if (uses(`PORT${portIndex}`) && !namesPort) {
-      variables[`PORT${portIndex}`] = port;
+    const namesPort = uses(command, "PORT") || command.split(/\D+/).includes(port);
+    const indexed = `PORT${portIndex}`;
+    if (uses(command, indexed) ? !namesPort : uses(checks, indexed)) {
+      variables[indexed] = port;
     }
   }
   return Object.fromEntries(Object.entries(variables).filter(([name]) => !(name in own)));

@@ -33,7 +33,7 @@ const CHECK_PASSWORD =
 /** Software that a machine installs for Marathon. */
 export interface MarathonSoftware extends FrameworkSoftware {
   readonly marathon: InstalledMarathon;
-  /** Whether applications have secrets. It can change until the synthesis. */
+  /** The value can change until the synthesis. */
   readonly secrets: { readonly hidesVariables: boolean };
 }
 

@@ -22,7 +22,7 @@ const USER = "metronome";
 /** Software that a machine installs for Metronome. */
 export interface MetronomeSoftware extends FrameworkSoftware {
   readonly metronome: Software;
-  /** Whether jobs have secrets. It can change until the synthesis. */
+  /** The value can change until the synthesis. */
   readonly secrets: { readonly hidesVariables: boolean };
 }
 

@@ -96,7 +96,7 @@ def status_lines(step, app, queued, failures):
         lines.append("%d started, but did not pass the health checks" % (running - healthy))
     # A recorded failure explains more, and Mesos' kill of an unhealthy task leaves none.
     if timed_out and not failures.last and (healthy < running or failures.restarts()):
-        lines += health_advice(app)
+        lines += health_advice(app, has_fixed_timeout="maxSeconds" not in step.config)
     if timed_out and may_have_lost_results(app):
         lines.append("after an election during a deployment, Marathon can lack their results; if so, restart the application")
     if delay > 0 or queued.get("count"):
@@ -145,7 +145,7 @@ class Progress(object):
         current = resource.read(["counts", "deployments", "lastTaskFailure", "taskStats", "tasks"])
         apps = statuses(resource, current)
         # Without health checks, each poll can see a different attempt of an instance that keeps crashing.
-        failed = [app["id"] for app in apps if self.failures.setdefault(app["id"], Failures()).update(app)]
+        failed = [app["id"] for app in apps if self.failures.setdefault(app["id"], Failures(self.watch)).update(app)]
         pending = [app for app in apps if app["id"] in failed or not is_ready(app)]
         self.is_deploying = any(app.get("deployments") for app in pending)
         if current is None:
@@ -157,8 +157,10 @@ class Progress(object):
             # Marathon can list a new deployment late, so the old instances can have looked ready.
             if app["id"] in failed or instance_counts(app)[2]:
                 self.watch.start_over(app["id"])
-        if any(self._is_hopeless(self.failures[app_id]) for app_id in failed):
-            self.clock.give_up()
+        for app_id in failed:
+            self.clock.note_failure(app_id)
+            if self._is_hopeless(self.failures[app_id]):
+                self.clock.give_up()
         return pending_lines(resource, pending, self.failures) if pending else self._watch_lines(apps)
 
     def _is_hopeless(self, failures):
@@ -201,7 +203,6 @@ class Progress(object):
             if status == 200:
                 log("restarting %s, because %s" % (app_id, reasons[app_id]))
                 self.restarted.add(app_id)
-                self.clock.start_over(app_id)
                 if reasons[app_id] == LOST_RESULTS:
                     step.extend_to(time.time() + step.config["seconds"])
         self.left_behind = found

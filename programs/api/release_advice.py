@@ -12,6 +12,12 @@ MISSING_IMAGE = re.compile(r"manifest unknown|not found|does not exist")
 KILLED = re.compile(r"exited with status 137\b|Memory limit exceeded")
 
 
+def port_mappings(app):
+    # type: (Json) -> List[Json]
+    container = app.get("container") or {}
+    return container.get("portMappings") or (container.get("docker") or {}).get("portMappings") or []
+
+
 def lacks_image(failure):
     # type: (Optional[Json]) -> bool
     message = (failure or {}).get("message") or ""
@@ -25,23 +31,24 @@ def failure_advice(app, failure):
         return ["the agent cannot pull the image; check its name and tag, and the pool's access to the registry"]
     if KILLED.search(message) and "mem" in app:
         return ["the instance was killed, probably because it needs more than %d MiB of memory; raise mem" % app["mem"]]
+    if port_mappings(app) and re.search(r"\$\{?HOST\b", app.get("cmd") or "") and "HOST" not in (app.get("env") or {}):
+        return ["$HOST in cmd is the agent's name; if the program listens on it, set HOST to 0.0.0.0 in env"]
     return []
 
 
-def health_advice(app):
-    # type: (Json) -> List[str]
+def health_advice(app, has_fixed_timeout):
+    # type: (Json, bool) -> List[str]
     """For instances that run, but do not pass their check. The status of a pod does not describe its checks."""
     checks = app["healthChecks"] if isinstance(app.get("healthChecks"), list) else []
     check = next((each for each in checks if each.get("protocol") != "COMMAND"), None)
     if check is None:
         return []
 
-    container, index = app.get("container") or {}, check.get("portIndex") or 0
-    mappings = container.get("portMappings") or (container.get("docker") or {}).get("portMappings") or []
+    mappings, index = port_mappings(app), check.get("portIndex") or 0
     mapped = mappings[index].get("containerPort") if index < len(mappings) else None
     address = "0.0.0.0:%s" % (check.get("port") or mapped or "$PORT%d" % index)
     answer = "" if "TCP" in check.get("protocol", "") else ", and answer GET %s" % (check.get("path") or "/")
     return [
         "the program must listen on %s%s" % (address, answer),
-        "if it only starts slowly, raise gracePeriod in healthChecks, and the deployment's timeout",
+        "if it only starts slowly, raise gracePeriod in healthChecks" + (", and timeout" if has_fixed_timeout else ""),
     ]

@@ -4,7 +4,7 @@ The optional input `maxSeconds` lets each new instance renew the timeout, up to 
 """
 
 import time
-from typing import Dict, List, Tuple
+from typing import Dict, List, Set, Tuple
 
 from programs.api.aliases import Json
 from programs.api.marathon_counts import instance_counts
@@ -22,26 +22,30 @@ class ReleaseClock(object):
         self.has_overtime = False
         # When an application last had more healthy instances than ever before in this wait.
         self.improved_at = time.time()
-        # For each application, its highest numbers of running and of healthy instances.
-        self.best = {}  # type: Dict[str, Tuple[int, int]]
+        # For each version of an application, its highest numbers of running and of healthy instances.
+        self.best = {}  # type: Dict[Tuple[str, str], Tuple[int, int]]
+        self.forgiven = set()  # type: Set[str]
 
     def note_progress(self, apps):
         # type: (List[Json]) -> None
         """Only a new maximum counts, so an instance that keeps restarting gains no time."""
-        step = self.step
         for app in apps:
+            version = (app["id"], app.get("versionInfo", {}).get("lastConfigChangeAt"))
             running, healthy, _ = instance_counts(app)
-            most_running, most_healthy = self.best.get(app["id"], (0, 0))
-            self.best[app["id"]] = (max(running, most_running), max(healthy, most_healthy))
+            most_running, most_healthy = self.best.get(version, (0, 0))
+            self.best[version] = (max(running, most_running), max(healthy, most_healthy))
 
             if healthy > most_healthy:
                 self.improved_at = time.time()
-            if (running > most_running or healthy > most_healthy) and "maxSeconds" in step.config:
-                self._extend_to(min(self.limit, time.time() + step.config["seconds"]))
+            if running > most_running or healthy > most_healthy:
+                self._renew()
 
-    def start_over(self, app_id):
+    def note_failure(self, app_id):
         # type: (str) -> None
-        self.best.pop(app_id, None)
+        """A good release can lose an instance with its agent, so the first replacement gets the whole time."""
+        if app_id not in self.forgiven:
+            self.forgiven.add(app_id)
+            self._renew()
 
     def allow_watch(self, end):
         # type: (float) -> None
@@ -64,7 +68,13 @@ class ReleaseClock(object):
             return "instances keep failing"
         if "maxSeconds" in config and time.time() < self.limit:
             return "timed out after %d s without progress" % config["seconds"]
-        return "timed out after %d s" % config.get("maxSeconds", config["seconds"])
+        return "timed out after %d s" % (config.get("maxSeconds") or config["seconds"])
+
+    def _renew(self):
+        # type: () -> None
+        config = self.step.config
+        if "maxSeconds" in config:
+            self._extend_to(min(self.limit, time.time() + config["seconds"]))
 
     def _extend_to(self, deadline):
         # type: (float) -> None

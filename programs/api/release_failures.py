@@ -14,6 +14,7 @@ from typing import Dict, List, Optional
 from programs.api.aliases import Json
 from programs.api.marathon_counts import version_digits
 from programs.api.marathon_tasks import ENDED
+from programs.api.release_watch import Watch
 
 # The end of a task's ID: the instance, the container, and since Marathon 1.8 the number of the attempt.
 POD_TASK = re.compile(r"[0-9a-f]{12}\.([^.]+)(?:\.(\d+))?$")
@@ -73,8 +74,9 @@ def is_of_earlier_release(task, app):
 class Failures(object):
     """The failures of one application or pod, as far as they belong to its current release."""
 
-    def __init__(self):
-        # type: () -> None
+    def __init__(self, watch):
+        # type: (Watch) -> None
+        self._watch = watch
         self.last = None  # type: Optional[Json]
         # Whether the last failure has happened during this wait.
         self.is_recent = False
@@ -117,9 +119,11 @@ class Failures(object):
 
     def _count_ended_tasks(self, app):
         # type: (Json) -> None
-        before = [name for name, task in self._tasks.items() if not is_of_earlier_release(task, app)]
+        before = [task for task in self._tasks.values() if not is_of_earlier_release(task, app)]
         self._tasks = {task["id"]: task for task in app.get("tasks") or [] if "id" in task and task.get("state") not in ENDED}
 
+        # Some workers exit on purpose after a number of messages.
+        ended = [task for task in before if task["id"] not in self._tasks and not self._watch.has_passed(task, app)]
         # Marathon itself ends the tasks beyond a lower number of instances.
         surplus = max(0, len(before) - app["instances"])
-        self._ended_tasks += max(0, len(set(before).difference(self._tasks)) - surplus)
+        self._ended_tasks += max(0, len(ended) - surplus)

@@ -9,6 +9,7 @@ import time
 from typing import Dict, List, Optional
 
 from programs.api.aliases import Json
+from programs.api.marathon_counts import is_healthy
 from programs.api.step import Step
 
 WATCH_SECONDS = 60
@@ -44,6 +45,12 @@ class Watch(object):
     def start_over(self, app_id):
         # type: (str) -> None
         self.ends.pop(app_id, None)
+
+    def has_passed(self, task, app):
+        # type: (Json, Json) -> bool
+        """Whether one task is healthy, and has kept running for long enough."""
+        is_working = is_healthy(task) or not app.get("healthChecks")
+        return is_working and time.time() >= healthy_since({"tasks": [task]}) + self.seconds
 
     def end_for(self, app):
         # type: (Json) -> float

@@ -6,6 +6,7 @@ import { newStack } from "../support/cluster";
 import { inputOf, newCluster, warningIds } from "./clusters";
 
 const SHOP = { image: "shop:1", port: 3000 };
+const volumes = [{ containerPath: "/data", hostPath: "/srv/db" }];
 const propsOf = (options: ClusterApplicationOptions) => applicationProps("test", "Shop", options);
 
 describe("the variables of a container", () => {
@@ -19,6 +20,16 @@ describe("the variables of a container", () => {
     ["a command that listens on $PORT0", { ...SHOP, cmd: "shop -p ${PORT0}" }, { HOST, PORT: "3000", PORT0: "3000" }],
     ["a command that announces $PORT0", { ...SHOP, cmd: "shop -p 3000 --announce $PORT0" }, { HOST, PORT: "3000" }],
     ["a command that announces its agent", { ...SHOP, args: ["sh", "-c", "shop --announce $HOST:$PORT"] }, undefined],
+    ["a command that listens on $HOST", { ...SHOP, cmd: "uvicorn app:app --host $HOST --port $PORT" }, { HOST, PORT: "3000" }],
+    ["a fallback for $HOST", { ...SHOP, cmd: "shop ${HOST:-0.0.0.0}:${PORT:-80}" }, { HOST, PORT: "3000" }],
+    ["a check through the agent", { ...SHOP, healthChecks: [{ command: "curl -f $HOST:$PORT0" }] }, undefined],
+    [
+      "a check of $PORT0",
+      { ...SHOP, healthChecks: [{ command: "curl localhost:$PORT0" }] },
+      { HOST, PORT: "3000", PORT0: "3000" },
+    ],
+    ["a volume", { ...SHOP, container: { volumes } }, { HOST, PORT: "3000" }],
+    ["a database", { ...SHOP, container: { volumes }, routes: [{ tcpPort: 5432 }] }, undefined],
     ["a command with $HOSTNAME", { ...SHOP, cmd: "shop --name $HOSTNAME" }, { HOST, PORT: "3000" }],
     ["a route to the second port", { image: "shop:1", container: twoPorts, routes: [{ port: "web" }] }, { HOST, PORT: "8080" }],
     ["the agent's port", { ...SHOP, port: 0 }, { HOST }],
@@ -59,10 +70,14 @@ describe("agents pull an image again", () => {
   });
 
   test("unless that could upgrade a database", () => {
-    const volumes = [{ containerPath: "/data", hostPath: "/srv/db" }];
     expect(propsOf({ image: "postgres", container: { volumes } }).container?.docker).toEqual({ image: "postgres" });
   });
 });
+
+test.each([{ interval: Duration.seconds(5) }, { timeout: Duration.seconds(30) }, { maxConsecutiveFailures: 10 }])(
+  "a check with its own timing keeps Marathon's defaults (%#)",
+  (check) => expect(propsOf({ ...SHOP, healthChecks: [check] }).healthChecks).toEqual([check]),
+);
 
 test("an application with healthChecks that fits only once still synthesizes, with a warning", () => {
   const { stack, cluster } = newCluster({ trial: true });

@@ -117,14 +117,19 @@ function stepwiseUpgrade(options: MarathonApplicationOptions): MarathonUpgradeSt
 
 /** @param options the result of `withResilientDefaults()` */
 export function releaseDefaults(options: Options): ReleaseDefaults {
-  const { instances = 1, autoscaled = false, healthChecks = [], taskKillGracePeriod } = options;
+  const { instances = 1, autoscaled = false, healthChecks = [], taskKillGracePeriod, upgradeStrategy } = options;
+  const perStep = Math.max(1, Math.floor(instances * (upgradeStrategy?.maximumOverCapacity ?? 1)));
+  const batches = isUnresolved(instances) ? 3 : Math.min(MOST_STEPS, Math.ceil(instances / perStep));
+  // A large application may have to wait for a pool to grow.
+  const leastSeconds = GRACE_SECONDS + Math.max(0, batches - 2) * 60;
+
   const startSeconds = healthChecks.map(({ gracePeriod, delay, interval }) => {
     return Math.max(secondsOr(gracePeriod, GRACE_SECONDS), secondsOr(delay, 0)) + secondsOr(interval, INTERVAL_SECONDS);
   });
 
   return {
     rollback: !keepsData(options) && !healthChecks.some(({ protocol }) => CHECKED_BY_MARATHON.includes(protocol)),
-    stepSeconds: Math.max(GRACE_SECONDS, ...startSeconds) + secondsOr(taskKillGracePeriod, 0),
+    stepSeconds: Math.max(leastSeconds, ...startSeconds) + secondsOr(taskKillGracePeriod, 0),
     steps: autoscaled || isUnresolved(instances) ? MOST_STEPS : Math.min(MOST_STEPS, instances),
   };
 }

@@ -85,6 +85,16 @@ describe("a good release", () => {
     expect(await release(slowly, CHECKED, options)).toMatchObject({ deployed });
   });
 
+  test("can lose a slow instance once", async () => {
+    const course: Course = (seconds) => ({ attempt: seconds < 150 ? 1 : 2, healthy: seconds < 330 ? 0 : 2 });
+    expect(await release(course, CHECKED, { maxSeconds: 1200 })).toMatchObject({ status: 0 });
+  });
+
+  test("can have workers that exit with 0 after the first minute", async () => {
+    const course: Course = (seconds) => ({ ...endsEvery(20)(seconds), isNew: false, done: seconds > 200 });
+    expect(await release(course)).toMatchObject({ status: 0 });
+  });
+
   test("can exit regularly if its timeout is short", async () => {
     expect(await release(endsEvery(40), {}, { seconds: 40 })).toMatchObject({ status: 0 });
   });
