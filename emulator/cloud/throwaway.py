@@ -2,6 +2,7 @@
 
 import functools
 import json
+import resource
 import secrets
 import ssl
 import subprocess
@@ -16,6 +17,7 @@ AUTHORITY = STATE / "authority.pem"
 SSH_KEY = STATE / "ssh-key"
 # The files that all machines get on top of their image.
 OVERLAY = STATE / "overlay"
+SYSTEMD_OPEN_FILES = 524288
 
 
 def create() -> None:
@@ -32,6 +34,9 @@ def create() -> None:
     java = f"keytool -importcert -noprompt -cacerts -storepass changeit -file /{source}"
     add_to_machines("etc/systemd/system/cloud-config.service.d/java.conf", f"[Service]\nExecStartPre=-{java}\n")
     add_to_machines("usr/local/sbin/docker", Path(__file__).with_name("trusting-docker.sh").read_text(), 0o755)
+    # systemd would report its own default even if the computer allows less, and Docker 29 would then start no task.
+    open_files = min(resource.getrlimit(resource.RLIMIT_NOFILE)[1], SYSTEMD_OPEN_FILES)
+    add_to_machines("etc/systemd/system.conf.d/open-files.conf", f"[Manager]\nDefaultLimitNOFILE=1024:{open_files}\n")
     # Machines have no local disks, so the directories of `instanceStore` stay on their root disk.
     add_to_machines("etc/systemd/system/data-volume-instance-store.service.d/skip.conf", "[Unit]\nConditionPathExists=!/\n")
 

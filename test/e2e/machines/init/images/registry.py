@@ -11,6 +11,9 @@ DIGESTS = {
 
 
 class Registry(BaseHTTPRequestHandler):
+    # Docker tries TLS first, and falls back only if the refusal has a status line.
+    default_request_version = "HTTP/1.0"
+
     def do_HEAD(self) -> bytes:
         name, _, reference = self.path.split("/")[-3:]
         tag = Path("latest").read_text().strip() if reference == "latest" else reference
