@@ -3,8 +3,9 @@ import { TerraformError } from "./stack-log";
 const PREFIX = "mesos-constructs: ";
 const MAX_LINES = 12;
 
-/** What Systems Manager's step adds to the message of a failed script. */
-const OF_TRANSPORT = /^mesos-constructs: (the command \S+ on \S+ ended with Failed$|still waiting )/;
+/** What Systems Manager's agent and its step add to the message of a failed script. */
+const OF_TRANSPORT =
+  /^mesos-constructs: (the command \S+ on \S+ ended with Failed$|still waiting )|^failed to run commands: exit status \d+$/;
 
 /** The lines that explain an error. */
 export function causeOf({ title, details, output }: TerraformError): string[] {

@@ -13,7 +13,7 @@ from programs.api.marathon_client import MarathonResource, wait_until_done
 from programs.api.marathon_comparison import applications_by_id
 from programs.api.marathon_counts import OWN_PROTOCOLS, instance_counts, pod_as_application
 from programs.api.marathon_leader import Leader
-from programs.api.release_advice import failure_advice, health_advice, lacks_image
+from programs.api.release_advice import failure_advice, health_advice, is_failed_pull, lacks_image
 from programs.api.release_clock import ReleaseClock
 from programs.api.release_failures import Failures, pod_attempts, pod_failure
 from programs.api.release_watch import Watch
@@ -48,7 +48,7 @@ def failure_lines(step, app, failures, shows_older):
     """With `shows_older`, they include a failure from before this wait."""
     lines, failure, restarts = [], failures.last, failures.restarts()
     # Without an image, there is no output to read.
-    if restarts and not lacks_image(failure):
+    if restarts and not is_failed_pull(failure):
         count = " (%d %s)" % (restarts, "restart" if restarts == 1 else "restarts") if step.is_overdue() else ""
         lines.append("instances ended and started again%s; read their output with logs %s --previous" % (count, app["id"]))
     if failure and (shows_older or failures.is_recent):

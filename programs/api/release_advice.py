@@ -18,16 +18,20 @@ def port_mappings(app):
     return container.get("portMappings") or (container.get("docker") or {}).get("portMappings") or []
 
 
+def is_failed_pull(failure):
+    # type: (Optional[Json]) -> bool
+    return bool(failure and FAILED_PULL.search(failure.get("message") or ""))
+
+
 def lacks_image(failure):
     # type: (Optional[Json]) -> bool
-    message = (failure or {}).get("message") or ""
-    return bool(FAILED_PULL.search(message) and MISSING_IMAGE.search(message))
+    return bool(failure and is_failed_pull(failure) and MISSING_IMAGE.search(failure["message"]))
 
 
 def failure_advice(app, failure):
     # type: (Json, Json) -> List[str]
     message = failure.get("message") or ""
-    if FAILED_PULL.search(message):
+    if is_failed_pull(failure):
         return ["the agent cannot pull the image; check its name and tag, and the pool's access to the registry"]
     if KILLED.search(message) and "mem" in app:
         return ["the instance was killed, probably because it needs more than %d MiB of memory; raise mem" % app["mem"]]

@@ -4,7 +4,7 @@ import { stripVTControlCharacters } from "node:util";
 const RESOURCE_LINE = /(?:^|\s)([\w.-]+) \((.+?)\)(\[.*?\])?( \(\w+-exec\))?: (.*)/;
 
 /** Terraform's own lines in a provisioner's output. The details of a connection are indented. */
-const NOISE = /^(\s|$|Executing:|Connecting to|Connected!|\(output suppressed)/;
+const NOISE = /^(\s|$|(local-exec: )?Executing:|Connecting to|Connected!|\(output suppressed)/;
 
 const SHOWN_LINES = 3;
 const SHOWN_CHARACTERS = 400;

@@ -88,6 +88,7 @@ test.each([
       "rolling back",
       "mesos-constructs: still waiting for the command 0b on i-1: InProgress",
       ...MESSAGE,
+      "failed to run commands: exit status 1",
       "",
       "mesos-constructs: the command 0b on i-1 ended with Failed",
     ],

@@ -6,6 +6,7 @@ const WAITING = [
   `${SHOP} (local-exec): /shop: last failure (agent-1): manifest unknown`,
   ...Array(4).fill(`${SHOP} (local-exec): still waiting: /shop: 0 of 2 instances started`),
   `${SHOP} (local-exec): Executing: ["/bin/sh"]`,
+  `${SHOP} (local-exec): local-exec: Executing: Suppressed by quiet=true`,
   `${SHOP}: Still creating... [3m0s elapsed]`,
   '      aws_instance.agents (Cluster/Agents)["1"]: Still creating... [10s elapsed]',
   '      aws_instance.agents (Cluster/Agents)["2"]: Creation complete after 11s',
