@@ -14,7 +14,7 @@ export interface DockerVendorPackagesProps {
    * 16.04 is 20.10.7.
    *
    * Mesosphere's Mesos cannot read images from Docker 26 and later, so these versions are an error on CentOS 7 and RHEL 7. Agents adapt
-   * Docker 29 to clusterd 0.9.0, but that was never tried with a real engine.
+   * Docker 29 to clusterd 0.9.0.
    *
    * @default - the newest version before 26 for CentOS 7 and RHEL 7, the newest 28 for systems with clusterd's packages. Machines that
    * already have Docker 29 keep it
@@ -36,8 +36,7 @@ const VERSION = literal(text(/^\d+(\.\d+){1,2}$/, "a version number without epoc
 export class DockerEngine {
   /**
    * The engine of the machines' distribution: the package `docker.io` of Debian and Ubuntu (20.10 in Debian 12), and `docker` 1.13 of CentOS
-   * 7 and RHEL 7. Upgrades of the machine include it. Ubuntu has Docker 29, which agents adapt to clusterd 0.9.0, but
-   * that was never tried with a real engine.
+   * 7 and RHEL 7. Upgrades of the machine include it. Ubuntu has Docker 29, which agents adapt to clusterd 0.9.0.
    *
    * The package `docker` is in the repository Extras, which images of RHEL 7 must enable. It uses SELinux, but Mesos does not label
    * sandboxes for it. If SELinux is in enforcing mode, containers cannot use their sandbox, so use `vendor()` there.
@@ -102,7 +101,7 @@ function fromVendor(path: string, os: OperatingSystem, { version, repository }: 
 /** Since this version, images have no field `ContainerConfig`, which Mesosphere's Mesos reads. */
 const UNREADABLE = 26;
 
-/** Versions whose images every Mesos of a system can read. Docker 29 needs the help of the agent's client, which no real engine has confirmed. */
+/** Versions whose images every Mesos of a system can read. Docker 29 needs the help of the agent's client. */
 function readableVersion(os: OperatingSystem): Pick<Package, "version" | "preferredVersion"> {
   if (os.packageFormat === PackageFormat.YUM) {
     // Matches 17 to 25 of the versions that exist for these systems.
