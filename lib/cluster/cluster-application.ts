@@ -8,10 +8,10 @@ import {
 } from "../marathon";
 import { servingPortIndex, withApplicationDefaults } from "./application-defaults";
 import { defaultInstances } from "./application-instances";
-import { checkAtMostOne } from "./cluster-checks";
+import { checkAtMostOne, checkPullHasImage } from "./cluster-checks";
 import { nameFromId } from "./names";
 
-/** Options of `MesosCluster.addApplication()`: those of `MarathonApplication`, and three short forms. */
+/** Options of `MesosCluster.addApplication()`: those of `MarathonApplication`, and short forms. */
 export interface ClusterApplicationOptions extends MarathonApplicationSettings, MarathonDeploymentOptions {
   /**
    * Path of the application in Marathon. Changing it replaces the application.
@@ -21,12 +21,18 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   readonly id?: string;
 
   /**
-   * Docker image, such as `nginx:1.27`. This is short for `container.docker.image` in a bridge network. With the tag `latest`, or without a
-   * tag, each new instance pulls it again, unless the application has a writable volume.
+   * Docker image, such as `nginx:1.27`. This is short for `container.docker.image` in a bridge network.
    *
    * @default - `cmd` runs in the file system of its agent
    */
   readonly image?: string;
+
+  /**
+   * Whether each new instance pulls `image`, even if its agent has it. This is short for `container.docker.forcePullImage`.
+   *
+   * @default - in both forms, true with the tag `latest` or without a tag, unless the application has a writable volume
+   */
+  readonly forcePullImage?: boolean;
 
   /**
    * Port on which the container listens. This is short for one entry of `container.portMappings` in a bridge network. With `networks`,
@@ -62,7 +68,7 @@ export function applicationProps(
   options: ClusterApplicationOptions,
 ): Omit<MarathonApplicationProps, "marathon"> {
   checkShortForms(path, options);
-  const { image: _image, port: _port, healthCheckPath, ...settings } = options;
+  const { image: _image, forcePullImage: _forcePullImage, port: _port, healthCheckPath, ...settings } = options;
 
   return withApplicationDefaults({
     id: `/${nameFromId(constructId)}`,
@@ -79,6 +85,7 @@ function checkShortForms(path: string, options: ClusterApplicationOptions): void
   checkAtMostOne(path, { port, "container.portMappings": container?.portMappings });
   checkAtMostOne(path, { port, networks });
   checkAtMostOne(path, { healthCheckPath, healthChecks });
+  checkPullHasImage(path, options);
 
   if (port !== undefined && (image ?? container?.docker) === undefined) {
     throw new ConfigurationError(path, {
@@ -99,12 +106,13 @@ function checkShortForms(path: string, options: ClusterApplicationOptions): void
 }
 
 /** In a bridge, even an image that runs as root stays behind the firewall of its agent. */
-function containerSettings({ image, port, container, networks, routes }: ClusterApplicationOptions): MarathonApplicationSettings {
+function containerSettings(options: ClusterApplicationOptions): MarathonApplicationSettings {
+  const { image, forcePullImage, port, container, networks, routes } = options;
   if (image === undefined && port === undefined) {
     return {};
   }
 
-  const docker = image === undefined ? container?.docker : { image };
+  const docker = image === undefined ? container?.docker : { image, forcePullImage };
   const portMappings = port === undefined ? container?.portMappings : [{ containerPort: port, hostPort: 0 }];
   const hasPort = (portMappings ?? networks) !== undefined;
   return {

@@ -39,3 +39,13 @@ export function checkAtMostOne(path: string, properties: Record<string, unknown>
     throw new ConfigurationError(path, { what: `${given.join(" and ")} cannot be combined`, fix: "remove one of them" });
   }
 }
+
+export function checkPullHasImage(path: string, options: { readonly image?: string; readonly forcePullImage?: boolean }): void {
+  if (options.forcePullImage !== undefined && options.image === undefined) {
+    throw new ConfigurationError(path, {
+      what: "forcePullImage requires image",
+      got: options.forcePullImage,
+      fix: "remove it, or move it beside the image in `docker`",
+    });
+  }
+}

@@ -5,7 +5,7 @@ import {
   MetronomeJobSettings,
   MetronomeNetwork,
 } from "../metronome";
-import { checkAtMostOne } from "./cluster-checks";
+import { checkAtMostOne, checkPullHasImage } from "./cluster-checks";
 import { nameFromId } from "./names";
 import { isLatest, TASK_RESOURCES } from "./task-defaults";
 
@@ -19,12 +19,18 @@ export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploy
   readonly id?: string;
 
   /**
-   * Docker image, such as `debian:12`. This is short for `docker.image` in a bridge network. With the tag `latest`, or without a tag,
-   * each run pulls it again.
+   * Docker image, such as `debian:12`. This is short for `docker.image` in a bridge network.
    *
    * @default - `cmd` runs in the file system of its agent
    */
   readonly image?: string;
+
+  /**
+   * Whether each run pulls `image`, even if its agent has it. This is short for `docker.forcePullImage`.
+   *
+   * @default - in both forms, true with the tag `latest` or without a tag
+   */
+  readonly forcePullImage?: boolean;
 
   /**
    * Jobs whose successful runs start this job.
@@ -36,10 +42,11 @@ export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploy
 
 /** Expands the short form, and adds the defaults. */
 export function jobProps(path: string, constructId: string, options: ClusterJobOptions): Omit<MetronomeJobProps, "metronome"> {
-  const { image, ...settings } = options;
+  const { image, forcePullImage, ...settings } = options;
   checkAtMostOne(path, { image, docker: settings.docker, ucr: settings.ucr });
+  checkPullHasImage(path, options);
 
-  const container = image === undefined ? {} : { docker: { image }, networks: [MetronomeNetwork.bridge()] };
+  const container = image === undefined ? {} : { docker: { image, forcePullImage }, networks: [MetronomeNetwork.bridge()] };
   return withJobDefaults({ id: nameFromId(constructId), ...container, ...settings });
 }
 

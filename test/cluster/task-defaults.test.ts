@@ -67,6 +67,8 @@ describe("agents pull an image again", () => {
     const docker = { image: "shop", forcePullImage: false };
     expect(propsOf({ container: { docker } }).container?.docker).toEqual(docker);
     expect(jobProps("test", "Job", { docker }).docker).toEqual(docker);
+    expect([propsOf(docker).container?.docker, jobProps("test", "Job", docker).docker]).toEqual([docker, docker]);
+    expect(() => propsOf({ container: { docker }, forcePullImage: true })).toThrow("forcePullImage requires image");
   });
 
   test("unless that could upgrade a database", () => {
