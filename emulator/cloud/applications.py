@@ -26,8 +26,11 @@ def task_ports() -> dict[str, set[Server]]:
     found: dict[str, set[Server]] = {}
     for process in filter(str.isdigit, os.listdir("/proc")):
         variables = dict(each.partition("=")[::2] for each in text_of(Path("/proc", process, "environ")).split("\0"))
-        with contextlib.suppress(KeyError, ValueError, Refusal):
-            application, port, machine = variables["MARATHON_APP_ID"], int(variables["PORT0"]), fleet.find(variables["HOST"])
+        with contextlib.suppress(KeyError, ValueError, StopIteration):
+            # A container's definition replaces HOST, and can replace PORT0. Each machine has a cgroup with its ID.
+            application, port = variables["MARATHON_APP_ID"], int(variables["PORTS"].split(",")[0])
+            cgroups = text_of(Path("/proc", process, "cgroup"))
+            machine = next(each for each in fleet.existing() if f"/{each.id}/" in cgroups)
             if fleet.is_reachable(machine):
                 found.setdefault(application, set()).add((machine.address, port))
     return found

@@ -14,13 +14,14 @@ const README_STACK = String(/(?<=```ts\n)[^`]*/.exec(readFileSync(join(PROJECT, 
 const AGENTS = ["prod-agents-0001", "prod-agents-0002", "prod-agents-0003"];
 const SERVERS = ["shop", "api", "catalog"];
 const REGISTRY = "localhost:5000";
+const SECRETS = '{ TOKEN: Secret.fromParameter("/worker/token") }';
 
 /** They replace the README's shop, whose image is on Docker Hub. */
-const workloads = (tag: string) => `
+const workloads = (tag: string) => `import { Secret } from "mesos-constructs";
 cluster.addApplication("Shop", { image: "${REGISTRY}/express:${tag}", port: 3000, healthCheckPath: "/", routes: [{ internetFacing: true }] });
 cluster.addApplication("Api", { image: "${REGISTRY}/gunicorn:${tag}", port: 8000, healthCheckPath: "/" });
 cluster.addApplication("Catalog", { image: "${REGISTRY}/slow:${tag}", port: 8080, healthCheckPath: "/" });
-cluster.addApplication("Worker", { image: "${REGISTRY}/worker:${tag}" });
+cluster.addApplication("Worker", { image: "${REGISTRY}/worker:${tag}", secretEnv: ${tag === "1" ? "{}" : SECRETS} });
 cluster.addJob("Latest", { image: "${REGISTRY}/worker", cmd: "grep release app.py" });
 cluster.addJob("Failing", { image: "${REGISTRY}/worker:1", cmd: "exit 3" });`;
 
@@ -88,10 +89,16 @@ describeMachines("the README's stack, with real Mesos, Marathon, Metronome, and 
     await expectRelease("release 1");
   });
 
-  test("serves through a good release of each image", async () => {
+  test("serves through a good release of each image, and restarts no service for the first secret", async () => {
+    const processes = () => project.onMachine("prod-master-1", "systemctl show -p MainPID marathon marathon-read-only metronome");
+    const before = await processes();
+    const secret = ["--name=/worker/token", "--type=SecureString", "--value=example", "--overwrite", "--region=eu-west-1"];
+    await project.local("run", "--", "aws", "ssm", "put-parameter", ...secret);
+
     declare(workloads("2"));
     expect(await deployWhileServing("a good release")).toMatchObject({ status: 0 });
     await expectRelease("release 2");
+    expect(await processes()).toBe(before);
   });
 
   test("rolls back a broken release of each image, and names its cause", async () => {

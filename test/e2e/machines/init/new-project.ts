@@ -95,7 +95,7 @@ export class NewProject {
   /** The address of an application's route. Any other address would bypass the load balancer and Traefik. */
   public async urlOf(name: string): Promise<string> {
     const overview = await this.local("list");
-    const url = new RegExp(`http://${name}\\.([\\w-]+\\.apps\\.internal|apps\\.example\\.com)\\.localhost:\\S+`);
+    const url = new RegExp(`http://${name}\\.(?:[\\w-]+\\.apps\\.internal|apps\\.example\\.com)\\.localhost:\\S+`);
     expect(overview).toMatch(url);
     return String(url.exec(overview));
   }

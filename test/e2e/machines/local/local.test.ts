@@ -97,8 +97,7 @@ describeMachines("mesos-constructs local with a company's unchanged project", ()
   test("serves the web UI of a closed cluster, and an application", async () => {
     const [, login] = /^UI of mesos +(http\S+)/m.exec(overview) ?? [];
     expect(curl("-b", "", login, `${new URL(login).origin}/master/state`)).toContain("activated_slaves");
-    const task =
-      "-E MARATHON_APP_ID=/shop/web -E HOST=mesos-2.mesos.corp.example.com -E PORT0=31000 python3 -m http.server -d /etc 31000";
+    const task = "-E MARATHON_APP_ID=/shop/web -E HOST=0.0.0.0 -E PORTS=31000 python3 -m http.server -d /etc 31000";
     await on("mesos-2", `sudo systemd-run ${task}`);
     await eventually(60, async () => {
       const [, url] = /^\/shop\/web +(http:\/\/web\.shop\.localhost\S+)/m.exec(await local("list")) ?? [];
