@@ -142,6 +142,12 @@ test.each([
   ]);
 });
 
+test("does not blame a crash from before a healthy release", async () => {
+  cluster.applications["/shop/worker"].wanted = 2;
+  tasks = [...loop(900, KILLED), task("shop_worker", 1, 600, 400, { state: "TASK_RUNNING", healthy: true }, 2)];
+  expect(await problems()).toEqual(["failed: application /shop/worker: 1 of 2 instances are healthy => logs /shop/worker"]);
+});
+
 test("says why an instance has not started", async () => {
   cluster.applications["/shop/worker"].healthy = 0;
   placements.set(cluster, { waiting: { "/shop/worker": "waiting for offers" } });

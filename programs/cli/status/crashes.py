@@ -102,6 +102,16 @@ def last_crash(attempts, hosts):
     }
 
 
+def newest_healthy(instances):
+    # type: (Dict[Tuple[str, str, str], List[Attempt]]) -> Dict[Tuple[str, str], float]
+    """By framework and workload, the first start of the newest instance that passes a health check."""
+    starts = {}  # type: Dict[Tuple[str, str], float]
+    for key, attempts in instances.items():
+        if any(each.is_live and each.last.get("healthy") for each in attempts):
+            starts[key[:2]] = max(starts.get(key[:2], 0), min(each.started for each in attempts))
+    return starts
+
+
 def crashes_of(mesos):
     # type: (MesosClient) -> Json
     # /tasks lacks the messages.
@@ -110,9 +120,11 @@ def crashes_of(mesos):
     worst = {}  # type: Dict[Tuple[str, str], Json]
     instances = attempts_by_instance(lists.get("tasks", []) + lists.get("completed_tasks", []))
     live = Counter(key[:2] for key, attempts in instances.items() for each in attempts if each.is_live)
+    replaced_at = newest_healthy(instances)
     for (framework, workload, _), attempts in instances.items():
         crash = last_crash(attempts, hosts)
-        if crash:
+        # The crash of a rolled-back release must not be blamed for the next one.
+        if crash and (crash["isRestarted"] or crash["time"] >= replaced_at.get((framework, workload), 0)):
             crash.update(framework=framework, id=workload, liveTasks=live[framework, workload])
             worst[framework, workload] = max(worst.get((framework, workload), crash), crash, key=importance)
     return {"crashes": sorted(worst.values(), key=importance, reverse=True)[:MAX_REPORTED]}
