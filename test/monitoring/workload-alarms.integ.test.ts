@@ -82,8 +82,8 @@ describe("alarms for what users notice", () => {
     expect(script).not.toContain("$");
   });
 
-  test("agents send only the use of their disks, and only with agentDisks", () => {
-    expect(configuration("agents-####").flatMap(({ inputs = {} }) => Object.keys(inputs))).toEqual(["disk"]);
+  test("agents send only the use of their disks and the state of Docker, and only with agentDisks", () => {
+    expect(configuration("agents-####").flatMap(({ inputs = {} }) => Object.keys(inputs))).toEqual(["disk", "execd"]);
     const { files } = SynthesizedCluster.fromStack(watched(() => ({}))).machine("agents-####");
     expect(files.filter(({ path }) => path.includes("telegraf"))).toEqual([]);
   });
