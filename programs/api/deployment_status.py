@@ -94,8 +94,10 @@ def status_lines(step, app, queued, failures):
     lines += failure_lines(step, app, failures, timed_out or delay > 0)
     if timed_out and healthy < running:
         lines.append("%d started, but did not pass the health checks" % (running - healthy))
+    elif timed_out and failures.awaits_health and not failures.last:
+        lines.append("an instance ended before it passed the health checks")
     # A recorded failure explains more, and Mesos' kill of an unhealthy task leaves none.
-    if timed_out and not failures.last and (healthy < running or failures.restarts()):
+    if timed_out and not failures.last and (failures.awaits_health or failures.restarts()):
         lines += health_advice(app, has_fixed_timeout="maxSeconds" not in step.config)
     if timed_out and may_have_lost_results(app):
         lines.append("after an election during a deployment, Marathon can lack their results; if so, restart the application")
@@ -158,7 +160,9 @@ class Progress(object):
             if app["id"] in failed or instance_counts(app)[2]:
                 self.watch.start_over(app["id"])
         for app_id in failed:
-            self.clock.note_failure(app_id)
+            # An instance that was killed for its health check has had its time.
+            if not self.failures[app_id].has_failed_check:
+                self.clock.note_failure(app_id)
             if self._is_hopeless(self.failures[app_id]):
                 self.clock.give_up()
         return pending_lines(resource, pending, self.failures) if pending else self._watch_lines(apps)

@@ -12,7 +12,7 @@ import time
 from typing import Dict, List, Optional
 
 from programs.api.aliases import Json
-from programs.api.marathon_counts import version_digits
+from programs.api.marathon_counts import instance_counts, version_digits
 from programs.api.marathon_tasks import ENDED
 from programs.api.release_watch import Watch
 
@@ -80,6 +80,10 @@ class Failures(object):
         self.last = None  # type: Optional[Json]
         # Whether the last failure has happened during this wait.
         self.is_recent = False
+        # Whether the newest instance has not passed its health checks. Marathon stops counting it when Mesos begins to kill it.
+        self.awaits_health = False
+        self.has_failed_check = False
+        self._healthy = 0
         self._has_looked = False
         # The times of the polls that have found a failure.
         self._times = []  # type: List[float]
@@ -100,6 +104,7 @@ class Failures(object):
             self._first_attempts.setdefault(instance, attempt)
             self._attempts[instance] = attempt
         self._count_ended_tasks(app)
+        self._follow_health(app)
         self._has_looked = True
 
         has_failed = is_new or self.restarts() > restarts
@@ -116,6 +121,13 @@ class Failures(object):
         # type: (float) -> bool
         times = [each for each in self._times if each >= since]
         return len(times) >= REPEATED_FAILURES and times[-1] - times[0] >= FAILING_SECONDS
+
+    def _follow_health(self, app):
+        # type: (Json) -> None
+        running, healthy, _ = instance_counts(app)
+        self.awaits_health = healthy < running or (self.awaits_health and healthy <= self._healthy)
+        self.has_failed_check = self.has_failed_check or bool(app.get("tasksUnhealthy"))
+        self._healthy = healthy
 
     def _count_ended_tasks(self, app):
         # type: (Json) -> None

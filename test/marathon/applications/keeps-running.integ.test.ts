@@ -137,6 +137,11 @@ describe("a broken release", () => {
     expect(seconds).toBeLessThan(100);
   });
 
+  test("names the health check if Mesos is just killing the instances for it", async () => {
+    const { stderr } = await release((seconds) => ({ running: seconds < 296 ? 2 : 0, healthy: 0 }), CHECKED);
+    expect(stderr).toContain("an instance ended before it passed the health checks\n  /web: the program must listen");
+  });
+
   const container = { type: "DOCKER", docker: { image: "shop:1" }, portMappings: [{ containerPort: 3000 }] };
   test.each([
     ["$PORT0", {}],
