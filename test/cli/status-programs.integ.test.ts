@@ -204,10 +204,10 @@ test.each(PYTHONS)(
         .map(({ severity, subject, what }) => `${severity}: ${subject}: ${what.replace(/\d+ minutes/, "N minutes")}`)
         .filter((line) => line.includes(" /")),
     ).toEqual([
-      "failed: application /broken: 0 of 1 instances are healthy, not counting 1 of an older version",
-      "failed: application /web: 0 of 2 instances are healthy, not counting 2 of an older version",
       "failed: deployment of /never-ready and 1 more: has not finished after N minutes",
       "failed: deployment of /broken: has not finished after N minutes",
+      "failed: application /broken: 0 of 1 instances are healthy, not counting 1 of an older version",
+      "failed: application /web: 0 of 2 instances are healthy, not counting 2 of an older version",
       "warning: deployment of /good: is running",
       "warning: deployment of /scaled: is running",
       expect.stringContaining("warning: the releases of /broken, /good, /web: still open"),
