@@ -21,6 +21,7 @@ from moto.core.utils import utcnow
 from moto.ec2.models.instances import Instance
 from moto.ec2.models.launch_templates import LaunchTemplate, LaunchTemplateVersion
 from moto.ec2.utils import parse_user_data
+from moto.iam.models import iam_backends
 from moto.kms.models import kms_backends
 from repairs import Function, repair
 
@@ -175,7 +176,13 @@ def run_instance(group: FakeAutoScalingGroup, data: Record, tags: dict[str, str]
         private_ip=address,
         tags={"instance": {**tags, ASG_NAME_TAG: group.name}},
     )
-    return reservation.instances[0]
+    instance = reservation.instances[0]
+    # moto ignores the template's profile. A group's launch must not fail here for a profile that only the real account has.
+    wanted = data.get("IamInstanceProfile", {})
+    for profile in iam_backends[group.account_id][ec2.partition].instance_profiles.values():
+        if profile.name == wanted.get("Name") or profile.arn == wanted.get("Arn"):
+            ec2.associate_iam_instance_profile(instance.id, profile.name)
+    return instance
 
 
 @repair(AutoScalingResponse, "describe_scaling_activities")

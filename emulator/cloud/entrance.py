@@ -14,6 +14,7 @@ from pathlib import Path
 
 import account
 import applications
+import conditions
 import downloads
 import fleet
 import stand_ins
@@ -121,6 +122,7 @@ CALLS: dict[str, Callable[..., Json]] = {
     "/_local/machines": fleet.report,
     "/_local/power": fleet.set_power,
     "/_local/zones": fleet.set_connected,
+    "/_local/conditions": conditions.replace,
     "/_local/applications": applications.listening,
     "/_local/failed-downloads": downloads.failures.copy,
 }

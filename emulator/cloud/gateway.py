@@ -9,12 +9,15 @@ from typing import Any
 
 import account
 import applications
+import conditions
 import downloads
 import fleet
 import own_names
+import registry
+import sessions
 import vpc
 from moto.moto_server.werkzeug_app import MotoRequestHandler
-from project import ACCESS_KEY, GATEWAY
+from project import GATEWAY
 from throwaway import tls_context
 from werkzeug.wrappers import Request, Response
 
@@ -59,10 +62,14 @@ class Handler(MotoRequestHandler):
 
 @Request.application
 def application(request: Request) -> Response:
-    if ACCESS_KEY in request.headers.get("Authorization", ""):
-        return account.answer(request, fleet.find(str(request.remote_addr)))
+    if sessions.is_for_emulator(request):
+        machine = fleet.find(str(request.remote_addr))
+        _, service = sessions.signer_of(request)
+        refusal = conditions.outage_of(service) or sessions.refusal_of(request, machine.instance)
+        return refusal or account.answer(request, machine)
     # Some operations of AWS change things with GET, and a task can have real credentials.
     if request.method not in ("GET", "HEAD") or request.headers.get("Authorization", "").startswith("AWS"):
         return Response("Only downloads can leave the emulated AWS.\n", 403)
     target = request.environ["RAW_URI"]
-    return downloads.answer(request, f"{request.scheme}://{request.host}{target}" if target.startswith("/") else target)
+    url = f"{request.scheme}://{request.host}{target}" if target.startswith("/") else target
+    return registry.answer(request) or downloads.answer(request, url)
