@@ -15,11 +15,6 @@ export function registerUnique(construct: IConstruct, ...key: string[]): string 
   return registerNumbers(construct, 0, 0, ...key)?.path;
 }
 
-/** Reverts `registerUnique()`. */
-export function unregisterUnique(construct: IConstruct, ...key: string[]): void {
-  registrations.get(construct.node.root)?.delete(JSON.stringify(key));
-}
-
 /** Registers the numbers from `first` to `last` of a key. Returns the owner that already has one of them. */
 export function registerNumbers(construct: IConstruct, first: number, last: number, ...key: string[]): Registration | undefined {
   const { root, path } = construct.node;

@@ -173,7 +173,7 @@ export interface JenkinsMesosOptions extends MachineOptions, DaemonProcessProps 
    * Pools whose machines can run agents. They get the agents' user and Java, and can connect to Jenkins. Templates need `attributes` that only
    * these machines have.
    *
-   * @default - all pools of the masters, including pools that you define later
+   * @default - all pools of the masters that are not `dedicated`, including pools that you define later
    */
   readonly pools?: IMesosAgentPool[];
 

@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { isDedicated } from "../mesos/agents/pool-selector";
 import { IMesosAgentPool } from "../mesos/cluster";
 import { ConnectionRule } from "../network/connection-rule";
 import { Port } from "../network/port";
@@ -9,7 +10,7 @@ import type { JenkinsMesos } from "./jenkins-mesos";
 import { JenkinsModel } from "./jenkins-model";
 import { ResolvedJenkins } from "./jenkins-setup";
 
-/** Prepares `pools`, or all pools of the cluster. Returns their list, which is complete at the end of the synthesis. */
+/** Prepares `pools`, or all pools of the cluster that are not dedicated. Returns their list, which is complete at the end of the synthesis. */
 export function preparePoolsForBuilds(jenkins: JenkinsMesos, settings: ResolvedJenkins): readonly IMesosAgentPool[] {
   const { model, props } = settings;
   const pools: IMesosAgentPool[] = [];
@@ -22,7 +23,11 @@ export function preparePoolsForBuilds(jenkins: JenkinsMesos, settings: ResolvedJ
   };
 
   if (props.pools === undefined) {
-    props.masters._pools.forEach(jenkins, prepare);
+    props.masters._pools.forEach(jenkins, (scope, pool) => {
+      if (!isDedicated(pool)) {
+        prepare(scope, pool);
+      }
+    });
   } else {
     props.pools.forEach((pool) => prepare(jenkins, pool));
   }

@@ -1,11 +1,11 @@
 import { checkLater } from "../core/check-later";
 import { warn, warnAll } from "../core/warnings";
 import { IMesosAgentPool } from "../mesos/cluster";
+import { blockedPorts } from "../network/blocked-ports";
 import { warnAboutDiscontinuedRepository } from "../packages/package-repository";
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { refusedUser } from "../workloads/placement-checks";
 import { closedPortWarnings } from "../workloads/tcp-servers";
-import { blockedPorts } from "./blocked-ports";
 import { configurationWarnings } from "./casc/warnings";
 import { gitPortWarnings } from "./git-ports";
 import { managedOptions } from "./jenkins-java-options";
@@ -14,6 +14,7 @@ import { isAtLeast } from "./jenkins-plugins";
 import { ResolvedJenkins } from "./jenkins-setup";
 import { plainHttpWarning } from "./server-tls";
 import {
+  dedicatedPoolErrors,
   ecrWarnings,
   firewallWarnings,
   roleWarnings,
@@ -54,6 +55,7 @@ export function warnAboutBuilds(
   });
 
   checkLater(jenkins, () => unplacedTemplates(templates, pools, masters));
+  checkLater(jenkins, () => ({ errors: dedicatedPoolErrors(templates, pools, masters, model.cloud.role) }));
 
   checkLater(jenkins, () => ({
     warnings: [

@@ -1,14 +1,16 @@
 import { Findings } from "../core/check-later";
 import { ErrorDetails } from "../core/errors";
 import { Warning, WarningDetails, withId } from "../core/warning-ids";
+import { isDedicated } from "../mesos/agents/pool-selector";
 import { IMesosAgentPool, IMesosMasters, canHaveAttribute, lacksDocker } from "../mesos/cluster";
+import { includesImage, parseRepository } from "../mesos/containers/ecr-repositories";
 import { dockerRootWarning } from "../mesos/security/docker-root";
 import { INodes } from "../nodes/nodes";
 import { shareRole } from "../workloads/framework-secrets";
 import { gpuRequirements } from "../workloads/gpu-offers";
-import { matchAgents } from "../workloads/matching-agents";
-import { missingEcrAccess } from "../workloads/placement-checks";
-import { matchRoles } from "../workloads/role-checks";
+import { AgentRequirements, matchAgents } from "../workloads/matching-agents";
+import { canEverRun } from "../workloads/needs/task-needs";
+import { matchRoles, UsableRoles } from "../workloads/role-checks";
 import { JenkinsAgentNetworking } from "./agent-template";
 import { AgentTemplate } from "./agent-template-model";
 
@@ -33,13 +35,49 @@ function jenkinsGpus(masters: IMesosMasters): GpuAgents {
   return gpuRequirements(masters, { hasCapability: false });
 }
 
-/** Returns warnings about templates with an ECR image that none of their pools can pull. */
+/** Returns warnings about templates with an ECR image that some of their pools cannot pull. A machine image can contain credentials. */
 export function ecrWarnings(templates: readonly AgentTemplate[], pools: readonly IMesosAgentPool[]): WarningDetails[] {
   return templates.flatMap((template) => {
-    const agents = pools.filter((pool) => isOffered(template, pool)).map((pool) => ({ pool }));
-    const imageNames = template.dockerImage === undefined ? [] : [template.dockerImage];
-    return missingEcrAccess(agents, { subject: `the template ${template.label}`, resources: {}, imageNames }) ?? [];
+    const { label, dockerImage = "" } = template;
+    const image = parseRepository(dockerImage);
+    const lacksAccess = ({ _offer }: IMesosAgentPool) =>
+      image && _offer?.repositories?.some((url) => includesImage(url, image)) === false;
+    return pools
+      .filter((pool) => isOffered(template, pool) && !cannotRun(template, pool) && lacksAccess(pool))
+      .map(({ node, _nodes }) => ({
+        id: "no-ecr-access" as const,
+        what: `${node.path} cannot pull ${dockerImage}, the ECR image of the template ${label}`,
+        // Older systems lack the helper that logs in.
+        fix: `add its repository to ecrRepositories of ${_nodes?.operatingSystem.cgroupVersion === 2 ? node.path : "a pool with Debian 12, or Ubuntu 22.04 or later"}`,
+      }));
   });
+}
+
+/** The plugin can require an attribute, but cannot avoid one. So only the user can keep builds away from a dedicated pool. */
+export function dedicatedPoolErrors(
+  templates: readonly AgentTemplate[],
+  pools: readonly IMesosAgentPool[],
+  masters: IMesosMasters,
+  role: string,
+): ErrorDetails[] {
+  const others = masters._pools.all.filter((pool) => isDedicated(pool) && !pools.includes(pool));
+  return templates.flatMap((template) => {
+    const needs = { ...requirementsOf(template), ...jenkinsGpus(masters), roles: rolesOf(role) };
+    return others
+      .filter((pool) => isOffered(template, pool) && canEverRun(pool, needs))
+      .map(({ node }) => ({
+        what: `agents of the template ${template.label} must not start on the dedicated pool ${node.path}, unless \`pools\` names it`,
+        fix: "give the template `attributes` that only the pools for builds have, or add that pool to `pools`",
+      }));
+  });
+}
+
+function requirementsOf({ label, cpus, mem, disk }: AgentTemplate): AgentRequirements {
+  return { subject: `the template ${label}`, resources: { cpus, mem, disk }, ignoresDedication: true };
+}
+
+function rolesOf(role: string): UsableRoles {
+  return { names: ["*", role], fix: "set `role` of the JenkinsMesos" };
 }
 
 /** Returns warnings about pools whose builds run beside Jenkins, or can fetch its secrets from AWS. */
@@ -72,10 +110,8 @@ export function roleWarnings(
   { _pools: { reservations } }: IMesosMasters,
   role: string,
 ): WarningDetails[] {
-  const roles = { names: ["*", role], fix: "set `role` of the JenkinsMesos" };
   return templates.flatMap((template) => {
-    const { label, cpus, mem, disk } = template;
-    const needs = { subject: `the template ${label}`, resources: { cpus, mem, disk }, roles };
+    const needs = { ...requirementsOf(template), roles: rolesOf(role) };
     const able = pools.filter((pool) => isOffered(template, pool) && !cannotRun(template, pool));
     return withId("no-resources-in-role", matchRoles(matchAgents(able, needs).agents, reservations, needs).mismatch) ?? [];
   });
@@ -93,9 +129,8 @@ function placementError(template: AgentTemplate, pools: readonly IMesosAgentPool
       fix: "add them to a pool, or change the template",
     };
   }
-  const { cpus, mem, disk } = template;
   const able = matching.filter((pool) => !cannotRun(template, pool));
-  const { mismatch } = matchAgents(able, { subject: `the template ${label}`, resources: { cpus, mem, disk }, ...gpus });
+  const { mismatch } = matchAgents(able, { ...requirementsOf(template), ...gpus });
   return able.length === 0
     ? {
         what: `the template ${label} has a dockerImage, but no pool with its attributes has the Docker containerizer`,

@@ -86,9 +86,11 @@ export function describeMarathonApi(
   const api = apiOn(service, machine, facts, keepsFlag(kept, "enable_features"));
   return {
     ...api,
+    frameworkName,
+    checkpoints: options.checkpoint !== false,
     ...(spreads === false && { resilience: { zonesOf: () => 0 } }),
     zoneGuard: new ZoneGuard(service, api, spreads),
-    deploymentTarget: deploymentTargetOf("Marathon", service.nodes, machine, facts, SHARED_OPTIONS),
+    deploymentTarget: deploymentTargetOf("Marathon", service, machine, facts, SHARED_OPTIONS),
   };
 }
 

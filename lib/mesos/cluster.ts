@@ -1,6 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { HealthTls } from "../machine/health-check";
 import { isUnresolved } from "../machine/unresolved";
+import { blockedPorts } from "../network/blocked-ports";
 import { IClusterNetwork } from "../network/cluster-network";
 import { IConnectable } from "../network/connections";
 import { Port } from "../network/port";
@@ -11,6 +12,7 @@ import { possibleZones, ZONE } from "./agents/agent-zones";
 import type { PoolFacts } from "./agents/pool-facts";
 import { Reservation } from "./agents/reserved-resources";
 import type { MastersFacts } from "./masters/masters-facts";
+import type { TaskLogGroups } from "./masters/task-log-groups";
 import { AgentAttribute } from "./resources/agent-attributes";
 import { SecurityModel } from "./security/security-model";
 
@@ -33,6 +35,9 @@ export interface IMesosMasters extends IConstruct, IConnectable {
 
   /** @internal */
   readonly _security: SecurityModel;
+
+  /** @internal */
+  readonly _taskLogs?: TaskLogGroups;
 
   // Imported masters do not have the following properties.
 
@@ -106,6 +111,7 @@ export class AgentPoolRegistry {
 
   private readonly pools: IMesosAgentPool[] = [];
   private readonly visits: PoolVisitor[] = [];
+  private findBlocked?: ReturnType<typeof blockedPorts>;
 
   public add(scope: Construct, pool: IMesosAgentPool): void {
     this.pools.push(pool);
@@ -116,6 +122,12 @@ export class AgentPoolRegistry {
   public forEach(scope: Construct, visit: PoolVisitor): void {
     this.visits.push(visit);
     this.pools.forEach((pool) => visit(scope, pool));
+  }
+
+  /** Whether a pool lacks an outbound rule for a TCP port. Call it during synthesis, because it reads the app's rules only once. */
+  public isBlocked(pool: IMesosAgentPool, port: number): boolean {
+    this.findBlocked ??= blockedPorts(pool);
+    return this.findBlocked(pool, port);
   }
 
   /** The existing pools. The list is complete at the end of the synthesis. */

@@ -10,6 +10,7 @@ export * from "./flags";
 export { MesosMastersAttributes } from "./masters/imported-masters";
 export * from "./masters/mesos-masters";
 export * from "./masters/mesos-masters-props";
+export * from "./masters/task-logs-options";
 export * from "./modules";
 export * from "./operator-api";
 export * from "./resources/mesos-resources";

@@ -44,8 +44,9 @@ export function describeMetronomeApi(
   return (
     machine && {
       ...apiOn(service, machine, facts),
+      frameworkName,
       keepsFeatures: keepsFlag(kept, "features_enable") || keepsFlag(kept, "gpu_scheduling_behavior"),
-      deploymentTarget: deploymentTargetOf("Metronome", service.nodes, machine, facts, SHARED_OPTIONS),
+      deploymentTarget: deploymentTargetOf("Metronome", service, machine, facts, SHARED_OPTIONS),
     }
   );
 }

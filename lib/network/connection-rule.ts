@@ -3,9 +3,10 @@ import { Construct } from "constructs";
 import { VpcSecurityGroupEgressRule, VpcSecurityGroupIngressRule } from "../core/aws";
 import { lastingPath, markAsLibraryConstruct } from "../core/lasting-path";
 import { TerraformResource, Token } from "../core/terraform";
-import { registerUnique, unregisterUnique } from "../core/unique-keys";
+import { registerUnique } from "../core/unique-keys";
 import { checkValue } from "../settings/check-value";
 import { followNetwork, networkOf } from "../terraform/aws-provider";
+import { comparable } from "../terraform/references";
 import { textOrTemplate } from "../terraform/template-text";
 import { checkSourceBlock, parseCidrBlock } from "./cidr";
 import type { Connections, Peer } from "./connections";
@@ -30,12 +31,22 @@ interface Registry {
   readonly visitors: Visitor[];
   /** The rules of `byDefault()`, by `keyOf()`. */
   readonly defaults: Map<string, Parameters<Visitor>>;
+  /** The keys of `rules`. */
+  readonly keys: Set<string>;
+  /** The constructs with the resources, by `edgeKey()`. */
+  readonly edges: Map<string, ConnectionRule>;
 }
 
 const REGISTRIES = new WeakMap<object, Registry>();
 
 function registryOf({ node: { root } }: Construct): Registry {
-  const registry: Registry = REGISTRIES.get(root) ?? { rules: [], visitors: [], defaults: new Map() };
+  const registry: Registry = REGISTRIES.get(root) ?? {
+    rules: [],
+    visitors: [],
+    defaults: new Map(),
+    keys: new Set(),
+    edges: new Map(),
+  };
   REGISTRIES.set(root, registry);
   return registry;
 }
@@ -51,18 +62,21 @@ export class ConnectionRule extends Construct {
   public static between(scope: Construct, props: ConnectionRuleProps): void {
     const { from, to, port, description } = props;
     checkValue(scope.node.path, { description }, DESCRIPTION);
-    const { rules, visitors } = registryOf(scope);
+    const { rules, visitors, keys, edges } = registryOf(scope);
     rules.push([scope, props]);
+    keys.add(keyOf(props));
     visitors.forEach((visit) => visit(scope, props));
     if ("cidrBlocks" in from._peer || "cidrBlocks" in to._peer) {
       ConnectionRule.withoutGroups(scope, props, from._peer, to._peer);
       return;
     }
     ConnectionRule.removeDefault(scope, props);
-    if (registerUnique(scope, "edge", from.securityGroupId, to.securityGroupId, port.toString()) !== undefined) {
+    const key = edgeKey(from.securityGroupId, to.securityGroupId, port);
+    if (edges.has(key)) {
       return;
     }
     const edge = new ConnectionRule(scope, edgeId(props));
+    edges.set(key, edge);
     const rule = ruleOf(port, description);
     const ingress = new VpcSecurityGroupIngressRule(edge, "Ingress", {
       ...rule,
@@ -88,9 +102,9 @@ export class ConnectionRule extends Construct {
    * Terraform can create the new one first, and AWS rejects it as a duplicate.
    */
   public static byDefault(scope: Construct, props: ConnectionRuleProps): void {
-    const { rules, defaults } = registryOf(scope);
+    const { keys, defaults } = registryOf(scope);
     const key = keyOf(props);
-    if (!rules.some(([, rule]) => keyOf(rule) === key)) {
+    if (!keys.has(key)) {
       ConnectionRule.between(scope, props);
       defaults.set(key, [scope, props]);
     }
@@ -109,10 +123,18 @@ export class ConnectionRule extends Construct {
     return edges.flatMap((edge) => edge.node.children.filter(TerraformResource.isTerraformResource));
   }
 
+  /** The rules of one connection, whichever construct has created them. */
+  public static resourcesBetween(from: Connections, to: Peer, port: Port): TerraformResource[] {
+    const { edges } = registryOf(from._scope);
+    const endsOf = (peer: Peer) => ("cidrBlocks" in peer ? peer.cidrBlocks : [peer.securityGroupId]);
+    const keys = endsOf(from._peer).flatMap((source) => endsOf(to).map((target) => edgeKey(source, target, port)));
+    return keys.flatMap((key) => edges.get(key)?.node.children.filter(TerraformResource.isTerraformResource) ?? []);
+  }
+
   /** Reverts `between()` for two security groups. */
   public static remove(scope: Construct, props: ConnectionRuleProps): void {
     if (scope.node.tryRemoveChild(edgeId(props))) {
-      unregisterUnique(scope, "edge", props.from.securityGroupId, props.to.securityGroupId, props.port.toString());
+      registryOf(scope).edges.delete(edgeKey(props.from.securityGroupId, props.to.securityGroupId, props.port));
     }
   }
 
@@ -130,10 +152,13 @@ export class ConnectionRule extends Construct {
       ConnectionRule.reportOnce(scope, { from: [cidrBlock], to: to._peer.cidrBlocks, port, description });
       return;
     }
-    if (registerUnique(scope, "cidr edge", cidrBlock, to.securityGroupId, port.toString()) !== undefined) {
+    const { edges } = registryOf(scope);
+    const key = edgeKey(cidrBlock, to.securityGroupId, port);
+    if (edges.has(key)) {
       return;
     }
     const edge = new ConnectionRule(scope, freeId(scope, `${blockName(cidrBlock)}-to-${edgeEnd(to, port)}-${digest(to._scope)}`));
+    edges.set(key, edge);
     followNetwork(edge, networkOf(to._scope));
     new VpcSecurityGroupIngressRule(edge, "Ingress", {
       ...ruleOf(port, description),
@@ -154,11 +179,14 @@ export class ConnectionRule extends Construct {
       ConnectionRule.reportOnce(scope, { from: from._peer.cidrBlocks, to: [cidrBlock], port, description });
       return;
     }
-    if (registerUnique(scope, "edge to cidr", from.securityGroupId, cidrBlock, port.toString()) !== undefined) {
+    const { edges } = registryOf(scope);
+    const key = edgeKey(from.securityGroupId, cidrBlock, port);
+    if (edges.has(key)) {
       return;
     }
     const end = `${blockName(cidrBlock)}-${portName(port)}`;
     const edge = new ConnectionRule(scope, freeId(scope, `${from.name}-to-${end}-${digest(from._scope)}`));
+    edges.set(key, edge);
     followNetwork(edge, networkOf(from._scope));
     new VpcSecurityGroupEgressRule(edge, "Egress", {
       ...ruleOf(port, description),
@@ -212,7 +240,12 @@ function ruleOf({ fromPort, toPort, protocol }: Port, description: string) {
 }
 
 function keyOf({ from, to, port }: ConnectionRuleProps): string {
-  return JSON.stringify([from._peer, to._peer, port.toString()]);
+  return comparable(JSON.stringify([from._peer, to._peer, port.toString()]));
+}
+
+/** Each end is the ID of a security group, or an IPv4 block. */
+function edgeKey(from: string, to: string, port: Port): string {
+  return comparable(JSON.stringify([from, to, port.toString()]));
 }
 
 function edgeId({ from, to, port }: ConnectionRuleProps): string {

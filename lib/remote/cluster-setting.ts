@@ -16,11 +16,13 @@ import { CleanupEntry, SettingsCleanup } from "./settings-cleanup";
 import { stepScriptFor } from "./step-script";
 import { commandSizeError } from "./systems-manager-command";
 
+export type SettingValues = Readonly<Record<string, unknown>>;
+
 /** A setting of a running cluster. */
 export interface ClusterSettingProps {
   readonly host: ManagementHost;
-  /** Names and values of the setting in the user's terms. Plans show their differences, as JSON unless they are text. */
-  readonly values: Readonly<Record<string, unknown>>;
+  /** Names and values of the setting in the user's terms. Plans show their differences, as JSON unless they are text. A function is called during synthesis. */
+  readonly values: SettingValues | (() => SettingValues);
   /** Python program, for 2.7 and 3. It reads the input as JSON, compares it with the cluster, and changes only differences. */
   readonly program: string;
   /** Called during synthesis. */
@@ -81,7 +83,7 @@ export class ClusterSetting extends Construct {
       target,
       seconds: maxSeconds ?? seconds,
       triggers: () => ({
-        ...valueTriggers(values),
+        ...valueTriggers(typeof values === "function" ? values() : values),
         ...(described && removal && descriptionTrigger(removal.settings.instanceOf({ key: removal.key, path }), described())),
       }),
       run,
@@ -94,7 +96,7 @@ export class ClusterSetting extends Construct {
   }
 }
 
-function valueTriggers(values: ClusterSettingProps["values"]): Record<string, string> {
+function valueTriggers(values: SettingValues): Record<string, string> {
   const textOf = (value: unknown) => (typeof value === "string" ? value : jsonText(value));
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [renderTemplate(name), renderTemplate(textOf(value))]));
 }

@@ -25,6 +25,8 @@ export interface DeploymentMachine {
   readonly networkInterfaceIds?: readonly string[];
   /** Whether the service runs outside this app. No stack then waits for it. */
   readonly isImported?: boolean;
+  /** Whether the app of an imported service has dedicated pools. */
+  readonly hasDedicatedPools?: boolean;
   /** The service's machines, if they are adopted hosts. */
   readonly adopted?: MachineSet;
 }

@@ -2,9 +2,11 @@ import { Construct } from "constructs";
 import type { ApiEndpoint } from "../contracts/programs/framework-inputs";
 import { CDKTN } from "../core/command";
 import { ConfigurationError, unresolvedValue } from "../core/errors";
-import { Fn } from "../core/terraform";
+import { Fn, Lazy } from "../core/terraform";
 import { OperatingSystem } from "../machine/operating-system";
 import { isUnresolved } from "../machine/unresolved";
+import { isDedicated } from "../mesos/agents/pool-selector";
+import { IMesosMasters } from "../mesos/cluster";
 import { INodes } from "../nodes/nodes";
 import { MachineAccess } from "../remote/machine-access";
 import { Candidates } from "../remote/management-host";
@@ -37,6 +39,7 @@ interface DeploymentTarget<Options> extends FrameworkFacts<Options> {
   readonly region?: string;
   /** The machines that deploy if the first one is down. */
   readonly others?: readonly TargetMachine[];
+  readonly hasDedicatedPools?: boolean;
 }
 
 interface TargetMachine {
@@ -68,11 +71,12 @@ export function deploymentMachine({ _machines, operatingSystem }: INodes): Deplo
  */
 export function deploymentTargetOf<Options extends object>(
   framework: string,
-  { _machines: { aws, targets } }: INodes,
+  { nodes, masters }: { readonly nodes: INodes; readonly masters: IMesosMasters },
   { host: { target }, networkInterfaceId, networkInterfaceIds }: DeploymentMachine,
   facts: FrameworkFacts<Options>,
   sharedOptions: ReadonlyArray<keyof Options>,
 ): string {
+  const { aws, targets } = nodes._machines;
   const arn = aws?.machines[0].networkInterface.arn;
   const content: DeploymentTarget<object> = {
     framework,
@@ -87,7 +91,10 @@ export function deploymentTargetOf<Options extends object>(
       .map(({ host, hostname = "" }, index) => ({ address: host, hostname, networkInterfaceId: networkInterfaceIds?.[index] }))
       .slice(1),
   };
-  return renderTemplate(referencesInJson(JSON.stringify(content)));
+  const [plain, withDedicated] = [content, { ...content, hasDedicatedPools: true }].map((each) =>
+    renderTemplate(referencesInJson(JSON.stringify(each))),
+  );
+  return Lazy.stringValue({ produce: () => (masters._pools.all.some(isDedicated) ? withDedicated : plain) });
 }
 
 /** The machine and the facts of an imported framework, or `undefined` if the attributes are not meant for deployments. */
@@ -144,7 +151,10 @@ export function importTarget<Options extends object>(
     target: { host, hostname, operatingSystem, instance, candidates: candidatesOf(access, target) },
     dependsOn: [],
   };
-  return { machine: { host: machine, networkInterfaceId: id, isImported: true }, facts: target };
+  return {
+    machine: { host: machine, networkInterfaceId: id, isImported: true, hasDedicatedPools: target.hasDedicatedPools },
+    facts: target,
+  };
 }
 
 /** If the first machine has a host key, machines without one are left out, so that no failover skips the verification. */

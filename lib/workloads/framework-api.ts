@@ -8,7 +8,7 @@ import { Secret } from "../machine/secret";
 import { isUnresolved } from "../machine/unresolved";
 import { Connections } from "../network/connections";
 import { INodes } from "../nodes/nodes";
-import { ClusterSetting, ClusterSettingProps } from "../remote/cluster-setting";
+import { ClusterSetting, ClusterSettingProps, SettingValues } from "../remote/cluster-setting";
 import { createAfter, setOwner } from "../terraform/stack-order";
 import { DeployingService, DeploymentMachine, DeploymentStacks } from "./deployment-stacks";
 import { withoutReferences } from "./kept-values";
@@ -26,10 +26,9 @@ export interface FrameworkPrograms {
 }
 
 /** An application, a group, a pod, or a job. */
-export interface Deployment extends Pick<
-  ClusterSettingProps,
-  "values" | "input" | "described" | "seconds" | "maxSeconds" | "readsConsent"
-> {
+export interface Deployment extends Pick<ClusterSettingProps, "input" | "described" | "seconds" | "maxSeconds" | "readsConsent"> {
+  /** What a plan shows. Later calls and pools can add to a definition. */
+  readonly values: () => SettingValues;
   /** Replaces the entry point of the framework's deploy program. */
   readonly program?: string;
   /** ID in the framework. */
@@ -68,6 +67,12 @@ export interface DeployedDefinition extends Pick<Deployment, "id" | "seconds" | 
 export interface FrameworkApi {
   /** Whether the service runs outside this app, which then knows only some of its options. */
   readonly isImported: boolean;
+  /** Whether the app of an imported service has dedicated pools. */
+  readonly hasDedicatedPools: boolean;
+  /** Its name in Mesos. Unknown for an imported service. */
+  readonly frameworkName?: string;
+  /** Whether its tasks survive a restart of their agent. Unknown for an imported service. */
+  readonly checkpoints?: boolean;
   /** The same object for all imports of one service in an app. */
   readonly identity: object;
   /** The definitions that `deploy` has got so far, with their timeouts. */
@@ -97,6 +102,7 @@ export function frameworkApi(
     identity: definitions,
     deployed,
     isImported: machine.isImported === true,
+    hasDedicatedPools: machine.hasDedicatedPools === true,
     deploy(
       scope,
       constructId,

@@ -1,5 +1,6 @@
 import { ErrorDetails } from "../core/errors";
 import { isUnresolved } from "../machine/unresolved";
+import { DEDICATED_ATTRIBUTE, isDedicated } from "../mesos/agents/pool-selector";
 import { IMesosAgentPool, IMesosMasters, lacksDocker } from "../mesos/cluster";
 import { Agents, satisfying, valuesOf } from "./agent-values";
 import { Constraint, isHostname } from "./constraints";
@@ -18,6 +19,10 @@ export interface AgentRequirements {
   readonly image?: "docker" | "mesos";
   /** Names of its Docker images, unless it has its own credentials for them. */
   readonly imageNames?: readonly string[];
+  /** The only pool that may run it. */
+  readonly pool?: IMesosAgentPool;
+  /** Whether its framework has no constraint that keeps it away from dedicated pools. */
+  readonly ignoresDedication?: boolean;
   readonly constraints?: readonly Constraint[];
   /** Fixed ports of the machine. */
   readonly ports?: readonly number[];
@@ -53,6 +58,7 @@ export interface Filter {
 export function matchAgents(pools: readonly IMesosAgentPool[], requirements: AgentRequirements): Match {
   const { subject, constraints = [] } = requirements;
   const filters = [
+    poolFilter(requirements),
     ...constraints.map((each) => constraintFilter(subject, each)),
     ...featureFilters(requirements),
     ...diskFilters(requirements),
@@ -76,6 +82,24 @@ export function matchAgents(pools: readonly IMesosAgentPool[], requirements: Age
 /** The pools that can run some work. */
 export function poolsFor(masters: IMesosMasters, requirements: AgentRequirements): IMesosAgentPool[] {
   return matchAgents(masters._pools.all, requirements).agents.map(({ pool }) => pool);
+}
+
+/** A file or a different app cannot set `pool`, so a constraint on the attribute also names a dedicated pool. */
+export function avoidsDedicatedPools({ pool, constraints = [], ignoresDedication = false }: AgentRequirements): boolean {
+  return pool === undefined && !ignoresDedication && !constraints.some(({ _field }) => _field === DEDICATED_ATTRIBUTE);
+}
+
+function poolFilter(requirements: AgentRequirements): Filter {
+  const { subject, pool: named } = requirements;
+  const avoids = avoidsDedicatedPools(requirements);
+  return {
+    keep: ({ pool }) => (named === undefined ? !(avoids && isDedicated(pool)) : pool === named),
+    explain: (before) => ({
+      what: `${subject} requires an agent pool that is not dedicated to other tasks`,
+      got: before.map(({ pool }) => pool.node.path),
+      fix: "set `pool` to one of them, or add a pool without `dedicated`",
+    }),
+  };
 }
 
 /** How agents get a field of constraints. Existing hosts cannot use `zoneAware`. */

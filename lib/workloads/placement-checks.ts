@@ -4,12 +4,12 @@ import { ErrorDetails } from "../core/errors";
 import { WarningDetails, withId } from "../core/warning-ids";
 import { isUnresolved } from "../machine/unresolved";
 import { hasInstanceStore, STORE_ATTRIBUTE } from "../mesos/agents/instance-store";
+import { isDedicated } from "../mesos/agents/pool-selector";
 import { IMesosMasters } from "../mesos/cluster";
-import { includesImage, parseRepository } from "../mesos/containers/ecr-repositories";
 import { canRunTasks } from "../mesos/security/task-user";
 import { ANY_EC2_NAME } from "../nodes/auto-scaling/possible-names";
 import { Agents, isScaling, mostValues } from "./agent-values";
-import { AgentRequirements, Match, matchAgents } from "./matching-agents";
+import { AgentRequirements, avoidsDedicatedPools, Match, matchAgents, poolsFor } from "./matching-agents";
 import { missingIsolators } from "./needed-isolators";
 import { matchRoles } from "./role-checks";
 
@@ -43,10 +43,9 @@ export function validatePlacement(
       mismatch === undefined ? withId("no-resources-in-role", wrongRoles(agents, masters, requirements)) : undefined,
       stuckUpdate(agents, requirements),
       unknownUser(agents, requirements),
-      missingEcrAccess(agents, requirements),
     ];
     const errors = [
-      mismatch,
+      mismatch && (onlyDedicatedPools(masters, requirements) ?? mismatch),
       volumes.error ?? volumesOnInstanceStore(agents, masters, requirements),
       refusedUser(masters, `user of ${requirements.subject}`, requirements.user, principal),
     ];
@@ -54,6 +53,14 @@ export function validatePlacement(
       ? { errors, warnings }
       : { warnings: [...errors.map((error) => withId("no-suitable-agent", error)), ...warnings] };
   });
+}
+
+/** Otherwise, the error would ask for something that a pool already has. */
+function onlyDedicatedPools(masters: IMesosMasters, requirements: AgentRequirements): ErrorDetails | undefined {
+  const fitting = poolsFor(masters, { ...requirements, ignoresDedication: true });
+  return avoidsDedicatedPools(requirements) && fitting.length > 0 && fitting.every(isDedicated)
+    ? matchAgents(fitting, requirements).mismatch
+    : undefined;
 }
 
 function place(masters: IMesosMasters, requirements: AgentRequirements): Match {
@@ -200,26 +207,6 @@ export function refusedUser(
             : taskUser === undefined
               ? "set `taskUser` on the masters, or use a different user"
               : "remove it, because `taskUser` refuses root",
-      };
-}
-
-/** A machine image or the task's URIs can contain credentials, so this is no error. */
-export function missingEcrAccess(
-  agents: readonly Agents[],
-  { subject, imageNames = [] }: AgentRequirements,
-): WarningDetails | undefined {
-  const image = imageNames.find((name) => {
-    const parsed = parseRepository(name);
-    return parsed && agents.every(({ pool }) => pool._offer?.repositories?.some((url) => includesImage(url, parsed)) === false);
-  });
-  // Older systems lack the helper that logs in.
-  const able = agents.find(({ pool }) => pool._nodes?.operatingSystem.cgroupVersion === 2);
-  return image === undefined || agents.length === 0
-    ? undefined
-    : {
-        id: "no-ecr-access",
-        what: `no matching agent pool can pull ${image}, the ECR image of ${subject}`,
-        fix: `add its repository to ecrRepositories of ${able?.pool.node.path ?? "a pool with Debian 12, or Ubuntu 22.04 or later"}`,
       };
 }
 

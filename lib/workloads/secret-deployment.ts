@@ -19,11 +19,12 @@ export interface DeployedSecrets {
 /** Returns the function that deploys a definition with these secrets. A definition without secrets gets the ordinary step. */
 export function deployWithSecrets(api: FrameworkApi, { service, secrets, program }: DeployedSecrets): FrameworkApi["deploy"] {
   return (scope, id, deployment) => {
-    checkKeptValues(scope.node.path, deployment.values);
+    checkKeptValues(scope.node.path, deployment.values());
     if (secrets.length === 0) {
-      return api.deploy(scope, id, keepsValues(deployment.values) ? { ...deployment, program } : deployment);
+      return api.deploy(scope, id, keepsValues(deployment.values()) ? { ...deployment, program } : deployment);
     }
-    const values = { ...deployment.values, secretEnv: rotationOf(scope).getStringAttribute("id") };
+    const secretEnv = rotationOf(scope).getStringAttribute("id");
+    const values = () => ({ ...deployment.values(), secretEnv });
     const deployed = api.deploy(scope, id, { ...deployment, values, program });
     const references = secrets.map(({ _reference }) => _reference);
     FrameworkSecrets.of(service).add(scope, deployed.step, references);

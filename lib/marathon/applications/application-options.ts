@@ -1,5 +1,6 @@
 import { Duration, Size } from "../../core";
 import { Secret } from "../../machine/secret";
+import type { IMesosAgentPool } from "../../mesos/cluster";
 import {
   ApplicationFields,
   CheckFields,
@@ -115,6 +116,15 @@ export interface MarathonApplicationSettings extends ApplicationFields {
    * @default - none; a healthy instance is ready
    */
   readonly readinessChecks?: MarathonReadinessCheck[];
+
+  /**
+   * The only agent pool that runs the instances. It must be defined in this app.
+   *
+   * If it is an autoscaling pool that is not `dedicated`, it gets the attribute `agent_pool`, which replaces its machines once.
+   *
+   * @default - every pool that fits, except for dedicated ones
+   */
+  readonly pool?: IMesosAgentPool;
 
   /**
    * Rules for the agents that can run instances.

@@ -6,6 +6,9 @@ import { readJsonFile } from "../../settings/user-file";
 import { DefinitionFile, loadExport, lowerCaseKeys } from "../../workloads/definition-file";
 import { filePartsOf } from "../../workloads/file-properties";
 import { requireApi } from "../../workloads/framework-api";
+import { TaskConnections } from "../../workloads/needs/task-connections";
+import { TaskNeeds } from "../../workloads/needs/task-needs";
+import { createTaskRole, TaskRole } from "../../workloads/needs/task-role";
 import { checkKind, readApplication } from "../files/application-file";
 import { checkRoutedIds, idInFile } from "../files/file-routes";
 import type { IMarathonService } from "../marathon-service";
@@ -119,11 +122,16 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
   /** Path of the application. */
   public readonly applicationId: string;
 
+  /** Outbound connections of its tasks, such as to a database. They are open to all tasks of the pools that can run it. */
+  public readonly connections: TaskConnections;
+
   /**
    * @internal
    */
   public readonly _deployed: TerraformResource;
 
+  private readonly needs: TaskNeeds;
+  private role?: TaskRole;
   private readonly findUrl: () => string;
   private foundUrl?: string;
   private readonly findHost: () => string;
@@ -149,13 +157,16 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
     api.contents.addTcpRoutes([props]);
     api.contents.addDependencies(path, [application]);
     const deployed = { ...application, kind: "apps" as const, parts: [application], values: application.definition };
-    this._deployed = deploy(
+    const { step, needs } = deploy(
       this,
       api,
       deployed,
       props,
       dependencies.flatMap(({ _deployed }) => _deployed ?? []),
     );
+    this._deployed = step;
+    this.needs = needs[0];
+    this.connections = TaskConnections._of(this.needs);
   }
 
   /**
@@ -175,6 +186,11 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
   /** Dependency for jobs and resources that need the application, for use in `dependsOn`. It is available when every instance is healthy. */
   public get ready(): ITerraformDependable {
     return this._deployed;
+  }
+
+  /** IAM role of its containers, created on first use. They must run in the Docker engine, in a bridge network. */
+  public get taskRole(): TaskRole {
+    return (this.role ??= createTaskRole(this.needs));
   }
 }
 

@@ -6,6 +6,8 @@ import { Secret } from "../../machine/secret";
 import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definition-catalogue";
 import { Deployment } from "../../workloads/framework-api";
+import { provideNeeds } from "../../workloads/needs/provide-needs";
+import { TaskNeeds } from "../../workloads/needs/task-needs";
 import { RemovalPolicy } from "../../workloads/removal-policy";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import { MarathonApi } from "../marathon-api";
@@ -21,7 +23,7 @@ import { addToRouting } from "./proxies";
 import { MarathonRoute } from "./route-options";
 import { addToTcpServers, unconnectedHosts } from "./tcp-hosts";
 import { checkTcp } from "./tcp-routes";
-import { checkWorkload } from "./workload-checks";
+import { checkWorkload, requirementsWithRoles } from "./workload-checks";
 
 /** Options for deploying an application, a group, or a pod. */
 export interface MarathonDeploymentOptions {
@@ -142,7 +144,7 @@ export interface DeploymentDefinition {
 }
 
 /**
- * Adds the step that deploys an application, a group, or a pod.
+ * Adds the step that deploys an application, a group, or a pod. Also returns the needs of each part.
  *
  * @param after steps that must run first
  */
@@ -152,7 +154,7 @@ export function deploy(
   { kind, id, definition, parts, values, dependencies }: DeploymentDefinition,
   { marathon, timeout, rollback, autoscaled, force = false, dependsOn, removalPolicy }: MarathonFileOptions,
   after: readonly TerraformResource[] = [],
-): TerraformResource {
+): { readonly step: TerraformResource; readonly needs: readonly TaskNeeds[] } {
   const { version } = api;
   const { path } = scope.node;
   const given = wholeSeconds(path, "timeout", timeout);
@@ -198,7 +200,7 @@ export function deploy(
     id,
     noun: NOUNS[kind],
     databases: parts.filter(({ workload }) => workload.keepsData).map((part) => part.id),
-    values: scaled.length === 0 ? values : { ...values, "autoscaled instances": scaled },
+    values: () => (scaled.length === 0 ? values : { ...values, "autoscaled instances": scaled }),
     dependencies,
     after,
     options: { dependsOn, removalPolicy },
@@ -219,5 +221,19 @@ export function deploy(
   });
 
   api.contents.declared.push({ kind, id, members: kind === "groups" ? parts.map((part) => part.id) : [], cleanup });
-  return step;
+
+  const needs = parts.map((part) =>
+    provideNeeds({
+      scope,
+      framework: marathon,
+      api,
+      kind: kind === "pods" ? "pod" : "application",
+      id: part.id,
+      requirements: requirementsWithRoles(api, part.workload),
+      dockerTask: part.workload.dockerTask,
+      definition: part.definition,
+      step,
+    }),
+  );
+  return { step, needs };
 }

@@ -151,7 +151,7 @@ export class MarathonGroup extends Construct implements IMarathonGroup {
       deployed,
       props,
       dependencies.flatMap(({ _deployed }) => _deployed ?? []),
-    );
+    ).step;
   }
 }
 

@@ -24,8 +24,7 @@ export type Service = Pick<MarathonApi, "version" | "options" | "masters" | "fea
 /** Checks an application or a pod against its Marathon now, and against the agents at the end of the synthesis. */
 export function checkWorkload(scope: Construct, api: MarathonApi, workload: Workload): void {
   const warnings = checkRoles(scope.node.path, api, workload);
-  const roles = api.isImported ? undefined : usableRoles(api, workload);
-  const requirements = { ...requirementsOf(api, workload), roles };
+  const requirements = requirementsWithRoles(api, workload);
   validatePlacement(scope, api.masters, requirements, api.principal);
   checkTotalResources(scope, api.masters, requirements);
   checkLater(scope, () => {
@@ -45,6 +44,11 @@ export function checkWorkload(scope: Construct, api: MarathonApi, workload: Work
       errors: [unknownGroupCount(api, workload), unofferedServicePort(api, workload), sharing.error],
     };
   });
+}
+
+/** The roles of an imported Marathon are unknown. */
+export function requirementsWithRoles(api: MarathonApi, workload: Workload): AgentRequirements {
+  return { ...requirementsOf(api, workload), roles: api.isImported ? undefined : usableRoles(api, workload) };
 }
 
 function unknownGroupCount(api: MarathonApi, workload: Workload): ErrorDetails | undefined {

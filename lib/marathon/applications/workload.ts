@@ -66,6 +66,7 @@ export function applicationWorkload(
       disk: options.disk?.toMebibytes(),
       gpus: options.gpus,
     },
+    pool: options.pool,
     constraints: options.constraints,
     ports: ports.filter((port) => port !== 0),
     requiresServicePort: required.includes(0),

@@ -1,6 +1,7 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { Secret } from "../../machine/secret";
+import type { IMesosAgentPool } from "../../mesos/cluster";
 import { checkProperties } from "../../properties/check-properties";
 import { readJsonFile } from "../../settings/user-file";
 import { DefinitionFile, FileJson } from "../../workloads/definition-file";
@@ -20,6 +21,15 @@ export interface MarathonPodProps extends MarathonDeploymentOptions {
   /** The pod in the format of `POST /v2/pods`. Unknown fields are kept with a warning. Changing the `id` replaces the pod. */
   // eslint-disable-next-line @typescript-eslint/no-explicit-any
   readonly definition: Record<string, any>;
+
+  /**
+   * The only agent pool that runs the pod. It must be defined in this app.
+   *
+   * If it is an autoscaling pool that is not `dedicated`, it gets the attribute `agent_pool`, which replaces its machines once.
+   *
+   * @default - every pool that fits, except for dedicated ones
+   */
+  readonly pool?: IMesosAgentPool;
 
   /**
    * Environment variables of all containers, with values from Parameter Store or Secrets Manager.
@@ -79,7 +89,7 @@ export class MarathonPod extends Construct {
     }
     const { source } = filePartsOf(props);
     const property = new DefinitionFile(path, "definition", "pod");
-    const pod = resolvePod(path, source ?? property, props.definition, api, props.secretEnv);
+    const pod = resolvePod(path, source ?? property, props.definition, api, props);
     property.reportTo(this);
     this.podId = pod.id;
     api.contents.addApplication(path, pod.id);

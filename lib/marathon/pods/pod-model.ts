@@ -1,5 +1,4 @@
 import { posix } from "node:path";
-import { Secret } from "../../machine/secret";
 import { isUnresolved } from "../../machine/unresolved";
 import { DefinitionFile, FileJson } from "../../workloads/definition-file";
 import { DefinitionWriter, omitUndefined } from "../../workloads/definition-writer";
@@ -13,6 +12,7 @@ import { Workload } from "../applications/workload";
 import { checkKind, constraintOf } from "../files/application-file";
 import type { MarathonApi } from "../marathon-api";
 import { isPinnedByHostname } from "../volumes/keeps-data";
+import type { MarathonPodProps } from "./marathon-pod";
 import { POD_CATALOGUE } from "./pod-catalogue";
 import { checkPodRules } from "./pod-rules";
 import { sharingOf } from "./shared-cgroups";
@@ -32,7 +32,7 @@ export function resolvePod(
   file: DefinitionFile,
   content: unknown,
   api: MarathonApi,
-  secretEnv: Readonly<Record<string, Secret>> = {},
+  { secretEnv = {}, pool }: Pick<MarathonPodProps, "secretEnv" | "pool"> = {},
 ): ApplicationModel {
   checkKind(file, content, "a pod");
   const { json, unknown } = file.tidy(IN_FILES, content);
@@ -45,7 +45,7 @@ export function resolvePod(
   });
   writer.checkVersion("the definition", ">=1.4.0");
   writer.checkFields(pod);
-  const workload = podWorkload(file, id, pod, api);
+  const workload = { ...podWorkload(file, id, pod, api), pool };
   checkPodRules(writer, pod, api.features);
   workload.constraints?.forEach((constraint, index) => {
     const [fieldName, operator, value] = constraintDefinition(writer, constraint, api, workload);

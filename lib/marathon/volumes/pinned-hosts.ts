@@ -14,7 +14,7 @@ export function isPinned(workload: Workload, definition: FileJson, pools: readon
   }
 
   // Without a value, CLUSTER only follows the tasks that still run.
-  const { subject, constraints = [], instances = 1 } = workload;
+  const { subject, pool, constraints = [], instances = 1 } = workload;
   const selecting = constraints.filter(
     ({ _operator, _value = "" }) => ["CLUSTER", "IS", "LIKE"].includes(_operator) && _value !== "",
   );
@@ -22,7 +22,9 @@ export function isPinned(workload: Workload, definition: FileJson, pools: readon
     return false;
   }
 
-  const hosts = matchAgents(pools, { subject, constraints, resources: {} }).agents.map((each) => valuesOf(each, "hostname"));
+  const hosts = matchAgents(pools, { subject, pool, constraints, resources: {} }).agents.map((each) =>
+    valuesOf(each, "hostname"),
+  );
   const canCount =
     hosts.length > 0 && hosts.every(({ length }) => length > 0) && !selecting.some(({ _value }) => isUnresolved(_value));
   return canCount ? hosts.flat().length <= Math.max(instances, 1) : selecting.some(({ _field }) => isHostname(_field));

@@ -139,6 +139,17 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
   readonly attributes?: Record<string, string>;
 
   /**
+   * Whether the pool runs only the applications, pods, and jobs that name it as their `pool`.
+   *
+   * The agents get the attribute `dedicated_pool`, so a change gives them new IDs. Other workloads that could run here get a constraint
+   * against that attribute, so the first dedicated pool starts a release of these applications. Mesos does not enforce this: your own
+   * frameworks, and definitions that the library does not deploy, need that constraint too.
+   *
+   * @default false - the pool runs every task that fits
+   */
+  readonly dedicated?: boolean;
+
+  /**
    * Resources that the agents offer, and their roles.
    *
    * @default - detected: all cores, the memory minus 1 GiB, the disk of `workDir` minus 5 GiB, and the ports 31000 to 32000
@@ -168,8 +179,9 @@ export interface MesosAgentPoolOptions extends MachineOptions, MesosDaemonProps,
   readonly oversubscription?: Oversubscription;
 
   /**
-   * Whether tasks can reach the instance metadata service and use the machine's role. Put tasks that need AWS credentials into a separate pool
-   * with `ALLOWED`. A change restarts the agents, and their tasks keep running.
+   * Whether tasks can reach the instance metadata service and use the machine's role. Prefer the `taskRole` of an application or a job.
+   * A change restarts the agents, and their tasks keep running. With `docker` or `cniNetworks`, an explicit `ALLOWED` also raises the default
+   * of `httpPutResponseHopLimit` to 2, so that containers get answers.
    *
    * `BLOCKED` applies to containers behind bridges, and to all users of the machines except root and `telegraf`. It requires `taskUser` of the
    * masters, and Debian 12 or Ubuntu 22.04 or later. Synthesis warns about settings that let tasks bypass the firewall, such as `docker`.

@@ -113,7 +113,7 @@ export class MesosAgentPool extends Construct implements IMesosAgentPool {
     const { whyReplacementsCannotWait } = installAgents(this, settings, props);
 
     // For frameworks and their workloads.
-    this._facts = describePool(settings, whyReplacementsCannotWait);
+    this._facts = describePool(this, settings, props, whyReplacementsCannotWait);
 
     checkAndWarnAboutPool(this, settings, props);
 

@@ -1,4 +1,10 @@
+import { flagValue } from "../flags/resolve-flags";
 import { GuardedPort } from "../security/local-firewall";
+import { TaskMetadata } from "../security/task-metadata";
+import type { MesosAgentPool } from "./mesos-agent-pool";
+import type { MesosAgentPoolProps } from "./mesos-agent-pool-props";
+import { PoolImages } from "./pool-images";
+import { PoolSelector, selectPool } from "./pool-selector";
 import { PoolSettings } from "./pool-settings";
 
 /** What other constructs need of agents that this app defines, besides their offer and their attributes. */
@@ -9,13 +15,34 @@ export interface PoolFacts {
   readonly guardedPorts: GuardedPort[];
   /** Why an apply that replaces the machines of this autoscaling pool cannot wait for applications. */
   readonly whyReplacementsCannotWait?: string;
+  readonly workDir: string;
+  /** The flag `docker_socket`, if it is set. */
+  readonly dockerSocket?: string;
+  /** The property, without its default. */
+  readonly taskMetadata?: TaskMetadata;
+  readonly isDedicated: boolean;
+  readonly images: PoolImages;
+  /** Returns the constraint for the pool. An autoscaling pool gets an attribute for it. */
+  select(): PoolSelector;
 }
 
-export function describePool({ model, guardedPorts }: PoolSettings, whyReplacementsCannotWait: string | undefined): PoolFacts {
+export function describePool(
+  pool: MesosAgentPool,
+  settings: PoolSettings,
+  props: MesosAgentPoolProps,
+  whyReplacementsCannotWait: string | undefined,
+): PoolFacts {
+  const { model, guardedPorts } = settings;
   return {
     containerizers: model.containerizers,
     hasSecretResolver: model.flags.some(({ name }) => name === "secret_resolver"),
     guardedPorts,
     whyReplacementsCannotWait,
+    workDir: model.workDir,
+    dockerSocket: flagValue(model.flags, "docker_socket"),
+    taskMetadata: props.taskMetadata,
+    isDedicated: props.dedicated === true,
+    images: new PoolImages(pool, settings, props),
+    select: () => selectPool(pool, settings, props),
   };
 }

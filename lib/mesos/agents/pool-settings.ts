@@ -19,14 +19,19 @@ import { zoneSettings } from "./agent-zones";
 import { ecrAccess } from "./ecr-access";
 import { inheritPackages } from "./inherited-packages";
 import { instanceStoreSettings } from "./instance-store";
+import { LateChanges, LateSettings } from "./late-settings";
 import { MesosAgentModel, resolveAgents } from "./mesos-agent-model";
 import type { MesosAgentPool } from "./mesos-agent-pool";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
 import { withMountDisks } from "./mount-disks";
+import { dedicatedSettings } from "./pool-selector";
 
 /** The model of a pool, and what else its properties resolve to. */
 export interface PoolSettings {
   readonly model: MesosAgentModel;
+  readonly late: LateSettings;
+  /** The registries of `ecrRepositories`. */
+  readonly ecrRegistries?: readonly string[];
   /** The model reads this same list, so that frameworks can add to it. */
   readonly guardedPorts: GuardedPort[];
   readonly permissions: readonly Permission[];
@@ -38,7 +43,7 @@ export function readProperties(pool: Construct, given: MesosAgentPoolProps): Mes
   const checked = checkProperties(pool, "MesosAgentPoolProps", given, checkAgentSettings);
   const props = withAgentDefaults(pool, withFiles(pool, "agent", checked));
   props.cniNetworks?.forEach(({ _origin }) => _origin && addOrigin(pool, _origin));
-  return props;
+  return { ...props, ...dedicatedSettings(pool, props) };
 }
 
 /** Adds the settings that follow from the zones and the local disks of the machines. */
@@ -72,19 +77,28 @@ export function resolveSettings(pool: MesosAgentPool, props: MesosAgentPoolProps
     hardware,
   };
   const { mountDisks = [] } = props;
-  const model = resolveAgents(path, context, {
+  const complete = {
     ...props,
     ecrRegistries: ecr.registries,
     packages: props.packages ?? inherited?.packages,
     resources:
       mountDisks.length === 0 ? props.resources : withMountDisks(path, mountDisks, hardware?.workVolume, props.resources),
     workDir: chooseWorkDir(pool, nodes, "/var/lib/mesos-agent", props.workDir),
-  });
+  };
+  const resolve = (changes: LateChanges) => resolveAgents(path, context, { ...complete, ...changes });
+  const model = resolve({});
 
   if (!nodes.operatingSystem._isAdopted) {
     checkAgentVersion(path, model.packages, masters._facts?.packages);
   }
-  return { model, guardedPorts, permissions: ecr.permissions, warnings: [...model.warnings, ...(inherited?.warnings ?? [])] };
+  return {
+    model,
+    late: new LateSettings(path, nodes, model, resolve),
+    ecrRegistries: ecr.registries,
+    guardedPorts,
+    permissions: ecr.permissions,
+    warnings: [...model.warnings, ...(inherited?.warnings ?? [])],
+  };
 }
 
 function checkMachinesFitCluster(pool: MesosAgentPool, { masters, cniNetworks }: MesosAgentPoolProps): void {

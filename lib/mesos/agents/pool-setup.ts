@@ -4,6 +4,7 @@ import { Port } from "../../network/port";
 import { MachineContent } from "../../nodes/content/machine-content";
 import { drainDuringRollout, graceSeconds } from "../operator-api/agent-draining";
 import { watchLeavingAgents } from "../operator-api/leaving-agents";
+import { openMetadataToContainers } from "../security/container-metadata";
 import { protectAgentDisks } from "./agent-assets";
 import { WORK_VOLUME } from "./agent-hardware";
 import { agentLifecycleRole } from "./agent-lifecycle";
@@ -11,7 +12,6 @@ import { addInstanceStore } from "./instance-store";
 import { MesosAgentModel } from "./mesos-agent-model";
 import type { MesosAgentPool } from "./mesos-agent-pool";
 import { MesosAgentPoolProps } from "./mesos-agent-pool-props";
-import { mesosAgentRole } from "./mesos-agent-role";
 import { PoolFacts } from "./pool-facts";
 import { PoolSettings } from "./pool-settings";
 
@@ -31,7 +31,7 @@ export function openPorts(pool: MesosAgentPool, props: MesosAgentPoolProps): voi
 /** Gives each machine the service and its disks, and drains agents before they restart or leave. */
 export function installAgents(
   pool: MesosAgentPool,
-  { model, permissions }: PoolSettings,
+  { model, late, permissions }: PoolSettings,
   props: MesosAgentPoolProps,
 ): Pick<PoolFacts, "whyReplacementsCannotWait"> {
   const { masters, nodes, connections } = pool;
@@ -40,7 +40,7 @@ export function installAgents(
   const roleName = model.packages.agentServiceName;
 
   nodes._machines.add({
-    role: mesosAgentRole(pool.node.path, nodes.operatingSystem, model),
+    role: late.role,
     connections,
     permissions,
     connectsTo: [masters._nodes, masters.zooKeeper._nodes],
@@ -50,6 +50,7 @@ export function installAgents(
   if (model.offer.hasInstanceStore) {
     addInstanceStore(pool, nodes, model);
   }
+  openMetadataToContainers(nodes, props);
 
   const whyReplacementsCannotWait = watchLeavingAgents(pool, drained);
   protectAgentDisks(pool, nodes, masters);

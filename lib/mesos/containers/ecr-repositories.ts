@@ -34,14 +34,17 @@ export function checkRepositories(path: string, urls: readonly string[]): void {
   }
 }
 
+/** Whether a registry or a name can match a pattern with `*`. References match everything. */
+export function matchesPattern(pattern: string, value: string): boolean {
+  const expression = pattern.replace(TOKEN, "*").replaceAll(".", "\\.").replaceAll("*", ".*");
+  return value.search(TOKEN) >= 0 || new RegExp(`^${expression}$`).test(value);
+}
+
 /** Whether a URL of `ecrRepositories` can include an image from ECR. References match everything. */
 export function includesImage(url: string, image: EcrRepository): boolean {
   const repository = parseRepository(url);
-  const matches = (pattern: string, value: string) =>
-    value.search(TOKEN) >= 0 ||
-    new RegExp(`^${pattern.replace(TOKEN, "*").replaceAll(".", "\\.").replaceAll("*", ".*")}$`).test(value);
   return (
     repository === undefined ||
-    (matches(repository.registry, image.registry) && matches(repository.name, image.name.replace(/[:@].*/, "")))
+    (matchesPattern(repository.registry, image.registry) && matchesPattern(repository.name, image.name.replace(/[:@].*/, "")))
   );
 }

@@ -100,7 +100,7 @@ export interface MesosContainersProps {
    * As with `dockerRegistries`, Docker's client then ignores a `.docker/config.json` in the URIs of a task. To fill a pull-through cache, the role
    * also needs `ecr:BatchImportUpstreamImage` and `ecr:CreateRepository`; add them with `NodeRole`.
    *
-   * @default - none; agents cannot pull from ECR
+   * @default - only the repositories in the images of this app's applications, pods, and jobs that can run on the pool
    */
   readonly ecrRepositories?: string[];
 

@@ -9,6 +9,7 @@ import { requires } from "../../settings/check-value";
 import { JsonObject } from "../../workloads/definition-catalogue";
 import { gpuRequirements } from "../../workloads/gpu-offers";
 import { poolsFor } from "../../workloads/matching-agents";
+import { TaskNeeds } from "../../workloads/needs/task-needs";
 import { validatePlacement } from "../../workloads/placement-checks";
 import { closedPortWarnings } from "../../workloads/tcp-servers";
 import type { MetronomeApi } from "../metronome-api";
@@ -38,9 +39,13 @@ export function warnAboutSchedule(job: Construct, schedule: JsonObject | undefin
   }
 }
 
-/** Checks that agents can run the job, and warns about what its tasks can or cannot reach. */
-export function checkTasks(job: Construct, masters: IMesosMasters, api: MetronomeApi, props: MetronomeJobOptions): void {
-  const { version, options, principal, isImported } = api;
+/** What the tasks of a job require of agents, with the options of its Metronome. */
+export function describeTasks(
+  masters: IMesosMasters,
+  api: MetronomeApi,
+  props: MetronomeJobOptions,
+): Pick<TaskNeeds, "requirements" | "dockerTask"> {
+  const { version, options, isImported } = api;
   const roles = { names: ["*", options.mesosRole ?? "*"], fix: "set options.mesosRole of the MetronomeService" };
   const gpus = gpuRequirements(masters, {
     hasCapability: isImported || api.keepsFeatures === true ? undefined : hasGpuFeature(api),
@@ -48,10 +53,19 @@ export function checkTasks(job: Construct, masters: IMesosMasters, api: Metronom
     fix: satisfies(version, ">=0.6.10") ? "set options.gpuSchedulingBehavior of the MetronomeService to UNRESTRICTED" : undefined,
   });
   const requirements = { ...jobRequirements(props, options.mesosUser), ...gpus, roles: isImported ? undefined : roles };
-  validatePlacement(job, masters, requirements, principal);
 
   const hasOwnNetwork = (props.networks?.[0]?._mode ?? "host") !== "host";
   const dockerTask = props.docker && { ...props.docker, hasOwnNetwork, volumes: props.volumes };
+  return { requirements, dockerTask };
+}
+
+/** Checks that agents can run the job, and warns about what its tasks can or cannot reach. */
+export function checkTasks(
+  { scope: job, masters, requirements, dockerTask }: TaskNeeds,
+  api: MetronomeApi,
+  props: MetronomeJobOptions,
+): void {
+  validatePlacement(job, masters, requirements, api.principal);
   checkLater(job, () => ({
     warnings: [
       dockerRootWarning(masters._security, requirements.subject, dockerTask),

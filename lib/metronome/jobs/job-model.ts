@@ -171,6 +171,7 @@ export function jobRequirements(job: MetronomeJobOptions, defaultUser?: string):
     image: docker === undefined ? ucr && "mesos" : "docker",
     imageNames: [docker, ucr].flatMap((container) => container?.image ?? []),
     cniNetworks: docker === undefined ? cniNetworksOf(networks) : [],
+    pool: job.pool,
     constraints,
     user,
   };

@@ -1,4 +1,5 @@
 import { Duration } from "../../core/duration";
+import type { IMesosAgentPool } from "../../mesos/cluster";
 import { MetronomeConstraint } from "./constraint";
 import { JobFields, MetronomeArtifact, MetronomeDocker, MetronomeUcr, MetronomeVolume } from "./job-fields";
 import { MetronomeNetwork } from "./network";
@@ -68,6 +69,15 @@ export interface MetronomeJobSettings extends JobFields {
    * @default - none
    */
   readonly volumes?: MetronomeVolume[];
+
+  /**
+   * The only agent pool that runs the job. It must be defined in this app.
+   *
+   * If it is an autoscaling pool that is not `dedicated`, it gets the attribute `agent_pool`, which replaces its machines once.
+   *
+   * @default - every pool that fits, except for dedicated ones
+   */
+  readonly pool?: IMesosAgentPool;
 
   /**
    * Rules for the agents that can run the job (`placement.constraints`). Since Metronome 0.2.0.

@@ -10,12 +10,16 @@ import { JsonObject } from "../../workloads/definition-catalogue";
 import { DefinitionFile, loadExport, lowerCaseKeys } from "../../workloads/definition-file";
 import { comparingAllFields, filePartsOf } from "../../workloads/file-properties";
 import { requireApi } from "../../workloads/framework-api";
+import { provideNeeds } from "../../workloads/needs/provide-needs";
+import { TaskConnections } from "../../workloads/needs/task-connections";
+import { TaskNeeds } from "../../workloads/needs/task-needs";
+import { createTaskRole, TaskRole } from "../../workloads/needs/task-role";
 import { RemovalPolicy } from "../../workloads/removal-policy";
 import { deployWithSecrets, warnWithoutSecretStore } from "../../workloads/secret-deployment";
 import type { IMetronomeService } from "../metronome-service";
 import { JobDependencies } from "./dependents";
 import { CATALOGUE } from "./job-catalogue";
-import { checkGpus, checkTasks, warnAboutSchedule } from "./job-checks";
+import { checkGpus, checkTasks, describeTasks, warnAboutSchedule } from "./job-checks";
 import { readJob } from "./job-file";
 import { checkJobMaps, resolveJob } from "./job-model";
 import { MetronomeJobOptions } from "./job-options";
@@ -157,10 +161,16 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
   /** Name of the job. */
   public readonly jobId: string;
 
+  /** Outbound connections of its tasks, such as to a database. They are open to all tasks of the pools that can run it. */
+  public readonly connections: TaskConnections;
+
   /**
    * @internal
    */
   public readonly _step: TerraformResource;
+
+  private readonly needs: TaskNeeds;
+  private role?: TaskRole;
 
   // In Python, a parameter `id` would collide with the inherited property `id`.
   public constructor(scope: Construct, constructId: string, props: MetronomeJobProps) {
@@ -179,9 +189,11 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     warnAboutSchedule(this, schedule);
 
     const seconds = wholeSeconds(path, "timeout", props.timeout) ?? DEFAULT_SECONDS;
-    const { run, ...fields } = definition;
-    const shown = { ...fields, ...(run as object), ...(schedule === undefined ? {} : { schedule }) };
-    warnWithoutSecretStore(this, metronome, `the job ${jobId}`, run as JsonObject);
+    const shown = () => {
+      const { run, ...fields } = definition;
+      return { ...fields, ...(run as object), ...(schedule === undefined ? {} : { schedule }) };
+    };
+    warnWithoutSecretStore(this, metronome, `the job ${jobId}`, definition.run as JsonObject);
     const secrets = {
       service: metronome,
       secrets: Object.values(props.secretEnv ?? {}),
@@ -195,7 +207,7 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
       dependencies: jobIds,
       after: dependencies.flatMap(({ _step }) => _step ?? []),
       options: props,
-      values: { ...shown, ...(keepsSchedule === true ? { schedule: "unchanged" } : {}) },
+      values: () => ({ ...shown(), ...(keepsSchedule === true ? { schedule: "unchanged" } : {}) }),
       input: () => ({
         id: jobId,
         path,
@@ -217,7 +229,16 @@ export class MetronomeJob extends Construct implements IMetronomeJob {
     if (hasCycle || jobIds.includes(jobId)) {
       throw new ConfigurationError(path, { what: "dependencies must not form a cycle", got: jobIds, fix: "remove one of them" });
     }
-    checkTasks(this, metronome.masters, api, props);
+
+    const tasks = describeTasks(metronome.masters, api, props);
+    this.needs = provideNeeds({ scope: this, framework: metronome, api, kind: "job", id: jobId, ...tasks, definition, step });
+    this.connections = TaskConnections._of(this.needs);
+    checkTasks(this.needs, api, props);
+  }
+
+  /** IAM role of its containers, created on first use. They must run in the Docker engine, in a bridge network. */
+  public get taskRole(): TaskRole {
+    return (this.role ??= createTaskRole(this.needs));
   }
 }
 

@@ -1,16 +1,6 @@
 import { TerraformVariable } from "cdktf";
-import {
-  DockerEngine,
-  ImageProvider,
-  MarathonApplication,
-  MarathonService,
-  MesosAgentPool,
-  MetronomeJob,
-  MetronomeService,
-  MachineAccess,
-  Secret,
-} from "../../../lib";
-import { Synthesized, warnings } from "../../support/cluster";
+import { DockerEngine, ImageProvider, MesosAgentPool, Secret } from "../../../lib";
+import { Synthesized } from "../../support/cluster";
 import { describeUnless } from "../../support/describe-unless";
 import { evaluate } from "../../support/evaluate";
 import { missingSystemdAnalyze, unitComplaints } from "../../support/systemd-analyze";
@@ -84,22 +74,4 @@ test.each([
 ])("rejects invalid settings %#", (props, message) => {
   const { stack, masters } = withMasters("packages" in props ? XENIAL : {});
   expect(() => new MesosAgentPool(stack, "Agents", { masters, ...props })).toThrow(message);
-});
-
-test.each([
-  [`${REGISTRY}/team/web:1`, undefined, 2],
-  [`${REGISTRY}/team/web:1`, ecrRepositories, 0],
-  [`${REGISTRY}/team/web@sha256:0a`, [`${REGISTRY}/team/web`], 0],
-  [`${REGISTRY}/other:1`, ecrRepositories, 2],
-  [`${REGISTRY.replace("west", "north")}/team/web`, ecrRepositories, 2],
-  ["nginx:1", undefined, 0],
-])("an application and a job with %s on a pool with %j cause %d warnings", (image, repositories, count) => {
-  const { stack, masters } = withMasters({ access: MachineAccess.systemsManager() });
-  new MesosAgentPool(stack, "Agents", { masters, docker, ecrRepositories: repositories });
-  const marathon = new MarathonService(stack, "Marathon", { masters });
-  const metronome = new MetronomeService(stack, "Metronome", { masters });
-  new MarathonApplication(stack, "Web", { marathon, id: "/web", container: { docker: { image } } });
-  new MetronomeJob(stack, "Job", { metronome, id: "job", cmd: "true", docker: { image } });
-  Synthesized.of(stack);
-  expect(warnings(stack).filter((warning) => warning.includes("ecrRepositories of test/Agents"))).toHaveLength(count);
 });

@@ -98,6 +98,7 @@ export const OTHER_SAMPLES: Readonly<Record<string, string | number | undefined>
   javaOpts: "-Dsample=1",
   kmsKeyArn: keyArn,
   kmsKeyArns: keyArn,
+  logGroupPrefix: "/mesos/other",
   mode: "0750",
   ports: 9100,
   privateIp: "10.20.0.5",
@@ -110,7 +111,9 @@ export const VALUES: Readonly<Record<string, ReadonlyArray<(fixtures: Fixtures) 
   string: [...each("sample"), (fixtures) => variable(fixtures).stringValue, ...each("other", "/srv/other", "10.30.0.0/24")],
   number: each(2, 1, 0.5, 100, 3000, 9001, 9002),
   boolean: each(true, false),
-  Duration: each(...[120, 7, 3 * 3600, 12 * 3600, 2 * 86400, 9 * 86400].map((seconds) => mesos.Duration.seconds(seconds))),
+  Duration: each(
+    ...[120, 7, 3 * 3600, 12 * 3600, 2 * 86400, 9 * 86400, 14 * 86400].map((seconds) => mesos.Duration.seconds(seconds)),
+  ),
   Size: each(...[1, 2, 30, 200].map((gibibytes) => mesos.Size.gibibytes(gibibytes))),
   Secret: each(secret(), mesos.Secret.fromParameter("/mesos/other")),
   ITerraformDependable: [({ stack }) => new TerraformResource(stack, "Database", { terraformResourceType: "aws_db_instance" })],
@@ -198,6 +201,7 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
   "MetronomeJobProps.args": () => ({ cmd: undefined, docker: { image: "debian:12" } }),
   MetronomeServiceProps: () => ({ size: 1 }),
   NodeGroupProps: () => ({ size: 1 }),
+  TaskLogsOptions: () => ({ logGroupPrefix: "/mesos/sample" }),
   TraefikPublicHttps: () => ({ hostedZoneId: "Z0123456789" }),
   ZooKeeperEnsembleProps: machines,
 };

@@ -3,6 +3,7 @@ export interface TypeReference {
   readonly primitive?: string;
   readonly fqn?: string;
   readonly collection?: { readonly kind: "array" | "map"; readonly elementtype: TypeReference };
+  readonly union?: { readonly types: readonly TypeReference[] };
 }
 
 export interface Member {

@@ -77,7 +77,10 @@ export class Tables {
         );
   }
 
-  private link({ primitive, fqn = "", collection }: TypeReference = {}): string {
+  private link({ primitive, fqn = "", collection, union }: TypeReference = {}): string {
+    if (union !== undefined) {
+      return union.types.map((type) => this.link(type)).join(" or ");
+    }
     if (collection !== undefined) {
       return `${collection.kind === "array" ? "list" : "map"} of ${this.link(collection.elementtype)}`;
     }

@@ -1,7 +1,7 @@
 import { IConstruct } from "constructs";
 import { VpcSecurityGroupEgressRule } from "../core/aws";
-import { IConnectable } from "../network/connections";
-import { covers, portsOf } from "../network/port-ranges";
+import { IConnectable } from "./connections";
+import { covers, portsOf } from "./port-ranges";
 
 /** Returns a test for whether a component's security group lacks an outbound rule for a TCP port. Call it when all constructs exist. */
 export function blockedPorts(scope: IConstruct): (client: IConnectable, port: number) => boolean {

@@ -1,0 +1,13 @@
+import { allowPulls } from "./task-images";
+import { sendLogs } from "./task-logs";
+import { TaskNeeds, TaskNeedsProps } from "./task-needs";
+import { placeTasks } from "./task-placement";
+
+/** Arranges everything that follows from a definition alone. Connections and the role follow from the user's later calls. */
+export function provideNeeds(props: TaskNeedsProps): TaskNeeds {
+  const needs = new TaskNeeds(props);
+  placeTasks(needs, props.api.hasDedicatedPools);
+  allowPulls(needs);
+  sendLogs(needs);
+  return needs;
+}
