@@ -1,11 +1,14 @@
 import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
+import * as ecrRepository from "@cdktf/provider-aws/lib/ecr-repository";
 import * as flowLog from "@cdktf/provider-aws/lib/flow-log";
 import * as lambda from "@cdktf/provider-aws/lib/lambda-invocation";
 import * as provider from "@cdktf/provider-aws/lib/provider";
 import * as zone from "@cdktf/provider-aws/lib/route53-zone";
 import * as zoneAssociation from "@cdktf/provider-aws/lib/route53-zone-association";
+import * as s3Bucket from "@cdktf/provider-aws/lib/s3-bucket";
+import * as securityGroup from "@cdktf/provider-aws/lib/security-group";
 import * as webAclAssociation from "@cdktf/provider-aws/lib/wafv2-web-acl-association";
 import * as cdktf from "cdktf";
 import * as library from "../../../lib";
@@ -32,9 +35,12 @@ const MODULES: Record<string, unknown> = {
   cdktf,
   "@cdktf/provider-aws/lib/lambda-invocation": lambda,
   "@cdktf/provider-aws/lib/provider": provider,
+  "@cdktf/provider-aws/lib/ecr-repository": ecrRepository,
   "@cdktf/provider-aws/lib/flow-log": flowLog,
   "@cdktf/provider-aws/lib/route53-zone": zone,
   "@cdktf/provider-aws/lib/route53-zone-association": zoneAssociation,
+  "@cdktf/provider-aws/lib/s3-bucket": s3Bucket,
+  "@cdktf/provider-aws/lib/security-group": securityGroup,
   "@cdktf/provider-aws/lib/wafv2-web-acl-association": webAclAssociation,
   "mesos-constructs": library,
 };
