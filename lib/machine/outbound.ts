@@ -34,6 +34,11 @@ export const PROXY_FILE = "/etc/mesos-constructs/proxy.env";
 /** The service of an agent in an Auto Scaling group. */
 export const LIFECYCLE_UNIT = "mesos-agent-lifecycle.service";
 
+/** The service that calls STS for task roles. */
+export const TASK_CREDENTIALS_UNIT = "task-credentials.service";
+
+const AWS_CLIENTS = ["ecr-login.service", LIFECYCLE_UNIT, TASK_CREDENTIALS_UNIT];
+
 const ALWAYS_DIRECT = ["localhost", "127.0.0.1", "169.254.169.254"];
 
 // Only these units get the proxy. All other daemons connect only to their cluster, and executors inherit nothing from their agent.
@@ -144,7 +149,7 @@ function ownDropIns(machine: MachineConfig, settings: OutboundSettings): DropIn[
   const variables = proxyVariables(settings);
   const started = namesOf(machine.services, "started");
   const units = (names: readonly string[]) => names.filter((name) => started.includes(name)).map((name) => `${name}.service`);
-  const clients = machine.units.map(({ name }) => name).filter((name) => ["ecr-login.service", LIFECYCLE_UNIT].includes(name));
+  const clients = machine.units.map(({ name }) => name).filter((name) => AWS_CLIENTS.includes(name));
   // Their short-lived programs read the CAs at every run.
   const fetchers = [...units(AGENTS), ...(machine.secretFiles.length > 0 ? [SECRETS_UNIT] : []), ...clients];
   return [

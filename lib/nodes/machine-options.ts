@@ -133,7 +133,7 @@ export interface MachineOptions extends CommonMachineOptions {
    * behind a bridge, such as Docker's, can also read the credentials of the machine's role. Containers and tasks in the machine's network
    * can with any limit. To block tasks, set `taskMetadata` on their pool.
    *
-   * @default 1
+   * @default - 1, or 2 for agents that have Docker or CNI networks and set `TaskMetadata.ALLOWED`
    */
   readonly httpPutResponseHopLimit?: number;
 

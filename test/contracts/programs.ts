@@ -61,6 +61,7 @@ import type {
   WorkloadHealthSettings,
 } from "../../lib/machine/program-inputs";
 import type { ReleaseReporterSettings } from "../../lib/marathon/release-guard";
+import type { TaskCredentialsSettings } from "../../lib/mesos/security/task-credentials-role";
 
 /** Terraform reads these from the stored input of a removal, to reach the machine. */
 interface StoredCredentials {
@@ -120,6 +121,7 @@ export interface Programs {
   "installed.release_reporter": { input: ReleaseReporterSettings };
   "installed.s3_copy": object;
   "installed.scheduled_events": object;
+  "installed.task_credentials": { input: TaskCredentialsSettings };
   "installed.task_filter": { input: TaskFilterSettings };
   "installed.workload_health": { input: WorkloadHealthSettings };
   "installed.write_host_secrets": { input: readonly SecretFileInput[] };

@@ -1,4 +1,5 @@
 import { randomBytes } from "node:crypto";
+import { CREDENTIALS_VARIABLE, ONE_OFF_SUFFIX_LENGTH, oneOffPrefix } from "../../../lib/contracts/stack/task-identity";
 import { shellQuote } from "../../../lib/machine/formats";
 import { Failure } from "../../failure";
 import { Undo } from "../../tasks/relay-messages";
@@ -43,13 +44,14 @@ export class OneOff implements Run {
     private readonly application: Application,
     private readonly words: readonly string[],
   ) {
-    const { id, role, container } = application;
+    const { id, role, container, env = {} } = application;
     if (container?.volumes?.some((volume) => "persistent" in volume || "external" in volume) === true) {
       throw new Failure(`${id} has a volume that only its own tasks can use`, `run the command in a task with shell ${id}`);
     }
     // A deployment of a group removes other applications from it. But only the group of a role can use that role.
     const group = id.startsWith(`/${role}/`) ? `/${role}` : "";
-    this.name = `${group}/run-${id.replace(/.*\//, "")}-${randomBytes(4).toString("hex")}`;
+    const prefix = oneOffPrefix(id, { hasRole: CREDENTIALS_VARIABLE in env });
+    this.name = `${group}/${prefix}${randomBytes(ONE_OFF_SUFFIX_LENGTH / 2).toString("hex")}`;
   }
 
   public get undo(): Run["undo"] {

@@ -11,6 +11,15 @@ export interface DockerTask {
   readonly parameters?: ReadonlyArray<{ readonly key: string; readonly value: string }>;
 }
 
+function valuesOf({ parameters = [] }: DockerTask, ...keys: string[]): string[] {
+  return parameters.flatMap(({ key, value }) => (keys.includes(key) ? value : []));
+}
+
+/** The network of a container, as Docker names it. A parameter overrides the definition's networks. */
+export function dockerNetworkOf(task: DockerTask): string {
+  return valuesOf(task, "net", "network")[0] ?? (task.hasOwnNetwork ? "bridge" : "host");
+}
+
 /**
  * Warns about a container that the firewall of a closed cluster takes for root of the machine. Mesos passes no user to Docker, and a forced user
  * or network would break images that need root or the machine's ports.
@@ -24,10 +33,8 @@ export function dockerRootWarning(
   if (closed?.isEnforced !== true || task === undefined) {
     return undefined;
   }
-  const valuesOf = (...keys: string[]) => (task.parameters ?? []).flatMap(({ key, value }) => (keys.includes(key) ? value : []));
-  const [network = task.hasOwnNetwork ? "bridge" : "host"] = valuesOf("net", "network");
-  const user = valuesOf("user").at(-1) ?? "root";
-  return network === "host" && /^(root|0)(:|$)/.test(user)
+  const user = valuesOf(task, "user").at(-1) ?? "root";
+  return dockerNetworkOf(task) === "host" && /^(root|0)(:|$)/.test(user)
     ? {
         id: "docker-root-on-host-network",
         what: `${subject} can reach ZooKeeper and the masters if its image runs as root, because Docker ignores taskUser and uses the machine's network`,

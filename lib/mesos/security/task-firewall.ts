@@ -41,7 +41,7 @@ export function taskFirewallFeature(
 ): AgentFeature | undefined {
   const { path, os, service } = context;
   const isClosed = security.closed?.isEnforced === true;
-  const { taskMetadata = isClosed ? TaskMetadata.BLOCKED : TaskMetadata.ALLOWED } = settings;
+  const { taskMetadata = defaultTaskMetadata(security) } = settings;
   if (!Object.values(TaskMetadata).includes(taskMetadata)) {
     throw new ConfigurationError(path, {
       what: "taskMetadata must be a TaskMetadata",
@@ -64,6 +64,10 @@ export function taskFirewallFeature(
     configure: () => combineFragments(firewall(), { dropIns }),
     warnings: gaps.map(({ id, text }) => ({ id, text: `${property} cannot stop ${text}` })),
   };
+}
+
+export function defaultTaskMetadata({ closed }: SecurityModel): TaskMetadata {
+  return closed?.isEnforced === true ? TaskMetadata.BLOCKED : TaskMetadata.ALLOWED;
 }
 
 function checkRequirements(

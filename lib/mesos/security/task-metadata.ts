@@ -2,6 +2,6 @@
 export enum TaskMetadata {
   /** A firewall on each machine rejects connections from tasks. Root and Telegraf keep their access. */
   BLOCKED = "blocked",
-  /** Tasks can use the machine's role, which can read the agents' secrets. */
+  /** Tasks can use the machine's role, which can read the agents' secrets. If you set it, it also applies to containers behind bridges. */
   ALLOWED = "allowed",
 }

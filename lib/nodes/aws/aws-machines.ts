@@ -44,6 +44,7 @@ export class AwsMachines {
 
   private readonly overflow: Overflow;
   private template?: Booted;
+  private defaultHopLimit = 1;
 
   /** @param own the options without inherited defaults */
   public constructor(
@@ -76,6 +77,19 @@ export class AwsMachines {
   /** Tags for resources of the machines. */
   public get tags(): Record<string, string> | undefined {
     return this.spec.options.tags;
+  }
+
+  /** The number of hops that the tokens of the metadata service can travel. */
+  public get hopLimit(): number {
+    return this.spec.options.httpPutResponseHopLimit ?? this.defaultHopLimit;
+  }
+
+  /** AWS changes the limit of an instance while it runs. A launch template reads the limit during synthesis. */
+  public setDefaultHopLimit(limit: number): void {
+    this.defaultHopLimit = limit;
+    for (const { resource } of this.machines) {
+      resource.metadataOptions.httpPutResponseHopLimit = this.hopLimit;
+    }
   }
 
   /** How Systems Manager finds an instance. Undefined with any other access. */

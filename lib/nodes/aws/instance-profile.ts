@@ -11,16 +11,13 @@ import { checkLater } from "../../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
 import { lastingPath } from "../../core/lasting-path";
 import { Lazy, TerraformResource } from "../../core/terraform";
-import { WarningDetails } from "../../core/warning-ids";
-import { warn } from "../../core/warnings";
 import { SecretReference } from "../../machine/secret";
-import { checkUnique, checkValue } from "../../settings/check-value";
-import { literal, text } from "../../settings/value-types";
 import { addDependency, removeDependency } from "../../terraform/dependencies";
 import { roleTags } from "../../terraform/tags";
 import { referencesInJson, renderTemplate } from "../../terraform/template";
 import { MachineOptions } from "../machine-options";
 import { regionOf } from "./location";
+import { ManagedPolicies } from "./managed-policies";
 import {
   neededPermissions,
   Permission,
@@ -32,25 +29,11 @@ import {
 import { PolicyStatement, renderStatement } from "./policy-statement";
 
 /** IAM's limit for all inline policies of a role together. */
-const MAX_POLICY_CHARACTERS = 10_240;
+export const MAX_POLICY_CHARACTERS = 10_240;
 
 /** Shortest possible values of references that are known after apply. */
 const SHORTEST_PARAMETER_PREFIX = "arn:aws:ssm:us-east-1:123456789012:parameter/";
 const SHORTEST_ARN = "arn:aws:secretsmanager:us-east-1:123456789012:secret:a-123456";
-
-/** IAM's default quota of managed policies for one role. */
-const MAX_MANAGED_POLICIES = 10;
-
-const ATTACHMENT_ID = literal(text(/^[\w-]+$/, "a name of letters, digits, and _ -", "cloudwatch"));
-const POLICY_ARN = text(
-  /^arn:[\w-]+:iam::(aws|\d{12}):policy\/\S+$/,
-  "the ARN of a policy",
-  "arn:aws:iam::aws:policy/CloudWatchAgentServerPolicy",
-);
-
-/** Common policies of AWS that allow reading every parameter. */
-const READS_ALL_PARAMETERS =
-  /:aws:policy\/(service-role\/)?(AmazonSSM(ManagedInstanceCore|ReadOnlyAccess|FullAccess)|AmazonEC2RoleforSSM|(ReadOnly|PowerUser|Administrator)Access)$/;
 
 /** The end of the path distinguishes roles. AWS allows 38 characters, and adds a suffix. */
 export function roleNamePrefix(scope: Construct): string {
@@ -76,7 +59,7 @@ export class InstanceProfile {
   private secretsResource?: IamRolePolicy;
   private readonly permissions: Permission[] = [];
   private readonly statements: object[] = [];
-  private readonly managedPolicies = new Map<string, string>();
+  private readonly managedPolicies: ManagedPolicies;
   private parameterPrefix?: string;
   /** AWS's policy for Systems Manager, until the user takes the role. */
   private systemsManager?: IamRolePolicyAttachment;
@@ -86,6 +69,7 @@ export class InstanceProfile {
     options: MachineOptions,
     { systemsManager = true } = {},
   ) {
+    this.managedPolicies = new ManagedPolicies(scope, "machines");
     if (options.instanceProfileName !== undefined) {
       this.name = options.instanceProfileName;
       return;
@@ -115,7 +99,7 @@ export class InstanceProfile {
       // Needed even without secrets, because the managed policy lets machines and their tasks read every parameter of the account.
       this.secretsResource = this.addPolicy("secrets", () => this.secretsPolicy, this.managedRole);
     }
-    checkLater(scope, () => ({ errors: this.errors, warnings: this.warnings }));
+    checkLater(scope, () => ({ errors: this.errors, warnings: this.managedPolicies.warnings }));
   }
 
   /**
@@ -133,6 +117,11 @@ export class InstanceProfile {
     return role;
   }
 
+  /** Undefined if the user has a profile. */
+  public get managedRoleArn(): string | undefined {
+    return this.managedRole?.role.arn;
+  }
+
   /** Partition for ARNs in permissions. */
   public get partition(): string {
     return this.managedRole?.partition ?? "aws";
@@ -140,14 +129,6 @@ export class InstanceProfile {
 
   private get statementsPolicy(): string {
     return this.statements.length === 0 ? "" : JSON.stringify({ Version: "2012-10-17", Statement: this.statements });
-  }
-
-  private get warnings(): WarningDetails[] {
-    const { size } = this.managedPolicies;
-    const what = `the machines' role should have at most ${MAX_MANAGED_POLICIES} managed policies, which is IAM's default quota`;
-    return size > MAX_MANAGED_POLICIES
-      ? [{ id: "managed-policy-quota", what, got: size, fix: "merge policies, or raise the account's quota" }]
-      : [];
   }
 
   private get secretsPolicy(): string {
@@ -235,21 +216,8 @@ export class InstanceProfile {
   /** Attaches a managed policy of the user. */
   public addManagedPolicy(id: string, policyArn: string): void {
     const { role, profile } = this.requireRole();
-    const { path } = this.scope.node;
-    checkValue(path, { id }, ATTACHMENT_ID);
-    checkValue(path, { policyArn }, POLICY_ARN);
-    checkUnique(path, "IDs of managed policies", [...this.managedPolicies.keys(), id]);
-    // Removing one of two attachments would detach the policy.
-    checkUnique(path, "ARNs of managed policies", [...this.managedPolicies.values(), policyArn]);
-    this.managedPolicies.set(id, policyArn);
+    this.managedPolicies.add(id, policyArn);
     addDependency(profile, [new IamRolePolicyAttachment(this.scope, `policy_${id}`, { role: role.name, policyArn })]);
-    if (READS_ALL_PARAMETERS.test(policyArn)) {
-      warn(
-        this.scope,
-        "policy-reads-all-parameters",
-        `the managed policy ${id} lets the machines read every parameter of the account, including the secrets of other machines; use a narrower policy`,
-      );
-    }
   }
 
   private requireRole(): ManagedRole {

@@ -6,7 +6,7 @@ import { SecretReference } from "../../machine/secret";
 /** An AWS permission of machines, in addition to their secrets. */
 export interface Permission {
   readonly action: string | readonly string[];
-  readonly resource: string;
+  readonly resource: string | readonly string[];
   /** A condition key and its required value. */
   readonly condition?: { readonly key: string; readonly value: string };
 }
@@ -26,7 +26,7 @@ export function permissionsPolicy(permissions: readonly Permission[]): string {
 
 /** A permission in words, for `reportPermissions`. */
 export function permissionText({ action, resource, condition }: Permission): string {
-  return `${[action].flat().join(", ")} on ${resource}${condition === undefined ? "" : ` where ${condition.key} is ${condition.value}`}`;
+  return `${[action].flat().join(", ")} on ${[resource].flat().join(", ")}${condition === undefined ? "" : ` where ${condition.key} is ${condition.value}`}`;
 }
 
 /**
