@@ -59,7 +59,7 @@ test.each<[...Case, string]>([
   ["the last --datadir", "mariadb", [], { args: ["--defaults-file=/my.cnf", "--datadir=/a", "--datadir=/b"] }, "writes to /b,"],
   ["--dbpath without a volume", "mongo", [], { args: ["mongod", "--dbpath", "/db"] }, "writes to /db,"],
   ["a copy in a registry", "registry.example.com/mysql:8", [], {}, "which no volume keeps"],
-  ["a copy in a registry with a port", "registry:5000/postgres:17", [], {}, "which no volume keeps"],
+  ["a copy in a registry with a port", "localhost:5000/postgres:17", [], {}, "which no volume keeps"],
   ["a folder of the machine", "mongo", [ON_HOST], {}, "CLUSTER or LIKE on hostname"],
   ["a folder of the machine in Docker's parameters", "mongo", [], parameter("volume", "/srv:/data/db"), "in /srv of one agent"],
 ])("warns about %s", (_, image, volumes, fields, message) => {
