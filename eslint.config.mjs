@@ -209,6 +209,8 @@ export default tseslint.config(
       "lib/**/*-model.ts",
       "lib/**/*-role.ts",
     ],
+    // An IAM role, and not the role of a machine.
+    ignores: ["lib/workloads/needs/task-role.ts"],
     rules: { "no-restricted-imports": ["error", { patterns: pure }] },
   },
   {

@@ -104,6 +104,7 @@ describe("refuses a role", () => {
       "an old system",
       withPool({
         operatingSystem: mesos.OperatingSystem.CENTOS_7,
+        packages: mesos.MesosPackages.mesosphere(),
         image: mesos.MachineImage.ami("ami-0123456789abcdef0"),
         docker: mesos.DockerEngine.distribution(),
       }),
