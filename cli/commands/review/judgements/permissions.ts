@@ -3,6 +3,7 @@ import { parseJson } from "../../../parse-json";
 import { PlannedStack, Resource } from "../reading/planned-stack";
 import { Value } from "../reading/values";
 import { always, anyOf, attribute, isForNew, Judgements, leavesWith, Proof, separate } from "./judgement";
+import { trustsItsPools } from "./task-roles";
 
 /** Whether the resource has one of these IDs beside an instance profile of the library. A user's construct can have such an ID too. */
 function isOfMachines(resource: Resource, stack: PlannedStack, ...ids: readonly string[]): boolean {
@@ -75,7 +76,7 @@ export const PERMISSIONS: Judgements = {
   ...separate("aws_iam_policy"),
   aws_iam_role: {
     create: always,
-    update: { description: always },
+    update: { description: always, assume_role_policy: trustsItsPools },
     delete: leavesWith("name", "aws_iam_instance_profile", attribute("role")),
   },
   aws_iam_instance_profile: {

@@ -31,6 +31,12 @@ const onlyNotifies: Proof = (resource, stack) =>
 
 const isForAlarm: Proof = (resource) => resource.isNamed("scheduled-event-rule", "machines-of-other-stacks-rule");
 
+/** A retention of 0 is unlimited. */
+const keepsLinesLonger: Proof = ({ before, after }) => {
+  const [old, wanted] = [before, after].map((side) => side.get("retention_in_days").raw);
+  return typeof wanted === "number" && (wanted === 0 || (typeof old === "number" && old !== 0 && wanted >= old));
+};
+
 /** Storage, alarms, Terraform's own records, and the resources that users often put beside a cluster. */
 export const SERVICES: Judgements = {
   aws_s3_bucket: { create: always, delete: hasFileBucket },
@@ -44,10 +50,15 @@ export const SERVICES: Judgements = {
   // The library's rules have no targets.
   aws_cloudwatch_event_rule: { create: always, update: isForAlarm, delete: isForAlarm },
   aws_cloudwatch_dashboard: { create: always, update: always, delete: always },
+  aws_cloudwatch_log_group: {
+    create: always,
+    update: { retention_in_days: keepsLinesLonger, skip_destroy: ({ after }) => after.get("skip_destroy").raw === true },
+    delete: ({ before }) => before.get("skip_destroy").raw === true,
+  },
   // Without a provisioner, they exist only in the state.
   ...each(["terraform_data", "null_resource"], { create: always, update: always, delete: always }),
   ...separate("random_id", "random_password", "random_string"),
-  ...separate("aws_sns_topic", "aws_sns_topic_subscription", "aws_sqs_queue", "aws_cloudwatch_log_group"),
+  ...separate("aws_sns_topic", "aws_sns_topic_subscription", "aws_sqs_queue"),
   ...separate("aws_db_instance", "aws_db_subnet_group", "aws_rds_cluster", "aws_rds_cluster_instance", "aws_dynamodb_table"),
   ...separate("aws_ecr_repository", "aws_efs_file_system", "aws_kms_key", "aws_kms_alias", "aws_secretsmanager_secret"),
 };
