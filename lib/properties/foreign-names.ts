@@ -50,9 +50,9 @@ const WORKLOADS: readonly ForeignNames[] = [
   {
     names: ["taskRole", "executionRole"],
     beside: "cmd",
-    advice: "pass credentials in secretEnv, because tasks have no IAM role of their own",
+    advice: "call taskRole.addToPolicy() on the application or the job",
   },
-  { names: ["logging", "logDriver", "enableLogging"], beside: "cmd", advice: "set containerLogger of the agent pool" },
+  { names: ["logging", "logDriver", "enableLogging"], beside: "cmd", advice: "set taskLogs of the cluster or its masters" },
   {
     names: ["vpc", "vpcSubnets", "taskSubnets", "securityGroups"],
     beside: "cmd",
@@ -109,8 +109,23 @@ const MACHINES: readonly ForeignNames[] = [
   { names: ["allowAllOutbound"], beside: "keyName", advice: "allow each port with connections.allowToCidr() of the component" },
 ];
 
+const IN_NODES = "set it in `nodes`, whose machines run ZooKeeper and the masters";
+
 const CLUSTERS: readonly ForeignNames[] = [
   { names: ["clusterName", "cluster"], ours: ["name", "cluster"] },
+  { names: ["logging", "logRetention"], ours: ["taskLogs"], example: "{ retention: Duration.days(30) }" },
+  {
+    names: ["tags"],
+    beside: "machineDefaults",
+    advice: "set defaultTags of the AwsProvider for all resources, or machineDefaults.tags for those of the machines",
+  },
+  { names: ["size", "instanceType", "rootVolumeSize"], beside: "quorum", advice: IN_NODES },
+  { names: ["size", "instanceType", "rootVolumeSize"], beside: "clientPort", advice: IN_NODES },
+  {
+    names: ["instanceType", "rootVolumeSize"],
+    beside: "vendorKeys",
+    advice: "set it for each group of machines, such as `nodes`, `agents`, or `traefik` of a MesosCluster",
+  },
   { names: ["capacity"], ours: ["agents"] },
   { names: ["containerInsights", "containerInsightsV2"], ours: ["metrics"] },
   { names: ["vpc", "vpcId"], ours: ["network", "vpcId"] },

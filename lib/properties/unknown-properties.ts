@@ -44,14 +44,12 @@ export function equivalentOf(type: string, name: string): Equivalent | undefined
 }
 
 function equivalentInParts(type: string, name: string): Equivalent | undefined {
-  for (const part of PARTS[type] ?? []) {
+  const equivalents = (PARTS[type] ?? []).flatMap((part) => {
     const options = String(typeAt(type, part));
     const found = typeAt(options, name) === undefined ? equivalentOf(options, name) : { path: name };
-    if (found !== undefined) {
-      return { ...found, path: found.path && `${part}.${found.path}` };
-    }
-  }
-  return undefined;
+    return found === undefined ? [] : { ...found, path: found.path && `${part}.${found.path}` };
+  });
+  return equivalents.find(({ path }) => path !== undefined) ?? equivalents.at(0);
 }
 
 /** The type of the property at a path such as `routes[].host`, if an interface has it. */

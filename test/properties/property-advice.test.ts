@@ -28,7 +28,6 @@ describe("a name from the AWS CDK", () => {
     ["MesosClusterProps", "vpc", "network?"],
     ["MesosClusterProps", "defaultCapacity", "agents.size?"],
     ["MesosClusterProps", "instanceType", "agents.instanceType?"],
-    ["MesosClusterProps", "tags", "machineDefaults.tags?"],
     ["MesosClusterProps", "domainName", "traefik.publicHttps.domainName?"],
   ])("in %s, %s leads to %s", (type, name, advice) => {
     expect(check(type, { [name]: 1 })).toThrow(`${name} does not exist and has no effect; did you mean ${advice}`);
@@ -36,6 +35,15 @@ describe("a name from the AWS CDK", () => {
 
   test("leads to a different construct if no property corresponds to it", () => {
     expect(check("NodeGroupProps", { userData: "" })).toThrow("with a MachineContent");
+  });
+
+  test.each([
+    [{ tags: {} }, "set defaultTags of the AwsProvider for all resources"],
+    [{ masters: { size: 5 } }, "set it in `nodes`"],
+    [{ zooKeeper: { instanceType: "m6i.large" } }, "set it in `nodes`"],
+    [{ machineDefaults: { instanceType: "m6i.large" } }, "set it for each group of machines"],
+  ])("in a MesosCluster, %j leads to the right place", (props, advice) => {
+    expect(check("MesosClusterProps", { name: "prod", ...props })).toThrow(advice);
   });
 
   test("is one error if it stands for a required property", () => {
