@@ -24,7 +24,10 @@ export interface TaskJson {
   readonly user?: string;
   readonly state: string;
   readonly statuses?: readonly TaskStatus[];
-  readonly container?: { readonly type: string };
+  readonly container?: {
+    readonly type: string;
+    readonly docker?: { readonly parameters?: ReadonlyArray<{ readonly key: string; readonly value: string }> };
+  };
   readonly resources?: ReadonlyArray<{ readonly name: string; readonly scalar?: { readonly value: number } }>;
   /** An unlimited amount is the string "Infinity". */
   readonly limits?: { readonly mem?: { readonly value: number | string } };
@@ -184,6 +187,13 @@ export class Task {
 
   public get container(): NonNullable<TaskStatus["container_status"]> {
     return this.status.container_status ?? {};
+  }
+
+  /** An option of its logging driver. Docker uses the last value. */
+  public logOption(name: string): string | undefined {
+    const parameters = this.json.container?.docker?.parameters ?? [];
+    const options = parameters.filter(({ key, value }) => key === "log-opt" && value.startsWith(`${name}=`));
+    return options.at(-1)?.value.slice(name.length + 1);
   }
 
   /** In MiB. A task can have memory from several reservations. */

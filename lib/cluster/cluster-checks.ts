@@ -11,7 +11,7 @@ import { MesosClusterProps } from "./mesos-cluster-props";
 export function checkClusterProps(cluster: Construct, given: MesosClusterProps): MesosClusterProps {
   const props = checkProperties(cluster, "MesosClusterProps", given);
   const { path } = cluster.node;
-  const { name, network, cidrBlock, availabilityZones, egressZones, alarmActions, metrics } = props;
+  const { name, network, cidrBlock, availabilityZones, egressZones, alarmActions, metrics, taskLogs, masters } = props;
 
   checkValue(path, { name }, CLUSTER_NAME);
   claimName(cluster, props);
@@ -19,6 +19,7 @@ export function checkClusterProps(cluster: Construct, given: MesosClusterProps):
   checkAtMostOne(path, { network, availabilityZones });
   checkAtMostOne(path, { network, egressZones });
   checkAtMostOne(path, { alarmActions, "metrics.alarms.alarmActions": metrics?.alarms?.alarmActions });
+  checkAtMostOne(path, { taskLogs, "masters.taskLogs": masters?.taskLogs });
   return props;
 }
 
@@ -47,6 +48,17 @@ export function checkPullHasImage(path: string, options: { readonly image?: stri
       what: "forcePullImage requires image",
       got: options.forcePullImage,
       fix: "remove it, or move it beside the image in `docker`",
+    });
+  }
+}
+
+/** An unset variable of a pipeline leaves such a name, which no agent can pull. */
+export function checkImageTag(path: string, image: string | undefined): void {
+  if (image !== undefined && /[:@]$/.test(image)) {
+    throw new ConfigurationError(path, {
+      what: "image must not have an empty tag or digest",
+      got: image,
+      fix: "add the tag, as in shop:1.4, or set the variable that supplies it",
     });
   }
 }

@@ -1,5 +1,5 @@
 import { MarathonServiceOptions } from "../marathon";
-import { MesosAgentPoolOptions, MesosMastersOptions } from "../mesos";
+import { MesosAgentPoolOptions, MesosMastersOptions, TaskLogsOptions } from "../mesos";
 import { MetronomeServiceOptions } from "../metronome";
 import { MesosMetricsOptions, MetricsDestination } from "../monitoring";
 import { IClusterNetwork } from "../network";
@@ -43,6 +43,14 @@ export interface MesosClusterProps {
    * @default false
    */
   readonly trial?: boolean;
+
+  /**
+   * Sends the output of applications and jobs in the Docker engine to CloudWatch Logs, with a log group for each. `{}` keeps it for 30 days.
+   * Setting it restarts these applications, but no agent. Synthesis warns about tasks without Docker. Terraform never deletes the groups.
+   *
+   * @default - the output exists only on its agent, and is lost with it
+   */
+  readonly taskLogs?: TaskLogsOptions;
 
   /**
    * Your own network, such as `ClusterNetwork.fromAttributes()`. List the clients of private routes in `traefik.clientCidrs`.

@@ -177,11 +177,13 @@ export class MesosCluster extends Construct {
   }
 
   private createMasters(): MesosMasters {
-    const { name, masters: options } = this.props;
+    const { name, taskLogs, masters: options } = this.props;
+    const logs = taskLogs ?? options?.taskLogs;
     return new MesosMasters(this, "Masters", {
       cluster: name,
       security: ClusterSecurity.closed({ parameters: `/mesos/${name}` }),
       ...options,
+      taskLogs: logs && { logGroupPrefix: `/mesos/${name}`, ...logs },
       agentDefaults: {
         instanceType: this.size.instanceType,
         zoneAware: true,

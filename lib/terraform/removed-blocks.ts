@@ -34,6 +34,12 @@ export function removedBlocks(scope: IConstruct, addresses: readonly string[]): 
   return chosen === undefined ? { removed } : { removed, terraform: { required_version: `>= 1.${FIRST_MINOR}` } };
 }
 
+/** Whether `import` blocks can have `for_each`, which came in the same versions. An unknown program counts as a current one. */
+export function acceptsConditionalImports(scope: IConstruct): boolean {
+  const program = chosenProgram(scope) ?? programOf(installedCommand());
+  return program === undefined || acceptsBlocks(program);
+}
+
 function acceptsBlocks(program: Program | undefined): program is Program {
   return program !== undefined && program.minor >= FIRST_MINOR;
 }
@@ -60,12 +66,20 @@ function chosenProgram({ node }: IConstruct): Program | undefined {
 /** The output of `version` for each command. */
 const versions = new Map<string, string>();
 
-function installedProgram(stack: TerraformStack): Program | undefined {
-  const command = process.env.TERRAFORM_BINARY_NAME ?? "terraform";
+function installedCommand(): string {
+  return process.env.TERRAFORM_BINARY_NAME ?? "terraform";
+}
+
+function programOf(command: string): Program | undefined {
   const ask = () => spawnSync(command, ["version"], { encoding: "utf8", env: { ...process.env, CHECKPOINT_DISABLE: "1" } });
   const output = versions.get(command) ?? ask().stdout ?? "";
   versions.set(command, output);
-  const program = parse(output);
+  return parse(output);
+}
+
+function installedProgram(stack: TerraformStack): Program | undefined {
+  const command = installedCommand();
+  const program = programOf(command);
   report(stack, command, program);
   return program;
 }

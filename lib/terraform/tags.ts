@@ -20,7 +20,7 @@ interface Alphabet {
 
 const REFUSED = /[^\p{L}\p{Z}\p{N}_.:/=+@-]/u;
 
-/** IAM, the Parameter Store, load balancers, certificates, and S3. */
+/** IAM, the Parameter Store, load balancers, certificates, log groups, and S3. */
 const COMMON: Alphabet = { inKey: REFUSED, inValue: REFUSED, allowed: "only letters, digits, spaces, and _.:/=+-@" };
 
 /** The model has `+-=`, which is a range. */
@@ -28,6 +28,7 @@ const LIFECYCLE_MANAGER: Alphabet = { inKey: /[^a-zA-Z+-=_]/u, allowed: "a key o
 
 const ALPHABETS: Readonly<Partial<Record<string, Alphabet>>> = {
   aws_acm_certificate: COMMON,
+  aws_cloudwatch_log_group: COMMON,
   aws_dlm_lifecycle_policy: LIFECYCLE_MANAGER,
   aws_iam_instance_profile: COMMON,
   aws_iam_role: COMMON,

@@ -33,6 +33,12 @@ export function closedPlatform(stack: TerraformStack): void {
   addMetronome(stack);
 }
 
+/** The closed platform with `taskLogs`. */
+export function loggingPlatform(stack: TerraformStack): void {
+  const security = ClusterSecurity.closed({ parameters: "/c" });
+  withWorkers({}, { masters: { security, taskLogs: { logGroupPrefix: "/mesos/prod" } } })(stack);
+}
+
 /** The closed platform with a Jenkins that has the password and the certificate of `addJenkins()`. */
 export function closedJenkins(stack: TerraformStack): void {
   closedPlatform(stack);

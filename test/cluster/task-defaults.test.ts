@@ -115,3 +115,9 @@ describe("a release", () => {
     expect([seconds, maxSeconds]).toEqual([120, undefined]);
   });
 });
+
+test("refuses an image with an empty tag", () => {
+  const { cluster } = newCluster();
+  expect(() => cluster.addApplication("Shop", { image: "shop:" })).toThrow("image must not have an empty tag");
+  expect(() => cluster.addJob("Report", { image: "report@", cmd: "report" })).toThrow("image must not have an empty tag");
+});

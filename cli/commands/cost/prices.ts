@@ -43,6 +43,7 @@ export const FREE_TYPES = new RegExp(
 /** Plain names for billed types that the library creates. */
 export const TYPE_NAMES: Readonly<Record<string, string | undefined>> = {
   aws_cloudwatch_dashboard: "CloudWatch dashboard, and its metrics",
+  aws_cloudwatch_log_group: "CloudWatch log group, for its data",
   aws_cloudwatch_metric_alarm: "CloudWatch alarm, and its metrics",
   aws_dlm_lifecycle_policy: "backup schedule, for its snapshots",
   aws_eip: PUBLIC_IP,

@@ -62,23 +62,29 @@ function mainText({ name, region, trial = false }: Choices): string {
   return `import { readFileSync } from "node:fs";
 import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { App, TerraformStack } from "cdktf";
-import { MesosCluster } from "mesos-constructs";
+import { Duration, MesosCluster, Warnings } from "mesos-constructs";
 
 const app = new App();
 export const stack = new TerraformStack(app, "${name}");
 new AwsProvider(stack, "aws", { region: "${region}" });
 
 // A trial costs about ${MONTHLY_DOLLARS.trial} US dollars a month, and the production size about ${MONTHLY_DOLLARS.production}. See: npm run cost
-const cluster = new MesosCluster(stack, "Cluster", { name: "${name}", trial: ${trial} });
+const cluster = new MesosCluster(stack, "Cluster", {
+  name: "${name}",
+  trial: ${trial},
+  taskLogs: { retention: Duration.days(30) },
+});
 
 // To run a container, replace cmd and env with image and port.
-cluster.addApplication("Hello", {
+const hello = cluster.addApplication("Hello", {
   cmd: 'exec python3 -c "$PROGRAM"',
   env: { PROGRAM: readFileSync(\`\${__dirname}/hello.py\`, "utf8") },
   instances: 2,
   cpus: 0.1,
   healthCheckPath: "/",
 });
+// Only containers send their output to CloudWatch Logs.
+Warnings.of(hello).acknowledge("task-logs-not-sent");
 
 app.synth();
 `;

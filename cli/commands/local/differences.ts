@@ -14,11 +14,12 @@ const BY_RESOURCE = {
   aws_autoscaling_schedule: "Schedules never run. A pool keeps the limits of the time at which it was deployed.",
   aws_cloudwatch_metric_alarm: "Alarms never fire.",
   aws_dlm_lifecycle_policy: "Scheduled backups never run. Other snapshots work.",
+  aws_ecr_repository: "ECR has only the images in the folder ecr of --packages.",
 };
 
 /** The services of AWS whose resources have an effect here, or are covered above. */
 const IMITATED =
-  /^aws_(acm|autoscaling|cloudwatch|default|dlm|ebs|eip|iam|instance|internet|key|kms|launch|lb|nat|network|placement|route|route53|s3|secretsmanager|security|sns|sqs|ssm|subnet|volume|vpc)(_|$)/;
+  /^aws_(acm|autoscaling|cloudwatch|default|dlm|ebs|ecr|eip|iam|instance|internet|key|kms|launch|lb|nat|network|placement|route|route53|s3|secretsmanager|security|sns|sqs|ssm|subnet|volume|vpc)(_|$)/;
 
 function usesInstanceStore({ services }: OperationsManifest): boolean {
   return services.some((service) => service.kind === "agents" && service.hasInstanceStore === true);
@@ -55,7 +56,7 @@ export function differencesOf(stacks: readonly Stack[], needs: Needs, image?: st
   };
   return [
     "Machines share this computer's processors, memory, and kernel, with its parameters.",
-    "IAM policies and routes are not enforced. Only HTTP's GET and HEAD leave the network.",
+    "Routes and IAM policies are not enforced, except for the trust policies of roles. Only HTTP's GET and HEAD leave the network.",
     ...Object.entries(BY_RESOURCE).flatMap(([type, text]) => (types.includes(type) ? text : [])),
     ...Object.entries(lists).flatMap(([text, items]) => (items.length === 0 ? [] : `${text} ${shortList([...new Set(items)])}.`)),
   ];

@@ -2,6 +2,7 @@ import { join } from "node:path";
 import type { ManifestLocal } from "../../../lib/contracts/manifests/nodes";
 import { LOCAL_CONTEXT } from "../../../lib/core/command";
 import { escapeRegExp } from "../../../lib/core/regular-expressions";
+import { isKeptLogGroup } from "../../../lib/contracts/stack/task-logs";
 import { Failure } from "../../failure";
 import { CROSS_STACK, StackJson } from "../../stacks/stacks";
 
@@ -11,6 +12,7 @@ export type Block = Record<string, unknown>;
 export interface Configuration extends Omit<StackJson, "data" | "resource" | "provider"> {
   "//"?: Block;
   terraform?: { readonly required_providers?: Block };
+  import?: Block | Block[];
   provider?: Record<string, Block[]>;
   data?: Record<string, Record<string, Block>>;
   resource?: Record<string, Record<string, Block>>;
@@ -70,8 +72,14 @@ export function redirected(stack: string, original: Configuration, to: Destinati
     required_providers: only(json.terraform?.required_providers ?? {}, PROVIDERS),
     backend: { local: stateOf(stack) },
   };
-  // The resources of an import do not exist here, so Terraform creates them.
-  const result = { "//": { emulator: to.name, ...comment }, ...json, terraform, import: undefined };
+  // The resources of an import do not exist here, so Terraform creates them. Kept log groups are imported only if they exist.
+  const imports = [json.import ?? []].flat().filter((block) => isKeptLogGroup(String(block.to)));
+  const result = {
+    "//": { emulator: to.name, ...comment },
+    ...json,
+    terraform,
+    import: imports.length > 0 ? imports : undefined,
+  };
   const needed = outside.find((address) => refersTo(result, address));
   if (needed !== undefined) {
     throw new Failure(`${stack} needs ${needed}, which is outside the emulated AWS`, `use a literal value ${IF_LOCAL}`);

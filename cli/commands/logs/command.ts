@@ -1,10 +1,13 @@
 import { Command, InvalidArgumentError, Option } from "commander";
+import { Cluster } from "../../cluster/cluster";
 import { Failure } from "../../failure";
 import { chosenCluster, ClusterOptions, SESSION_NEEDS, STACK_OPTION } from "../../tasks/cluster-option";
 import { Mesos } from "../../tasks/mesos";
 import { Relays } from "../../tasks/relays";
+import { checkId } from "../../tasks/task";
 import { printError } from "../../terminal/output";
 import { onWriteError } from "../../terminal/streams";
+import { printLogGroup } from "./kept-output";
 import { isService, printServiceLogs, ServiceLogOptions } from "./service-logs";
 import { followLogs, printLogs, TaskLogOptions } from "./task-logs";
 
@@ -16,7 +19,7 @@ export function logsCommand(): Command {
     .description(
       "Prints the standard output and the standard error of all running tasks, each line with its task. If none runs, it takes the task that " +
         "ended last. For a service, each line has its machine. In a terminal, control characters appear as text. " +
-        "Exits with 1 if output can be missing. " +
+        "Exits with 1 if output can be missing, and with taskLogs says how to read it in CloudWatch Logs. " +
         SESSION_NEEDS,
     )
     .argument("<name>", "an application or a pod such as /web, a job such as nightly, or a service such as mesos-master")
@@ -50,7 +53,7 @@ function lineCount(text: string): number {
 }
 
 async function logs(name: string, options: LogsOptions): Promise<void> {
-  const { follow, machine } = options;
+  const { machine } = options;
   const cluster = await chosenCluster(options);
   const ofService = isService(cluster, name);
   const forTasks = (["raw", "task"] as const).find((option) => options[option] !== undefined);
@@ -68,8 +71,19 @@ async function logs(name: string, options: LogsOptions): Promise<void> {
     }
     process.exit();
   });
-  const printTasks = follow ? followLogs : printLogs;
   await Relays.during((relays) =>
-    ofService ? printServiceLogs(cluster, relays, name, options) : printTasks(new Mesos(cluster, relays), name, options),
+    ofService ? printServiceLogs(cluster, relays, name, options) : printTaskLogs(cluster, relays, name, options),
   );
+}
+
+async function printTaskLogs(cluster: Cluster, relays: Relays, id: string, options: LogsOptions): Promise<void> {
+  const mesos = new Mesos(cluster, relays);
+  const printTasks = options.follow ? followLogs : printLogs;
+  checkId(id);
+  try {
+    await printTasks(mesos, id, options);
+  } catch (error) {
+    printLogGroup(cluster, id);
+    throw error;
+  }
 }

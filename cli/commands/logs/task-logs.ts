@@ -7,6 +7,7 @@ import { TaskOutput } from "../../tasks/task-output";
 import { shortList } from "../../terminal/formats";
 import { printError, Stream } from "../../terminal/output";
 import { labeledSink, Sink, sinkFor } from "../../terminal/streams";
+import { printKeptOutput } from "./kept-output";
 
 /** Requests share one connection, so they mostly wait. */
 const CONCURRENT_TASKS = 16;
@@ -100,19 +101,23 @@ async function printTasks(mesos: Mesos, tasks: readonly Task[], { tail, raw }: T
     const output = new TaskOutput(mesos, task, sinkOf, { tail, hidesExecutor: !raw });
     const exists = await errors.catchAndPrintOnce(`the output of ${task.name}`, () => output.read(true));
     output.flush();
-    if (exists === undefined || output.hasGaps || task.isLost || (!exists && task.hasEnded)) {
+    const isIncomplete = exists === undefined || output.hasGaps || task.isLost || (!exists && task.hasEnded);
+    if (isIncomplete) {
       process.exitCode = 1;
     }
-    return { task, waiting, exists };
+    return { task, waiting, exists, isIncomplete };
   };
   for (let start = 0; start < tasks.length; start += size) {
-    for (const { task, waiting, exists } of await Promise.all(tasks.slice(start, start + size).map(read))) {
+    for (const { task, waiting, exists, isIncomplete } of await Promise.all(tasks.slice(start, start + size).map(read))) {
       waiting.forEach((write) => write());
       if (exists === false) {
         printError(`${task.name} ${whyNoOutput(task)}`);
       }
       if (!task.isRunning) {
         printError(task.ending);
+      }
+      if (isIncomplete) {
+        printKeptOutput(task);
       }
     }
   }
@@ -157,6 +162,9 @@ export async function followLogs(mesos: Mesos, id: string, options: TaskLogOptio
       output.flush();
       printError(task.ending);
       reported.set(task.id, task.state);
+      if (task.isLost || output.hasGaps || exists !== true) {
+        printKeptOutput(task);
+      }
     }
   };
 

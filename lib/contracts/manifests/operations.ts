@@ -69,6 +69,8 @@ export interface MastersManifest {
   readonly masters?: undefined;
   /** Construct path of the nodes of their ZooKeeper, which has the lock of commands. Undefined for an imported ensemble. */
   readonly zooKeeper?: string;
+  /** Only with `taskLogs`. */
+  readonly logGroupPrefix?: string;
 }
 
 export interface AgentsManifest {

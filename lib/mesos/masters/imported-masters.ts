@@ -12,6 +12,8 @@ import { MesosAuthentication } from "../security/mesos-authentication";
 import { MesosTls } from "../security/mesos-tls";
 import { resolveSecurity, SecurityModel } from "../security/security-model";
 import { ZkAuthentication } from "../security/zk-authentication";
+import { TaskLogGroups } from "./task-log-groups";
+import { TaskLogsOptions } from "./task-logs-options";
 
 /** Attributes of imported masters. */
 export interface MesosMastersAttributes extends ConnectionsAttributes {
@@ -74,6 +76,13 @@ export interface MesosMastersAttributes extends ConnectionsAttributes {
    * @default - tasks run as root
    */
   readonly taskUser?: string;
+
+  /**
+   * `taskLogs` of the masters, with their `logGroupPrefix`. Applications and jobs of this app get log groups, and its agents can write to them.
+   *
+   * @default - the applications and jobs of this app send no output, and its agents cannot send that of others
+   */
+  readonly taskLogs?: TaskLogsOptions;
 }
 
 export class ImportedMasters extends Construct implements IMesosMasters {
@@ -84,6 +93,7 @@ export class ImportedMasters extends Construct implements IMesosMasters {
   public readonly connections: Connections;
   public readonly _pools = new AgentPoolRegistry();
   public readonly _security: SecurityModel;
+  public readonly _taskLogs?: TaskLogGroups;
 
   public constructor(scope: Construct, id: string, attributes: MesosMastersAttributes) {
     super(scope, id);
@@ -96,5 +106,6 @@ export class ImportedMasters extends Construct implements IMesosMasters {
     this.port = checkPort(path, "port", attributes.port ?? 5050);
     this.network = attributes.network ?? attributes.zooKeeper.network;
     this.connections = Connections._imported(this, attributes);
+    this._taskLogs = attributes.taskLogs && new TaskLogGroups(this, attributes.taskLogs);
   }
 }

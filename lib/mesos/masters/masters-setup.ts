@@ -108,7 +108,11 @@ export function installMasters(masters: MesosMasters, model: MesosMasterModel, p
     volumes: [{ name: "mesos-master", props: props.workDirVolume ?? {}, defaultSize: Size.gibibytes(10) }],
     connectsTo: [props.zooKeeper._nodes],
   });
-  nodes._machines.services.push({ kind: "masters", zooKeeper: props.zooKeeper._nodes?._machines.manifestPath });
+  nodes._machines.services.push({
+    kind: "masters",
+    zooKeeper: props.zooKeeper._nodes?._machines.manifestPath,
+    logGroupPrefix: masters._taskLogs?.prefix,
+  });
 
   followCredentialsAndAcls(masters);
   return new ReadinessProbe(masters, component);

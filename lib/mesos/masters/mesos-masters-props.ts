@@ -8,6 +8,7 @@ import { MesosMasterFlags } from "../flags/master-flags";
 import { MesosAuthentication } from "../security/mesos-authentication";
 import { MesosTls } from "../security/mesos-tls";
 import { ZkAuthentication } from "../security/zk-authentication";
+import { TaskLogsOptions } from "./task-logs-options";
 
 /** Properties of `MesosMasters`. */
 export interface MesosMastersProps extends MesosMastersOptions, OwnMachinesProps {
@@ -94,6 +95,14 @@ export interface MesosMastersOptions extends MesosDaemonProps {
    * @default - tasks run as root, and can read all secrets of their agent
    */
   readonly taskUser?: string;
+
+  /**
+   * Sends the output of applications and jobs in the Docker engine to CloudWatch Logs, with a log group for each. `{}` keeps it for 30 days.
+   * Setting it restarts these applications, but no agent. Synthesis warns about tasks without Docker. Terraform never deletes the groups.
+   *
+   * @default - the output exists only on its agent, and is lost with it
+   */
+  readonly taskLogs?: TaskLogsOptions;
 
   /**
    * Defaults of all agent pools of these masters, wherever this app defines them.

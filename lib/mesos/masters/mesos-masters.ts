@@ -26,6 +26,7 @@ import {
 } from "./masters-setup";
 import { warnAboutMasters, warnAboutSettings } from "./masters-warnings";
 import { MesosMastersProps } from "./mesos-masters-props";
+import { TaskLogGroups } from "./task-log-groups";
 
 /**
  * Masters of a Mesos cluster. Their number determines the quorum.
@@ -89,6 +90,9 @@ export class MesosMasters extends Construct implements IMesosMasters {
   /** @internal */
   public readonly _api: MasterEndpoint;
 
+  /** @internal */
+  public readonly _taskLogs?: TaskLogGroups;
+
   public constructor(scope: Construct, id: string, props: MesosMastersProps) {
     super(scope, id);
     props = withFiles(this, "master", checkProperties(this, "MesosMastersProps", props, checkMasterSettings));
@@ -110,6 +114,9 @@ export class MesosMasters extends Construct implements IMesosMasters {
 
     this.connections = createSecurityGroup(this, this.nodes, "Mesos masters", props.securityGroupId);
     openPorts(this, model, props);
+
+    // A permission for each pool, and a log group for each application or job, when these are created.
+    this._taskLogs = props.taskLogs && new TaskLogGroups(this, props.taskLogs, props.cluster);
 
     // User data, a data volume for each master, and a guard for the quorum. Steps on the machines exist only with `access`.
     const readiness = installMasters(this, model, props);

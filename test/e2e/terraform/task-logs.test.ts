@@ -1,0 +1,36 @@
+import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { Construct } from "constructs";
+import { KeptLogGroup } from "../../../lib/nodes/aws/kept-log-group";
+import { newStack } from "../../support/cluster";
+import { describeWithAws } from "../../support/embedded-aws";
+import { Terraform } from "../../support/terraform";
+
+describeWithAws("a log group of tasks", (aws) => {
+  const folder = mkdtempSync(join(tmpdir(), "task-logs-"));
+  afterAll(() => rmSync(folder, { recursive: true }));
+
+  test("survives a renamed construct and a destroy, and returns to the state", async () => {
+    const terraform = new Terraform(folder, aws());
+    function declare(names: Record<string, string>): void {
+      const stack = newStack();
+      for (const [id, name] of Object.entries(names)) {
+        new KeptLogGroup(new Construct(stack, id), { name, retentionInDays: 7, tags: { team: "a" } });
+      }
+      terraform.write(stack);
+    }
+
+    declare({ Old: "/shop-2" });
+    expect(await terraform.apply()).toContain("Resources: 1 added");
+
+    declare({ Renamed: "/shop-2", Similar: "/shop" });
+    expect(await terraform.apply()).toContain("1 imported, 1 added");
+    expect(await terraform.plannedChanges()).toEqual([]);
+
+    // The second destroy finds groups that it could import, and must not delete them.
+    await terraform.run("destroy", "-auto-approve");
+    await terraform.run("destroy", "-auto-approve");
+    expect(await terraform.apply()).toContain("2 imported, 0 added");
+  });
+});
