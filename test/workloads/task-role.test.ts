@@ -104,7 +104,7 @@ describe("refuses a role", () => {
       "an old system",
       withPool({
         operatingSystem: mesos.OperatingSystem.CENTOS_7,
-        packages: mesos.MesosPackages.mesosphere(),
+        packages: mesos.MesosPackages.mesosphere({ version: "1.9.0" }),
         image: mesos.MachineImage.ami("ami-0123456789abcdef0"),
         docker: mesos.DockerEngine.distribution(),
       }),
