@@ -126,10 +126,15 @@ def access_key_ends_with_its_account(_: Callable[..., str], self: responses.Base
     return self.get_access_key()[-12:]
 
 
+session_numbers = itertools.count()
+
+
 @repair(AssumedRole, "__init__")
 def key_of_a_role_ends_with_its_account(init: Callable[..., None], self: AssumedRole, *args: Any, **kwargs: Any) -> None:
+    """The start of moto's keys is the same for all sessions of an account, so four digits in base 32 keep them apart."""
     init(self, *args, **kwargs)
-    self.access_key_id = self.access_key_id[:-12] + self.account_id
+    number = base64.b32encode(next(session_numbers).to_bytes(5, "big")).decode()[-4:]
+    self.access_key_id = f"ASIA{number}{self.account_id}"
 
 
 @repair(Route53, "create_hosted_zone")

@@ -11,7 +11,12 @@ def is_like(value: str, pattern: str) -> bool:
     return fnmatchcase(value, pattern.replace("[", "[[]"))
 
 
-OPERATORS: dict[str, Callable[[str, str], bool]] = {"StringEquals": str.__eq__, "StringLike": is_like, "ArnEquals": is_like, "ArnLike": is_like}
+OPERATORS: dict[str, Callable[[str, str], bool]] = {
+    "StringEquals": str.__eq__,
+    "StringLike": is_like,
+    "ArnEquals": is_like,
+    "ArnLike": is_like,
+}
 
 
 def allows(policy: Json, caller: str, parameters: dict[str, str]) -> bool:

@@ -22,12 +22,13 @@ import requests
 import throwaway
 from botocore.config import Config
 from botocore.exceptions import ClientError, ReadTimeoutError
+from moto.ec2.models import ec2_backends
 from project import ACCESS_KEY, ACCOUNT
 from werkzeug.serving import make_server
 
 FOLDER = Path(sys.argv[1])
 MACHINE_KEYS = {"AccessKeyId": ACCESS_KEY, "SecretAccessKey": "-", "SessionToken": "-"}
-INSTANCE = SimpleNamespace(id="i-1", iam_instance_profile={"Arn": f"arn:aws:iam::{ACCOUNT}:instance-profile/pool"})
+MACHINE = SimpleNamespace(instance=None)
 
 
 def start_gateway() -> dict[str, str]:
@@ -35,7 +36,7 @@ def start_gateway() -> dict[str, str]:
         setattr(throwaway, name, FOLDER / name)
     throwaway.create()
     registry.LAYOUT = FOLDER
-    fleet.find = lambda _: SimpleNamespace(instance=INSTANCE)
+    fleet.find = lambda _: MACHINE
     # No request may leave this process.
     del gateway.downloads.ask_server
 
@@ -86,6 +87,28 @@ def create_roles() -> None:
     iam.add_role_to_instance_profile(InstanceProfileName="pool", RoleName="pool")
 
 
+def launch_instance() -> Any:
+    """An instance of an Auto Scaling group, whose profile is only in its template."""
+    ec2 = ec2_backends[ACCOUNT]["eu-west-1"]
+    data = {
+        "ImageId": next(iter(ec2.amis)),
+        "UserData": "IyEK",
+        "IamInstanceProfile": {"Name": "pool"},
+        "NetworkInterfaces": [{"Groups": [ec2.describe_security_groups()[0].id]}],
+        "BlockDeviceMappings": [{"DeviceName": "/dev/sda1", "Ebs": {"VolumeSize": 20}}],
+    }
+    template = client("ec2").create_launch_template(LaunchTemplateName="pool", LaunchTemplateData=data)["LaunchTemplate"]
+    version = {"LaunchTemplateId": template["LaunchTemplateId"], "Version": "1"}
+    client("autoscaling").create_auto_scaling_group(
+        AutoScalingGroupName="pool",
+        MinSize=1,
+        MaxSize=1,
+        VPCZoneIdentifier=ec2.describe_subnets()[0].id,
+        MixedInstancesPolicy={"LaunchTemplate": {"LaunchTemplateSpecification": version, "Overrides": [{"InstanceType": "t3.small"}]}},
+    )
+    return ec2.all_instances()[0]
+
+
 def arn_of(role: str) -> str:
     return f"arn:aws:iam::{ACCOUNT}:role/tasks/{role}"
 
@@ -123,6 +146,9 @@ def session() -> dict[str, str]:
 def expiry() -> list[str]:
     conditions.replace(seconds=0)
     keys = assume()
+    # A later session must not revive this one.
+    conditions.replace()
+    assume()
     calls = [client("sts", keys).get_caller_identity, client("s3", keys).list_buckets, client("logs", keys).describe_log_groups]
     return [outcome(call) for call in calls]
 
@@ -144,6 +170,7 @@ def pulls() -> list[object]:
 
 
 create_roles()
+MACHINE.instance = launch_instance()
 result = {
     "refusals": refusals(),
     "session": session(),
