@@ -22,6 +22,8 @@ const VALUES: ReadonlyArray<readonly [RegExp, string]> = [
   [/region\S*\.id$/, "eu-west-1"],
   [/\.target_key_arn$/, KEY],
   [/^aws_dlm_lifecycle_policy\..*\.id$/, SNAPSHOT_POLICY],
+  [/\(aws_s3_bucket\.\w+\.arn\)/, "arn:aws:s3:::pictures"],
+  [/\.master_user_secret\b/, arn("secretsmanager", "secret:orders-a1B2c3")],
   [/\.zone_id$/, "Z1"],
   [/\.bucket$/, "archives"],
   [/^(aws_vpc\.|.*Network\/).*\.id$/, "vpc-1"],

@@ -83,7 +83,7 @@ function withOtherSources(): TerraformStack {
 
 /** Calls that no file of a machine names, by stack and role. */
 const FURTHER: Record<string, Record<string, Call[]>> = {
-  database: { "Cluster/Nodes": [parameter("/database/password")] },
+  database: { "Cluster/Nodes": [parameter("/database/password")], "Cluster/Agents/Nodes": pull("shop") },
   applications: { "Cluster/Nodes": [parameter("/apps/web/password")] },
   company: { "Cluster/Agents/Nodes": pull("platform/web") },
   "other sources": { "Agents/Nodes": [decrypt("ssm"), decrypt("secretsmanager")] },
@@ -150,6 +150,16 @@ test("these stacks have every kind of call", () => {
     ...["cloudwatch:PutMetricData", "ecr:BatchGetImage", "ecr:GetAuthorizationToken", "ecr:GetDownloadUrlForLayer"],
     ...["kms:Decrypt", "s3:GetObject", "secretsmanager:GetSecretValue", "ssm:GetParameter"],
   ]);
+});
+
+test("only the shop of the example database reads its pictures and its login", async () => {
+  const roles = rolesOf(STACKS.database());
+  const calls: Call[] = [
+    ["s3:GetObject", "arn:aws:s3:::pictures/hat.png"],
+    ["secretsmanager:GetSecretValue", arn("secretsmanager", "secret:orders-a1B2c3")],
+  ];
+  expect(await wrongDecisions(roles.get("Cluster/Shop/TaskRole") ?? [], { allowed: calls, denied: NEVER })).toEqual([]);
+  expect(await wrongDecisions(roles.get("Cluster/Agents/Nodes") ?? [], { allowed: pull("shop"), denied: calls })).toEqual([]);
 });
 
 test("the role of a build writes only its archive and its log", async () => {

@@ -267,8 +267,8 @@ describeWithAws("the example", (aws) => {
       const unknown = all.flatMap(({ plan }) =>
         unknownPoliciesOf(plan).filter((address) => !isOfGroup(plan, address) && !isOfBucket(plan, address)),
       );
-      // One policy of a backup has the ID of the snapshot policy. test/iam evaluates it.
-      expect(unknown.filter((address) => !address.includes("_Backup_own-snapshots_"))).toEqual([]);
+      // One policy of a backup has the ID of the snapshot policy, and those of a task role have new ARNs. test/iam evaluates them.
+      expect(unknown.filter((address) => !/_Backup_own-snapshots_|_TaskRole_/.test(address))).toEqual([]);
       const own = all.flatMap(({ name, plan }) =>
         policiesOf(plan).map(({ at, document }) => ({ at: `${name}: ${at}`, document })),
       );
