@@ -1,4 +1,4 @@
-import { TerraformStack, Testing } from "cdktf";
+import { TerraformStack, TerraformVariable, Testing } from "cdktf";
 import { redirected } from "../../cli/commands/local/redirect";
 import {
   DockerEngine,
@@ -70,6 +70,7 @@ test("warns about each task and pool that it cannot serve, but not about a chose
   const { stack, cluster } = newCluster({ taskLogs: {}, metrics: { alarms: { expectedAgents: 3 } } });
   cluster.addApplication("Plain", { cmd: "serve" });
   cluster.addApplication("Rotated", withParameter("log-opt", "max-size=1g"));
+  cluster.addJob("Unnamed", { ...IMAGE, cmd: "run", id: new TerraformVariable(stack, "name", {}).stringValue });
   cluster.addApplication("Journal", withParameter("log-driver", "journald"));
   cluster.addApplication("Tagged", withParameter("log-opt", "tag=web"));
   MesosAgentPool.fromMesosAgentPoolAttributes(stack, "Other", {
@@ -81,6 +82,7 @@ test("warns about each task and pool that it cannot serve, but not about a chose
   expect(warningsWithId(stack, "task-logs-not-sent")).toEqual([
     expect.stringContaining("/plain, because it does not run in the Docker engine"),
     expect.stringMatching(/\/rotated, .*max-size/),
+    expect.stringContaining("use a literal id"),
   ]);
   expect(warningsWithId(stack, "task-logs-need-permission")).toEqual([expect.stringMatching(/test\/Other.* \/mesos\/prod\/\*/)]);
 });
@@ -92,13 +94,13 @@ test("works without a MesosCluster, and refuses a pool with an old system", () =
   const agents = { masters, size: 1, docker: DockerEngine.distribution() };
   new MesosAgentPool(stack, "Agents", agents);
   const marathon = new MarathonService(stack, "Marathon", { masters });
-  new MarathonGroup(stack, "Shop", { marathon, id: "/shop", applications: [{ id: "web", container: { docker: IMAGE } }] });
+  new MarathonGroup(stack, "Shop", { marathon, id: "/shop", applications: [{ id: "/shop/web", container: { docker: IMAGE } }] });
   expect(groupsOf(stack)).toMatchObject([{ name: "/mesos/test-Masters/applications/shop/web" }]);
 
   const old = {
     operatingSystem: OperatingSystem.CENTOS_7,
     image: MachineImage.ami("ami-1"),
-    packages: MesosPackages.mesosphere(),
+    packages: MesosPackages.mesosphere({ version: "1.11.0-2.0.1" }),
   };
   new MesosAgentPool(stack, "Old", { ...agents, ...old });
   expect(() => Synthesized.of(stack)).toThrow("but /shop/web can run on test/Old");

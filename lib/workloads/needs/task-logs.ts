@@ -49,6 +49,12 @@ export function sendLogs(needs: TaskNeeds): void {
 }
 
 function obstacleOf({ id, kind, dockerTask }: TaskNeeds): ErrorDetails | undefined {
+  if (isUnresolved(id)) {
+    return {
+      what: `taskLogs cannot name a log group for this ${kind}, because its id is known only after apply`,
+      fix: "use a literal id",
+    };
+  }
   const problem = `taskLogs cannot keep the output of the ${kind} ${id}`;
   if (dockerTask === undefined) {
     return {
