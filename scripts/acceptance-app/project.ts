@@ -35,7 +35,7 @@ export class Project {
     await shell.run(["npm", "init", "--yes"], { cwd: folder });
     const packages = [`./${name}-${version}.tgz`, `cdktn-cli@${devDependencies["cdktn-cli"]}`, "tsx"];
     await shell.run(["npm", "install", "--no-audit", "--no-fund", ...packages], { cwd: folder });
-    for (const file of readdirSync(join(__dirname, "platform")).filter((each) => /\.(ts|py)$/.test(each))) {
+    for (const file of readdirSync(join(__dirname, "platform")).filter((each) => /\.(ts|js|py)$/.test(each))) {
       const text = readFileSync(join(__dirname, "platform", file), "utf8");
       writeFileSync(join(folder, file), text.replace('"../../../lib"', `"${name}"`));
     }

@@ -51,6 +51,19 @@ test("deletes only the run's load balancers, target groups, and dashboards", asy
   expect([...deleted]).toEqual(["own-lb", "own-group", `${RUN}-a`]);
 });
 
+test("deletes only the run's repository and log groups", async () => {
+  const deleted = new Set<string>();
+  const remove = (input: object) => deleted.add(Object.values(input)[0]);
+  const names = [RUN, `${RUN}0`, "prod"];
+  await leftAfterCleanUp({
+    "ecr describe-repositories": { repositories: names.map((repositoryName) => ({ repositoryName })) },
+    "logs describe-log-groups": { logGroups: names.map((name) => ({ logGroupName: `/mesos/${name}/applications/shop` })) },
+    "ecr delete-repository": remove,
+    "logs delete-log-group": remove,
+  });
+  expect([...deleted]).toEqual([RUN, `/mesos/${RUN}/applications/shop`]);
+});
+
 test("lists what it could not delete, and what it could not list", async () => {
   const left = await leftAfterCleanUp({
     "ec2 describe-volumes": { Volumes: [{ VolumeId: "own", Tags: OWN_TAGS }] },

@@ -8,7 +8,7 @@ import { ACCOUNT, RUN } from "./fake-context";
 
 /** If the library creates a new type, teach it to scripts/acceptance-app/clean-up, unless it disappears with one of these. */
 const REMOVED_TYPES = `autoscaling_group autoscaling_policy autoscaling_schedule cloudwatch_event_rule cloudwatch_metric_alarm
-  cloudwatch_dashboard lb lb_listener lb_target_group lb_target_group_attachment
+  cloudwatch_dashboard cloudwatch_log_group lb lb_listener lb_target_group lb_target_group_attachment
   default_security_group dlm_lifecycle_policy ebs_volume eip iam_instance_profile iam_role iam_role_policy iam_role_policy_attachment
   instance internet_gateway launch_template nat_gateway network_interface route route53_record route53_zone route_table
   route_table_association s3_bucket s3_bucket_policy s3_bucket_public_access_block s3_object security_group ssm_parameter subnet
@@ -24,7 +24,7 @@ const place = {
 };
 const edits = { hasSpotPool: true, hasLoad: true, breaksWorkers: true, hasWeightedRecords: true, wakeTime: 0, hasFeatures: true };
 const synthesize = (chosen: names.Edits) => Testing.synth(new Platform(Testing.app(), { ...place, ...chosen }), true);
-const text = synthesize(edits);
+const text = synthesize({ ...edits, hasShop: true, hasEarlyPool: true, hasLaterPool: true });
 const { provider, resource } = JSON.parse(text);
 const first = JSON.parse(synthesize({}));
 
@@ -46,6 +46,7 @@ test.each([
   ["aws_iam_instance_profile", "name_prefix", iamMarkOf(RUN)],
   ["aws_cloudwatch_metric_alarm", "alarm_name", `^${RUN}`],
   ["aws_cloudwatch_dashboard", "dashboard_name", `^${RUN}-`],
+  ["aws_cloudwatch_log_group", "name", `^${names.logGroupsOf(RUN)}/applications/`],
   ["aws_cloudwatch_event_rule", "name_prefix", "^mesos-alarm-"],
   ["aws_ssm_parameter", "name", `^/mesos-constructs/[^/]+/${RUN}-`],
 ])("gives each %s the %s that the clean-up looks for", (type, argument, pattern) => {

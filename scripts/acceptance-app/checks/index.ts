@@ -4,6 +4,7 @@ import { Check } from "./check";
 import { dashboard, docker, moreFeatures } from "./features";
 import { loadBalancer } from "./load-balancer";
 import { dns, instanceData, weightedRecords } from "./names";
+import { laterPool, roleRenewal, taskNeeds, taskRoles } from "./needs";
 import { emptyPlan, job, logs, reboot, replacement, rollback, rollingUpdate, status, upgrade } from "./operations";
 import { morePools, poolRemoval, schedule, spotNotice, targetTracking } from "./pools";
 import { failedLaunch, hooks, protectedMachines, refreshOrder, renewal } from "./renewal";
@@ -30,6 +31,10 @@ export const CHECKS: readonly Check[] = [
   upgrade,
   replacement,
   restore,
+  // These come early, so that their containers can outlive their first credentials before role-renewal.
+  taskNeeds,
+  taskRoles,
+  laterPool,
   renewal,
   refreshOrder,
   protectedMachines,
@@ -50,5 +55,6 @@ export const CHECKS: readonly Check[] = [
   schedule,
   poolSizeMath,
   scheduledBackup,
+  roleRenewal,
   destruction,
 ];

@@ -64,7 +64,13 @@ export const deployment: Check = {
   cluster: "creates",
   async run(context) {
     // Until now, the program had all pools, for the sake of the cost, the secrets, and the quotas.
-    await context.project.deploy({ hasSpotPool: false, wakeTime: undefined, hasFeatures: false });
+    await context.project.deploy({
+      hasSpotPool: false,
+      wakeTime: undefined,
+      hasFeatures: false,
+      hasEarlyPool: false,
+      hasLaterPool: false,
+    });
     await waitForRelease(context, "first");
     return `${(await listMachines(context.account)).length} machines run, and the application answers through its route`;
   },
@@ -85,8 +91,8 @@ export const destruction: Check = {
     const unexpected = left.filter(({ kind, id, error }) => {
       // A restore keeps the old volumes, which are no longer attached.
       const isOldVolume = kind.name === "volume" && !volumes.some(({ VolumeId }) => VolumeId === id);
-      const isOfScript = /-(mirror|probe)$/.test(id) || kind.name === "experiment template";
-      return error !== undefined || !(isOldVolume || isOfScript || ["snapshot", "secret"].includes(kind.name));
+      const isOfScript = /-(mirror|probe)$/.test(id) || ["experiment template", "repository"].includes(kind.name);
+      return error !== undefined || !(isOldVolume || isOfScript || ["snapshot", "secret", "log group"].includes(kind.name));
     });
     const lines = unexpected.map(({ kind, id, error = "" }) => `${kind.name} ${id} ${error}`);
     ensure(unexpected.length === 0, "the destroy has left more than the manual says", lines.join("\n"));
@@ -94,6 +100,6 @@ export const destruction: Check = {
       left.some(({ kind }) => kind.name === "snapshot"),
       "the destroy has left no final snapshot with the run's tag",
     );
-    return "of the cluster, only snapshots, secrets, and the volumes from before a restore remain";
+    return "of the cluster, only snapshots, secrets, log groups, and the volumes from before a restore remain";
   },
 };

@@ -1,5 +1,6 @@
 import { chunksOf } from "../../../cli/collections";
 import { Account, Tags } from "../account";
+import { logGroupsOf } from "../platform/settings";
 import { Kind } from "./kind";
 
 /** The most resources whose tags one call can read. */
@@ -42,5 +43,26 @@ export const dashboard: Kind = {
   remove: (account, name) => account.call("cloudwatch delete-dashboards", { DashboardNames: [name] }),
 };
 
+/** Its name is the run's ID. Its images disappear with it. */
+const repository: Kind = {
+  name: "repository",
+  async find(account) {
+    const all = await account.list<{ repositoryName: string }>("ecr describe-repositories", "repositories");
+    return all.map(({ repositoryName }) => repositoryName).filter((name) => name === account.run);
+  },
+  remove: (account, repositoryName) => account.call("ecr delete-repository", { repositoryName, force: true }),
+};
+
+/** A destroy keeps the groups of `taskLogs`. They have the run's ID in their names. */
+const logGroup: Kind = {
+  name: "log group",
+  async find(account) {
+    const logGroupNamePrefix = `${logGroupsOf(account.run)}/`;
+    const all = await account.list<{ logGroupName: string }>("logs describe-log-groups", "logGroups", { logGroupNamePrefix });
+    return all.map(({ logGroupName }) => logGroupName).filter((name) => name.startsWith(logGroupNamePrefix));
+  },
+  remove: (account, logGroupName) => account.call("logs delete-log-group", { logGroupName }),
+};
+
 /** A load balancer holds its subnets and its security group, so these go before the network. */
-export const FEATURE_KINDS: readonly Kind[] = [loadBalancer, targetGroup, dashboard];
+export const FEATURE_KINDS: readonly Kind[] = [loadBalancer, targetGroup, dashboard, repository, logGroup];

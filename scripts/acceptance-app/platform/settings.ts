@@ -6,6 +6,8 @@ export const VOTERS = ["master-1", "master-2", "master-3"];
 export const FIXED_AGENTS = ["agents-0001", "agents-0002", "agents-0003"];
 export const TRAEFIKS = ["traefik-1", "traefik-2"];
 export const DOCKER_AGENT = "docker-0001";
+export const EARLY_AGENT = "early-0001";
+export const LATER_AGENT = "later-0001";
 export const CLIENT = "client-1";
 
 /** The size of the pool `workers`. It is also the maximum, so each renewal happens in a small and full group. */
@@ -21,7 +23,11 @@ export const BROKEN_RELEASE = "broken";
 export const hostnameOf = (run: string, machine: string): string => `${run}-${machine}`;
 export const domainOf = (run: string): string => `${run}.mesos.internal`;
 export const parametersOf = (run: string): string => `/mesos/${run}`;
-export const applicationUrlOf = (run: string): string => `http://web.${run}.apps.internal/`;
+export const logGroupsOf = (run: string): string => `/mesos/${run}`;
+export const applicationUrlOf = (run: string, name = "web"): string => `http://${name}.${run}.apps.internal/`;
+
+/** The script creates this repository itself, because the manual's permissions do not cover ECR. */
+export const repositoryUrlOf = ({ account, region, run }: Place): string => `${account}.dkr.ecr.${region}.amazonaws.com/${run}`;
 
 /** The reverse of `hostnameOf()`. */
 export const machineNameOf = (run: string, hostname: string): string => hostname.replace(`${run}-`, "");
@@ -60,6 +66,10 @@ export interface Edits {
   readonly wakeTime?: number;
   /** Whether the platform has a dashboard, and an agent with Docker on local disks. */
   readonly hasFeatures?: boolean;
+  /** Whether the platform has `taskLogs`, and the applications of shop.ts. They run only on the pools `early` and `later`. */
+  readonly hasShop?: boolean;
+  readonly hasEarlyPool?: boolean;
+  readonly hasLaterPool?: boolean;
 }
 
 /** The content of `settings.json`. */

@@ -4,7 +4,19 @@ import { AwsProvider } from "@cdktf/provider-aws/lib/provider";
 import { Aspects, TerraformResource, TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import * as mesos from "../../../lib";
-import { applicationUrlOf, BROKEN_RELEASE, domainOf, hostnameOf, RUN_TAG, Settings, SPOT_MACHINES, WORKERS } from "./settings";
+import {
+  applicationUrlOf,
+  BROKEN_RELEASE,
+  CLIENT,
+  domainOf,
+  hostnameOf,
+  repositoryUrlOf,
+  RUN_TAG,
+  Settings,
+  SPOT_MACHINES,
+  WORKERS,
+} from "./settings";
+import { addShop } from "./shop";
 
 const clientUnit = (url: string): string => `[Service]
 ExecStart=/usr/bin/python3 /opt/acceptance/client.py ${url} /var/log/requests
@@ -42,7 +54,17 @@ export class Platform extends TerraformStack {
     this.cluster = this.createCluster();
     this.addApplication();
     this.cluster.addJob("Report", { cmd: `echo report ${settings.jobVersion ?? "first"}` });
-    this.addClient();
+    const client = this.addClient();
+
+    if (settings.hasShop) {
+      addShop(this.cluster, {
+        repositoryUrl: repositoryUrlOf(settings),
+        databaseNodes: client,
+        databaseHost: `${hostnameOf(run, CLIENT)}.${domainOf(run)}`,
+        constraints: [mesos.MarathonConstraint.like("purpose", "shop")],
+      });
+    }
+    this.addShopPools();
 
     this.addWorkers();
     this.addLaterPools();
@@ -66,6 +88,7 @@ export class Platform extends TerraformStack {
       machineDefaults: edits.hasHourlyBackups ? { backup: { interval: mesos.Duration.hours(1) } } : undefined,
       zooKeeper: zooKeeperSnapshots && { dataVolume: { snapshotIds: zooKeeperSnapshots } },
       masters: { workDirVolume: masterSnapshots && { snapshotIds: masterSnapshots }, flags: { maxCompletedFrameworks } },
+      taskLogs: edits.hasShop ? { retention: mesos.Duration.days(1) } : undefined,
       metrics: edits.hasFeatures ? { alarms: { dashboard: true } } : undefined,
     });
   }
@@ -93,7 +116,7 @@ export class Platform extends TerraformStack {
     });
   }
 
-  private addClient(): void {
+  private addClient(): mesos.NodeGroup {
     const { run } = this.settings;
     const { network } = this.cluster;
     const nodes = new mesos.NodeGroup(this.cluster, "Client", { network, size: 1, hostnamePrefix: hostnameOf(run, "client") });
@@ -104,6 +127,23 @@ export class Platform extends TerraformStack {
       units: [{ name: "client.service", content: clientUnit(applicationUrlOf(run)) }],
     });
     requests.connections.allowToCidr(network.cidrBlock, mesos.Port.tcp(80), "client to Traefik");
+    return nodes;
+  }
+
+  /** The pool `early` also builds the images. The pool `later` must get all that they need from the applications. */
+  private addShopPools(): void {
+    const { run, account, region, hasEarlyPool, hasLaterPool } = this.settings;
+    const options = { size: 1, attributes: { purpose: "shop" } };
+    if (hasEarlyPool) {
+      const { nodes } = this.cluster.addAgentPool("Early", { ...options, ecrRepositories: [repositoryUrlOf(this.settings)] });
+      mesos.NodeRole.of(nodes).addToPolicy({
+        actions: ["ecr:InitiateLayerUpload", "ecr:UploadLayerPart", "ecr:CompleteLayerUpload", "ecr:PutImage"],
+        resources: [`arn:aws:ecr:${region}:${account}:repository/${run}`],
+      });
+    }
+    if (hasLaterPool) {
+      this.cluster.addAgentPool("Later", options);
+    }
   }
 
   private addWorkers(): void {
