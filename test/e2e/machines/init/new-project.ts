@@ -47,6 +47,10 @@ export class NewProject {
     }
   }
 
+  public write(file: string, text: string): void {
+    writeFileSync(join(this.folder, file), text);
+  }
+
   public edit(file: string, pattern: RegExp, replacement: string): void {
     const path = join(this.folder, file);
     const text = readFileSync(path, "utf8");
