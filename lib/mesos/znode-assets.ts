@@ -4,6 +4,7 @@ import { ConfigurationError } from "../core/errors";
 import { lastingPath } from "../core/lasting-path";
 import { isUnresolved } from "../machine/unresolved";
 import { INodes } from "../nodes/nodes";
+import { Asset } from "../record/asset";
 import { StackRecord } from "../record/stack-record";
 import { IZooKeeperEnsemble } from "../zookeeper/zookeeper-ensemble";
 
@@ -32,17 +33,22 @@ export function protectZnode(owner: Construct, { product, nodes, port, zooKeeper
     return;
   }
   if (nodes._machines.isInAws && !isUnresolved([...servers, zkPath].join())) {
-    StackRecord.of(nodes).protect(() => [
-      {
-        rule: lossByRemoval?.() === undefined ? "startsAnew" : "leavesStack",
-        kind: `znode of ${product}`,
-        owner,
-        // The ID of a `MesosFramework` is in its default zkPath.
-        place: owner,
-        loss: lossByRemoval?.() ?? `${loss}, instead of the one at zkPath: ${JSON.stringify(zkPath)} in its deployed ensemble`,
-        parts: zkPath === undefined ? [] : servers.map((server) => server + zkPath),
-      },
-    ]);
+    const parts = zkPath === undefined ? [] : servers.map((server) => server + zkPath);
+    const state: Asset = {
+      rule: "startsAnew",
+      kind: `znode of ${product}`,
+      owner,
+      // The ID of a `MesosFramework` is in its default zkPath.
+      place: owner,
+      loss: `${loss}, instead of the one at zkPath: ${JSON.stringify(zkPath)} in its deployed ensemble`,
+      parts,
+    };
+    // A service that keeps its path or its znode is not removed, so the advice for a removal would not help.
+    const service = { ...state, rule: "leavesStack" as const, kind: product, parts: [...parts, lastingPath(owner)] };
+    StackRecord.of(nodes).protect(() => {
+      const removal = lossByRemoval?.();
+      return removal === undefined ? [state] : [state, { ...service, loss: removal }];
+    });
   } else if (lossByRemoval?.() !== undefined) {
     throw new ConfigurationError(owner.node.path, {
       what: "deletionProtection requires machines in AWS, and a literal domain and zkPath",
