@@ -1,14 +1,16 @@
 /** What `npm run deploy` runs. Projects name the path of its bundle, build/cli/deploy.js, so that path must not change. */
 import { PLAIN_COMMAND } from "../../lib/core/command";
+import type { Cdk } from "../scaffold/scaffold";
 import { printColored } from "../terminal/dialog";
 import { escapeUncaughtErrors, print, printError } from "../terminal/output";
 import { surviveWriteErrors } from "../terminal/streams";
+import { chosenStacksWithSecrets } from "./chosen-stacks";
 import { DeploymentLog } from "./deployment-log";
 import { deploymentResult, notStarted, synthesisErrors } from "./result";
 import { Steps } from "./steps";
 
 /** Returns the exit status of the last step that ran. */
-async function deploy(args: readonly string[]): Promise<number> {
+async function deploy(cdk: Cdk, args: readonly string[]): Promise<number> {
   const steps = new Steps();
   const end = (status: number, result: readonly string[]) => {
     (status === 0 ? print : printError)(["", ...result].join("\n"));
@@ -20,25 +22,34 @@ async function deploy(args: readonly string[]): Promise<number> {
     synthesis.push(line);
     printColored(line);
   };
-  const synthesized = await steps.run("cdktn", ["synth"], { stdout: onLine, stderr: onLine });
+  const synthesized = await steps.run(cdk, ["synth"], { stdout: onLine, stderr: onLine });
   if (synthesized !== 0) {
     return end(synthesized, notStarted("the synthesis", steps.isInterrupted, synthesisErrors(synthesis)));
   }
 
-  const created = await steps.run(PLAIN_COMMAND, ["create-secrets"]);
+  const stacks = chosenStacksWithSecrets(args);
+  const created = stacks.length === 0 ? 0 : await steps.run(PLAIN_COMMAND, ["create-secrets", ...stacks]);
   if (created !== 0) {
     return end(created, notStarted("create-secrets", steps.isInterrupted));
   }
 
+  const deployment = ["deploy", "--skip-synth", ...args];
+  if (cdk === "cdktf") {
+    // cdktf repaints the screen, so its output cannot be shortened.
+    return steps.run(cdk, deployment);
+  }
+
   const log = new DeploymentLog(printColored, printError);
-  const status = await steps.run("cdktn", ["deploy", "--skip-synth", ...args], log);
+  const status = await steps.run(cdk, deployment, log);
   return end(status, deploymentResult(log, { status, isInterrupted: steps.isInterrupted }));
 }
 
 escapeUncaughtErrors();
 surviveWriteErrors();
 process.exitCode = 1;
-deploy(process.argv.slice(2)).then(
+const words = process.argv.slice(2);
+const deployed = words[0] === "--cdktf" ? deploy("cdktf", words.slice(1)) : deploy("cdktn", words);
+deployed.then(
   (status) => (process.exitCode = status),
   ({ message }: Error) => printError(`mesos-constructs: ${message}`),
 );

@@ -16,19 +16,25 @@ export function archiveName({ name, version }: LibraryPackage): string {
 
 export const CONTEXT = { "mesos-constructs:strictProperties": true, "mesos-constructs:terraformVersion": "Terraform 1.7" };
 
-const TEST = `import { SynthesizedCluster } from "mesos-constructs";
+const TEST = `import { TerraformStack } from "cdktf";
+import { SynthesizedCluster } from "mesos-constructs";
 import { stack } from "./main";
 
-const cluster = SynthesizedCluster.fromStack(stack);
-
+// Each stack of the app gets its own snapshots.
 // After a change, read the difference, and accept it with: npm test -- --updateSnapshot
-test("the cluster", () => {
-  expect(cluster.compactText).toMatchSnapshot();
-});
+for (const each of stack.node.root.node.findAll().filter(TerraformStack.isStack)) {
+  describe(each.node.id, () => {
+    const cluster = SynthesizedCluster.fromStack(each);
 
-test("the warnings", () => {
-  expect(cluster.warnings).toMatchSnapshot();
-});
+    test("the cluster", () => {
+      expect(cluster.compactText).toMatchSnapshot();
+    });
+
+    test("the warnings", () => {
+      expect(cluster.warnings).toMatchSnapshot();
+    });
+  });
+}
 `;
 
 /** `local run` accepts a different output folder only if it has the prefix of cdktf's own folders for tests. */

@@ -78,6 +78,11 @@ export function readStacks(options: StackOptions, names: readonly string[]): Sta
   return stackReader(options)(names);
 }
 
+/** The names of the stacks that the last successful synthesis has written. */
+export function stackNamesIn(folder: string): string[] {
+  return [...writtenStacks(folder, join(folder, "manifest.json")).keys()];
+}
+
 function withOptions(all: readonly Part[], { account, provider }: Omit<StackOptions, "output">): Stack[] {
   const nameOf = (part: Part) => (part.provider?.alias === undefined ? "aws" : `aws.${part.provider.alias}`);
   const chosen = all.filter((part) => provider === undefined || nameOf(part) === provider);

@@ -1,6 +1,6 @@
-import { spawn, spawnSync } from "child_process";
+import { spawn } from "child_process";
 import { once } from "events";
-import { mkdtempSync, writeFileSync } from "fs";
+import { mkdtempSync } from "fs";
 import { AddressInfo, connect, createServer } from "net";
 import { join } from "path";
 import { text } from "stream/consumers";
@@ -57,20 +57,6 @@ test.each([{ name: `${LONGEST_NAME}a` }, { name: "1st" }, { name: "prod-" }, { r
 
 test.each(["ap-southeast-2", "eu-north-1", "il-central-1", "us-gov-west-1"])("accepts the region %s", (region) => {
   expect(() => checkChoices({ name: LONGEST_NAME, region })).not.toThrow();
-});
-
-test.each([
-  ["nothing", 0, "synth\ncreate-secrets\ndeploy --skip-synth --auto-approve\n"],
-  ["create-secrets", 1, "synth\ncreate-secrets\n"],
-  ["synth", 1, "synth\n"],
-])("with cdktf, the script deploy runs its steps in order if %s fails", (failing, status, stdout) => {
-  for (const name of ["cdktf", "mesos-constructs"]) {
-    writeFileSync(join(scratch, name), `#!/bin/sh\necho "$*"\n[ "$1" != ${failing} ]\n`, { mode: 0o755 });
-  }
-  const files = projectFiles(CHOICES, libraryPackage, "v20.9.0");
-  const script = `${JSON.parse(files["package.json"]).scripts.deploy} --auto-approve`;
-
-  expect(spawnSync("/bin/sh", ["-c", script], { env: { PATH: scratch }, encoding: "utf8" })).toMatchObject({ status, stdout });
 });
 
 async function freePort(): Promise<number> {

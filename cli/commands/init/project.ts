@@ -49,11 +49,8 @@ function scripts(cdk: Cdk, { name: command }: LibraryPackage): Record<string, st
   return {
     synth: `${cdk} synth`,
     cost: `${cdk} synth && ${command} cost`,
-    // cdktf repaints the screen, so its output cannot be shortened. Without exec, the shell would not wait after Ctrl-C.
-    deploy:
-      cdk === "cdktn"
-        ? `exec node node_modules/${command}/build/cli/deploy.js`
-        : `${cdk} synth && ${command} create-secrets && ${cdk} deploy --skip-synth`,
+    // Without exec, the shell would not wait after Ctrl-C.
+    deploy: `exec node node_modules/${command}/build/cli/deploy.js${cdk === "cdktf" ? " --cdktf" : ""}`,
     destroy: `${cdk} destroy`,
   };
 }

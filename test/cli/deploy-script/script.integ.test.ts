@@ -1,6 +1,6 @@
 import { spawn } from "child_process";
 import { once } from "events";
-import { writeFileSync } from "fs";
+import { mkdirSync, writeFileSync } from "fs";
 import { join } from "path";
 import { projectFiles } from "../../../cli/commands/init/project";
 import libraryPackage from "../../../package.json";
@@ -33,9 +33,24 @@ beforeAll(() => {
   ]);
 });
 
+/** Writes the result of a synthesis. All stacks except `apps` have a generated secret. */
+function writeStacks(...names: string[]): void {
+  const stacks = Object.fromEntries(names.map((name) => [name, { workingDirectory: name }]));
+  for (const name of names) {
+    const locals = name === "apps" ? {} : { secrets: { mesosConstructsSecrets: { [`/${name}`]: { kind: "password" } } } };
+    mkdirSync(join(folder, "cdktf.out", name), { recursive: true });
+    writeFileSync(join(folder, "cdktf.out", name, "cdk.tf.json"), JSON.stringify({ locals }));
+  }
+  writeFileSync(join(folder, "cdktf.out/manifest.json"), JSON.stringify({ stacks }));
+}
+
+beforeEach(() => writeStacks("staging"));
+
 /** Starts a command with shell code in place of cdktn and the library's command. */
 function start(command: string, code: string, env = process.env) {
-  ["cdktn", "mesos-constructs"].forEach((name) => writeFileSync(join(folder, name), `#!/bin/sh\n${code}\n`, { mode: 0o755 }));
+  ["cdktn", "cdktf", "mesos-constructs"].forEach((name) =>
+    writeFileSync(join(folder, name), `#!/bin/sh\n${code}\n`, { mode: 0o755 }),
+  );
   const child = spawn("sh", ["-c", `${command} 2>&1`], {
     cwd: folder,
     env: { ...env, PATH: `${folder}:${env.PATH}` },
@@ -52,13 +67,50 @@ test("the package has the program", () => {
 });
 
 test.each([
-  ["deploy", "synth\ncreate-secrets\ndeploy --skip-synth staging --auto-approve\n\ncdktn failed"],
-  ["create-secrets", "synth\ncreate-secrets\n\nNothing was deployed, because create-secrets failed"],
+  ["deploy", "synth\ncreate-secrets staging\ndeploy --skip-synth staging --auto-approve\n\ncdktn failed"],
+  ["create-secrets", "synth\ncreate-secrets staging\n\nNothing was deployed, because create-secrets failed"],
   ["synth", "synth\n\nNothing was deployed, because the synthesis failed"],
 ])("stops if %s fails, and keeps its exit status", async (failing, text) => {
   const { ended } = start(`${SCRIPT} staging --auto-approve`, `echo "$*"; [ "$1" != ${failing} ] || exit 3`);
 
   expect(await ended).toEqual({ status: 3, text: expect.stringContaining(text) });
+});
+
+describe("with several stacks", () => {
+  beforeEach(() => writeStacks("staging", "prod", "apps"));
+
+  test.each([
+    ["staging", "create-secrets staging\n"],
+    ["--auto-approve staging --outputs-file prod", "create-secrets staging\n"],
+    ["staging --var-file a prod --auto-approve true", "create-secrets staging\n"],
+    ["'*'", "create-secrets staging prod\n"],
+    ["'{prod,apps}'", "create-secrets prod\n"],
+    ["apps", ""],
+  ])("creates only the secrets that `deploy %s` needs", async (args, call) => {
+    const { text } = await start(`${SCRIPT} ${args}`, 'echo "$*"').ended;
+
+    expect(text).toContain(`synth\n${call}deploy --skip-synth`);
+  });
+
+  test.each([
+    ["--auto-approve", "has several stacks: staging, prod, apps; name one, as in: npm run deploy -- staging"],
+    ["prod stagign", "has no stack stagign; use one of staging, prod, apps"],
+  ])("`deploy %s` changes nothing", async (args, error) => {
+    const ended = await start(`${SCRIPT} ${args}`, 'echo "$*"').ended;
+
+    expect(ended).toEqual({ status: 1, text: `synth\nmesos-constructs: nothing was deployed, because the app ${error}\n` });
+  });
+
+  test("a project for Node.js 20 does the same with cdktf", async () => {
+    const files = projectFiles({ name: "prod", region: "eu-west-1" }, libraryPackage, "v20.20.0");
+    const script = JSON.parse(files["package.json"]).scripts.deploy;
+    const ended = await start(`${script} staging`, 'echo "${0##*/} $*"; [ "$1" != deploy ] || exit 3').ended;
+
+    expect(ended).toEqual({
+      status: 3,
+      text: "cdktf synth\nmesos-constructs create-secrets staging\ncdktf deploy --skip-synth staging\n",
+    });
+  });
 });
 
 test("ends with the message of the app's exception", async () => {
