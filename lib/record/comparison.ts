@@ -94,12 +94,14 @@ function advice(): Record<string, string> {
   const formerPath = "trimsuffix(old.place, scope.rest)";
   const moved = `[for new in old.successors : new if old.place != "" && ${isFree("old.place")} && !contains(${RECORDED}[*].place, new.place)]`;
   const alike = `[for new in ${moved} : new if new.hint == old.hint]`;
+  // A former path brings back names that follow from an ID. A component that exchanges its own machines for others has changed no ID.
+  const renamed = `[for new in ${moved} : new if new.name != old.name || !startswith(old.place, format("%s/", old.name))]`;
   const coversOthers = `contains(${local("unmoved")}, scope.path)`;
   const fits = `scope.rest == "" || (endswith(old.place, scope.rest) && ${isFree(formerPath)} && !${coversOthers})`;
   const call = `format("FormerPaths.of(stack).add(%q, %q);", scope.path, ${formerPath})`;
   const outermostCall = `[for scope in new.scopes : ${call} if ${fits}][0]`;
   // A wrong guess would give one cluster's volumes to a different cluster, so several equal candidates get no advice.
-  const certain = `flatten([for choice in [${alike}, ${moved}] : choice if length(choice) == 1])`;
+  const certain = `flatten([for choice in [${alike}, ${renamed}] : choice if length(choice) == 1])`;
   return {
     unmoved: `flatten([for new in ${PROGRAM}.entries : new.scopes[*].path if contains(${RECORDED}[*].place, new.place)])`,
     calls: `distinct(flatten([for old in ${LOST} : [for new in ${certain} : ${outermostCall}]]))`,
