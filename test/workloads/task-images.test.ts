@@ -48,10 +48,25 @@ test("follows references, and changes no machine for a further repository", () =
 test("grants only the repositories that a pool lacks and needs", () => {
   const { stack, addPool, addApplication } = needsCluster();
   addPool("Agents", { ecrRepositories: [`${REGISTRY}/team/*`] });
-  addApplication("Shop", imageIn(stack, "team/shop"));
+  addApplication("Shop", from(`${REGISTRY}/team/shop:1`));
   addApplication("Api", imageIn(stack, "api"));
   addApplication("Pay", { ...imageIn(stack, "pay"), pool: addPool("Payments", { dedicated: true }) });
   expect(["Agents", "Payments"].map((pool) => contentOf(stack, pool).repositories)).toEqual([["team/*", "api"], ["pay"]]);
+});
+
+test("does not take a listed registry for that of a reference, or any archive for a login", () => {
+  const { stack, addPool, addApplication } = needsCluster();
+  addPool("Agents", { ecrRepositories: [`${REGISTRY}/*`] });
+  addPool("More");
+  const fetch = ["credit-model.tar.gz", "schema-registry.tgz", "docker-compose.zip"].map((name) => ({
+    uri: `https://example.com/${name}`,
+  }));
+  addApplication("Shop", { ...imageIn(stack, "shop"), fetch });
+
+  const { machines, repositories } = contentOf(stack);
+  expect(repositories).toEqual(["*", "shop"]);
+  expect(machines.includes("data.aws_caller_identity.Agents_Registry")).toBe(true);
+  expect(warningsWithId(stack, "no-ecr-access")).toEqual([]);
 });
 
 test.each(["a task", "machine content"])("keeps a login that %s brings later", (source) => {

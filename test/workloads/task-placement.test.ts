@@ -122,3 +122,12 @@ test("refuses pools that cannot run a workload", () => {
   expect(() => addApplication("C", { pool: imported })).toThrow("select them with `constraints`");
   expect(() => addApplication("D", { pool: needsCluster().addPool("Foreign") })).toThrow("must belong to the masters");
 });
+
+test("never runs two writers on a folder of a pool's only agent", () => {
+  const stack = newStack();
+  const cluster = new MesosCluster(stack, "Cluster", { name: "prod", trial: true });
+  const container = { volumes: [{ containerPath: "/var/lib/postgresql", hostPath: "/srv/db" }] };
+  cluster.addApplication("Db", { image: "postgres:16", container, pool: cluster.agents });
+
+  expect(deployed(stack)("Cluster/Db", "upgradeStrategy")).toEqual({ minimumHealthCapacity: 0, maximumOverCapacity: 0 });
+});

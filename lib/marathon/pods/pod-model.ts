@@ -45,7 +45,7 @@ export function resolvePod(
   });
   writer.checkVersion("the definition", ">=1.4.0");
   writer.checkFields(pod);
-  const workload = { ...podWorkload(file, id, pod, api), pool };
+  const workload = podWorkload(file, { id, pool }, pod, api);
   checkPodRules(writer, pod, api.features);
   workload.constraints?.forEach((constraint, index) => {
     const [fieldName, operator, value] = constraintDefinition(writer, constraint, api, workload);
@@ -68,7 +68,12 @@ export function resolvePod(
   return { id, definition, dependencies: [], workload, secrets };
 }
 
-function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options, bridgeName, version }: MarathonApi): Workload {
+function podWorkload(
+  file: DefinitionFile,
+  { id, pool }: Pick<Workload, "id" | "pool">,
+  pod: FileJson,
+  { options, bridgeName, version }: MarathonApi,
+): Workload {
   const containers: FileJson[] = pod.containers;
   const { placement = {}, upgrade = {} } = pod.scheduling ?? {};
   const instances = pod.scaling?.instances ?? 1;
@@ -97,7 +102,8 @@ function podWorkload(file: DefinitionFile, id: string, pod: FileJson, { options,
     ),
     resources: { cpus: total("cpus"), mem: total("mem"), disk: total("disk"), gpus: total("gpus") },
     constraints,
-    keepsData: persistent.length > 0 || (hasHostVolume && isPinnedByHostname(constraints)),
+    pool,
+    keepsData: persistent.length > 0 || (hasHostVolume && isPinnedByHostname({ constraints, pool })),
     ports: containers.flatMap(({ endpoints = [] }) => endpoints.flatMap(({ hostPort }: FileJson) => hostPort || [])),
     cniNetworks: cniNetworksOf(networksOf(file, MarathonNetwork, pod.networks, options.defaultNetworkName) ?? [], bridgeName),
     volumes: persistent,

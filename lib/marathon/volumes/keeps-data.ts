@@ -12,12 +12,15 @@ export function hasLastingVolume({ volumes = [] }: MarathonContainer = {}): bool
   return volumes.some(({ persistent, external }) => (persistent ?? external) !== undefined);
 }
 
-export function keepsDataOnAgent({ container, constraints }: MarathonApplicationOptions): boolean {
+export function keepsDataOnAgent({ container, constraints, pool }: MarathonApplicationOptions): boolean {
   const writes = container?.volumes?.some(({ hostPath, mode = "RW" }) => hostPath?.startsWith("/") && mode === "RW") === true;
-  return writes && isPinnedByHostname(constraints);
+  return writes && isPinnedByHostname({ constraints, pool });
 }
 
 /** A task that can run on any agent writes only logs or caches to its agent's folders. */
-export function isPinnedByHostname(constraints: AgentRequirements["constraints"] = []): boolean {
+export function isPinnedByHostname({ constraints = [], pool }: Pick<AgentRequirements, "constraints" | "pool">): boolean {
+  if (pool?._nodes?._machines.scaling === undefined && pool?._nodes?.fqdns.length === 1) {
+    return true;
+  }
   return constraints.some(({ _field, _operator }) => isHostname(_field) && ["CLUSTER", "IS", "LIKE"].includes(_operator));
 }

@@ -18,7 +18,7 @@ export function isPinned(workload: Workload, definition: FileJson, pools: readon
   const selecting = constraints.filter(
     ({ _operator, _value = "" }) => ["CLUSTER", "IS", "LIKE"].includes(_operator) && _value !== "",
   );
-  if (selecting.length === 0) {
+  if (selecting.length === 0 && pool === undefined) {
     return false;
   }
 

@@ -1,3 +1,4 @@
+import { IConstruct } from "constructs";
 import { TerraformElement, TerraformProvider, TerraformStack } from "../../core/terraform";
 import { referenceOf } from "../../terraform/references";
 import { parseRepository } from "../containers/ecr-repositories";
@@ -32,8 +33,7 @@ export function ecrRepositoryOf(image: string): string | undefined {
 export function declaredRepository(url: string): DeclaredRepository {
   const { identifier = "", originStack } = referenceOf(url) ?? {};
   const id = REPOSITORY_URL.exec(identifier)?.[2];
-  const elements = (id === undefined ? [] : (originStack?.node.findAll() ?? [])) as RepositoryElement[];
-  const found = elements.find((each) => each.terraformResourceType === "aws_ecr_repository" && each.friendlyUniqueId === id);
+  const found = id === undefined || originStack === undefined ? undefined : findRepository(originStack, id);
   if (found?.nameInput === undefined) {
     return {};
   }
@@ -41,4 +41,23 @@ export function declaredRepository(url: string): DeclaredRepository {
   const isAtHome = (found.provider?.alias ?? found.regionInput ?? found.registryIdInput) === undefined;
   const isLiteral = !found.nameInput.includes("${");
   return { name: isLiteral ? found.nameInput : undefined, homeStack: isAtHome ? originStack : undefined };
+}
+
+/** A cache of the repositories that searches have passed, by their IDs in Terraform. */
+const SEEN = new WeakMap<TerraformStack, Map<string, RepositoryElement>>();
+
+/** Begins with the newest constructs, so that a repository for each application does not cost a walk through the whole stack. */
+function findRepository(stack: TerraformStack, id: string): RepositoryElement | undefined {
+  const seen = SEEN.get(stack) ?? new Map<string, RepositoryElement>();
+  SEEN.set(stack, seen);
+
+  const pending: IConstruct[] = [stack];
+  while (!seen.has(id) && pending.length > 0) {
+    const element = pending.pop() as RepositoryElement;
+    if (element.terraformResourceType === "aws_ecr_repository") {
+      seen.set(element.friendlyUniqueId, element);
+    }
+    pending.push(...element.node.children);
+  }
+  return seen.get(id);
 }

@@ -67,10 +67,7 @@ export class PoolImages {
     this.handled.add(key);
     const repository = this.resolve(url, declared);
     this.grant(repository);
-    // A registry that the pool probably has must not restart its agents.
-    if (listing === "missing") {
-      this.logInTo(repository.registry);
-    }
+    this.logInTo(repository.registry);
     return () => this.loginObstacle;
   }
 
@@ -94,7 +91,7 @@ export class PoolImages {
     return `add the repository to ecrRepositories of ${this.pool.node.path}`;
   }
 
-  /** Whether the pool's own properties cover a repository. A registry that is known only after apply counts as the same one. */
+  /** Whether the pool's own properties cover a repository. With a reference on either side, that can be unknown. */
   private listingOf({ registry, name }: Partial<EcrRepository>): "listed" | "unknown" | "missing" {
     this.listed ??= (this.settings.model.offer.repositories ?? []).map((url) => parseRepository(url) ?? declaredRepository(url));
     const canMatch = (pattern?: string, value?: string) =>
@@ -105,7 +102,9 @@ export class PoolImages {
     if (matching.length === 0) {
       return "missing";
     }
-    return matching.some((each) => each.name === "*" || (isLiteral(each.name) && isLiteral(name))) ? "listed" : "unknown";
+    const isCertain = (each: Partial<EcrRepository>) =>
+      [each.registry, registry].every(isLiteral) && (each.name === "*" || [each.name, name].every(isLiteral));
+    return matching.some(isCertain) ? "listed" : "unknown";
   }
 
   private obstacleFor(workload: Construct, url: string): Obstacle | undefined {

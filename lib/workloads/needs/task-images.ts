@@ -7,7 +7,8 @@ import { IMesosAgentPool } from "../../mesos/cluster";
 import { TaskNeeds } from "./task-needs";
 
 /** The usual names of the files with which a task brings its own credentials for Docker, such as `docker.tar.gz`. */
-const CREDENTIALS = /^\.dockercfg|(docker|\bcred|registry|\becr\b).*\.(tar|tgz|zip)/i;
+const CREDENTIALS =
+  /^\.dockercfg|(docker(hub)?|^registry|\becr|creds?|credentials)([-_.]?(cfg|config|auth|login))?\.(tar|tgz|zip)/i;
 
 const IMPORTED: Obstacle = {
   reason: "the pool is imported",
