@@ -1,0 +1,91 @@
+// What a team sends to its Systems Manager document. `programs/team` refuses every field that is not listed here.
+
+/** The document's only parameter: a `TeamRequest` as JSON, after gzip and base64. */
+export const REQUEST_PARAMETER = "request";
+
+/** SendCommand allows 97 KB for a document and its parameters together, and a document can have 64 KB. */
+export const MAX_REQUEST_CHARACTERS = 32_000;
+
+/** The limit of the JSON before compression. */
+export const MAX_REQUEST_BYTES = 256 * 1024;
+
+/** The limit of `seconds` and `maxSeconds`. */
+export const MAX_REQUEST_SECONDS = 6 * 3600;
+
+/** The last line of a run's output, before its exit status. Without this line, the result is unknown. */
+export const RUN_RESULT = "mesos-constructs: exit status ";
+
+/** The first line of a run's output, before the start of the names of its log streams. */
+export const RUN_STREAMS = "mesos-constructs: log streams ";
+
+export type TeamRequest = Probe | DeployApplication | RemoveApplication | RunCommand | DeployJob | RemoveJob | RunJob;
+
+/** Changes nothing, and succeeds if the machine is set up. */
+export interface Probe {
+  readonly action: "probe";
+}
+
+interface Action {
+  /** `/TEAM/NAME` for an application, and `TEAM.NAME` for a job. */
+  readonly id: string;
+  readonly seconds: number;
+  /** The construct path, for error messages. */
+  readonly path?: string;
+}
+
+/** The machine adds the constraint of the team's pool, the options for logs, and the variables of the role. */
+interface Deployment extends Action {
+  /** The name of one of the team's task roles. */
+  readonly taskRole?: string;
+}
+
+export interface DeployApplication extends Deployment {
+  readonly action: "deploy-application";
+  /** In the format of Marathon, with the references of `secretEnv`. */
+  readonly definition: object;
+  readonly maxSeconds?: number;
+  readonly rollback?: boolean;
+  readonly autoscaled?: boolean;
+  /** Whether the machine may limit the instances in each zone to half. */
+  readonly spreads?: boolean;
+  /** The URLs to print. */
+  readonly addresses?: readonly string[];
+}
+
+export interface DeployJob extends Deployment {
+  readonly action: "deploy-job";
+  /** Both are in the format of Metronome. */
+  readonly job: object;
+  readonly schedule?: object;
+}
+
+interface Removal extends Action {
+  /** Whether the definition stays in the framework. */
+  readonly retain?: boolean;
+  /** Advice to print if the removal fails. */
+  readonly ifLeft?: string;
+}
+
+export interface RemoveApplication extends Removal {
+  readonly action: "remove-application";
+}
+
+export interface RemoveJob extends Removal {
+  readonly action: "remove-job";
+  readonly stopCurrentJobRuns?: boolean;
+  /** The jobs that depended on it in the last apply. */
+  readonly dependents?: readonly string[];
+}
+
+/** Runs a command once in the container of a deployed application. It is stopped after `seconds`. */
+export interface RunCommand extends Action {
+  readonly action: "run-command";
+  readonly command: readonly string[];
+  /** Eight random hexadecimal digits, which end the ID of the temporary application. */
+  readonly suffix: string;
+}
+
+/** Starts a run of a job, and waits for it. The exit status is 0 or 1. */
+export interface RunJob extends Action {
+  readonly action: "run-job";
+}
