@@ -49,6 +49,11 @@ const NOT_INPUT: Readonly<Record<string, readonly string[]>> = {
   "cli.status.releases": CLIENT_FIELDS,
   "installed.release_reporter": CLIENT_FIELDS,
   "update.release_gate": ["again", "credentials", "ifLeft", "seconds"],
+  // It builds the input of the deploying programs from the encoded request.
+  "team.release": [
+    ...["addresses", "again", "autoscaled", "definition", "dependents", "destroys", "force", "id", "ifLeft", "job"],
+    ...["keepsSchedule", "kind", "maxSeconds", "merges", "path", "rollback", "schedule", "seconds", "stopCurrentJobRuns"],
+  ],
   // The variable has a quota of Mesos, the settings of zoo.cfg, or the input of the health program.
   "cli.adopt.machine": ["role"],
   "cli.move.voter": ["agents", "checks", "dataLogDir"],

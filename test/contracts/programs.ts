@@ -50,6 +50,7 @@ import type {
   ShrinkInput,
   WeightSetting,
 } from "../../lib/contracts/programs/masters-inputs";
+import type { TeamInput } from "../../lib/contracts/teams/share";
 import type { ReleaseGateInput } from "../../lib/in-place-update/release-gate";
 import type {
   HealthInput,
@@ -126,6 +127,7 @@ export interface Programs {
   "installed.workload_health": { input: WorkloadHealthSettings };
   "installed.write_host_secrets": { input: readonly SecretFileInput[] };
   "installed.write_secrets": { input: readonly SecretFileInput[] };
+  "team.release": { input: TeamInput };
   "update.adopted.inspection": { report: Omit<HostPreview, "hostname" | "ownValues" | "skipped"> };
   "update.claim": { input: MachineChecks };
   "update.empty_voter": { input: MachineChecks };

@@ -3,7 +3,7 @@ export const TEAM_NAME = /^(?=.{1,32}$)[a-z][a-z0-9]*(-[a-z0-9]+)*$/;
 
 /** The parameter in the Parameter Store that has a `PublishedTeam` as JSON. */
 export function teamParameterName(cluster: string, team: string): string {
-  return `/mesos-constructs-teams/${cluster}/${team}`;
+  return `/mesos-constructs/teams/${cluster}/${team}`;
 }
 
 /** Neither name can contain a dot. */

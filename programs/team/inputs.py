@@ -1,0 +1,66 @@
+"""Builds the input of the programs in `programs/api` from an accepted request, and adds what the platform decides."""
+
+import copy
+
+from programs.api.aliases import Json
+
+COPIED_OPTIONS = ("id", "seconds", "maxSeconds", "path", "ifLeft", "rollback", "schedule", "dependents")
+
+
+def add_needs(share, asked, task, docker):
+    # type: (Json, Json, Json, Json) -> None
+    """Adds the role and the options for logs."""
+    if "taskRole" in asked:
+        own, added = task.get("env", {}), dict(share["taskRoles"][asked["taskRole"]])
+        # SDKs disagree about the name, so the team's region must be the only one.
+        if "AWS_REGION" in own or "AWS_DEFAULT_REGION" in own:
+            del added["AWS_REGION"], added["AWS_DEFAULT_REGION"]
+        task["env"] = dict(own, **added)
+    if share["dockerParameters"]:
+        docker["parameters"] = share["dockerParameters"]
+
+
+def complete_application(share, asked):
+    # type: (Json, Json) -> Json
+    definition = copy.deepcopy(asked["definition"])
+    add_needs(share, asked, definition, definition["container"]["docker"])
+
+    constraints, instances = definition.setdefault("constraints", []), definition.get("instances", 1)
+    # The agents that the team selects can all be in one zone.
+    selects_agents = any(each[1] not in ("UNIQUE", "MAX_PER", "GROUP_BY") for each in constraints)
+    if asked.get("spreads") and share["spreads"] and instances > 1 and not selects_agents:
+        constraints.append(["zone", "MAX_PER", str((instances + 1) // 2)])
+    constraints.extend(share["constraints"])
+    return definition
+
+
+def complete_job(share, asked):
+    # type: (Json, Json) -> Json
+    job = copy.deepcopy(asked["job"])
+    add_needs(share, asked, job["run"], job["run"]["docker"])
+    constraints = job["run"].setdefault("placement", {}).setdefault("constraints", [])
+    constraints.extend(dict(zip(("attribute", "operator", "value"), each)) for each in share["constraints"])
+    return job
+
+
+def program_input(share, asked):
+    # type: (Json, Json) -> Json
+    is_job = asked["action"].endswith("-job")
+    framework = share["metronome" if is_job else "marathon"]
+    built = {name: asked[name] for name in COPIED_OPTIONS if name in asked}
+    built.update(framework["client"], comparison=framework["comparison"])
+    if is_job:
+        built.update(stopCurrentJobRuns=asked.get("stopCurrentJobRuns", False))
+    else:
+        built.update(kind="apps", force=False, merges=False)
+
+    if "job" in asked:
+        built.update(job=complete_job(share, asked))
+    if "definition" in asked:
+        built.update(
+            definition=complete_application(share, asked),
+            decided={asked["id"]: framework["decided"]},
+            addresses={asked["id"]: asked.get("addresses", [])},
+            autoscaled=[asked["id"]] if asked.get("autoscaled") else [],
+        )
+    return built

@@ -1,0 +1,68 @@
+"""The fixed program of a team's document. Its input has the platform's `share`, and the team's untrusted `request`."""
+
+import os
+import sys
+
+from programs.api.aliases import Json
+from programs.api.deploy import deploy
+from programs.api.job import deploy_job
+from programs.api.marathon_client import MarathonResource
+from programs.api.remove_application import remove_application
+from programs.api.remove_job import remove_job
+from programs.api.secret_env import is_text, step_with_secrets
+from programs.api.step import Step, log, read_input
+from programs.team.guard import check_request, decode_request
+from programs.team.inputs import program_input
+from programs.team.rules import Refused
+from programs.team.runs import run_command, run_job
+
+# As in lib/contracts/teams/request.ts.
+RUN_RESULT = "mesos-constructs: exit status "
+SIGN_OF_SETUP = "/var/lib/mesos-constructs/health.json"
+
+
+def accepted_request(share, encoded):
+    # type: (Json, str) -> Json
+    asked = None
+    try:
+        asked = decode_request(encoded)
+        check_request(share, asked)
+        return asked
+    except Refused as refusal:
+        path = asked.get("path") if isinstance(asked, dict) else None
+        origin = "[%.300s] " % path if is_text(path) else ""
+        log("mesos-constructs: %srefused for the team %s: %s. Nothing has changed" % (origin, share["name"], refusal), sys.stderr)
+        sys.exit(1)
+
+
+def carry_out(share, asked):
+    # type: (Json, Json) -> None
+    action, built = asked["action"], program_input(share, asked)
+    if action == "probe":
+        if not os.path.exists(SIGN_OF_SETUP):
+            sys.exit("mesos-constructs: this machine is not set up yet")
+    elif asked.get("retain"):
+        log("keeping %s, because its removal policy is RETAIN" % asked["id"])
+    elif action == "deploy-application":
+        deploy(step_with_secrets(built))
+    elif action == "deploy-job":
+        deploy_job(step_with_secrets(built))
+    elif action == "remove-application":
+        remove_application(MarathonResource(Step(built)))
+    elif action == "remove-job":
+        remove_job(Step(built), [])
+    else:
+        status = run_job(Step(built)) if action == "run-job" else run_command(Step(built), share, asked)
+        log("%s%d" % (RUN_RESULT, status))
+        # Some other statuses tell the SSM agent to reboot its machine.
+        sys.exit(1 if status else 0)
+
+
+def serve_team():
+    # type: () -> None
+    given = read_input()
+    carry_out(given["share"], accepted_request(given["share"], given["request"]))
+
+
+if __name__ == "__main__":
+    serve_team()
