@@ -30,6 +30,7 @@ export { DlmLifecyclePolicy } from "@cdktf/provider-aws/lib/dlm-lifecycle-policy
 export { EbsVolume } from "@cdktf/provider-aws/lib/ebs-volume";
 export { Eip } from "@cdktf/provider-aws/lib/eip";
 export { IamInstanceProfile } from "@cdktf/provider-aws/lib/iam-instance-profile";
+export { IamPolicy } from "@cdktf/provider-aws/lib/iam-policy";
 export { IamRole } from "@cdktf/provider-aws/lib/iam-role";
 export { IamRolePolicy } from "@cdktf/provider-aws/lib/iam-role-policy";
 export { IamRolePolicyAttachment } from "@cdktf/provider-aws/lib/iam-role-policy-attachment";
@@ -53,6 +54,7 @@ export { S3BucketPolicy } from "@cdktf/provider-aws/lib/s3-bucket-policy";
 export { S3BucketPublicAccessBlock } from "@cdktf/provider-aws/lib/s3-bucket-public-access-block";
 export { S3Object } from "@cdktf/provider-aws/lib/s3-object";
 export { SecurityGroup } from "@cdktf/provider-aws/lib/security-group";
+export { SsmDocument } from "@cdktf/provider-aws/lib/ssm-document";
 export { SsmParameter } from "@cdktf/provider-aws/lib/ssm-parameter";
 export { Subnet } from "@cdktf/provider-aws/lib/subnet";
 export { VolumeAttachment } from "@cdktf/provider-aws/lib/volume-attachment";

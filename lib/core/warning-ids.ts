@@ -139,6 +139,8 @@ export const WARNING_IDS = [
   "task-role-exposed",
   "tcp-route-to-several-volumes",
   "tcp-route-without-tags",
+  "team-in-open-cluster",
+  "team-without-logs",
   "template-on-wrong-pool",
   "temporary-work-dir",
   "tls-downgrade",

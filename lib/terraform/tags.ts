@@ -31,11 +31,13 @@ const ALPHABETS: Readonly<Partial<Record<string, Alphabet>>> = {
   aws_cloudwatch_log_group: COMMON,
   aws_dlm_lifecycle_policy: LIFECYCLE_MANAGER,
   aws_iam_instance_profile: COMMON,
+  aws_iam_policy: COMMON,
   aws_iam_role: COMMON,
   aws_lb: COMMON,
   aws_lb_listener: COMMON,
   aws_lb_target_group: COMMON,
   aws_s3_bucket: COMMON,
+  aws_ssm_document: COMMON,
   aws_ssm_parameter: COMMON,
 };
 

@@ -130,10 +130,16 @@ function disabledWarnings({ labels, routes, subject }: Workload): WarningDetails
     : [{ id: "unread-traefik-labels", what, fix: "set its label traefik.enable to true or false, or use routes" }];
 }
 
+/** What stands before and after the host in the address of a private route. */
+export function privateOrigin(model: TraefikModel): { readonly scheme: string; readonly portSuffix: string } {
+  const [scheme, port] = model.https === undefined ? ["http", model.httpPort] : ["https", model.https.port];
+  return { scheme, portSuffix: port === (scheme === "http" ? 80 : 443) ? "" : `:${port}` };
+}
+
 function addressesOf(model: TraefikModel, application: Workload): Omit<Served, "warnings"> {
   const { id, routes, tcpRoutes = [] } = application;
-  const [scheme, port] = model.https === undefined ? ["http", model.httpPort] : ["https", model.https.port];
-  const origin = (host: string) => `${scheme}://${host}${port === (scheme === "http" ? 80 : 443) ? "" : `:${port}`}`;
+  const { scheme, portSuffix } = privateOrigin(model);
+  const origin = (host: string) => `${scheme}://${host}${portSuffix}`;
   if (routes === undefined) {
     const hosts = (isVersion2(model.version) ? hostsIn2 : hostsIn1)(model, application);
     return { urls: hosts.map(origin), defaultName: hosts.find((host) => host === privateHost(model, id)) };

@@ -19,7 +19,7 @@ import { checkProperties } from "../properties/check-properties";
 import { dnsmasqRole } from "./dnsmasq-role";
 import { protectMachines, targetAddresses } from "./private-names";
 import { checkDomain } from "./traefik-domain";
-import { checkTraefikSettings, entryPointPorts } from "./traefik-model";
+import { checkTraefikSettings, entryPointPorts, TraefikModel } from "./traefik-model";
 import {
   becomeProxyOfApplications,
   chooseEntrance,
@@ -121,6 +121,9 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
   /** @internal */
   public readonly _publicBalancer?: ApplicationLoadBalancer;
 
+  /** @internal */
+  public readonly _model: TraefikModel;
+
   private readonly readiness: ReadinessProbe;
 
   /** The machines of `resolveOn()`. */
@@ -137,6 +140,7 @@ export class TraefikDiscovery extends Construct implements ITraefikDiscovery {
     // In a closed cluster or with secrets, this also installs a read-only proxy on Marathon's machines.
     const settings = resolveSettings(this, props);
     const { model } = settings;
+    this._model = model;
     this.domain = model.domain;
     this.ports = entryPointPorts(model).map((port) => Port.tcp(port));
     warnAboutSettings(this, settings, props);

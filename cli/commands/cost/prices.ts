@@ -36,7 +36,7 @@ export const FREE_TYPES = new RegExp(
   `^aws_(${[
     "acm_.*|autoscaling_(policy|schedule)|cloudwatch_event_rule|default_.*|iam_.*|internet_gateway|key_pair|launch_template|lb_(listener|target_group).*",
     "network_interface|route|route_table.*|route53_(record|resolver_config)|s3_bucket_.*|s3_object|security_group.*",
-    "subnet|volume_attachment|vpc|vpc_(dhcp_options|ipv4_cidr|security_group).*",
+    "ssm_document|subnet|volume_attachment|vpc|vpc_(dhcp_options|ipv4_cidr|security_group).*",
   ].join("|")})$`,
 );
 

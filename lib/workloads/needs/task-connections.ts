@@ -79,6 +79,12 @@ export class TaskConnections {
 
   private check(description: string): void {
     const { needs } = this;
+    if (needs.teamName !== undefined) {
+      throw new ConfigurationError(needs.scope.node.path, {
+        what: `connections are not available to the team ${needs.teamName}, which cannot change security groups`,
+        fix: "ask the platform to call connections.allowTo() of its team",
+      });
+    }
     checkValue(needs.scope.node.path, { description }, DESCRIPTION);
     if (this.isUsed) {
       return;

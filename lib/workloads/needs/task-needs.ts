@@ -33,6 +33,8 @@ export class TaskNeeds {
   public readonly frameworkName?: string;
   /** False only if the framework's options turn off Mesos' checkpointing. */
   public readonly checkpoints: boolean;
+  /** Set if a team deploys the workload. Only the platform can then equip the pools. */
+  public readonly teamName?: string;
   public readonly masters: IMesosMasters;
   public readonly kind: TaskKind;
   public readonly id: string;
@@ -51,6 +53,7 @@ export class TaskNeeds {
     this.framework = props.framework;
     this.frameworkName = props.api.frameworkName;
     this.checkpoints = props.api.checkpoints !== false;
+    this.teamName = props.api.teamName;
     this.masters = props.framework.masters;
     this.kind = props.kind;
     this.id = props.id;

@@ -16,7 +16,20 @@ const OTHER_POOL = "set `pool` to a different pool";
 const OTHER_CREDENTIALS = ["AWS_ACCESS_KEY_ID", "AWS_WEB_IDENTITY_TOKEN_FILE", CREDENTIALS_VARIABLE];
 
 /** Why an agent could not recognize the tasks of a workload, or why they would not use their role. */
-export function workloadError({ id, dockerTask, env, frameworkName, checkpoints }: TaskNeeds): ErrorDetails | undefined {
+export function workloadError({
+  id,
+  dockerTask,
+  env,
+  frameworkName,
+  checkpoints,
+  teamName,
+}: TaskNeeds): ErrorDetails | undefined {
+  if (teamName !== undefined) {
+    return {
+      what: `taskRole is not available to the team ${teamName}, which cannot create IAM roles`,
+      fix: "ask the platform to call addTaskRole() of its team, and set taskRoleName",
+    };
+  }
   if (dockerTask === undefined) {
     return {
       what: "taskRole requires a container of the Docker engine, because an agent cannot tell other tasks apart",

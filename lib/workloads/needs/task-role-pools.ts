@@ -19,7 +19,10 @@ export class TaskRolePools {
   private readonly roleArns = new Map<MachineSet, string>();
   private readonly poolErrors: ErrorDetails[] = [];
 
-  public constructor(private readonly needs: TaskNeeds) {
+  public constructor(
+    private readonly needs: TaskNeeds,
+    private readonly identities?: string[],
+  ) {
     needs.forEachPool((_, pool) => this.add(pool));
     checkLater(needs.scope, () => ({
       errors: this.poolErrors.length > 0 ? this.poolErrors : [this.countError, this.boundaryError],
@@ -28,7 +31,7 @@ export class TaskRolePools {
 
   /** Complete during synthesis. */
   public get trustPolicy(): string {
-    return trustPolicy(this.needs, [...this.roleArns.values()]);
+    return trustPolicy(this.needs, [...this.roleArns.values()], this.identities);
   }
 
   /** Complete during synthesis. */
@@ -63,7 +66,7 @@ export class TaskRolePools {
       };
     }
 
-    const room = MAX_TRUST_CHARACTERS - trustPolicy(this.needs, []).length;
+    const room = MAX_TRUST_CHARACTERS - trustPolicy(this.needs, [], this.identities).length;
     const most = Math.floor(room / `"${LONGEST_ROLE_ARN}",`.length);
     if (size > most) {
       return {

@@ -5,9 +5,7 @@ import type { TaskNeeds } from "./task-needs";
 const RUN_OF_JOB = "?".repeat(19);
 
 /** Lets the roles of some pools assume a role, but only for the tasks of one workload. In one account, they need no permission of their own. */
-export function trustPolicy(needs: TaskNeeds, poolRoleArns: readonly string[]): string {
-  const framework = escapeName(needs.frameworkName ?? "");
-  const identities = namesInTaskIds(needs).map((name) => `${framework}:${name}`);
+export function trustPolicy(needs: TaskNeeds, poolRoleArns: readonly string[], identities = identitiesOf(needs)): string {
   return JSON.stringify({
     Version: "2012-10-17",
     Statement: [
@@ -19,6 +17,15 @@ export function trustPolicy(needs: TaskNeeds, poolRoleArns: readonly string[]): 
       },
     ],
   });
+}
+
+/** The identities of all tasks of a team. Both `/shop/api` and `shop.report` start with `shop_` there. */
+export function identitiesOfTeam(team: string, frameworkNames: readonly string[]): string[] {
+  return frameworkNames.map((name) => `${escapeName(name)}:${team}_*`);
+}
+
+function identitiesOf(needs: TaskNeeds): string[] {
+  return namesInTaskIds(needs).map((name) => `${escapeName(needs.frameworkName ?? "")}:${name}`);
 }
 
 /** Patterns for the start of the IDs of a workload's tasks. Frameworks join its parts with underscores, which no part can contain. */

@@ -24,7 +24,7 @@ const ROLE_PATH = "/mesos-tasks/";
 const REGION_VARIABLES = ["AWS_REGION", "AWS_DEFAULT_REGION"];
 
 /**
- * The IAM role of the containers of one application or job. AWS's SDKs find and renew its credentials without any setting. At first, it allows
+ * The IAM role of the containers of one application, job, or team. AWS's SDKs find and renew its credentials without any setting. At first, it allows
  * nothing.
  *
  * The containers must run in the Docker engine, in a bridge network. The first role on a pool adds a service to its machines, which replaces the
@@ -32,8 +32,8 @@ const REGION_VARIABLES = ["AWS_REGION", "AWS_DEFAULT_REGION"];
  */
 export class TaskRole {
   /** @internal */
-  public static _create(needs: TaskNeeds): TaskRole {
-    return new TaskRole(needs);
+  public static _create(needs: TaskNeeds, identities?: string[]): TaskRole {
+    return new TaskRole(needs, identities);
   }
 
   /** Name of the role, for resources such as `IamRolePolicyAttachment`. */
@@ -46,12 +46,15 @@ export class TaskRole {
   private readonly statements: object[] = [];
   private readonly managedPolicies: ManagedPolicies;
 
-  private constructor(private readonly needs: TaskNeeds) {
+  private constructor(
+    private readonly needs: TaskNeeds,
+    identities?: string[],
+  ) {
     this.scope = new Construct(needs.scope, "TaskRole");
     followDefaultsOf(this.scope, needs.masters);
     followNetwork(this.scope, needs.masters.network ?? needs.pools[0]?._nodes?._machines.network);
 
-    const pools = new TaskRolePools(needs);
+    const pools = new TaskRolePools(needs, identities);
     const role = new IamRole(this.scope, "role", {
       namePrefix: roleNamePrefix(needs.scope),
       path: ROLE_PATH,
@@ -114,11 +117,15 @@ export class TaskRole {
   }
 }
 
-/** Creates the role of a workload. Throws an error if agents cannot recognize its tasks. */
-export function createTaskRole(needs: TaskNeeds): TaskRole {
+/**
+ * Creates the role of a workload. Throws an error if agents cannot recognize its tasks.
+ *
+ * @param identities patterns for the tasks that it trusts in place of the workload's own
+ */
+export function createTaskRole(needs: TaskNeeds, identities?: string[]): TaskRole {
   const error = workloadError(needs);
   if (error !== undefined) {
     throw new ConfigurationError(needs.scope.node.path, error);
   }
-  return TaskRole._create(needs);
+  return TaskRole._create(needs, identities);
 }

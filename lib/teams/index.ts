@@ -1,0 +1,2 @@
+export * from "./mesos-team";
+export * from "./mesos-team-props";

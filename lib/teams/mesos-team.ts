@@ -1,0 +1,128 @@
+import { Construct } from "constructs";
+import { PublishedTeam, teamDocumentName, teamParameterName } from "../contracts/teams/published";
+import { RESERVED_VARIABLES, TeamShare } from "../contracts/teams/share";
+import { SsmParameter } from "../core/aws";
+import { CATALOGUE, comparison } from "../marathon/applications/application-catalogue";
+import { MarathonApi } from "../marathon/marathon-api";
+import { CATALOGUE as JOB_CATALOGUE } from "../metronome/jobs/job-catalogue";
+import { MetronomeApi } from "../metronome/metronome-api";
+import { followDefaultsOf, MachineDefaults } from "../nodes/defaults/machine-defaults";
+import { checkProperties } from "../properties/check-properties";
+import { followNetwork } from "../terraform/aws-provider";
+import { parameterTags } from "../terraform/tags";
+import { referencesInJson, renderTemplate } from "../terraform/template";
+import { privateOrigin } from "../traefik/routes";
+import { FrameworkSecrets } from "../workloads/framework-secrets";
+import { TaskConnections } from "../workloads/needs/task-connections";
+import { TaskRole } from "../workloads/needs/task-role";
+import { MesosTeamProps } from "./mesos-team-props";
+import { Shares } from "./share-checks";
+import { createTeamDocument } from "./team-document";
+import { TeamFramework, teamFramework } from "./team-frameworks";
+import { createTeamPolicy } from "./team-policy";
+import { OwnedNames, resolveShare } from "./team-share";
+import { TeamTasks } from "./team-tasks";
+
+/**
+ * A team's share of a cluster. The team releases from its own stack with `MesosCluster.fromClusterAttributes()`, and can run no script on
+ * any machine. The frameworks' machines refuse every definition outside of the share.
+ *
+ * It creates a Systems Manager document, a parameter, an IAM policy, and with `taskLogs` a log group. Removing it ends the team's access,
+ * and leaves its applications and jobs running.
+ */
+export class MesosTeam extends Construct {
+  /** The name by which the team finds the cluster. */
+  public readonly clusterName: string;
+
+  /** Name of the team, which starts its IDs and its default host names. */
+  public readonly teamName: string;
+
+  /** ARN of the managed policy for the team's pipeline and its developers. Attach it to their roles. */
+  public readonly policyArn: string;
+
+  /** Outbound connections of the team's tasks, such as to a database. They are open to all tasks of its pools. */
+  public readonly connections: TaskConnections;
+
+  private readonly marathon: TeamFramework<MarathonApi>;
+  private readonly metronome?: TeamFramework<MetronomeApi>;
+  private readonly tasks: TeamTasks;
+
+  public constructor(scope: Construct, id: string, props: MesosTeamProps) {
+    super(scope, id);
+    props = checkProperties(this, "MesosTeamProps", props);
+    const { masters, nodes } = props.marathon;
+    followDefaultsOf(this, masters);
+    followNetwork(this, nodes._machines.network);
+    const tags = parameterTags(MachineDefaults.of(this).tags);
+
+    this.marathon = teamFramework(this, "marathon", props.marathon);
+    this.metronome = props.metronome && teamFramework(this, "metronome", props.metronome);
+    const frameworks = [this.marathon, ...(this.metronome === undefined ? [] : [this.metronome])];
+
+    const { owned, secrets } = resolveShare(this, props);
+    Shares.of(props.marathon, this.marathon.api).add(this, owned, props);
+    this.clusterName = props.clusterName;
+    this.teamName = owned.name;
+
+    const documentName = teamDocumentName(this.clusterName, this.teamName);
+    const { python } = nodes.operatingSystem._facts;
+    const document = createTeamDocument(this, { name: documentName, python, tags, share: () => this.shareWith(owned) });
+    if (secrets.length > 0) {
+      frameworks.forEach(({ service }) => FrameworkSecrets.of(service).add(this, document, secrets));
+    }
+
+    const apis = frameworks.map(({ api }) => api);
+    this.tasks = new TeamTasks(this, this.teamName, props, apis, document);
+    this.connections = TaskConnections._of(this.tasks.needs);
+    const logGroup = masters._taskLogs?.groupOf(this, this.tasks.needs.id).name;
+
+    const parameterName = teamParameterName(this.clusterName, this.teamName);
+    const value = renderTemplate(referencesInJson(JSON.stringify(this.published(owned, props, logGroup))));
+    new SsmParameter(this, "team-parameter", { name: parameterName, type: "String", value, tags });
+
+    const machines = props.metronome?.nodes === nodes ? [this.marathon] : frameworks;
+    const instanceArns = machines.flatMap((each) => each.instanceArns);
+    this.policyArn = createTeamPolicy(this, {
+      teamName: owned.name,
+      documentName,
+      parameterName,
+      instanceArns,
+      logGroup,
+      tags,
+    }).arn;
+  }
+
+  /**
+   * Adds an IAM role that any of the team's applications and jobs can choose with `taskRoleName`. At first, it allows nothing.
+   *
+   * @param name name by which the team chooses it: lowercase letters, digits, and dashes
+   */
+  public addTaskRole(name: string): TaskRole {
+    return this.tasks.addRole(name);
+  }
+
+  private shareWith(owned: OwnedNames): TeamShare {
+    const { marathon, metronome, tasks } = this;
+    const { version, servicePorts, zoneGuard } = marathon.api;
+    return {
+      ...owned,
+      ...tasks.additions,
+      spreads: zoneGuard?.spreads !== false && tasks.hasSeveralZones,
+      reservedVariables: RESERVED_VARIABLES,
+      marathon: { client: marathon.client, comparison: comparison(version, servicePorts), decided: CATALOGUE.decided({}) },
+      metronome: metronome && { client: metronome.client, comparison: JOB_CATALOGUE.comparison(metronome.api.version) },
+    };
+  }
+
+  private published({ domain, publicDomain }: OwnedNames, { traefik }: MesosTeamProps, logGroup = ""): PublishedTeam {
+    return {
+      format: 1,
+      marathon: this.marathon.interfaceIds.join(" "),
+      metronome: this.metronome?.interfaceIds.join(" ") ?? "",
+      domain,
+      ...(traefik === undefined ? { scheme: "http", portSuffix: "" } : privateOrigin(traefik._model)),
+      publicDomain,
+      logGroup,
+    };
+  }
+}

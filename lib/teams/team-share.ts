@@ -1,0 +1,92 @@
+import { Construct } from "constructs";
+import { TEAM_NAME } from "../contracts/teams/published";
+import { TeamShare } from "../contracts/teams/share";
+import { ConfigurationError } from "../core/errors";
+import { lastingId } from "../core/lasting-path";
+import { nameFromId } from "../core/names";
+import { SecretReference } from "../machine/secret";
+import { LABEL } from "../marathon/applications/route-model";
+import { ecrRepositoryOf } from "../mesos/agents/image-repository";
+import { checkValue, ValueType } from "../settings/check-value";
+import { literal, text } from "../settings/value-types";
+import { checkPublicHost } from "../traefik/public-model";
+import { decidesAtRunTime } from "../traefik/routes";
+import { locationOf, resolveAllowedSecrets } from "../workloads/allowed-secrets";
+import { MesosTeamProps } from "./mesos-team-props";
+
+/** The names that belong to one team. */
+export type OwnedNames = Pick<
+  TeamShare,
+  "name" | "domain" | "publicDomain" | "hosts" | "publicHosts" | "parameterPrefixes" | "secretArnPrefixes"
+>;
+
+export const NAME = literal(
+  text(TEAM_NAME, "up to 32 lowercase letters, digits, and single dashes, starting with a letter", "shop"),
+);
+const CLUSTER_NAME = literal(text(new RegExp(`^${LABEL}$`), "up to 63 lowercase letters, digits, and dashes", "prod"));
+const HOST = literal(
+  text(new RegExp(`^(\\*\\.)?${LABEL}(\\.${LABEL})*$`), "a lowercase host name, which can start with *.", "shop.example.com"),
+);
+const REPOSITORY: ValueType = {
+  description: "the URL of an ECR repository, without a tag and a wildcard",
+  example: "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop",
+  accepts: (url) => ecrRepositoryOf(String(url)) === url,
+};
+
+/** Checks the properties of a team. Returns its names, and its secrets as references with wildcards. */
+export function resolveShare(team: Construct, props: MesosTeamProps): { owned: OwnedNames; secrets: SecretReference[] } {
+  const { path } = team.node;
+  const { name = nameFromId(lastingId(team)), clusterName, hosts = [], publicHosts = [], marathon, metronome, traefik } = props;
+  checkValue(path, { name }, NAME);
+  checkValue(path, { clusterName }, CLUSTER_NAME);
+  checkValue(path, { hosts, publicHosts }, HOST);
+  checkValue(path, { ecrRepositories: props.ecrRepositories }, REPOSITORY);
+  checkTraefik(path, props);
+  if (metronome !== undefined && metronome.masters !== marathon.masters) {
+    const what = "metronome must have the same masters as marathon";
+    throw new ConfigurationError(path, { what, got: metronome.node.path, fix: "create one team for each cluster" });
+  }
+
+  const reserved = marathon.masters._security.closed?.options.parameters;
+  const secrets = props.secrets === undefined ? [] : resolveAllowedSecrets(path, props.secrets, reserved, "secrets");
+  const prefixesOf = (kind: SecretReference["kind"]) => [
+    ...new Set(secrets.filter((each) => each.kind === kind).map((each) => locationOf(each).slice(0, -"*".length))),
+  ];
+  const owned = {
+    name,
+    domain: traefik?.domain ?? "",
+    publicDomain: traefik?._model.publicHttps?.domainName ?? "",
+    hosts,
+    publicHosts,
+    parameterPrefixes: prefixesOf("parameter"),
+    secretArnPrefixes: prefixesOf("secretsManager"),
+  };
+  return { owned, secrets };
+}
+
+function checkTraefik(path: string, { traefik, marathon, hosts = [], publicHosts = [] }: MesosTeamProps): void {
+  const error = (what: string, fix: string, got?: string) => new ConfigurationError(path, { what, got, fix });
+  const model = traefik?._model;
+  if (traefik === undefined && hosts.length > 0) {
+    throw error("hosts require traefik", "set traefik, or remove hosts");
+  }
+  if (traefik !== undefined && traefik.marathon !== marathon) {
+    throw error("traefik must serve the team's marathon", "use the Traefik of that Marathon", traefik.node.path);
+  }
+  if (model !== undefined && (decidesAtRunTime(model) || model.marathon.groupsAsSubDomains === true)) {
+    throw error(
+      "traefik of a team must not have a template, constraints, or groupsAsSubDomains, because they change the addresses of applications",
+      "remove that option of Traefik",
+    );
+  }
+
+  for (const host of publicHosts) {
+    if (model?.publicHttps === undefined) {
+      throw error("publicHosts require a traefik with publicHttps", "set publicHttps of Traefik, or use `hosts`", host);
+    }
+    const refusal = checkPublicHost(model.publicHttps, host.replace("*", "any"), "publicHosts");
+    if (refusal !== undefined) {
+      throw new ConfigurationError(path, { ...refusal, got: host });
+    }
+  }
+}

@@ -1,0 +1,80 @@
+import { program } from "../../lib/bundler/program";
+import { Synthesized } from "../support/cluster";
+import { read } from "../support/manual";
+import { clusterForTeams, SHOP } from "../support/team-machine";
+import { DEPLOY_POLICY } from "./deploy-policy";
+import { ACCOUNT, applied, arn, Call, wrongDecisions } from "./evaluator";
+
+const { stack, addTeam } = clusterForTeams();
+addTeam("Shop", SHOP).addTaskRole("api");
+const synthesized = Synthesized.of(stack);
+
+const instance = (name: string) => arn("ec2", `instance/i-${name}`);
+const DOCUMENT = arn("ssm", "document/mesos-constructs.prod.shop");
+const PARAMETER = arn("ssm", "parameter/mesos-constructs/teams/prod/shop");
+const LOGS = arn("logs", "log-group:/mesos/prod/applications/shop");
+
+const text = String(synthesized.resource("aws_iam_policy", "Shop/team-policy").policy);
+const POLICY = JSON.parse(applied(text.replace(/\$\{aws_instance\.[\w-]*(master-\d)\w*\.arn\}/g, instance("$1"))));
+
+test("a team's policy allows each of its calls, and no shell", async () => {
+  const allowed: Call[] = [
+    ["ssm:SendCommand", DOCUMENT],
+    ...[1, 2, 3].map((number): Call => ["ssm:SendCommand", instance(`master-${number}`)]),
+    ["ssm:GetCommandInvocation", "*"],
+    ["ssm:GetParameter", PARAMETER],
+    ["ec2:DescribeNetworkInterfaces", "*"],
+    ["logs:FilterLogEvents", LOGS],
+    ["logs:DescribeLogStreams", LOGS],
+    ["logs:GetLogEvents", `${LOGS}:log-stream:shop_api.1`],
+  ];
+  const denied: Call[] = [
+    ["ssm:SendCommand", arn("ssm", "document/AWS-RunShellScript")],
+    ["ssm:SendCommand", `${DOCUMENT}ping`],
+    ["ssm:SendCommand", instance("agent")],
+    ["ssm:StartSession", instance("master-1")],
+    ["ssm:UpdateDocument", DOCUMENT],
+    ["ssm:CancelCommand", "*"],
+    ["ssm:ListCommands", "*"],
+    ["ssm:PutParameter", PARAMETER],
+    ["ssm:GetParameter", arn("ssm", "parameter/mesos/prod/ca-key")],
+    ["logs:FilterLogEvents", `${LOGS}ping`],
+  ];
+  expect(await wrongDecisions([POLICY], { allowed, denied })).toEqual([]);
+
+  const calls = [...program("terraform/team-request.sh").matchAll(/\b(ssm|ec2) ([a-z]+(?:-[a-z]+)+)/g)];
+  const actions = calls.map(([, service, name]) => `${service}:${name.replaceAll("-", "")}`);
+  expect(actions).toContain("ssm:sendcommand");
+  expect(allowed.map(([action]) => action.toLowerCase())).toEqual(expect.arrayContaining(actions));
+});
+
+test("a team's role trusts only its own tasks", () => {
+  const trust = JSON.parse(String(synthesized.resource("aws_iam_role", "Shop/role api/TaskRole/role").assume_role_policy));
+  expect(trust.Statement).toMatchObject([
+    { Condition: { StringLike: { "sts:ExternalId": ["marathon:shop_*", "metronome:shop_*"] } } },
+  ]);
+});
+
+test("only the frameworks' machines can read a team's secrets", () => {
+  const readers = Object.entries(synthesized.resources("aws_iam_role_policy")).filter(([, { policy }]) =>
+    String(policy).includes("parameter/apps/shop/*"),
+  );
+  expect(readers.map(([path]) => path)).toEqual([expect.stringMatching(/^Cluster\/Nodes\//)]);
+});
+
+test("the platform can deploy a team, and a review can only read it", async () => {
+  const policy = `arn:aws:iam::${ACCOUNT}:policy/mesos-teams/shop-1`;
+  const reads: Call[] = [
+    ["ssm:GetDocument", DOCUMENT],
+    ["ssm:GetParameter", PARAMETER],
+    ["iam:GetPolicyVersion", policy],
+  ];
+  const writes: Call[] = [
+    ["ssm:CreateDocument", DOCUMENT],
+    ["ssm:PutParameter", PARAMETER],
+    ["iam:CreatePolicyVersion", policy],
+  ];
+  const [teams, review] = ["deploy-teams-policy", "pipeline/review-policy"].map((name) => JSON.parse(read(`docs/${name}.json`)));
+  expect(await wrongDecisions([DEPLOY_POLICY, teams], { allowed: [...reads, ...writes] })).toEqual([]);
+  expect(await wrongDecisions([review], { allowed: reads, denied: writes })).toEqual([]);
+});

@@ -1,0 +1,124 @@
+import { spawnSync } from "node:child_process";
+import { MachineAccess, MesosCluster, MesosTeam, MesosTeamProps, SynthesizedCluster } from "../../lib";
+import { newCluster, warningIds } from "../cluster/clusters";
+import { newStack, Synthesized } from "../support/cluster";
+import { clusterForRoles } from "../support/stacks/task-roles";
+import { applicationRequest, clusterForTeams, documentOf, encoded, SHOP } from "../support/team-machine";
+
+describe("a team", () => {
+  const { stack, addTeam } = clusterForTeams();
+  addTeam("Shop", SHOP);
+  const synthesized = Synthesized.of(stack);
+  const { script, parameters } = documentOf(stack);
+
+  test("changes no machine, and has no warning", () => {
+    const without = Synthesized.of(clusterForTeams().stack);
+    const triggersIn = (each: Synthesized) => Object.values(each.resources("null_resource")).map(({ triggers }) => triggers);
+    expect(triggersIn(synthesized)).toEqual(triggersIn(without));
+    expect(warningIds(stack)).toEqual([]);
+  });
+
+  test("has a document that takes only base64, in one place", () => {
+    expect([Object.keys(parameters), script.match(/\{\{.{0,11}/g)]).toEqual([["request"], ["{{ request }}"]]);
+    const values = [encoded({}), 'a"', "a\nINPUT", "a\\", "$(a)", "{{ssm:a}}", ""];
+    expect(values.filter((value) => new RegExp(parameters.request.allowedPattern).test(value))).toEqual([values[0]]);
+  });
+
+  test.each([
+    [{ action: "remove-application", id: "/shop/api", seconds: 1, retain: true }, 0, "keeping /shop/api"],
+    [applicationRequest({}, { action: "shell" }), 1, "refused for the team shop"],
+  ])("has a script that reports the program's result (%#)", (request, expected, text) => {
+    const input = script.replace("{{ request }}", encoded(request));
+    const { status, stdout, stderr } = spawnSync("sh", { input, encoding: "utf8" });
+    expect([status, expected === 0 ? stdout : stderr]).toEqual([expected, expect.stringContaining(text)]);
+  });
+
+  test("loses the old versions of its document when its share changes", () => {
+    expect(synthesized.resource("aws_ssm_document", "Shop/team-document").lifecycle).toEqual({
+      replace_triggered_by: [expect.stringMatching(/^terraform_data\.Shop_team-share_/)],
+    });
+    expect(JSON.stringify(synthesized.resource("terraform_data", "Shop/team-share").triggers_replace)).toContain("*.shop.corp");
+  });
+
+  test("appears in a snapshot with its share, and without its program", () => {
+    const text = JSON.stringify(SynthesizedCluster.fromStack(stack).resources);
+    expect([text.includes("*.shop.corp"), text.includes("H4sI")]).toEqual([true, false]);
+  });
+});
+
+test("a snapshot of a team's stack has its definitions", () => {
+  const stack = newStack();
+  MesosCluster.fromClusterAttributes(stack, "Cluster", { clusterName: "prod", teamName: "shop" }).addApplication("Api", {
+    image: "shop:1",
+  });
+  expect(SynthesizedCluster.fromStack(stack).settings).toEqual({ "Cluster/Api": expect.stringContaining("image: shop:1") });
+});
+
+test("a team's pool gets its tasks and its images", () => {
+  const { stack, cluster, addTeam } = clusterForTeams();
+  const pool = cluster.addAgentPool("Own", { dedicated: true });
+  addTeam("Shop", { pool, ecrRepositories: ["123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop"] });
+  expect(documentOf(stack).share.constraints).toEqual([["dedicated_pool", "LIKE", "test/Cluster/Own"]]);
+  const policies = Object.entries(Synthesized.of(stack).resources("aws_iam_role_policy"));
+  const pulling = policies.filter(([, { policy }]) => String(policy).includes("repository/shop")).map(([path]) => path);
+  expect(pulling).toEqual([expect.stringContaining("/Own/")]);
+});
+
+describe("beside the team shop", () => {
+  const { addTeam } = clusterForTeams();
+  addTeam("Shop", SHOP);
+  let count = 0;
+
+  test.each<[Partial<MesosTeamProps>, string]>([
+    [{ name: "shop-x" }, "name must not overlap the share of the team shop"],
+    [{ name: "Shop_" }, "name must be up to 32"],
+    [{ hosts: ["a.shop.corp"] }, "hosts must not overlap"],
+    [{ hosts: ["*.corp"] }, "hosts must not overlap"],
+    [{ hosts: ["*.apps.internal"] }, "hosts must not overlap"],
+    [{ hosts: ["shop-a.prod.apps.internal"] }, "hosts must not overlap"],
+    [{ publicHosts: ["*.example.com"] }, "publicHosts must not overlap"],
+    [{ publicHosts: ["a.example.com"], traefik: undefined }, "require a traefik with publicHttps"],
+    [{ secrets: { parameterPaths: ["/apps"] } }, "secrets must not overlap"],
+    [{ secrets: { parameterPaths: ["/mesos"] } }, "must not overlap /mesos/prod"],
+    [{ ecrRepositories: ["nginx"] }, "the URL of an ECR repository"],
+  ])("%j is an error", (props, message) => {
+    expect(() => addTeam(`Other${count++}`, props)).toThrow(message);
+  });
+
+  test("similar names are allowed", () => {
+    expect(addTeam("Shopping", { hosts: ["myshop.corp"], secrets: { parameterPaths: ["/apps/shopping"] } }).teamName).toBe(
+      "shopping",
+    );
+  });
+});
+
+test("a share must leave out the platform's definitions, name its Traefik, and fit into a document", () => {
+  const { stack, cluster, addTeam } = clusterForTeams();
+  addTeam("Shop");
+  addTeam("Blog", { traefik: undefined });
+  addTeam("Large", { hosts: Array.from({ length: 2000 }, (_, index) => `host-${index}.large.corp`) });
+  cluster.addApplication("Db", { id: "/shop/db", image: "a:1" });
+  cluster.addApplication("ShopApi", { image: "a:1", port: 80 });
+  cluster.addJob("Report", { id: "blog.report", image: "a:1" });
+  expect(stack.node.findAll().flatMap(({ node }) => node.validate())).toEqual(
+    [
+      "/shop-api must not have a host name of the team shop",
+      "the ID /shop/db",
+      "the ID blog.report",
+      "set traefik",
+      "must fit into",
+    ].map((text) => expect.stringContaining(text)),
+  );
+});
+
+test("a team requires Systems Manager", () => {
+  const { cluster } = newCluster({ machineDefaults: { access: MachineAccess.ssh() } });
+  expect(() => cluster.addTeam("Shop")).toThrow("must run on a NodeGroup that Systems Manager reaches");
+});
+
+test("synthesis warns about a team in an open cluster without logs", () => {
+  const { stack, addPool } = clusterForRoles();
+  addPool("Agents");
+  new MesosTeam(stack, "Shop", { clusterName: "prod", marathon: stack.node.findChild("Marathon") as MesosTeamProps["marathon"] });
+  expect(warningIds(stack)).toEqual(expect.arrayContaining(["test/Shop team-in-open-cluster", "test/Shop team-without-logs"]));
+});
