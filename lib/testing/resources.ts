@@ -61,12 +61,16 @@ function argumentsOf({ args, expand }: SynthesizedResource, omitted: readonly st
 }
 
 /**
- * The arguments that repeat what `SynthesizedMachine` shows.
+ * The arguments that repeat what `SynthesizedMachine` or a different resource shows.
  *
  * @param machines paths of the constructs that contain the library's instances and groups
  */
 function onMachines(stacks: SynthesizedStacks, resource: SynthesizedResource, machines: ReadonlySet<string>): string[] {
   const { type, label } = resource;
+  if (type === "aws_ssm_document" && /[/_]team-document(_[0-9A-F]{8})?$/.test(label)) {
+    // The resource `team-share` shows its share, and a checksum of its program.
+    return ["content"];
+  }
   if (type === "terraform_data") {
     const record = machines.has(posix.dirname(label)) ? RECORDS[posix.basename(label)] : undefined;
     return record !== undefined ? [record] : /\/stored (files|boot)\//.test(label) ? ["triggers_replace"] : [];

@@ -7,10 +7,16 @@ import { without } from "./yaml-text";
 /** The end of the label of a `ClusterSetting`'s step, as a construct path or a Terraform address. These IDs are in the state, and never change. */
 const STEP = /\/(setting|Deployment|Job)\/values\/Resource$|_(setting|Deployment|Job)_values_[0-9A-F]{8}$/;
 
+/** The same for the step of a team, which also has the trigger `team`. */
+const TEAM_STEP = /\/(Deployment|Job)$|_(Deployment|Job)_[0-9A-F]{8}$/;
+
 /** The settings of running clusters as YAML, by construct path. They are the triggers of their steps, which plans show too. */
 export function settingsIn(stacks: SynthesizedStacks): Record<string, string> {
-  const steps = stacks.ofType("null_resource").filter(({ label }) => STEP.test(label));
-  const entries = steps.map((step) => [step.label.replace(STEP, "").replace(/^null_resource\./, ""), valuesOf(step)]);
+  const entries = stacks.ofType("null_resource").flatMap((step) => {
+    const endings = Object.hasOwn(step.raw.triggers ?? {}, "team") ? [STEP, TEAM_STEP] : [STEP];
+    const ending = endings.find((each) => each.test(step.label));
+    return ending === undefined ? [] : [[step.label.replace(ending, "").replace(/^null_resource\./, ""), valuesOf(step)]];
+  });
   return Object.fromEntries(entries.sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 

@@ -6,9 +6,10 @@ import { MACHINES } from "./machines";
 import { NETWORK } from "./network";
 import { PERMISSIONS } from "./permissions";
 import { SERVICES } from "./services";
+import { TEAMS } from "./teams";
 
 /** Every type with a harmless change. A test fails if the library creates a type that is missing here. */
-export const JUDGEMENTS: Judgements = { ...MACHINES, ...NETWORK, ...PERMISSIONS, ...SERVICES };
+export const JUDGEMENTS: Judgements = { ...MACHINES, ...NETWORK, ...PERMISSIONS, ...SERVICES, ...TEAMS };
 
 /** Harmless for every type of AWS, except for the tag by which backups select a volume. */
 const TAGS_AND_TIMEOUTS = /(^|\.)(tags|tags_all)$|^timeouts(\.|$)/;

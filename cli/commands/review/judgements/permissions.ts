@@ -2,8 +2,9 @@ import { isDeepStrictEqual } from "node:util";
 import { parseJson } from "../../../parse-json";
 import { PlannedStack, Resource } from "../reading/planned-stack";
 import { Value } from "../reading/values";
-import { always, anyOf, attribute, isForNew, Judgements, leavesWith, Proof, separate } from "./judgement";
+import { always, anyOf, attribute, isForNew, Judgements, leavesWith, Proof } from "./judgement";
 import { trustsItsPools } from "./task-roles";
+import { followsInstances } from "./teams";
 
 /** Whether the resource has one of these IDs beside an instance profile of the library. A user's construct can have such an ID too. */
 function isOfMachines(resource: Resource, stack: PlannedStack, ...ids: readonly string[]): boolean {
@@ -73,7 +74,7 @@ const isUnused: Proof = ({ before }, stack) =>
 
 /** Roles and their policies. */
 export const PERMISSIONS: Judgements = {
-  ...separate("aws_iam_policy"),
+  aws_iam_policy: { create: always, update: { policy: followsInstances } },
   aws_iam_role: {
     create: always,
     update: { description: always, assume_role_policy: trustsItsPools },

@@ -1,11 +1,12 @@
 import { DESCRIPTION_KEY } from "../../../../lib/contracts/stack/description-key";
 import type { SettingDescription } from "../../../../lib/contracts/stack/setting-description";
+import type { TeamRequest } from "../../../../lib/contracts/teams/request";
 import { getOrCreate } from "../../../collections";
 import { parseJson } from "../../../parse-json";
 import { StackJson } from "../../../stacks/stacks";
 import { fieldDifferences } from "../reading/differences";
 import { PlannedStack, Resource, withoutKeys } from "../reading/planned-stack";
-import { changedKeys, Value } from "../reading/values";
+import { changedKeys, keysOf, Value } from "../reading/values";
 import { Consequence } from "./services";
 import { kindOf, ofChange, Removal } from "./setting-losses";
 import { deployedElsewhere, partsOf } from "./setting-moves";
@@ -25,17 +26,38 @@ function cleanupOf(resource: Resource): Cleanup | undefined {
   const key = resource.planned.index;
   const [before, after] = [resource.before, resource.after].map((side) => side.get("input").get("input"));
   const isCleanup = before.exists ? before.text.includes('"ifLeft":') : resource.isStepNamed("Told", "settings") && after.exists;
-  return typeof key === "string" && isCleanup ? { resource, key, removal: parseJson<Removal>(before.text) } : undefined;
+  const isOfTeam = resource.isStepNamed("removals") && [resource.before, resource.after].some(teamRemovalIn);
+  return typeof key === "string" && (isCleanup || isOfTeam) ? { resource, key, removal: removalIn(resource.before) } : undefined;
+}
+
+function removalIn(cleanup: Value): Removal | undefined {
+  return teamRemovalIn(cleanup) ?? parseJson<Removal>(cleanup.get("input").get("input").text);
+}
+
+/** A team's stack stores the request for its document. */
+function teamRemovalIn(cleanup: Value): Removal | undefined {
+  const request = parseJson<TeamRequest | null>(cleanup.get("input").get("request").text);
+  if (request?.action === "remove-job") {
+    return { retain: request.retain, stopCurrentJobRuns: request.stopCurrentJobRuns ?? false };
+  }
+  return request?.action === "remove-application" ? { kind: "apps", retain: request.retain } : undefined;
+}
+
+function deploysSetting(step: Resource): boolean {
+  const isOfTeam = step.isStepNamed("Deployment", "Job") && keysOf(step.triggers).includes("team");
+  return isOfTeam || step.isStepNamed("Deployment_values", "Job_values", "setting_values");
 }
 
 /** The deployments and removals of applications, jobs, and the masters' settings. */
 export function settingSteps(stack: PlannedStack, synthesized: StackJson | undefined): Step[] {
   const cleanups = new Map(stack.resources.flatMap((resource) => cleanupOf(resource) ?? []).map((each) => [each.resource, each]));
-  const steps = stack.resources.filter((each) => each.isStepNamed("Deployment_values", "Job_values", "setting_values"));
+  const steps = stack.resources.filter(deploysSetting);
   [...cleanups.keys(), ...steps].forEach((resource) => stack.explain(resource));
   // A renamed construct has a new step for the same setting.
   const deployed = new Map(steps.map((step) => [cleanupKeyIn(step.triggers.before), step]));
-  const deployedFor = ({ resource, key }: Cleanup) => deployed.get(`${resource.address.replace(/\[.*/s, "")} ${key}`);
+  const deployedFor = ({ resource, key }: Cleanup) =>
+    deployed.get(`${resource.address.replace(/\[.*/s, "")} ${key}`) ??
+    deployed.get(`${resource.before.get("input").get("PARAMETER").text} ${key.replace(/^\w+ /, "")}`);
   const removals = [...cleanups.values()].filter(({ resource }) => resource.isDestroyed);
 
   const cleanupFor = (step: Resource) =>
@@ -91,8 +113,12 @@ function subjectOf(cleanup: Cleanup | undefined): Subject {
   return SUBJECTS.get(kindOf(cleanup?.removal)) ?? "setting";
 }
 
-/** Steps of earlier versions have no description. */
+/** Steps of earlier versions have no description. Those of a team have the ARN of its parameter instead. */
 function cleanupKeyIn(triggers: Value): string | undefined {
+  const parameter = /^arn:.*:parameter(\/.*)/.exec(triggers.get("team").text)?.[1];
+  if (parameter !== undefined) {
+    return `${parameter} ${triggers.get("id").text}`;
+  }
   const cleanup = parseJson<Partial<SettingDescription> | null>(triggers.get(DESCRIPTION_KEY).text)?.cleanup;
   return cleanup && `${cleanup.resource} ${cleanup.key}`;
 }
@@ -139,7 +165,7 @@ function deploymentStep(step: Resource, cleanup: Cleanup | undefined, previous: 
       ? { action: "deploy", text: say`Deploy ${name} again, if it differs from the stack or has new secrets.` }
       : undefined;
   }
-  const removal = parseJson<Removal>(cleanup?.resource.after.get("input").get("input").text ?? "");
+  const removal = cleanup && removalIn(cleanup.resource.after);
   const first = isNew ? say`Deploy the new ${name}.` : say`Deploy ${name}.`;
   return { action: "deploy", ...withConsequences(first, ofChange(removal ?? cleanup?.removal, values, keys)), differences };
 }

@@ -1,0 +1,27 @@
+import { parseJson } from "../../../parse-json";
+import { Value } from "../reading/values";
+import { always, Judgements, Proof } from "./judgement";
+
+interface Content {
+  readonly mainSteps?: ReadonlyArray<{ readonly inputs?: { readonly runCommand?: readonly string[] } }>;
+}
+
+function shareIn(document: Value): string | undefined {
+  const lines = parseJson<Content | null>(document.get("content").text)?.mainSteps?.[0]?.inputs?.runCommand;
+  return lines?.find((line) => line.startsWith('{"share":'));
+}
+
+/** An upgrade of the library replaces the document for its program. A different share could refuse the team's next release. */
+const keepsShare: Proof = (document) => {
+  const { before, after } = document;
+  const hasSameName = before.get("name").text === after.get("name").text;
+  return document.isNamed("team-document") && hasSameName && shareIn(before) !== undefined && shareIn(before) === shareIn(after);
+};
+
+/** The policy names the frameworks' instances, so a new instance makes all of it unknown. */
+export const followsInstances: Proof = (policy, stack) =>
+  policy.isNamed("team-policy") &&
+  policy.after.get("policy").isUnknown &&
+  stack.usedBy(policy, "policy").some(({ type, isCreated }) => type === "aws_instance" && isCreated);
+
+export const TEAMS: Judgements = { aws_ssm_document: { create: always, delete: keepsShare } };

@@ -1,0 +1,28 @@
+import { risksOf } from "../../../cli/commands/review/review";
+import { EditedPlan } from "./edited-plan";
+
+const documentWith = (program: string, share: string) => ({
+  name: "mesos-constructs.prod.shop",
+  content: JSON.stringify({ mainSteps: [{ inputs: { runCommand: [program, `{"share": ${share},`] } }] }),
+});
+
+test.each([
+  ["a new program", documentWith("b", "1"), []],
+  ["a new share", documentWith("a", "2"), ["unknown"]],
+])("judges a team's document with %s", (_, after, risks) => {
+  const change = { actions: ["delete", "create"], before: documentWith("a", "1"), after };
+  expect(risksOf(new EditedPlan().add("aws_ssm_document.Shop_team-document_0A1B2C3D", change).review)).toEqual(risks);
+});
+
+test.each([
+  [false, ["ends tasks"]],
+  [true, []],
+])("judges the removal of a team's application with retain: %s", (retain, risks) => {
+  const [index, PARAMETER] = ["application /shop/api", "/mesos-constructs/teams/prod/shop"];
+  const input = { PARAMETER, request: JSON.stringify({ action: "remove-application", retain }) };
+  const triggers = { id: "/shop/api", team: `arn:aws:ssm:eu-west-1:123456789012:parameter${PARAMETER}` };
+  const { review } = new EditedPlan()
+    .add(`terraform_data.team_removals_0A1B2C3D["${index}"]`, { actions: ["delete"], before: { input }, after: null }, { index })
+    .add("null_resource.Cluster_Api_Deployment_0A1B2C3D", { actions: ["delete"], before: { triggers }, after: null });
+  expect([review.steps.length, risksOf(review)]).toEqual([1, risks]);
+});
