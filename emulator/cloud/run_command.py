@@ -8,6 +8,7 @@ import uuid
 from collections import defaultdict
 
 import fleet
+from documents import SsmError, shell_parameters
 from instance import LocalInstance, text_of
 from project import Json
 from werkzeug.wrappers import Request, Response
@@ -16,10 +17,6 @@ from werkzeug.wrappers import Request, Response
 invocations: dict[tuple[str, str], dict[str, Json]] = {}
 # The agent runs five commands at once.
 workers: dict[str, threading.Semaphore] = defaultdict(lambda: threading.Semaphore(5))
-
-
-class SsmError(Exception):
-    """Its arguments are the type and the message."""
 
 
 def answer(request: Request) -> Response | None:
@@ -34,16 +31,15 @@ def answer(request: Request) -> Response | None:
 
 
 def send_command(call: Json) -> Json:
-    if call["DocumentName"] != "AWS-RunShellScript" or not call.get("InstanceIds"):
-        raise SsmError(
-            "InvalidDocument", "The emulated AWS runs only AWS-RunShellScript, on instances that you name by their IDs"
-        )
+    if not call.get("InstanceIds"):
+        raise SsmError("InvalidDocument", "The emulated AWS runs commands only on instances that you name by their IDs")
     if any(each not in fleet.machines or fleet.machines[each].instance.state != "running" for each in call["InstanceIds"]):
         raise SsmError("InvalidInstanceId", "Instances not in a valid state for account")
+    parameters = shell_parameters(call, fleet.machines[call["InstanceIds"][0]].instance.ec2_backend.region_name)
     command = str(uuid.uuid4())
     for each in call["InstanceIds"]:
         invocations[command, each] = {"Status": "Pending", "StandardOutputContent": "", "StandardErrorContent": ""}
-        threading.Thread(target=run_or_fail, args=(command, fleet.machines[each], call["Parameters"]), daemon=True).start()
+        threading.Thread(target=run_or_fail, args=(command, fleet.machines[each], parameters), daemon=True).start()
     return {"Command": {"CommandId": command}}
 
 
