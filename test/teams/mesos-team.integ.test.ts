@@ -117,8 +117,8 @@ test("a team requires Systems Manager", () => {
 });
 
 test("synthesis warns about a team in an open cluster without logs", () => {
-  const { stack, addPool } = clusterForRoles();
+  const { stack, marathon, addPool } = clusterForRoles();
   addPool("Agents");
-  new MesosTeam(stack, "Shop", { clusterName: "prod", marathon: stack.node.findChild("Marathon") as MesosTeamProps["marathon"] });
+  new MesosTeam(stack, "Shop", { clusterName: "prod", marathon });
   expect(warningIds(stack)).toEqual(expect.arrayContaining(["test/Shop team-in-open-cluster", "test/Shop team-without-logs"]));
 });

@@ -5,11 +5,11 @@ import { newNetwork, newStack } from "../cluster";
 export const JOBS = { frameworkName: "jobs: é", identity: "jobs=3a=20=c3=a9:db_dump_20300101000000aBc12" };
 
 /** An open cluster without pools, and functions that add pools and containers. */
-export function clusterForRoles(defaults: mesos.MachineDefaultsProps = {}) {
+export function clusterForRoles(defaults: mesos.MachineDefaultsProps = {}, mastersProps: Partial<mesos.MesosMastersProps> = {}) {
   const stack = newStack();
   new mesos.MachineDefaults(stack, "Defaults", { access: mesos.MachineAccess.systemsManager(), ...defaults });
   const zooKeeper = new mesos.ZooKeeperEnsemble(stack, "ZooKeeper", { network: newNetwork(stack), size: 1 });
-  const masters = new mesos.MesosMasters(stack, "Masters", { zooKeeper, taskUser: "tasks" });
+  const masters = new mesos.MesosMasters(stack, "Masters", { zooKeeper, taskUser: "tasks", ...mastersProps });
   const marathon = new mesos.MarathonService(stack, "Marathon", { masters });
 
   const addPool = (id: string, props: Partial<mesos.MesosAgentPoolProps> = {}, scope = stack) =>
@@ -22,5 +22,5 @@ export function clusterForRoles(defaults: mesos.MachineDefaultsProps = {}) {
       networks: [mesos.MarathonNetwork.bridge()],
       ...props,
     });
-  return { stack, masters, addPool, addApplication };
+  return { stack, masters, marathon, addPool, addApplication };
 }
