@@ -44,7 +44,8 @@ const MAY_IMPORT = {
   traefik: [...ON_MESOS, "record", "marathon"],
   monitoring: [...ON_MESOS, "marathon", "metronome", "traefik"],
   move: ON_MESOS,
-  cluster: [...ON_MESOS, "record", "marathon", "metronome", "traefik", "jenkins", "monitoring"],
+  teams: [...ON_MESOS, "marathon", "metronome", "traefik"],
+  cluster: [...ON_MESOS, "record", "marathon", "metronome", "traefik", "jenkins", "monitoring", "teams"],
   testing: ["core", "bundler", "machine", "contracts", "cloud-init", "terraform", "nodes"],
 };
 

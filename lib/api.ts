@@ -18,6 +18,7 @@ export * from "./remote";
 export * from "./packages";
 export * from "./settings/adopted-settings";
 export * from "./settings/process-props";
+export * from "./teams";
 export * from "./testing";
 export * from "./traefik";
 export { AllowedSecrets } from "./workloads/allowed-secrets";

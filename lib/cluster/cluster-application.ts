@@ -15,7 +15,7 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
   /**
    * Path of the application in Marathon. Changing it replaces the application.
    *
-   * @default - the construct ID in lowercase, such as `/web-shop` for `WebShop`
+   * @default - the construct ID in lowercase, such as `/web-shop` for `WebShop`. The team `shop` gets `/shop/web` for `Web`
    */
   readonly id?: string;
 
@@ -58,6 +58,13 @@ export interface ClusterApplicationOptions extends MarathonApplicationSettings, 
    * @default - none
    */
   readonly dependencies?: IMarathonApplication[];
+
+  /**
+   * Name of a role from `addTaskRole()` of the team, for a cluster from `fromClusterAttributes()`. Otherwise, use `taskRole` of the result.
+   *
+   * @default - a team's containers have no AWS credentials
+   */
+  readonly taskRoleName?: string;
 }
 
 /** Expands the short forms, and adds the defaults. */

@@ -13,7 +13,7 @@ export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploy
   /**
    * Name of the job in Metronome. Changing it replaces the job.
    *
-   * @default - the construct ID in lowercase, such as `daily-report` for `DailyReport`
+   * @default - the construct ID in lowercase, such as `daily-report` for `DailyReport`. The team `shop` gets `shop.daily-report`
    */
   readonly id?: string;
 
@@ -37,6 +37,13 @@ export interface ClusterJobOptions extends MetronomeJobSettings, MetronomeDeploy
    * @default - none; the job runs by its schedule, or on request
    */
   readonly dependencies?: IMetronomeJob[];
+
+  /**
+   * Name of a role from `addTaskRole()` of the team, for a cluster from `fromClusterAttributes()`. Otherwise, use `taskRole` of the result.
+   *
+   * @default - a team's containers have no AWS credentials
+   */
+  readonly taskRoleName?: string;
 }
 
 /** Expands the short form, and adds the defaults. */

@@ -1,4 +1,5 @@
 import { Construct } from "constructs";
+import { TerraformStack } from "../core/terraform";
 import { Warnings } from "../core/warnings";
 import { JenkinsMesos } from "../jenkins";
 import { MarathonApplication, MarathonService } from "../marathon";
@@ -8,19 +9,21 @@ import { MesosMetrics, MetricsDestination } from "../monitoring";
 import { ClusterNetwork, IClusterNetwork } from "../network";
 import { DefaultSetting, MachineDefaults, NodeGroup } from "../nodes";
 import { DockerEngine } from "../packages";
-import { FormerPaths } from "../record";
 import { MachineAccess } from "../remote";
+import { MesosTeam } from "../teams";
 import { TraefikDiscovery } from "../traefik";
 import { ZooKeeperEnsemble } from "../zookeeper";
-import { warnAboutOneInstance } from "./application-instances";
-import { applicationProps, ClusterApplicationOptions } from "./cluster-application";
+import { ClusterApplicationOptions } from "./cluster-application";
 import { checkClusterProps } from "./cluster-checks";
+import { ClusterTeamOptions, IMesosCluster, MesosClusterAttributes } from "./cluster-interface";
 import { ClusterJenkinsOptions, jenkinsProps } from "./cluster-jenkins";
-import { ClusterJobOptions, jobProps } from "./cluster-job";
+import { ClusterJobOptions } from "./cluster-job";
 import { ClusterSize, PRODUCTION, TRIAL } from "./cluster-sizes";
+import { ClusterInStack, createApplication, createJob } from "./cluster-workloads";
 import { defaultZones } from "./default-zones";
+import { ImportedCluster } from "./imported-cluster";
 import { MesosClusterProps } from "./mesos-cluster-props";
-import { nameFromId } from "./names";
+import { nameIn } from "./names";
 
 /**
  * A cluster for production: a network in three zones, ZooKeeper, masters, agents with Docker, Marathon, and Traefik. It is closed, and has
@@ -35,7 +38,19 @@ import { nameFromId } from "./names";
  * const cluster = new MesosCluster(stack, "Cluster", { name: "prod", alarmActions: ["arn:aws:sns:eu-west-1:123456789012:on-call"] });
  * cluster.addApplication("Shop", { image: "nginx:1.27", port: 80, healthCheckPath: "/" });
  */
-export class MesosCluster extends Construct {
+export class MesosCluster extends Construct implements IMesosCluster {
+  /**
+   * Imports a cluster for a team from `addTeam()`, in a different stack or repository. Releases need only the team's IAM policy.
+   * Keep this call until you have removed its last application and job.
+   *
+   * @param scope parent construct, whose stack has an AWS provider for the account and the region of the cluster
+   * @param id construct ID
+   * @param attributes the names of the cluster and the team
+   */
+  public static fromClusterAttributes(scope: Construct, id: string, attributes: MesosClusterAttributes): IMesosCluster {
+    return new ImportedCluster(scope, id, attributes);
+  }
+
   /** Network of all machines. */
   public readonly network: IClusterNetwork;
 
@@ -102,10 +117,7 @@ export class MesosCluster extends Construct {
    * @param options the image or the command, and any other option of `MarathonApplication`
    */
   public addApplication(constructId: string, options: ClusterApplicationOptions): MarathonApplication {
-    const props = applicationProps(`${this.node.path}/${constructId}`, this.nameOf(constructId), options);
-    const application = new MarathonApplication(this, constructId, { ...props, marathon: this.marathon });
-    warnAboutOneInstance(application, options);
-    return application;
+    return createApplication(this, constructId, this, options);
   }
 
   /**
@@ -115,8 +127,28 @@ export class MesosCluster extends Construct {
    * @param options the command and the schedule, and any other option of `MetronomeJob`
    */
   public addJob(constructId: string, options: ClusterJobOptions): MetronomeJob {
-    const props = jobProps(`${this.node.path}/${constructId}`, this.nameOf(constructId), options);
-    return new MetronomeJob(this, constructId, { ...props, metronome: this.metronome });
+    return createJob(this, constructId, this, options);
+  }
+
+  /**
+   * Adds a team, which releases its own applications with `fromClusterAttributes()`, and has no access to the machines.
+   *
+   * @param id ID of the construct, such as `Shop`. It also names the team
+   * @param options the team's share
+   */
+  public addTeam(id: string, options: ClusterTeamOptions = {}): MesosTeam {
+    const { jobs = false, ...share } = options;
+    const services = { marathon: this.marathon, metronome: jobs ? this.metronome : undefined, traefik: this.traefik };
+    return new MesosTeam(this, id, { ...share, ...services, clusterName: this.props.name });
+  }
+
+  /**
+   * Returns `addApplication()` and `addJob()` for a different stack of this app. Whoever deploys that stack is root on the masters.
+   *
+   * @param stack the stack that gets the applications and jobs
+   */
+  public inStack(stack: TerraformStack): IMesosCluster {
+    return ClusterInStack.of(stack, this, this.props.name);
   }
 
   /**
@@ -127,7 +159,7 @@ export class MesosCluster extends Construct {
    */
   public addAgentPool(id: string, options: MesosAgentPoolOptions = {}): MesosAgentPool {
     const size = options.scaling === undefined ? this.size.agents : undefined;
-    const machines = options.nodes === undefined ? { size, hostnamePrefix: this.hostnamePrefix(this.nameOf(id)) } : {};
+    const machines = options.nodes === undefined ? { size, hostnamePrefix: this.hostnamePrefix(nameIn(this, id)) } : {};
     return new MesosAgentPool(this, id, { ...machines, ...options, masters: this.masters });
   }
 
@@ -140,8 +172,8 @@ export class MesosCluster extends Construct {
    * @param options any option of `JenkinsMesos`
    */
   public addJenkins(id: string, options: ClusterJenkinsOptions = {}): JenkinsMesos {
-    const machine = options.nodes === undefined ? { hostnamePrefix: this.hostnamePrefix(this.nameOf(id)) } : {};
-    return new JenkinsMesos(this, id, { ...machine, ...jenkinsProps(this.masters, this.nameOf(id), options) });
+    const machine = options.nodes === undefined ? { hostnamePrefix: this.hostnamePrefix(nameIn(this, id)) } : {};
+    return new JenkinsMesos(this, id, { ...machine, ...jenkinsProps(this.masters, nameIn(this, id), options) });
   }
 
   /** A company's defaults take precedence over the cluster's. */
@@ -261,11 +293,6 @@ export class MesosCluster extends Construct {
       alarms: hasAlarms ? { alarmActions, agentDisks: true, serviceDisks: true, ...metrics.alarms } : undefined,
       masters: this.masters,
     });
-  }
-
-  /** The name of an added part, which stays if the part gets a new ID and a former path. */
-  private nameOf(constructId: string): string {
-    return nameFromId(FormerPaths.lastingId(this, constructId));
   }
 
   /** The name keeps the machines of two clusters apart, in one network and in the commands. */

@@ -1,8 +1,8 @@
-/** A construct ID as a part of a host name or of an ID in a framework: `WebShop` becomes `web-shop`. */
-export function nameFromId(constructId: string): string {
-  return constructId
-    .replace(/([a-z0-9])([A-Z])/g, "$1-$2")
-    .toLowerCase()
-    .replace(/[^a-z0-9]+/g, "-")
-    .replace(/^-|-$/g, "");
+import { IConstruct } from "constructs";
+import { nameFromId } from "../core/names";
+import { FormerPaths } from "../record";
+
+/** The name of an added part, which stays if the part gets a new ID and a former path. */
+export function nameIn(scope: IConstruct, constructId: string): string {
+  return nameFromId(FormerPaths.lastingId(scope, constructId));
 }

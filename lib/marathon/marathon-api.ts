@@ -119,7 +119,7 @@ export class ImportedMarathon extends ImportedFramework {
   }
 }
 
-function servicePortsOf(options: MarathonOptions): [number, number] {
+export function servicePortsOf(options: MarathonOptions): [number, number] {
   return [numberIn(options, "localPortMin"), numberIn(options, "localPortMax")];
 }
 

@@ -78,7 +78,8 @@ export function addOutput(
   return commands;
 }
 
-type Entries = () => ReadonlyArray<readonly [key: string, value: string]>;
+/** `isPublic` says that none of the references in an entry is sensitive. */
+type Entries = () => ReadonlyArray<readonly [key: string, value: string, isPublic?: boolean]>;
 
 /** Adds values to an output that has a list for each key. The stack has the output only if there are values. */
 export function addToStackOutput(component: Construct, name: string, entries: Entries): void {
@@ -118,10 +119,10 @@ class StackOutput extends ComponentOutput {
   }
 
   public override toTerraform(): Record<string, unknown> {
-    const texts = [...this.lists()].flat(2);
+    const entries = this.sources.flatMap((source) => source());
     // Terraform rejects an ordinary output with a sensitive value, and only Terraform knows whether a reference is one.
-    this.sensitive = texts.some(isUnresolved) || undefined;
-    return texts.length > 0 ? super.toTerraform() : this.omitted();
+    this.sensitive = entries.some(([key, value, isPublic]) => isPublic !== true && [key, value].some(isUnresolved)) || undefined;
+    return entries.length > 0 ? super.toTerraform() : this.omitted();
   }
 
   private lists(): Map<string, string[]> {

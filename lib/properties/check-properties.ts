@@ -9,7 +9,7 @@ import { warn } from "../core/warnings";
 import { escapeTags } from "../terraform/tags";
 import { checkPackages } from "./check-packages";
 import { howToSet } from "./property-examples";
-import { exported, INTERFACES, isInstance, noun, PRIMITIVES, PropertyTypes } from "./property-types";
+import { exported, INTERFACES, isInstance, Methods, noun, PRIMITIVES, PropertyTypes } from "./property-types";
 import { isReference, isScalarReference, mapItems, mapValues, typedReference, untypedValue } from "./reference-types";
 import { equivalentOf, fixForUnknown } from "./unknown-properties";
 
@@ -55,45 +55,52 @@ export function checkArgumentsOf(library: object): void {
   for (const key of Object.keys(INTERFACES).filter((name) => name.includes("."))) {
     const [owner, name] = key.split(".");
     const methods = [exported[owner], exported[owner]?.prototype].find((each) => each?.[name] !== undefined) ?? {};
-    const method = methods[name];
-    const parameters = Object.keys(INTERFACES[key] as PropertyTypes).map((parameter) => parameter.replace("?", ""));
-    methods[name] = function (this: unknown, ...given) {
-      [given[0], this].filter(Construct.isConstruct).forEach(useOriginsOf);
-      // Constraints have always accepted numbers for the values of attributes.
-      const isText = (index: number) => owner.endsWith("Constraint") && ["value", "expression"].includes(parameters[index]);
-      const values = given.map((value, index) =>
-        typeof value === "number" && isText(index) ? String(value) : (value ?? undefined),
-      );
-      const named = Object.fromEntries(
-        parameters.map((parameter, index) => [parameter, parameter.startsWith("...") ? values.slice(index) : values[index]]),
-      );
-
-      const parent = owner === COMPOSITE ? (this as IConstruct) : undefined;
-      const path = parent !== undefined && typeof values[0] === "string" ? `${parent.node.path}/${values[0]}` : `${key}()`;
-      const checker = new Checker(path, parent !== undefined);
-      const checked = checker.check("", key, named);
-      // Without the unknown property, the new part could fail with an error that hides the cause.
-      throwAll([...checker.errors, ...(parent === undefined ? [] : strictErrors(parent, path, checker.unknown))]);
-
-      const result = method.apply(
-        this,
-        parameters.flatMap((each) => (each.startsWith("...") ? checked[each] : [checked[each]])),
-      );
-
-      const { unknown } = checker;
-      const construct = [result, values[0]].find(Construct.isConstruct);
-      if (construct !== undefined) {
-        checkPackages(construct);
-        report(construct, unknown);
-      } else if (unknown.length > 0 && result instanceof Object) {
-        UNKNOWN_IN.set(
-          result,
-          unknown.map(({ id, what, fix }) => ({ id, what: `in ${key}(), ${what}`, fix })),
-        );
-      }
-      return result;
-    };
+    checkArgumentsOfMethod(methods, owner, name);
   }
+}
+
+/** Makes a method check its arguments against those of a public class. An internal class can have the same method. */
+export function checkArgumentsOfMethod(holder: object, owner: string, name: string): void {
+  const key = `${owner}.${name}`;
+  const methods = holder as Methods;
+  const method = methods[name];
+  const parameters = Object.keys(INTERFACES[key] as PropertyTypes).map((parameter) => parameter.replace("?", ""));
+  methods[name] = function (this: unknown, ...given) {
+    [given[0], this].filter(Construct.isConstruct).forEach(useOriginsOf);
+    // Constraints have always accepted numbers for the values of attributes.
+    const isText = (index: number) => owner.endsWith("Constraint") && ["value", "expression"].includes(parameters[index]);
+    const values = given.map((value, index) =>
+      typeof value === "number" && isText(index) ? String(value) : (value ?? undefined),
+    );
+    const named = Object.fromEntries(
+      parameters.map((parameter, index) => [parameter, parameter.startsWith("...") ? values.slice(index) : values[index]]),
+    );
+
+    const parent = owner === COMPOSITE && Construct.isConstruct(this) ? this : undefined;
+    const path = parent !== undefined && typeof values[0] === "string" ? `${parent.node.path}/${values[0]}` : `${key}()`;
+    const checker = new Checker(path, parent !== undefined);
+    const checked = checker.check("", key, named);
+    // Without the unknown property, the new part could fail with an error that hides the cause.
+    throwAll([...checker.errors, ...(parent === undefined ? [] : strictErrors(parent, path, checker.unknown))]);
+
+    const result = method.apply(
+      this,
+      parameters.flatMap((each) => (each.startsWith("...") ? checked[each] : [checked[each]])),
+    );
+
+    const { unknown } = checker;
+    const construct = [result, values[0]].find(Construct.isConstruct);
+    if (construct !== undefined) {
+      checkPackages(construct);
+      report(construct, unknown);
+    } else if (unknown.length > 0 && result instanceof Object) {
+      UNKNOWN_IN.set(
+        result,
+        unknown.map(({ id, what, fix }) => ({ id, what: `in ${key}(), ${what}`, fix })),
+      );
+    }
+    return result;
+  };
 }
 
 /** By default, an unknown property is no error, because several constructs can share an object with options. */

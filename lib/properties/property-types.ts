@@ -11,7 +11,7 @@ export type PropertyTypes = Readonly<Record<string, string>>;
  */
 export const INTERFACES: Readonly<Record<string, PropertyTypes | readonly string[] | string | undefined>> = PROPERTIES;
 
-type Methods = Record<string, (...values: unknown[]) => unknown>;
+export type Methods = Record<string, (...values: unknown[]) => unknown>;
 type Class = (new () => object) & Methods & { readonly prototype: Methods };
 
 /** The library's classes by name. `checkArgumentsOf()` adds them, because they import this file. */

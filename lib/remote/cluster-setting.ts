@@ -96,7 +96,7 @@ export class ClusterSetting extends Construct {
   }
 }
 
-function valueTriggers(values: SettingValues): Record<string, string> {
+export function valueTriggers(values: SettingValues): Record<string, string> {
   const textOf = (value: unknown) => (typeof value === "string" ? value : jsonText(value));
   return Object.fromEntries(Object.entries(values).map(([name, value]) => [renderTemplate(name), renderTemplate(textOf(value))]));
 }

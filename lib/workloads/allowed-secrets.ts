@@ -43,14 +43,19 @@ const folder = (path: string) => path.replace(/\/?$/, "/");
  *
  * @param reserved the path of a closed cluster's own secrets
  */
-export function resolveAllowedSecrets(path: string, allowed: AllowedSecrets, reserved?: string): SecretReference[] {
+export function resolveAllowedSecrets(
+  path: string,
+  allowed: AllowedSecrets,
+  reserved?: string,
+  property = "allowedSecrets",
+): SecretReference[] {
   const { parameterPaths = [], secretArnPrefixes = [], kmsKeyArns = [] } = allowed;
-  checkValue(path, { "allowedSecrets.parameterPaths": parameterPaths }, PATH);
-  checkValue(path, { "allowedSecrets.secretArnPrefixes": secretArnPrefixes }, PREFIX);
-  checkValue(path, { "allowedSecrets.kmsKeyArns": kmsKeyArns }, KEY);
+  checkValue(path, { [`${property}.parameterPaths`]: parameterPaths }, PATH);
+  checkValue(path, { [`${property}.secretArnPrefixes`]: secretArnPrefixes }, PREFIX);
+  checkValue(path, { [`${property}.kmsKeyArns`]: kmsKeyArns }, KEY);
   if (parameterPaths.length + secretArnPrefixes.length === 0) {
     throw new ConfigurationError(path, {
-      what: `allowedSecrets must have parameterPaths or secretArnPrefixes${kmsKeyArns.length > 0 ? ", because kmsKeyArns alone allow no secret" : ""}`,
+      what: `${property} must have parameterPaths or secretArnPrefixes${kmsKeyArns.length > 0 ? ", because kmsKeyArns alone allow no secret" : ""}`,
       fix: 'set parameterPaths, for example to ["/apps"]',
     });
   }
@@ -58,7 +63,7 @@ export function resolveAllowedSecrets(path: string, allowed: AllowedSecrets, res
   const overlapping = parameterPaths.find((each) => reserved !== undefined && overlaps(each, reserved));
   if (overlapping !== undefined) {
     throw new ConfigurationError(path, {
-      what: `allowedSecrets.parameterPaths must not overlap ${reserved}, which has the closed cluster's passwords and the key of its CA`,
+      what: `${property}.parameterPaths must not overlap ${reserved}, which has the closed cluster's passwords and the key of its CA`,
       got: overlapping,
       fix: "keep the secrets of applications below a separate path, such as /apps",
     });

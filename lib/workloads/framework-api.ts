@@ -37,6 +37,8 @@ export interface Deployment extends Pick<ClusterSettingProps, "input" | "describ
   readonly noun: string;
   /** IDs of its applications or pods that keep data. */
   readonly databases?: readonly string[];
+  /** Whether it can be spread over zones. Only the request of a team needs this. */
+  readonly spreads?: boolean;
   /** IDs of definitions that are deployed first if this app has them. */
   readonly dependencies: readonly string[];
   /** Further steps that run first. */
@@ -69,6 +71,8 @@ export interface FrameworkApi {
   readonly isImported: boolean;
   /** Whether the app of an imported service has dedicated pools. */
   readonly hasDedicatedPools: boolean;
+  /** Set if a team deploys through its document. Only the platform can then grant roles and connections. */
+  readonly teamName?: string;
   /** Its name in Mesos. Unknown for an imported service. */
   readonly frameworkName?: string;
   /** Whether its tasks survive a restart of their agent. Unknown for an imported service. */
@@ -129,13 +133,7 @@ export function frameworkApi(
       checkOptions(path, dependsOn, removalPolicy);
 
       const key = `${noun} ${id}`;
-      if (owners.has(key) && !isUnresolved(key)) {
-        throw new ConfigurationError(path, {
-          what: `the ${key} is already set by ${owners.get(key)}`,
-          fix: "remove one of the two constructs",
-        });
-      }
-      owners.set(key, path);
+      claimKey(owners, key, path);
 
       deployed.push({ id, seconds, databases, scope });
       machine.adopted?.expectDefinition(() => ({ client, ...withoutReferences(key, input()) }));
@@ -167,7 +165,18 @@ export function frameworkApi(
   };
 }
 
-function checkOptions(path: string, dependsOn: readonly ITerraformDependable[], removalPolicy: RemovalPolicy): void {
+/** Records the construct that deploys a definition. Throws an error if it is the second one. */
+export function claimKey(owners: Map<string, string>, key: string, path: string): void {
+  if (owners.has(key) && !isUnresolved(key)) {
+    throw new ConfigurationError(path, {
+      what: `the ${key} is already set by ${owners.get(key)}`,
+      fix: "remove one of the two constructs",
+    });
+  }
+  owners.set(key, path);
+}
+
+export function checkOptions(path: string, dependsOn: readonly ITerraformDependable[], removalPolicy: RemovalPolicy): void {
   const wrong = dependsOn.findIndex(({ fqn }) => typeof fqn !== "string");
   if (wrong >= 0) {
     throw new ConfigurationError(path, {

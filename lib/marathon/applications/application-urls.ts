@@ -19,9 +19,13 @@ export function listedUrlsOf(api: MarathonApi, application: Workload): string[] 
 }
 
 /** One output for all applications of a stack keeps Terraform's graph small. `status` reads it by this name. */
-export function addUrlsToOutput(scope: Construct, urlsById: () => Record<string, string[]>): void {
+export function addUrlsToOutput(scope: Construct, api: MarathonApi, urlsById: () => Record<string, string[]>): void {
+  // A team's addresses refer only to what the platform publishes.
+  const isPublic = api.teamName !== undefined;
   addToStackOutput(scope, "application_urls", () =>
-    Object.entries(urlsById()).flatMap(([id, urls]) => urls.map((url) => [renderTemplate(id), renderTemplate(url)] as const)),
+    Object.entries(urlsById()).flatMap(([id, urls]) =>
+      urls.map((url) => [renderTemplate(id), renderTemplate(url), isPublic] as const),
+    ),
   );
 }
 

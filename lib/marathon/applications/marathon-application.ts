@@ -171,8 +171,8 @@ export class MarathonApplication extends Construct implements IMarathonApplicati
 
   /**
    * Address of the first route, or of the application's default name, such as `https://web.example.com`. It requires a `TraefikDiscovery` in
-   * this app, and does not wait for the deployment. The stack's output `application_urls` has all addresses. It is
-   * sensitive if one of them contains a reference.
+   * this app, or a cluster from `fromClusterAttributes()`. It does not wait for the deployment. The stack's output `application_urls` has all addresses. It is
+   * sensitive if one of them contains a reference of yours.
    */
   public get url(): string {
     return (this.foundUrl ??= this.findUrl());

@@ -173,7 +173,7 @@ export function deploy(
   // Traefik does not read pods.
   const addresses = () =>
     Object.fromEntries(parts.map((part) => [part.id, kind === "pods" ? [] : listedUrlsOf(api, part.workload)]));
-  addUrlsToOutput(scope, addresses);
+  addUrlsToOutput(scope, api, addresses);
   api.zoneGuard?.add(scope, parts);
 
   for (const { workload, definition: part } of parts) {
@@ -200,6 +200,7 @@ export function deploy(
     id,
     noun: NOUNS[kind],
     databases: parts.filter(({ workload }) => workload.keepsData).map((part) => part.id),
+    spreads: parts.every(({ canSpread }) => canSpread),
     values: () => (scaled.length === 0 ? values : { ...values, "autoscaled instances": scaled }),
     dependencies,
     after,

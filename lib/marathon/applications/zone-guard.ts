@@ -35,7 +35,7 @@ export class ZoneGuard {
   public constructor(
     private readonly marathon: Construct,
     private readonly service: Service,
-    private readonly spreads: boolean | undefined,
+    public readonly spreads: boolean | undefined,
   ) {
     this.stack = TerraformStack.of(marathon);
     const record = StackRecord.of(marathon);

@@ -102,6 +102,7 @@ export const OTHER_SAMPLES: Readonly<Record<string, string | number | undefined>
   mode: "0750",
   ports: 9100,
   privateIp: "10.20.0.5",
+  publicHosts: "shop.apps.example.com",
   secretArnPrefixes: "arn:aws:secretsmanager:eu-west-1:123456789012:secret:shop/",
   throughput: 250,
 };
@@ -122,6 +123,7 @@ export const VALUES: Readonly<Record<string, ReadonlyArray<(fixtures: Fixtures) 
 
 const machines = (fixtures: Fixtures) => ({ network: fixtures.of("IClusterNetwork"), size: 1 });
 const hostPath = () => ({ hostPath: "/srv/data" });
+const withTraefik = (fixtures: Fixtures) => ({ traefik: fixtures.of("TraefikDiscovery") });
 const command = () => ({ cmd: "sleep 100" });
 
 /** Optional properties without which an object (`Type`), or one of its properties (`Type.name`), is invalid or has no effect. */
@@ -197,6 +199,9 @@ export const COMPANIONS: Readonly<Record<string, ((fixtures: Fixtures) => object
       access: mesos.MachineAccess.ssh(),
     }),
   }),
+  MesosTeamProps: (fixtures) => ({ pool: fixtures.of("DockerPool") }),
+  "MesosTeamProps.hosts": withTraefik,
+  "MesosTeamProps.publicHosts": withTraefik,
   MetronomeJobProps: command,
   "MetronomeJobProps.args": () => ({ cmd: undefined, docker: { image: "debian:12" } }),
   MetronomeServiceProps: () => ({ size: 1 }),
@@ -312,12 +317,25 @@ export class Fixtures {
         return this.of("IMesosMasters");
       case "IMesosAgentPool":
         return new mesos.MesosAgentPool(scope, "Agents", { ...framework(), hostnamePrefix: "agents" });
+      case "DockerPool":
+        return new mesos.MesosAgentPool(scope, "Docker", { ...framework(), docker: mesos.DockerEngine.distribution() });
       case "IMarathonService":
         return new mesos.MarathonService(scope, "Marathon", {
           ...framework(),
           access: access(),
           authentication: { principal: "marathon", secret: secret() },
           options: { mesosRole: "services", enableFeatures: ["external_volumes", "secrets"] },
+        });
+      // Only teams need these classes.
+      case "MarathonService":
+        return new mesos.MarathonService(scope, "Marathon", { ...framework(), access: mesos.MachineAccess.systemsManager() });
+      case "MetronomeService":
+        return new mesos.MetronomeService(scope, "Metronome", { ...framework(), access: mesos.MachineAccess.systemsManager() });
+      case "TraefikDiscovery":
+        return new mesos.TraefikDiscovery(scope, "Traefik", {
+          marathon: this.of("MarathonService"),
+          binary: { version: "2.11" },
+          publicHttps: { domainName: "apps.example.com", hostedZoneId: "Z0123456789" },
         });
       case "IMetronomeService":
         return new mesos.MetronomeService(scope, "Metronome", { ...framework(), access: access() });
