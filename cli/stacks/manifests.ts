@@ -53,7 +53,7 @@ export function pluginNeedsOf(stacks: readonly Stack[]): PluginNeeds[] {
   return withoutEscapes([...new Map(all.map((needs) => [needs.path, needs])).values()]);
 }
 
-function localsOf<Local>({ json }: Stack): Array<Partial<Local>> {
+export function localsOf<Local>({ json }: Stack): Array<Partial<Local>> {
   return Object.values(json.locals ?? {}).map((local) => local ?? {});
 }
 

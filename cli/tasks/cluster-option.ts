@@ -1,5 +1,5 @@
 import { Cluster } from "../cluster/cluster";
-import { StackOptions } from "../stacks/stacks";
+import { StackOptions, StackReader } from "../stacks/stacks";
 
 /** The flags and the description of the option with which `logs`, `run`, `shell`, and `ui` choose a cluster. */
 export const STACK_OPTION = ["--stack <name>", "a stack with machines of the cluster, if the app has several clusters"] as const;
@@ -12,6 +12,6 @@ export interface ClusterOptions extends StackOptions {
   readonly stack?: string;
 }
 
-export function chosenCluster({ stack, ...options }: ClusterOptions): Promise<Cluster> {
-  return Cluster.find(options, stack === undefined ? [] : [stack]);
+export function chosenCluster({ stack, ...options }: ClusterOptions, read?: StackReader): Promise<Cluster> {
+  return Cluster.find(options, stack === undefined ? [] : [stack], read);
 }

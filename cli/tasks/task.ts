@@ -62,6 +62,12 @@ export function taskPattern(id: string, run = String.raw`\d{14}[A-Za-z0-9]{5}`):
   return `^${path}${INSTANCE}`;
 }
 
+/** Such as `1f0c9a2e.3` for the third attempt of an instance. */
+export function taskName(taskId: string): string {
+  const [, instance, rest] = new RegExp(INSTANCE).exec(taskId) ?? [];
+  return instance + rest.replace("._app", "");
+}
+
 /** A task of Marathon or Metronome at one moment. */
 export class Task {
   public readonly id: string;
@@ -80,10 +86,8 @@ export class Task {
     this.status = json.statuses?.at(-1) ?? { state: json.state };
   }
 
-  /** Such as `1f0c9a2e.3` for the third attempt of an instance. */
   public get name(): string {
-    const [, instance, rest] = new RegExp(INSTANCE).exec(this.id) ?? [];
-    return instance + rest.replace("._app", "");
+    return taskName(this.id);
   }
 
   public get state(): string {

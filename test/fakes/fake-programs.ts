@@ -8,6 +8,8 @@ export interface Invocation {
   readonly args: readonly string[];
   readonly cwd: string;
   readonly input: string;
+  /** Only `InProcess` passes it. */
+  readonly env?: NodeJS.ProcessEnv;
 }
 
 /** Returns the program's output. If it throws, the program prints the message to stderr and exits with status 1. */

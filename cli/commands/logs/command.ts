@@ -1,15 +1,18 @@
 import { Command, InvalidArgumentError, Option } from "commander";
 import { Cluster } from "../../cluster/cluster";
 import { Failure } from "../../failure";
+import { stackReader } from "../../stacks/stacks";
 import { chosenCluster, ClusterOptions, SESSION_NEEDS, STACK_OPTION } from "../../tasks/cluster-option";
 import { Mesos } from "../../tasks/mesos";
 import { Relays } from "../../tasks/relays";
 import { checkId } from "../../tasks/task";
+import { Team } from "../../teams/team";
 import { printError } from "../../terminal/output";
 import { onWriteError } from "../../terminal/streams";
 import { printLogGroup } from "./kept-output";
 import { isService, printServiceLogs, ServiceLogOptions } from "./service-logs";
 import { followLogs, printLogs, TaskLogOptions } from "./task-logs";
+import { printTeamLogs } from "./team-logs";
 
 type LogsOptions = ClusterOptions & ServiceLogOptions & TaskLogOptions;
 
@@ -20,7 +23,8 @@ export function logsCommand(): Command {
       "Prints the standard output and the standard error of all running tasks, each line with its task. If none runs, it takes the task that " +
         "ended last. For a service, each line has its machine. In a terminal, control characters appear as text. " +
         "Exits with 1 if output can be missing, and with taskLogs says how to read it in CloudWatch Logs. " +
-        SESSION_NEEDS,
+        SESSION_NEEDS +
+        " A team's project needs only the AWS CLI, and reads the last lines of all tasks from CloudWatch Logs.",
     )
     .argument("<name>", "an application or a pod such as /web, a job such as nightly, or a service such as mesos-master")
     .option("-f, --follow", "print new lines until Ctrl-C, including those of new tasks")
@@ -53,16 +57,6 @@ function lineCount(text: string): number {
 }
 
 async function logs(name: string, options: LogsOptions): Promise<void> {
-  const { machine } = options;
-  const cluster = await chosenCluster(options);
-  const ofService = isService(cluster, name);
-  const forTasks = (["raw", "task"] as const).find((option) => options[option] !== undefined);
-  if (ofService && forTasks !== undefined) {
-    throw new Failure(`--${forTasks} needs an application or a job, got the service ${name}`, "omit it");
-  }
-  if (!ofService && machine !== undefined) {
-    throw new Failure(`--machine needs a service of the cluster, got ${name}`, "omit it for an application or a job");
-  }
   onWriteError((stream, code) => {
     // A reader that closes the pipe, such as head, needs no more.
     if (code !== "EPIPE") {
@@ -71,6 +65,23 @@ async function logs(name: string, options: LogsOptions): Promise<void> {
     }
     process.exit();
   });
+
+  const read = stackReader(options);
+  const team = await Team.find(read, options.stack, name);
+  if (team !== undefined) {
+    return printTeamLogs(team, name, options);
+  }
+
+  const { machine } = options;
+  const cluster = await chosenCluster(options, read);
+  const ofService = isService(cluster, name);
+  const forTasks = (["raw", "task"] as const).find((option) => options[option] !== undefined);
+  if (ofService && forTasks !== undefined) {
+    throw new Failure(`--${forTasks} needs an application or a job, got the service ${name}`, "omit it");
+  }
+  if (!ofService && machine !== undefined) {
+    throw new Failure(`--machine needs a service of the cluster, got ${name}`, "omit it for an application or a job");
+  }
   await Relays.during((relays) =>
     ofService ? printServiceLogs(cluster, relays, name, options) : printTaskLogs(cluster, relays, name, options),
   );

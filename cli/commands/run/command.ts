@@ -1,12 +1,15 @@
 import { Command } from "commander";
 import { Failure } from "../../failure";
+import { stackReader } from "../../stacks/stacks";
 import { chosenCluster, ClusterOptions, SESSION_NEEDS, STACK_OPTION } from "../../tasks/cluster-option";
 import { Mesos } from "../../tasks/mesos";
 import { Relays } from "../../tasks/relays";
 import { checkId, isApplication } from "../../tasks/task";
+import { Team } from "../../teams/team";
 import { printError } from "../../terminal/output";
 import { jobRun, oneOff } from "./find";
 import { EXIT, RunFailure } from "./result";
+import { runForTeam } from "./team-run";
 import { watchToEnd } from "./watch";
 
 export function runCommand(): Command {
@@ -17,7 +20,8 @@ export function runCommand(): Command {
         "but no ports and no traffic. It never runs twice. Ctrl-C stops the task. After a lost connection, the command reconnects. " +
         `Redirected output stays unchanged. Exits with ${EXIT.unknown} if the result is unknown, and with ${EXIT.incomplete} after a success ` +
         `whose output or removal is incomplete. A task's own status ${EXIT.incomplete} becomes 1. ` +
-        SESSION_NEEDS,
+        SESSION_NEEDS +
+        " A team's project needs only the AWS CLI. There, the output follows at the end, and Ctrl-C does not stop the task.",
     )
     .argument("<name>", "a job such as nightly, or an application such as /web")
     .argument("[command...]", "for an application: the program and its arguments, after --")
@@ -33,7 +37,15 @@ async function run(name: string, words: readonly string[], options: ClusterOptio
   if (!isApplication(name) && words.length > 0) {
     throw new Failure(`the job ${name} has its own command`, "omit yours, or name an application, whose ID starts with a slash");
   }
-  const cluster = await chosenCluster(options);
+
+  const read = stackReader(options);
+  const team = await Team.find(read, options.stack, name);
+  if (team !== undefined) {
+    process.exitCode = await runForTeam(team, name, words).catch(report);
+    return;
+  }
+
+  const cluster = await chosenCluster(options, read);
   await Relays.during(async (relays) => {
     const mesos = new Mesos(cluster, relays);
     const found = await (isApplication(name) ? oneOff(cluster, relays, name, words) : jobRun(cluster, relays, name));

@@ -31,7 +31,7 @@ const COPIED = [
 const OWN_PARAMETERS = /^(name|publish|publish-all|ip6?|net(work)?-alias|restart|entrypoint|label(-file)?)$/;
 
 /** Since 1.8, Marathon keeps an instance when its task ends, and counts its tasks at the end of their IDs. */
-const FIRST_ATTEMPT = "._app.1";
+export const FIRST_ATTEMPT = "._app.1";
 
 const BACKOFF_SECONDS = 3600;
 

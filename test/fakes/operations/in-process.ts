@@ -21,7 +21,7 @@ import { rotateCommand } from "../../../cli/commands/rotate/command";
 import { statusCommand } from "../../../cli/commands/status/command";
 import { DEFAULT_OUTPUT } from "../../../cli/stacks/stacks";
 import { Ended } from "../../support/project";
-import { FakeProgram } from "../fake-programs";
+import { FakeProgram, Invocation } from "../fake-programs";
 
 /** The library runs outside of jest's sandbox, which has its own `process` and `Date`. */
 const realGlobals: typeof globalThis = runInThisContext("globalThis");
@@ -136,14 +136,18 @@ export class InProcess {
     }
   }
 
-  private spawn(name: string, args: string[], { cwd = this.folder, stdio }: { cwd?: string; stdio?: number[] }): EventEmitter {
+  private spawn(
+    name: string,
+    args: string[],
+    { cwd = this.folder, stdio, env }: Partial<Invocation> & { stdio?: number[] },
+  ): EventEmitter {
     const [stdin, stdout, stderr] = [new PassThrough(), new PassThrough(), new PassThrough()];
     const child = Object.assign(new EventEmitter(), { stdin, stdout, stderr });
     const run = async () => {
       const input = stdio === undefined ? await text(stdin) : "";
       this.throwIfInterrupted();
       const program = { ...this.programs, openssl }[name] ?? (() => Promise.reject(new Error(`${name} has no fake`)));
-      const output = await program({ args, cwd, input });
+      const output = await program({ args, cwd, input, env });
       this.throwIfInterrupted();
       return output;
     };

@@ -1,0 +1,18 @@
+import { AwsCli } from "../aws/aws-cli";
+
+export const ASK_FOR_LOGS = "ask the platform to set taskLogs, and release again";
+
+/** One line of a task's output. The stream has the task's ID as its name. */
+export interface LogEvent {
+  readonly eventId: string;
+  readonly logStreamName: string;
+  readonly timestamp: number;
+  readonly message: string;
+}
+
+/** The lines since a time in milliseconds, oldest first. The AWS CLI reads all pages. */
+export async function logEvents(aws: AwsCli, group: string, streamPrefix: string, since = 0): Promise<LogEvent[]> {
+  const selection = [`--log-group-name=${group}`, `--log-stream-name-prefix=${streamPrefix}`, `--start-time=${since}`];
+  const { events } = await aws.json<{ events: LogEvent[] }>(["logs", "filter-log-events", ...selection]);
+  return events.sort((a, b) => a.timestamp - b.timestamp);
+}
