@@ -7,7 +7,7 @@ import { nameFromId } from "../core/names";
 import { SecretReference } from "../machine/secret";
 import { LABEL } from "../marathon/applications/route-model";
 import { ecrRepositoryOf } from "../mesos/agents/image-repository";
-import { checkValue, ValueType } from "../settings/check-value";
+import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { checkPublicHost } from "../traefik/public-model";
 import { decidesAtRunTime } from "../traefik/routes";
@@ -27,11 +27,6 @@ const CLUSTER_NAME = literal(text(new RegExp(`^${LABEL}$`), "up to 63 lowercase 
 const HOST = literal(
   text(new RegExp(`^(\\*\\.)?${LABEL}(\\.${LABEL})*$`), "a lowercase host name, which can start with *.", "shop.example.com"),
 );
-const REPOSITORY: ValueType = {
-  description: "the URL of an ECR repository, without a tag and a wildcard",
-  example: "123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop",
-  accepts: (url) => ecrRepositoryOf(String(url)) === url,
-};
 
 /** Checks the properties of a team. Returns its names, and its secrets as references with wildcards. */
 export function resolveShare(team: Construct, props: MesosTeamProps): { owned: OwnedNames; secrets: SecretReference[] } {
@@ -40,7 +35,7 @@ export function resolveShare(team: Construct, props: MesosTeamProps): { owned: O
   checkValue(path, { name }, NAME);
   checkValue(path, { clusterName }, CLUSTER_NAME);
   checkValue(path, { hosts, publicHosts }, HOST);
-  checkValue(path, { ecrRepositories: props.ecrRepositories }, REPOSITORY);
+  checkRepositories(path, props);
   checkTraefik(path, props);
   if (metronome !== undefined && metronome.masters !== marathon.masters) {
     const what = "metronome must have the same masters as marathon";
@@ -62,6 +57,18 @@ export function resolveShare(team: Construct, props: MesosTeamProps): { owned: O
     secretArnPrefixes: prefixesOf("secretsManager"),
   };
   return { owned, secrets };
+}
+
+/** Pools would silently get no access for a reference that is not recognizably a repository. */
+function checkRepositories(path: string, { ecrRepositories = [] }: MesosTeamProps): void {
+  const invalid = ecrRepositories.find((url) => ecrRepositoryOf(url) !== url);
+  if (invalid !== undefined) {
+    throw new ConfigurationError(path, {
+      what: "each item of ecrRepositories must be the URL of an ECR repository, without a tag and a wildcard",
+      got: invalid,
+      fix: "use repositoryUrl of an EcrRepository, or a literal such as 123456789012.dkr.ecr.eu-west-1.amazonaws.com/shop",
+    });
+  }
 }
 
 function checkTraefik(path: string, { traefik, marathon, hosts = [], publicHosts = [] }: MesosTeamProps): void {
