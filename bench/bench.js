@@ -12,14 +12,17 @@ const BY_NAME = ["applications", "boot", "plans", "update"];
 /** `--once` includes these only if `MESOS_DEBS` names real packages. */
 const WITH_REAL_MESOS = ["handover"];
 
+/** `--once` omits these, because a booted suite already runs one round. */
+const IN_SUITES = ["team-release"];
+
 const once = process.argv.includes("--once");
 const names = process.argv.slice(2).filter((argument) => argument !== "--once");
 const known = [...BENCHMARKS, ...BY_NAME, ...WITH_REAL_MESOS];
 const available = known.filter((name) => process.env.MESOS_DEBS || !WITH_REAL_MESOS.includes(name));
 const chosen = names.length > 0 ? names : once ? available : BENCHMARKS;
-const unknown = chosen.filter((name) => !known.includes(name));
+const unknown = chosen.filter((name) => ![...known, ...IN_SUITES].includes(name));
 if (unknown.length > 0) {
-  console.error(`no benchmark is called ${unknown.join(", ")}; there are ${known.join(", ")}`);
+  console.error(`no benchmark is called ${unknown.join(", ")}; there are ${[...known, ...IN_SUITES].join(", ")}`);
   process.exit(2);
 }
 void measure();

@@ -1,0 +1,33 @@
+// The cluster is written in TypeScript, and waits with jest's assertions.
+require("tsx/cjs");
+Object.assign(globalThis, { expect: require("expect").expect });
+const { Platform } = require("../test/e2e/machines/teams/platform");
+const { BUDGET, releasesByTurns } = require("../test/e2e/machines/teams/release-times");
+const { missingForMachines } = require("../test/support/machine");
+const { comparison } = require("./rows");
+
+const ROUNDS = 3;
+
+/** @param {boolean} once */
+async function releaseBenchmark(once) {
+  const platform = new Platform();
+  await platform.create();
+  try {
+    await platform.boot();
+    const { ours, byHand } = await releasesByTurns(platform, once ? 1 : ROUNDS);
+    return [comparison({ what: "terraform apply", unit: "ms", values: ours, against: byHand, budget: BUDGET })];
+  } finally {
+    await platform.remove();
+  }
+}
+
+function missing() {
+  const unset = ["MESOS_DEBS", "DCOS_INSTALLER", "DOCKER_DEBS"].filter((name) => !process.env[name]);
+  return [...missingForMachines(), ...unset.map((name) => `${name} is not set`)];
+}
+
+module.exports = {
+  title: "a team's release of two instances against one null_resource that sends the same definition over SSH, and waits",
+  missing,
+  run: releaseBenchmark,
+};
