@@ -3,6 +3,7 @@ import * as mesos from "../../lib";
 import { newStack, Synthesized } from "../support/cluster";
 import { newCluster, warningIds } from "./clusters";
 
+const { MesosTeam } = mesos;
 const NAMES = { clusterName: "prod", teamName: "shop" };
 const WEB = { image: "web:1", port: 80, healthCheckPath: "/" };
 
@@ -72,7 +73,7 @@ describe("an imported cluster", () => {
 
 describe("other stacks of the platform's app", () => {
   const { stack, cluster } = newCluster();
-  cluster.addTeam("Shop");
+  new MesosTeam(stack, "Shop", { clusterName: "prod", marathon: cluster.marathon, traefik: cluster.traefik });
 
   test("deploy a team's applications after the team", () => {
     expect(imported(newStack("shop", App.of(stack))).stack.dependsOn(stack)).toBe(true);

@@ -189,6 +189,9 @@ test("uses only the public API of its parts", () => {
     .join("\n");
 
   // The index of a folder exports its public names. Folders without public constructs are no parts.
-  expect(source.match(/from "\.\.\/(?!(contracts|core|properties|settings|terraform)\/)[\w-]+\/.*/g)).toBeNull();
+  expect(source.match(/from "\.\.\/(?!(contracts|core|properties|settings|terraform)\/)[\w-]+\/.*/g)).toEqual([
+    // This is no part. Its public API is fromClusterAttributes(), which also works with a MesosTeam outside of a MesosCluster.
+    'from "../teams/releases/team-releases";',
+  ]);
   expect(source.match(/\._\w+/g)).toBeNull();
 });

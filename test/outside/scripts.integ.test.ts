@@ -2,6 +2,7 @@ import { buildUserData, resolveBuild } from "../../lib/archive-builder/build";
 import { BUILD_STEPS } from "../../lib/archive-builder/build-steps";
 import { pythonProgram } from "../../lib/bundler/program";
 import { RUN_COMMAND } from "../../lib/contracts/programs/run-command";
+import { TEAM_REQUEST } from "../../lib/contracts/teams/call";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { MIRRORED_PACKAGES } from "../../lib/machine/mirrored-packages";
 import { GROUP_ADDRESSES } from "../../lib/mesos/operator-api/agent-removal";
@@ -67,6 +68,7 @@ describeUnless(missingShellcheck, "shellcheck", () => {
         text: asRoot({ text: renderScript(machine, { mode: "check" }) }).text,
       })),
       { place: "Systems Manager", text: `#!/bin/sh\n${RUN_COMMAND}` },
+      { place: "the request of a team", text: `#!/bin/sh\n${TEAM_REQUEST}` },
       { place: "SSH", text: `#!/bin/sh\n${RUN_OVER_SSH}` },
     ];
     expect(unexpected(shellcheck(once(all)), ACCEPTED_IN_UPDATES)).toEqual([]);

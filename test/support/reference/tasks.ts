@@ -21,7 +21,14 @@ const TASKS: Readonly<Record<string, readonly string[]>> = {
     "MachineDefaults",
     "MachineContent",
   ],
-  "Run applications and jobs": ["MarathonApplication", "MarathonGroup", "MarathonPod", "MetronomeJob", "MesosFramework"],
+  "Run applications and jobs": [
+    "MarathonApplication",
+    "MarathonGroup",
+    "MarathonPod",
+    "MetronomeJob",
+    "MesosTeam",
+    "MesosFramework",
+  ],
   "Operate a cluster": [
     "MesosMetrics",
     "MesosQuota",
