@@ -74,12 +74,23 @@ export function protectTargets(traefik: TraefikDiscovery, zone: WildcardDnsZone,
   const scope = TerraformStack.of(nodes) === TerraformStack.of(zone) ? nodes : zone;
   const lookups = nodes.hostnames.slice(0, MAX_LOOKUPS).map((name) => `"${name}" = ${interfacesOf(scope, network, name)}`);
   const interfaces = `{${lookups.join(", ")}}`;
-  const losesMachine = `length(setsubtract(${interfacesBehind(zone, records, network)}, flatten(values(${interfaces})))) > 0`;
+  const targets = interfacesBehind(zone, records, network);
+  const losesMachine = `length(setsubtract(${targets}, flatten(values(${interfaces})))) > 0`;
 
-  const staying = `[for name, ids in ${interfaces} : name if length(ids) > 0]`;
+  // A new `privateIp` replaces the machine's interface.
+  const fixed = fixedAddresses(traefik);
+  const isTarget = `length(setintersection(${targets}, lookup(${interfaces}, host, []))) > 0`;
+  const readdressed = `[for host, address in ${JSON.stringify(fixed)} : host if ${isTarget} && !contains(${addressesIn(records)}, address)]`;
+  const hasFixed = Object.keys(fixed).length > 0;
+
+  const staying = `[for name, ids in ${interfaces} : name if length(ids) > 0${hasFixed ? ` && !contains(${readdressed}, name)` : ""}]`;
   const advice = deployFirst("Traefik", `dnsTargets: \${jsonencode(${staying})}`);
   const conditions = () => {
-    const losses = [loadBalancerDnsName === undefined ? losesBalancer : [], guardsMachines(traefik) ? losesMachine : []].flat();
+    const losses = [
+      loadBalancerDnsName === undefined ? losesBalancer : [],
+      guardsMachines(traefik) ? losesMachine : [],
+      hasFixed ? `length(${readdressed}) > 0` : [],
+    ].flat();
     const refusals = refuseInterruption({
       owner: traefik,
       consent: "dns-targets",
@@ -90,6 +101,14 @@ export function protectTargets(traefik: TraefikDiscovery, zone: WildcardDnsZone,
     return losses.length === 0 || refusals.length === 0 ? undefined : refusals;
   };
   zone.records[0].addOverride("lifecycle.precondition", lazyValue(conditions));
+}
+
+/** The literal values of `privateIp`, by host name. */
+function fixedAddresses({ nodes: { hostnames, _machines } }: TraefikDiscovery): Record<string, string> {
+  const addresses = _machines.pool === undefined ? _machines.privateIps : [];
+  return Object.fromEntries(
+    addresses.flatMap((address, index) => (Token.isUnresolved(address) ? [] : [[hostnames[index], address]])),
+  );
 }
 
 /** A refusal would stop `reconfigure` or a move halfway. */
@@ -110,9 +129,14 @@ function deployedRecords(zone: WildcardDnsZone, domain: string): string {
   return `[for set in (${sets} == null ? [] : ${sets}) : set if set.type == "A"]`;
 }
 
+/** Terraform expression of the addresses that records point to. */
+function addressesIn(records: string): string {
+  return `flatten([for set in ${records} : set.resource_records[*].value if set.alias_target == null])`;
+}
+
 /** Terraform expression of the IDs of the machines' interfaces that records point to. */
 function interfacesBehind(zone: WildcardDnsZone, records: string, { vpcId, domainName }: IClusterNetwork): string {
-  const addresses = `flatten([for set in ${records} : set.resource_records[*].value if set.alias_target == null])`;
+  const addresses = addressesIn(records);
   const lookup = new DataAwsNetworkInterfaces(zone, "deployed targets");
   lookup.addOverride("filter", [
     { name: "vpc-id", values: [plannedValue(zone, "VPC", vpcId)] },
