@@ -1,9 +1,10 @@
 import { Construct } from "constructs";
 import { TeamShare } from "../contracts/teams/share";
 import { checkLater } from "../core/check-later";
-import { ConfigurationError } from "../core/errors";
+import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { TerraformResource } from "../core/terraform";
 import { isUnresolved } from "../machine/unresolved";
+import { metadataReach } from "../mesos/security/container-metadata";
 import { checkValue } from "../settings/check-value";
 import { fewestValues } from "../workloads/agent-values";
 import { FrameworkApi } from "../workloads/framework-api";
@@ -48,7 +49,7 @@ export class TeamTasks {
     sendLogs(this.needs);
 
     const withoutPool = { what: "a team requires an agent pool with Docker", fix: "add such a pool, or set `pool` to one" };
-    checkLater(team, () => ({ errors: this.needs.pools.length === 0 ? [withoutPool] : [] }));
+    checkLater(team, () => ({ errors: this.needs.pools.length === 0 ? [withoutPool] : this.exposedPools }));
   }
 
   /** Complete during synthesis. */
@@ -64,6 +65,16 @@ export class TeamTasks {
   public get hasSeveralZones(): boolean {
     const agents = this.needs.pools.filter(({ _nodes }) => _nodes !== undefined).map((pool) => ({ pool }));
     return (fewestValues(agents, "zone") ?? 0) > 1;
+  }
+
+  private get exposedPools(): ErrorDetails[] {
+    const { masters, pools } = this.needs;
+    return pools
+      .filter((pool) => pool._nodes?._machines.isInAws === true && metadataReach(masters, pool) === "all tasks")
+      .map(({ node }) => ({
+        what: `a team cannot use the pool ${node.path}, because every container there gets the machine's role`,
+        fix: "make that pool `dedicated`, or set the team's `pool` to a different one",
+      }));
   }
 
   public addRole(name: string): TaskRole {

@@ -107,6 +107,10 @@ def run_command(step, share, asked):
     if application is None or not (application.get("container") or {}).get("docker"):
         step.fail("Marathon has no application %s with an image; deploy it first" % resource.id)
 
+    # With the constraints of two shares, no agent would match.
+    if any(each not in application.get("constraints", []) for each in share["constraints"]):
+        step.fail("the team's agents have changed since the last release of %s; release it again first" % resource.id)
+
     definition = one_off_definition(share, asked, application)
     run = resource.for_part("apps", definition["id"])
     if run.read() is not None:

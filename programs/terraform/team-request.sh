@@ -27,10 +27,12 @@ call() {
   done
 }
 
-send() {
+# After a lost answer, the AWS CLI would send the command again.
+send() (
+  export AWS_MAX_ATTEMPTS=1
   call "$THROTTLED" ssm send-command --instance-ids "$instance" --document-name "$DOCUMENT" \
     --parameters "{\"request\":[\"$1\"]}" --query Command.CommandId
-}
+)
 
 invocation() {
   call "$TRANSIENT" ssm get-command-invocation --instance-id "$instance" --command-id "$id" --query "$1"

@@ -77,7 +77,7 @@ describe("logs in a team's project", () => {
   test("says what it cannot do", async () => {
     expect(await command("logs", "/shop/web")).toMatchObject(failure("--stack"));
     expect(await inProd("logs", "/shop-x/web")).toMatchObject(failure("does not belong to the team shop"));
-    expect(await inProd("logs", "/shop/web", "--previous")).toMatchObject(failure("--previous needs access"));
+    expect(await inProd("logs", "/shop/web", "--raw")).toMatchObject(failure("--raw needs access"));
     expect(await inProd("logs", "/shop/web", "--task=1f0c9a2e.2")).toMatchObject(failure("has no output"));
     logGroup = "";
     expect(await inProd("logs", "/shop/web")).toMatchObject(failure("taskLogs"));

@@ -1,5 +1,5 @@
 import { spawnSync } from "node:child_process";
-import { MachineAccess, MesosCluster, MesosTeam, MesosTeamProps, SynthesizedCluster } from "../../lib";
+import { MachineAccess, MesosCluster, MesosTeam, MesosTeamProps, SynthesizedCluster, TaskMetadata } from "../../lib";
 import { newCluster, warningIds } from "../cluster/clusters";
 import { newStack, Synthesized } from "../support/cluster";
 import { clusterForRoles } from "../support/stacks/task-roles";
@@ -44,6 +44,14 @@ describe("a team", () => {
     const text = JSON.stringify(SynthesizedCluster.fromStack(stack).resources);
     expect([text.includes("*.shop.corp"), text.includes("H4sI")]).toEqual([true, false]);
   });
+});
+
+test("a team gets no pool whose containers have the machine's role", () => {
+  const stack = newStack();
+  const cluster = new MesosCluster(stack, "Cluster", { name: "prod", trial: true });
+  const team = cluster.addTeam("Shop");
+  cluster.addAgentPool("Open", { taskMetadata: TaskMetadata.ALLOWED });
+  expect(team.node.validate()).toEqual([expect.stringContaining("cannot use the pool test/Cluster/Open")]);
 });
 
 test("a snapshot of a team's stack has its definitions", () => {

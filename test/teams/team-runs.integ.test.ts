@@ -48,6 +48,23 @@ test("an application gets the platform's additions, is deployed once, and is rem
   });
 });
 
+test("a release fails if a different one has replaced it meanwhile", async () => {
+  marathon.hook = ({ method }) => {
+    if (method === "GET" && marathon.writes.length > 0) {
+      marathon.hook = undefined;
+      marathon.addDeployed(applicationRequest({ env: { A: "earlier" } }).definition);
+    }
+    return false;
+  };
+  expect(await errorsOf(applicationRequest({}))).toContain("a different release has changed /shop/api meanwhile");
+});
+
+test("no command runs with the constraints of an earlier share", async () => {
+  marathon.addDeployed(applicationRequest({ constraints: [["dedicated_pool", "LIKE", "former"]] }).definition);
+  const errors = await errorsOf({ action: "run-command", id: "/shop/api", seconds: 10, command: ["true"], suffix: "0123abcd" });
+  expect([errors, marathon.writes]).toEqual([expect.stringContaining("release it again first"), []]);
+});
+
 test("a refusal makes no call", async () => {
   const [{ status, stderr }] = await send(applicationRequest({ user: "root" }, { path: "shop/Api" }));
   expect(stderr).toContain("[shop/Api] refused for the team shop: definition.user is not available");
@@ -78,7 +95,7 @@ describe("a one-off command", () => {
   /** @param stateAfter returns what Marathon reports for the application with this `cmd` */
   async function run(command: string[], stateAfter: (cmd: string) => object) {
     const container = { type: "DOCKER", docker: { image: "shop:1", privileged: true } };
-    marathon.addDeployed(applicationRequest({ container, env: { A: "a" } }).definition);
+    marathon.addDeployed(applicationRequest({ container, env: { A: "a" }, constraints: SHARE.constraints }).definition);
     let app: object | undefined;
     marathon.hook = (received, _, response) => {
       if (received.method === "POST") {

@@ -20,9 +20,9 @@ const PAUSE = 3000;
 
 type Reader = (since: number) => Promise<LogEvent[]>;
 
-/** Prints the output of a team's application or job from CloudWatch Logs, including that of ended tasks. */
+/** Prints the output of a team's application or job from CloudWatch Logs, which always includes what `--previous` asks for. */
 export async function printTeamLogs(team: Team, id: string, options: TaskLogOptions & ServiceLogOptions): Promise<void> {
-  const unavailable = (["previous", "raw", "machine"] as const).find((option) => options[option] !== undefined);
+  const unavailable = (["raw", "machine"] as const).find((option) => options[option] !== undefined);
   if (unavailable !== undefined) {
     throw new Failure(
       `--${unavailable} needs access to the machines, which a team lacks`,

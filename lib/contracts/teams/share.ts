@@ -7,6 +7,8 @@ import { ApiEndpoint } from "../programs/framework-inputs";
 export const RESERVED_VARIABLES = [
   "(MESOS|MARATHON|METRONOME|LIBPROCESS|GLOG|DOCKER|CNI|AWS_CONTAINER|AWS_ECR)_.*",
   "GOOGLE_LOG.*|TEST_TMPDIR|MALLOC_(CONF|TRACE)",
+  // The credential helper for ECR would run a `credential_process` from these files.
+  "AWS_(CONFIG|SHARED_CREDENTIALS)_FILE",
   // The loader and the C library.
   "(LD|GLIBC|GCONV|RESOLV)_.*|LOCPATH|NLSPATH|TZDIR|HOSTALIASES|LOCALDOMAIN|RES_OPTIONS|GETCONF_DIR",
   // Shells and tools.
