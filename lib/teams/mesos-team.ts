@@ -29,6 +29,9 @@ import { TeamTasks } from "./team-tasks";
  *
  * It creates a Systems Manager document, a parameter, an IAM policy, and with `taskLogs` a log group. Removing it ends the team's access,
  * and leaves its applications and jobs running.
+ *
+ * @example
+ * new MesosTeam(stack, "Shop", { clusterName: "prod", marathon: cluster.marathon, traefik: cluster.traefik });
  */
 export class MesosTeam extends Construct {
   /** The name by which the team finds the cluster. */
