@@ -96,6 +96,7 @@ describe("an object without any option", () => {
     "Oversubscription",
     "MarathonCheck",
     "MarathonLinuxInfo",
+    "TaskLogsOptions",
     "TraefikMarathonTls",
   ];
 
