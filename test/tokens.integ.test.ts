@@ -36,7 +36,7 @@ const TYPED: Readonly<Record<Slot["type"], (token: unknown) => unknown>> = {
 
 /** Values that only checks use, or only constructs that the fixtures lack. */
 const NOT_IN_STACK =
-  /hostKeys|agentCidrs|agentDefaults|adoptedSettings.*kmsKeyArn|cloudInitVersion|proxy\.cidrBlock|backup\.executionRoleArn|Attributes\(/;
+  /hostKeys|agentCidrs|agentDefaults|(adoptedSettings|taskLogs).*kmsKeyArn|cloudInitVersion|proxy\.cidrBlock|backup\.executionRoleArn|Attributes\(/;
 
 /** Start scripts and users' files encode references in a different way than literals. Their own tests decode them. */
 const ENCODED = /^MesosFramework\.(command|environment)|cgroupsRoot|files\[0\]\.content/;

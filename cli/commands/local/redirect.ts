@@ -1,8 +1,8 @@
 import { join } from "node:path";
 import type { ManifestLocal } from "../../../lib/contracts/manifests/nodes";
+import { isKeptLogGroup } from "../../../lib/contracts/stack/task-logs";
 import { LOCAL_CONTEXT } from "../../../lib/core/command";
 import { escapeRegExp } from "../../../lib/core/regular-expressions";
-import { isKeptLogGroup } from "../../../lib/contracts/stack/task-logs";
 import { Failure } from "../../failure";
 import { CROSS_STACK, StackJson } from "../../stacks/stacks";
 

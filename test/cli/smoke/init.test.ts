@@ -47,7 +47,7 @@ test("writes a project that depends on a copy of the running library, and sets i
 
   expect(status).toBe(0);
   expect(stdout).toMatch(/trial size costs about \d+ US dollars/);
-  expect(read("main.ts")).toMatch(/region: "us-east-2"[^]*name: "shop", trial: true/);
+  expect(read("main.ts")).toMatch(/region: "us-east-2"[^]*name: "shop",\s+trial: true/);
   expect(JSON.parse(read("package.json")).dependencies["mesos-constructs"]).toBe(`file:${ARCHIVE}`);
   expect(output("tar", ["-xOf", join(folder, ARCHIVE), "package/build/index.js"])).toContain(BUNDLE.trim());
   expect(read("npm-calls")).toBe("install --include=dev\ntest -- --ci=false\n");

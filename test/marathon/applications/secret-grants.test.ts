@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
-import { App, TerraformStack, TerraformVariable } from "cdktf";
+import { App, IResolveContext, TerraformStack, TerraformVariable, Tokenization } from "cdktf";
 import {
   ClusterSecurity,
   MachineAccess,
@@ -190,7 +190,10 @@ describe("in a different stack", () => {
 describe("through an imported service", () => {
   function imported(props: object) {
     const { stack, masters, marathon } = marathonWithAccess(undefined, props);
-    const deploymentTarget = (marathon._api as ReturnType<typeof describeMarathonApi>)?.deploymentTarget.replace(TOKEN, "known");
+    const lazy = String((marathon._api as ReturnType<typeof describeMarathonApi>)?.deploymentTarget);
+    const deploymentTarget = Tokenization.reverse(lazy)[0]
+      .resolve({} as IResolveContext)
+      .replace(TOKEN, "known");
     const attributes = { masters, hosts: ["marathon"], securityGroupId: "sg-1", access: MachineAccess.ssh(), deploymentTarget };
     return { stack, marathon: MarathonService.fromMarathonServiceAttributes(stack, "Imported", attributes) };
   }

@@ -9,7 +9,7 @@ const MAIN = { name: "main", resources: { cpus: 1, mem: 64 } };
 function pod(fields: object, version = "1.11.24", secretEnv?: Record<string, Secret>) {
   const api = { version, options: { defaultNetworkName: "overlay" } } as MarathonApi;
   const file = new DefinitionFile("Stack/Pod", "definition", "pod");
-  return resolvePod("Stack/Pod", file, { id: "pod", containers: [MAIN], ...fields }, api, secretEnv);
+  return resolvePod("Stack/Pod", file, { id: "pod", containers: [MAIN], ...fields }, api, { secretEnv });
 }
 
 const withSidecar = (fields: object) => ({ containers: [MAIN, { ...MAIN, name: "sidecar", ...fields }] });
