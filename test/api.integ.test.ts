@@ -88,7 +88,7 @@ test("every construct is made with scope, id and props of its own name", () => {
 test("what can be handed to another construct has an interface, and an import by attributes where it can run elsewhere", () => {
   const imports = Object.fromEntries(types.map((type) => [type.name, (type.methods ?? []).map(({ name }) => name)]));
   const machines = ["NodeGroup", "NodePool", "ExistingHosts"];
-  // No property has the type of whole clusters, metrics, custom frameworks, builders, pods, mirrors, contents, moves, or settings of a running cluster.
+  // No property has the type of whole clusters, teams, metrics, custom frameworks, builders, pods, mirrors, contents, moves, or settings of a running cluster.
   const told = ["MesosRoleWeight", "MesosQuota", "MesosReservation", "MesosMaintenance", "MesosLoggingLevel"];
   for (const { name, interfaces } of constructs.filter(
     ({ name }) =>
@@ -96,6 +96,7 @@ test("what can be handed to another construct has an interface, and an import by
         ...machines,
         ...told,
         "MesosCluster",
+        "MesosTeam",
         "MesosMetrics",
         "MesosFramework",
         "ArchiveBuilder",

@@ -15,11 +15,14 @@ test("the code in the README and in all pages compiles", () => {
   expect(compilerErrors(snippets())).toEqual({});
 });
 
+/** Warnings that a snippet cannot remove, by its heading. The second concerns the cluster that it is given. */
+const UNAVOIDABLE = { "Ubuntu 14.04": "without a sandbox", MesosTeam: "set taskLogs of the cluster" };
+
 test.each(snippets().map((snippet) => [snippet.name, snippet] as const))(
   "the code of %s synthesizes without warnings",
   (name, snippet) => {
-    // No setting removes this warning.
-    expect(run(snippet)).toEqual(name.endsWith("Ubuntu 14.04") ? [expect.stringContaining("without a sandbox")] : []);
+    const expected = Object.entries(UNAVOIDABLE).filter(([heading]) => name.endsWith(heading));
+    expect(run(snippet)).toEqual(expected.map(([, text]) => expect.stringContaining(text)));
   },
 );
 

@@ -144,6 +144,10 @@ export const MISTAKES: Readonly<Record<string, Mistakes>> = {
     valid: (fixtures) => ({ ...masters(fixtures), role: "web", weight: 2 }),
     wrong: { role: 1, weight: "2" },
   },
+  MesosTeam: {
+    valid: (fixtures) => ({ ...marathon(fixtures), clusterName: "prod" }),
+    wrong: { name: 1, hosts: "shop.example.com" },
+  },
   MetronomeJob: {
     valid: (fixtures) => ({
       metronome: fixtures.of("IMetronomeService"),
