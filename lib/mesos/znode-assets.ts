@@ -44,7 +44,7 @@ export function protectZnode(owner: Construct, { product, nodes, port, zooKeeper
       parts,
     };
     // A service that keeps its path or its znode is not removed, so the advice for a removal would not help.
-    const service = { ...state, rule: "leavesStack" as const, kind: product, parts: [...parts, lastingPath(owner)] };
+    const service = { ...state, rule: "leavesStack" as const, place: undefined, parts: [...parts, lastingPath(owner)] };
     StackRecord.of(nodes).protect(() => {
       const removal = lossByRemoval?.();
       return removal === undefined ? [state] : [state, { ...service, loss: removal }];
