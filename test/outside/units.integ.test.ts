@@ -49,6 +49,12 @@ const LIMITS = [
     reason: "It fetches from AWS and writes files of every user, wherever they are.",
   },
   {
+    services: /^task-credentials\.service$/,
+    under: [249],
+    atMost: 3.7,
+    reason: "It runs as root to ask Docker and to read the agent's checkpoints, and listens on a privileged port.",
+  },
+  {
     services: /^kernel-headers\.service$/,
     under: [219, 229, 249],
     atMost: 9.2,
