@@ -127,8 +127,11 @@ describeWithAws("a pipeline that the guide has set up", (aws) => {
       ...Object.keys(json.resource).map((type) => type.replace("aws_", "")),
       ...Object.keys(json.data).map((type) => `data_${type}`),
     ];
-    // Only imported subnets need this lookup, which makes the same call as a subnet does.
-    expect(used.filter((type) => !types.includes(type))).toEqual(["data_aws_subnet"]);
+    // These make the same calls as the resources of their types.
+    const lookups = ["data_aws_subnet", "data_aws_iam_instance_profile"];
+    // The suites task-logs and teams check these against the policies.
+    const elsewhere = ["cloudwatch_log_group", "data_aws_cloudwatch_log_groups", "iam_policy", "ssm_document"];
+    expect(used.filter((type) => !types.includes(type)).sort()).toEqual([...lookups, ...elsewhere].sort());
   });
 
   test("allows the role for deployments each call of an apply, of the backend, and of its lock", async () => {

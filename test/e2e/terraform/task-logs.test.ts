@@ -3,8 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Construct } from "constructs";
 import { KeptLogGroup } from "../../../lib/nodes/aws/kept-log-group";
+import { DEPLOY_POLICY, permissionsOf } from "../../iam/deploy-policy";
+import { wrongDecisions } from "../../iam/evaluator";
 import { newStack } from "../../support/cluster";
 import { describeWithAws } from "../../support/embedded-aws";
+import { read } from "../../support/manual";
 import { Terraform } from "../../support/terraform";
 
 describeWithAws("a log group of tasks", (aws) => {
@@ -32,5 +35,13 @@ describeWithAws("a log group of tasks", (aws) => {
     await terraform.run("destroy", "-auto-approve");
     await terraform.run("destroy", "-auto-approve");
     expect(await terraform.apply()).toContain("2 imported, 0 added");
+  });
+
+  test("needs only calls that the manual's policies allow", async () => {
+    const calls = (await aws().takeCalls()).flatMap(permissionsOf);
+    const reads = calls.filter(([action]) => /:(Describe|Get|List)/.test(action));
+    expect(reads.map(([action]) => action)).toContain("logs:DescribeLogGroups");
+    expect(await wrongDecisions([DEPLOY_POLICY], { allowed: calls })).toEqual([]);
+    expect(await wrongDecisions([JSON.parse(read("docs/pipeline/review-policy.json"))], { allowed: reads })).toEqual([]);
   });
 });
