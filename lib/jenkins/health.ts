@@ -1,8 +1,8 @@
 import { httpHealthCheck } from "../machine/health-check";
 import { MachineFragment } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
+import { CONFIGURATION, HEALTH_REPORT } from "./controller/paths";
 import type { JenkinsModel } from "./jenkins-model";
-import { CONFIGURATION, HEALTH_REPORT } from "./paths";
 
 /** Returns the health check of Jenkins, and the plugins and start scripts that health.groovy expects. */
 export function jenkinsHealth(model: JenkinsModel, scripts: readonly string[], machine: MachineFacts): MachineFragment {

@@ -1,8 +1,8 @@
-export * from "./agent-template";
+export * from "./agents/agent-template";
 export * from "./jenkins-mesos";
 export * from "./jenkins-mesos-props";
-export * from "./jenkins-packages";
-export { JenkinsPlugin, JenkinsPlugins } from "./jenkins-plugins";
-export * from "./jenkins-tls";
-export { JenkinsJob } from "./job";
-export { JenkinsPipeline } from "./pipeline";
+export * from "./controller/jenkins-packages";
+export { JenkinsPlugin, JenkinsPlugins } from "./plugins/jenkins-plugins";
+export * from "./access/jenkins-tls";
+export { JenkinsJob } from "./jobs/job";
+export { JenkinsPipeline } from "./jobs/pipeline";

@@ -9,12 +9,12 @@ import { DataVolumeProps } from "../nodes/volumes/data-volume-props";
 import { JavaRuntime } from "../packages/java-runtime";
 import { NativeJavaLibrary } from "../packages/native-java-library";
 import { DaemonProcessProps } from "../settings/process-props";
-import { JenkinsAgentTemplate } from "./agent-template";
-import { JenkinsPackages } from "./jenkins-packages";
-import { JenkinsPlugin } from "./jenkins-plugins";
-import { JenkinsTls } from "./jenkins-tls";
-import { JenkinsJob } from "./job";
-import { JenkinsPipeline } from "./pipeline";
+import { JenkinsTls } from "./access/jenkins-tls";
+import { JenkinsAgentTemplate } from "./agents/agent-template";
+import { JenkinsPackages } from "./controller/jenkins-packages";
+import { JenkinsJob } from "./jobs/job";
+import { JenkinsPipeline } from "./jobs/pipeline";
+import { JenkinsPlugin } from "./plugins/jenkins-plugins";
 
 /** The administrator of Jenkins. */
 export interface JenkinsAdministrator {

@@ -9,10 +9,11 @@ import { ConnectCommands } from "../nodes/component-outputs";
 import { INamedNodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { checkProperties } from "../properties/check-properties";
-import { administratorPassword } from "./administrator";
-import { createHttpsLoadBalancer } from "./jenkins-entrance";
+import { administratorPassword } from "./access/administrator";
+import { createHttpsLoadBalancer } from "./access/jenkins-entrance";
+import { preparePoolsForBuilds } from "./agents/jenkins-pools";
+import { checkJenkinsSettings } from "./controller/pass-through";
 import { JenkinsMesosProps } from "./jenkins-mesos-props";
-import { preparePoolsForBuilds } from "./jenkins-pools";
 import {
   addJenkinsOutput,
   createMachine,
@@ -22,7 +23,6 @@ import {
   resolveSettings,
 } from "./jenkins-setup";
 import { warnAboutBuilds, warnAboutSettings, warnAboutSoftware } from "./jenkins-warnings";
-import { checkJenkinsSettings } from "./pass-through";
 
 /** A Jenkins that this library defines or imports. */
 export interface IJenkinsMesos extends IConstruct, IConnectable {

@@ -6,17 +6,17 @@ import { checkSecret } from "../machine/secret";
 import { ZkConnection } from "../mesos/security/zk-authentication";
 import { checkValue, checkVersion } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
-import { agentTimeout, resolveTemplates } from "./agent-template-model";
-import { ConfigurationAsCode, readConfigurationAsCode } from "./configuration-as-code";
+import { httpsArguments, resolveServerTls, ServerTls } from "./access/server-tls";
+import { teamUrl } from "./access/team-url";
+import { agentTimeout, resolveTemplates } from "./agents/agent-template-model";
+import { MesosCloud } from "./agents/mesos-cloud";
+import { ConfigurationAsCode, readConfigurationAsCode } from "./casc/configuration-as-code";
+import { JENKINS_VARIABLES, jenkinsArguments } from "./controller/pass-through";
 import type { JenkinsAdministrator, JenkinsMesosProps } from "./jenkins-mesos-props";
-import { isAtLeast, listedPlugins, PluginSet, ResolvedPlugin } from "./jenkins-plugins";
-import { checkJobs, Job } from "./job";
-import { MesosCloud } from "./mesos-cloud";
-import { JENKINS_VARIABLES, jenkinsArguments } from "./pass-through";
-import { checkPipelines } from "./pipeline";
+import { checkJobs, Job } from "./jobs/job";
+import { checkPipelines } from "./jobs/pipeline";
+import { isAtLeast, listedPlugins, PluginSet, ResolvedPlugin } from "./plugins/jenkins-plugins";
 import { ENDLESS_RETRIES } from "./relay";
-import { httpsArguments, resolveServerTls, ServerTls } from "./server-tls";
-import { teamUrl } from "./team-url";
 
 export interface JenkinsContext {
   readonly jenkinsVersion: string;

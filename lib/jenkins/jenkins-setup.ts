@@ -13,15 +13,15 @@ import { INamedNodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { JavaRuntime } from "../packages/java-runtime";
 import { NativeJavaLibrary } from "../packages/native-java-library";
-import { loginOutput } from "./administrator";
-import { javaForJenkins } from "./java-for-jenkins";
-import { checkYamlSources } from "./jenkins-java-options";
+import { loginOutput } from "./access/administrator";
+import { javaForJenkins } from "./controller/java-for-jenkins";
+import { checkYamlSources } from "./controller/jenkins-java-options";
+import { JenkinsPackages } from "./controller/jenkins-packages";
+import { jenkinsRole } from "./controller/jenkins-role";
 import type { JenkinsMesos } from "./jenkins-mesos";
 import { JenkinsMesosProps } from "./jenkins-mesos-props";
 import { JenkinsModel, resolveJenkins } from "./jenkins-model";
-import { JenkinsPackages } from "./jenkins-packages";
-import { jenkinsRole } from "./jenkins-role";
-import { lockedPlugins } from "./locked-plugins";
+import { lockedPlugins } from "./plugins/locked-plugins";
 
 /** What the properties of a Jenkins resolve to. */
 export interface ResolvedJenkins {

@@ -6,13 +6,7 @@ import { warnAboutDiscontinuedRepository } from "../packages/package-repository"
 import { javaOptsWarnings } from "../settings/overridden-options";
 import { refusedUser } from "../workloads/placement-checks";
 import { closedPortWarnings } from "../workloads/tcp-servers";
-import { configurationWarnings } from "./casc/warnings";
-import { gitPortWarnings } from "./git-ports";
-import { managedOptions } from "./jenkins-java-options";
-import type { JenkinsMesos } from "./jenkins-mesos";
-import { isAtLeast } from "./jenkins-plugins";
-import { ResolvedJenkins } from "./jenkins-setup";
-import { plainHttpWarning } from "./server-tls";
+import { plainHttpWarning } from "./access/server-tls";
 import {
   dedicatedPoolErrors,
   ecrWarnings,
@@ -21,7 +15,13 @@ import {
   sharedSecretsWarnings,
   templateWarnings,
   unplacedTemplates,
-} from "./template-placement";
+} from "./agents/template-placement";
+import { configurationWarnings } from "./casc/warnings";
+import { managedOptions } from "./controller/jenkins-java-options";
+import type { JenkinsMesos } from "./jenkins-mesos";
+import { ResolvedJenkins } from "./jenkins-setup";
+import { gitPortWarnings } from "./jobs/git-ports";
+import { isAtLeast } from "./plugins/jenkins-plugins";
 
 export function warnAboutSettings(jenkins: JenkinsMesos, { model, props }: ResolvedJenkins): void {
   const { masters, javaOpts } = props;

@@ -2,8 +2,8 @@ import { groovyProgram } from "../bundler/program";
 import { MachineFile } from "../machine/machine-fragment";
 import { jsonText } from "../machine/reference-escapes";
 import { certificateFiles } from "../mesos/security/certificate-fragments";
+import { CONFIGURATION, MESOS_SECRET_FILE } from "./controller/paths";
 import type { JenkinsModel } from "./jenkins-model";
-import { CONFIGURATION, MESOS_SECRET_FILE } from "./paths";
 
 /** Port of the relay on the controller's loopback interface. */
 export const RELAY_PORT = 5049;

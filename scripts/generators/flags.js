@@ -121,7 +121,7 @@ const STRUCTS = [
   },
   {
     program: JENKINS,
-    file: "jenkins/template-options.ts",
+    file: "jenkins/agents/template-options.ts",
     name: "TemplateOptions",
     has: () => true,
     doc: "Options of Jenkins agents, which `JenkinsAgentTemplate` inherits.",

@@ -1,5 +1,5 @@
 import { Duration, JenkinsAgentNetworking, JenkinsAgentTemplate, Size } from "../../lib";
-import { agentTimeout, resolveTemplates } from "../../lib/jenkins/agent-template-model";
+import { agentTimeout, resolveTemplates } from "../../lib/jenkins/agents/agent-template-model";
 import { casesOf, testValues } from "../support/edge-cases";
 
 const OLD = "1.0.0";

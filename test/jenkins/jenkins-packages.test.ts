@@ -1,5 +1,5 @@
 import { JavaRuntime, JenkinsPackages, OperatingSystem, PackageRepository, RepositoryKey } from "../../lib";
-import { javaForJenkins } from "../../lib/jenkins/java-for-jenkins";
+import { javaForJenkins } from "../../lib/jenkins/controller/java-for-jenkins";
 
 const { UBUNTU_16_04, UBUNTU_24_04, DEBIAN_12, CENTOS_7 } = OperatingSystem;
 

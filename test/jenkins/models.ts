@@ -1,7 +1,7 @@
 import { JenkinsMesosProps, JenkinsPackages, MesosPackages, NativeJavaLibrary, OperatingSystem } from "../../lib";
-import { javaForJenkins } from "../../lib/jenkins/java-for-jenkins";
+import { javaForJenkins } from "../../lib/jenkins/controller/java-for-jenkins";
+import { jenkinsRole } from "../../lib/jenkins/controller/jenkins-role";
 import { JenkinsModel, resolveJenkins } from "../../lib/jenkins/jenkins-model";
-import { jenkinsRole } from "../../lib/jenkins/jenkins-role";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { MACHINE } from "../support/one-machine";
 import { LEAST, plugin } from "./jenkinses";

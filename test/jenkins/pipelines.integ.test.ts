@@ -1,5 +1,5 @@
 import { JenkinsPipeline, JenkinsPlugins, MesosAgentPool, OperatingSystem, Port } from "../../lib";
-import { pipelinesScript } from "../../lib/jenkins/pipeline-files";
+import { pipelinesScript } from "../../lib/jenkins/jobs/pipeline-files";
 import { missingGroovy } from "../fakes/jenkins/run-scripts";
 import { Synthesized, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";

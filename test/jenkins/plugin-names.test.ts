@@ -1,5 +1,5 @@
 import { JenkinsMesosProps, JenkinsPackages, JenkinsPlugins } from "../../lib";
-import { requestPlugins } from "../../lib/jenkins/plugin-request";
+import { requestPlugins } from "../../lib/jenkins/plugins/plugin-request";
 import { pluginLockFor, release, RELEASES } from "../fakes/vendors/update-center";
 import { Synthesized } from "../support/cluster";
 import { savedFile } from "../support/user-files";

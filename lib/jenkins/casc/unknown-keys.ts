@@ -1,6 +1,6 @@
 import { suggest } from "../../core/suggest";
 import { WarningDetails } from "../../core/warning-ids";
-import { isAtLeast, JenkinsPlugins } from "../jenkins-plugins";
+import { isAtLeast, JenkinsPlugins } from "../plugins/jenkins-plugins";
 import DEFAULT_KEYS from "./default-keys.json";
 import PLUGIN_KEYS from "./plugin-keys.json";
 import { isApplied, listed, Setting } from "./setting";

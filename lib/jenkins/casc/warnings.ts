@@ -1,8 +1,8 @@
 import { WarningDetails } from "../../core/warning-ids";
 import type { MachineConfig } from "../../machine/merge";
-import { aboutFiles, YAML_PLUGIN } from "../configuration-as-code";
 import type { JenkinsModel } from "../jenkins-model";
-import { isAtLeast } from "../jenkins-plugins";
+import { isAtLeast } from "../plugins/jenkins-plugins";
+import { aboutFiles, YAML_PLUGIN } from "./configuration-as-code";
 import { managedSettings } from "./managed-settings";
 import { missingValues } from "./missing-values";
 import { controllerBuilds, deletions, plainPasswords, trustedHeaders, unintendedAdministrators } from "./risky-settings";

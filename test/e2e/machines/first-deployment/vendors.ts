@@ -1,7 +1,7 @@
 import { createHash } from "crypto";
 import { readFileSync } from "fs";
 import { JenkinsPackages } from "../../../../lib";
-import { HEALTH_REPORT } from "../../../../lib/jenkins/paths";
+import { HEALTH_REPORT } from "../../../../lib/jenkins/controller/paths";
 import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
 import { publishJenkins, serveFakeVendors } from "../../../fakes/vendors/default-addresses";
 import { daemonScript, FakeDownloads } from "../../../fakes/vendors/fake-downloads";

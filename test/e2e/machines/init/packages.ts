@@ -1,7 +1,7 @@
 import { cpSync } from "fs";
 import { basename, join } from "path";
 import { JenkinsPackages, JenkinsPlugins } from "../../../../lib";
-import { HEALTH_REPORT } from "../../../../lib/jenkins/paths";
+import { HEALTH_REPORT } from "../../../../lib/jenkins/controller/paths";
 import { condaPackage } from "../../../../scripts/embedded-aws/conda";
 import { daemonScript, FakeDownloads, JENKINS_POSTINST, JENKINS_UNIT } from "../../../fakes/vendors/fake-downloads";
 import { packFakeTelegraf } from "../../../fakes/vendors/fake-telegraf";

@@ -1,10 +1,10 @@
-import { LOCK_PLUGINS } from "../contracts/software/plugin-lock";
-import { ConfigurationError } from "../core/errors";
-import { Package } from "../machine/machine-fragment";
-import { checkUnique, checkValue } from "../settings/check-value";
-import { text } from "../settings/value-types";
+import { LOCK_PLUGINS } from "../../contracts/software/plugin-lock";
+import { ConfigurationError } from "../../core/errors";
+import { Package } from "../../machine/machine-fragment";
+import { checkUnique, checkValue } from "../../settings/check-value";
+import { text } from "../../settings/value-types";
+import { ResolvedPlugin } from "../plugins/jenkins-plugins";
 import { checkGitUrl } from "./git-url";
-import { ResolvedPlugin } from "./jenkins-plugins";
 import { isPipeline, JenkinsJob, Job, JOB_NAME } from "./job";
 
 /** A job that runs a Jenkinsfile from a Git repository. The Jenkinsfile selects its agents by the labels of the templates, and sets its triggers. */

@@ -1,5 +1,5 @@
 // Generated from catalogue.json by npm run generate: change that, not this.
-import { Duration, Size } from "../core";
+import { Duration, Size } from "../../core";
 
 /**
  * Options of Jenkins agents, which `JenkinsAgentTemplate` inherits.

@@ -1,14 +1,14 @@
 import { Construct } from "constructs";
-import { isDedicated } from "../mesos/agents/pool-selector";
-import { IMesosAgentPool } from "../mesos/cluster";
-import { ConnectionRule } from "../network/connection-rule";
-import { Port } from "../network/port";
-import { INodes } from "../nodes/nodes";
+import { isDedicated } from "../../mesos/agents/pool-selector";
+import { IMesosAgentPool } from "../../mesos/cluster";
+import { ConnectionRule } from "../../network/connection-rule";
+import { Port } from "../../network/port";
+import { INodes } from "../../nodes/nodes";
+import { javaForJenkins } from "../controller/java-for-jenkins";
+import type { JenkinsMesos } from "../jenkins-mesos";
+import { JenkinsModel } from "../jenkins-model";
+import { ResolvedJenkins } from "../jenkins-setup";
 import { agentMachineRole } from "./agent-machine-role";
-import { javaForJenkins } from "./java-for-jenkins";
-import type { JenkinsMesos } from "./jenkins-mesos";
-import { JenkinsModel } from "./jenkins-model";
-import { ResolvedJenkins } from "./jenkins-setup";
 
 /** Prepares `pools`, or all pools of the cluster that are not dedicated. Returns their list, which is complete at the end of the synthesis. */
 export function preparePoolsForBuilds(jenkins: JenkinsMesos, settings: ResolvedJenkins): readonly IMesosAgentPool[] {

@@ -1,9 +1,9 @@
-import { GENERATED } from "../machine/formats";
-import { MachineFragment, MachineRole } from "../machine/machine-fragment";
-import { launchOptions } from "../packages/java-launch";
-import { InstalledJava } from "../packages/java-runtime";
-import { Job } from "./job";
-import { gitPackages } from "./pipeline";
+import { GENERATED } from "../../machine/formats";
+import { MachineFragment, MachineRole } from "../../machine/machine-fragment";
+import { launchOptions } from "../../packages/java-launch";
+import { InstalledJava } from "../../packages/java-runtime";
+import { Job } from "../jobs/job";
+import { gitPackages } from "../jobs/pipeline";
 
 /** Returns what Jenkins agents need on a pool's machines: their user if it is new, and `java` and `git` if they run outside of containers. */
 export function agentMachineRole(

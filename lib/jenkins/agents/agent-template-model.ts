@@ -1,14 +1,14 @@
-import { Duration } from "../core/duration";
-import { ConfigurationError } from "../core/errors";
-import { Size } from "../core/size";
-import { toBaseUnit } from "../settings/amounts";
-import { checkUnique, checkValue, checkVersion, ValueType } from "../settings/check-value";
-import { PublicSetting } from "../settings/flag-entry";
-import { integer, literal, mebibytes, number, text } from "../settings/value-types";
-import { VersionedOption } from "../settings/versioned-options";
+import { Duration } from "../../core/duration";
+import { ConfigurationError } from "../../core/errors";
+import { Size } from "../../core/size";
+import { toBaseUnit } from "../../settings/amounts";
+import { checkUnique, checkValue, checkVersion, ValueType } from "../../settings/check-value";
+import { PublicSetting } from "../../settings/flag-entry";
+import { integer, literal, mebibytes, number, text } from "../../settings/value-types";
+import { VersionedOption } from "../../settings/versioned-options";
+import catalogue from "../catalogue.json";
+import { MesosPlugin } from "../plugins/jenkins-plugins";
 import { JenkinsAgentMode, JenkinsAgentNetworking, JenkinsAgentTemplate } from "./agent-template";
-import catalogue from "./catalogue.json";
-import { MesosPlugin } from "./jenkins-plugins";
 
 type TemplateOption = PublicSetting<VersionedOption>;
 

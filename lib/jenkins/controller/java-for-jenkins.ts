@@ -1,7 +1,7 @@
-import { ConfigurationError } from "../core/errors";
-import { OperatingSystem } from "../machine/operating-system";
-import { JavaRuntime } from "../packages/java-runtime";
-import { isAtLeast } from "./jenkins-plugins";
+import { ConfigurationError } from "../../core/errors";
+import { OperatingSystem } from "../../machine/operating-system";
+import { JavaRuntime } from "../../packages/java-runtime";
+import { isAtLeast } from "../plugins/jenkins-plugins";
 
 /** Java versions that Jenkins and its agents support, by the first version of Jenkins. The preferred one comes first. */
 const SUPPORTED_JAVA: ReadonlyArray<readonly [string, readonly number[]]> = [

@@ -1,13 +1,13 @@
-import { groovyProgram } from "../bundler/program";
-import { GENERATED } from "../machine/formats";
-import { xmlDocument } from "../machine/xml";
-import { JenkinsModel } from "./jenkins-model";
-import { isAtLeast } from "./jenkins-plugins";
-import { isPipeline, Job } from "./job";
+import { groovyProgram } from "../../bundler/program";
+import { GENERATED } from "../../machine/formats";
+import { xmlDocument } from "../../machine/xml";
+import { JenkinsModel } from "../jenkins-model";
+import { isPipeline, Job } from "../jobs/job";
+import { pipelinesScript } from "../jobs/pipeline-files";
+import { isAtLeast } from "../plugins/jenkins-plugins";
+import { repairScript } from "../plugins/plugin-repairs";
+import { relayScript } from "../relay";
 import { CLOUD_FILE, JOBS, MESOS_SECRET_FILE, PASSWORD_FILE } from "./paths";
-import { pipelinesScript } from "./pipeline-files";
-import { repairScript } from "./plugin-repairs";
-import { relayScript } from "./relay";
 
 /** ID of the masters' credential in Jenkins. */
 export const CREDENTIALS_ID = "mesos-masters";

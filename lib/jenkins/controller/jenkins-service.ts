@@ -1,15 +1,15 @@
-import { definedVariables, libprocessVariables, Variable } from "../frameworks/framework-role";
-import { GENERATED, shellQuote, shellVariables, systemdUnit } from "../machine/formats";
-import { DropIn, MachineFile, MachineFragment } from "../machine/machine-fragment";
-import { OperatingSystem, PackageFormat } from "../machine/operating-system";
-import { MachineFacts } from "../machine/placeholders";
-import { LibprocessTls } from "../mesos/security/libprocess-tls";
-import { InstalledJava } from "../packages/java-runtime";
-import { InstalledLibrary } from "../packages/native-java-library";
-import { Software } from "../packages/software";
-import { yamlVariables } from "./configuration-as-code";
-import { JenkinsModel } from "./jenkins-model";
-import { isAtLeast } from "./jenkins-plugins";
+import { definedVariables, libprocessVariables, Variable } from "../../frameworks/framework-role";
+import { GENERATED, shellQuote, shellVariables, systemdUnit } from "../../machine/formats";
+import { DropIn, MachineFile, MachineFragment } from "../../machine/machine-fragment";
+import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
+import { MachineFacts } from "../../machine/placeholders";
+import { LibprocessTls } from "../../mesos/security/libprocess-tls";
+import { InstalledJava } from "../../packages/java-runtime";
+import { InstalledLibrary } from "../../packages/native-java-library";
+import { Software } from "../../packages/software";
+import { yamlVariables } from "../casc/configuration-as-code";
+import { JenkinsModel } from "../jenkins-model";
+import { isAtLeast } from "../plugins/jenkins-plugins";
 import { SYSTEMD_SINCE } from "./pass-through";
 import { CONFIGURATION, HEALTH_REPORT, HOME, SCRIPTS } from "./paths";
 

@@ -1,8 +1,8 @@
-import { checkAll, ConfigurationError } from "../core/errors";
-import { checkProcess, passThrough, reserve } from "../settings/pass-through";
-import { text } from "../settings/value-types";
-import type { JenkinsMesosProps } from "./jenkins-mesos-props";
-import { isAtLeast } from "./jenkins-plugins";
+import { checkAll, ConfigurationError } from "../../core/errors";
+import { checkProcess, passThrough, reserve } from "../../settings/pass-through";
+import { text } from "../../settings/value-types";
+import type { JenkinsMesosProps } from "../jenkins-mesos-props";
+import { isAtLeast } from "../plugins/jenkins-plugins";
 
 /** Packages of earlier releases have an init script, whose login shell resets variables and limits. */
 export const SYSTEMD_SINCE = "2.332.1";

@@ -1,14 +1,14 @@
 import { existsSync } from "node:fs";
 import { Construct } from "constructs";
-import { DEFAULT_LOCK_FILE } from "../contracts/software/lock-file";
-import { currentPlugins, LOCK_PLUGINS, PluginsLocal, readPluginLock } from "../contracts/software/plugin-lock";
-import { checkLater } from "../core/check-later";
-import { lastingPath } from "../core/lasting-path";
-import { App, TerraformLocal } from "../core/terraform";
-import { LOCK_FILE_PATH, saveRejectedStacks } from "../nodes/defaults/locking";
-import { checkValue, requires } from "../settings/check-value";
-import { renderTemplate } from "../terraform/template";
-import { JenkinsMesosProps } from "./jenkins-mesos-props";
+import { DEFAULT_LOCK_FILE } from "../../contracts/software/lock-file";
+import { currentPlugins, LOCK_PLUGINS, PluginsLocal, readPluginLock } from "../../contracts/software/plugin-lock";
+import { checkLater } from "../../core/check-later";
+import { lastingPath } from "../../core/lasting-path";
+import { App, TerraformLocal } from "../../core/terraform";
+import { LOCK_FILE_PATH, saveRejectedStacks } from "../../nodes/defaults/locking";
+import { checkValue, requires } from "../../settings/check-value";
+import { renderTemplate } from "../../terraform/template";
+import { JenkinsMesosProps } from "../jenkins-mesos-props";
 import { PluginSet } from "./jenkins-plugins";
 import { requestPlugins } from "./plugin-request";
 

@@ -1,11 +1,11 @@
 import { Construct } from "constructs";
-import { checkLater } from "../core/check-later";
-import { ConfigurationError, ErrorDetails } from "../core/errors";
-import { Connections } from "../network/connections";
-import { HttpsEntrance } from "../nodes/https-entrance";
-import { INodes } from "../nodes/nodes";
-import { JenkinsHttps } from "./jenkins-mesos-props";
-import { JenkinsModel } from "./jenkins-model";
+import { checkLater } from "../../core/check-later";
+import { ConfigurationError, ErrorDetails } from "../../core/errors";
+import { Connections } from "../../network/connections";
+import { HttpsEntrance } from "../../nodes/https-entrance";
+import { INodes } from "../../nodes/nodes";
+import { JenkinsHttps } from "../jenkins-mesos-props";
+import { JenkinsModel } from "../jenkins-model";
 
 /** Every security realm serves this page without authentication. Unlike /login, it creates no session. */
 const HEALTH_PATH = "/tcpSlaveAgentListener/";

@@ -1,12 +1,12 @@
 import { Document, visit } from "yaml";
-import { hasToken } from "../core/tokens";
-import { GENERATED } from "../machine/formats";
-import { escapeReferences, jsonText } from "../machine/reference-escapes";
-import { element, XmlElement, xmlDocument } from "../machine/xml";
-import { ZkConnection } from "../mesos/security/zk-authentication";
+import { hasToken } from "../../core/tokens";
+import { GENERATED } from "../../machine/formats";
+import { escapeReferences, jsonText } from "../../machine/reference-escapes";
+import { element, XmlElement, xmlDocument } from "../../machine/xml";
+import { ZkConnection } from "../../mesos/security/zk-authentication";
+import { isAtLeast, MesosPlugin } from "../plugins/jenkins-plugins";
+import { RELAY_URL } from "../relay";
 import { AgentTemplate } from "./agent-template-model";
-import { isAtLeast, MesosPlugin } from "./jenkins-plugins";
-import { RELAY_URL } from "./relay";
 
 /** The cloud that Jenkins starts its agents in: the Mesos cluster. */
 export interface MesosCloud {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
-import { PLUGIN_NAME, PLUGIN_VERSION, PluginRequest, splitPlugin } from "../contracts/software/plugin-lock";
-import { ConfigurationError } from "../core/errors";
-import { checkUnique, checkValue, ValueType } from "../settings/check-value";
+import { PLUGIN_NAME, PLUGIN_VERSION, PluginRequest, splitPlugin } from "../../contracts/software/plugin-lock";
+import { ConfigurationError } from "../../core/errors";
+import { checkUnique, checkValue, ValueType } from "../../settings/check-value";
 import {
   DEFAULT_PLUGINS_SINCE,
   dependenciesOf,

@@ -1,12 +1,12 @@
-import { passwordName, readPasswordCommand } from "../contracts/secrets/jenkins-password";
-import { ConfigurationError } from "../core/errors";
-import { FRAMEWORK_NAME } from "../frameworks/framework-model";
-import { Secret } from "../machine/secret";
-import { IMesosMasters } from "../mesos/cluster";
-import { regionOf } from "../nodes/aws/location";
-import { INodes } from "../nodes/nodes";
-import { checkValue } from "../settings/check-value";
-import { JenkinsModel } from "./jenkins-model";
+import { passwordName, readPasswordCommand } from "../../contracts/secrets/jenkins-password";
+import { ConfigurationError } from "../../core/errors";
+import { FRAMEWORK_NAME } from "../../frameworks/framework-model";
+import { Secret } from "../../machine/secret";
+import { IMesosMasters } from "../../mesos/cluster";
+import { regionOf } from "../../nodes/aws/location";
+import { INodes } from "../../nodes/nodes";
+import { checkValue } from "../../settings/check-value";
+import { JenkinsModel } from "../jenkins-model";
 
 /** Returns a password among the secrets of a closed cluster, with their KMS key. */
 export function administratorPassword(masters: IMesosMasters, name: string): Secret {

@@ -1,6 +1,6 @@
-import { ConfigurationError } from "../core/errors";
-import { checkValue } from "../settings/check-value";
-import { text } from "../settings/value-types";
+import { ConfigurationError } from "../../core/errors";
+import { checkValue } from "../../settings/check-value";
+import { text } from "../../settings/value-types";
 
 const DEFAULT_PORTS: Readonly<Record<string, number>> = { http: 80, https: 443, ssh: 22, git: 9418 };
 

@@ -1,11 +1,11 @@
-import { ConfigurationError } from "../core/errors";
-import { OperatingSystem, PackageFormat } from "../machine/operating-system";
-import { VENDORS } from "../machine/vendors";
-import { PackageRepository } from "../packages/package-repository";
-import { RepositoryKey } from "../packages/repository-key";
-import { Software } from "../packages/software";
-import { checkValue } from "../settings/check-value";
-import { literal, text } from "../settings/value-types";
+import { ConfigurationError } from "../../core/errors";
+import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
+import { VENDORS } from "../../machine/vendors";
+import { PackageRepository } from "../../packages/package-repository";
+import { RepositoryKey } from "../../packages/repository-key";
+import { Software } from "../../packages/software";
+import { checkValue } from "../../settings/check-value";
+import { literal, text } from "../../settings/value-types";
 
 /** Options for the packages of Jenkins' stable releases. */
 export interface JenkinsStablePackagesProps {

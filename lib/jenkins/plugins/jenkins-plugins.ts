@@ -1,11 +1,11 @@
 import coerce from "semver/functions/coerce";
 import gte from "semver/functions/gte";
-import { LOCK_PLUGINS, PLUGIN_NAME, PLUGIN_VERSION } from "../contracts/software/plugin-lock";
-import { ConfigurationError } from "../core/errors";
-import { DOWNLOADS } from "../machine/vendors";
-import { checkDownload, CheckedDownload } from "../packages/software";
-import { checkUnique, checkValue } from "../settings/check-value";
-import { literal, text } from "../settings/value-types";
+import { LOCK_PLUGINS, PLUGIN_NAME, PLUGIN_VERSION } from "../../contracts/software/plugin-lock";
+import { ConfigurationError } from "../../core/errors";
+import { DOWNLOADS } from "../../machine/vendors";
+import { checkDownload, CheckedDownload } from "../../packages/software";
+import { checkUnique, checkValue } from "../../settings/check-value";
+import { literal, text } from "../../settings/value-types";
 import pluginsForMesos from "./plugins-for-mesos-2.0.json";
 
 /** A Jenkins plugin. */

@@ -1,9 +1,9 @@
-import { ConfigurationError } from "../core/errors";
-import type { OutboundSettings } from "../machine/outbound";
-import { FORK_PROCESSES } from "../packages/java-launch";
-import { ManagedOptions, outboundOptions, ownOptions } from "../settings/overridden-options";
-import { reserve } from "../settings/pass-through";
-import type { JenkinsModel } from "./jenkins-model";
+import { ConfigurationError } from "../../core/errors";
+import type { OutboundSettings } from "../../machine/outbound";
+import { FORK_PROCESSES } from "../../packages/java-launch";
+import { ManagedOptions, outboundOptions, ownOptions } from "../../settings/overridden-options";
+import { reserve } from "../../settings/pass-through";
+import type { JenkinsModel } from "../jenkins-model";
 import { USE_OWN_YAML } from "./pass-through";
 
 /** The plugin configuration-as-code prefers this property to the library's variable. */

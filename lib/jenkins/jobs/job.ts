@@ -1,7 +1,7 @@
-import { ConfigurationError } from "../core/errors";
-import { element, xmlDocument } from "../machine/xml";
-import { checkUnique, checkValue, ValueType } from "../settings/check-value";
-import { literal, text } from "../settings/value-types";
+import { ConfigurationError } from "../../core/errors";
+import { element, xmlDocument } from "../../machine/xml";
+import { checkUnique, checkValue, ValueType } from "../../settings/check-value";
+import { literal, text } from "../../settings/value-types";
 import type { JenkinsPipeline } from "./pipeline";
 import { pipelineXml } from "./pipeline-files";
 

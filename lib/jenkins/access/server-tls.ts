@@ -1,14 +1,14 @@
-import { ConfigurationError } from "../core/errors";
-import { KeyAndCertificate } from "../frameworks/framework-props";
-import { MachineFragment } from "../machine/machine-fragment";
-import { secretFile } from "../machine/secret-files";
-import { serviceDropIn } from "../machine/setup-unit";
-import { certificateFiles } from "../mesos/security/certificate-fragments";
-import { checkNotReserved, reserve } from "../settings/pass-through";
-import { AgentTemplate } from "./agent-template-model";
-import type { JenkinsMesosProps } from "./jenkins-mesos-props";
-import { isAtLeast, MesosPlugin } from "./jenkins-plugins";
-import { CONFIGURATION } from "./paths";
+import { ConfigurationError } from "../../core/errors";
+import { KeyAndCertificate } from "../../frameworks/framework-props";
+import { MachineFragment } from "../../machine/machine-fragment";
+import { secretFile } from "../../machine/secret-files";
+import { serviceDropIn } from "../../machine/setup-unit";
+import { certificateFiles } from "../../mesos/security/certificate-fragments";
+import { checkNotReserved, reserve } from "../../settings/pass-through";
+import { AgentTemplate } from "../agents/agent-template-model";
+import { CONFIGURATION } from "../controller/paths";
+import type { JenkinsMesosProps } from "../jenkins-mesos-props";
+import { isAtLeast, MesosPlugin } from "../plugins/jenkins-plugins";
 
 /** The first stable release whose build agents have one entry point, which uses `-cert` for all its requests. */
 const TLS_SINCE = "2.440.1";

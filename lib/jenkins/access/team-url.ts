@@ -1,10 +1,10 @@
-import { ConfigurationError } from "../core/errors";
-import { checkHttpsAddress } from "../network/https-address";
-import { checkValue, conflicts } from "../settings/check-value";
-import { literal, text } from "../settings/value-types";
-import type { JenkinsHttps, JenkinsMesosProps } from "./jenkins-mesos-props";
-import { isAtLeast } from "./jenkins-plugins";
-import { SYSTEMD_SINCE } from "./pass-through";
+import { ConfigurationError } from "../../core/errors";
+import { checkHttpsAddress } from "../../network/https-address";
+import { checkValue, conflicts } from "../../settings/check-value";
+import { literal, text } from "../../settings/value-types";
+import { SYSTEMD_SINCE } from "../controller/pass-through";
+import type { JenkinsHttps, JenkinsMesosProps } from "../jenkins-mesos-props";
+import { isAtLeast } from "../plugins/jenkins-plugins";
 
 /** Jenkins silently drops a URL that it considers invalid. */
 const ROOT_URL = literal(

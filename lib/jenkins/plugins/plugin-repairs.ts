@@ -1,5 +1,5 @@
-import { JenkinsAgentMode } from "./agent-template";
-import type { JenkinsModel } from "./jenkins-model";
+import { JenkinsAgentMode } from "../agents/agent-template";
+import type { JenkinsModel } from "../jenkins-model";
 import { isAtLeast } from "./jenkins-plugins";
 
 /** Returns the start script that works around faults of Jenkins and its plugin `mesos`. */

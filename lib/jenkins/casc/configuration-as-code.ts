@@ -1,20 +1,20 @@
-import { ConfigurationError, ErrorDetails, mapChecked } from "../core/errors";
-import { fromBytes } from "../machine/file-content";
-import { MachineFragment } from "../machine/machine-fragment";
-import { readTextFile } from "../settings/user-file";
-import { managedSettings } from "./casc/managed-settings";
-import { LIBRARY_FILE, mergeFile } from "./casc/merge";
-import { Setting } from "./casc/setting";
-import { ambiguousChoices } from "./casc/single-choices";
-import { givenValues, pluginOption } from "./casc/value-sources";
-import { Lookup } from "./casc/variables";
-import { unloadableYaml } from "./casc/yaml-checks";
-import { parseYaml, YamlFile, YamlMapping } from "./casc/yaml-file";
-import type { JenkinsMesosProps } from "./jenkins-mesos-props";
-import type { JenkinsModel } from "./jenkins-model";
-import { JenkinsPlugins, PluginSet } from "./jenkins-plugins";
-import { cloudYaml } from "./mesos-cloud";
-import { CLOUD_YAML, YAML_DIRECTORY } from "./paths";
+import { ConfigurationError, ErrorDetails, mapChecked } from "../../core/errors";
+import { fromBytes } from "../../machine/file-content";
+import { MachineFragment } from "../../machine/machine-fragment";
+import { readTextFile } from "../../settings/user-file";
+import { cloudYaml } from "../agents/mesos-cloud";
+import { CLOUD_YAML, YAML_DIRECTORY } from "../controller/paths";
+import type { JenkinsMesosProps } from "../jenkins-mesos-props";
+import type { JenkinsModel } from "../jenkins-model";
+import { JenkinsPlugins, PluginSet } from "../plugins/jenkins-plugins";
+import { managedSettings } from "./managed-settings";
+import { LIBRARY_FILE, mergeFile } from "./merge";
+import { Setting } from "./setting";
+import { ambiguousChoices } from "./single-choices";
+import { givenValues, pluginOption } from "./value-sources";
+import { Lookup } from "./variables";
+import { unloadableYaml } from "./yaml-checks";
+import { parseYaml, YamlFile, YamlMapping } from "./yaml-file";
 
 export const YAML_PLUGIN = "configuration-as-code";
 

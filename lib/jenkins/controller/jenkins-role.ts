@@ -1,21 +1,21 @@
-import { masterUrlFor } from "../frameworks/framework-role";
-import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
-import { MachineFacts } from "../machine/placeholders";
-import { Secret } from "../machine/secret";
-import { secretFile } from "../machine/secret-files";
-import { libprocessCertificate } from "../mesos/security/libprocess-tls";
-import { launchOptions } from "../packages/java-launch";
-import { processFragment } from "../settings/pass-through";
-import { yamlFiles } from "./configuration-as-code";
-import { jenkinsHealth } from "./health";
-import { JenkinsModel } from "./jenkins-model";
+import { masterUrlFor } from "../../frameworks/framework-role";
+import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../../machine/machine-fragment";
+import { MachineFacts } from "../../machine/placeholders";
+import { Secret } from "../../machine/secret";
+import { secretFile } from "../../machine/secret-files";
+import { libprocessCertificate } from "../../mesos/security/libprocess-tls";
+import { launchOptions } from "../../packages/java-launch";
+import { processFragment } from "../../settings/pass-through";
+import { keystoreFragment } from "../access/server-tls";
+import { cloudXml } from "../agents/mesos-cloud";
+import { yamlFiles } from "../casc/configuration-as-code";
+import { jenkinsHealth } from "../health";
+import { JenkinsModel } from "../jenkins-model";
+import { jobXml } from "../jobs/job";
+import { gitPackages } from "../jobs/pipeline";
+import { RELAY_PORT, relaySettings } from "../relay";
 import { InstalledJenkins, jenkinsService } from "./jenkins-service";
-import { jobXml } from "./job";
-import { cloudXml } from "./mesos-cloud";
 import { CLOUD_FILE, CONFIGURATION, HOME, JOBS, MESOS_SECRET_FILE, PASSWORD_FILE, SCRIPTS } from "./paths";
-import { gitPackages } from "./pipeline";
-import { RELAY_PORT, relaySettings } from "./relay";
-import { keystoreFragment } from "./server-tls";
 import { CREDENTIALS_ID, FIRST_CONFIGURATION, startScripts } from "./start-scripts";
 
 /** Returns what the Jenkins controller adds to its machine. */
