@@ -9,7 +9,7 @@ import { LABEL } from "../marathon/applications/route-model";
 import { ecrRepositoryOf } from "../mesos/agents/image-repository";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
-import { checkPublicHost } from "../traefik/public-model";
+import { checkPublicHost } from "../traefik/network/public-model";
 import { decidesAtRunTime } from "../traefik/routes";
 import { locationOf, resolveAllowedSecrets } from "../workloads/allowed-secrets";
 import { MesosTeamProps } from "./mesos-team-props";

@@ -7,8 +7,8 @@ import { applicationsBehind } from "../marathon/applications/proxies";
 import { IMarathonService } from "../marathon/marathon-service";
 import { warnAboutMachines } from "../mesos/machine-warnings";
 import { INodes } from "../nodes/nodes";
+import { isVersion2 } from "./daemon/traefik-binary";
 import { httpRoutesOf } from "./routes";
-import { isVersion2 } from "./traefik-binary";
 import { TraefikModel } from "./traefik-model";
 import { TraefikDiscoveryProps } from "./traefik-props";
 

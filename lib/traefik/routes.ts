@@ -6,12 +6,12 @@ import { PUBLIC_LABEL } from "../marathon/applications/route-labels";
 import { publicLabel, RouteModel } from "../marathon/applications/route-model";
 import { isUnroutedDatabase, Workload } from "../marathon/applications/workload";
 import { IMesosMasters } from "../mesos/cluster";
-import { definitionWarnings, unusableLabels } from "./label-checks";
-import { Definitions, isEnabled } from "./label-definitions";
-import { hiddenClient, referenceWarnings, usesOf } from "./label-references";
-import { checkPublicHost } from "./public-model";
-import { isVersion2 } from "./traefik-binary";
-import { isWithin } from "./traefik-domain";
+import { isVersion2 } from "./daemon/traefik-binary";
+import { definitionWarnings, unusableLabels } from "./labels/label-checks";
+import { Definitions, isEnabled } from "./labels/label-definitions";
+import { hiddenClient, referenceWarnings, usesOf } from "./labels/label-references";
+import { checkPublicHost } from "./network/public-model";
+import { isWithin } from "./network/traefik-domain";
 import { TraefikModel } from "./traefik-model";
 import { TraefikMarathonOptions } from "./traefik-props";
 

@@ -16,10 +16,9 @@ import { ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
 import { checkProperties } from "../properties/check-properties";
-import { dnsmasqRole } from "./dnsmasq-role";
-import { protectMachines, targetAddresses } from "./private-names";
-import { checkDomain } from "./traefik-domain";
-import { checkTraefikSettings, entryPointPorts, TraefikModel } from "./traefik-model";
+import { dnsmasqRole } from "./network/dnsmasq-role";
+import { protectMachines, targetAddresses } from "./network/private-names";
+import { checkDomain } from "./network/traefik-domain";
 import {
   becomeProxyOfApplications,
   chooseEntrance,
@@ -28,7 +27,8 @@ import {
   createPrivateLoadBalancer,
   createPublicLoadBalancer,
   openPorts,
-} from "./traefik-network";
+} from "./network/traefik-network";
+import { checkTraefikSettings, entryPointPorts, TraefikModel } from "./traefik-model";
 import { TraefikDiscoveryProps } from "./traefik-props";
 import { addTraefikOutput, createMachines, installTraefik, resolveSettings } from "./traefik-setup";
 import { warnAboutSettings, warnAboutSingleAvailabilityZone } from "./traefik-warnings";

@@ -6,13 +6,13 @@ import { Architecture } from "../machine/placeholders";
 import { checkSecret, Secret } from "../machine/secret";
 import { PUBLIC_ENTRY_POINT, tcpEntryPoint } from "../marathon/applications/route-labels";
 import { checkProcess, Entry, ProcessSettings, reserve, resolveProcess } from "../settings/pass-through";
-import { traefikFlags } from "./extra-flags";
-import { checkSince, marathonSection } from "./marathon-options";
-import { PublicModel, resolvePublicHttps } from "./public-model";
-import { isVersion2, resolveBinary, versionOf } from "./traefik-binary";
-import { checkDomain } from "./traefik-domain";
+import { traefikFlags } from "./configuration/extra-flags";
+import { checkSince, marathonSection } from "./configuration/marathon-options";
+import { checkVersion2 } from "./configuration/version-2-options";
+import { isVersion2, resolveBinary, versionOf } from "./daemon/traefik-binary";
+import { PublicModel, resolvePublicHttps } from "./network/public-model";
+import { checkDomain } from "./network/traefik-domain";
 import { TraefikDiscoveryProps, TraefikHttps, TraefikLogLevel } from "./traefik-props";
-import { checkVersion2 } from "./version-2-options";
 
 /** The machines of Traefik, and the Marathon that it connects to. */
 export interface TraefikContext {

@@ -5,7 +5,7 @@ import { IClusterNetwork } from "../network/cluster-network";
 import { MachineOptions } from "../nodes/machine-options";
 import { INodes } from "../nodes/nodes";
 import { DaemonProcessProps } from "../settings/process-props";
-import { PlainOptions } from "./plain-options";
+import { PlainOptions } from "./configuration/plain-options";
 
 /** Log level of Traefik. The logs are in the journal. */
 export enum TraefikLogLevel {

@@ -8,14 +8,14 @@ import { resolveNodes } from "../nodes/component-nodes";
 import { addOutput, ConnectCommands } from "../nodes/component-outputs";
 import { INodes } from "../nodes/nodes";
 import { ReadinessProbe } from "../nodes/updates/readiness-probe";
-import { stopSecondsOf } from "./graceful-stop";
-import { Definitions } from "./label-definitions";
-import { MarathonAccess } from "./marathon-access";
+import { stopSecondsOf } from "./daemon/graceful-stop";
+import { MarathonAccess } from "./daemon/marathon-access";
+import { withMetrics } from "./daemon/traefik-metrics";
+import { traefikRole } from "./daemon/traefik-role";
+import { Definitions } from "./labels/label-definitions";
 import type { TraefikDiscovery } from "./traefik-discovery";
-import { withMetrics } from "./traefik-metrics";
 import { resolveTraefik, TraefikModel } from "./traefik-model";
 import { TraefikDiscoveryProps } from "./traefik-props";
-import { traefikRole } from "./traefik-role";
 
 /** What the properties of a Traefik resolve to. */
 export interface ResolvedTraefik {

@@ -1,8 +1,8 @@
 import { checkLater } from "../core/check-later";
 import { warn } from "../core/warnings";
 import { checkRealZones } from "../nodes/aws/zone-checks";
+import { flagWarnings } from "./configuration/flag-checks";
 import { warnAboutDefaults } from "./default-warnings";
-import { flagWarnings } from "./flag-checks";
 import { versionWarning } from "./routes";
 import type { TraefikDiscovery } from "./traefik-discovery";
 import { TraefikDiscoveryProps } from "./traefik-props";

@@ -113,7 +113,7 @@ const STRUCTS = [
   },
   {
     program: TRAEFIK,
-    file: "traefik/plain-options.ts",
+    file: "traefik/configuration/plain-options.ts",
     name: "PlainOptions",
     has: () => true,
     doc: "Options that Traefik reads in its section `[marathon]`, which `TraefikMarathonOptions` inherits.",

@@ -3,7 +3,7 @@ import { createHash } from "crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
 import { DOWNLOADS } from "../../lib/machine/vendors";
-import { TRAEFIK_2 } from "../../lib/traefik/traefik-binary";
+import { TRAEFIK_2 } from "../../lib/traefik/daemon/traefik-binary";
 import { condaPackage } from "../../scripts/embedded-aws/conda";
 import { makeOnce, WORK } from "../../scripts/embedded-aws/folders";
 

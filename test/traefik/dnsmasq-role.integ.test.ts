@@ -7,7 +7,7 @@ import { tmpdir } from "os";
 import { dirname, join } from "path";
 import { OperatingSystem } from "../../lib";
 import { MachineFile } from "../../lib/machine/machine-fragment";
-import { dnsmasqRole } from "../../lib/traefik/dnsmasq-role";
+import { dnsmasqRole } from "../../lib/traefik/network/dnsmasq-role";
 import { PORT } from "../fakes/health/fake-server";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";

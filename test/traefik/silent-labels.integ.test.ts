@@ -1,8 +1,8 @@
 import { TerraformStack } from "cdktf";
 import fc from "fast-check";
 import { MarathonApplication, SynthesizedCluster } from "../../lib";
-import { flagWarnings } from "../../lib/traefik/flag-checks";
-import { Definitions } from "../../lib/traefik/label-definitions";
+import { flagWarnings } from "../../lib/traefik/configuration/flag-checks";
+import { Definitions } from "../../lib/traefik/labels/label-definitions";
 import { Synthesized, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";

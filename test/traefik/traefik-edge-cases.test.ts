@@ -1,5 +1,5 @@
 import { Duration, OperatingSystem, TraefikDiscoveryProps } from "../../lib";
-import { checkPublicHost, PublicModel } from "../../lib/traefik/public-model";
+import { checkPublicHost, PublicModel } from "../../lib/traefik/network/public-model";
 import { checkTraefikSettings, entryPointPorts, entryPointsOf } from "../../lib/traefik/traefik-model";
 import { casesOf, NO_SECRET, SECRET, testValues } from "../support/edge-cases";
 import { MACHINE } from "../support/one-machine";

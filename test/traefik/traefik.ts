@@ -1,8 +1,8 @@
 import { MachineFragment, SecretFile } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
+import { traefikRole } from "../../lib/traefik/daemon/traefik-role";
 import { resolveTraefik, TraefikModel, TraefikContext } from "../../lib/traefik/traefik-model";
 import { TraefikDiscoveryProps } from "../../lib/traefik/traefik-props";
-import { traefikRole } from "../../lib/traefik/traefik-role";
 import { MACHINE } from "../support/one-machine";
 
 export const SHA256 = "0123456789abcdef".repeat(4);

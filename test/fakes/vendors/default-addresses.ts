@@ -4,7 +4,7 @@ import { dirname, join } from "path";
 import { JenkinsPackages, JenkinsPlugins } from "../../../lib";
 import { DOWNLOADS, VENDORS } from "../../../lib/machine/vendors";
 import { DCOS_INSTALLER } from "../../../lib/packages/dcos-installer";
-import { TRAEFIK_CHECKSUMS } from "../../../lib/traefik/traefik-binary";
+import { TRAEFIK_CHECKSUMS } from "../../../lib/traefik/daemon/traefik-binary";
 import { sha256 } from "../../cli/vendor-stack";
 import { publishApt } from "../../fakes/vendors/repositories";
 import { VendorKey } from "../../fakes/vendors/vendor-key";

@@ -1,6 +1,6 @@
 import { VENDORS } from "../../../../lib/machine/vendors";
 import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
-import { TRAEFIK_2 } from "../../../../lib/traefik/traefik-binary";
+import { TRAEFIK_2 } from "../../../../lib/traefik/daemon/traefik-binary";
 import { sha256 } from "../../../cli/vendor-stack";
 import { EXPIRED_ON } from "../../../fakes/vendors/vendor-key";
 import { realTraefikRelease } from "../../../support/real-traefik";

@@ -1,11 +1,11 @@
-import { WarningDetails } from "../core/warning-ids";
-import { PUBLIC_ENTRY_POINT } from "../marathon/applications/route-labels";
-import { Definitions } from "./label-definitions";
-import { referenceWarnings } from "./label-references";
-import { ADDRESSES, ROUTER_TLS } from "./label-schema";
+import { WarningDetails } from "../../core/warning-ids";
+import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/route-labels";
+import { isVersion2 } from "../daemon/traefik-binary";
+import { Definitions } from "../labels/label-definitions";
+import { referenceWarnings } from "../labels/label-references";
+import { ADDRESSES, ROUTER_TLS } from "../labels/label-schema";
+import { entryPointsOf, TraefikModel } from "../traefik-model";
 import { all, BOOLEAN, DURATION, INTEGER, items, listOf, matching, optionFault, Schema, SWITCH, TEXT } from "./option-schema";
-import { isVersion2 } from "./traefik-binary";
-import { entryPointsOf, TraefikModel } from "./traefik-model";
 
 const UNCHECKED = { "**": TEXT };
 const FORMAT = matching(/^(common|json)$/, "common or json");

@@ -1,15 +1,15 @@
 import { Construct } from "constructs";
-import { checkLater, Findings } from "../core/check-later";
-import { ConfigurationError } from "../core/errors";
-import { MachineRole } from "../machine/machine-fragment";
-import { ReadOnlyApi } from "../marathon/read-only-api";
-import { ConnectionRule } from "../network/connection-rule";
-import { Connections } from "../network/connections";
-import { Port } from "../network/port";
-import { INodes } from "../nodes/nodes";
-import { FrameworkSecrets, shareRole } from "../workloads/framework-secrets";
+import { checkLater, Findings } from "../../core/check-later";
+import { ConfigurationError } from "../../core/errors";
+import { MachineRole } from "../../machine/machine-fragment";
+import { ReadOnlyApi } from "../../marathon/read-only-api";
+import { ConnectionRule } from "../../network/connection-rule";
+import { Connections } from "../../network/connections";
+import { Port } from "../../network/port";
+import { INodes } from "../../nodes/nodes";
+import { FrameworkSecrets, shareRole } from "../../workloads/framework-secrets";
+import { TraefikDiscoveryProps } from "../traefik-props";
 import { closeTraefik } from "./closed-traefik";
-import { TraefikDiscoveryProps } from "./traefik-props";
 
 /**
  * How Traefik reads Marathon: directly, or through the read-only API in a closed cluster and with secrets. An application can add the first secret

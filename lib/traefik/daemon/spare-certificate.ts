@@ -1,4 +1,4 @@
-import { Section } from "./version-2-options";
+import { Section } from "../configuration/version-2-options";
 
 /**
  * A certificate for a process of Traefik 2 that serves no HTTPS. Without one, Traefik generates an RSA key before each change of its routes.

@@ -5,11 +5,11 @@ import {
   PUBLIC_LABEL,
   TCP_PRIORITY,
   tcpEntryPoint,
-} from "../marathon/applications/route-labels";
-import { PRIVATE_TRANSPORT, PUBLIC_TRANSPORT, waitsForLoadBalancer } from "./graceful-stop";
-import { PublicModel } from "./public-model";
-import { FILTER_ENDPOINT, NEXT_TASK, NO_THROTTLE, SHORT_DIAL, UNAVAILABLE } from "./task-filter";
-import { TraefikModel } from "./traefik-model";
+} from "../../marathon/applications/route-labels";
+import { PRIVATE_TRANSPORT, PUBLIC_TRANSPORT, waitsForLoadBalancer } from "../daemon/graceful-stop";
+import { FILTER_ENDPOINT, NEXT_TASK, NO_THROTTLE, SHORT_DIAL, UNAVAILABLE } from "../daemon/task-filter";
+import { PublicModel } from "../network/public-model";
+import { TraefikModel } from "../traefik-model";
 import { Section, tagConditions, withFlags } from "./version-2-options";
 
 /** The two files of a Traefik 2 process. */

@@ -1,8 +1,8 @@
-import { isUnresolved } from "../machine/unresolved";
-import { PUBLIC_LABEL, routeNames } from "../marathon/applications/route-labels";
-import { Workload } from "../marathon/applications/workload";
-import { items } from "./option-schema";
-import { TraefikModel } from "./traefik-model";
+import { isUnresolved } from "../../machine/unresolved";
+import { PUBLIC_LABEL, routeNames } from "../../marathon/applications/route-labels";
+import { Workload } from "../../marathon/applications/workload";
+import { items } from "../configuration/option-schema";
+import { TraefikModel } from "../traefik-model";
 
 /** A router, a service, or a middleware in the labels of an application. */
 export interface Definition {

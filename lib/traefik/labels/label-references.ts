@@ -1,10 +1,10 @@
-import { WarningDetails } from "../core/warning-ids";
-import { PUBLIC_ENTRY_POINT } from "../marathon/applications/route-labels";
-import { Workload } from "../marathon/applications/workload";
+import { WarningDetails } from "../../core/warning-ids";
+import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/route-labels";
+import { Workload } from "../../marathon/applications/workload";
+import { UNAVAILABLE } from "../daemon/task-filter";
+import { TraefikModel } from "../traefik-model";
 import { isDropped } from "./label-checks";
 import { Definition, Definitions, definitionsOf, isPublic, listed, nameOf } from "./label-definitions";
-import { UNAVAILABLE } from "./task-filter";
-import { TraefikModel } from "./traefik-model";
 
 /** The library's own configuration file has these. */
 const IN_FILE = ["http.middlewares.next-task@file", `http.services.${UNAVAILABLE}@file`];

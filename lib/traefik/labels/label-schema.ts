@@ -1,5 +1,16 @@
 import { isIP } from "net";
-import { all, BOOLEAN, DURATION, INTEGER, listOf, matching, Schema, SWITCH, TEXT, ValueType } from "./option-schema";
+import {
+  all,
+  BOOLEAN,
+  DURATION,
+  INTEGER,
+  listOf,
+  matching,
+  Schema,
+  SWITCH,
+  TEXT,
+  ValueType,
+} from "../configuration/option-schema";
 
 export const ADDRESSES = listOf({
   expected: "an IP address or a CIDR block",

@@ -1,5 +1,5 @@
 // Generated from catalogue.json by npm run generate: change that, not this.
-import { Duration } from "../core";
+import { Duration } from "../../core";
 
 /**
  * Options that Traefik reads in its section `[marathon]`, which `TraefikMarathonOptions` inherits.

@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { HttpsEntrance, HttpsEntranceProps } from "../nodes/https-entrance";
+import { HttpsEntrance, HttpsEntranceProps } from "../../nodes/https-entrance";
 import { PublicModel } from "./public-model";
 
 export interface PublicEntranceProps extends Pick<HttpsEntranceProps, "network" | "nodes" | "machines"> {

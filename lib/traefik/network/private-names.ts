@@ -1,17 +1,17 @@
-import { stagesIn } from "../contracts/voters/stages";
-import { DataAwsNetworkInterfaces, DataAwsRoute53Records } from "../core/aws";
-import { ConfigurationError } from "../core/errors";
-import { lastingPath } from "../core/lasting-path";
-import { ref, TerraformStack, Token } from "../core/terraform";
-import { IClusterNetwork } from "../network/cluster-network";
-import { WildcardDnsZone } from "../network/wildcard-zone";
-import { interfacesOf } from "../nodes/aws/spread";
-import { describeMachines } from "../nodes/volumes/volume-assets";
-import { deployFirst, refuseInterruption } from "../record/interruption";
-import { StackRecord } from "../record/stack-record";
-import { plannedValue } from "../terraform/planned-value";
-import { lazyValue } from "../terraform/template";
-import type { TraefikDiscovery } from "./traefik-discovery";
+import { stagesIn } from "../../contracts/voters/stages";
+import { DataAwsNetworkInterfaces, DataAwsRoute53Records } from "../../core/aws";
+import { ConfigurationError } from "../../core/errors";
+import { lastingPath } from "../../core/lasting-path";
+import { ref, TerraformStack, Token } from "../../core/terraform";
+import { IClusterNetwork } from "../../network/cluster-network";
+import { WildcardDnsZone } from "../../network/wildcard-zone";
+import { interfacesOf } from "../../nodes/aws/spread";
+import { describeMachines } from "../../nodes/volumes/volume-assets";
+import { deployFirst, refuseInterruption } from "../../record/interruption";
+import { StackRecord } from "../../record/stack-record";
+import { plannedValue } from "../../terraform/planned-value";
+import { lazyValue } from "../../terraform/template";
+import type { TraefikDiscovery } from "../traefik-discovery";
 
 /** Each machine costs a request in every plan. */
 const MAX_LOOKUPS = 20;

@@ -1,11 +1,11 @@
-import { ConfigurationError } from "../core/errors";
-import { MachineDownload } from "../machine/machine-fragment";
-import { Architecture } from "../machine/placeholders";
-import { DOWNLOADS } from "../machine/vendors";
-import { checkDownload } from "../packages/software";
-import { checkValue } from "../settings/check-value";
-import { literal, text } from "../settings/value-types";
-import { TraefikBinary } from "./traefik-props";
+import { ConfigurationError } from "../../core/errors";
+import { MachineDownload } from "../../machine/machine-fragment";
+import { Architecture } from "../../machine/placeholders";
+import { DOWNLOADS } from "../../machine/vendors";
+import { checkDownload } from "../../packages/software";
+import { checkValue } from "../../settings/check-value";
+import { literal, text } from "../../settings/value-types";
+import { TraefikBinary } from "../traefik-props";
 
 const NEWEST_KNOWN = "1.7.33";
 

@@ -1,7 +1,7 @@
 import gte from "semver/functions/gte";
-import { PRIVATE_TRANSPORT, waitsForLoadBalancer } from "./graceful-stop";
-import { FILTER_ENDPOINT, NEXT_TASK, NO_THROTTLE, SHORT_DIAL } from "./task-filter";
-import { TraefikModel } from "./traefik-model";
+import { PRIVATE_TRANSPORT, waitsForLoadBalancer } from "../daemon/graceful-stop";
+import { FILTER_ENDPOINT, NEXT_TASK, NO_THROTTLE, SHORT_DIAL } from "../daemon/task-filter";
+import { TraefikModel } from "../traefik-model";
 import { Section } from "./version-2-options";
 
 /** Returns traefik.toml for Traefik 1. */

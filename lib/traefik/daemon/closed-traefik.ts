@@ -1,10 +1,10 @@
 import { Construct } from "constructs";
-import { checkLater } from "../core/check-later";
-import { ConfigurationError } from "../core/errors";
-import { ReadOnlyApi } from "../marathon/read-only-api";
-import { hideRoleFromServices, keepApartFromAgents } from "../mesos/closed/closed-machines";
-import { INodes } from "../nodes/nodes";
-import { TraefikDiscoveryProps } from "./traefik-props";
+import { checkLater } from "../../core/check-later";
+import { ConfigurationError } from "../../core/errors";
+import { ReadOnlyApi } from "../../marathon/read-only-api";
+import { hideRoleFromServices, keepApartFromAgents } from "../../mesos/closed/closed-machines";
+import { INodes } from "../../nodes/nodes";
+import { TraefikDiscoveryProps } from "../traefik-props";
 
 /** In a closed cluster, installs and returns the read-only API of Marathon. Traefik faces clients, so it must not be able to start tasks. */
 export function closeTraefik(scope: Construct, nodes: INodes, props: TraefikDiscoveryProps): ReadOnlyApi | undefined {

@@ -1,7 +1,7 @@
-import { TOKEN_WORD } from "../core/tokens";
-import { Entry, passThrough, reserve, Reserved } from "../settings/pass-through";
-import { literal, text } from "../settings/value-types";
-import catalogue from "./catalogue.json";
+import { TOKEN_WORD } from "../../core/tokens";
+import { Entry, passThrough, reserve, Reserved } from "../../settings/pass-through";
+import { literal, text } from "../../settings/value-types";
+import catalogue from "../catalogue.json";
 
 const FLAG = text(/^[A-Za-z][A-Za-z0-9.]+$/, "the long name of a flag, without hyphens", "metrics.prometheus");
 

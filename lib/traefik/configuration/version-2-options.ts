@@ -1,9 +1,9 @@
-import { ConfigurationError } from "../core/errors";
-import { isPlainObject } from "../core/plain-object";
-import { checkValue } from "../settings/check-value";
-import { Entry } from "../settings/pass-through";
-import { literal, text } from "../settings/value-types";
-import { TraefikMarathonOptions } from "./traefik-props";
+import { ConfigurationError } from "../../core/errors";
+import { isPlainObject } from "../../core/plain-object";
+import { checkValue } from "../../settings/check-value";
+import { Entry } from "../../settings/pass-through";
+import { literal, text } from "../../settings/value-types";
+import { TraefikMarathonOptions } from "../traefik-props";
 
 /** A section of traefik.toml. */
 export type Section = Readonly<Record<string, unknown>>;

@@ -1,15 +1,15 @@
-import { pythonProgram } from "../bundler/program";
-import { systemdUnit } from "../machine/formats";
-import { MachineFragment } from "../machine/machine-fragment";
-import { OperatingSystem } from "../machine/operating-system";
-import { jsonText } from "../machine/reference-escapes";
-import { UNITS } from "../machine/restart-triggers";
-import { sandbox } from "../machine/sandbox";
-import { PUBLIC_LABEL } from "../marathon/applications/route-labels";
-import { CA_FILE } from "./marathon-options";
+import { pythonProgram } from "../../bundler/program";
+import { systemdUnit } from "../../machine/formats";
+import { MachineFragment } from "../../machine/machine-fragment";
+import { OperatingSystem } from "../../machine/operating-system";
+import { jsonText } from "../../machine/reference-escapes";
+import { UNITS } from "../../machine/restart-triggers";
+import { sandbox } from "../../machine/sandbox";
+import { PUBLIC_LABEL } from "../../marathon/applications/route-labels";
+import { CA_FILE } from "../configuration/marathon-options";
+import { TraefikModel } from "../traefik-model";
+import { TraefikMarathonOptions } from "../traefik-props";
 import { isVersion2 } from "./traefik-binary";
-import { TraefikModel } from "./traefik-model";
-import { TraefikMarathonOptions } from "./traefik-props";
 
 /** Updates restart services in the order of their names, and Traefik needs this one at its start. */
 export const FILTER_SERVICE = "task-filter";

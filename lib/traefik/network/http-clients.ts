@@ -1,20 +1,20 @@
 import { Construct } from "constructs";
-import { VpcSecurityGroupIngressRule } from "../core/aws";
-import { checkLater } from "../core/check-later";
-import { TerraformStack } from "../core/terraform";
-import { hasToken } from "../core/tokens";
-import { WarningDetails } from "../core/warning-ids";
-import { applicationsBehind } from "../marathon/applications/proxies";
-import { Workload } from "../marathon/applications/workload";
-import { IMarathonService } from "../marathon/marathon-service";
-import { IMesosAgentPool } from "../mesos/cluster";
-import { ConnectionRule } from "../network/connection-rule";
-import { Connections } from "../network/connections";
-import { Port } from "../network/port";
-import { covers, portsOf } from "../network/port-ranges";
-import { decidesAtRunTime, httpRoutesOf } from "./routes";
+import { VpcSecurityGroupIngressRule } from "../../core/aws";
+import { checkLater } from "../../core/check-later";
+import { TerraformStack } from "../../core/terraform";
+import { hasToken } from "../../core/tokens";
+import { WarningDetails } from "../../core/warning-ids";
+import { applicationsBehind } from "../../marathon/applications/proxies";
+import { Workload } from "../../marathon/applications/workload";
+import { IMarathonService } from "../../marathon/marathon-service";
+import { IMesosAgentPool } from "../../mesos/cluster";
+import { ConnectionRule } from "../../network/connection-rule";
+import { Connections } from "../../network/connections";
+import { Port } from "../../network/port";
+import { covers, portsOf } from "../../network/port-ranges";
+import { decidesAtRunTime, httpRoutesOf } from "../routes";
+import { entryPointPorts, TraefikModel } from "../traefik-model";
 import { canRun } from "./tcp-clients";
-import { entryPointPorts, TraefikModel } from "./traefik-model";
 
 export interface HttpClientsProps {
   readonly model: TraefikModel;

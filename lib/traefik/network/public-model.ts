@@ -1,9 +1,9 @@
-import { ConfigurationError, ErrorDetails } from "../core/errors";
-import { checkHttpsAddress } from "../network/https-address";
-import { checkValue } from "../settings/check-value";
-import { integer, literal, wholeSeconds } from "../settings/value-types";
+import { ConfigurationError, ErrorDetails } from "../../core/errors";
+import { checkHttpsAddress } from "../../network/https-address";
+import { checkValue } from "../../settings/check-value";
+import { integer, literal, wholeSeconds } from "../../settings/value-types";
+import { TraefikPublicHttps } from "../traefik-props";
 import { isWithin } from "./traefik-domain";
-import { TraefikPublicHttps } from "./traefik-props";
 
 /** The public side of Traefik, with all values checked. */
 export interface PublicModel extends Omit<TraefikPublicHttps, "idleTimeout"> {

@@ -1,6 +1,6 @@
 import lt from "semver/functions/lt";
-import { ConfigurationError } from "../core/errors";
-import { TraefikModel } from "./traefik-model";
+import { ConfigurationError } from "../../core/errors";
+import { TraefikModel } from "../traefik-model";
 
 const FLAG = "metrics.prometheus";
 

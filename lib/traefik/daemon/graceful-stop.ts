@@ -1,7 +1,7 @@
 /** After a signal to stop, /ping fails, and Traefik serves requests until its load balancer and its clients have left. */
 import gte from "semver/functions/gte";
-import { INTERNAL_NOTICE_SECONDS, NOTICE_SECONDS } from "../network/health-timing";
-import { TraefikModel } from "./traefik-model";
+import { INTERNAL_NOTICE_SECONDS, NOTICE_SECONDS } from "../../network/health-timing";
+import { TraefikModel } from "../traefik-model";
 
 /**
  * A stopping Traefik closes idle connections without notice, which fails a request that is on its way. So each answer on a

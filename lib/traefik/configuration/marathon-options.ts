@@ -1,12 +1,12 @@
 import lt from "semver/functions/lt";
-import { Duration } from "../core/duration";
-import { ConfigurationError } from "../core/errors";
-import { checkSecret } from "../machine/secret";
-import { checkValue } from "../settings/check-value";
-import { PublicSetting, SettingDefinition } from "../settings/flag-entry";
-import { integer, literal, text } from "../settings/value-types";
-import catalogue from "./catalogue.json";
-import { TraefikLogLevel, TraefikMarathonOptions } from "./traefik-props";
+import { Duration } from "../../core/duration";
+import { ConfigurationError } from "../../core/errors";
+import { checkSecret } from "../../machine/secret";
+import { checkValue } from "../../settings/check-value";
+import { PublicSetting, SettingDefinition } from "../../settings/flag-entry";
+import { integer, literal, text } from "../../settings/value-types";
+import catalogue from "../catalogue.json";
+import { TraefikLogLevel, TraefikMarathonOptions } from "../traefik-props";
 
 /** An option that Traefik reads as it is. */
 type PlainOption = PublicSetting<SettingDefinition> & { readonly since?: string };

@@ -1,5 +1,5 @@
 import tlds from "tlds";
-import { ConfigurationError } from "../core/errors";
+import { ConfigurationError } from "../../core/errors";
 
 const LABEL = /^[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?$/;
 

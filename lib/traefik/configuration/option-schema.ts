@@ -1,6 +1,6 @@
-import { ErrorDetails } from "../core/errors";
-import { suggest } from "../core/suggest";
-import { isUnresolved } from "../machine/unresolved";
+import { ErrorDetails } from "../../core/errors";
+import { suggest } from "../../core/suggest";
+import { isUnresolved } from "../../machine/unresolved";
 
 /** The values that an option of Traefik 2 accepts. */
 export interface ValueType {

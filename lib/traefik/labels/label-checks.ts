@@ -1,12 +1,12 @@
-import { ErrorDetails } from "../core/errors";
-import { WarningDetails, withId } from "../core/warning-ids";
-import { isUnresolved } from "../machine/unresolved";
-import { PUBLIC_ENTRY_POINT } from "../marathon/applications/route-labels";
-import { Workload } from "../marathon/applications/workload";
+import { ErrorDetails } from "../../core/errors";
+import { WarningDetails, withId } from "../../core/warning-ids";
+import { isUnresolved } from "../../machine/unresolved";
+import { PUBLIC_ENTRY_POINT } from "../../marathon/applications/route-labels";
+import { Workload } from "../../marathon/applications/workload";
+import { optionFault } from "../configuration/option-schema";
+import { entryPointsOf, TraefikModel } from "../traefik-model";
 import { areEqual, Definition, Definitions, definitionsOf, isPublic, listed, nameOf } from "./label-definitions";
 import { LABELS, REQUIRED_OPTIONS } from "./label-schema";
-import { optionFault } from "./option-schema";
-import { entryPointsOf, TraefikModel } from "./traefik-model";
 
 /** Traefik 2 parses these labels, and ignores all others. */
 const PARSED = /^traefik\.(enable|marathon\.|http|tcp|udp|tls)/i;
