@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { shellQuote } from "../../lib/machine/formats";
+import { shellQuote } from "../../lib/machine/files/formats";
 
 export const ROLE_PROFILE = "mesos-constructs-session";
 

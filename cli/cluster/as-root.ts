@@ -1,4 +1,4 @@
-import { shellQuote } from "../../lib/machine/formats";
+import { shellQuote } from "../../lib/machine/files/formats";
 
 /** The end of a shell script. It runs the script's arguments as root, whoever has logged in. */
 export const EXEC_AS_ROOT = '[ "$(id -u)" -eq 0 ] && exec "$@"; exec sudo -n "$@"';

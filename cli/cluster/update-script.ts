@@ -9,7 +9,7 @@ import {
   upstartCommands,
 } from "../../lib/in-place-update/preamble";
 import { writeRecords } from "../../lib/in-place-update/records";
-import { UNITS } from "../../lib/machine/restart-triggers";
+import { UNITS } from "../../lib/machine/services/restart-triggers";
 import { Failure, TRY_AGAIN } from "../failure";
 import { ClusterMachine } from "./cluster-machine";
 import { systemOf } from "./remote";

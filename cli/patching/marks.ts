@@ -1,5 +1,5 @@
 import { createHash } from "node:crypto";
-import { shellQuote } from "../../lib/machine/formats";
+import { shellQuote } from "../../lib/machine/files/formats";
 
 const UNFINISHED = "/var/lib/mesos-constructs/unfinished";
 

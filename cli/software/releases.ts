@@ -1,5 +1,5 @@
 import { ListedDownload, ListedRelease, withoutLogin } from "../../lib/contracts/software/software-list";
-import { listedName } from "../../lib/machine/releases";
+import { listedName } from "../../lib/machine/software/releases";
 import { Failure } from "../failure";
 import { fetchBytes, RemoteFile } from "./download";
 

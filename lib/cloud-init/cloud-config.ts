@@ -1,5 +1,5 @@
 import { Document, isScalar, Tags, visit } from "yaml";
-import { escapeReferences } from "../machine/reference-escapes";
+import { escapeReferences } from "../machine/files/reference-escapes";
 import { yamlBlock, yamlLine } from "./common-yaml";
 
 /** The keys of a cloud-config that this library writes. */

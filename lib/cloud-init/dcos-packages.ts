@@ -1,6 +1,6 @@
-import { DCOS_FUNCTIONS, dcosFiles, fetchArguments, isFromDcos, unpackArguments } from "../machine/dcos-packages";
-import { shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/files/formats";
 import { MachineDownload } from "../machine/machine-fragment";
+import { DCOS_FUNCTIONS, dcosFiles, fetchArguments, isFromDcos, unpackArguments } from "../machine/software/dcos-packages";
 
 /** Commands for `runcmd` that install packages of DC/OS. They work in /var/cache, because /tmp can be in memory. */
 export function dcosCommands(downloads: readonly MachineDownload[]): string[] {

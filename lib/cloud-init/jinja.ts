@@ -1,5 +1,5 @@
 import { TOKEN } from "../core/tokens";
-import { escapeReferences, ESCAPES } from "../machine/reference-escapes";
+import { escapeReferences, ESCAPES } from "../machine/files/reference-escapes";
 
 export const JINJA_HEADER = "## template: jinja\n";
 

@@ -1,11 +1,11 @@
 import { program } from "../bundler/program";
-import { shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/files/formats";
 import { allPackages, CANDIDATE, keyDownloads } from "../machine/machine-contents";
 import { Package } from "../machine/machine-fragment";
 import { MachineConfig } from "../machine/merge";
-import { MIRRORED_FOLDER, MIRRORED_PACKAGES, mirroredPackages } from "../machine/mirrored-packages";
 import { OperatingSystem } from "../machine/operating-system";
-import { usesApt } from "../machine/repository-files";
+import { MIRRORED_FOLDER, MIRRORED_PACKAGES, mirroredPackages } from "../machine/software/mirrored-packages";
+import { usesApt } from "../machine/software/repository-files";
 import { retryKeys } from "./signing-keys";
 
 /** Matches apt's error messages, and the available versions that the script prints. */

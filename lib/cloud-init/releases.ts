@@ -1,6 +1,6 @@
-import { shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/files/formats";
 import { ReleaseDownload } from "../machine/machine-fragment";
-import { LISTED_CHECKSUM, listedName } from "../machine/releases";
+import { LISTED_CHECKSUM, listedName } from "../machine/software/releases";
 
 /** Commands for `runcmd` that install the program of a release. They need the shell function `download`. */
 export function releaseCommands({ url, checksum, member, path }: ReleaseDownload): string[] {

@@ -1,6 +1,6 @@
 import { program } from "../bundler/program";
-import { shellQuote } from "../machine/formats";
-import { KeyDownload } from "../machine/repository-files";
+import { shellQuote } from "../machine/files/formats";
+import { KeyDownload } from "../machine/software/repository-files";
 
 const CHECK_SIGNER = program("installed/check-signer.sh").trimEnd();
 const EXPORT_KEY = program("installed/export-key.sh");

@@ -1,13 +1,13 @@
 import { program, pythonProgram } from "../bundler/program";
 import { TOKEN } from "../core/tokens";
+import { jsonText } from "../machine/files/reference-escapes";
+import { downloadObject, inlineFiles, runObject, StoredFiles, StoredObject } from "../machine/files/stored-files";
 import { machineFiles, namesOf } from "../machine/machine-contents";
 import { MachineFile } from "../machine/machine-fragment";
 import { MachineConfig } from "../machine/merge";
 import { exportProxy, systemFiles } from "../machine/outbound";
 import { fillPlaceholders, placeholder } from "../machine/placeholders";
-import { jsonText } from "../machine/reference-escapes";
-import { s3CopyFile } from "../machine/s3-downloads";
-import { downloadObject, inlineFiles, runObject, StoredFiles, StoredObject } from "../machine/stored-files";
+import { s3CopyFile } from "../machine/software/s3-downloads";
 import { cloudConfigText } from "./cloud-config";
 import { setUpSystem } from "./outbound";
 import { CLOUD_INIT_UNITS, cloudConfigFile, maskServices, reportFailure, RETRY } from "./render";

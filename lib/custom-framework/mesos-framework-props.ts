@@ -1,4 +1,4 @@
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { IMesosMasters } from "../mesos/cluster";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { ZkAuthentication } from "../mesos/security/zk-authentication";

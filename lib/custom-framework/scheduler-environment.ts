@@ -7,11 +7,11 @@ import {
   secretVariable,
   secretVariablesFile,
 } from "../frameworks/framework-role";
-import { environmentAssignments } from "../machine/formats";
+import { environmentAssignments } from "../machine/files/formats";
 import { MachineFragment } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
-import { Secret } from "../machine/secret";
-import { secretFile } from "../machine/secret-files";
+import { Secret } from "../machine/secrets/secret";
+import { secretFile } from "../machine/secrets/secret-files";
 import { isUnresolved } from "../machine/unresolved";
 import { certificateFiles } from "../mesos/security/certificate-fragments";
 import { checkUnique } from "../settings/check-value";

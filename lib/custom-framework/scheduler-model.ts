@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../core/errors";
 import { checkUnprivilegedPort } from "../core/ports";
 import { FrameworkCluster, resolveZooKeeper } from "../frameworks/framework-model";
-import { checkSecret } from "../machine/secret";
+import { checkSecret } from "../machine/secrets/secret";
 import { isUnresolved } from "../machine/unresolved";
 import { roleName } from "../mesos/role-name";
 import { LibprocessTls } from "../mesos/security/libprocess-tls";

@@ -4,7 +4,7 @@ import { HealthCheck, httpHealthCheck } from "../machine/health-check";
 import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { serviceDropIn, setupUnit } from "../machine/setup-unit";
+import { serviceDropIn, setupUnit } from "../machine/services/setup-unit";
 import { libprocessCertificate } from "../mesos/security/libprocess-tls";
 import { FORK_PROCESSES } from "../packages/java-launch";
 import { schedulerEnvironment, STATE_DIRECTORY } from "./scheduler-environment";

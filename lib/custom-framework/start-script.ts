@@ -1,6 +1,6 @@
 import { Fn } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
-import { GENERATED, shellQuote } from "../machine/formats";
+import { GENERATED, shellQuote } from "../machine/files/formats";
 import { isUnresolved } from "../machine/unresolved";
 import { SchedulerModel } from "./scheduler-model";
 

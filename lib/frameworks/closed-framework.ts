@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { warn } from "../core/warnings";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { keepApartFromAgents } from "../mesos/closed/closed-machines";
 import { IMesosMasters } from "../mesos/cluster";
 import { MesosCredential } from "../mesos/security/mesos-credential";

@@ -1,7 +1,7 @@
 import { Duration } from "../core/duration";
 import { checkPort, checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
-import { checkSecret } from "../machine/secret";
+import { checkSecret } from "../machine/secrets/secret";
 import { checkZkPath } from "../mesos/checks";
 import { LIBPROCESS_TLS } from "../mesos/daemon/pass-through";
 import { checkCredential, MesosCredential } from "../mesos/security/mesos-credential";

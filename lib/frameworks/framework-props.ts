@@ -1,5 +1,5 @@
 import { Size } from "../core/size";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { IMesosMasters } from "../mesos/cluster";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { IClusterNetwork } from "../network/cluster-network";

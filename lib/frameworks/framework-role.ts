@@ -1,10 +1,10 @@
-import { escapeDoubleQuoted, systemdUnit } from "../machine/formats";
+import { escapeDoubleQuoted, systemdUnit } from "../machine/files/formats";
 import { SecretFile } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { sandbox } from "../machine/sandbox";
-import { Secret } from "../machine/secret";
-import { secretFile } from "../machine/secret-files";
+import { Secret } from "../machine/secrets/secret";
+import { secretFile } from "../machine/secrets/secret-files";
+import { sandbox } from "../machine/services/sandbox";
 import { LibprocessTls, libprocessTlsVariables } from "../mesos/security/libprocess-tls";
 import { MesosCredential } from "../mesos/security/mesos-credential";
 import { masterUrlOrFile, splitAtPassword, ZkAuthentication, ZkConnection } from "../mesos/security/zk-authentication";

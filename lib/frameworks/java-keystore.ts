@@ -1,7 +1,7 @@
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
-import { secretFile } from "../machine/secret-files";
-import { setupUnit } from "../machine/setup-unit";
+import { secretFile } from "../machine/secrets/secret-files";
+import { setupUnit } from "../machine/services/setup-unit";
 import { KeyAndCertificate } from "./framework-props";
 
 export interface JavaKeystoreProps {

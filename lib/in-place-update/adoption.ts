@@ -1,10 +1,10 @@
 import { program, pythonProgram } from "../bundler/program";
-import { asciiJson, shellQuote } from "../machine/formats";
+import { asciiJson, shellQuote } from "../machine/files/formats";
 import { HealthCheck } from "../machine/health-check";
 import { Repository } from "../machine/machine-fragment";
 import { MachineConfig } from "../machine/merge";
-import { renderRepository } from "../machine/repository-files";
-import { HIDDEN_BY_SANDBOX, READ_ONLY_IN_SANDBOX } from "../machine/sandbox";
+import { HIDDEN_BY_SANDBOX, READ_ONLY_IN_SANDBOX } from "../machine/services/sandbox";
+import { renderRepository } from "../machine/software/repository-files";
 import { heredoc, keyCommands, putFile, shellFunction, table } from "./commands";
 
 /** An application, a group, a pod, or a job, with the input of the step that deploys it. */

@@ -1,6 +1,6 @@
-import { isYamlSafe, shellQuote } from "../machine/formats";
+import { isYamlSafe, shellQuote } from "../machine/files/formats";
 import { MachineFile } from "../machine/machine-fragment";
-import { KeyDownload } from "../machine/repository-files";
+import { KeyDownload } from "../machine/software/repository-files";
 
 /** The commands that stage a file. */
 export function putFile({ path, content, mode = "0644", encoding, encoded, owner }: MachineFile): string {

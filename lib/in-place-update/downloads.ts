@@ -1,9 +1,16 @@
 import { program } from "../bundler/program";
-import { isZip, ZIP_TO_TAR } from "../machine/archive-formats";
-import { contentId, DCOS_FUNCTIONS, dcosFiles, fetchArguments, isFromDcos, unpackArguments } from "../machine/dcos-packages";
-import { shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/files/formats";
 import { MachineDownload } from "../machine/machine-fragment";
-import { isRelease, LISTED_CHECKSUM, releaseId } from "../machine/releases";
+import { isZip, ZIP_TO_TAR } from "../machine/software/archive-formats";
+import {
+  contentId,
+  DCOS_FUNCTIONS,
+  dcosFiles,
+  fetchArguments,
+  isFromDcos,
+  unpackArguments,
+} from "../machine/software/dcos-packages";
+import { isRelease, LISTED_CHECKSUM, releaseId } from "../machine/software/releases";
 
 const DCOS_UPDATE = program("update/dcos-packages.sh");
 const RELEASES = program("update/releases.sh");

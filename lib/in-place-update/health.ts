@@ -1,7 +1,7 @@
 import { pythonProgram } from "../bundler/program";
+import { jsonText } from "../machine/files/reference-escapes";
 import { MachineConfig } from "../machine/merge";
 import type { MachineChecks } from "../machine/program-inputs";
-import { jsonText } from "../machine/reference-escapes";
 import { heredoc } from "./commands";
 
 /** The input of the last successful update. The program compares the members of clusters with it. */

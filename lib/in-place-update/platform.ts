@@ -1,5 +1,5 @@
 import { COMMAND } from "../core/command";
-import { shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/files/formats";
 import { OperatingSystem } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
 import { shellLibrary } from "./preamble";

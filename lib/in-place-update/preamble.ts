@@ -1,9 +1,9 @@
 import { program, pythonProgram } from "../bundler/program";
-import { shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/files/formats";
+import { StoredFiles } from "../machine/files/stored-files";
 import { OperatingSystem } from "../machine/operating-system";
-import { usesApt } from "../machine/repository-files";
-import { SECRETS_FILE, SECRETS_SCRIPT } from "../machine/secret-files";
-import { StoredFiles } from "../machine/stored-files";
+import { SECRETS_FILE, SECRETS_SCRIPT } from "../machine/secrets/secret-files";
+import { usesApt } from "../machine/software/repository-files";
 import { heredoc, shellFunction } from "./commands";
 import type { ExpectedMachine } from "./platform";
 import type { GuardedMarathon } from "./release-gate";

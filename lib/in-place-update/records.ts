@@ -1,7 +1,7 @@
 import { UpdateRecords } from "../contracts/manifests/operations";
 import { namesOf } from "../machine/machine-contents";
 import { MachineConfig } from "../machine/merge";
-import { UNITS } from "../machine/restart-triggers";
+import { UNITS } from "../machine/services/restart-triggers";
 import { table } from "./commands";
 
 /** The records that `rotate` needs. */

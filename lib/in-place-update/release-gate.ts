@@ -1,7 +1,7 @@
 import { pythonProgram } from "../bundler/program";
-import { shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/files/formats";
+import { jsonText } from "../machine/files/reference-escapes";
 import type { HealthCheck } from "../machine/health-check";
-import { jsonText } from "../machine/reference-escapes";
 import { heredoc, table } from "./commands";
 import { ScriptOptions, shellLibrary } from "./preamble";
 

@@ -1,6 +1,6 @@
 import { namesOf, rolloutTriggers } from "../machine/machine-contents";
 import { MachineConfig } from "../machine/merge";
-import { serviceInputs } from "../machine/service-inputs";
+import { serviceInputs } from "../machine/services/service-inputs";
 import { downloadLine } from "./downloads";
 
 /** Something that the update script does to a service. */

@@ -1,6 +1,6 @@
 import { MachineConfig } from "../machine/merge";
-import { usesApt } from "../machine/repository-files";
-import { SOURCE_PACKAGES } from "../machine/vendors";
+import { usesApt } from "../machine/software/repository-files";
+import { SOURCE_PACKAGES } from "../machine/software/vendors";
 import { shellLibrary } from "./preamble";
 
 const FUNCTIONS = shellLibrary("update/source-packages.sh");

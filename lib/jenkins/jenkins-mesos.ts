@@ -1,7 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { markAsLibraryConstruct } from "../core/lasting-path";
 import { ITerraformDependable } from "../core/terraform";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { IMesosMasters } from "../mesos/cluster";
 import { Connections, ConnectionsAttributes, IConnectable } from "../network/connections";
 import { createSecurityGroup } from "../nodes/component-nodes";

@@ -2,7 +2,7 @@ import { ConfigurationError } from "../core/errors";
 import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
 import { FrameworkModel, resolveFramework } from "../frameworks/framework-model";
-import { checkSecret } from "../machine/secret";
+import { checkSecret } from "../machine/secrets/secret";
 import { ZkConnection } from "../mesos/security/zk-authentication";
 import { checkValue, checkVersion } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";

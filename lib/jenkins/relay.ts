@@ -1,6 +1,6 @@
 import { groovyProgram } from "../bundler/program";
+import { jsonText } from "../machine/files/reference-escapes";
 import { MachineFile } from "../machine/machine-fragment";
-import { jsonText } from "../machine/reference-escapes";
 import { certificateFiles } from "../mesos/security/certificate-fragments";
 import { CONFIGURATION, MESOS_SECRET_FILE } from "./controller/paths";
 import type { JenkinsModel } from "./jenkins-model";

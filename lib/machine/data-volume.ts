@@ -1,10 +1,10 @@
 import { program } from "../bundler/program";
-import { systemdUnit } from "./formats";
+import { systemdUnit } from "./files/formats";
 import { DataVolume, DropIn, MachineFile, Unit } from "./machine-fragment";
 import { MachineConfig } from "./merge";
 import { placeholder, volumeIdPlaceholder } from "./placeholders";
-import { DISK_SANDBOX } from "./sandbox";
-import { requiresDropIn } from "./setup-unit";
+import { DISK_SANDBOX } from "./services/sandbox";
+import { requiresDropIn } from "./services/setup-unit";
 
 const SCRIPT = "/usr/local/sbin/mount-data-volume";
 

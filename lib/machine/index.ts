@@ -1,2 +1,2 @@
 export * from "./operating-system";
-export { Secret, SecretFileProps, SecretParameterProps, SecretsManagerSecretProps } from "./secret";
+export { Secret, SecretFileProps, SecretParameterProps, SecretsManagerSecretProps } from "./secrets/secret";

@@ -1,14 +1,14 @@
-import { unpackers } from "./archive-formats";
 import { volumeMountUnit, MOUNT_SCRIPT } from "./data-volume";
-import { dcosFiles, fetchArguments, isFromDcos } from "./dcos-packages";
-import { fileTriggers } from "./file-triggers";
-import { GENERATED } from "./formats";
+import { fileTriggers } from "./files/file-triggers";
+import { GENERATED } from "./files/formats";
 import { MachineDownload, MachineFile, MachineFragment, Package } from "./machine-fragment";
 import { MachineConfig } from "./merge";
-import { isRelease } from "./releases";
-import { aptPreferences, KeyDownload, renderRepository, usesApt } from "./repository-files";
-import { UNITS } from "./restart-triggers";
-import { renderSecrets } from "./secret-files";
+import { renderSecrets } from "./secrets/secret-files";
+import { UNITS } from "./services/restart-triggers";
+import { unpackers } from "./software/archive-formats";
+import { dcosFiles, fetchArguments, isFromDcos } from "./software/dcos-packages";
+import { isRelease } from "./software/releases";
+import { aptPreferences, KeyDownload, renderRepository, usesApt } from "./software/repository-files";
 
 /** The units and drop-ins of the roles, and those for volumes and secrets. */
 export function allUnits(machine: MachineConfig, secrets = renderSecrets(machine)): Pick<MachineConfig, "units" | "dropIns"> {

@@ -1,7 +1,7 @@
 import { Size } from "../core/size";
 import { HealthCheck } from "./health-check";
 import { MachineFacts } from "./placeholders";
-import { SecretReference } from "./secret";
+import { SecretReference } from "./secrets/secret";
 
 /**
  * What a machine consists of. Roles declare it without commands and without an order: units run commands, and the renderers know the order.

@@ -2,9 +2,7 @@ import { ConfigurationError } from "../core/errors";
 import { MAX_PORT } from "../core/ports";
 import { Size } from "../core/size";
 import type { Adoption } from "./adoption";
-import { checkArchiveFormats } from "./archive-formats";
-import { isFromDcos } from "./dcos-packages";
-import { isYamlSafe } from "./formats";
+import { isYamlSafe } from "./files/formats";
 import {
   combineFragments,
   DataVolume,
@@ -20,8 +18,10 @@ import {
 import { OperatingSystem } from "./operating-system";
 import type { OutboundSettings } from "./outbound";
 import { hasTerraformReference, MachineFacts } from "./placeholders";
-import { restartTriggers, RestartTriggers } from "./restart-triggers";
-import { expandDropIns } from "./setup-unit";
+import { restartTriggers, RestartTriggers } from "./services/restart-triggers";
+import { expandDropIns } from "./services/setup-unit";
+import { checkArchiveFormats } from "./software/archive-formats";
+import { isFromDcos } from "./software/dcos-packages";
 
 type Declared = Required<MachineFragment>;
 type SharedNoun = Exclude<

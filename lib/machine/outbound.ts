@@ -1,13 +1,13 @@
 import { createHash } from "node:crypto";
 import { isIPv4 } from "node:net";
-import { GENERATED, shellQuote, shellVariables, systemdUnit } from "./formats";
+import { GENERATED, shellQuote, shellVariables, systemdUnit } from "./files/formats";
 import { namesOf, unitFiles } from "./machine-contents";
 import { DropIn, MachineFile } from "./machine-fragment";
 import type { MachineConfig } from "./merge";
 import { OperatingSystem } from "./operating-system";
 import { MachineFacts, placeholder } from "./placeholders";
-import { usesApt } from "./repository-files";
-import { SECRETS_UNIT } from "./secret-files";
+import { SECRETS_UNIT } from "./secrets/secret-files";
+import { usesApt } from "./software/repository-files";
 
 /** A checked proxy. */
 export interface ProxySettings {

@@ -1,9 +1,9 @@
 import gt from "semver/functions/gt";
 import { Warning, WarningDetails } from "../core/warning-ids";
 import { EXCEPTION_WITHOUT_VARIABLES, withoutVariables } from "../frameworks/log-secrets";
-import { GENERATED } from "../machine/formats";
+import { GENERATED } from "../machine/files/formats";
+import { escapeXml } from "../machine/files/xml";
 import { MachineFile } from "../machine/machine-fragment";
-import { escapeXml } from "../machine/xml";
 import type { MarathonModel } from "./marathon-model";
 import { MarathonOption } from "./options/resolve-options";
 

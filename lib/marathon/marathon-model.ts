@@ -16,7 +16,7 @@ import {
   STATSD_PORT,
   statsdInterval,
 } from "../frameworks/framework-model";
-import { checkSecret, Secret } from "../machine/secret";
+import { checkSecret, Secret } from "../machine/secrets/secret";
 import { roleName } from "../mesos/role-name";
 import { MarathonPackages } from "../packages/marathon-packages";
 import { checkValue, checkVersion } from "../settings/check-value";

@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../core/errors";
-import { jsonWithSecrets } from "../machine/json-secrets";
 import { Download, SecretText } from "../machine/machine-fragment";
+import { jsonWithSecrets } from "../machine/secrets/json-secrets";
 import { checkDownload } from "../packages/software";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";

@@ -1,7 +1,7 @@
 import { Duration } from "../core/duration";
 import { FrameworkOptions, FrameworkProps, KeyAndCertificate } from "../frameworks/framework-props";
 import { OutsideHost } from "../frameworks/outside-host";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { ZkAuthentication } from "../mesos/security/zk-authentication";
 import { MarathonPackages } from "../packages/marathon-packages";
 import { AllowedSecrets } from "../workloads/allowed-secrets";

@@ -10,10 +10,10 @@ import {
 import { keystoreFile } from "../frameworks/java-keystore";
 import { frameworkVariables, withoutReplacedLogins } from "../frameworks/kept-variables";
 import { FrameworkSoftware, statefulFragment } from "../frameworks/stateful-role";
-import { environmentAssignments } from "../machine/formats";
+import { environmentAssignments } from "../machine/files/formats";
 import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
-import { secretFile } from "../machine/secret-files";
+import { secretFile } from "../machine/secrets/secret-files";
 import { InstalledMarathon } from "../packages/marathon-packages";
 import { keptOn, withKept, withKeptFlags } from "../settings/kept-settings";
 import { THREADS } from "./marathon-java-options";

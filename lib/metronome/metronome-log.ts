@@ -1,6 +1,6 @@
 import { EXCEPTION_WITHOUT_VARIABLES, withoutVariables } from "../frameworks/log-secrets";
-import { GENERATED } from "../machine/formats";
-import { escapeXml } from "../machine/xml";
+import { GENERATED } from "../machine/files/formats";
+import { escapeXml } from "../machine/files/xml";
 import { MetronomeLogback } from "./metronome-props";
 
 /** The conversion word of Play, the web framework. Logback knows it only with a rule. */

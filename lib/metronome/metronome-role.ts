@@ -8,7 +8,7 @@ import {
 import { keystoreFile } from "../frameworks/java-keystore";
 import { frameworkVariables, withoutReplacedLogins } from "../frameworks/kept-variables";
 import { FrameworkSoftware, statefulFragment } from "../frameworks/stateful-role";
-import { environmentAssignments } from "../machine/formats";
+import { environmentAssignments } from "../machine/files/formats";
 import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { MachineFacts } from "../machine/placeholders";
 import { Software } from "../packages/software";

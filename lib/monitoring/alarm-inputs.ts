@@ -1,8 +1,8 @@
 import { pythonProgram } from "../bundler/program";
-import { shellQuote } from "../machine/formats";
+import { shellQuote } from "../machine/files/formats";
+import { jsonText } from "../machine/files/reference-escapes";
 import { MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
-import { jsonText } from "../machine/reference-escapes";
 import { FrameworkMetrics } from "../workloads/framework-api";
 import { frameworkAccess } from "./input-roles";
 import { ALARM_METRICS, healthMeasurement, MetricsModel } from "./mesos-metrics-model";

@@ -1,7 +1,7 @@
 import { combineFragments, MachineFile, MachineFragment, MachineRole, SecretFile } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { secretFile } from "../machine/secret-files";
+import { secretFile } from "../machine/secrets/secret-files";
 import { isUnresolved } from "../machine/unresolved";
 import { certificateFiles, serviceSubject } from "../mesos/security/certificate-fragments";
 import { MesosCredential } from "../mesos/security/mesos-credential";

@@ -1,6 +1,6 @@
 import { Duration } from "../core/duration";
 import { ConfigurationError } from "../core/errors";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { MachineCertificates } from "../mesos/security/machine-certificates";
 import { checkCredential, MesosCredential } from "../mesos/security/mesos-credential";
 import { MesosTls } from "../mesos/security/mesos-tls";

@@ -1,10 +1,10 @@
 import { JsonMap, stringify } from "@iarna/toml";
-import { GENERATED, systemdUnit } from "../machine/formats";
+import { GENERATED, systemdUnit } from "../machine/files/formats";
+import { escapeReferences } from "../machine/files/reference-escapes";
 import { MachineFile, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { escapeReferences } from "../machine/reference-escapes";
-import { sandbox } from "../machine/sandbox";
+import { sandbox } from "../machine/services/sandbox";
 import { certificateFiles, serviceSubject } from "../mesos/security/certificate-fragments";
 import { InstalledTelegraf } from "../packages/telegraf-packages";
 import { ALARM_METRICS, CAPACITY_METRICS, healthMeasurement, MetricsModel } from "./mesos-metrics-model";

@@ -4,7 +4,7 @@ import { MoveStage, stagesIn } from "../contracts/voters/stages";
 import { ConfigurationError } from "../core/errors";
 import { Lazy, TerraformLocal, TerraformStack } from "../core/terraform";
 import { registerUnique } from "../core/unique-keys";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { MesosMasters } from "../mesos";
 import { checkSourceBlock } from "../network/cidr";
 import { checkHosts, ExistingHostsProps, hostOptions } from "../nodes/existing-hosts";

@@ -4,7 +4,7 @@ import { DESCRIPTION_KEY } from "../contracts/stack/description-key";
 import { describeMachine, MachineDescription } from "../contracts/stack/machine-description";
 import { mapTexts } from "../core/plain-object";
 import { IResolveContext, TerraformLocal, TerraformResource } from "../core/terraform";
-import { LONG_TEXT } from "../machine/long-text";
+import { LONG_TEXT } from "../machine/files/long-text";
 import { MachineConfig } from "../machine/merge";
 import { terraformAddress } from "../terraform/dependencies";
 import { shareParts } from "../terraform/shared-texts";

@@ -9,7 +9,7 @@ import { TerraformResource } from "../core/terraform";
 import { ExpectedDefinition } from "../in-place-update/adoption";
 import { MachineRole } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
-import { SecretReference } from "../machine/secret";
+import { SecretReference } from "../machine/secrets/secret";
 import { ComponentSecurityGroup } from "../network/component-security-group";
 import { protectNames } from "../network/network-assets";
 import { NetworkContext } from "../network/network-context";

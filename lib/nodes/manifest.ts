@@ -5,7 +5,7 @@ import { OperationsManifest } from "../contracts/manifests/operations";
 import { KNOWN_AFTER_APPLY, SoftwareList } from "../contracts/software/software-list";
 import { Lazy, TerraformLocal, TerraformResource } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
-import { SecretReference } from "../machine/secret";
+import { SecretReference } from "../machine/secrets/secret";
 import { providerName } from "../terraform/aws-provider";
 import { terraformAddress } from "../terraform/dependencies";
 import { listRepeatedSteps } from "../terraform/repeated-steps";

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { canGoBack, stagesIn } from "../contracts/voters/stages";
 import { lastingPath } from "../core/lasting-path";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { isUnresolved } from "../machine/unresolved";
 import { lossName } from "../record/consent";
 import { StackRecord } from "../record/stack-record";

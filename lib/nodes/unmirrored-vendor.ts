@@ -1,5 +1,5 @@
 import { urlOf } from "../contracts/software/software-list";
-import { Vendor, VENDORS } from "../machine/vendors";
+import { Vendor, VENDORS } from "../machine/software/vendors";
 import { lockOf } from "./defaults/software-mirror";
 import { INodes } from "./nodes";
 

@@ -2,7 +2,7 @@ import { ConfigurationError } from "../core/errors";
 import { IS_REHEARSAL } from "../core/rehearsal";
 import { DcosDownload } from "../machine/machine-fragment";
 import { Architecture } from "../machine/placeholders";
-import { DOWNLOADS } from "../machine/vendors";
+import { DOWNLOADS } from "../machine/software/vendors";
 import type { InstalledJava } from "./java-runtime";
 import type { InstalledLibrary } from "./native-java-library";
 import { checkDownloadUrl, Software } from "./software";

@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../core/errors";
 import { MachineFragment, Package } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
-import { VENDORS } from "../machine/vendors";
+import { VENDORS } from "../machine/software/vendors";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { PackageRepository } from "./package-repository";

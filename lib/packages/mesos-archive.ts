@@ -1,7 +1,7 @@
 import { program } from "../bundler/program";
 import { ConfigurationError } from "../core/errors";
 import { isInstalled } from "../machine/adoption";
-import { GENERATED } from "../machine/formats";
+import { GENERATED } from "../machine/files/formats";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { checkValue } from "../settings/check-value";

@@ -2,7 +2,7 @@ import gte from "semver/functions/gte";
 import { ConfigurationError } from "../core/errors";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
-import { VENDORS } from "../machine/vendors";
+import { VENDORS } from "../machine/software/vendors";
 import { installMesosArchive, MesosArchive, MesosArchiveProps, resolveMesosArchive } from "./mesos-archive";
 import { PackageRepository } from "./package-repository";
 import { anyBuildOf, checkPackagesExist, Software, upstreamVersion } from "./software";

@@ -3,8 +3,8 @@ import { ConfigurationError } from "../core/errors";
 import { warn } from "../core/warnings";
 import { Package, Repository } from "../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
+import { Vendor, VENDORS } from "../machine/software/vendors";
 import { isUnresolved } from "../machine/unresolved";
-import { Vendor, VENDORS } from "../machine/vendors";
 import { RepositoryKey } from "./repository-key";
 import { Software } from "./software";
 

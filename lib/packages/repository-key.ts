@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../core/errors";
 import { SigningKey } from "../machine/machine-fragment";
-import { Vendor } from "../machine/vendors";
+import { Vendor } from "../machine/software/vendors";
 import { checkValue } from "../settings/check-value";
 import { readBinaryFile, readTextFile } from "../settings/user-file";
 import { literal, text } from "../settings/value-types";

@@ -2,7 +2,7 @@ import lt from "semver/functions/lt";
 import valid from "semver/functions/valid";
 import { OperatingSystem, PackageFormat } from "../machine/operating-system";
 import { Architecture } from "../machine/placeholders";
-import { DOWNLOADS, SOURCE_PACKAGES, VENDORS } from "../machine/vendors";
+import { DOWNLOADS, SOURCE_PACKAGES, VENDORS } from "../machine/software/vendors";
 import { checkValue } from "../settings/check-value";
 import { literal } from "../settings/value-types";
 import { PackageRepository } from "./package-repository";

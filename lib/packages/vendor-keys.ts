@@ -2,7 +2,7 @@ import { ConfigurationError } from "../core/errors";
 import { suggest } from "../core/suggest";
 import { SigningKey } from "../machine/machine-fragment";
 import { MachineConfig } from "../machine/merge";
-import { Vendor, VENDORS } from "../machine/vendors";
+import { Vendor, VENDORS } from "../machine/software/vendors";
 import { downloadedKey } from "./repository-key";
 
 /** The signing key that a vendor uses in place of the one that the library pins. */

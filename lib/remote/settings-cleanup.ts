@@ -3,7 +3,7 @@ import { AwsCredentials } from "../contracts/manifests/access";
 import { ProgramCall, scriptFor } from "../contracts/programs/program-call";
 import { terraformFor } from "../core/command";
 import { Fn, ref, TerraformIterator, TerraformLocal, TerraformResource, Token } from "../core/terraform";
-import { asciiJson, shellQuote } from "../machine/formats";
+import { asciiJson, shellQuote } from "../machine/files/formats";
 import { placeholder } from "../machine/placeholders";
 import { isUnresolved } from "../machine/unresolved";
 import { addDependency, addInstanceDependency, terraformAddress } from "../terraform/dependencies";

@@ -1,7 +1,7 @@
 import { ProgramCall, scriptFor } from "../contracts/programs/program-call";
 import { hasToken } from "../core/tokens";
-import { asciiJson } from "../machine/formats";
-import { LONG_TEXT } from "../machine/long-text";
+import { asciiJson } from "../machine/files/formats";
+import { LONG_TEXT } from "../machine/files/long-text";
 import { OperatingSystem } from "../machine/operating-system";
 import { referencesInJson } from "../terraform/template";
 import { RemoteScript } from "./remote-script";

@@ -1,4 +1,4 @@
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 
 /**
  * Settings that a daemon on adopted hosts keeps, although no other property can describe them. `mesos-constructs adopt` writes them.

@@ -1,9 +1,9 @@
 import { ConfigurationError } from "../core/errors";
-import { environmentAssignments, escapeDoubleQuoted } from "../machine/formats";
+import { environmentAssignments, escapeDoubleQuoted } from "../machine/files/formats";
 import { combineFragments, MachineFragment, SecretFile } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
-import { checkSecret, Secret } from "../machine/secret";
-import { secretFile } from "../machine/secret-files";
+import { checkSecret, Secret } from "../machine/secrets/secret";
+import { secretFile } from "../machine/secrets/secret-files";
 import { AdoptedDaemonProps, AdoptedSettings } from "./adopted-settings";
 import { checkValue, ValueType } from "./check-value";
 import { MOUNT_POINT } from "./directories";

@@ -1,8 +1,8 @@
 import { checkAll, ConfigurationError, ErrorDetails, mapChecked, unresolvedMap } from "../core/errors";
 import { isMapToken } from "../core/tokens";
-import { environmentAssignments } from "../machine/formats";
+import { environmentAssignments } from "../machine/files/formats";
 import { MachineFragment } from "../machine/machine-fragment";
-import { serviceDropIn } from "../machine/setup-unit";
+import { serviceDropIn } from "../machine/services/setup-unit";
 import { checkValue, ValueType } from "./check-value";
 import { FlagNames, isNamed } from "./find-flag";
 import { NamedFlag } from "./flag-entry";

@@ -8,7 +8,7 @@ import { SsmDocument } from "../core/aws";
 import { checkLater } from "../core/check-later";
 import { TerraformResource } from "../core/terraform";
 import { TOKEN } from "../core/tokens";
-import { asciiJson } from "../machine/formats";
+import { asciiJson } from "../machine/files/formats";
 import { HOUR } from "../remote/systems-manager-command";
 import { terraformAddress } from "../terraform/dependencies";
 import { lazyTemplate, referencesInJson, renderTemplate } from "../terraform/template";

@@ -4,7 +4,7 @@ import { TeamShare } from "../contracts/teams/share";
 import { ConfigurationError } from "../core/errors";
 import { lastingId } from "../core/lasting-path";
 import { nameFromId } from "../core/names";
-import { SecretReference } from "../machine/secret";
+import { SecretReference } from "../machine/secrets/secret";
 import { LABEL } from "../marathon/applications/route-model";
 import { ecrRepositoryOf } from "../mesos/agents/image-repository";
 import { checkValue } from "../settings/check-value";

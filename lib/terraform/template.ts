@@ -1,7 +1,7 @@
 import { Fn, IResolvable, IResolveContext, ref, Token } from "../core/terraform";
 import { NUMBER_TOKEN, TOKEN } from "../core/tokens";
+import { escapesOf } from "../machine/files/reference-escapes";
 import { fillPlaceholders } from "../machine/placeholders";
-import { escapesOf } from "../machine/reference-escapes";
 import { escapeTemplate, protectLazyText, quoteLiteral } from "./template-text";
 
 /** Escapes the values of Terraform references in JSON strings, because they can contain quotes and line breaks. */

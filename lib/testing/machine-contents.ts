@@ -1,8 +1,8 @@
 import { isUtf8 } from "node:buffer";
 import { MachineDescription } from "../contracts/stack/machine-description";
-import { dcosFiles, isFromDcos } from "../machine/dcos-packages";
 import { MachineDownload } from "../machine/machine-fragment";
-import { isRelease } from "../machine/releases";
+import { dcosFiles, isFromDcos } from "../machine/software/dcos-packages";
+import { isRelease } from "../machine/software/releases";
 import type { DescribedMachine } from "../nodes/description-local";
 import { naturalCompare } from "./names";
 

@@ -1,4 +1,4 @@
-import { ESCAPES } from "../machine/reference-escapes";
+import { ESCAPES } from "../machine/files/reference-escapes";
 
 /** A part of a Terraform template: text, or the expression between `${` and `}`. */
 export type TemplatePart = { readonly literal: string } | { readonly expression: string };

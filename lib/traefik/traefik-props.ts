@@ -1,5 +1,5 @@
 import { Duration } from "../core/duration";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { IMarathonService } from "../marathon/marathon-service";
 import { IClusterNetwork } from "../network/cluster-network";
 import { MachineOptions } from "../nodes/machine-options";

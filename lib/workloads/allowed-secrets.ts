@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../core/errors";
-import { KMS_KEY_ARN, SecretReference } from "../machine/secret";
+import { KMS_KEY_ARN, SecretReference } from "../machine/secrets/secret";
 import { isUnresolved } from "../machine/unresolved";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";

@@ -2,7 +2,7 @@ import satisfies from "semver/functions/satisfies";
 import { Duration } from "../core/duration";
 import { ConfigurationError, mapChecked, throwAll } from "../core/errors";
 import { Size } from "../core/size";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";
 import { DefinitionCatalogue, JsonObject, valueTypeOf } from "./definition-catalogue";

@@ -3,7 +3,7 @@ import { checkLater } from "../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../core/errors";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { withId } from "../core/warning-ids";
-import { SecretReference } from "../machine/secret";
+import { SecretReference } from "../machine/secrets/secret";
 import { secretsInAgentLogs } from "../mesos/agents/verbose-agents";
 import { IMesosMasters } from "../mesos/cluster";
 import { INodes } from "../nodes/nodes";

@@ -2,7 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import { checkLater } from "../core/check-later";
 import { TerraformResource, TerraformStack } from "../core/terraform";
 import { WarningDetails } from "../core/warning-ids";
-import { Secret } from "../machine/secret";
+import { Secret } from "../machine/secrets/secret";
 import { Json, JsonObject } from "./definition-catalogue";
 import { FrameworkApi } from "./framework-api";
 import { FrameworkSecrets } from "./framework-secrets";

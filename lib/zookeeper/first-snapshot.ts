@@ -1,6 +1,6 @@
 import satisfies from "semver/functions/satisfies";
 import { program } from "../bundler/program";
-import { systemdArgument } from "../machine/formats";
+import { systemdArgument } from "../machine/files/formats";
 import { MachineFile } from "../machine/machine-fragment";
 import { HostSettings } from "../settings/kept-settings";
 import { ZooKeeperModel } from "./zookeeper-model";

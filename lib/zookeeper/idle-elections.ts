@@ -1,8 +1,8 @@
 import satisfies from "semver/functions/satisfies";
 import { WarningDetails } from "../core/warning-ids";
-import { canKeepAlive, idleWarning, keepAlive } from "../machine/keep-alive";
 import { MachineFragment } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
+import { canKeepAlive, idleWarning, keepAlive } from "../machine/services/keep-alive";
 import { ZooKeeperModel } from "./zookeeper-model";
 
 const KEY = "tcpKeepAlive";

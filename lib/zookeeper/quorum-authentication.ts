@@ -1,8 +1,8 @@
 import lt from "semver/functions/lt";
 import { ConfigurationError } from "../core/errors";
 import { SecretFile } from "../machine/machine-fragment";
-import { checkSecret, Secret } from "../machine/secret";
-import { secretFile } from "../machine/secret-files";
+import { checkSecret, Secret } from "../machine/secrets/secret";
+import { secretFile } from "../machine/secrets/secret-files";
 import { CONFIGURATION_DIRECTORY } from "../packages/zookeeper-packages";
 import { checkValue } from "../settings/check-value";
 import { literal, text } from "../settings/value-types";

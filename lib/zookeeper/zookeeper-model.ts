@@ -5,7 +5,7 @@ import { checkUnprivilegedPort } from "../core/ports";
 import { Size } from "../core/size";
 import { Warning, warningIf } from "../core/warning-ids";
 import { OperatingSystem } from "../machine/operating-system";
-import { HIDDEN_BY_SANDBOX } from "../machine/sandbox";
+import { HIDDEN_BY_SANDBOX } from "../machine/services/sandbox";
 import { InstalledZooKeeper } from "../packages/zookeeper-packages";
 import { toBaseUnit } from "../settings/amounts";
 import { checkUnique, checkValue, ValueType } from "../settings/check-value";

@@ -1,11 +1,11 @@
 import gte from "semver/functions/gte";
 import { ELECTION_PORT, QUORUM_PORT, quorumOf } from "../contracts/voters/members";
-import { GENERATED, javaProperties, systemdArgument, systemdUnit } from "../machine/formats";
+import { GENERATED, javaProperties, systemdArgument, systemdUnit } from "../machine/files/formats";
 import { combineFragments, MachineFragment, MachineRole } from "../machine/machine-fragment";
 import { OperatingSystem } from "../machine/operating-system";
 import { MachineFacts } from "../machine/placeholders";
-import { sandbox } from "../machine/sandbox";
-import { secretFile } from "../machine/secret-files";
+import { secretFile } from "../machine/secrets/secret-files";
+import { sandbox } from "../machine/services/sandbox";
 import { CONFIGURATION_DIRECTORY } from "../packages/zookeeper-packages";
 import {
   checkStaysSecure,

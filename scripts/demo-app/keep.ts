@@ -1,6 +1,6 @@
 import { mkdirSync, readFileSync, writeFileSync } from "fs";
 import { delimiter, join } from "path";
-import { shellQuote } from "../../lib/machine/formats";
+import { shellQuote } from "../../lib/machine/files/formats";
 import { setActivity } from "../embedded-aws/activity";
 import { PROJECT } from "../embedded-aws/folders";
 import { CdkCli, SIGNALS } from "./cdk-cli";

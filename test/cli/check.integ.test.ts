@@ -14,7 +14,7 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
-import { VENDORS } from "../../lib/machine/vendors";
+import { VENDORS } from "../../lib/machine/software/vendors";
 import { deb, missingForVendors, publishApt, publishYum, rpm } from "../fakes/vendors/repositories";
 import { EXPIRED_ON, VendorKey } from "../fakes/vendors/vendor-key";
 import { VendorServers } from "../fakes/vendors/vendor-servers";

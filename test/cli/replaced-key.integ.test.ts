@@ -2,7 +2,7 @@ import { rmSync, writeFileSync } from "fs";
 import { join } from "path";
 import { runInNewContext } from "vm";
 import { MachineDefaults, MachineDefaultsProps, MesosPackages, OperatingSystem } from "../../lib";
-import { VENDORS } from "../../lib/machine/vendors";
+import { VENDORS } from "../../lib/machine/software/vendors";
 import { deb, missingForVendors, publishApt } from "../fakes/vendors/repositories";
 import { VendorKey } from "../fakes/vendors/vendor-key";
 import { VendorServers } from "../fakes/vendors/vendor-servers";

@@ -4,7 +4,7 @@ import { userInfo } from "os";
 import { dirname, join } from "path";
 import { MachineAccess, MesosMasters, Secret, ZooKeeperEnsemble } from "../../lib";
 import { leavingDropIn } from "../../lib/contracts/manifests/scaling-group";
-import { SECRETS_FILE, SECRETS_SCRIPT } from "../../lib/machine/secret-files";
+import { SECRETS_FILE, SECRETS_SCRIPT } from "../../lib/machine/secrets/secret-files";
 import { checkedReport } from "../contracts/check";
 import { FakeCluster } from "../fakes/operations/fake-cluster";
 import { newNetwork } from "../support/cluster";

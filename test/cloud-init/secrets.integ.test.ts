@@ -1,7 +1,7 @@
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { Secret } from "../../lib/machine/secret";
+import { Secret } from "../../lib/machine/secrets/secret";
 import { runWithFakes } from "../fakes/fake-commands";
 import { rendered, runcmdScript } from "../support/cloud-config";
 import { cloudConfigErrors, missingSchema } from "../support/cloud-init-schema";

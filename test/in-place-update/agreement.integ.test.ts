@@ -3,7 +3,7 @@ import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { MachineConfig } from "../../lib/machine/merge";
 import { PackageFormat } from "../../lib/machine/operating-system";
-import { isRelease } from "../../lib/machine/releases";
+import { isRelease } from "../../lib/machine/software/releases";
 import { missingForSandbox, Run, Sandbox } from "../fakes/sandbox";
 import { describeUnless } from "../support/describe-unless";
 import { IS_LONG_RUN } from "../support/long-run";

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { parse } from "yaml";
 import { Duration, JenkinsAgentMode, JenkinsAgentNetworking, OperatingSystem, Size } from "../../lib";
 import { FIRST_CONFIGURATION } from "../../lib/jenkins/controller/start-scripts";
-import { xmlDocument } from "../../lib/machine/xml";
+import { xmlDocument } from "../../lib/machine/files/xml";
 import { readXml, XmlNode } from "../support/py-xml";
 import { fileOf, fragment, model, pluginsFor } from "./models";
 

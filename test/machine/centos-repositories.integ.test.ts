@@ -3,7 +3,7 @@ import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { centosRepositories } from "../../lib/machine/repository-files";
+import { centosRepositories } from "../../lib/machine/software/repository-files";
 import { rendered } from "../support/cloud-config";
 import { mesosFor } from "../support/example-fragments";
 import { ALL_SYSTEMS, machineOf } from "../support/one-machine";

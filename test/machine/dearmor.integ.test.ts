@@ -1,6 +1,6 @@
 import { spawnSync } from "child_process";
 import fc from "fast-check";
-import { dearmor } from "../../lib/machine/repository-files";
+import { dearmor } from "../../lib/machine/software/repository-files";
 import { describeUnless } from "../support/describe-unless";
 import { armored, KEY } from "../support/signing-key";
 import { missingTools } from "../support/tools";

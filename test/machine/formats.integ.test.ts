@@ -1,6 +1,6 @@
 import { execFileSync } from "child_process";
 import fc from "fast-check";
-import { environmentAssignments, javaProperties, shellVariables, shellQuote } from "../../lib/machine/formats";
+import { environmentAssignments, javaProperties, shellVariables, shellQuote } from "../../lib/machine/files/formats";
 import { describeUnless } from "../support/describe-unless";
 import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/environment-file";
 import { readProperties } from "../support/java-properties";

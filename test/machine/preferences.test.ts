@@ -1,5 +1,5 @@
 import { OperatingSystem, PackageFormat } from "../../lib/machine/operating-system";
-import { aptPreferences, usesApt } from "../../lib/machine/repository-files";
+import { aptPreferences, usesApt } from "../../lib/machine/software/repository-files";
 import { ALL_SYSTEMS } from "../support/one-machine";
 
 /** apt_preferences(5): stanzas between blank lines, each with these three fields. */

@@ -1,6 +1,6 @@
 import { Repository } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { renderRepository } from "../../lib/machine/repository-files";
+import { renderRepository } from "../../lib/machine/software/repository-files";
 import { KEY } from "../support/signing-key";
 
 const APT = {

@@ -3,7 +3,7 @@ import { createHash, randomBytes } from "crypto";
 import { readFileSync, writeFileSync } from "fs";
 import { join } from "path";
 import { OperatingSystem } from "../../lib";
-import { s3CopyFile } from "../../lib/machine/s3-downloads";
+import { s3CopyFile } from "../../lib/machine/software/s3-downloads";
 import { EmbeddedAws } from "../../scripts/embedded-aws/embedded-aws";
 import { FakeAws } from "../fakes/secrets/fake-aws";
 import { pythonPath, PYTHONS } from "../support/pythons";

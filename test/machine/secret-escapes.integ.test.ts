@@ -3,7 +3,7 @@ import { userInfo } from "os";
 import { join } from "path";
 import fc from "fast-check";
 import { SecretFile, SecretText } from "../../lib/machine/machine-fragment";
-import { Secret } from "../../lib/machine/secret";
+import { Secret } from "../../lib/machine/secrets/secret";
 import { writeSecretFiles } from "../fakes/secrets/write-secret-files";
 import { describeUnless } from "../support/describe-unless";
 import { missingSystemdReader, readBySystemd, sourcedByBash } from "../support/environment-file";

@@ -2,7 +2,7 @@ import { existsSync, mkdtempSync, readFileSync, rmSync } from "fs";
 import { tmpdir, userInfo } from "os";
 import { join } from "path";
 import { SecretFile } from "../../lib/machine/machine-fragment";
-import { Secret } from "../../lib/machine/secret";
+import { Secret } from "../../lib/machine/secrets/secret";
 import { FakeAws, Setup } from "../fakes/secrets/fake-aws";
 import { BootOptions, writeSecretFiles } from "../fakes/secrets/write-secret-files";
 import { PYTHONS } from "../support/pythons";

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { systemdUnit } from "../../lib/machine/formats";
+import { systemdUnit } from "../../lib/machine/files/formats";
 import { readUnit } from "../support/unit-file";
 
 test("writes sections and settings in the given order", () => {

@@ -9,9 +9,9 @@ import {
   ZooKeeperEnsemble,
 } from "../../lib";
 import { renderScript } from "../../lib/in-place-update/render-script";
-import { environmentAssignments } from "../../lib/machine/formats";
+import { environmentAssignments } from "../../lib/machine/files/formats";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
-import { withUpstartJobs } from "../../lib/machine/upstart";
+import { withUpstartJobs } from "../../lib/machine/services/upstart";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { newNetwork, newStack, warnings } from "../support/cluster";
 import { describeUnless } from "../support/describe-unless";

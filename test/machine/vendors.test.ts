@@ -1,10 +1,10 @@
 import { readFileSync } from "fs";
 import { join } from "path";
-import { CENTOS_VAULT, DOWNLOADS, VENDORS } from "../../lib/machine/vendors";
+import { CENTOS_VAULT, DOWNLOADS, VENDORS } from "../../lib/machine/software/vendors";
 import { filesIn } from "../support/manual";
 
 const ROOT = join(__dirname, "../..");
-const LIST = "lib/machine/vendors.ts";
+const LIST = "lib/machine/software/vendors.ts";
 
 test("no other file has an address that machines install from", () => {
   const hosts = [

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { renderCloudConfig } from "../../lib/cloud-init/render";
-import { isYamlSafe } from "../../lib/machine/formats";
+import { isYamlSafe } from "../../lib/machine/files/formats";
 import { OperatingSystem } from "../../lib/machine/operating-system";
 import { placeholder } from "../../lib/machine/placeholders";
 import { machineOf } from "../support/one-machine";

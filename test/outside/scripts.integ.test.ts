@@ -4,7 +4,7 @@ import { pythonProgram } from "../../lib/bundler/program";
 import { RUN_COMMAND } from "../../lib/contracts/programs/run-command";
 import { TEAM_REQUEST } from "../../lib/contracts/teams/call";
 import { renderScript } from "../../lib/in-place-update/render-script";
-import { MIRRORED_PACKAGES } from "../../lib/machine/mirrored-packages";
+import { MIRRORED_PACKAGES } from "../../lib/machine/software/mirrored-packages";
 import { GROUP_ADDRESSES } from "../../lib/mesos/operator-api/agent-removal";
 import { DRAIN_REMOVED } from "../../lib/mesos/operator-api/drain-provisioner";
 import { REPLACE_MACHINES } from "../../lib/nodes/auto-scaling/replacement-step";

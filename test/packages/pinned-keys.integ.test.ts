@@ -2,8 +2,8 @@ import { OperatingSystem, PackageRepository, RepositoryKey, VendorKey } from "..
 import { renderCloudConfig } from "../../lib/cloud-init/render";
 import { renderScript } from "../../lib/in-place-update/render-script";
 import { keyDownloads } from "../../lib/machine/machine-contents";
-import { usesApt } from "../../lib/machine/repository-files";
-import { VENDORS } from "../../lib/machine/vendors";
+import { usesApt } from "../../lib/machine/software/repository-files";
+import { VENDORS } from "../../lib/machine/software/vendors";
 import { resolveVendorKeys, withVendorKeys } from "../../lib/packages/vendor-keys";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { describeUnless } from "../support/describe-unless";

@@ -2,7 +2,7 @@ import { TerraformStack } from "cdktf";
 import { Construct } from "constructs";
 import * as mesos from "../../lib";
 import { keyDownloads } from "../../lib/machine/machine-contents";
-import { Vendor, VENDORS } from "../../lib/machine/vendors";
+import { Vendor, VENDORS } from "../../lib/machine/software/vendors";
 import { resolveVendorKeys, withVendorKeys } from "../../lib/packages/vendor-keys";
 import { newNetwork, newStack } from "../support/cluster";
 import { newHosts } from "../support/hosts";

@@ -1,7 +1,7 @@
 import { machineFiles } from "../../lib/machine/machine-contents";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
-import { AGENT_IDENTITY } from "../../lib/machine/restart-triggers";
-import { serviceInputs } from "../../lib/machine/service-inputs";
+import { AGENT_IDENTITY } from "../../lib/machine/services/restart-triggers";
+import { serviceInputs } from "../../lib/machine/services/service-inputs";
 import { agentIdentity } from "../../lib/mesos/agents/agent-identity";
 import { missingForSandbox, Sandbox } from "../fakes/sandbox";
 import { OS, scriptOf, service } from "../fakes/sandbox/changed";

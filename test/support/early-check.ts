@@ -1,7 +1,7 @@
 import { copyFileSync, mkdirSync, writeFileSync } from "fs";
 import { join } from "path";
 import { EARLY_CHECK_PROGRAM, EARLY_CHECK_VARIABLE } from "../../lib/contracts/stack/early-check";
-import { shellQuote } from "../../lib/machine/formats";
+import { shellQuote } from "../../lib/machine/files/formats";
 import { installAwsCli } from "./aws-cli";
 import { bundledEarlyCheck } from "./bundled-command";
 import { Terraform } from "./terraform";

@@ -2,7 +2,7 @@
 import { ConfigurationError } from "../../lib/core/errors";
 import { MachineFragment } from "../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { Secret } from "../../lib/machine/secret";
+import { Secret } from "../../lib/machine/secrets/secret";
 import { AdoptedSettings } from "../../lib/settings/adopted-settings";
 import { KeptSettings, resolveKept } from "../../lib/settings/kept-settings";
 import { MACHINE } from "./one-machine";

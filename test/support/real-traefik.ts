@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from "child_process";
 import { createHash } from "crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
-import { DOWNLOADS } from "../../lib/machine/vendors";
+import { DOWNLOADS } from "../../lib/machine/software/vendors";
 import { TRAEFIK_2 } from "../../lib/traefik/daemon/traefik-binary";
 import { condaPackage } from "../../scripts/embedded-aws/conda";
 import { makeOnce, WORK } from "../../scripts/embedded-aws/folders";

@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { isYamlSafe } from "../../lib/machine/formats";
+import { isYamlSafe } from "../../lib/machine/files/formats";
 
 const AWKWARD = [
   // Templates, quoting and YAML.

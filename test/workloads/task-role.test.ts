@@ -1,6 +1,6 @@
 import { App } from "cdktf";
 import * as mesos from "../../lib";
-import { serviceInputs } from "../../lib/machine/service-inputs";
+import { serviceInputs } from "../../lib/machine/services/service-inputs";
 import { newStack, Synthesized, warningsWithId } from "../support/cluster";
 import { clusterForRoles } from "../support/stacks/task-roles";
 

@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from "fs";
 import { tmpdir } from "os";
 import { join } from "path";
 import { Size } from "../../lib/core";
-import { Secret } from "../../lib/machine/secret";
+import { Secret } from "../../lib/machine/secrets/secret";
 import { QuorumAuthentication } from "../../lib/zookeeper/quorum-authentication";
 import { describeUnless } from "../support/describe-unless";
 import { eventually } from "../support/eventually";

@@ -1,5 +1,5 @@
 import { OperatingSystem } from "../../lib/machine/operating-system";
-import { Secret } from "../../lib/machine/secret";
+import { Secret } from "../../lib/machine/secrets/secret";
 import { QuorumAuthentication } from "../../lib/zookeeper/quorum-authentication";
 import { ZooKeeperModel } from "../../lib/zookeeper/zookeeper-model";
 import { zooKeeperRole } from "../../lib/zookeeper/zookeeper-role";

@@ -11,7 +11,7 @@ import {
 } from "../../../lib/contracts/software/lock-file";
 import { SoftwareList } from "../../../lib/contracts/software/software-list";
 import { SHORT_COMMAND } from "../../../lib/core/command";
-import { isInS3 } from "../../../lib/machine/s3-downloads";
+import { isInS3 } from "../../../lib/machine/software/s3-downloads";
 import { AwsCli } from "../../aws/aws-cli";
 import { checksumOf } from "../../software/download";
 import { Bucket } from "../../software/mirror-bucket";

@@ -12,7 +12,7 @@ import {
 } from "../../../lib/contracts/software/software-list";
 import { COMMAND, SHORT_COMMAND } from "../../../lib/core/command";
 import { Package } from "../../../lib/machine/machine-fragment";
-import { isInS3 } from "../../../lib/machine/s3-downloads";
+import { isInS3 } from "../../../lib/machine/software/s3-downloads";
 import { AwsCli, TRANSFER_SECONDS } from "../../aws/aws-cli";
 import { getOrCreate } from "../../collections";
 import { askFor, downloadWithProgress, fetchBytes, RemoteFile, verifyChecksum } from "../../software/download";

@@ -7,7 +7,7 @@ import { delimiter, join, resolve } from "node:path";
 import { EARLY_CHECK_VARIABLE } from "../../../lib/contracts/stack/early-check";
 import { LOCAL, LOCAL_CONTEXT } from "../../../lib/core/command";
 import { REHEARSAL_VARIABLE } from "../../../lib/core/rehearsal";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { terraformProgram } from "../../cluster/terraform";
 import { Failure } from "../../failure";
 import { parseJson } from "../../parse-json";

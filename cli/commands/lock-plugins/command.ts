@@ -10,7 +10,7 @@ import {
   splitPlugin,
 } from "../../../lib/contracts/software/plugin-lock";
 import { CDKTN } from "../../../lib/core/command";
-import { DOWNLOADS } from "../../../lib/machine/vendors";
+import { DOWNLOADS } from "../../../lib/machine/software/vendors";
 import { Failure } from "../../failure";
 import { changesBetween } from "../../software/changes";
 import { sortedByKey, writeLock } from "../../software/write-lock";

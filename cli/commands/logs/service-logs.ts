@@ -1,5 +1,5 @@
 import type { MachineManifest } from "../../../lib/contracts/manifests/operations";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { Cluster } from "../../cluster/cluster";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";

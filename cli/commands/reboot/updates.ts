@@ -1,6 +1,6 @@
 import { program } from "../../../lib/bundler/program";
-import { shellQuote } from "../../../lib/machine/formats";
-import { usesApt } from "../../../lib/machine/repository-files";
+import { shellQuote } from "../../../lib/machine/files/formats";
+import { usesApt } from "../../../lib/machine/software/repository-files";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";
 import { runScript, systemOf } from "../../cluster/remote";

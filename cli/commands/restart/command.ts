@@ -1,5 +1,5 @@
 import { Command } from "commander";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { mapAtOnce } from "../../cluster/at-once";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { namesOf } from "../../cluster/names";

@@ -2,7 +2,7 @@ import { pythonProgram } from "../../../lib/bundler/program";
 import { heredoc } from "../../../lib/in-place-update/commands";
 import { stageHealthProgram } from "../../../lib/in-place-update/health";
 import { ScriptOptions } from "../../../lib/in-place-update/preamble";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { ClusterMachine } from "../../cluster/cluster-machine";
 import { connectionTest, runScript } from "../../cluster/remote";
 import { PoolMember } from "../../cluster/scaling-pool";

@@ -1,6 +1,6 @@
 import { randomBytes } from "node:crypto";
 import { CREDENTIALS_VARIABLE, ONE_OFF_SUFFIX_LENGTH, oneOffPrefix } from "../../../lib/contracts/stack/task-identity";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { Failure } from "../../failure";
 import { Undo } from "../../tasks/relay-messages";
 import { Answer, documentOf, Service } from "../../tasks/service";

@@ -1,4 +1,4 @@
-import { asciiJson } from "../../machine/formats";
+import { asciiJson } from "../../machine/files/formats";
 import { OperatingSystem } from "../../machine/operating-system";
 
 /** A run of a Python program on a machine. */

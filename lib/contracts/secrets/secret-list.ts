@@ -1,4 +1,4 @@
-import { SecretRecipe } from "../../machine/secret";
+import { SecretRecipe } from "../../machine/secrets/secret";
 
 /** How to create a parameter, and the KMS key for it and its private key. */
 export type GeneratedSecret = SecretRecipe & { readonly kmsKeyArn?: string };

@@ -2,7 +2,7 @@ import { existsSync } from "node:fs";
 import { SHORT_COMMAND } from "../../core/command";
 import { ConfigurationError } from "../../core/errors";
 import { Package } from "../../machine/machine-fragment";
-import { isInS3 } from "../../machine/s3-downloads";
+import { isInS3 } from "../../machine/software/s3-downloads";
 import { parseJson, readTextFile } from "../../settings/user-file";
 import {
   describePackage,

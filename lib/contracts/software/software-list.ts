@@ -1,10 +1,10 @@
-import { dcosFiles, isPlainDownload } from "../../machine/dcos-packages";
 import { allPackages } from "../../machine/machine-contents";
 import { Package, Repository } from "../../machine/machine-fragment";
 import { MachineConfig } from "../../machine/merge";
 import { Architecture } from "../../machine/placeholders";
-import { isRelease } from "../../machine/releases";
-import { renderRepository } from "../../machine/repository-files";
+import { dcosFiles, isPlainDownload } from "../../machine/software/dcos-packages";
+import { isRelease } from "../../machine/software/releases";
+import { renderRepository } from "../../machine/software/repository-files";
 import { mayNamePassword } from "../secrets/secret-names";
 
 /** Replaces Terraform references in a list, because the commands run before Terraform. */

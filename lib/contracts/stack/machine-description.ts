@@ -1,5 +1,5 @@
 import { volumeDevice } from "../../machine/data-volume";
-import { digestIfLargeBinary } from "../../machine/file-triggers";
+import { digestIfLargeBinary } from "../../machine/files/file-triggers";
 import { allPackages, keyDownloads, machineFiles } from "../../machine/machine-contents";
 import {
   DataVolume,

@@ -1,7 +1,7 @@
 import { passwordName, readPasswordCommand } from "../../contracts/secrets/jenkins-password";
 import { ConfigurationError } from "../../core/errors";
 import { FRAMEWORK_NAME } from "../../frameworks/framework-model";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import { IMesosMasters } from "../../mesos/cluster";
 import { regionOf } from "../../nodes/aws/location";
 import { INodes } from "../../nodes/nodes";

@@ -1,5 +1,5 @@
 import { KeyAndCertificate } from "../../frameworks/framework-props";
-import { checkSecret } from "../../machine/secret";
+import { checkSecret } from "../../machine/secrets/secret";
 
 /** The certificate with which Jenkins serves HTTPS on its machine. */
 export class JenkinsTls {

@@ -1,8 +1,8 @@
 import { ConfigurationError } from "../../core/errors";
 import { KeyAndCertificate } from "../../frameworks/framework-props";
 import { MachineFragment } from "../../machine/machine-fragment";
-import { secretFile } from "../../machine/secret-files";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { secretFile } from "../../machine/secrets/secret-files";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { certificateFiles } from "../../mesos/security/certificate-fragments";
 import { checkNotReserved, reserve } from "../../settings/pass-through";
 import { AgentTemplate } from "../agents/agent-template-model";

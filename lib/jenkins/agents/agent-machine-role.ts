@@ -1,4 +1,4 @@
-import { GENERATED } from "../../machine/formats";
+import { GENERATED } from "../../machine/files/formats";
 import { MachineFragment, MachineRole } from "../../machine/machine-fragment";
 import { launchOptions } from "../../packages/java-launch";
 import { InstalledJava } from "../../packages/java-runtime";

@@ -1,8 +1,8 @@
 import { Document, visit } from "yaml";
 import { hasToken } from "../../core/tokens";
-import { GENERATED } from "../../machine/formats";
-import { escapeReferences, jsonText } from "../../machine/reference-escapes";
-import { element, XmlElement, xmlDocument } from "../../machine/xml";
+import { GENERATED } from "../../machine/files/formats";
+import { escapeReferences, jsonText } from "../../machine/files/reference-escapes";
+import { element, XmlElement, xmlDocument } from "../../machine/files/xml";
 import { ZkConnection } from "../../mesos/security/zk-authentication";
 import { isAtLeast, MesosPlugin } from "../plugins/jenkins-plugins";
 import { RELAY_URL } from "../relay";

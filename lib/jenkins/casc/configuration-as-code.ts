@@ -1,5 +1,5 @@
 import { ConfigurationError, ErrorDetails, mapChecked } from "../../core/errors";
-import { fromBytes } from "../../machine/file-content";
+import { fromBytes } from "../../machine/files/file-content";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { readTextFile } from "../../settings/user-file";
 import { cloudYaml } from "../agents/mesos-cloud";

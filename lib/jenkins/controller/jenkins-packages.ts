@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../../core/errors";
 import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
-import { VENDORS } from "../../machine/vendors";
+import { VENDORS } from "../../machine/software/vendors";
 import { PackageRepository } from "../../packages/package-repository";
 import { RepositoryKey } from "../../packages/repository-key";
 import { Software } from "../../packages/software";

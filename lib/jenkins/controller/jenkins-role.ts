@@ -1,8 +1,8 @@
 import { masterUrlFor } from "../../frameworks/framework-role";
 import { combineFragments, MachineFragment, MachineRole, SecretFile } from "../../machine/machine-fragment";
 import { MachineFacts } from "../../machine/placeholders";
-import { Secret } from "../../machine/secret";
-import { secretFile } from "../../machine/secret-files";
+import { Secret } from "../../machine/secrets/secret";
+import { secretFile } from "../../machine/secrets/secret-files";
 import { libprocessCertificate } from "../../mesos/security/libprocess-tls";
 import { launchOptions } from "../../packages/java-launch";
 import { processFragment } from "../../settings/pass-through";

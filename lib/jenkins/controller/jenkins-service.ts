@@ -1,5 +1,5 @@
 import { definedVariables, libprocessVariables, Variable } from "../../frameworks/framework-role";
-import { GENERATED, shellQuote, shellVariables, systemdUnit } from "../../machine/formats";
+import { GENERATED, shellQuote, shellVariables, systemdUnit } from "../../machine/files/formats";
 import { DropIn, MachineFile, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";

@@ -1,6 +1,6 @@
 import { groovyProgram } from "../../bundler/program";
-import { GENERATED } from "../../machine/formats";
-import { xmlDocument } from "../../machine/xml";
+import { GENERATED } from "../../machine/files/formats";
+import { xmlDocument } from "../../machine/files/xml";
 import { JenkinsModel } from "../jenkins-model";
 import { isPipeline, Job } from "../jobs/job";
 import { pipelinesScript } from "../jobs/pipeline-files";

@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { element, xmlDocument } from "../../machine/xml";
+import { element, xmlDocument } from "../../machine/files/xml";
 import { checkUnique, checkValue, ValueType } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 import type { JenkinsPipeline } from "./pipeline";

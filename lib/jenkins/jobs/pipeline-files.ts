@@ -1,4 +1,4 @@
-import { element, xmlDocument, XmlElement } from "../../machine/xml";
+import { element, xmlDocument, XmlElement } from "../../machine/files/xml";
 import type { JenkinsPipeline } from "./pipeline";
 
 /** Returns a pipeline in the form that the plugins workflow-job, workflow-cps, and git store. */

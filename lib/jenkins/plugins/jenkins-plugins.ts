@@ -2,7 +2,7 @@ import coerce from "semver/functions/coerce";
 import gte from "semver/functions/gte";
 import { LOCK_PLUGINS, PLUGIN_NAME, PLUGIN_VERSION } from "../../contracts/software/plugin-lock";
 import { ConfigurationError } from "../../core/errors";
-import { DOWNLOADS } from "../../machine/vendors";
+import { DOWNLOADS } from "../../machine/software/vendors";
 import { checkDownload, CheckedDownload } from "../../packages/software";
 import { checkUnique, checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";

@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import { isUnresolved } from "../../machine/unresolved";
 import { mebibytes, number, seconds, text } from "../../settings/value-types";
 import { checkConstraint, Constraint } from "../../workloads/constraints";

@@ -1,5 +1,5 @@
 import { Duration, Size } from "../../core";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import type { IMesosAgentPool } from "../../mesos/cluster";
 import {
   ApplicationFields,

@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { checkLater } from "../../core/check-later";
 import type { Duration } from "../../core/duration";
 import { ITerraformDependable, TerraformResource } from "../../core/terraform";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import { wholeSeconds } from "../../settings/value-types";
 import { JsonObject } from "../../workloads/definition-catalogue";
 import { Deployment } from "../../workloads/framework-api";

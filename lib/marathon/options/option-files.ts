@@ -1,6 +1,6 @@
 import satisfies from "semver/functions/satisfies";
 import { ConfigurationError } from "../../core/errors";
-import { environmentAssignments } from "../../machine/formats";
+import { environmentAssignments } from "../../machine/files/formats";
 import { MachineFile } from "../../machine/machine-fragment";
 import { isUnresolved } from "../../machine/unresolved";
 import { MarathonPackages } from "../../packages/marathon-packages";

@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import type { IMesosAgentPool } from "../../mesos/cluster";
 import { checkProperties } from "../../properties/check-properties";
 import { readJsonFile } from "../../settings/user-file";

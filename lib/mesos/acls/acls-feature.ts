@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../../core/errors";
 import { Warning, warningIf } from "../../core/warning-ids";
-import { jsonText } from "../../machine/reference-escapes";
+import { jsonText } from "../../machine/files/reference-escapes";
 import { isUnresolved } from "../../machine/unresolved";
 import { DaemonFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";

@@ -1,8 +1,8 @@
+import { pythonFile } from "../../machine/files/python-file";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { pythonFile } from "../../machine/python-file";
-import { AGENT_IDENTITY } from "../../machine/restart-triggers";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { AGENT_IDENTITY } from "../../machine/services/restart-triggers";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 
 /** Lets an agent register with a new ID after a change that its checkpoint does not allow. Mesos alone would refuse to start. */
 export function agentIdentity(os: OperatingSystem, service: string, workDir: string): MachineFragment {

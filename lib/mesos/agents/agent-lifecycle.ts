@@ -1,14 +1,14 @@
 import { leavingDropIn, ScalingGroup } from "../../contracts/manifests/scaling-group";
 import { ConfigurationError } from "../../core/errors";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
+import { pythonFile } from "../../machine/files/python-file";
+import { jsonText } from "../../machine/files/reference-escapes";
 import { MachineRole } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { LIFECYCLE_UNIT } from "../../machine/outbound";
 import { MachineFacts } from "../../machine/placeholders";
 import type { LifecycleSettings } from "../../machine/program-inputs";
-import { pythonFile } from "../../machine/python-file";
-import { jsonText } from "../../machine/reference-escapes";
-import { sandbox } from "../../machine/sandbox";
+import { sandbox } from "../../machine/services/sandbox";
 import { allocationMetric, HOOKS } from "../../nodes/auto-scaling/scaling-group";
 import { daemonTls } from "../daemon/daemon-health";
 import { flagValue } from "../flags/resolve-flags";

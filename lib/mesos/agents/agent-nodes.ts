@@ -1,6 +1,6 @@
 import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
-import { HIDDEN_BY_SANDBOX } from "../../machine/sandbox";
+import { HIDDEN_BY_SANDBOX } from "../../machine/services/sandbox";
 import { hostnamePrefixOf } from "../../network/host-names";
 import { AutoScalingNodes } from "../../nodes/auto-scaling/auto-scaling-nodes";
 import { checkNoMachineOptions, checkNotScaling, machineOptions, OWN_NODES, requireNetwork } from "../../nodes/component-nodes";

@@ -1,8 +1,8 @@
 import { program } from "../../bundler/program";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { MachineRole } from "../../machine/machine-fragment";
-import { DISK_SANDBOX } from "../../machine/sandbox";
-import { requiresDropIn } from "../../machine/setup-unit";
+import { DISK_SANDBOX } from "../../machine/services/sandbox";
+import { requiresDropIn } from "../../machine/services/setup-unit";
 
 /** The mount point. No data volume has it, so a deployed machine can have both while the property changes. */
 export const INSTANCE_STORE = "/var/lib/instance-store";

@@ -1,10 +1,10 @@
 import { ConfigurationError } from "../../core/errors";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { combineFragments, MachineFragment, MachineRole } from "../../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
-import { sandbox } from "../../machine/sandbox";
-import { requiresDropIn } from "../../machine/setup-unit";
+import { sandbox } from "../../machine/services/sandbox";
+import { requiresDropIn } from "../../machine/services/setup-unit";
 import { USEFUL_CONTROLLERS } from "../daemon/cgroups";
 import { daemonFragment, workDirOn } from "../daemon/daemon-role";
 import { isAtLeast } from "../flags/mesos-build";

@@ -1,10 +1,10 @@
 import { program } from "../../bundler/program";
-import { shellQuote, systemdUnit } from "../../machine/formats";
+import { shellQuote, systemdUnit } from "../../machine/files/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { OUTPUT_LIMIT } from "../../machine/restart-triggers";
-import { sandbox } from "../../machine/sandbox";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { OUTPUT_LIMIT } from "../../machine/services/restart-triggers";
+import { sandbox } from "../../machine/services/sandbox";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 
 const NAME = "mesos-output-limit";
 const PROGRAM = program("installed/limit-task-output.sh");

@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import { isUnresolved } from "../../machine/unresolved";
 import { QuorumAuthentication } from "../../zookeeper/quorum-authentication";
 import { MachineCertificates } from "../security/machine-certificates";

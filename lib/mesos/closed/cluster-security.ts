@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import { checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 

@@ -1,11 +1,11 @@
 import { Address4 } from "ip-address/dist/ipv4";
 import { ConfigurationError } from "../../core/errors";
 import { Warning } from "../../core/warning-ids";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { sandbox } from "../../machine/sandbox";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { sandbox } from "../../machine/services/sandbox";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { isUnresolved } from "../../machine/unresolved";
 import { overlap, parseCidrBlock } from "../../network/cidr";
 import { checkUnique } from "../../settings/check-value";

@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../../core/errors";
 import { FileOrigin, mentionOf } from "../../core/file-origins";
-import { jsonText } from "../../machine/reference-escapes";
+import { jsonText } from "../../machine/files/reference-escapes";
 import { checkValue } from "../../settings/check-value";
 import { inFile, readJsonFile } from "../../settings/user-file";
 import { literal, text } from "../../settings/value-types";

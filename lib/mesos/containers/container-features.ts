@@ -1,8 +1,8 @@
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
-import { UNITS } from "../../machine/restart-triggers";
+import { UNITS } from "../../machine/services/restart-triggers";
 import { Sysdig } from "../../packages/sysdig";
 import { WORK_DIR } from "../checks";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";

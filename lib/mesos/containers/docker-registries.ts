@@ -1,9 +1,9 @@
 import { ConfigurationError, flagOfProperty } from "../../core/errors";
+import { jsonText } from "../../machine/files/reference-escapes";
 import { Base64Text, MachineFragment, SecretFile } from "../../machine/machine-fragment";
-import { jsonText } from "../../machine/reference-escapes";
-import { Secret } from "../../machine/secret";
-import { secretFile } from "../../machine/secret-files";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { Secret } from "../../machine/secrets/secret";
+import { secretFile } from "../../machine/secrets/secret-files";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { checkUnique, checkValue, conflicts } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";

@@ -1,9 +1,9 @@
 import { program } from "../../bundler/program";
-import { GENERATED, systemdUnit } from "../../machine/formats";
+import { GENERATED, systemdUnit } from "../../machine/files/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { sandbox } from "../../machine/sandbox";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { sandbox } from "../../machine/services/sandbox";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { requireCgroupsV2 } from "../daemon/cgroups";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import type { ContainerSettings } from "./container-features";

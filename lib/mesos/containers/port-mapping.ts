@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { checkAvailable } from "../flags/mesos-build";
 import { MesosResources } from "../resources/mesos-resources";

@@ -1,6 +1,6 @@
 import { program } from "../../bundler/program";
-import { shellQuote } from "../../machine/formats";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { shellQuote } from "../../machine/files/formats";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { AgentFeature, FeatureContext } from "../daemon/daemon-feature";
 import { MesosAgentFlags } from "../flags/agent-flags";
 import { Launcher } from "../flags/flag-enums";

@@ -1,9 +1,9 @@
-import { GENERATED, shellVariables } from "../../machine/formats";
+import { GENERATED, shellVariables } from "../../machine/files/formats";
 import { combineFragments, DropIn, MachineFile, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
-import { secretFile } from "../../machine/secret-files";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { secretFile } from "../../machine/secrets/secret-files";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { HostSettings, keptDirectory, keptOn, replaces, withKept, withKeptFlags } from "../../settings/kept-settings";
 import { processFragment } from "../../settings/pass-through";
 import { ResolvedFlag } from "../flags/resolve-flags";

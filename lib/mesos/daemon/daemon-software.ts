@@ -1,5 +1,5 @@
 import { program } from "../../bundler/program";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { combineFragments, MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { mesosPackage, MesosPackages } from "../../packages/mesos-packages";

@@ -1,9 +1,9 @@
 import { program } from "../../bundler/program";
-import { shellQuote, systemdUnit, UnitSections } from "../../machine/formats";
+import { shellQuote, systemdUnit, UnitSections } from "../../machine/files/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { sandbox } from "../../machine/sandbox";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { sandbox } from "../../machine/services/sandbox";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 
 const NAME = "mesos-log-limit";
 const PROGRAM = program("installed/limit-logs.sh");

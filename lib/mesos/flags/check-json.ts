@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../../core/errors";
 import { isPlainObject } from "../../core/plain-object";
 import { suggest } from "../../core/suggest";
-import { jsonText } from "../../machine/reference-escapes";
+import { jsonText } from "../../machine/files/reference-escapes";
 import { isUnresolved } from "../../machine/unresolved";
 import { ValueType } from "../../settings/check-value";
 import { SettableFlag } from "./flag-catalogue";

@@ -1,10 +1,10 @@
-import { systemdArgument } from "../../machine/formats";
+import { systemdArgument } from "../../machine/files/formats";
+import { pythonFile } from "../../machine/files/python-file";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
-import { pythonFile } from "../../machine/python-file";
-import { MASTER_HANDOVER } from "../../machine/restart-triggers";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { MASTER_HANDOVER } from "../../machine/services/restart-triggers";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { keptOn } from "../../settings/kept-settings";
 import { MASTER_SERVICE, MesosMasterModel } from "./mesos-master-model";
 

@@ -1,7 +1,7 @@
 import { checkLater } from "../../core/check-later";
 import { Annotations } from "../../core/terraform";
 import { warnAll } from "../../core/warnings";
-import { idleWarning } from "../../machine/keep-alive";
+import { idleWarning } from "../../machine/services/keep-alive";
 import { warnAboutZonesOfOtherClusters } from "../../network/zone-owners";
 import { warnAboutDiscontinuedRepository } from "../../packages/package-repository";
 import { warnAboutFewVoters } from "../../zookeeper/quorum";

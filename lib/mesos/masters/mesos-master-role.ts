@@ -1,7 +1,7 @@
-import { keepAlive } from "../../machine/keep-alive";
 import { combineFragments, MachineFragment, MachineRole } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
+import { keepAlive } from "../../machine/services/keep-alive";
 import { daemonFragment } from "../daemon/daemon-role";
 import { handover, shortFirstFetch } from "./master-handover";
 import { masterHealth } from "./master-health";

@@ -5,7 +5,7 @@ import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { lastingPath } from "../../core/lasting-path";
 import { TerraformResource, TerraformStack } from "../../core/terraform";
-import { KMS_KEY_ARN } from "../../machine/secret";
+import { KMS_KEY_ARN } from "../../machine/secrets/secret";
 import { isUnresolved } from "../../machine/unresolved";
 import { KeptLogGroup } from "../../nodes/aws/kept-log-group";
 import { regionOf } from "../../nodes/aws/location";

@@ -1,7 +1,7 @@
-import { GENERATED } from "../../machine/formats";
+import { GENERATED } from "../../machine/files/formats";
+import { jsonText } from "../../machine/files/reference-escapes";
 import { MachineFragment } from "../../machine/machine-fragment";
-import { jsonText } from "../../machine/reference-escapes";
-import { serviceDropIn } from "../../machine/setup-unit";
+import { serviceDropIn } from "../../machine/services/setup-unit";
 import { checkUnique } from "../../settings/check-value";
 import { DaemonFeature, FeatureContext } from "../daemon/daemon-feature";
 import { LoadedModule, MesosModule } from "./mesos-module";

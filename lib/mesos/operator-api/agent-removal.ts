@@ -5,7 +5,7 @@ import type { BatchedDrain } from "../../contracts/programs/masters-inputs";
 import { agentsProgram } from "../../contracts/programs/masters-programs";
 import { COMMAND } from "../../core/command";
 import { TerraformResource, TerraformStack } from "../../core/terraform";
-import { asciiJson } from "../../machine/formats";
+import { asciiJson } from "../../machine/files/formats";
 import { placeholder } from "../../machine/placeholders";
 import { INodes } from "../../nodes/nodes";
 import { impactTriggers } from "../../nodes/updates/impact";

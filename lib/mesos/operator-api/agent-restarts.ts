@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { AgentRestarts } from "../../contracts/programs/masters-inputs";
 import { TerraformResource } from "../../core/terraform";
 import { MachineConfig } from "../../machine/merge";
-import { serviceInputs } from "../../machine/service-inputs";
+import { serviceInputs } from "../../machine/services/service-inputs";
 import { afterAllChecks } from "../../nodes/adoption";
 import { INodes } from "../../nodes/nodes";
 import { changeDigest } from "../../terraform/change-digest";

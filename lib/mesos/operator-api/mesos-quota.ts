@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { Size } from "../../core/size";
 import { warn } from "../../core/warnings";
-import { asciiJson } from "../../machine/formats";
+import { asciiJson } from "../../machine/files/formats";
 import { checkProperties } from "../../properties/check-properties";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { literal } from "../../settings/value-types";

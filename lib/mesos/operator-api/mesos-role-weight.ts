@@ -1,5 +1,5 @@
 import { Construct } from "constructs";
-import { asciiJson } from "../../machine/formats";
+import { asciiJson } from "../../machine/files/formats";
 import { checkProperties } from "../../properties/check-properties";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { IMesosMasters } from "../cluster";

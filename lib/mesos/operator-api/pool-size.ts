@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import type { ShrinkInput } from "../../contracts/programs/masters-inputs";
 import { agentsProgram } from "../../contracts/programs/masters-programs";
 import { TerraformResource } from "../../core/terraform";
-import { asciiJson } from "../../machine/formats";
+import { asciiJson } from "../../machine/files/formats";
 import { placeholder } from "../../machine/placeholders";
 import { ManagementHost } from "../../remote/management-host";
 import { addDependency } from "../../terraform/dependencies";

@@ -1,5 +1,5 @@
 import { ConfigurationError } from "../../core/errors";
-import { jsonText } from "../../machine/reference-escapes";
+import { jsonText } from "../../machine/files/reference-escapes";
 import type { MesosRange } from "./mesos-resources";
 import { label, Resource, ResourceValue } from "./resource-model";
 

@@ -1,8 +1,8 @@
-import { jsonWithSecrets } from "../../machine/json-secrets";
 import { MachineFragment, SecretFile } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { secretFile } from "../../machine/secret-files";
-import { setupUnit } from "../../machine/setup-unit";
+import { jsonWithSecrets } from "../../machine/secrets/json-secrets";
+import { secretFile } from "../../machine/secrets/secret-files";
+import { setupUnit } from "../../machine/services/setup-unit";
 import { AgentFeature, FeatureContext, MasterFeature } from "../daemon/daemon-feature";
 import { MesosMasterFlags } from "../flags/master-flags";
 import { isAtLeast } from "../flags/mesos-build";

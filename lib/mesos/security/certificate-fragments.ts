@@ -1,9 +1,9 @@
-import { GENERATED } from "../../machine/formats";
+import { GENERATED } from "../../machine/files/formats";
 import { DropIn, MachineFragment, SecretFile } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { MachineFacts } from "../../machine/placeholders";
-import { Secret, SecretRecipe } from "../../machine/secret";
-import { serviceDropIn, setupUnit } from "../../machine/setup-unit";
+import { Secret, SecretRecipe } from "../../machine/secrets/secret";
+import { serviceDropIn, setupUnit } from "../../machine/services/setup-unit";
 
 /** The process that a certificate is for. */
 export interface CertificateSubject {

@@ -1,9 +1,9 @@
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { UNITS } from "../../machine/restart-triggers";
-import { sandbox } from "../../machine/sandbox";
-import { EVERY_SERVICE, serviceDropIn } from "../../machine/setup-unit";
+import { UNITS } from "../../machine/services/restart-triggers";
+import { sandbox } from "../../machine/services/sandbox";
+import { EVERY_SERVICE, serviceDropIn } from "../../machine/services/setup-unit";
 
 const SERVICE = "local-firewall";
 const RULES = `/etc/${SERVICE}.nft`;

@@ -1,7 +1,7 @@
 import { Duration } from "../../core/duration";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { MachineFacts } from "../../machine/placeholders";
-import { checkSecret, Secret } from "../../machine/secret";
+import { checkSecret, Secret } from "../../machine/secrets/secret";
 import { checkValue, ValueType } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";
 import { CertificateSubject, fetchedCertificate, signedCertificate } from "./certificate-fragments";

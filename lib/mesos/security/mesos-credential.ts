@@ -1,4 +1,4 @@
-import { checkSecret, Secret } from "../../machine/secret";
+import { checkSecret, Secret } from "../../machine/secrets/secret";
 import { checkValue } from "../../settings/check-value";
 import { text } from "../../settings/value-types";
 

@@ -1,10 +1,10 @@
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
+import { pythonFile } from "../../machine/files/python-file";
+import { jsonText } from "../../machine/files/reference-escapes";
 import { MachineRole } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { TASK_CREDENTIALS_UNIT } from "../../machine/outbound";
-import { pythonFile } from "../../machine/python-file";
-import { jsonText } from "../../machine/reference-escapes";
-import { sandbox } from "../../machine/sandbox";
+import { sandbox } from "../../machine/services/sandbox";
 
 const SERVICE = "task-credentials";
 const PROGRAM = `/usr/local/sbin/mesos-${SERVICE}`;

@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../../core/errors";
 import { Warning, warningIf } from "../../core/warning-ids";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { combineFragments, DropIn } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
 import { aclPrincipals } from "../acls/registration";

@@ -2,7 +2,7 @@ import lt from "semver/functions/lt";
 import { ConfigurationError } from "../../core/errors";
 import { SecretFile } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { checkSecret, Secret } from "../../machine/secret";
+import { checkSecret, Secret } from "../../machine/secrets/secret";
 import { MesosPackages } from "../../packages/mesos-packages";
 import { checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";

@@ -2,7 +2,7 @@ import { Construct, IConstruct } from "constructs";
 import type { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
 import { ITerraformDependable, TerraformResource } from "../../core/terraform";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import { checkProperties } from "../../properties/check-properties";
 import { readJsonFile } from "../../settings/user-file";
 import { wholeSeconds } from "../../settings/value-types";

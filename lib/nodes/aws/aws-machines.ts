@@ -5,7 +5,7 @@ import { TerraformResource } from "../../core/terraform";
 import { MachineFile } from "../../machine/machine-fragment";
 import { OutboundSettings } from "../../machine/outbound";
 import { fillPlaceholders } from "../../machine/placeholders";
-import { SecretReference } from "../../machine/secret";
+import { SecretReference } from "../../machine/secrets/secret";
 import { IClusterNetwork } from "../../network/cluster-network";
 import { Connections } from "../../network/connections";
 import { networkContextOf } from "../../network/network-context";

@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { S3Object } from "../../core/aws";
 import { Fn, TerraformLocal, TerraformResource, Token } from "../../core/terraform";
-import { StoredObject } from "../../machine/stored-files";
+import { StoredObject } from "../../machine/files/stored-files";
 import { lazyTemplate, renderTemplate } from "../../terraform/template";
 import { privateBucket } from "./private-bucket";
 

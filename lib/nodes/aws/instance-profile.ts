@@ -11,7 +11,7 @@ import { checkLater } from "../../core/check-later";
 import { ConfigurationError, ErrorDetails } from "../../core/errors";
 import { lastingPath } from "../../core/lasting-path";
 import { Lazy, TerraformResource } from "../../core/terraform";
-import { SecretReference } from "../../machine/secret";
+import { SecretReference } from "../../machine/secrets/secret";
 import { addDependency, removeDependency } from "../../terraform/dependencies";
 import { roleTags } from "../../terraform/tags";
 import { referencesInJson, renderTemplate } from "../../terraform/template";

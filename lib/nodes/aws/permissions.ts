@@ -1,7 +1,7 @@
 import { Construct } from "constructs";
 import { Annotations, Fn } from "../../core/terraform";
 import { TOKEN } from "../../core/tokens";
-import { SecretReference } from "../../machine/secret";
+import { SecretReference } from "../../machine/secrets/secret";
 
 /** An AWS permission of machines, in addition to their secrets. */
 export interface Permission {

@@ -2,7 +2,7 @@ import { Construct } from "constructs";
 import { SecretList } from "../../contracts/secrets/secret-list";
 import { TerraformLocal } from "../../core/terraform";
 import { fillPlaceholders } from "../../machine/placeholders";
-import { SecretReference } from "../../machine/secret";
+import { SecretReference } from "../../machine/secrets/secret";
 import { renderTemplate } from "../../terraform/template";
 
 const ID = "generated-secrets";

@@ -5,9 +5,9 @@ import { renderLoader, settingsOf, storable, StoredBoot } from "../../cloud-init
 import { ErrorDetails } from "../../core/errors";
 import { stableDigest } from "../../core/stable-digest";
 import { TOKEN } from "../../core/tokens";
+import { escapesOf } from "../../machine/files/reference-escapes";
 import { machineFiles } from "../../machine/machine-contents";
 import { fillPlaceholders } from "../../machine/placeholders";
-import { escapesOf } from "../../machine/reference-escapes";
 import { quotedTemplate, renderTemplate } from "../../terraform/template";
 import { MachineBuilder } from "../machine-builder";
 

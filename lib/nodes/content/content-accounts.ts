@@ -1,7 +1,7 @@
 import { ErrorDetails } from "../../core/errors";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { usesApt } from "../../machine/repository-files";
+import { usesApt } from "../../machine/software/repository-files";
 
 /** Accounts of every installation that exist only as a user, or only as a group. */
 const DEBIAN = {

@@ -2,7 +2,7 @@ import { ErrorDetails } from "../../core/errors";
 import { machineFiles, namesOf } from "../../machine/machine-contents";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { MachineConfig } from "../../machine/merge";
-import { UNITS } from "../../machine/restart-triggers";
+import { UNITS } from "../../machine/services/restart-triggers";
 import { isUnresolved } from "../../machine/unresolved";
 
 /** The packages of these services have units with one command, which keeps running. */

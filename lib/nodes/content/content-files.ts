@@ -1,9 +1,9 @@
 import { ConfigurationError } from "../../core/errors";
 import { ref, Token } from "../../core/terraform";
 import { hasToken } from "../../core/tokens";
-import { fromBytes } from "../../machine/file-content";
+import { fromBytes } from "../../machine/files/file-content";
 import { MachineFile, SecretFile } from "../../machine/machine-fragment";
-import { checkSecret } from "../../machine/secret";
+import { checkSecret } from "../../machine/secrets/secret";
 import { checkValue } from "../../settings/check-value";
 import { readBinaryFile } from "../../settings/user-file";
 import { quotedTemplate } from "../../terraform/template";

@@ -1,5 +1,5 @@
 import { IConstruct } from "constructs";
-import { Secret } from "../../machine/secret";
+import { Secret } from "../../machine/secrets/secret";
 import { PackageRepository } from "../../packages/package-repository";
 import { INodes } from "../nodes";
 import { DataVolumeProps } from "../volumes/data-volume-props";

@@ -1,8 +1,8 @@
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { combineFragments, DropIn, MachineFragment, MachineRole } from "../../machine/machine-fragment";
 import { MachineFacts } from "../../machine/placeholders";
-import { allInputs, UNITS } from "../../machine/restart-triggers";
-import { requiresDropIn } from "../../machine/setup-unit";
+import { allInputs, UNITS } from "../../machine/services/restart-triggers";
+import { requiresDropIn } from "../../machine/services/setup-unit";
 import { ContentModel } from "./content-model";
 import { bootUnit, healthCheckOn } from "./content-units";
 

@@ -1,6 +1,6 @@
 import { ConfigurationError } from "../../core/errors";
 import { checkPort } from "../../core/ports";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
 import { HealthCheck, httpHealthCheck } from "../../machine/health-check";
 import { Unit } from "../../machine/machine-fragment";
 import { MachineFacts } from "../../machine/placeholders";

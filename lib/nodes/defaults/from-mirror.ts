@@ -10,13 +10,13 @@ import {
   requirementsOf,
 } from "../../contracts/software/lock-file";
 import { PackageSource, softwareOf } from "../../contracts/software/software-list";
-import { isFromDcos } from "../../machine/dcos-packages";
 import { MachineDownload } from "../../machine/machine-fragment";
 import { MachineConfig } from "../../machine/merge";
-import { mirroredPackagesFile } from "../../machine/mirrored-packages";
 import { Architecture } from "../../machine/placeholders";
-import { isRelease } from "../../machine/releases";
-import { isInS3, S3_COPY, s3CopyFile } from "../../machine/s3-downloads";
+import { isFromDcos } from "../../machine/software/dcos-packages";
+import { mirroredPackagesFile } from "../../machine/software/mirrored-packages";
+import { isRelease } from "../../machine/software/releases";
+import { isInS3, S3_COPY, s3CopyFile } from "../../machine/software/s3-downloads";
 
 /**
  * The same machine with all software from the bucket. Names, versions, and checksums stay, so a running machine installs and restarts

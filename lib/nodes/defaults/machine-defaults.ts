@@ -1,7 +1,7 @@
 import { Construct, IConstruct } from "constructs";
 import { ConfigurationError } from "../../core/errors";
 import { OperatingSystem } from "../../machine/operating-system";
-import { KMS_KEY_ARN } from "../../machine/secret";
+import { KMS_KEY_ARN } from "../../machine/secrets/secret";
 import { resolveVendorKeys, VendorKey, VendorKeys } from "../../packages/vendor-keys";
 import { checkProperties } from "../../properties/check-properties";
 import { MachineAccess } from "../../remote/machine-access";

@@ -7,7 +7,7 @@ import { terraformFor } from "../../core/command";
 import { ErrorDetails } from "../../core/errors";
 import { NullResource } from "../../core/null-provider";
 import { TerraformLocal, TerraformResource, Token } from "../../core/terraform";
-import { asciiJson, shellQuote } from "../../machine/formats";
+import { asciiJson, shellQuote } from "../../machine/files/formats";
 import { awsCredentials, warnAboutProvider } from "../../remote/aws-credentials";
 import { SettingValues, valueTriggers } from "../../remote/cluster-setting";
 import { awsCliVariables, LOCAL_PROGRAM } from "../../remote/local-step";

@@ -1,8 +1,8 @@
 import { parseDocument } from "yaml";
-import { shellQuote } from "../../machine/formats";
+import { shellQuote } from "../../machine/files/formats";
 import { CANDIDATE } from "../../machine/machine-contents";
 import { MachineFile } from "../../machine/machine-fragment";
-import { MIRRORED_PACKAGES } from "../../machine/mirrored-packages";
+import { MIRRORED_PACKAGES } from "../../machine/software/mirrored-packages";
 import { dcosLine, directoryLine, MachineContents, shownFile, SynthesizedFile, userLine, volumeLine } from "../machine-contents";
 import { naturalCompare } from "../names";
 import { argumentParts, joinParts } from "../terraform-template";

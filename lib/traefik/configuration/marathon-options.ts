@@ -1,7 +1,7 @@
 import lt from "semver/functions/lt";
 import { Duration } from "../../core/duration";
 import { ConfigurationError } from "../../core/errors";
-import { checkSecret } from "../../machine/secret";
+import { checkSecret } from "../../machine/secrets/secret";
 import { checkValue } from "../../settings/check-value";
 import { PublicSetting, SettingDefinition } from "../../settings/flag-entry";
 import { integer, literal, text } from "../../settings/value-types";

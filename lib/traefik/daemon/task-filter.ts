@@ -1,10 +1,10 @@
 import { pythonProgram } from "../../bundler/program";
-import { systemdUnit } from "../../machine/formats";
+import { systemdUnit } from "../../machine/files/formats";
+import { jsonText } from "../../machine/files/reference-escapes";
 import { MachineFragment } from "../../machine/machine-fragment";
 import { OperatingSystem } from "../../machine/operating-system";
-import { jsonText } from "../../machine/reference-escapes";
-import { UNITS } from "../../machine/restart-triggers";
-import { sandbox } from "../../machine/sandbox";
+import { UNITS } from "../../machine/services/restart-triggers";
+import { sandbox } from "../../machine/services/sandbox";
 import { PUBLIC_LABEL } from "../../marathon/applications/route-labels";
 import { CA_FILE } from "../configuration/marathon-options";
 import { TraefikModel } from "../traefik-model";

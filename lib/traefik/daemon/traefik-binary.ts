@@ -1,7 +1,7 @@
 import { ConfigurationError } from "../../core/errors";
 import { MachineDownload } from "../../machine/machine-fragment";
 import { Architecture } from "../../machine/placeholders";
-import { DOWNLOADS } from "../../machine/vendors";
+import { DOWNLOADS } from "../../machine/software/vendors";
 import { checkDownload } from "../../packages/software";
 import { checkValue } from "../../settings/check-value";
 import { literal, text } from "../../settings/value-types";

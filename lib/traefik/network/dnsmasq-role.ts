@@ -1,7 +1,7 @@
-import { GENERATED, systemdUnit } from "../../machine/formats";
+import { GENERATED, systemdUnit } from "../../machine/files/formats";
 import { MachineFragment, MachineRole, Unit } from "../../machine/machine-fragment";
 import { OperatingSystem, PackageFormat } from "../../machine/operating-system";
-import { sandbox } from "../../machine/sandbox";
+import { sandbox } from "../../machine/services/sandbox";
 
 /** A dedicated loopback address, so that other services can use port 53. */
 const ADDRESS = "127.0.53.53";

@@ -3,7 +3,7 @@ import { ErrorDetails } from "../../core/errors";
 import { TerraformStack } from "../../core/terraform";
 import { WarningDetails } from "../../core/warning-ids";
 import { OperatingSystem } from "../../machine/operating-system";
-import { HIDDEN_BY_SANDBOX } from "../../machine/sandbox";
+import { HIDDEN_BY_SANDBOX } from "../../machine/services/sandbox";
 import { isUnresolved } from "../../machine/unresolved";
 import { IMesosAgentPool } from "../../mesos/cluster";
 import { metadataReach } from "../../mesos/security/container-metadata";

@@ -2,7 +2,7 @@ import { asJson, asMarkdown, asText } from "../../../cli/commands/review/output/
 import { layoutOf } from "../../../cli/commands/review/output/layout";
 import { Review } from "../../../cli/commands/review/review";
 import { hostList, say, Step } from "../../../cli/commands/review/steps/step";
-import { fileTriggers } from "../../../lib/machine/file-triggers";
+import { fileTriggers } from "../../../lib/machine/files/file-triggers";
 import { SECRET } from "../../support/review/platform";
 import { EditedPlan, NODE, Triggers, WEB } from "./edited-plan";
 

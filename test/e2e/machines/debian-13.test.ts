@@ -14,7 +14,7 @@ import {
 } from "../../../lib";
 import { program } from "../../../lib/bundler/program";
 import { renderCloudConfig } from "../../../lib/cloud-init/render";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { VendorKey } from "../../fakes/vendors/vendor-key";
 import { newNetwork, newStack } from "../../support/cluster";
 import { describeWithTerraform } from "../../support/embedded-aws";

@@ -18,7 +18,7 @@ import {
   TraefikDiscovery,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { VENDORS } from "../../../lib/machine/vendors";
+import { VENDORS } from "../../../lib/machine/software/vendors";
 import { renderTemplate } from "../../../lib/terraform/template";
 import { EmbeddedAws } from "../../../scripts/embedded-aws/embedded-aws";
 import { addMachine, fromYum, HOST, KEY_URL, YUM } from "../../cli/vendor-stack";

@@ -1,7 +1,7 @@
 import { readFileSync } from "fs";
 import { join } from "path";
 import { setTimeout } from "timers/promises";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { eventually } from "../../support/eventually";
 import { HOSTNAME, WORK_DIR } from "./stack";
 import { VirtualMachine } from "./virtual-machine";

@@ -20,7 +20,7 @@ import {
   Secret,
   ZooKeeperEnsemble,
 } from "../../../lib";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { KEEP_VALUE } from "../../../lib/workloads/kept-values";
 import { emptyStack, newHosts } from "../../support/hosts";
 import { Run, Sandbox } from "../sandbox";

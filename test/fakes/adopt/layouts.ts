@@ -1,6 +1,6 @@
 import { DaemonKind, Inventory } from "../../../cli/commands/adopt/inventory";
 import { inventoryOf } from "../../../cli/commands/adopt/reading/assemble";
-import { shellQuote } from "../../../lib/machine/formats";
+import { shellQuote } from "../../../lib/machine/files/formats";
 import { FakeHost, FakeProcess, reportsOf } from "./fake-host";
 
 type Values = Readonly<Record<string, string>>;

@@ -2,7 +2,7 @@ import { ScriptOptions } from "../../../lib/in-place-update/preamble";
 import { renderScript } from "../../../lib/in-place-update/render-script";
 import { MachineFragment } from "../../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
-import { Secret } from "../../../lib/machine/secret";
+import { Secret } from "../../../lib/machine/secrets/secret";
 import { machineOf } from "../../support/one-machine";
 import { inFolder } from "../../support/tools";
 import { Run, Sandbox } from ".";

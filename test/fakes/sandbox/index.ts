@@ -1,7 +1,7 @@
 import { spawnSync } from "child_process";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
-import { VENDORS } from "../../../lib/machine/vendors";
+import { VENDORS } from "../../../lib/machine/software/vendors";
 import { FileTree } from "../../support/machine/file-tree";
 import { pythonPath } from "../../support/pythons";
 import { HANGS, missingTools } from "../../support/tools";

@@ -3,7 +3,7 @@ import { existsSync, readFileSync, utimesSync, writeFileSync } from "fs";
 import { join } from "path";
 import { SecretFile } from "../../../lib/machine/machine-fragment";
 import { OperatingSystem } from "../../../lib/machine/operating-system";
-import { renderSecrets } from "../../../lib/machine/secret-files";
+import { renderSecrets } from "../../../lib/machine/secrets/secret-files";
 import { pythonPath } from "../../support/pythons";
 import { HANGS } from "../../support/tools";
 

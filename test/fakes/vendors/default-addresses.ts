@@ -2,7 +2,7 @@ import { execFileSync } from "child_process";
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "fs";
 import { dirname, join } from "path";
 import { JenkinsPackages, JenkinsPlugins } from "../../../lib";
-import { DOWNLOADS, VENDORS } from "../../../lib/machine/vendors";
+import { DOWNLOADS, VENDORS } from "../../../lib/machine/software/vendors";
 import { DCOS_INSTALLER } from "../../../lib/packages/dcos-installer";
 import { TRAEFIK_CHECKSUMS } from "../../../lib/traefik/daemon/traefik-binary";
 import { sha256 } from "../../cli/vendor-stack";

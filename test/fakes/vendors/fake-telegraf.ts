@@ -1,4 +1,4 @@
-import { SOURCE_PACKAGES, VENDORS } from "../../../lib/machine/vendors";
+import { SOURCE_PACKAGES, VENDORS } from "../../../lib/machine/software/vendors";
 import { FakeDownloads } from "./fake-downloads";
 
 const { name, list } = SOURCE_PACKAGES.telegraf;

@@ -5,7 +5,7 @@ import { tmpdir } from "os";
 import { join } from "path";
 import { TerraformStack } from "cdktf";
 import { Duration, MarathonGroup, MarathonPod, Secret } from "../../../lib";
-import { shellVariables } from "../../../lib/machine/formats";
+import { shellVariables } from "../../../lib/machine/files/formats";
 import { PROXY_FILE } from "../../../lib/machine/outbound";
 import { FakeMarathon } from "../../fakes/marathon/fake-marathon";
 import { FakeMetronome } from "../../fakes/metronome/fake-metronome";

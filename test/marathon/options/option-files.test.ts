@@ -1,4 +1,4 @@
-import { escapeReferences } from "../../../lib/machine/reference-escapes";
+import { escapeReferences } from "../../../lib/machine/files/reference-escapes";
 import { confDirectory, environmentFile } from "../../../lib/marathon/options/option-files";
 import { resolveMarathonOptions } from "../../../lib/marathon/options/resolve-options";
 import { attempt } from "./option-files.fixtures";

@@ -2,7 +2,7 @@ import { writeFileSync } from "fs";
 import { join } from "path";
 import { OperatingSystem } from "../../../lib";
 import { MachineFacts } from "../../../lib/machine/placeholders";
-import { UNITS } from "../../../lib/machine/restart-triggers";
+import { UNITS } from "../../../lib/machine/services/restart-triggers";
 import { taskCredentialsRole } from "../../../lib/mesos/security/task-credentials-role";
 import { pythonWithMoto } from "../../../scripts/embedded-aws/python";
 import { checked } from "../../contracts/check";

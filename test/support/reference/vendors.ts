@@ -1,4 +1,4 @@
-import { CENTOS_VAULT, DOWNLOADS, Vendor, VENDORS } from "../../../lib/machine/vendors";
+import { CENTOS_VAULT, DOWNLOADS, Vendor, VENDORS } from "../../../lib/machine/software/vendors";
 import { blocks, section, table } from "./markdown";
 
 /** Every address that machines install from by default. */

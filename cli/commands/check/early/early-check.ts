@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { fileNameOf } from "../../../../lib/contracts/software/lock-file";
 import { EarlyCheckInput } from "../../../../lib/contracts/stack/early-check";
 import { mapTexts } from "../../../../lib/core/plain-object";
-import { isInS3 } from "../../../../lib/machine/s3-downloads";
+import { isInS3 } from "../../../../lib/machine/software/s3-downloads";
 import { awsOf } from "../../../aws/account";
 import { lockFileOf, manifestsOf } from "../../../stacks/manifests";
 import { Provider, readStackIn, Stack } from "../../../stacks/stacks";

@@ -16,7 +16,7 @@ export interface Difference {
   readonly reason?: string;
 }
 
-/** The end of the names under which `machine/file-triggers.ts` records a long file. */
+/** The end of the names under which `machine/files/file-triggers.ts` records a long file. */
 const PART = /, (first part|part [0-9a-f]+-\d+)$/;
 
 /** @param keys the changed contents of a machine, such as paths and `package NAME` */

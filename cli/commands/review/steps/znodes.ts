@@ -3,7 +3,7 @@ import { Value, Versions } from "../reading/values";
 import { Consequence } from "./services";
 import { say } from "./step";
 
-/** The file in which `machine/secret-files.ts` describes the files with passwords, one on each line. */
+/** The file in which `machine/secrets/secret-files.ts` describes the files with passwords, one on each line. */
 const SECRETS_FILE = "/etc/mesos-constructs/secrets.json";
 
 /** The variables and files with a URL of ZooKeeper. A password or a new version moves a URL from one of them to another. */

@@ -3,7 +3,7 @@ import { execFile } from "child_process";
 import { readFileSync } from "fs";
 import { join } from "path";
 import { promisify } from "util";
-import { shellQuote } from "../../../../lib/machine/formats";
+import { shellQuote } from "../../../../lib/machine/files/formats";
 import { connect, trust } from "../../../fakes/secrets/aws-on-bench";
 import { FakeAws } from "../../../fakes/secrets/fake-aws";
 import { FakeDownloads } from "../../../fakes/vendors/fake-downloads";

@@ -1,4 +1,4 @@
-import { VENDORS } from "../../../../lib/machine/vendors";
+import { VENDORS } from "../../../../lib/machine/software/vendors";
 import { DCOS_INSTALLER } from "../../../../lib/packages/dcos-installer";
 import { TRAEFIK_2 } from "../../../../lib/traefik/daemon/traefik-binary";
 import { sha256 } from "../../../cli/vendor-stack";

@@ -1,4 +1,4 @@
-import { VENDORS } from "../../../../lib/machine/vendors";
+import { VENDORS } from "../../../../lib/machine/software/vendors";
 import { describeWithTerraform } from "../../../support/embedded-aws";
 import { eventually } from "../../../support/eventually";
 import { describeMachines } from "../../../support/machine";

@@ -1,6 +1,6 @@
 import { readFileSync } from "fs";
 import { basename, join } from "path";
-import { shellQuote } from "../../../../lib/machine/formats";
+import { shellQuote } from "../../../../lib/machine/files/formats";
 import { parseReport, Report, SERVERS } from "../../../../scripts/acceptance-app/shop-reports";
 import { PROJECT } from "../../../../scripts/embedded-aws/folders";
 import { eventually } from "../../../support/eventually";

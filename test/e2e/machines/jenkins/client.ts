@@ -1,4 +1,4 @@
-import { shellQuote } from "../../../../lib/machine/formats";
+import { shellQuote } from "../../../../lib/machine/files/formats";
 import { eventually } from "../../../support/eventually";
 import { Machine } from "../../../support/machine";
 import { DOMAIN } from "../closed-cluster";

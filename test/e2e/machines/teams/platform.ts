@@ -2,7 +2,7 @@ import { cpSync, existsSync } from "fs";
 import { join } from "path";
 import { secretsFile } from "../../../../lib/frameworks/framework-role";
 import { certificateFile } from "../../../../lib/frameworks/java-keystore";
-import { shellQuote } from "../../../../lib/machine/formats";
+import { shellQuote } from "../../../../lib/machine/files/formats";
 import { HTTP_CREDENTIALS } from "../../../../lib/marathon/marathon-model";
 import { NewProject } from "../init/new-project";
 import { buildSdkImage } from "../init/sdk-image";

@@ -1,4 +1,4 @@
-import { shellQuote } from "../../../../lib/machine/formats";
+import { shellQuote } from "../../../../lib/machine/files/formats";
 import { LAST_MASTER, Platform, withMarathon } from "./platform";
 import { SeparateStack, server, TeamProject } from "./team-project";
 

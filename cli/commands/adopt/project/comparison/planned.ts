@@ -1,6 +1,6 @@
-import { escapeDoubleQuoted } from "../../../../../lib/machine/formats";
-import { UNITS } from "../../../../../lib/machine/restart-triggers";
-import { SECRETS_FILE } from "../../../../../lib/machine/secret-files";
+import { escapeDoubleQuoted } from "../../../../../lib/machine/files/formats";
+import { SECRETS_FILE } from "../../../../../lib/machine/secrets/secret-files";
+import { UNITS } from "../../../../../lib/machine/services/restart-triggers";
 import { DaemonKind, InventoryMachine } from "../../inventory";
 import { PlannedMachine } from "../trial/script";
 import { directivesIn, isMesos, Launch, launchOf } from "./launch";

@@ -1,4 +1,4 @@
-import { HIDDEN_BY_SANDBOX, READ_ONLY_IN_SANDBOX } from "../../../../../lib/machine/sandbox";
+import { HIDDEN_BY_SANDBOX, READ_ONLY_IN_SANDBOX } from "../../../../../lib/machine/services/sandbox";
 import { Daemon } from "../../inventory";
 import { hasCommands, runningLaunch } from "./launch";
 

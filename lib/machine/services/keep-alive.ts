@@ -1,7 +1,7 @@
-import { WarningDetails } from "../core/warning-ids";
-import { MachineFragment } from "./machine-fragment";
-import { OperatingSystem } from "./operating-system";
-import { pythonFile } from "./python-file";
+import { WarningDetails } from "../../core/warning-ids";
+import { pythonFile } from "../files/python-file";
+import { MachineFragment } from "../machine-fragment";
+import { OperatingSystem } from "../operating-system";
 import { serviceDropIn } from "./setup-unit";
 
 const SCRIPT = "/usr/local/sbin/mesos-keep-alive";

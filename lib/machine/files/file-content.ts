@@ -1,7 +1,7 @@
 import { isUtf8 } from "node:buffer";
-import { ANY_TOKEN, NUMBER_TOKEN } from "../core/tokens";
-import { MachineFile } from "./machine-fragment";
-import { hasTerraformReference } from "./placeholders";
+import { ANY_TOKEN, NUMBER_TOKEN } from "../../core/tokens";
+import { MachineFile } from "../machine-fragment";
+import { hasTerraformReference } from "../placeholders";
 
 /** Text stays readable in plans, unless cdktf or the library would replace a part of it. */
 export function fromBytes(bytes: Buffer): Pick<MachineFile, "content" | "encoding"> {

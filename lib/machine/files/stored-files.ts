@@ -1,5 +1,5 @@
+import { MachineFile } from "../machine-fragment";
 import { shellQuote } from "./formats";
-import { MachineFile } from "./machine-fragment";
 
 /** An object of S3 that Terraform uploads for machines. */
 export interface StoredObject {

@@ -1,8 +1,8 @@
-import { ConfigurationError } from "../core/errors";
-import { GENERATED, shellQuote } from "./formats";
-import { allUnits, namesOf } from "./machine-contents";
-import { MachineFile } from "./machine-fragment";
-import { MachineConfig } from "./merge";
+import { ConfigurationError } from "../../core/errors";
+import { GENERATED, shellQuote } from "../files/formats";
+import { allUnits, namesOf } from "../machine-contents";
+import { MachineFile } from "../machine-fragment";
+import { MachineConfig } from "../merge";
 import { upstartJob } from "./upstart-job";
 
 const MESOSPHERE = ["LimitNOFILE=16384", "WantedBy=multi-user.target"];

@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
-import { program } from "../bundler/program";
-import { shellQuote } from "./formats";
-import { DcosDownload, DcosPackage, Download, MachineDownload } from "./machine-fragment";
+import { program } from "../../bundler/program";
+import { shellQuote } from "../files/formats";
+import { DcosDownload, DcosPackage, Download, MachineDownload } from "../machine-fragment";
 
 /** The shell functions that the first boot and updates share. */
 export const DCOS_FUNCTIONS = program("installed/dcos-packages.sh").trimEnd();

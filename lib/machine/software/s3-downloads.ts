@@ -1,9 +1,9 @@
-import { ConfigurationError } from "../core/errors";
+import { ConfigurationError } from "../../core/errors";
+import { pythonFile } from "../files/python-file";
+import { Download, MachineFile } from "../machine-fragment";
+import { MachineConfig } from "../merge";
+import { OperatingSystem } from "../operating-system";
 import { dcosFiles, isPlainDownload } from "./dcos-packages";
-import { Download, MachineFile } from "./machine-fragment";
-import { MachineConfig } from "./merge";
-import { OperatingSystem } from "./operating-system";
-import { pythonFile } from "./python-file";
 import { isRelease } from "./releases";
 
 /** The program that copies files from and to S3 with the machine's role. */

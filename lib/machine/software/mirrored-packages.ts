@@ -1,7 +1,7 @@
-import { program } from "../bundler/program";
-import { MachineFile, Package } from "./machine-fragment";
-import { MachineConfig } from "./merge";
-import { OperatingSystem } from "./operating-system";
+import { program } from "../../bundler/program";
+import { MachineFile, Package } from "../machine-fragment";
+import { MachineConfig } from "../merge";
+import { OperatingSystem } from "../operating-system";
 import { usesApt } from "./repository-files";
 
 /** The program that downloads packages from the user's bucket. */

@@ -1,5 +1,5 @@
-import { rolloutTriggers } from "./machine-contents";
-import { MachineConfig } from "./merge";
+import { rolloutTriggers } from "../machine-contents";
+import { MachineConfig } from "../merge";
 
 /**
  * Everything that restarts or stops a service, as text. If it stays the same, an update leaves the running service alone.

@@ -1,5 +1,5 @@
-import { TOKEN } from "../core/tokens";
-import { GENERATED, shellQuote } from "./formats";
+import { TOKEN } from "../../core/tokens";
+import { GENERATED, shellQuote } from "../files/formats";
 
 /** Settings of `sandbox()` that upstart lacks. Synthesis warns about them. */
 export const MISSING_SANDBOX = ["CapabilityBoundingSet", "PrivateDevices", "PrivateTmp", "ProtectHome", "ProtectSystem"];

@@ -1,5 +1,5 @@
-import { SecretText } from "./machine-fragment";
-import { escapeReferences } from "./reference-escapes";
+import { escapeReferences } from "../files/reference-escapes";
+import { SecretText } from "../machine-fragment";
 import { Secret } from "./secret";
 
 const MARK = "\uE002";

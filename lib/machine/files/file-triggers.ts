@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
-import { stableDigest } from "../core/stable-digest";
-import { MachineFile } from "./machine-fragment";
+import { stableDigest } from "../../core/stable-digest";
+import { MachineFile } from "../machine-fragment";
 
 /** Plans show shorter files as one value. */
 const MAX_LENGTH = 32_768;

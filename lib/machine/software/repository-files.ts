@@ -1,6 +1,6 @@
-import { GENERATED, javaProperties, shellQuote } from "./formats";
-import { AptRepository, MachineFile, Package, Repository, SigningKey, YumRepository } from "./machine-fragment";
-import { OperatingSystem, PackageFormat } from "./operating-system";
+import { GENERATED, javaProperties, shellQuote } from "../files/formats";
+import { AptRepository, MachineFile, Package, Repository, SigningKey, YumRepository } from "../machine-fragment";
+import { OperatingSystem, PackageFormat } from "../operating-system";
 import { CENTOS_VAULT } from "./vendors";
 
 /** A signing key that the machine downloads before it reads its repositories. */

@@ -1,5 +1,5 @@
-import { ConfigurationError } from "../core/errors";
-import { TOKEN } from "../core/tokens";
+import { ConfigurationError } from "../../core/errors";
+import { TOKEN } from "../../core/tokens";
 import { escapeReferences } from "./reference-escapes";
 
 /** Serializers for the plain formats of configuration files. */

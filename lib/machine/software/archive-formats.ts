@@ -1,8 +1,8 @@
-import { program } from "../bundler/program";
-import { ConfigurationError } from "../core/errors";
+import { program } from "../../bundler/program";
+import { ConfigurationError } from "../../core/errors";
+import { MachineDownload } from "../machine-fragment";
+import { OperatingSystem, PackageFormat } from "../operating-system";
 import { isFromDcos } from "./dcos-packages";
-import { MachineDownload } from "./machine-fragment";
-import { OperatingSystem, PackageFormat } from "./operating-system";
 
 /** Packages that unpack archives, by the extension of the file. Every image has tar and gzip. */
 const UNPACKERS = [

@@ -1,4 +1,4 @@
-import { TOKEN } from "../core/tokens";
+import { TOKEN } from "../../core/tokens";
 
 /** How each format writes special characters. Terraform applies these replacements, in this order, to the value of a reference. */
 export const ESCAPES = {

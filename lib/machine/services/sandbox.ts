@@ -1,5 +1,5 @@
-import { UnitSetting } from "./formats";
-import { OperatingSystem } from "./operating-system";
+import { UnitSetting } from "../files/formats";
+import { OperatingSystem } from "../operating-system";
 
 /** Permissions that a service needs in its sandbox. */
 export interface ServiceNeeds {

@@ -1,4 +1,4 @@
-import { MachineFragment, Service } from "./machine-fragment";
+import { MachineFragment, Service } from "../machine-fragment";
 
 /** The library's units. Not in /etc/systemd/system, because that folder contains the masks of services until the machine is complete. */
 export const UNITS = "/usr/local/lib/systemd/system";

@@ -1,6 +1,6 @@
-import { systemdUnit, UnitSections, UnitSetting } from "./formats";
-import { DropIn, MachineFragment, Service } from "./machine-fragment";
-import { OperatingSystem } from "./operating-system";
+import { systemdUnit, UnitSections, UnitSetting } from "../files/formats";
+import { DropIn, MachineFragment, Service } from "../machine-fragment";
+import { OperatingSystem } from "../operating-system";
 import { sandbox } from "./sandbox";
 
 /** A drop-in for a service. Both names are without suffix. */

@@ -1,5 +1,5 @@
-import { program } from "../bundler/program";
-import { MachineDownload, ReleaseDownload } from "./machine-fragment";
+import { program } from "../../bundler/program";
+import { MachineDownload, ReleaseDownload } from "../machine-fragment";
 
 /** The shell function `listed_checksum`, which the first boot and updates share. */
 export const LISTED_CHECKSUM = program("installed/listed-checksum.sh").trimEnd();

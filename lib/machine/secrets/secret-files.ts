@@ -1,13 +1,13 @@
-import { dataVolumeUnit } from "./data-volume";
-import { asciiJson, systemdUnit } from "./formats";
-import { Base64Text, MachineFragment, SecretFile, SecretText } from "./machine-fragment";
-import { MachineConfig } from "./merge";
-import type { SecretPiece } from "./program-inputs";
-import { pythonFile } from "./python-file";
-import { escapeReferences } from "./reference-escapes";
-import { sandbox } from "./sandbox";
+import { dataVolumeUnit } from "../data-volume";
+import { asciiJson, systemdUnit } from "../files/formats";
+import { pythonFile } from "../files/python-file";
+import { escapeReferences } from "../files/reference-escapes";
+import { Base64Text, MachineFragment, SecretFile, SecretText } from "../machine-fragment";
+import { MachineConfig } from "../merge";
+import type { SecretPiece } from "../program-inputs";
+import { sandbox } from "../services/sandbox";
+import { requiresDropIn } from "../services/setup-unit";
 import { Secret, SecretReference } from "./secret";
-import { requiresDropIn } from "./setup-unit";
 
 export const SECRETS_UNIT = "secrets.service";
 

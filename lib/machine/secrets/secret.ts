@@ -1,6 +1,6 @@
-import { ConfigurationError } from "../core/errors";
-import { HIDDEN_BY_SANDBOX } from "./sandbox";
-import { isUnresolved } from "./unresolved";
+import { ConfigurationError } from "../../core/errors";
+import { HIDDEN_BY_SANDBOX } from "../services/sandbox";
+import { isUnresolved } from "../unresolved";
 
 /** How `create-secrets` creates a parameter. It stores the key of a CA as `<name>-key`, and that of a certificate as `private-key` beside it. */
 export type SecretRecipe =
